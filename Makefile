@@ -1,7 +1,7 @@
 # The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo cluster-api generate test lint rust rust-quick rust-long python node docs manual site live prove bench packages image licences clean
+.PHONY: help demo cluster-api generate test lint lint-scripts rust rust-quick rust-long python node docs manual site live prove bench packages image licences clean
 
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
 # A separate `cargo clippy` would check every dependency and crate a second time.
@@ -20,7 +20,7 @@ help: ## List these targets.
 demo: ## Plan, create, upgrade and delete a cluster on the simulator. Needs only Rust.
 	@CARGO_INCREMENTAL=0 cargo run --quiet --locked -p examples --bin cluster-lifecycle
 
-test: lint ## Run everything that CI runs.
+test: lint-scripts lint ## Run the linters and the test suites of all languages.
 	@$(MAKE) --no-print-directory --assume-old=lint -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust python node docs manual
 
 generate: ## Update the generated files: schemas, bindings, reference pages and the command output in the manual.
@@ -31,6 +31,9 @@ generate: ## Update the generated files: schemas, bindings, reference pages and 
 lint: ## Check formatting and run Clippy.
 	cargo fmt --all --check
 	bash tests/compile.sh
+
+lint-scripts: ## Run Ruff, ESLint and ShellCheck. Needs no Rust build.
+	bash tools/lint/run.sh
 
 cargo_test = cargo --config tests/optimised.toml test --locked --quiet --no-fail-fast --workspace
 # These tests are CPU-bound and take minutes, so they run at a lower priority beside the others.
@@ -54,7 +57,7 @@ node: ## Run node:test, vitest, jest, the Node.js examples and tsc.
 	bash bindings-node/test.sh
 
 bench: ## Run the benchmarks and compare the results with their targets.
-	cargo bench --locked -p lifecycle-core --bench engine --bench search
+	cargo bench --locked -p lifecycle-core --bench engine --bench plans --bench search
 	cargo bench --locked -p lifecycle-driver --bench pools --bench region_load
 	bash tests/bench.sh
 

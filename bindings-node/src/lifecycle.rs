@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use lifecycle_core::{Refusal, Request, canonical_json, unknown_field};
+use lifecycle_core::{IsCancelled, Refusal, Request, canonical_json, unknown_field};
+use lifecycle_driver::ffi::run_cancellable;
+use napi::{Env, bindgen_prelude::PromiseRaw};
 use napi_derive::napi;
 use sdk_transport::{
     Error, ErrorKind,
@@ -10,7 +12,7 @@ use sdk_transport::{
 };
 use serde::{Serialize, de::DeserializeOwned};
 
-use crate::call::{Answer, envelope};
+use crate::call::{Answer, CallHandle, Listener, envelope, start};
 
 /// Calls an engine function by name, and returns its result in a JSON envelope.
 #[napi]
@@ -19,10 +21,33 @@ use crate::call::{Answer, envelope};
     reason = "napi passes strings by value"
 )]
 pub fn lifecycle(function: String, arguments: Vec<String>) -> String {
-    envelope(call(&function, &arguments))
+    envelope(call(&function, &arguments, &|| false))
 }
 
-fn call(function: &str, arguments: &[String]) -> Answer {
+/// Like [`lifecycle`], but on another thread. `arguments` is a JSON array of JSON texts.
+#[napi]
+pub fn lifecycle_async<'env>(
+    env: &'env Env,
+    function: String,
+    arguments: String,
+    options: String,
+    handle: &CallHandle,
+    listener: Listener,
+) -> napi::Result<PromiseRaw<'env, String>> {
+    start(
+        env,
+        arguments,
+        options,
+        handle,
+        listener,
+        |context| async move {
+            let arguments: Vec<String> = context.read()?;
+            run_cancellable(move |is_cancelled| call(&function, &arguments, is_cancelled)).await?
+        },
+    )
+}
+
+fn call(function: &str, arguments: &[String], is_cancelled: IsCancelled<'_>) -> Answer {
     match (function, arguments) {
         ("validate", [desired]) => canonical(&lifecycle_core::validate(&read("desired", desired)?)),
         ("plan_network", [input]) => {
@@ -40,14 +65,15 @@ fn call(function: &str, arguments: &[String]) -> Answer {
         ("decide", [world]) => canonical(&lifecycle_core::decide(&read("world", world)?)),
         ("preview", [world, request, options]) => {
             let request: Option<Request> = read("request", request)?;
-            canonical(&lifecycle_core::preview(
+            canonical(&lifecycle_core::preview_cancellable(
                 &read("world", world)?,
                 request.as_ref(),
                 &read("options", options)?,
+                is_cancelled,
             ))
         }
         (name, [arguments]) => {
-            lifecycle_driver::ffi::call_engine(name, read("", arguments)?, &|| false)
+            lifecycle_driver::ffi::call_engine(name, read("", arguments)?, is_cancelled)
         }
         _ => Err(Error::new(
             ErrorKind::Internal,

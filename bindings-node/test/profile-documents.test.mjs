@@ -1,11 +1,12 @@
 // Cluster profile documents and pack patches.
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { maas, palette, testbed } from 'palette-maas';
 import { ClusterDocument, Driver, ProfileDocument } from 'palette-maas/driver';
 
-const example = (name) => new URL(`../../examples/${name}.yaml`, import.meta.url);
+const example = (name) => join(process.env.SOURCE ?? join(import.meta.dirname, '../..'), `examples/${name}.yaml`);
 
 async function startDriver(t) {
   const bed = await testbed.start({ speed: 1500, healthy: true });

@@ -15,10 +15,10 @@
 
 import './external.js';
 
-import { open, stringify } from './call.js';
+import { call, open, stringify } from './call.js';
 import { written } from './driver.js';
 import { invalidInput } from './error.js';
-import { lifecycle } from './native.js';
+import { lifecycle, lifecycleAsync } from './native.js';
 import type {
   Admission, ClusterDocument, ClusterSpec, Decision, Desired, Eligibility, Finding, ManagedBy, NetworkInput, NetworkPlan, Plan, PoolRole, PoolsDocument,
   PreviewOptions, Rebuild, Request, Role, State, Strategy, World,
@@ -93,6 +93,41 @@ export function planResize(options: RolloutOptions & { to: number }): Plan {
  */
 export function planChange(before: WorldSource, after: WorldSource, options?: { spareMachines?: number | undefined }): Plan {
   return callEngine('plan_change', 'Plan', { before: documentArgument('before', before), after: documentArgument('after', after), ...knownOptions(options, ['spareMachines']) });
+}
+
+/** Options of the planning calls that run on another thread. */
+export interface AsyncPlanOptions {
+  /** Stops the planning when it is aborted. */
+  signal?: AbortSignal | undefined;
+}
+
+async function planOnThread(name: string, arguments_: (object | null)[], signal: AbortSignal | undefined): Promise<Plan> {
+  const plan = await call((...rest) => lifecycleAsync(name, ...rest), arguments_.map((it) => stringify(it)), { signal });
+  return inWordsToo('Plan', plan as Plan);
+}
+
+/** Like {@link planRollout}, but does not block the event loop. */
+export async function planRolloutAsync(options: RolloutOptions & AsyncPlanOptions): Promise<Plan> {
+  const { signal, ...pool } = knownOptions(options, [...ROLLOUT_OPTIONS, 'signal']);
+  return planOnThread('plan_rollout', [pool], signal);
+}
+
+/** Like {@link planResize}, but does not block the event loop. */
+export async function planResizeAsync(options: RolloutOptions & { to: number } & AsyncPlanOptions): Promise<Plan> {
+  const { signal, ...pool } = knownOptions(options, [...ROLLOUT_OPTIONS, 'to', 'signal']);
+  return planOnThread('plan_resize', [pool], signal);
+}
+
+/** Like {@link planChange}, but does not block the event loop. */
+export async function planChangeAsync(before: WorldSource, after: WorldSource, options?: { spareMachines?: number | undefined } & AsyncPlanOptions): Promise<Plan> {
+  const { signal, ...others } = knownOptions(options, ['spareMachines', 'signal']);
+  return planOnThread('plan_change', [{ before: documentArgument('before', before), after: documentArgument('after', after), ...others }], signal);
+}
+
+/** Like {@link preview}, but does not block the event loop. */
+export async function previewAsync(world: World, request: Request | null = null, options: PreviewOptions & AsyncPlanOptions = {}): Promise<Plan> {
+  const { signal, ...others } = options;
+  return planOnThread('preview', [world, request, others], signal);
 }
 
 /** Builds a {@link World} in which a cluster or a set of machine pools is running. By default, no machine is free. */

@@ -66,6 +66,7 @@ interface Native {
   readDocument(kind: string, text: string, file: string): string;
   writeDocument(kind: string, fields: string): string;
   lifecycle(name: string, arguments_: string[]): string;
+  lifecycleAsync(name: string, arguments_: string, options: string, handle: CallHandle, listener: () => void): Promise<string>;
   clusterApi(name: string, arguments_: string): string;
   runCommand(program: string[], arguments_: string[]): number;
 }
@@ -98,7 +99,7 @@ function load(): Native {
 
 /** @internal */
 export const { CallHandle, NativeClient, NativeDriver, NativeOperation, NativeTestbed, inWords, keyOf, kinds, lifecycle,
-  clusterApi, documentText, readDocument, writeDocument, runCommand } = load();
+  lifecycleAsync, clusterApi, documentText, readDocument, writeDocument, runCommand } = load();
 
 /**
  * @internal Returns `process.env` for the native module. In worker threads and some test runners, it differs from the

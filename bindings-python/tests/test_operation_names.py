@@ -16,6 +16,8 @@ DIFFERENCES = {
         ("rust python", "observe", "returns the input of the engine's low-level calls"),
         ("rust", "start ask gateway_question", "entry points of the bindings"),
         ("rust", "preview_gateway apply_gateway", "the other languages pass a gateway document to `preview` and `apply`"),
+        ("rust", "check_profile preview_profile apply_profile preview_delete_profile", "the other languages pass a profile document to the usual calls"),
+        ("rust", "describe_with_patches", "the other languages pass `patches` to `describe`"),
         ("rust", "workers", "the other languages pass hooks to `service` and `repair`"),
         (
             "rust",
@@ -48,7 +50,7 @@ def node_operations(file, name):
 
 @pytest.mark.parametrize(
     ("driver", "async_driver", "rust", "node"),
-    [(Driver, AsyncDriver, ["palette/driver.rs", "driver_methods.rs"], "driver.ts"), (PoolDriver, AsyncPoolDriver, ["pools/mod.rs"], "pools.ts")],
+    [(Driver, AsyncDriver, ["palette/driver.rs", "palette/profile_document/driver.rs", "driver_methods.rs"], "driver.ts"), (PoolDriver, AsyncPoolDriver, ["pools/mod.rs"], "pools.ts")],
 )
 def test_operations_differ_only_as_listed(driver, async_driver, rust, node):
     assert python_operations(driver) == python_operations(async_driver)

@@ -108,7 +108,7 @@ pub(crate) enum Command {
         palette-maas plan --from old.yaml new.yaml --spare-machines 2\n  \
         palette-maas plan cluster.yaml -o html > plan.html")]
     Plan(PlanArguments),
-    /// Create or update clusters, gateways and machine pools
+    /// Create or update clusters, profiles, gateways and pools
     ///
     /// Shows the plan and prompts for confirmation. To resume an interrupted run, run the same command again.
     #[command(after_help = "\
@@ -178,7 +178,7 @@ pub(crate) enum Command {
         palette-maas scale edge-lab workers 3\n  \
         palette-maas scale edge-lab --pool workers --replicas 3")]
     Scale(ScaleArguments),
-    /// Delete clusters, gateways or machine pools
+    /// Delete clusters, profiles, gateways or machine pools
     ///
     /// Deleting also releases the machines in MAAS. KIND is `cluster`, `gateway`, `pools` or `profile`, which is a
     /// cluster profile and takes NAME@VERSION. Without KIND, NAME refers to

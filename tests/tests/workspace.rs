@@ -16,11 +16,15 @@ use cargo_metadata::{DependencyKind, Metadata, MetadataCommand};
 const DEPENDENCIES: &[(&str, &[&str])] = &[
     ("call-definitions", &[]),
     ("untrusted-text", &[]),
+    ("user-data-checks", &[]),
     ("pack-values", &[]),
-    ("lifecycle-core", &["call-definitions", "untrusted-text"]),
+    (
+        "lifecycle-core",
+        &["call-definitions", "untrusted-text", "user-data-checks"],
+    ),
     ("cluster-api", &["lifecycle-core"]),
     ("sdk-transport", &["call-definitions", "untrusted-text"]),
-    ("maas-client", &["sdk-transport"]),
+    ("maas-client", &["sdk-transport", "user-data-checks"]),
     ("palette-client", &["pack-values", "sdk-transport"]),
     (
         "lifecycle-driver",
@@ -112,6 +116,7 @@ const DEPENDENCIES: &[(&str, &[&str])] = &[
 const ENGINE_DEPENDENCIES: &[&str] = &[
     "call-definitions",
     "untrusted-text",
+    "user-data-checks",
     "serde",
     "serde_json",
     "serde_path_to_error",

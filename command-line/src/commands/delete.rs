@@ -211,6 +211,12 @@ async fn delete_targets(
                 }
                 continue;
             }
+            (None, Err(error))
+                if resource.profile.is_some()
+                    && error.kind() == sdk_transport::ErrorKind::InvalidInput =>
+            {
+                return Err(error.into());
+            }
             // A cluster that was just created, or whose gateway is gone, can still be deleted.
             (None, Err(error)) => {
                 let message = format!("cannot read the status of \"{}\"", resource.name);

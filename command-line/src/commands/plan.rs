@@ -13,9 +13,8 @@ use crate::commands::status::fetch_status;
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
 use crate::input::dependencies::Dependencies;
-use crate::input::documents::{
-    DocumentArgs, document_kind_name, log_document_warnings, profile_selector,
-};
+use crate::input::document_versions::Versions;
+use crate::input::documents::{DocumentArgs, log_document_warnings};
 use crate::input::{inapplicable_options, saved_plan};
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
@@ -176,7 +175,7 @@ const fn exit_code(is_feasible: bool, reports_changes: bool) -> u8 {
     }
 }
 
-/// Implements `plan --from`: pairs each document with its earlier version, by kind and name.
+/// Implements `plan --from`.
 async fn plan_offline(
     invocation: &Invocation,
     from: &Path,
@@ -187,37 +186,21 @@ async fn plan_offline(
             .with_hint("use `-o markdown`")
             .into());
     }
-    let earlier = arguments.files.read_other_path(from)?;
-    let documents = arguments.files.read_documents()?;
+    let versions = arguments.files.read_versions(from)?;
     let (mut planned, mut views) = (Vec::new(), Vec::new());
     let (mut is_feasible, mut has_work) = (true, false);
-    for document in &documents {
-        log_document_warnings(document, &[]);
-        let (kind, name) = (document_kind_name(document), document.name());
-        let preview = match earlier
-            .iter()
-            .filter(|it| it.name() == name && document_kind_name(it) == kind)
-            .max_by_key(|it| profile_selector(it) == profile_selector(document))
-        {
-            // An unchanged gateway does not prevent planning the rest of a directory.
-            Some(before)
-                if documents.len() > 1
-                    && before.gateway().is_ok()
-                    && before.described == document.described =>
-            {
-                continue;
-            }
-            Some(before) => {
-                OfflinePreview::compute(before.clone(), document.clone(), arguments.spare_machines)
-                    .await
-            }
-            None => Err(Error::invalid_input(format!(
-                "{} has no earlier version of {kind} \"{name}\"",
-                from.display()
-            ))
-            .with_hint(
-                "pass the earlier version to `--from`, or plan a new document without `--from`",
-            )),
+    for Versions {
+        document,
+        earlier,
+        is_removed,
+    } in versions
+    {
+        let document = &document;
+        let preview = if is_removed {
+            Ok(OfflinePreview::removed(document))
+        } else {
+            log_document_warnings(document, &[]);
+            OfflinePreview::compute(earlier, document.clone(), arguments.spare_machines).await
         };
         is_feasible &= preview.as_ref().is_ok_and(|it| it.feasible);
         if let Ok(preview) = &preview {
@@ -225,10 +208,15 @@ async fn plan_offline(
             let mut view = preview.view(shows_all(invocation));
             if document.profile().is_ok() {
                 view.kind = "Cluster profile";
+            } else if document.gateway().is_ok() {
+                view.kind = "Gateway";
             }
-            view.problems_mut()
-                .iter_mut()
-                .for_each(|it| it.set_file(&document.file));
+            view.problems_mut().iter_mut().for_each(|it| {
+                it.set_file(&document.file);
+                if it.path.starts_with('/') {
+                    it.position = document.positions.locate(&it.path);
+                }
+            });
             views.push(view);
         }
         planned.push(DocumentResult::new(document, preview));

@@ -11,6 +11,7 @@ use sdk_transport::Error;
 use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
 use serde_json::json;
 
+use super::document_versions::{Versions, pair_versions};
 use crate::input::other_files::OtherFile;
 
 const EXTENSIONS: [&str; 3] = ["yaml", "yml", "json"];
@@ -41,9 +42,23 @@ pub(crate) struct FilenameArgs {
 }
 
 impl DocumentArgs {
-    /// Reads the documents at another path with the same options.
-    pub(crate) fn read_other_path(&self, path: &Path) -> Result<Vec<AnyDocument>, Error> {
-        read_sorted_documents(&[path.to_owned()], self.filename_args.recursive)
+    /// Reads all documents, and their earlier versions at `from`. One of the two folders may be empty.
+    pub(crate) fn read_versions(&self, from: &Path) -> Result<Vec<Versions>, Error> {
+        let recursive = self.filename_args.recursive;
+        let paths = [&*self.file, &*self.filename_args.filename].concat();
+        let is_empty =
+            |path: &Path| list_document_files(path, recursive).is_ok_and(|it| it.is_empty());
+        let earlier = match is_empty(from) {
+            true => Vec::new(),
+            false => read_sorted_documents(&[from.to_owned()], recursive)?,
+        };
+        let documents = match !earlier.is_empty() && paths.iter().all(|it| is_empty(it)) {
+            true => Vec::new(),
+            false => self.read_documents()?,
+        };
+        // Single files say nothing about the other documents of the earlier folder.
+        let is_complete = !from.is_dir() || paths.iter().any(|it| it.is_dir());
+        Ok(pair_versions(&earlier, documents, is_complete))
     }
 
     /// Reads all documents. The caller reports their warnings, with [`log_document_warnings`].

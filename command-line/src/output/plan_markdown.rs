@@ -7,6 +7,7 @@ use lifecycle_driver::{Line, LineKind, PlanView};
 use sdk_transport::Error;
 use sdk_transport::text::one_line;
 
+use super::mask_secrets;
 use crate::output::escape_control_chars;
 use crate::output::plan_text::Layout;
 
@@ -16,7 +17,61 @@ const BLOCK_LAYOUT: Layout = Layout {
     has_colour: false,
 };
 
-pub(crate) fn format_plan(view: &PlanView) -> String {
+/// GitHub allows 65,536 characters in a comment. The rest is for a heading that a workflow adds.
+const MAX_BYTES: usize = 64_000;
+const MAX_LINE_BYTES: usize = 1000;
+/// The numbers of steps and of other list items to try, until the text fits.
+const LIST_LIMITS: [(usize, usize); 7] = [
+    (usize::MAX, usize::MAX),
+    (200, usize::MAX),
+    (20, 500),
+    (0, 100),
+    (0, 20),
+    (0, 5),
+    (0, 1),
+];
+
+/// Formats the plans of several documents as one comment. An error comes with the name of its document.
+pub(crate) fn format_comment(plans: &[Result<&PlanView, (&str, &Error)>]) -> String {
+    let separate = LIST_LIMITS.iter().map(|(steps, items)| {
+        let texts = plans.iter().map(|plan| match plan {
+            Ok(view) => format_plan(&view.shortened(*steps, *items)),
+            Err((name, error)) => format_failure(name, error),
+        });
+        Vec::from_iter(texts).join("\n")
+    });
+    let combined = |items| {
+        let views = Vec::from_iter(plans.iter().flatten().copied().cloned());
+        let failures = plans.iter().filter_map(|it| it.err());
+
+        format_plan(&PlanView::combined(&views, &Vec::from_iter(failures)).shortened(0, items))
+    };
+    let mut texts = separate
+        .chain([500, 100, 20, 1].into_iter().map(combined))
+        .map(|it| mask_secrets(&it));
+    texts
+        .find(|it| it.len() <= MAX_BYTES)
+        .unwrap_or_else(|| combined(0))
+}
+
+/// Keeps both ends of a long line, because a problem's code is at its end.
+fn shorten_line(line: &mut Line) {
+    let text = mask_secrets(&line.text);
+    let boundary = |from: usize| {
+        (from..text.len())
+            .find(|it| text.is_char_boundary(*it))
+            .unwrap_or(text.len())
+    };
+    if text.len() > MAX_LINE_BYTES {
+        line.text = format!(
+            "{} … {}",
+            &text[..boundary(MAX_LINE_BYTES - 100)],
+            &text[boundary(text.len() - 80)..]
+        );
+    }
+}
+
+fn format_plan(view: &PlanView) -> String {
     let mut parts = vec![format!("### {} {}\n", view.kind, code_span(&view.name))];
     let endpoints = view.describe_endpoints();
     if !endpoints.is_empty() {
@@ -24,6 +79,7 @@ pub(crate) fn format_plan(view: &PlanView) -> String {
     }
     let mut body = view.body().join(&Line::default());
     body.iter_mut().for_each(move_mark_to_first_column);
+    body.iter_mut().for_each(shorten_line);
     if !body.is_empty() {
         let has_marks = body
             .iter()
@@ -46,7 +102,7 @@ pub(crate) fn format_plan(view: &PlanView) -> String {
 }
 
 /// Formats the error that prevented planning `name`.
-pub(crate) fn format_failure(name: &str, error: &Error) -> String {
+fn format_failure(name: &str, error: &Error) -> String {
     let report = escape_control_chars(&format!("{}\n", error.report()));
     format!(
         "### No plan for {}\n\n{}",

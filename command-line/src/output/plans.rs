@@ -29,17 +29,22 @@ pub(crate) fn print_plans<T: Serialize + Display>(
         return document_results::print_results(invocation, previews, code);
     }
     let mut views = views.iter();
-    let texts = previews.iter().filter_map(|preview| {
-        Some(match (&preview.result, is_markdown) {
-            (Ok(_), true) => plan_markdown::format_plan(views.next()?),
-            (Ok(_), false) => Layout::of_stdout().format(&views.next()?.lines()),
-            (Err(error), true) => plan_markdown::format_failure(&preview.name, error),
-            (Err(error), false) => {
-                escape_control_chars(&format!("{}\n{}\n", preview.heading, error.report()))
-            }
-        })
+    let plans = previews.iter().filter_map(|preview| match &preview.result {
+        Ok(_) => views.next().map(Ok),
+        Err(error) if is_markdown => Some(Err((&*preview.name, error))),
+        Err(error) => Some(Err((&*preview.heading, error))),
     });
-    let text = mask_secrets(&texts.collect::<Vec<_>>().join("\n"));
+    let text = if is_markdown {
+        plan_markdown::format_comment(&Vec::from_iter(plans))
+    } else {
+        let texts = plans.map(|plan| match plan {
+            Ok(view) => Layout::of_stdout().format(&view.lines()),
+            Err((heading, error)) => {
+                escape_control_chars(&format!("{heading}\n{}\n", error.report()))
+            }
+        });
+        mask_secrets(&Vec::from_iter(texts).join("\n"))
+    };
     let written = invocation.output.write(text.as_bytes());
     document_results::combine_print_result_with_exit_code(written, code)
 }

@@ -5,6 +5,7 @@ use super::{AdmissionContext, AdmissionResult, refusal, refuse, shown, terminati
 use crate::fleet::palette::convert_gateway_state;
 use crate::model::is_deleted;
 use crate::prelude::*;
+use crate::spec::subnet_name;
 use crate::{ClusterObs, ClusterSpec, Code, Desired, Finding, Millis, Refusal, State};
 
 impl<'a> AdmissionContext<'a> {
@@ -150,7 +151,10 @@ impl<'a> AdmissionContext<'a> {
             return Ok(());
         };
         let known: Vec<&str> = known.into_iter().collect();
-        let message = format!("subnet \"{}\" does not exist in MAAS", shown(unknown));
+        let message = format!(
+            "subnet \"{}\" does not exist in MAAS",
+            shown(&subnet_name(unknown))
+        );
         let hint = format!("use one of these subnets: {}", known.join(", "));
         let args = facts! {"id": spec.id.as_str(), "subnet": shown(unknown)};
         refuse(Code::NotFound, message, hint, args)

@@ -8,6 +8,7 @@ use crate::fleet::node::pick;
 use crate::fleet::{Cluster, NodeView, Pool};
 use crate::model::json_name;
 use crate::prelude::*;
+use crate::spec::subnet_name;
 use crate::{ClusterSpec, Code, Finding, OnNoSpare, PoolRole, PoolSpec, Refusal, Repave};
 
 impl AdmissionContext<'_> {
@@ -135,7 +136,7 @@ impl AdmissionContext<'_> {
                 found.args(pool),
             )
         } else {
-            let lack = format!("no free IP address in subnet \"{subnet}\"");
+            let lack = format!("no free IP address in subnet \"{}\"", subnet_name(subnet));
             (
                 lack,
                 "free an IP address in the subnet",

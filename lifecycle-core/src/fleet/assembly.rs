@@ -137,8 +137,13 @@ impl<'a> Parts<'_, 'a> {
         in_order(&mut specs, |a, b| a.id.cmp(&b.id));
         specs.dedup_by(|a, b| a.id == b.id);
         specs.retain(|p| Some(p.id.as_str()) != cp_id);
-        let is_returning = |m: &&Machine| m.status.is_returning();
-        let returning: Vec<&Machine> = self.machines.iter().copied().filter(is_returning).collect();
+        let mut returning: BTreeMap<Option<&str>, Vec<&Machine>> = BTreeMap::new();
+        for machine in self.machines.iter().filter(|it| it.status.is_returning()) {
+            returning
+                .entry(machine.owner.as_ref().and_then(|it| it.pool.as_deref()))
+                .or_default()
+                .push(machine);
+        }
         let all = spec.control_plane.iter().chain(specs);
         let pool = |pool: &'a PoolSpec| {
             let is_cp = pool.role == PoolRole::ControlPlane && Some(pool.id.as_str()) == cp_id;
@@ -165,12 +170,16 @@ impl<'a> Parts<'_, 'a> {
             let back = nodes.iter().filter(|node| node.phase == Phase::Returning);
             let known: BTreeSet<&str> = back.filter_map(NodeView::system_id).collect();
             let is_stray = |m: &&&Machine| {
-                let of_it = |o: &crate::Owner| o.pool.as_deref() == Some(&pool.id);
-                m.owner.as_ref().is_some_and(of_it)
-                    && !known.contains(m.system_id.as_str())
-                    && !returning::is_stuck(index, m, pool.erase)
+                !known.contains(m.system_id.as_str()) && !returning::is_stuck(index, m, pool.erase)
             };
-            let stray = to_u32(returning.iter().filter(is_stray).count());
+            let stray = to_u32(
+                returning
+                    .get(&Some(&*pool.id))
+                    .into_iter()
+                    .flatten()
+                    .filter(is_stray)
+                    .count(),
+            );
             Pool::new(index, &context, target, nodes, stray)
         };
         all.map(pool).collect()
@@ -250,13 +259,16 @@ impl<'p, 'a> Finder<'p, 'a> {
         let mut views = Views::new();
         // Adjacent nodes usually belong to the same pool, so look the pool up once for each run.
         for run in nodes.chunk_by(|a, b| a.pool == b.pool) {
-            let size = self.spec.pool(&run[0].pool).map_or(0, |p| p.size);
+            let (size, erase) = self
+                .spec
+                .pool(&run[0].pool)
+                .map_or((0, Erase::None), |p| (p.size, p.erase));
             let room = to_usize(size).min(nodes.len());
             let of_pool = views.entry(run[0].pool.as_str());
             let of_pool = of_pool.or_insert_with(|| Vec::with_capacity(room));
             for n in run {
                 let pending = pending_of.get(n.id.as_str());
-                let mut view = self.view(n, pending.map(Vec::as_slice).unwrap_or_default());
+                let mut view = self.view(n, erase, pending.map(Vec::as_slice).unwrap_or_default());
                 view.omitted = view
                     .system_id()
                     .and_then(|id| parts.omitted.get(id))
@@ -299,7 +311,7 @@ impl<'p, 'a> Finder<'p, 'a> {
         views
     }
 
-    fn view(&mut self, n: &'a Node, pending: &[&PendingAction]) -> NodeView<'a> {
+    fn view(&mut self, n: &'a Node, erase: Erase, pending: &[&PendingAction]) -> NodeView<'a> {
         let index = self.index;
         let moments = [
             Some(n.created_ms),
@@ -345,10 +357,7 @@ impl<'p, 'a> Finder<'p, 'a> {
         }
         if let Some(m) = machine {
             node.pending |= index.is_releasing(m);
-            node.stuck = m.status.is_returning() && {
-                let erase = self.spec.pool(&n.pool).map_or(Erase::None, |p| p.erase);
-                returning::is_stuck(index, m, erase)
-            };
+            node.stuck = m.status.is_returning() && returning::is_stuck(index, m, erase);
         }
         node
     }

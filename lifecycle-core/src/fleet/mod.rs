@@ -231,7 +231,14 @@ impl<'a> Fleet<'a> {
     /// Returns the spec of the pool that owns the machine.
     pub(crate) fn pool_of(&self, m: &Machine) -> Option<&'a PoolSpec> {
         let owner = m.owner.as_ref()?;
-        self.find(&owner.cluster)?.spec.pool(owner.pool.as_deref()?)
+        let cluster = self.find(&owner.cluster)?;
+        let name = owner.pool.as_deref()?;
+        // The sorted views are faster to search, but also have the removed pools, whose size is 0.
+        let indexed = cluster
+            .pool(name)
+            .map(|it| it.spec)
+            .filter(|it| it.size > 0);
+        indexed.or_else(|| cluster.spec.pool(name))
     }
 
     /// Returns the erase mode of the machine's pool.

@@ -109,6 +109,10 @@ codes! {
     Frozen "E_FROZEN" "The preview cannot finish because the rolling update is suspended after failures or a lack of progress."
     QuorumLost "E_QUORUM_LOST" "etcd has lost quorum, so the preview cannot finish, or the requested maintenance would make it lose quorum."
     Stuck "E_STUCK" "The preview stopped making progress before it reached the desired state."
+    TooManyLost "TOO_MANY_LOST" "The change releases or redeploys more in-use machines than `max_lost` allows."
+    LocalVolumes "W_LOCAL_VOLUMES" "A machine that is released or redeployed holds local PersistentVolumes."
+    ManualPower "W_MANUAL_POWER" "A step needs a person, because MAAS cannot control the machine's power."
+    NotMentioned "E_NOT_MENTIONED" "A pool that has machines is missing from the document."
 }
 
 impl Code {

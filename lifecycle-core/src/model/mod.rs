@@ -28,6 +28,7 @@ mod memory;
 mod network;
 mod observed;
 mod plan;
+mod plan_text;
 mod policy;
 mod request;
 mod shortage;
@@ -36,6 +37,7 @@ mod text;
 mod time;
 mod values;
 mod world;
+mod zones;
 
 pub use action::{
     Action, DeployMode, Guard, MemberKind, OwnerRule, PendingAction, RecordField, Verb,
@@ -79,6 +81,7 @@ pub(crate) use time::seconds_rounded_up;
 pub use time::{FORCE_DELETE_AFTER_MS, Millis, clock_text, duration_text, moment_text, ms_of};
 pub use values::{Pct, Tri, ValueError, Version};
 pub use world::World;
+pub use zones::zone_sizes;
 
 /// Default helpers for serde: `default = "defaults::num::<1>"` and the matching skip.
 pub(crate) mod defaults {

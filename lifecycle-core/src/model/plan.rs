@@ -1,14 +1,8 @@
 //! Options and results of a preview.
-use core::fmt;
-
-use untrusted_text::write_line;
 
 use super::defaults::{is_num, is_yes, num, yes};
 use crate::prelude::*;
-use crate::{
-    Action, Explain, Finding, Id, Millis, RecordField, Request, Verb, World, clock_text,
-    duration_text,
-};
+use crate::{Action, Explain, Finding, Id, Millis, Request, World};
 
 /// The set of rules that a preview or decision follows.
 #[data(Copy, Default, Eq, PartialOrd, Ord)]
@@ -150,6 +144,9 @@ pub struct PoolFigures {
     pub peak_machines: u32,
     /// Minimum number of available nodes at any time. It is 0 for a pool that is created or deleted.
     pub min_available: u32,
+    /// The settings whose change replaces machines of a machine pool, such as `image`. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub replaced_because: Option<Vec<String>>,
 }
 
 /// One step of a plan: the actions that start at the same simulated time.
@@ -185,158 +182,4 @@ pub struct Alternative {
     pub peak_machines: BTreeMap<String, u32>,
     /// Minimum number of available nodes in each pool at any time, keyed by `cluster/pool`.
     pub min_available: BTreeMap<String, u32>,
-}
-
-fn counts(map: &BTreeMap<String, u32>) -> String {
-    if map.len() < 2 {
-        return map.values().next().map_or("-".to_owned(), u32::to_string);
-    }
-    named_counts(map)
-}
-
-fn named_counts(map: &BTreeMap<String, u32>) -> String {
-    map.iter()
-        .map(|(k, v)| format!("{k} {v}"))
-        .collect::<Vec<_>>()
-        .join(", ")
-}
-
-/// Formats a total, and its parts if there are several.
-fn total_and_counts(total: u32, map: &BTreeMap<String, u32>) -> String {
-    match map.len() {
-        0 | 1 => counts(map),
-        _ => format!("{total} ({})", counts(map)),
-    }
-}
-
-/// Describes an action, such as `deploy workers-6 on machine-6`. `shows_pool` adds the pool to the node's name.
-fn describe(action: &Action, shows_pool: bool) -> String {
-    // The driver replaces the IDs with its own descriptions.
-    let Some(subject) = action.id.strip_suffix(action.verb.name()) else {
-        return action.id.clone();
-    };
-    let node = match action.node() {
-        Some(node) if !shows_pool => node,
-        None if !shows_pool && action.pool().is_some() => "a node",
-        _ => subject.trim_end_matches(['/', '-']),
-    };
-    match (
-        &action.verb,
-        action.verb.system_id().filter(|it| !it.is_empty()),
-    ) {
-        (Verb::Allocate { .. }, Some(machine)) => format!("allocate {machine} for {node}"),
-        (Verb::Deploy { .. }, Some(machine)) => format!("deploy {node} on {machine}"),
-        (Verb::Release { .. }, Some(machine)) => format!("release {machine} from {node}"),
-        (Verb::Record { field, .. }, _) => match field {
-            RecordField::JoinedMs => format!("{node} is ready"),
-            RecordField::ProvisionedMs => format!("{node} is provisioned"),
-            RecordField::UpdateStartedMs => "start the update".to_owned(),
-            RecordField::RequestedMs => format!("register {node}"),
-        },
-        (verb, _) => format!("{} {node}", verb.name().replace('_', " ")),
-    }
-}
-
-/// Formats the plan as a summary, followed by its steps, risks, blockers and alternatives.
-///
-/// ```
-/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
-/// use palette_maas::lifecycle::{ClusterSpec, Machine, PoolSpec, PreviewOptions, Request, World, preview};
-///
-/// let mut world = World::new(1_770_000_000_000);
-/// world.observed.machines.push(Machine::ready("m1", "z1", 16, 65_536, 500));
-/// let request = Request::create(ClusterSpec::new("edge").control_plane(PoolSpec::control_plane("cp", 1)));
-///
-/// let plan = preview(&world, Some(&request), &PreviewOptions::default());
-/// assert!(plan.to_string().starts_with("Plan (engine rules): feasible"));
-/// ```
-impl fmt::Display for Plan {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let planner = match self.planner {
-            Planner::Engine => "engine",
-            Planner::ClusterApi => "Cluster API",
-        };
-        write_line!(
-            f,
-            "Plan ({planner} rules): {}",
-            if self.feasible {
-                "feasible"
-            } else {
-                "not feasible"
-            }
-        )?;
-        let tolerance = self
-            .min_etcd_tolerance
-            .iter()
-            .map(|(k, v)| format!("{k} {v}"))
-            .collect::<Vec<_>>()
-            .join(", ");
-        let mut rows = vec![
-            (
-                "duration",
-                format!(
-                    "{} (90th percentile: {})",
-                    duration_text(self.duration_p50_s),
-                    duration_text(self.duration_p90_s)
-                ),
-            ),
-            (
-                "peak machines",
-                total_and_counts(self.total_peak_machines, &self.peak_machines),
-            ),
-            (
-                "min. available",
-                total_and_counts(self.total_min_available, &self.min_available),
-            ),
-        ];
-        if !self.peak_ips.is_empty() {
-            rows.push(("extra IPs", named_counts(&self.peak_ips)));
-        }
-        if !tolerance.is_empty() {
-            rows.push(("etcd tolerance", tolerance));
-        }
-        rows.push(("steps", self.steps.len().to_string()));
-        for (name, value) in rows {
-            write_line!(f, "  {name:<16} {value}")?;
-        }
-        let start = self.steps.first().map_or(0, |s| s.at_ms);
-        for (i, step) in self.steps.iter().enumerate() {
-            let at = u64::try_from(step.at_ms.saturating_sub(start) / 1000).unwrap_or(0);
-            let actions = step
-                .actions
-                .iter()
-                .map(|it| describe(it, self.peak_machines.len() > 1));
-            let what = Vec::from_iter(actions).join(", ");
-            write_line!(
-                f,
-                "  {:>4}  {:>9}  {what}",
-                i + 1,
-                format!("+{}", clock_text(at * 1000))
-            )?;
-        }
-        for note in &self.notes {
-            write_line!(f, "note: {note}")?;
-        }
-        for finding in self.risks.iter().chain(&self.blockers) {
-            writeln!(f, "{finding:#}")?;
-        }
-        for a in &self.alternatives {
-            let change = match a.change {
-                Change::OtherStrategy => "other strategy",
-                Change::OneMoreSpare => "one more spare",
-            };
-            let feasible = if a.feasible {
-                duration_text(a.duration_p50_s)
-            } else {
-                "not feasible".to_owned()
-            };
-            write_line!(
-                f,
-                "alternative: {change:<16} {feasible:<12}  peak machines {}; min. available {}",
-                counts(&a.peak_machines),
-                counts(&a.min_available)
-            )?;
-        }
-        Ok(())
-    }
 }

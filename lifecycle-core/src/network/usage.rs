@@ -1,6 +1,7 @@
 //! Counts of required IP addresses, per cluster and per subnet.
 
 use crate::prelude::*;
+use crate::spec::subnet_name;
 use crate::{
     Code, Desired, Finding, Id, NetSpec, NetworkOwner, NetworkPlan, Policy, PoolRole, PoolSpec,
     Subnet, SubnetUse,
@@ -159,11 +160,12 @@ fn shortage(
 ) -> Option<Finding> {
     let (left, before, left_at_peak) = (left?, before?, left_at_peak?);
     let (id, had) = (owner.id, before.max(0));
+    let name = subnet_name(place);
     let mut args = facts! {"subnet": place, "owner": id, "steady": need.steady, "peak": need.peak, "available": had};
     let (code, message, hint) = if left < 0 {
         args.insert("missing", (-left).into());
         let message = format!(
-            "not enough IP addresses in subnet \"{place}\" for \"{id}\": need {}, short by {}",
+            "not enough IP addresses in subnet \"{name}\" for \"{id}\": need {}, short by {}",
             need.steady, -left
         );
         let hint = "free IP addresses in the subnet, use a larger subnet, or reduce the pool sizes";
@@ -171,14 +173,14 @@ fn shortage(
     } else if left_at_peak < 0 {
         args.insert("missing", (-left_at_peak).into());
         let message = format!(
-            "not enough IP addresses in subnet \"{place}\" for a rolling update of \"{id}\": need {}, short by {}",
+            "not enough IP addresses in subnet \"{name}\" for a rolling update of \"{id}\": need {}, short by {}",
             need.peak, -left_at_peak
         );
         let hint =
             "free IP addresses in the subnet, or use Contract First, which needs no extra nodes";
         (Code::IpPeak, message, hint)
     } else if left_at_peak == 0 {
-        let message = format!("\"{id}\" uses the last free IP address of subnet \"{place}\"");
+        let message = format!("\"{id}\" uses the last free IP address of subnet \"{name}\"");
         let hint = "free IP addresses or enlarge the subnet before you add nodes";
         (Code::IpHeadroom, message, hint)
     } else {

@@ -48,7 +48,7 @@ pub fn decide(world: &World) -> Decision {
 /// [`Planner::ClusterApi`] returns what Cluster API or Palette would do.
 #[must_use]
 pub fn decide_by(planner: Planner, world: &World) -> Decision {
-    let mut decision = decide_at_level(
+    let (mut decision, _) = decide_at_level(
         planner,
         world,
         &OmittedNodes::new(),
@@ -72,18 +72,21 @@ pub(crate) enum ExplainLevel {
 }
 
 /// Like [`decide_by`], but subjects keep their node IDs, so that a preview can still use them as keys.
+///
+/// If the world has one cluster, this also returns the names of the worker pools whose turn it is.
 pub(crate) fn decide_at_level(
     planner: Planner,
     world: &World,
     omitted: &OmittedNodes,
     explain_level: ExplainLevel,
-) -> Decision {
+) -> (Decision, Vec<String>) {
     if let Some(diagnostic) = over_limit(world) {
-        return Decision {
+        let decision = Decision {
             memory: world.memory.clone(),
             diagnostics: vec![diagnostic],
             ..Decision::default()
         };
+        return (decision, Vec::new());
     }
     let synthetic = SyntheticSpecs::new(world);
     let fleet = Fleet::with_omitted(world, &synthetic, planner, omitted);
@@ -139,7 +142,7 @@ impl<'f, 'a> Run<'f, 'a> {
         }
     }
 
-    fn decision(mut self) -> Decision {
+    fn decision(mut self) -> (Decision, Vec<String>) {
         let fleet = self.fleet;
         self.out.diagnostics.extend_from_slice(&fleet.diagnostics);
         self.out.diagnostics.append(&mut self.clock.diagnostics);
@@ -168,14 +171,24 @@ impl<'f, 'a> Run<'f, 'a> {
             unexplained::fleet(fleet, &self.states, &mut self.out);
         }
         let status = status::fleet_status(fleet, &self.states, &mut self.out);
-        Decision {
+        let turns = match &*fleet.clusters {
+            [cluster] => self
+                .out
+                .turns
+                .iter()
+                .map(|index| cluster.pools[*index].spec.id.clone())
+                .collect(),
+            _ => Vec::new(),
+        };
+        let decision = Decision {
             actions: self.out.actions,
             memory: memory::without_empty_entries(fleet, self.out.memory, self.out.pools),
             next_wakeup_ms: self.out.wakeup_ms,
             status,
             explain: self.out.explain,
             diagnostics: self.out.diagnostics,
-        }
+        };
+        (decision, turns)
     }
 
     fn cluster(&mut self, cluster_at: usize, c: &Cluster<'a>) {

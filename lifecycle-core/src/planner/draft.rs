@@ -36,6 +36,8 @@ pub(crate) struct Draft<'a> {
     pub(crate) omits_polling: bool,
     /// Numbers of the pools whose rollout is waiting for an external cause.
     pub(crate) waiting: BTreeSet<usize>,
+    /// Indexes of the current cluster's worker pools whose turn it is to update, in that order.
+    pub(crate) turns: Vec<usize>,
     /// Indexes at which the current cluster's actions and explanations start.
     cluster_start_indexes: (usize, usize),
 }

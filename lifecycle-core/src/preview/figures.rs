@@ -4,8 +4,8 @@ use crate::fleet::pool::falls_back;
 use crate::model::counted;
 use crate::prelude::*;
 use crate::{
-    Code, Decision, Explain, Finding, Millis, Node, Plan, Planner, PoolFigures, PoolSpec,
-    PoolStatus, Strategy, Verb, Verdict, World, cluster_pool_key, decide, duration_text,
+    Code, Decision, Explain, Finding, ManagedBy, Millis, Node, Plan, Planner, PoolFigures,
+    PoolSpec, PoolStatus, Strategy, Verb, Verdict, World, cluster_pool_key, decide, duration_text,
 };
 
 /// Tracks a degraded period: its worst value and its total duration.
@@ -49,6 +49,8 @@ impl DegradedPeriod {
 /// Tracks a pool's availability against the number of nodes that it has had so far.
 struct PoolAvailability {
     strategy: Strategy,
+    /// Whether the zones of the pool are updated independently.
+    has_parallel_zones: bool,
     /// Number of nodes that the strategy allows to be unavailable.
     allowed: u32,
     /// The size that the pool last reached.
@@ -60,11 +62,16 @@ struct PoolAvailability {
 }
 
 impl PoolAvailability {
-    fn new(pool: &PoolSpec, had: u32, planner: Planner) -> Self {
-        let (_, unavailable) = pool.surge_and_unavailable();
+    fn new(pool: &PoolSpec, had: u32, planner: Planner, backend: ManagedBy) -> Self {
+        let deployments = pool.deployments(backend);
+        let unavailable = deployments
+            .iter()
+            .map(|it| it.surge_and_unavailable().1.min(it.size))
+            .fold(0, u32::saturating_add);
         let may_shrink = planner == Planner::Engine && falls_back(pool);
         Self {
             strategy: pool.strategy,
+            has_parallel_zones: deployments.len() > 1,
             allowed: unavailable.max(may_shrink.into()),
             had,
             below_floor: DegradedPeriod::default(),
@@ -101,11 +108,20 @@ fn served(w: &World, planner: Planner) -> BTreeMap<String, PoolAvailability> {
         let key = cluster_pool_key(&n.cluster, &n.pool);
         *joined.entry(key).or_default() += 1;
     }
+    let backends = BTreeMap::from_iter(w.desired.clusters.iter().map(|it| (&it.id, it.managed_by)));
     let pools = w.desired.pools().map(|(id, pool)| {
         let key = cluster_pool_key(id, &pool.id);
         let reached = w.memory.pools.get(&key).and_then(|m| m.reached);
         let had = reached.max(joined.get(&key).copied()).unwrap_or(0);
-        (key, PoolAvailability::new(pool, had, planner))
+        (
+            key,
+            PoolAvailability::new(
+                pool,
+                had,
+                planner,
+                backends.get(id).copied().unwrap_or_default(),
+            ),
+        )
     });
     pools.collect()
 }
@@ -171,10 +187,10 @@ impl Figures {
         }
     }
 
-    /// Samples the state that a decision was based on.
-    pub(crate) fn observe(&mut self, w: &World, d: &Decision) {
+    /// Samples the state that a decision was based on. `parked` is the number of nodes in pools that it did not see.
+    pub(crate) fn observe(&mut self, w: &World, d: &Decision, parked: u32) {
         let now = w.now_ms;
-        let (mut held, mut available) = (0_u32, 0_u32);
+        let (mut held, mut available) = (parked, parked);
         for (id, status) in d.status.clusters.iter().chain(&d.status.pcgs) {
             // A low node count is expected during provisioning and deletion, so it is not a risk.
             let serving = status.state.is_serving();
@@ -343,6 +359,7 @@ impl Figures {
                 name: name.to_owned(),
                 peak_machines: *peak,
                 min_available: self.fewest_available.get(key).copied().unwrap_or(0),
+                replaced_because: None,
             })
         });
         plan.pools = pools.collect();
@@ -374,8 +391,13 @@ impl Figures {
                     }));
             }
         }
-        let below_floor = "repair the unavailable nodes before you apply the change";
         for (key, served) in &self.pools {
+            let below_floor = match served.has_parallel_zones {
+                true => {
+                    "repair any unavailable nodes first, and raise `size` when you add a zone, so that no other zone shrinks"
+                }
+                false => "repair the unavailable nodes before you apply the change",
+            };
             let both = [
                 (Code::BelowFloor, &served.below_floor, below_floor),
                 (
@@ -392,8 +414,9 @@ impl Figures {
                             facts! {"seconds": thin.seconds(), "available": least, "size": of};
                         let of = counted(of, "node", "nodes");
                         let pool = key.split_once('/').map_or(key.as_str(), |(_, pool)| pool);
-                        let text =
-                            format!("pool \"{pool}\" has only {least} of {of} available {lasted}");
+                        let text = match least == 0 && thin.of > 1 && served.has_parallel_zones {
+true => format!("the whole pool \"{pool}\" can be down: its zones are updated at the same time, which leaves 0 of {of} available {lasted}"),
+false => format!("pool \"{pool}\" has only {least} of {of} available {lasted}") };
                         let finding = Finding::new(code, key.clone(), text);
                         finding.hint(hint).args(args)
                     }));

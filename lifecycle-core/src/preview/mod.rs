@@ -3,6 +3,7 @@ mod alternatives;
 mod completion;
 mod figures;
 mod halt;
+mod parked_pools;
 mod request;
 mod rollout;
 mod simulate;
@@ -11,7 +12,7 @@ mod working_set;
 use serde_json::Value;
 
 use crate::model::counted;
-use crate::planner::decide::{ExplainLevel, decide_at_level};
+use crate::planner::decide::ExplainLevel;
 use crate::prelude::*;
 use crate::{
     ClusterSpec, Code, ConditionCode, Decision, Finding, ManagedBy, Millis, Plan, Planner,
@@ -148,6 +149,8 @@ struct Scope {
     warned: Vec<Finding>,
     /// Whether to use the controller model in `rollout`. Gateways are simulated with the Cluster API planner instead.
     by_controllers: bool,
+    /// The specs from which the existing nodes were created.
+    before: Vec<ClusterSpec>,
 }
 
 /// Errors that the engine reports at admission, but that Cluster API only encounters during the rollout.
@@ -248,6 +251,7 @@ impl Scope {
             refused,
             warned,
             by_controllers,
+            before,
         }
     }
 
@@ -273,7 +277,8 @@ impl Scope {
             return Plan::default();
         }
         if self.by_controllers {
-            let rollout = rollout::Rollout::new(&self.world, self.subject.as_deref(), pace);
+            let rollout =
+                rollout::Rollout::new(&self.world, &self.before, self.subject.as_deref(), pace);
             return rollout.run(self.max_steps, is_cancelled);
         }
         let mut sim = Simulation::new(self.world.clone(), pace).keeps_order();
@@ -293,13 +298,8 @@ impl Scope {
             } else {
                 ExplainLevel::Deadlines
             };
-            let mut decision = decide_at_level(
-                self.planner,
-                &sim.world,
-                working_set.omitted(),
-                explain_level,
-            );
-            figures.observe(&sim.world, &decision);
+            let mut decision = working_set.decide(&mut sim.world, explain_level);
+            figures.observe(&sim.world, &decision, working_set.parked_nodes());
             let before =
                 core::mem::replace(&mut sim.world.memory, core::mem::take(&mut decision.memory));
             let done = self.is_done(&decision);
@@ -344,12 +344,7 @@ impl Scope {
                 // Repeat the last decision with full explanations, to find out what it is waiting for.
                 sim.world.memory = before;
                 working_set.restore(&mut sim.world);
-                let decision = decide_at_level(
-                    self.planner,
-                    &sim.world,
-                    working_set.omitted(),
-                    ExplainLevel::Everything,
-                );
+                let decision = working_set.decide(&mut sim.world, ExplainLevel::Everything);
                 plan.blockers
                     .extend(halts(&decision, self.subject.as_deref()));
                 break;

@@ -4,13 +4,16 @@
 //! only the first few nodes of each such group stay in the world, and the last of them stands for the others in every
 //! count. Free machines are treated likewise, in allocation order. The decisions are those of the complete world, which
 //! `tests/it/large_pools.rs` checks.
+use super::parked_pools::{IdlePool, ParkedPools, idle_pools};
 use crate::fleet::capacity::is_free;
 use crate::fleet::returning::total_gb;
 use crate::fleet::{Cluster, Fleet, NodeView, OmittedNodes, Pool, SyntheticSpecs};
 use crate::planner::allocator::{Preference, preference};
+use crate::planner::decide::{ExplainLevel, decide_at_level};
 use crate::prelude::*;
 use crate::{
-    Action, DiagnosticCode, Erase, Machine, Millis, Node, Planner, Verb, Version, World, ms_of,
+    Action, Decision, DiagnosticCode, Erase, Machine, Millis, Node, Planner, Verb, Version, World,
+    cluster_pool_key, ms_of,
 };
 
 /// Worlds with fewer machines are simulated whole.
@@ -19,94 +22,234 @@ const MIN_MACHINES: usize = 24;
 const SLACK: u32 = 2;
 
 /// Everything that the rules can see of a machine, apart from its rank.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct MachineGroup {
     zone: String,
-    /// For each kind of pool: whether the machine fits, and its failure domain within the zone.
-    by_kind: Vec<(bool, Option<String>)>,
+    /// The kinds of pool that the machine fits.
+    fits: BTreeSet<usize>,
+    /// Its failure domains within the zone.
+    domains: BTreeSet<(usize, String)>,
 }
 
-impl MachineGroup {
-    fn new(fleet: &Fleet<'_>, machine: &Machine) -> Self {
-        let kinds = fleet.kinds.iter();
-        let by_kind =
-            kinds.map(|pool| (machine.fits(pool), pool.place(machine).1.map(str::to_owned)));
-        Self {
-            zone: machine.zone.clone(),
-            by_kind: by_kind.collect(),
+/// Numbers the kinds of pool and the groups of machines. Neither changes during a simulation.
+#[derive(Default)]
+struct Groups {
+    /// By pool key.
+    kinds: BTreeMap<String, usize>,
+    /// Indexes into `machines`, by system ID.
+    of_machine: BTreeMap<String, usize>,
+    machines: Vec<MachineGroup>,
+}
+
+impl Groups {
+    fn new(world: &World) -> Self {
+        let synthetic = SyntheticSpecs::new(world);
+        let fleet = Fleet::new(world, &synthetic, Planner::Engine);
+        let pools = fleet.clusters.iter().flat_map(|it| &it.pools);
+        let mut groups = Self {
+            kinds: pools.map(|it| (it.key.clone(), it.kind)).collect(),
+            ..Self::default()
+        };
+        let mut numbers = BTreeMap::new();
+        for machine in &world.observed.machines {
+            let kinds = || fleet.kinds.iter().enumerate();
+            let group = MachineGroup {
+                zone: machine.zone.clone(),
+                fits: kinds()
+                    .filter(|(_, pool)| machine.fits(pool))
+                    .map(|(kind, _)| kind)
+                    .collect(),
+                domains: kinds()
+                    .filter_map(|(kind, pool)| Some((kind, pool.place(machine).1?.to_owned())))
+                    .collect(),
+            };
+            let number = numbers.entry(group).or_insert_with_key(|group| {
+                groups.machines.push(group.clone());
+                groups.machines.len() - 1
+            });
+            groups.of_machine.insert(machine.system_id.clone(), *number);
         }
+        groups
     }
 }
 
-/// Everything that the rules can see of an idle node, apart from its age.
+/// Everything that the rules can see of an idle node in a pool, apart from its age.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct NodeGroup {
-    pool: String,
-    /// Number of the group's nodes that stay in the world.
-    window: usize,
+    machine: usize,
+    up_to_date: bool,
     revision: Option<String>,
     version: Option<Version>,
-    up_to_date: bool,
     /// The storage size, if it determines how long a release takes.
     erased_gb: Option<u32>,
-    machine: MachineGroup,
 }
 
-type NodesByAge = BTreeMap<(Millis, String), Box<(Node, Machine)>>;
+#[derive(Default)]
+struct IdleNodes {
+    by_age: BTreeMap<(Millis, String), Box<(Node, Machine)>>,
+    /// Number of nodes that stay in the world before the one that stands for the others.
+    window: usize,
+    /// The size of the group at the last refill.
+    total: usize,
+    /// The name of the node that stands for the others.
+    representative: Option<String>,
+}
+
 type MachinesByRank = BTreeMap<(Preference, String), Box<Machine>>;
 
-/// The idle nodes and free machines that have been taken out of a simulated world.
+/// The idle pools, idle nodes and free machines that have been taken out of a simulated world.
 #[derive(Default)]
 pub(super) struct WorkingSet {
+    planner: Planner,
     is_enabled: bool,
-    nodes: BTreeMap<NodeGroup, NodesByAge>,
-    free: BTreeMap<MachineGroup, MachinesByRank>,
+    groups: Groups,
+    /// By pool key.
+    nodes: BTreeMap<String, BTreeMap<NodeGroup, IdleNodes>>,
+    free: BTreeMap<usize, MachinesByRank>,
+    parked: ParkedPools,
     omitted: OmittedNodes,
+    /// The nodes of the latest actions. The engine's memory learns of their change only in the next decision.
+    changed: BTreeSet<String>,
     /// Drains and allocations since the last refill. `None` before the first one.
     used: Option<(u32, u32)>,
 }
 
+/// What [`WorkingSet::take_idle`] learned about the world.
+struct Survey {
+    /// The keys of the pools that have nodes, but no spec.
+    removed_pools: Vec<String>,
+    idle_pools: Vec<IdlePool>,
+    /// How many free machines of each group must return.
+    free_window: usize,
+}
+
 impl WorkingSet {
     pub(super) fn new(world: &World, planner: Planner) -> Self {
+        let is_enabled =
+            planner == Planner::Engine && world.observed.machines.len() >= MIN_MACHINES;
+        let groups = if is_enabled {
+            Groups::new(world)
+        } else {
+            Groups::default()
+        };
         Self {
-            is_enabled: planner == Planner::Engine && world.observed.machines.len() >= MIN_MACHINES,
+            planner,
+            is_enabled,
+            groups,
             ..Self::default()
         }
     }
 
-    pub(super) const fn omitted(&self) -> &OmittedNodes {
-        &self.omitted
+    pub(super) const fn parked_nodes(&self) -> u32 {
+        self.parked.nodes()
+    }
+
+    /// Returns the decision for the complete world. If an attempt reaches something omitted, it is repeated with more.
+    pub(super) fn decide(&mut self, world: &mut World, level: ExplainLevel) -> Decision {
+        loop {
+            let (decision, turns) = decide_at_level(self.planner, world, &self.omitted, level);
+            let missed = self
+                .parked
+                .missed_by(&decision, &turns, world.policy.max_pools_rolling);
+            if missed.is_empty() && !self.widen_exhausted_windows(&decision.actions) {
+                return decision;
+            }
+            if !missed.is_empty() {
+                let survey = self.take_idle(world);
+                self.parked.unpark(world, &missed);
+                self.put_back(world, &survey, |group| group.window);
+            }
+            let survey = self.take_idle(world);
+            self.put_back(world, &survey, |group| group.window);
+        }
+    }
+
+    /// Doubles the window of each group whose representative is acted on. Returns whether there is one.
+    fn widen_exhausted_windows(&mut self, actions: &[Action]) -> bool {
+        let mut is_exhausted = false;
+        for action in actions
+            .iter()
+            .filter(|it| !self.omitted.is_empty() && it.node().is_some())
+        {
+            let key = cluster_pool_key(
+                action.cluster().unwrap_or_default(),
+                action.pool().unwrap_or_default(),
+            );
+            let groups = self
+                .nodes
+                .get_mut(&key)
+                .into_iter()
+                .flat_map(BTreeMap::values_mut);
+            for group in groups.filter(|it| it.representative.as_deref() == action.node()) {
+                group.window = 2 * group.window + 1;
+                is_exhausted = true;
+            }
+        }
+        is_exhausted
     }
 
     /// Prepares the world for the next decision. Call it after executing the actions of a decision.
     pub(super) fn update(&mut self, world: &mut World, actions: &[Action]) {
+        if !self.is_enabled {
+            return;
+        }
+        self.changed = actions
+            .iter()
+            .filter_map(Action::node)
+            .map(str::to_owned)
+            .collect();
+        self.parked.record_actions(actions);
         if let Some((drains, allocations)) = &mut self.used {
             for action in actions {
                 *drains += u32::from(matches!(action.verb, Verb::Drain { .. }));
                 *allocations += u32::from(matches!(action.verb, Verb::Allocate { .. }));
             }
         }
-        if self.is_enabled
-            && self
-                .used
-                .is_none_or(|(drains, allocations)| drains.max(allocations) > SLACK)
+        if self
+            .used
+            .is_none_or(|(drains, allocations)| drains.max(allocations) > SLACK)
         {
             self.used = Some((0, 0));
-            let free_window = self.take_idle(world, actions);
-            self.put_back(world, |group| group.window, free_window);
+            let mut survey = self.take_idle(world);
+            self.parked
+                .park(world, core::mem::take(&mut survey.idle_pools));
+            // A window that was barely used shrinks again.
+            self.put_back(world, &survey, |group| {
+                let used = group.total.saturating_sub(group.by_age.len());
+                group.window.min((2 * used).max(group.window.div_ceil(2)))
+            });
         }
     }
 
     /// Makes the world complete again.
     pub(super) fn restore(&mut self, world: &mut World) {
-        self.put_back(world, |_| usize::MAX, usize::MAX);
+        self.parked.unpark(world, &self.parked.names());
+        self.omitted.clear();
+        let observed = &mut world.observed;
+        let groups = core::mem::take(&mut self.nodes)
+            .into_values()
+            .flat_map(BTreeMap::into_values);
+        for entry in groups.flat_map(|it| it.by_age.into_values()) {
+            observed.nodes.push(entry.0);
+            observed.machines.push(entry.1);
+        }
+        let free = core::mem::take(&mut self.free)
+            .into_values()
+            .flat_map(BTreeMap::into_values);
+        observed.machines.extend(free.map(|it| *it));
+        observed.sort();
     }
 
-    /// Takes all idle nodes and free machines out of the world. Returns how many free machines of each group must return.
-    fn take_idle(&mut self, world: &mut World, actions: &[Action]) -> usize {
+    /// Takes all idle nodes and free machines out of the world.
+    fn take_idle(&mut self, world: &mut World) -> Survey {
         let synthetic = SyntheticSpecs::new(world);
         let fleet = Fleet::with_omitted(world, &synthetic, Planner::Engine, &self.omitted);
-        let free_window = free_window(&fleet);
+        let mut survey = Survey {
+            removed_pools: Vec::new(),
+            idle_pools: Vec::new(),
+            free_window: free_window(&fleet),
+        };
+        let mut idle = BTreeMap::new();
         // Inconsistent input, such as a duplicate ID, must reach the rules as it is.
         if fleet.diagnostics.iter().any(|it| {
             matches!(
@@ -114,16 +257,19 @@ impl WorkingSet {
                 DiagnosticCode::DuplicateId | DiagnosticCode::MachineOwnedTwice
             )
         }) {
-            return free_window;
+            return survey;
         }
-        // The engine's memory learns of a change to a node only in the next decision.
-        let changed: BTreeSet<&str> = actions.iter().filter_map(Action::node).collect();
-        let mut idle = BTreeMap::new();
-        for cluster in fleet.clusters.iter().filter(|it| has_idle_nodes(it)) {
+        for cluster in &fleet.clusters {
             for pool in cluster.workers() {
-                let nodes = pool.nodes.iter().filter(|it| !changed.contains(it.id));
+                if cluster.spec.pool(&pool.spec.id).is_none() {
+                    survey.removed_pools.push(pool.key.clone());
+                }
+                let nodes = pool
+                    .nodes
+                    .iter()
+                    .filter(|it| has_idle_nodes(cluster) && !self.changed.contains(it.id));
                 idle.extend(nodes.filter_map(|it| {
-                    let group = group_if_idle(&fleet, cluster, pool, it)?;
+                    let group = group_if_idle(&fleet, cluster, pool, it, &self.groups)?;
                     Some((
                         it.system_id()?.to_owned(),
                         (group, cluster.id.to_owned(), it.id.to_owned()),
@@ -131,15 +277,26 @@ impl WorkingSet {
                 }));
             }
         }
-        let nodes = world.observed.nodes.iter();
-        let referenced: BTreeSet<&String> = nodes.filter_map(|it| it.system_id.as_ref()).collect();
+        survey.idle_pools = idle_pools(&fleet, &self.groups.kinds, |pool| {
+            pool.nodes
+                .iter()
+                .all(|it| it.system_id().is_some_and(|id| idle.contains_key(id)))
+        });
+        let referenced = BTreeSet::from_iter(
+            world
+                .observed
+                .nodes
+                .iter()
+                .filter_map(|it| it.system_id.as_ref()),
+        );
         let free = fleet.index.ready.iter().filter(|it| {
             is_free(&fleet, &world.memory, it)
                 && has_no_history(&fleet, it)
                 && !referenced.contains(&it.system_id)
         });
-        let free = free.map(|it| (it.system_id.clone(), MachineGroup::new(&fleet, it)));
-        let mut free: BTreeMap<String, MachineGroup> = free.collect();
+        let free = BTreeMap::from_iter(
+            free.filter_map(|it| self.groups.of_machine.get_key_value(&it.system_id)),
+        );
         drop(fleet);
 
         let observed = &mut world.observed;
@@ -148,53 +305,74 @@ impl WorkingSet {
             entry.is_some_and(|(_, cluster, id)| (cluster, id) == (&node.cluster, &node.id))
         };
         let nodes = observed.nodes.extract_if(.., is_idle);
-        let mut nodes: BTreeMap<String, Node> = nodes
-            .filter_map(|it| Some((it.system_id.clone()?, it)))
-            .collect();
+        let mut nodes =
+            BTreeMap::from_iter(nodes.filter_map(|it| Some((it.system_id.clone()?, Box::new(it)))));
         for machine in core::mem::take(&mut observed.machines) {
             let id = &machine.system_id;
             if let Some(((group, ..), node)) = idle.remove(id).zip(nodes.remove(id)) {
+                let pool = self
+                    .nodes
+                    .entry(cluster_pool_key(&node.cluster, &node.pool))
+                    .or_default();
                 let age = (node.created_ms, node.id.clone());
-                self.nodes
-                    .entry(group)
+                pool.entry(group)
                     .or_default()
-                    .insert(age, Box::new((node, machine)));
-            } else if let Some(group) = free.remove(id) {
+                    .by_age
+                    .insert(age, Box::new((*node, machine)));
+            } else if let Some(group) = free.get(id) {
                 let rank = (preference(&machine), id.clone());
                 self.free
-                    .entry(group)
+                    .entry(**group)
                     .or_default()
                     .insert(rank, Box::new(machine));
             } else {
                 observed.machines.push(machine);
             }
         }
-        free_window
+        survey
     }
 
-    /// Returns the first nodes and free machines of each group to the world.
-    fn put_back(
-        &mut self,
-        world: &mut World,
-        node_window: fn(&NodeGroup) -> usize,
-        free_window: usize,
-    ) {
+    /// Returns the first nodes and free machines of each group to the world, except those of parked pools.
+    fn put_back(&mut self, world: &mut World, survey: &Survey, window: fn(&IdleNodes) -> usize) {
+        let pools = world
+            .desired
+            .pools()
+            .map(|(cluster, pool)| cluster_pool_key(cluster, &pool.id));
+        let pools = BTreeSet::from_iter(pools.chain(survey.removed_pools.iter().cloned()));
         let observed = &mut world.observed;
         self.omitted.clear();
-        self.nodes.retain(|group, nodes| {
-            for (_, entry) in core::iter::from_fn(|| nodes.pop_first()).take(node_window(group)) {
-                observed.nodes.push(entry.0);
-                observed.machines.push(entry.1);
+        for key in &pools {
+            for group in self
+                .nodes
+                .get_mut(key)
+                .into_iter()
+                .flat_map(BTreeMap::values_mut)
+            {
+                group.window = window(group);
+                group.total = group.by_age.len();
+                for (_, entry) in
+                    core::iter::from_fn(|| group.by_age.pop_first()).take(group.window + 1)
+                {
+                    observed.nodes.push(entry.0);
+                    observed.machines.push(entry.1);
+                }
+                let last = observed.nodes.last().filter(|_| !group.by_age.is_empty());
+                group.representative = last.map(|it| it.id.clone());
+                self.omitted.extend(
+                    last.and_then(|it| Some((it.system_id.clone()?, to_u32(group.by_age.len())))),
+                );
             }
-            if let Some(last) = observed.machines.last().filter(|_| !nodes.is_empty()) {
-                self.omitted
-                    .insert(last.system_id.clone(), to_u32(nodes.len()));
+        }
+        let kinds = BTreeSet::from_iter(
+            pools
+                .iter()
+                .filter_map(|key| self.groups.kinds.get(key).copied()),
+        );
+        self.free.retain(|group, machines| {
+            if self.parked.nodes() == 0 || !self.groups.machines[*group].fits.is_disjoint(&kinds) {
+                let first = core::iter::from_fn(|| machines.pop_first()).take(survey.free_window);
+                observed.machines.extend(first.map(|(_, machine)| *machine));
             }
-            !nodes.is_empty()
-        });
-        self.free.retain(|_, machines| {
-            let first = core::iter::from_fn(|| machines.pop_first()).take(free_window);
-            observed.machines.extend(first.map(|(_, machine)| *machine));
             !machines.is_empty()
         });
         observed.sort();
@@ -221,6 +399,7 @@ fn group_if_idle(
     cluster: &Cluster<'_>,
     pool: &Pool<'_>,
     view: &NodeView<'_>,
+    groups: &Groups,
 ) -> Option<NodeGroup> {
     let (node, machine, spec) = (view.observed?, view.machine?, pool.spec);
     let is_idle = view.avail
@@ -237,15 +416,13 @@ fn group_if_idle(
         && cluster.etcd.member_of(view.id).is_none()
         && fleet.index.node_memory(cluster.id, view.id).is_none()
         && has_no_history(fleet, machine);
+    let group = *groups.of_machine.get(&machine.system_id)?;
     is_idle.then(|| NodeGroup {
-        pool: pool.key.clone(),
-        // One decision drains at most `parallel` nodes of a pool. The last node must outlast the next refill.
-        window: to_usize(pool.parallel().saturating_add(SLACK + 1)),
         revision: node.revision.clone(),
         version: node.k8s_version,
         up_to_date: view.up_to_date,
         erased_gb: (spec.erase == Erase::Secure).then(|| total_gb(machine)),
-        machine: MachineGroup::new(fleet, machine),
+        machine: group,
     })
 }
 
@@ -263,9 +440,23 @@ fn free_window(fleet: &Fleet<'_>) -> usize {
     if !fleet.clusters.iter().any(reserves) {
         missing = missing.min(fleet.index.policy.max_concurrent_deploys);
     }
+    let surge = pools()
+        .map(Pool::parallel)
+        .fold(0, u32::saturating_add)
+        .min(fleet.index.policy.max_concurrent_deploys);
+    // A node that is removed first needs a free machine, unless its own can be deployed again.
+    let needs_other_machines = |pool: &&Pool<'_>| {
+        let mut outdated = pool.nodes.iter().filter(|it| it.outdated);
+        pool.unavailable > 0
+            && outdated.any(|node| {
+                node.machine
+                    .is_none_or(|it| !it.fits(pool.spec) || !has_no_history(fleet, it))
+            })
+    };
+    let replacements = pools().filter(needs_other_machines).map(Pool::parallel);
     to_usize(
-        missing
-            .saturating_add(pools().map(Pool::parallel).fold(0, u32::saturating_add))
-            .saturating_add(SLACK),
+        replacements
+            .chain([missing, surge, SLACK])
+            .fold(0, u32::saturating_add),
     )
 }

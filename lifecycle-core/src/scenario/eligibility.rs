@@ -5,15 +5,13 @@ use core::time::Duration;
 use untrusted_text::OneLine;
 
 use super::world::{NOW_MS, gateway_world, running_record};
-use super::{RolloutOptions, invalid_argument};
-use crate::model::json_name;
+use super::{PLACEHOLDER, RolloutOptions, hide_placeholder, invalid_argument};
+use crate::model::{counted, json_name};
 use crate::prelude::*;
 use crate::{
     ClusterObs, ClusterSpec, Code, Desired, Limits, ManagedBy, Millis, PcgSpec, PoolRole, PoolSpec,
     Refusal, Request, Role, Severity, State, Strategy, World, admit, validate,
 };
-
-const CLUSTER: &str = "example";
 
 /// Whether an operation or a configuration is allowed, and why.
 #[data(Eq)]
@@ -61,7 +59,7 @@ impl Eligibility {
         result.err().map_or(allowed, |refusal| Self {
             allowed: false,
             code: Some(refusal.code),
-            reason: refusal.message,
+            reason: hide_placeholder(&refusal.message),
             hint: refusal.hint,
             retry_after_ms: refusal.retry_after_ms,
             action: None,
@@ -121,8 +119,8 @@ impl From<Duration> for ForceDeleteQuery {
 /// Fails for a state that only gateways have.
 pub fn can_delete(state: State) -> Result<Eligibility, Refusal> {
     let world = cluster_world(state, Duration::ZERO)?;
-    let deletion = admit(&Request::delete(CLUSTER, Role::ProjectAdmin), &world);
-    let action = match admit(&Request::abort(CLUSTER, Role::ProjectAdmin), &world) {
+    let deletion = admit(&Request::delete(PLACEHOLDER, Role::ProjectAdmin), &world);
+    let action = match admit(&Request::abort(PLACEHOLDER, Role::ProjectAdmin), &world) {
         Ok(_) => DeleteAction::Abort,
         Err(_) => DeleteAction::Delete,
     };
@@ -155,7 +153,7 @@ pub fn can_delete(state: State) -> Result<Eligibility, Refusal> {
 pub fn can_force_delete(query: impl Into<ForceDeleteQuery>) -> Result<Eligibility, Refusal> {
     let query = query.into();
     let world = cluster_world(query.state, query.deleting_for)?;
-    let admission = admit(&Request::force_delete(CLUSTER, query.role, ""), &world);
+    let admission = admit(&Request::force_delete(PLACEHOLDER, query.role, ""), &world);
     Ok(Eligibility::new(
         admission,
         "the waiting period is over; any remaining machines stay allocated in MAAS",
@@ -186,10 +184,14 @@ pub fn can_delete_gateway(clusters: u32) -> Result<Eligibility, Refusal> {
             .clusters
             .insert(id, running_record(ManagedBy::Palette));
     }
-    Ok(Eligibility::new(
-        admit(&Request::delete_pcg("gateway"), &world),
-        "no cluster uses the gateway",
-    ))
+    let admission = admit(&Request::delete_pcg("gateway"), &world).map_err(|refusal| Refusal {
+        message: format!(
+            "the gateway is still used by {}",
+            counted(clusters, "cluster", "clusters")
+        ),
+        ..refusal
+    });
+    Ok(Eligibility::new(admission, "no cluster uses the gateway"))
 }
 
 /// Returns whether a healthy gateway of `size` nodes can be resized to `to` nodes, given enough free machines.
@@ -280,7 +282,10 @@ fn cluster_world(state: State, duration: Duration) -> Result<World, Refusal> {
     world
         .desired
         .clusters
-        .push(ClusterSpec::new(CLUSTER).managed_by_palette());
-    world.observed.clusters.insert(CLUSTER.to_owned(), record);
+        .push(ClusterSpec::new(PLACEHOLDER).managed_by_palette());
+    world
+        .observed
+        .clusters
+        .insert(PLACEHOLDER.to_owned(), record);
     Ok(world)
 }

@@ -1,17 +1,29 @@
 //! Common questions as single calls. Each builds a world and passes it to `preview`, `admit` or `validate`.
+mod document_checks;
 pub(crate) mod eligibility;
 pub(crate) mod source;
 pub(crate) mod world;
 
-use self::source::{WorldSource, rejected_edits, specs_of_change};
+use self::document_checks::{complete_plan, intermediate_versions, rejected_edits};
+use self::source::{WorldSource, specs_of_change};
 use self::world::world_before_change;
 use crate::model::counted;
 use crate::prelude::*;
 use crate::validate::first_error;
 use crate::{
     ClusterSpec, Code, Finding, IsCancelled, Limits, MachineStatus, ManagedBy, Plan, PoolRole,
-    PoolSpec, Refusal, Strategy, World, preview_update,
+    PoolSpec, PreviewOptions, Refusal, Request, Strategy, World, preview_cancellable,
+    preview_update,
 };
+
+/// The name of the cluster in calls that take no name. It appears in keys, but not in messages.
+const PLACEHOLDER: &str = "example";
+
+fn hide_placeholder(message: &str) -> String {
+    message
+        .replace(&format!("cluster \"{PLACEHOLDER}\""), "the cluster")
+        .replace(&format!("\"{PLACEHOLDER}/"), "\"")
+}
 
 /// Describes the pool for [`plan_rollout`] and [`plan_resize`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -110,7 +122,7 @@ impl RolloutOptions {
         let pool = pool.max_parallel(self.max_parallel.unwrap_or(surge.max(unavailable)));
         let cluster = ClusterSpec {
             managed_by: self.backend,
-            ..ClusterSpec::new("example")
+            ..ClusterSpec::new(PLACEHOLDER)
         };
         match self.role {
             PoolRole::ControlPlane => cluster.control_plane(pool),
@@ -190,6 +202,8 @@ pub struct Scenario {
     target: ClusterSpec,
     notes: Vec<String>,
     blockers: Vec<Finding>,
+    before: Option<WorldSource>,
+    after: Option<WorldSource>,
 }
 
 impl Scenario {
@@ -228,6 +242,19 @@ impl Scenario {
         scenario.notes.splice(0..0, assumptions.map(str::to_owned));
         scenario.notes.extend(notes);
         scenario.blockers = rejected_edits(before, after);
+        scenario.before = Some(before.clone());
+        scenario.after = Some(after.clone());
+        Ok(scenario)
+    }
+
+    pub fn creation(document: &WorldSource, spare_machines: Option<u32>) -> Result<Self, Refusal> {
+        let target = document.to_spec();
+        reject_invalid_spec(&target, |_| "document")?;
+        let mut scenario = Self::new(&ClusterSpec::new(&target.id), target, spare_machines)?;
+        scenario.world.desired.clusters.clear();
+        scenario.world.observed.clusters.clear();
+        scenario.world.policy = document.policy();
+        scenario.after = Some(document.clone());
         Ok(scenario)
     }
 
@@ -256,6 +283,8 @@ impl Scenario {
             target,
             notes,
             blockers: Vec::new(),
+            before: None,
+            after: None,
         })
     }
 
@@ -267,9 +296,56 @@ impl Scenario {
                 ..Plan::default()
             };
         }
-        let mut plan = preview_update(&self.world, self.target.clone(), is_cancelled);
+        let mut plan = if self.world.desired.clusters.is_empty() {
+            let request = Request::create(self.target.clone());
+            let options = PreviewOptions {
+                alternatives: false,
+                ..PreviewOptions::sized_for(&self.world, Some(&request))
+            };
+            preview_cancellable(&self.world, Some(&request), &options, is_cancelled)
+        } else {
+            preview_update(&self.world, self.target.clone(), is_cancelled)
+        };
         plan.notes.extend_from_slice(&self.notes);
+        self.add_intermediate_upgrades(&mut plan, is_cancelled);
+        match &self.after {
+            Some(after) => complete_plan(&mut plan, &self.world, self.before.as_ref(), after),
+            None => {
+                for finding in plan.risks.iter_mut().chain(&mut plan.blockers) {
+                    finding.message = hide_placeholder(&finding.message);
+                }
+            }
+        }
         plan
+    }
+
+    fn add_intermediate_upgrades(&self, plan: &mut Plan, is_cancelled: IsCancelled<'_>) {
+        let documents = self.before.as_ref().zip(self.after.as_ref());
+        let count = documents.map_or(0, |(before, after)| intermediate_versions(before, after));
+        let Some(current) = self.world.desired.clusters.first().filter(|_| count > 0) else {
+            return;
+        };
+        let control_plane_only = ClusterSpec {
+            workers: current.workers.clone(),
+            ..self.target.clone()
+        };
+        let once = preview_update(&self.world, control_plane_only, is_cancelled);
+        plan.duration_p50_s = plan
+            .duration_p50_s
+            .saturating_add(count.saturating_mul(once.duration_p50_s));
+        plan.duration_p90_s = plan
+            .duration_p90_s
+            .saturating_add(count.saturating_mul(once.duration_p90_s));
+        let message = format!(
+            "control plane nodes will be replaced {} times, once for each minor version",
+            count + 1
+        );
+        let finding = Finding::new(Code::VersionSkip, "/kubernetes_version", message);
+        plan.risks.push(
+            finding
+                .hint("import an image for each minor version into MAAS")
+                .warning(),
+        );
     }
 }
 

@@ -1,8 +1,8 @@
 //! The documents and specs from which a world can be built, and the specs of a change between two of them.
 use super::invalid_argument;
 use crate::prelude::*;
-use crate::spec::{CLUSTER_FIELDS, ClusterDocument, Edit, PoolsDocument, rebuilds, ssh_key};
-use crate::{ClusterSpec, Code, Finding, ManagedBy, Policy, Refusal};
+use crate::spec::{ClusterDocument, PoolsDocument, rebuilds, ssh_key};
+use crate::{ClusterSpec, ManagedBy, Policy, Refusal};
 
 /// A description of a cluster or of machine pools. It converts from a reference to a document or to a [`ClusterSpec`].
 #[derive(Clone, Debug)]
@@ -62,7 +62,7 @@ impl WorldSource {
     }
 }
 
-fn user_data(document: &PoolsDocument) -> BTreeMap<String, String> {
+pub(super) fn user_data(document: &PoolsDocument) -> BTreeMap<String, String> {
     let pools = document.pools.iter();
     pools
         .filter_map(|pool| Some((pool.name.clone(), pool.user_data.clone()?)))
@@ -82,8 +82,8 @@ pub(super) fn specs_of_change(
         (WorldSource::Cluster(before), WorldSource::Cluster(after)) => {
             notes = align_cluster_specs((before, &mut old), (after, &mut new));
         }
-        (WorldSource::Pools(before), WorldSource::Pools(after)) => {
-            align_pools_specs((before, &mut old), (after, &mut new));
+        (WorldSource::Pools(_), WorldSource::Pools(after)) => {
+            align_pools_specs(&mut old, (after, &mut new));
         }
         (WorldSource::Spec(_), WorldSource::Spec(_)) => {}
         _ => {
@@ -101,56 +101,6 @@ pub(super) fn specs_of_change(
     Ok((old, new, notes))
 }
 
-/// Returns the errors for changes that `apply` rejects before it plans anything.
-pub(super) fn rejected_edits(before: &WorldSource, after: &WorldSource) -> Vec<Finding> {
-    match (before, after) {
-        (WorldSource::Cluster(before), WorldSource::Cluster(after))
-            if after.managed_by == ManagedBy::Palette =>
-        {
-            let [old, new] = [before, after].map(|it| serde_json::to_value(it).unwrap_or_default());
-            // A new version of the profile may bring the new Kubernetes version.
-            let follows_profile = |path| {
-                path == "/kubernetes_version" && before.cluster_profile != after.cluster_profile
-            };
-            let fields = CLUSTER_FIELDS
-                .iter()
-                .filter(|field| !follows_profile(field.path));
-            let rejected = fields.filter_map(|field| match field.edit {
-                Edit::Refused(alternative)
-                    if old.pointer(field.path)? != new.pointer(field.path)? =>
-                {
-                    let finding = Finding::new(
-                        Code::Unsupported,
-                        field.path,
-                        "this field cannot be changed on an existing cluster",
-                    );
-                    Some(finding.hint(format!(
-                        "revert the field in the document, or {alternative}"
-                    )))
-                }
-                _ => None,
-            });
-            rejected.collect()
-        }
-        (WorldSource::Pools(before), WorldSource::Pools(after)) => {
-            let pools = before
-                .pools
-                .iter()
-                .filter(|old| old.size > 0 && after.pools.iter().all(|it| it.name != old.name));
-            let missing = pools.map(|pool| {
-                let message = format!(
-                    "pool \"{}\" has machines, but is missing from the new document",
-                    pool.name
-                );
-                Finding::new(Code::Invalid, "/pools", message)
-                    .hint("to release its machines, keep the pool with `size: 0`")
-            });
-            missing.collect()
-        }
-        _ => Vec::new(),
-    }
-}
-
 fn align_cluster_specs(
     (before, old): (&ClusterDocument, &mut ClusterSpec),
     (after, new): (&ClusterDocument, &mut ClusterSpec),
@@ -162,6 +112,19 @@ fn align_cluster_specs(
         .filter(|_| after.managed_by == ManagedBy::ClusterApi)
     {
         pool.id.clone_from(&after.control_plane.name);
+    }
+    if after.managed_by == ManagedBy::ClusterApi {
+        // The driver upgrades through each minor version, and passes new CIDRs on.
+        old.network = new.network.clone();
+        for pool in old.control_plane.iter_mut().chain(&mut old.workers) {
+            pool.k8s_version = after.kubernetes_version;
+        }
+    }
+    // An autoscaled pool keeps its size within the new bounds.
+    for (pool, written) in new.workers.iter_mut().zip(&after.workers) {
+        if let Some(((min, max), current)) = written.bounds().zip(old.pool(&pool.id)) {
+            pool.size = current.size.max(min).min(max);
+        }
     }
     let rebuilds = rebuilds(before, &with_equivalent_lists_of(after, before));
     let pools = new.control_plane.iter_mut().chain(&mut new.workers);
@@ -205,17 +168,20 @@ fn with_equivalent_lists_of(after: &ClusterDocument, before: &ClusterDocument) -
     for pool in &mut after.workers {
         if let Some(old) = before.workers.iter().find(|it| it.name == pool.name) {
             keep(&mut pool.machines.tags, &old.machines.tags, str::to_owned);
+            if after.managed_by == ManagedBy::ClusterApi {
+                // Other zones add and remove MachineDeployments, and leave the remaining ones unchanged.
+                pool.machines
+                    .availability_zones
+                    .clone_from(&old.machines.availability_zones);
+            }
         }
     }
     after
 }
 
-fn align_pools_specs(
-    (before, old): (&PoolsDocument, &mut ClusterSpec),
-    (after, new): (&PoolsDocument, &mut ClusterSpec),
-) {
+fn align_pools_specs(old: &mut ClusterSpec, (after, new): (&PoolsDocument, &mut ClusterSpec)) {
     let equivalent = after.revisions(&user_data(after));
-    for (current, was) in old.workers.iter_mut().zip(&before.pools) {
+    for current in &mut old.workers {
         let mut pools = new.workers.iter_mut().zip(&after.pools);
         let Some((pool, written)) = pools.find(|(pool, _)| pool.id == current.id) else {
             continue;
@@ -223,7 +189,7 @@ fn align_pools_specs(
         if let Some(revision) = equivalent.get(&current.revision) {
             current.revision.clone_from(revision);
         }
-        if was.same_machine && written.same_machine && current.size >= pool.size {
+        if written.same_machine && current.size >= pool.size {
             pool.reservation = Some(format!("pool \"{}\"", pool.id));
             current.reservation.clone_from(&pool.reservation);
         }

@@ -71,7 +71,16 @@ pub(super) fn world_before_change(
 ) -> World {
     let mut world = World::new(NOW_MS);
     let hardware = Hardware(current.pools().chain(target.pools()).collect());
-    add_nodes(&mut world, current, &hardware);
+    let mut placed = current.clone();
+    // The manifests give the remainder of a pool to the zones that come first alphabetically.
+    for pool in placed
+        .workers
+        .iter_mut()
+        .filter(|it| it.has_deployment_per_zone(current.managed_by))
+    {
+        pool.azs.sort();
+    }
+    add_nodes(&mut world, &placed, &hardware);
     world.desired.clusters.push(current.clone());
     for id in BTreeSet::from_iter(current.pcg_id.iter().chain(&target.pcg_id)) {
         let gateway = PcgSpec::new(id, PoolSpec::control_plane("gateway", 1));
@@ -87,10 +96,17 @@ pub(super) fn world_before_change(
         };
         world.observed.pcgs.insert(id.clone(), status);
     }
-    let needed = needed_machines(current, target, &hardware);
+    let needed = needed_machines(&split_by_zone(current), &split_by_zone(target), &hardware);
     let count = spare_machines.map_or(needed.len(), to_usize);
     let pools = (0..count).flat_map(|index| target.pools().map(move |pool| (pool, index + 1)));
-    let others = pools.map(|(pool, index)| hardware.machine(pool, index));
+    let others = pools.map(|(pool, index)| {
+        let mut machine = hardware.machine(pool, index);
+        // A `same_machine` pool reserves only its members.
+        machine
+            .reservation
+            .take_if(|_| target.control_plane.is_none());
+        machine
+    });
     let spares = needed.into_iter().chain(others).take(count);
     let machines = &mut world.observed.machines;
     machines.extend(
@@ -153,6 +169,26 @@ fn named(machine: Machine, prefix: &str, number: usize) -> Machine {
     }
 }
 
+/// Makes each zone's MachineDeployment a pool of its own.
+fn split_by_zone(cluster: &ClusterSpec) -> ClusterSpec {
+    let mut workers = Vec::from_iter(
+        cluster
+            .workers
+            .iter()
+            .flat_map(|it| it.deployments(cluster.managed_by)),
+    );
+    for pool in workers
+        .iter_mut()
+        .filter(|it| it.has_deployment_per_zone(cluster.managed_by))
+    {
+        pool.id = format!("{}/{}", pool.id, pool.azs[0]);
+    }
+    ClusterSpec {
+        workers,
+        ..cluster.clone()
+    }
+}
+
 /// Returns the free machines that a change needs: those that pools keep, then those for the extra nodes of rollouts.
 fn needed_machines(
     current: &ClusterSpec,
@@ -173,8 +209,13 @@ fn needed_machines(
         }
         kept.extend((usable..to_usize(pool.size)).map(|index| hardware.machine(pool, index)));
         if is_rolled {
-            // Pools can take turns with the same spare machine.
-            let shared = surge.iter().filter(|machine| machine.fits(pool)).count();
+            // Pools can take turns with the same spare machine. MachineDeployments are updated at the same time.
+            let is_parallel = target.managed_by.follows_cluster_api()
+                && (target.workers.len() > 1 || !pool.azs.is_empty());
+            let shared = surge
+                .iter()
+                .filter(|machine| !is_parallel && machine.fits(pool))
+                .count();
             let extra = to_usize(pool.surge_and_unavailable().0.min(pool.size));
             surge.extend((shared..extra).map(|index| hardware.machine(pool, index)));
         }

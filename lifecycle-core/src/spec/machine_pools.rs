@@ -449,7 +449,7 @@ impl MachinePool {
     }
 
     /// Returns the equivalent names of the image, with and without the operating system prefix.
-    fn image_names(&self) -> Vec<String> {
+    pub(super) fn image_names(&self) -> Vec<String> {
         let image = &self.image;
         let others = match image.split_once('/') {
             Some((_, release)) => vec![release.to_owned()],
@@ -461,7 +461,7 @@ impl MachinePool {
     }
 
     /// Returns every equivalent revision, paired with the current revision.
-    fn revisions(&self, user_data: Option<&String>) -> Vec<(Rev, Rev)> {
+    pub(super) fn revisions(&self, user_data: Option<&String>) -> Vec<(Rev, Rev)> {
         let today = self.revision(user_data);
         let mut texts: Vec<Option<String>> = vec![user_data.map(|text| super::user_data(text))];
         let spellings = user_data.map_or_else(Vec::new, |text| spellings(text));

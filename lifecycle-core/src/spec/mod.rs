@@ -26,6 +26,8 @@
 //! ([`SecretSource`]).
 
 mod access;
+#[doc(hidden)]
+pub mod change_rules;
 mod cluster;
 mod features;
 mod fields;
@@ -60,6 +62,7 @@ pub use normalize::{is_synchronised, pack_values, ssh_key, user_data, worker_pac
 pub use pack_overrides::{PackOverride, Patch};
 #[doc(hidden)]
 pub use partial_validation::validate_parsable_fields;
+pub(crate) use plan::subnet_name;
 pub use plan::{document_path, subnet_id};
 pub use pool::{
     Arch, ControlPlaneDocument, MachineRequirements, VIRTUAL_DISK_GB, WorkerPoolDocument,

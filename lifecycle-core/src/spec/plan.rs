@@ -111,6 +111,17 @@ pub fn subnet_id(cidr: &IpNet) -> Id {
         .collect()
 }
 
+/// Returns the CIDR from which [`subnet_id`] made this ID, or else the ID.
+pub(crate) fn subnet_name(id: &str) -> String {
+    let (address, length) = id.rsplit_once('-').unwrap_or_default();
+    let mut cidrs = [".", ":"]
+        .into_iter()
+        .map(|separator| format!("{}/{length}", address.replace('-', separator)));
+    cidrs
+        .find(|it| it.parse::<IpNet>().is_ok())
+        .unwrap_or_else(|| id.to_owned())
+}
+
 /// Converts a JSON pointer into [`Desired`](crate::Desired) to the matching pointer into the document.
 ///
 /// For example, `/clusters/0/workers/1/azs` becomes `/workers/1/machines/availability_zones`. A pointer that does not

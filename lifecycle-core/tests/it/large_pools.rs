@@ -37,7 +37,7 @@ prop_compose! {
         to in prop::option::of(sizes),
         revision in prop::sample::select(&["r1", "r2", "r2"][..]),
         strategy in prop::sample::select(&[Strategy::ExpandFirst, Strategy::ContractFirst][..]),
-        max_parallel in 1..4_u32,
+        max_parallel in prop::sample::select(&[1_u32, 1, 2, 3, 12][..]),
         zones in 0..4_usize,
     ) -> (PoolSpec, PoolSpec) {
         let pool = PoolSpec::worker(name, size).revision("r1").strategy(strategy).max_parallel(max_parallel);
@@ -52,13 +52,23 @@ proptest! {
     #[test]
     fn preview_has_the_steps_of_the_complete_world(
         large in pool_change("large", 24..50),
-        small in pool_change("small", 0..12),
-        spare_machines in 0..50_u32,
+        small in prop::collection::vec(pool_change("small", 0..9), 1..6),
+        max_pools_rolling in 1..3_u32,
+        max_concurrent_deploys in prop::sample::select(&[2_u32, 10][..]),
+        is_ordered: bool,
+        spare_machines in prop_oneof![0..4_u32, 0..50_u32],
         locked in prop::option::of(0..24_usize),
     ) {
-        let cluster = ClusterSpec::new("lab").worker(large.0).worker(small.0);
+        let (mut before, mut after): (Vec<_>, Vec<_>) = small.into_iter().chain([large]).unzip();
+        for (index, pool) in before.iter_mut().enumerate().chain(after.iter_mut().enumerate()) {
+            pool.id = format!("p{}-{}", index * 3 % 7, pool.id);
+        }
+        let update_order = Vec::from_iter(is_ordered.then(|| after[1].id.clone()));
+        let cluster = ClusterSpec { workers: before, update_order, ..ClusterSpec::new("lab") };
         let mut world = running_world(&cluster).spare_machines(spare_machines).build().unwrap();
-        world.desired.clusters[0].workers = vec![large.1, small.1];
+        world.desired.clusters[0].workers = after;
+        world.policy.max_pools_rolling = max_pools_rolling;
+        world.policy.max_concurrent_deploys = max_concurrent_deploys;
         if let Some(index) = locked {
             world.observed.machines[index].locked = true;
         }

@@ -35,6 +35,7 @@ mod update_order;
 mod validate;
 mod validation_hints;
 mod waiting;
+mod zones;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -147,7 +147,10 @@ fn codes_are_unique_and_have_a_meaning() {
     assert_eq!(texts.len(), Code::ALL.len());
     for code in Code::ALL {
         assert!(
-            code.as_str().starts_with("E_") || code.as_str().starts_with("W_"),
+            // The driver released this code without a prefix.
+            *code == Code::TooManyLost
+                || code.as_str().starts_with("E_")
+                || code.as_str().starts_with("W_"),
             "{code}"
         );
         assert!(code.meaning().ends_with('.'), "{code}");

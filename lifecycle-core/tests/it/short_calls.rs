@@ -145,3 +145,27 @@ fn errors_name_the_argument() {
         assert!(message.starts_with(&format!("`{argument}` ")), "{message}");
     }
 }
+
+#[test]
+fn printed_plan_folds_repeated_steps_and_shows_no_placeholder_cluster() {
+    for backend in [ManagedBy::Engine, ManagedBy::Palette] {
+        for (role, size) in [
+            (lifecycle_core::PoolRole::Worker, 100),
+            (lifecycle_core::PoolRole::ControlPlane, 3),
+        ] {
+            let options = RolloutOptions::new()
+                .backend(backend)
+                .role(role)
+                .strategy(Strategy::ContractFirst);
+            let text = plan_rollout(size, &options).unwrap().to_string();
+            assert!(
+                text.lines().count() < 45 && !text.contains("example"),
+                "{text}"
+            );
+        }
+    }
+    assert_eq!(
+        can_delete_gateway(2).unwrap().reason,
+        "the gateway is still used by 2 clusters"
+    );
+}

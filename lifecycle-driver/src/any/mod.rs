@@ -1,6 +1,7 @@
 //! [`AnyDriver`]: one interface over the three drivers. Only this module selects the driver for a kind of document.
 
 mod document;
+mod document_diff;
 #[doc(hidden)]
 pub mod offline_preview;
 mod planned_profiles;

@@ -1,22 +1,23 @@
 //! Plans the change between two documents without any server.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use call_definitions::data;
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{
-    IsCancelled, ManagedBy, Plan, Scenario, Severity, WorldSource, cluster_pool_key,
+    Code, Finding, IsCancelled, ManagedBy, Plan, Refusal, Scenario, Severity, WorldSource,
+    cluster_pool_key,
 };
 use sdk_transport::Error;
-use serde_json::{Value, json};
 
 use super::document::{AnyDocument, Described};
+use super::document_diff::diff_documents;
 use crate::Problem;
-use crate::plan::diff::{FieldDiff, diff_fields, unescape_pointer};
+use crate::cluster_api::plan::manifest_errors;
 use crate::plan::render::{
     LineKind, PlanView, PoolTurnover, describe_actions, display_as_plan, timed_steps,
 };
-use crate::plan::run_cancellable;
+use crate::plan::{format_count, run_cancellable};
 use crate::problem::{bad_argument_to_error, plan_blocking_problems};
 
 /// The result of `palette-maas plan --from`.
@@ -29,6 +30,13 @@ pub struct OfflinePreview {
     /// The changed fields, each with a description of the change.
     pub changes: BTreeMap<String, String>,
     pub blockers: Vec<Problem>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<Problem>,
+    #[serde(default)]
+    pub is_new: bool,
+    /// Whether only the earlier version has the document.
+    #[serde(default)]
+    pub is_removed: bool,
     pub plan: Plan,
 }
 
@@ -52,81 +60,137 @@ pub(crate) fn to_world_source(document: &AnyDocument) -> Result<WorldSource, Err
     }
 }
 
+/// Plans the change from `before` to `after`, and adds the checks that need files or manifests.
+pub(crate) fn plan_documents(
+    before: Option<&AnyDocument>,
+    after: &AnyDocument,
+    spare_machines: Option<u32>,
+    is_cancelled: IsCancelled<'_>,
+) -> Result<Result<Plan, Refusal>, Error> {
+    let new = to_world_source(after)?;
+    let scenario = match before {
+        Some(before) => Scenario::change(&to_world_source(before)?, &new, spare_machines),
+        None => Scenario::creation(&new, spare_machines),
+    };
+    Ok(scenario.map(|scenario| {
+        let mut plan = scenario.plan(is_cancelled);
+        if let WorldSource::Cluster(cluster) = &new
+            && cluster.managed_by == ManagedBy::ClusterApi
+        {
+            plan.blockers.extend(manifest_errors(cluster));
+            plan.feasible &= plan.blockers.is_empty();
+        }
+        plan.risks.extend(
+            before
+                .into_iter()
+                .flat_map(|before| shared_user_data_warnings(before, after)),
+        );
+        plan
+    }))
+}
+
+fn shared_user_data_warnings(before: &AnyDocument, after: &AnyDocument) -> Vec<Finding> {
+    let (Ok(before), Ok(after)) = (before.pools(), after.pools()) else {
+        return Vec::new();
+    };
+    let earlier = BTreeMap::from_iter(
+        before
+            .document
+            .pools
+            .iter()
+            .map(|it| (&it.name, before.user_data_path(it))),
+    );
+    let mut reported = BTreeSet::new();
+    let warnings = after.document.pools.iter().enumerate().filter_map(|(index, pool)| {
+let path = after.user_data_path(pool)?;
+let is_shared = *earlier.get(&pool.name)?.as_ref()? == path && reported.insert(path);
+let message = format!("both versions read the user data file {}, so an edit of it cannot be seen", pool.user_data.as_ref()?.trim());
+let hint = "such an edit replaces machines; to see it, check out the earlier version in its own folder with `git worktree add`";
+is_shared.then(|| Finding::new(Code::LeftOut, format!("/pools/{index}/user_data"), message).hint(hint))
+});
+    warnings.collect()
+}
+
 impl OfflinePreview {
     /// Plans on another thread, which stops when the future is dropped.
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) unless both are versions of one document.
     pub async fn compute(
-        before: AnyDocument,
+        before: impl Into<Option<AnyDocument>>,
         after: AnyDocument,
         spare_machines: Option<u32>,
     ) -> Result<Self, Error> {
+        let before = before.into();
         run_cancellable(move |is_cancelled| {
-            Self::new(&before, &after, spare_machines, is_cancelled)
+            Self::new(before.as_ref(), &after, spare_machines, is_cancelled)
         })
         .await?
     }
 
-    fn new(
-        before: &AnyDocument,
-        after: &AnyDocument,
-        spare_machines: Option<u32>,
-        is_cancelled: IsCancelled<'_>,
-    ) -> Result<Self, Error> {
-        if after.is_profile() {
-            return Self::of_profile(before, after);
-        }
-        let (old, new) = (to_world_source(before)?, to_world_source(after)?);
-        let mut plan = Scenario::change(&old, &new, spare_machines)
-            .map_err(bad_argument_to_error)?
-            .plan(is_cancelled);
-        if let WorldSource::Pools(document) = &new {
-            point_to_pool_fields(&mut plan, document);
-        }
-        let diffs = diff_fields(&comparable_fields(&old), &comparable_fields(&new));
-        let blockers = plan_blocking_problems(&plan).into_iter();
-        Ok(Self {
-            name: after.name().to_owned(),
-            managed_by: after.managed_by(),
-            feasible: plan.feasible,
-            changes: diffs
-                .iter()
-                .filter_map(|diff| describe_field(diff, &diffs))
-                .collect(),
-            blockers: blockers
-                .map(|it| it.with_position(&after.positions))
-                .collect(),
-            plan,
-        })
-    }
-
-    fn of_profile(before: &AnyDocument, after: &AnyDocument) -> Result<Self, Error> {
-        let fields = |it: &AnyDocument| {
-            it.profile()?
-                .with_inline_manifests()
-                .map(|it| key_by_name(json!(it)))
-        };
-        let diffs = diff_fields(&fields(before)?, &fields(after)?);
-        Ok(Self {
-            name: after.name().to_owned(),
-            managed_by: ManagedBy::Palette,
+    fn unchanged(document: &AnyDocument) -> Self {
+        Self {
+            name: document.name().to_owned(),
+            managed_by: document.managed_by(),
             feasible: true,
-            changes: diffs
-                .iter()
-                .filter_map(|diff| describe_field(diff, &diffs))
-                .collect(),
+            changes: BTreeMap::new(),
             blockers: Vec::new(),
+            warnings: Vec::new(),
+            is_new: false,
+            is_removed: false,
             plan: Plan {
                 feasible: true,
                 ..Plan::default()
             },
-        })
+        }
+    }
+
+    #[must_use]
+    pub fn removed(document: &AnyDocument) -> Self {
+        Self {
+            is_removed: true,
+            ..Self::unchanged(document)
+        }
+    }
+
+    fn new(
+        before: Option<&AnyDocument>,
+        after: &AnyDocument,
+        spare_machines: Option<u32>,
+        is_cancelled: IsCancelled<'_>,
+    ) -> Result<Self, Error> {
+        let mut preview = Self {
+            is_new: before.is_none(),
+            ..Self::unchanged(after)
+        };
+        if let Some(before) = before {
+            (preview.changes, preview.warnings) = diff_documents(before, after)?;
+        }
+        match &after.described {
+            Described::Profile(_) => {}
+            Described::Gateway(_) if !preview.has_work() => {}
+            Described::Gateway(_) => preview.plan.notes.push(
+                "Only a plan against Palette shows the effect on a gateway's nodes.".to_owned(),
+            ),
+            _ => {
+                preview.plan = plan_documents(before, after, spare_machines, is_cancelled)?
+                    .map_err(bad_argument_to_error)?;
+            }
+        }
+        if let Ok(file) = after.pools() {
+            point_to_pool_fields(&mut preview.plan, &file.document);
+        }
+        preview.feasible = preview.plan.feasible;
+        preview.blockers = plan_blocking_problems(&preview.plan)
+            .into_iter()
+            .map(|it| it.with_position(&after.positions))
+            .collect();
+        Ok(preview)
     }
 
     #[must_use]
     pub fn has_work(&self) -> bool {
-        !self.changes.is_empty() || !self.plan.steps.is_empty()
+        self.is_new || self.is_removed || !self.changes.is_empty() || !self.plan.steps.is_empty()
     }
 
     #[must_use]
@@ -137,6 +201,9 @@ impl OfflinePreview {
             view.kind = "Machine pools";
         }
         view.endpoints.push("offline".to_owned());
+        if self.is_new {
+            view.add_row(LineKind::Add, "document".to_owned(), "added".to_owned());
+        }
         for (field, change) in &self.changes {
             view.add_row(LineKind::Update, field.clone(), change.clone());
         }
@@ -149,11 +216,21 @@ impl OfflinePreview {
         }
         if !self.has_work() {
             "no changes".clone_into(&mut view.summary);
+        } else if self.is_removed {
+            view.add_row(
+                LineKind::Remove,
+                "document".to_owned(),
+                "removed".to_owned(),
+            );
+            "the document is removed, but its resources stay until you run `delete`"
+                .clone_into(&mut view.summary);
+        } else if self.plan.pools.is_empty() {
+            view.summary = format_count(view.rows.len(), "change");
         }
         view.is_serial &= self.managed_by != ManagedBy::Palette;
         view.notes.clone_from(&self.plan.notes);
         view.steps = timed_steps(&self.plan, &describe_actions(&self.plan, &BTreeMap::new()));
-        view.with_problems(&self.blockers, &[], &self.plan)
+        view.with_problems(&self.blockers, &self.warnings, &self.plan)
     }
 }
 
@@ -172,87 +249,4 @@ fn point_to_pool_fields(plan: &mut Plan, document: &PoolsDocument) {
             finding.path = format!("/pools/{index}");
         }
     }
-}
-
-/// Returns a document's fields with pools and profiles keyed by name, so that their order is not a difference.
-fn comparable_fields(source: &WorldSource) -> Value {
-    key_by_name(match source {
-        WorldSource::Cluster(document) => json!(document),
-        WorldSource::Pools(document) => json!(document),
-        _ => Value::Null,
-    })
-}
-
-/// Replaces each value of a patch with its JSON text, because a diff takes `false` and `null` for a missing value.
-fn encode_patches(value: &mut Value, is_in_patch: bool) {
-    match value {
-        Value::Object(fields) => fields.iter_mut().for_each(|(key, it)| {
-            encode_patches(it, is_in_patch || key == "patch" && it.is_object());
-        }),
-        value if is_in_patch => *value = value.to_string().into(),
-        Value::Array(items) => items.iter_mut().for_each(|it| encode_patches(it, false)),
-        _ => {}
-    }
-}
-
-fn describe_patch_diff(diff: &FieldDiff) -> Option<String> {
-    let (_, path) = diff.path.split_once("/packs/")?.1.split_once("/patch/")?;
-    let keys = Vec::from_iter(path.split('/').map(unescape_pointer));
-    let [old, new] = [&diff.current, &diff.desired].map(|value| match value {
-        Value::Null => "(not set)".to_owned(),
-        Value::String(text) => {
-            pack_values::display_patch_value(&keys, &serde_json::from_str(text).unwrap_or_default())
-        }
-        _ => "(a map)".to_owned(),
-    });
-    Some(format!("{old} → {new}"))
-}
-
-fn key_by_name(mut fields: Value) -> Value {
-    encode_patches(&mut fields, false);
-    for key in ["pools", "workers", "addon_profiles", "packs", "variables"] {
-        if let Some(Value::Array(items)) = fields.get(key) {
-            let named = items
-                .iter()
-                .filter_map(|it| Some((it["name"].as_str()?.to_owned(), it.clone())));
-            fields[key] = Value::Object(named.collect());
-        }
-    }
-    fields
-}
-
-/// Describes a changed field. An entry that is added or removed is described once, by its name.
-fn describe_field(diff: &FieldDiff, all: &[FieldDiff]) -> Option<(String, String)> {
-    let is_added_or_removed = |it: &&FieldDiff| it.current.is_null() || it.desired.is_null();
-    let entries = all
-        .iter()
-        .filter(is_added_or_removed)
-        .filter_map(|it| it.path.strip_suffix("name"));
-    let mut entries = entries.filter(|it| it.ends_with('/') && it.matches('/').count() == 3);
-    if let Some(entry) =
-        entries.find(|entry| diff.path.starts_with(entry) && !entry.starts_with("/control_plane"))
-    {
-        let change = if diff.current.is_null() {
-            "added"
-        } else {
-            "removed"
-        };
-        return (diff.path[entry.len()..] == *"name")
-            .then(|| (entry.trim_matches('/').to_owned(), change.to_owned()));
-    }
-    if let Some(change) = describe_patch_diff(diff) {
-        return Some((diff.name(), change));
-    }
-    let may_be_secret = diff
-        .path
-        .split('/')
-        .any(|it| ["user_data", "values", "variables", "addons", "manifests"].contains(&it));
-    Some((
-        diff.name(),
-        if may_be_secret {
-            "changed".to_owned()
-        } else {
-            diff.describe_change()
-        },
-    ))
 }

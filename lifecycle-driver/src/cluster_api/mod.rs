@@ -11,7 +11,7 @@ mod machine_claims;
 mod machine_maintenance;
 mod object;
 mod observe;
-mod plan;
+pub(crate) mod plan;
 mod preflight;
 mod preview;
 mod reconciler;

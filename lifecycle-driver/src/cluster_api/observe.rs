@@ -226,6 +226,33 @@ impl Snapshot {
         names.any(|name| owners.contains(name))
     }
 
+    /// Gives the control plane its new pool name. That is only a label, whose change replaces no machine.
+    pub(super) fn rename_control_plane(&mut self, name: &str) {
+        let Some(old) = self
+            .control_plane
+            .as_ref()
+            .map(|it| pool_name(it).to_owned())
+            .filter(|it| it != name)
+        else {
+            return;
+        };
+        for object in self
+            .control_plane
+            .iter_mut()
+            .chain(&mut self.machines)
+            .filter(|it| pool_name(it) == old)
+        {
+            object.0["metadata"]["labels"][POOL_LABEL] = name.into();
+        }
+    }
+
+    /// Returns the zone of a worker's MachineDeployment, which is empty if that has none.
+    pub(super) fn deployment_zone(&self, uid: &str) -> Option<&str> {
+        let name = self.machine(uid)?.label(DEPLOYMENT_LABEL)?;
+        let deployment = self.deployments.iter().find(|it| it.name() == name)?;
+        Some(deployment.str_at("/spec/template/spec/failureDomain"))
+    }
+
     pub(super) fn has_maas_machine(&self, uid: &str) -> bool {
         let maas_machine = self.machine(uid).and_then(|it| self.maas_machine(it));
         maas_machine.is_some_and(|it| !it.str_at("/spec/systemID").is_empty())

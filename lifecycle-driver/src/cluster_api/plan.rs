@@ -6,7 +6,7 @@ use cluster_api::{Options, Refused, manifests};
 use futures_util::future::{join_all, try_join_all};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::{Code, Version};
+use lifecycle_core::{Code, Finding, Severity, Version};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
@@ -58,6 +58,21 @@ fn render_objects(
     Ok((objects.collect(), warnings.collect()))
 }
 
+/// Returns the reasons why a document has no manifests. The addons are not checked.
+pub(crate) fn manifest_errors(document: &ClusterDocument) -> Vec<Finding> {
+    let document = ClusterDocument {
+        addons: Vec::new(),
+        ..document.clone()
+    };
+    let findings = render_objects(&document, "default", &[])
+        .err()
+        .into_iter()
+        .flat_map(|it| it.findings);
+    findings
+        .filter(|it| it.severity == Severity::Error)
+        .collect()
+}
+
 /// Returns the changes that a document requires, with all known blockers. Makes no writes. Fails with `Refused` if the
 /// document is invalid.
 pub(super) async fn plan_changes(
@@ -76,12 +91,14 @@ pub(super) async fn plan_changes(
         preflight::check(&ctx.maas, &document, positions),
         list_images(&ctx.maas),
     );
-    let (observed, images) = (observed?, images?);
+    let mut observed = observed?;
+    let images = images?;
     let images: Vec<String> = images.into_iter().map(|image| image.name).collect();
     if observed.state() == ClusterState::Deleting {
         return Err(crate::deletion::cluster_deleting_error(name));
     }
     let earlier = fetch_pools_and_templates(ctx, &observed).await?;
+    observed.rename_control_plane(&document.control_plane.name);
     let (objects, _) = render_objects(&document, &ctx.namespace, &earlier).map_err(refused)?;
     let (mut blockers, more): (Vec<Problem>, Vec<Problem>) =
         maas_preflight_problems(&preflight, observed.cluster.is_none())

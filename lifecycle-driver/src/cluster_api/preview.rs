@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{ClusterSpec, Plan, PoolSpec, PreviewOptions, Request, preview};
+use lifecycle_core::{ClusterSpec, ManagedBy, Plan, PoolSpec, PreviewOptions, Request, preview};
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
+use super::object::Object;
 use super::observe::{ClusterState, Snapshot, pool_name};
 use super::plan::plan_changes;
 use super::preflight;
@@ -90,6 +91,21 @@ pub(super) async fn simulate_rollout(
     let mut target = document.plan();
     // No Palette gateway is involved.
     target.pcg_id = None;
+    target.managed_by = ManagedBy::ClusterApi;
+    for (pool, written) in target.workers.iter_mut().zip(&document.workers) {
+        // An autoscaled pool keeps its size within the new bounds.
+        let deployments = staged
+            .observed
+            .deployments
+            .iter()
+            .filter(|it| pool_name(it) == pool.id);
+        let current = deployments
+            .map(Object::desired_replicas)
+            .reduce(u32::saturating_add);
+        if let Some(((min, max), current)) = written.bounds().zip(current) {
+            pool.size = current.max(min).min(max);
+        }
+    }
     // Preflight has verified that these resource pools exist.
     let pools = target.pools().map(|pool| pool.resource_pool.clone());
     let pools: Vec<String> = pools.collect();
@@ -114,9 +130,20 @@ pub(super) async fn simulate_rollout(
     };
     let mut world = parts.into_planner_state(ctx.now_ms(), &ctx.policy);
     let outdated = observed.outdated_nodes();
-    let nodes = world.observed.nodes.iter_mut();
-    for node in nodes.filter(|node| outdated.contains(&node.id)) {
-        node.revision = Some("outdated".to_owned());
+    let by_name = BTreeMap::from_iter(look.nodes.iter().map(|it| (&it.name, it)));
+    for node in &mut world.observed.nodes {
+        if let Some(seen) = by_name.get(&node.id)
+            && let Some(zone) = observed.deployment_zone(&seen.uid)
+        {
+            node.zone = Some(zone.to_owned());
+            // A change can replace only some zones of a pool.
+            if !staged.replaces_node(seen) {
+                node.revision = target.pool(&node.pool).map(|it| it.revision.clone());
+            }
+        }
+        if outdated.contains(&node.id) {
+            node.revision = Some("outdated".to_owned());
+        }
     }
     let planned = |request| {
         preview(
@@ -156,6 +183,16 @@ fn observed_cluster_spec(
     let is_replaced = |pool: &str| replaced.contains(pool);
     derive_current_cluster_spec(target, workers.collect(), is_replaced, |pool| {
         pool.size = sizes.get(&*pool.id).copied().unwrap_or(0);
+        let deployments = observed
+            .deployments
+            .iter()
+            .filter(|it| pool_name(it) == pool.id);
+        let zones = Vec::from_iter(
+            deployments.map(|it| it.str_at("/spec/template/spec/failureDomain").to_owned()),
+        );
+        if !zones.is_empty() && zones.iter().all(|it| !it.is_empty()) {
+            pool.azs = zones;
+        }
     })
 }
 

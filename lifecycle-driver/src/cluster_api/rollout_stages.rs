@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_api::kubernetes_of_image;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{Code, Version};
+use lifecycle_core::spec::change_rules::check_cluster_api_version;
+use lifecycle_core::{Code, PoolRole, Version, zone_sizes};
 
 use super::object::{Object, is_worker_pool};
 use super::observe::{DEPLOYMENT_LABEL, Snapshot, pool_name};
@@ -103,7 +104,19 @@ impl StagedChanges {
         let plan = document.plan();
         for pool in plan.pools() {
             let of_pool = nodes.iter().filter(|node| node.pool == pool.id);
-            needed.add_pool(&pool.id, of_pool, is_replaced, pool.size);
+            if pool.role == PoolRole::ControlPlane || pool.azs.is_empty() {
+                needed.add_pool(&pool.id, of_pool, is_replaced, pool.size);
+                continue;
+            }
+            // Each zone is scaled on its own, so one can lose a node while another gains one.
+            let zone_of = |node: &NodeSeen| self.observed.deployment_zone(&node.uid);
+            for (zone, size) in pool.azs.iter().zip(zone_sizes(pool.size, &pool.azs)) {
+                let of_zone = of_pool.clone().filter(|node| zone_of(node) == Some(zone));
+                needed.add_pool(&pool.id, of_zone, is_replaced, size);
+            }
+            needed.add_removed_nodes(
+                of_pool.filter(|node| pool.azs.iter().all(|zone| zone_of(node) != Some(zone))),
+            );
         }
         needed.add_removed_nodes(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
         needed.sort_and_compute_id()
@@ -234,11 +247,8 @@ pub(super) fn minor_upgrade_steps(
     let (Some(now), Some(wanted)) = (now, document.kubernetes_version) else {
         return Ok(last());
     };
-    if wanted < now && wanted.minor < now.minor {
-        let message = format!("cannot downgrade Kubernetes from {now} to {wanted}");
-        let problem = Problem::new(Code::Downgrade, "/kubernetes_version", message);
-        let problem = problem.hint("create a new cluster with the older version");
-        return Err(Box::new(problem));
+    if let Some(downgrade) = check_cluster_api_version(now, wanted) {
+        return Err(Box::new(downgrade.into()));
     }
     let mut steps = Vec::new();
     for minor in now.minor + 1..wanted.minor {

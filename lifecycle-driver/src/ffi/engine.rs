@@ -14,8 +14,9 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 use super::documents::{DocumentArg, to_json};
+use crate::any::AnyDocument;
 use crate::any::DocumentKind;
-use crate::any::offline_preview::to_world_source;
+use crate::any::offline_preview::{plan_documents, to_world_source};
 use crate::problem::bad_argument_to_error;
 
 /// Calls `plan_rollout`, `can_delete` or another of the engine's short calls, and returns its result as JSON.
@@ -41,15 +42,23 @@ pub fn call_engine(
             args.required("to")?,
             &args.rollout_options()?,
         )),
-        "plan_change" => plan(Scenario::change(
-            &args.document("before")?,
-            &args.document("after")?,
-            args.optional("spare_machines")?,
-        )),
+        "plan_change" => {
+            let spare_machines = args.optional("spare_machines")?;
+            match (args.document("before")?, args.document("after")?) {
+                (Source::Document(before), Source::Document(after)) => args.respond(
+                    plan_documents(Some(&before), &after, spare_machines, is_cancelled)?,
+                ),
+                (before, after) => plan(Scenario::change(
+                    &before.into_world_source()?,
+                    &after.into_world_source()?,
+                    spare_machines,
+                )),
+            }
+        }
         "running_world" => {
             let spare_machines = args.optional("spare_machines")?.unwrap_or(0);
             args.respond(
-                running_world(args.document("document")?)
+                running_world(args.document("document")?.into_world_source()?)
                     .spare_machines(spare_machines)
                     .build(),
             )
@@ -73,6 +82,20 @@ pub fn call_engine(
             args.optional("strategy")?.unwrap_or_default(),
         )),
         _ => Err(Error::invalid_input(format!("unknown function {name}"))),
+    }
+}
+
+enum Source {
+    Spec(Box<ClusterSpec>),
+    Document(Box<AnyDocument>),
+}
+
+impl Source {
+    fn into_world_source(self) -> Result<WorldSource, Error> {
+        match self {
+            Self::Spec(spec) => Ok(WorldSource::Spec(spec)),
+            Self::Document(document) => to_world_source(&document),
+        }
     }
 }
 
@@ -124,16 +147,16 @@ impl Arguments {
         Ok(options)
     }
 
-    fn document(&self, name: &str) -> Result<WorldSource, Error> {
+    fn document(&self, name: &str) -> Result<Source, Error> {
         let mut document: DocumentArg = self.required(name)?;
         // Only a spec has an `id`.
         if document.fields.get("id").is_some() {
             let spec: ClusterSpec =
                 input::from_json(name, &document.fields.to_string(), Quoting::Plain)?;
-            return Ok((&spec).into());
+            return Ok(Source::Spec(Box::new(spec)));
         }
         document.file.get_or_insert_with(|| name.to_owned());
         let kind = DocumentKind::detect_from_keys(|key| document.fields.get(key).is_some());
-        to_world_source(&document.parse_as_kind(kind)?)
+        Ok(Source::Document(Box::new(document.parse_as_kind(kind)?)))
     }
 }

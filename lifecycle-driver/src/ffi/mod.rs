@@ -28,6 +28,7 @@ pub use self::engine::call_engine;
 pub use self::operations::Limits;
 pub(crate) use self::operations::start_operation_without_hooks;
 pub use crate::any::AnyDriver;
+pub use crate::plan::run_cancellable;
 
 #[doc(hidden)]
 pub use format_value as in_words;

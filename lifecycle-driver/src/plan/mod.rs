@@ -7,6 +7,7 @@ pub(crate) mod preview;
 pub(crate) mod render;
 pub(crate) mod safety_limits;
 pub(crate) mod saved_plan;
+mod shortened;
 
 use std::collections::BTreeMap;
 
@@ -23,7 +24,8 @@ pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
 }
 
 /// Runs a long computation on a blocking thread, so that signals are still handled. Dropping the future cancels it.
-pub(crate) async fn run_cancellable<T: Send + 'static>(
+#[doc(hidden)]
+pub async fn run_cancellable<T: Send + 'static>(
     compute: impl FnOnce(IsCancelled<'_>) -> T + Send + 'static,
 ) -> Result<T, Error> {
     let (sender, receiver) = oneshot::channel();

@@ -145,6 +145,8 @@ impl ClusterPreview {
                 "An earlier change is still in progress; `apply` waits for it.".to_owned()
             }
         }));
+        view.notes
+            .extend(self.plan.notes.iter().filter(|_| self.feasible).cloned());
         if self.feasible && self.without_workers_s > 0 && !self.replaces.is_empty() {
             let time = duration_text(self.without_workers_s);
             view.notes

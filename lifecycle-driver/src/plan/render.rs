@@ -129,7 +129,9 @@ pub struct PlanView {
     pub(crate) shows_all: bool,
     /// Whether the order of the changes matters, so that the steps are always shown.
     pub(crate) shows_steps: bool,
-    problems: Vec<Problem>,
+    /// The numbers of machines to add, to replace and to remove.
+    pub(crate) counts: [usize; 3],
+    pub(super) problems: Vec<Problem>,
 }
 
 impl PlanView {
@@ -195,6 +197,11 @@ impl PlanView {
             view.add_pool_row(kind, name, view.names(&pool.names));
         }
         let machines = format_count(pools.values().map(|it| it.leaving).sum(), "machine");
+        view.counts[2] = pools
+            .values()
+            .filter(|_| kind == LineKind::Remove)
+            .map(|it| it.leaving)
+            .sum();
         view.summary = match saved
             .lost
             .iter()
@@ -264,7 +271,11 @@ impl PlanView {
             };
             if replaced > 0 {
                 let pace = self.describe_pace(plan, name, replaced);
-                self.add_pool_row(LineKind::Replace, name, with_remarks(&leaving, [pace]));
+                self.add_pool_row(
+                    LineKind::Replace,
+                    name,
+                    with_remarks(&leaving, [describe_causes(plan, name), pace]),
+                );
             }
             if added > 0 {
                 self.add_pool_row(LineKind::Add, name, format_count(added, noun));
@@ -322,6 +333,7 @@ impl PlanView {
         noun: &str,
         plan: &Plan,
     ) {
+        self.counts = [added, replaced, removed];
         let added = format_count(added, noun);
         self.summary = format!("{added} to add, {replaced} to replace, {removed} to remove");
         if plan.feasible && plan.duration_p90_s > 0 {
@@ -381,7 +393,7 @@ impl PlanView {
     }
 
     /// Merges problems that many machines have for the same reason.
-    fn group_problems(&self) -> Vec<Problem> {
+    pub(super) fn group_problems(&self) -> Vec<Problem> {
         let machine = |it: &Problem| {
             let name = it.args.get("hostname").or(it.args.get("machine"));
             Some(name?.as_str()?.to_owned())
@@ -554,6 +566,17 @@ macro_rules! display_as_plan {
     };
 }
 pub(crate) use display_as_plan;
+
+/// Says which settings replace the machines of a pool, such as `changed user_data`.
+pub(crate) fn describe_causes(plan: &Plan, pool: &str) -> Option<String> {
+    let causes = plan
+        .pools
+        .iter()
+        .find(|it| it.name == pool)?
+        .replaced_because
+        .as_ref()?;
+    Some(format!("changed {}", causes.join(" and ")))
+}
 
 /// Formats `text (one, two)`, or only `text` if there are no remarks.
 pub(crate) fn with_remarks(

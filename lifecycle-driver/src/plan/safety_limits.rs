@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use lifecycle_core::Pct;
+use lifecycle_core::spec::change_rules::check_max_lost;
 use sdk_transport::{Error, Suggestion, message};
 
-use super::render::format_count;
 use super::saved_plan::{Agreement, Lost, describe_excess_removals, plan_changed_error};
 use crate::Problem;
 
@@ -77,13 +77,10 @@ impl LossLimit {
                 ],
             ),
         };
-        if lost <= limit.down(in_use) {
+        let Some(excess) = check_max_lost(name, limit, lost, in_use) else {
             return Ok(());
-        }
-        let in_use = format_count(in_use as usize, "in-use machine");
-        let message =
-            format!("the change to \"{name}\" would release or redeploy {lost} of {in_use}");
-        Err(Error::refused(TOO_MANY_LOST, message)
+        };
+        Err(Error::refused(TOO_MANY_LOST, excess.message)
             .with_evidence("limit", message![format!("{limit}, set by "), source])
             .with_evidence("result", consequence)
             .with_hint(hint))

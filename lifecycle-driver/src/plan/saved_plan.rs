@@ -227,7 +227,7 @@ impl Agreement {
             (&mut self.taken, size.saturating_sub(remaining)),
         ];
         for (counts, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
-            counts.insert(pool.to_owned(), count);
+            *counts.entry(pool.to_owned()).or_default() += count;
         }
     }
 

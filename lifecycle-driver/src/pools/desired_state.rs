@@ -96,6 +96,15 @@ impl PoolsFile {
             .collect()
     }
 
+    /// Returns the canonical path of a pool's user data file, if it has one.
+    pub(crate) fn user_data_path(&self, pool: &MachinePool) -> Option<PathBuf> {
+        let path = pool
+            .user_data
+            .as_ref()
+            .filter(|it| !is_inline_user_data(it))?;
+        self.folder.join(path.trim()).canonicalize().ok()
+    }
+
     /// Returns the document with the content of each `user_data` file in place of its path.
     pub(crate) fn with_inline_user_data(&self) -> Result<PoolsDocument, Error> {
         let (mut document, mut texts) = (self.document.clone(), self.user_data()?);

@@ -22,6 +22,7 @@ mod observation;
 mod observe;
 mod pause;
 mod plan;
+mod plan_details;
 mod planning_input;
 mod power;
 mod preflight;

@@ -96,6 +96,14 @@ fn to_world(
         observed.owner = snapshot.owners.get(&machine.system_id).cloned();
         if observed.owner.is_some() {
             observed.excluded = reallocation_exclusion(snapshot, machine);
+            // The replacement that excluded this member was blocked, and is no longer needed.
+            if observed.excluded.is_none()
+                && is_healthy_and_staying(snapshot, machine)
+                && let Some(memory) = world.memory.machines.get_mut(&machine.system_id)
+                && memory.excluded.take().is_some()
+            {
+                memory.quarantined_until_ms = None;
+            }
         }
         world.observed.machines.push(observed);
     }
@@ -126,6 +134,15 @@ fn to_world(
         ..Desired::default()
     };
     world
+}
+
+fn is_healthy_and_staying(snapshot: &Snapshot, machine: &Machine) -> bool {
+    let annotations = &machine.workload_annotations;
+    is_running(machine)
+        && annotations.contains_key(JOINED)
+        && !annotations.contains_key(LEAVING)
+        && !snapshot.unready.contains_key(&machine.system_id)
+        && repair_incident(machine).leaving_step().is_none()
 }
 
 /// Returns why the pools must not allocate a departing machine again, and until when.

@@ -21,9 +21,11 @@ use super::guarded_requests::{
 use super::nodes::ambiguity::{allow_partial_plan, ambiguity_warnings};
 use super::nodes::check_cluster_access;
 use super::nodes::drain_warnings::{drain_permission_warnings, unmanaged_pods_warning};
+use super::nodes::local_volumes::local_volume_warnings;
 use super::observation::restore_members;
 use super::observe::{add_just_allocated_members, read_snapshot};
 use super::pause::{observe_pause_tag, pause_warning};
+use super::plan_details::{add_replacement_causes, manual_power_warnings, read_deployments};
 use super::planning_input::{PlanningInput, build_planning_input};
 use super::preflight::{
     missing_images, resolve_images_and_sizes, undeclared_pools_error,
@@ -37,10 +39,11 @@ use super::release_limit::plan_without_repairs;
 use super::snapshot::Snapshot;
 use super::store::annotations::{ADOPTED, BY, CREATED, parse_timestamp};
 use super::store::lease::{ControllerId, is_lease_alive};
-use super::store::ownership::RELEASE_STATUSES;
+use super::store::ownership::{RELEASE_STATUSES, node_name};
 use super::user_data::check_user_data;
 use crate::plan::render::{
-    LineKind, PlanView, describe_actions, display_as_plan, format_count, timed_steps, with_remarks,
+    LineKind, PlanView, describe_actions, describe_causes, display_as_plan, format_count,
+    timed_steps, with_remarks,
 };
 use crate::plan::run_cancellable;
 use crate::preflight::failed_login_checks;
@@ -117,10 +120,10 @@ fn machines_to_power_on(plan: &Plan) -> BTreeMap<&str, BTreeSet<&str>> {
             let hostname = step
                 .why
                 .iter()
-                .filter(|why| why.facts["node"].as_str() == Some(node.as_str()))
+                .filter(|why| why.facts["node"].as_str() == Some(node))
                 .find_map(|why| why.subject.split('/').nth(2));
             let pool = pools.entry(action.pool().unwrap_or_default()).or_default();
-            pool.insert(hostname.unwrap_or(node.as_str()));
+            pool.insert(hostname.unwrap_or(node));
         }
     }
     pools
@@ -168,8 +171,29 @@ impl PoolsPreview {
             let detail = format!("power on {}", view.names(&names));
             view.add_pool_row(LineKind::Update, pool, detail);
         }
+        let actions = self.plan.steps.iter().flat_map(|step| &step.actions);
+        let joining = BTreeSet::from_iter(
+            actions
+                .filter(|it| matches!(it.verb, Verb::Record { .. }))
+                .filter_map(|it| it.node()),
+        );
         let mut totals = [0; 3];
-        for (name, pool) in machine_moves(&self.plan) {
+        for (name, mut pool) in machine_moves(&self.plan) {
+            // An interrupted run has begun these deployments. They still replace or add a machine.
+            let deployed = BTreeSet::from_iter(
+                pool.joining
+                    .iter()
+                    .chain(&pool.redeployed)
+                    .chain(&pool.leaving)
+                    .copied(),
+            );
+            let unfinished = self.agreement.iter().flat_map(|it| &it.unfinished);
+            let unfinished = unfinished.filter(|it| {
+                it.pool.as_deref() == Some(name)
+                    && !deployed.contains(&*it.uid)
+                    && joining.contains(&*node_name(name, &it.uid))
+            });
+            pool.joining.splice(0..0, unfinished.map(|it| &*it.uid));
             let swapped = pool.leaving.len().min(pool.joining.len());
             let ((old, removed), (new, added)) = (
                 pool.leaving.split_at(swapped),
@@ -198,6 +222,7 @@ impl PoolsPreview {
             let parts = [redeployed.map(|it| format!("redeploy {it}")), swap];
             if replaced > 0 {
                 let remarks = [
+                    describe_causes(&self.plan, name),
                     image.clone(),
                     view.describe_pace(&self.plan, name, replaced),
                 ];
@@ -294,7 +319,11 @@ pub(super) fn preview_with_options<'a>(
         let abandoned = snapshot.assume_abandoned_repairs_end(is_lease_alive);
         let mut state = ReconcileState::default();
         let target = (&file.document, &spec, &file.document.revisions(&texts));
+        let stored = read_deployments(&snapshot);
         restore_members(ctx, target, &mut snapshot, &mut state, false).await?;
+        // Lost annotations are known only now.
+        let mut deployments = read_deployments(&snapshot);
+        deployments.extend(stored);
         state.memory.load(&snapshot);
         let (document, candidates) = (&file.document, &mut state.candidates);
         candidates
@@ -352,6 +381,8 @@ pub(super) fn preview_with_options<'a>(
         warnings.retain(|it| it.code != LEFT_ALONE || !is_held(it));
         warnings.extend(ignored.into_iter().chain(at_risk));
         warnings.extend(unmanaged_pods_warning(&snapshot, &releases).await?);
+        warnings.extend(local_volume_warnings(&snapshot, &file.document, &releases).await?);
+        warnings.extend(manual_power_warnings(&plan, &snapshot));
         warnings.extend(drain_permission_warnings(&snapshot, &releases).await?);
         // An empty plan releases no machine, so it has no such risk.
         let risk = reallocation_race_risk(&file.document);
@@ -363,6 +394,7 @@ pub(super) fn preview_with_options<'a>(
             members.filter_map(|(it, owner)| Some((owner.node.clone()?, it.hostname.clone())));
         let hostnames = hostnames.chain(nodes).collect();
         adapt_plan(&mut plan, file, &hostnames);
+        add_replacement_causes(&mut plan, &file.document, &texts, &deployments);
         let steps = timed_steps(&plan, &describe_actions(&plan, &hostnames));
         let blockers = plan.blockers.iter().map(|finding| {
             let mut pools = file.document.pools.iter();

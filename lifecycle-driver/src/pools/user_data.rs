@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use lifecycle_core::spec::MachinePool;
-use lifecycle_core::{Action, Code, Plan, Verb, World};
+use lifecycle_core::spec::change_rules::user_data_finding;
+use lifecycle_core::{Action, Plan, Verb, World};
 use maas_client::{user_data_error, user_data_problems, user_data_size_error};
 use sdk_transport::Error;
 
@@ -93,12 +94,11 @@ fn user_data_error_with_file_position(file: &PoolsFile, index: usize, detail: &s
 }
 
 fn user_data_problem(pool: &MachinePool, index: usize, detail: &str) -> Problem {
-    let message = format!("`user_data` of pool \"{}\" {detail}", pool.name);
     let file = pool
         .user_data
         .as_deref()
         .filter(|it| !is_inline_user_data(it));
-    Problem::new(Code::Invalid, format!("/pools/{index}/user_data"), message)
+    Problem::from(user_data_finding(pool, index, detail))
         .with_evidence("file", file.unwrap_or_default().trim())
 }
 

@@ -2,7 +2,6 @@
 
 mod batch;
 mod calls;
-mod cloud_config;
 mod deploy;
 mod deployable;
 mod diagnosis;
@@ -10,7 +9,6 @@ mod disk_layout;
 mod ensure;
 mod keep_disks;
 mod many;
-mod message_parts;
 mod model;
 mod no_match;
 mod options;

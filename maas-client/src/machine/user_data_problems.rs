@@ -1,136 +1,31 @@
-//! Validates cloud-init user data.
+//! Validates cloud-init user data, which may be compressed.
 
 use std::{borrow::Cow, io::Read, path::Path};
 
-use base64::{Engine, engine::general_purpose::STANDARD};
 use flate2::read::GzDecoder;
+use user_data_checks::Platform;
 
-use super::{
-    cloud_config::{RootType, find_yaml_error},
-    message_parts,
-};
-
-/// The lowercase prefixes of valid user data: the formats of cloud-init, Ignition and Windows.
-const FORMAT_PREFIXES: [&str; 12] = [
-    "#!",
-    "#cloud-config",
-    "#cloud-boothook",
-    "#include",
-    "#part-handler",
-    "#upstart-job",
-    "## template: jinja",
-    "{",
-    "<",
-    "#ps1",
-    "rem cmd",
-    "\u{1f}\u{8b}",
-];
-/// The number of leading bytes in which cloud-init searches for the `MIME-Version` header.
-const HEAD_BYTES: usize = 4096;
 /// Maximum size of decompressed data to inspect.
 const MAX_DECOMPRESSED_BYTES: u64 = 16 << 20;
 
-/// Headers that must be at the very start, although cloud-init ignores leading whitespace when it detects the format.
-const LEADING_WHITESPACE_ERRORS: [(&str, &str); 5] = [
-    (
-        "#!",
-        "has whitespace before `#!`, so the script will not run; start the file with `#!`",
-    ),
-    (
-        "#cloud-boothook",
-        "has whitespace before `#cloud-boothook`, so the script will not run; start the file with that line",
-    ),
-    (
-        "## template: jinja",
-        "has whitespace before `## template: jinja`, so cloud-init will ignore it; start the file with that line",
-    ),
-    ("content-type:", WHITESPACE_BEFORE_MIME),
-    ("mime-version:", WHITESPACE_BEFORE_MIME),
-];
-/// MAAS accepts requests of up to 10 MiB. 4 KiB are left for the other fields of a deployment.
-const MAX_ENCODED: usize = (10 << 20) - 4096;
-const MISPLACED_HEADER: &str = "has a misplaced `#cloud-config` line, so cloud-init will ignore it; make the first line exactly `#cloud-config`";
-const WHITESPACE_BEFORE_MIME: &str = "has whitespace before its first MIME header, so cloud-init will ignore it; start the file with that header";
-/// Byte order marks, which Windows editors and shells add and cloud-init does not expect.
-const BYTE_ORDER_MARKS: [(&[u8], &str); 3] = [
-    (
-        b"\xef\xbb\xbf",
-        "starts with a byte order mark (BOM), so cloud-init will ignore it; save it as UTF-8 without a BOM",
-    ),
-    (
-        b"\xff\xfe",
-        "is encoded as UTF-16, so cloud-init will ignore it; save it as UTF-8 without a BOM",
-    ),
-    (
-        b"\xfe\xff",
-        "is encoded as UTF-16, so cloud-init will ignore it; save it as UTF-8 without a BOM",
-    ),
-];
+struct Std;
 
-/// Returns the start of the data in lowercase, for format detection.
-fn head(data: &[u8]) -> String {
-    let head = data.iter().take(HEAD_BYTES);
-    head.map(|byte| char::from(byte.to_ascii_lowercase()))
-        .collect()
-}
+impl Platform for Std {
+    /// Decompresses gzip data as cloud-init does. Other data is returned unchanged.
+    fn decompress(data: &[u8]) -> Cow<'_, [u8]> {
+        let mut inner = Vec::new();
+        let read = GzDecoder::new(data)
+            .take(MAX_DECOMPRESSED_BYTES)
+            .read_to_end(&mut inner);
+        match read {
+            Ok(length) if length > 0 => inner.into(),
+            _ => data.into(),
+        }
+    }
 
-/// Whether the data has a format that is recognized at first boot.
-fn has_known_format(data: &[u8]) -> bool {
-    let head = head(data);
-    let beginning = head.trim_start();
-    beginning.is_empty()
-        || FORMAT_PREFIXES
-            .iter()
-            .any(|known| beginning.starts_with(known))
-        || head.contains("mime-version:")
-}
-
-/// Returns the problem with data that cloud-init recognizes but cannot use.
-fn known_format_problem(data: &[u8]) -> Option<&'static str> {
-    let head = head(data);
-    let beginning = head.trim_start();
-    let before = &head[..head.len() - beginning.len()];
-    if !before.is_empty()
-        && let Some((_, fault)) = LEADING_WHITESPACE_ERRORS
-            .iter()
-            .find(|(kind, _)| beginning.starts_with(kind))
-    {
-        return Some(fault);
+    fn is_file(path: &str) -> bool {
+        Path::new(path).is_file()
     }
-    if beginning.starts_with("#include") && !before.is_empty() && !before.ends_with('\n') {
-        return Some(
-            "has spaces before `#include`, so cloud-init will misread the URL; remove the spaces",
-        );
-    }
-    // cloud-init removes the template header, then detects the format of the remainder.
-    if let Some((_, script)) = beginning
-        .strip_prefix("## template: jinja")
-        .and_then(|rest| rest.split_once('\n'))
-        && script.trim_start().starts_with("#!")
-        && !script.starts_with("#!")
-    {
-        return Some(
-            "has whitespace between `## template: jinja` and `#!`, so the script will not run; start the second line with `#!`",
-        );
-    }
-    if let Some((_, template)) = beginning
-        .strip_prefix("## template: jinja")
-        .and_then(|rest| rest.split_once('\n'))
-        && !template.trim_start().starts_with("#cloud-config")
-        && !template.trim_start().starts_with("#!")
-        && !template.trim_start().starts_with('{')
-        && has_cloud_config_line(template)
-    {
-        return Some(MISPLACED_HEADER);
-    }
-    if beginning.starts_with("---") && has_cloud_config_line(beginning) {
-        return Some(MISPLACED_HEADER);
-    }
-    let is_text = beginning.starts_with('#') && !beginning.starts_with("#ps1");
-    if is_text && std::str::from_utf8(data).is_err() {
-        return Some("is not valid UTF-8, so cloud-init cannot read it; save it as UTF-8");
-    }
-    None
 }
 
 /// Finds mistakes that would make cloud-init silently ignore all or part of the user data.
@@ -146,124 +41,7 @@ fn known_format_problem(data: &[u8]) -> Option<&'static str> {
 /// assert!(problems[0].starts_with("has an error on line 3"));
 /// ```
 pub fn user_data_problems(data: impl AsRef<[u8]>) -> Vec<String> {
-    if let Some(error) = user_data_size_error(data.as_ref()) {
-        return vec![error];
-    }
-    let data = decompress(data.as_ref());
-    match format_problem(&data) {
-        Some(doubt) => vec![doubt.to_owned()],
-        None => yaml_errors(&data),
-    }
-}
-
-/// Decompresses gzip data as cloud-init does. Other data is returned unchanged.
-fn decompress(data: &[u8]) -> Cow<'_, [u8]> {
-    let mut inner = Vec::new();
-    let read = GzDecoder::new(data)
-        .take(MAX_DECOMPRESSED_BYTES)
-        .read_to_end(&mut inner);
-    match read {
-        Ok(length) if length > 0 => inner.into(),
-        _ => data.into(),
-    }
-}
-
-/// Returns the YAML errors in a cloud-config, or in each part of a multipart message.
-fn yaml_errors(data: &[u8]) -> Vec<String> {
-    let Ok(text) = std::str::from_utf8(data) else {
-        return vec![];
-    };
-    if !head(data).contains("mime-version:") {
-        let mistake = expected_root_type(text, "").and_then(|top| find_yaml_error(text, top));
-        let mistake = mistake.map(|mistake| {
-            format!(
-                "has an error on line {}, so cloud-init will ignore all of it, including users and SSH keys: {}",
-                mistake.line, mistake.what
-            )
-        });
-        return mistake.into_iter().collect();
-    }
-    let parts = message_parts::parts(text).into_iter().zip(1..);
-    parts
-        .filter_map(|(part, number)| {
-            let content = decompress(part.content.as_deref()?);
-            let text = std::str::from_utf8(&content).ok()?;
-            let mistake = find_yaml_error(text, expected_root_type(text, &part.content_type)?)?;
-            Some(format!(
-                "has an error on line {} of part {number}, so cloud-init will ignore that part: {}",
-                mistake.line, mistake.what
-            ))
-        })
-        .collect()
-}
-
-/// Returns the required top-level YAML type, or `None` if the text is not YAML or is a template.
-fn expected_root_type(text: &str, content_type: &str) -> Option<RootType> {
-    let head = head(text.as_bytes());
-    let mut beginning = head.trim_start();
-    if let Some(template) = beginning.strip_prefix("## template: jinja") {
-        if ["{{", "{%", "{#"].iter().any(|mark| text.contains(mark)) {
-            return None;
-        }
-        beginning = template.trim_start();
-    }
-    let is = |kind: &str| {
-        beginning.starts_with(&format!("#{kind}")) || content_type == format!("text/{kind}")
-    };
-    if is("cloud-config-jsonp") {
-        return None;
-    }
-    if is("cloud-config-archive") {
-        return Some(RootType::List);
-    }
-    is("cloud-config").then_some(RootType::Mapping)
-}
-
-/// Why cloud-init would skip all of the data.
-fn format_problem(data: &[u8]) -> Option<&'static str> {
-    let text = data.trim_ascii();
-    if let Some((_, doubt)) = BYTE_ORDER_MARKS
-        .iter()
-        .find(|(mark, _)| text.starts_with(mark))
-    {
-        return Some(doubt);
-    }
-    if has_known_format(data) {
-        return known_format_problem(data);
-    }
-    if head(text).starts_with("content-type:") {
-        return Some(
-            "has no `MIME-Version: 1.0` header, so cloud-init will ignore the multipart message; add that header",
-        );
-    }
-    if has_cloud_config_line(&String::from_utf8_lossy(text)) {
-        return Some(MISPLACED_HEADER);
-    }
-    if looks_like_path(text) {
-        return Some("looks like a file name; pass the contents of the file instead");
-    }
-    // The `base64` command wraps its output.
-    let unwrapped = text.iter().copied().filter(|it| !it.is_ascii_whitespace());
-    Some(match STANDARD.decode(Vec::from_iter(unwrapped)) {
-        Ok(inner) if has_known_format(&inner) => {
-            "is already base64-encoded, so cloud-init will ignore it; pass the decoded text"
-        }
-        _ => {
-            "has no recognized header, so cloud-init will ignore it; start it with `#cloud-config` or a `#!` line"
-        }
-    })
-}
-
-/// Whether any line is the `#cloud-config` header, including the misspellings `# cloud-config` and `--- #cloud-config`.
-fn has_cloud_config_line(text: &str) -> bool {
-    // An indented line is part of a value, such as a file that is embedded in another format.
-    text.lines().any(|line| {
-        let line = line.trim_start_matches('\u{feff}');
-        let line = line.strip_prefix("---").map_or(line, str::trim_start);
-        let word = line.strip_prefix('#').and_then(|it| it.split('#').next());
-        let word = word.map(|word| word.trim().to_ascii_lowercase());
-        word.is_some_and(|word| ["cloud-config", "cloud-config-archive"].contains(&&*word))
-    })
+    user_data_checks::problems::<Std>(data.as_ref())
 }
 
 /// Returns why a machine must not be deployed with this user data, or `None` if it can be.
@@ -271,57 +49,25 @@ fn has_cloud_config_line(text: &str) -> bool {
 /// The data is unusable if it does not fit into a MAAS request, or if it is meant as a cloud-config that cloud-init would skip. Other formats, such
 /// as Ignition, are accepted; [`user_data_problems`] lists warnings for them. The returned text continues the phrase "the user data".
 pub fn user_data_error(data: &str) -> Option<String> {
-    if let Some(error) = user_data_size_error(data.as_bytes()) {
-        return Some(error);
-    }
-    let is_cloud_config =
-        data.trim_start().starts_with("#cloud-config") || has_cloud_config_line(data);
-    let problem = user_data_problems(data).into_iter().next();
-    problem.filter(|_| is_cloud_config)
+    user_data_checks::error::<Std>(data)
 }
 
 /// Returns why MAAS would reject this user data as too large, or `None` if it fits. The returned text continues the phrase "the user data".
 ///
 /// The data is sent as Base64 in a URL-encoded form, where `+`, `/` and `=` take three bytes each.
 pub fn user_data_size_error(data: &[u8]) -> Option<String> {
-    // Even the worst case fits.
-    if data.len() < MAX_ENCODED / 4 - 3 {
-        return None;
-    }
-    let encoded = STANDARD.encode(data);
-    let escaped = encoded.bytes().filter(|byte| !byte.is_ascii_alphanumeric());
-    let size = encoded.len() + 2 * escaped.count();
-    (size > MAX_ENCODED).then(|| {
-        format!(
-            "is {size} bytes after base64 encoding, but the 10 MiB request limit of MAAS allows {MAX_ENCODED}; make it smaller, or download large files at boot"
-        )
-    })
-}
-
-/// Whether the text looks like a path: the file exists, or the text has a known file extension.
-fn looks_like_path(text: &[u8]) -> bool {
-    const EXTENSIONS: [&str; 10] = [
-        "yaml", "yml", "cfg", "conf", "txt", "sh", "py", "ps1", "json", "gz",
-    ];
-    let Some(name) = std::str::from_utf8(text)
-        .ok()
-        .filter(|name| name.len() < HEAD_BYTES && !name.contains(char::is_control))
-    else {
-        return false;
-    };
-    let path = Path::new(name.strip_prefix('@').unwrap_or(name));
-    let ending = path.extension().and_then(|ending| ending.to_str());
-    let is_ending = |ending: &str| {
-        EXTENSIONS
-            .iter()
-            .any(|known| ending.eq_ignore_ascii_case(known))
-    };
-    ending.is_some_and(is_ending) || path.is_file()
+    user_data_checks::size_error(data)
 }
 
 #[cfg(test)]
 mod tests {
+    use base64::{Engine, engine::general_purpose::STANDARD};
+
     use super::*;
+
+    fn format_problem(data: &[u8]) -> Option<&'static str> {
+        user_data_checks::format_problem::<Std>(data)
+    }
 
     #[test]
     fn unrecognized_user_data_format_is_reported() {

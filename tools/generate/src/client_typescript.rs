@@ -13,6 +13,9 @@ use crate::{
     prose::tsdoc,
 };
 
+/// Fields that calls may omit. Their interfaces still require them, because programs may read them.
+const RELEASED_AS_REQUIRED: &[(&str, &str)] = &[("CopyProfileOptions", "scope")];
+
 /// The types that the package's non-generated code exports. `RUNTIME_VALUES` lists its classes and functions.
 const RUNTIME_TYPES: &[&str] = &[
     "CallOptions",
@@ -249,7 +252,10 @@ impl<'a> File<'a> {
                 (true, Type::Patch(_)) => format!("{} | null", self.argument_type(field)),
                 (true, _) => self.argument_type(field),
             };
-            let (mark, unset) = if is_input && is_optional(field) {
+            let (mark, unset) = if is_input
+                && is_optional(field)
+                && !RELEASED_AS_REQUIRED.contains(&(record.name, field.name))
+            {
                 ("?", unset)
             } else {
                 ("", "")
@@ -441,7 +447,18 @@ impl<'a> File<'a> {
             match argument.kind {
                 Type::Wait => last = ("wait", "WaitOptions"),
                 Type::Record(record) if let Some(input) = &record().input => {
-                    kinds.push(self.uses(record().name));
+                    let kind = self.uses(record().name);
+                    kinds.push(
+                        match RELEASED_AS_REQUIRED
+                            .iter()
+                            .find(|(name, _)| *name == record().name)
+                        {
+                            Some((_, field)) => {
+                                format!("Omit<{kind}, '{field}'> & Partial<{kind}>")
+                            }
+                            None => kind,
+                        },
+                    );
                     let mark = if record().fields.iter().all(is_optional) {
                         "?"
                     } else {

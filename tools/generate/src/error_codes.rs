@@ -42,7 +42,11 @@ fn page_from(texts: &str) -> Result<String, String> {
         VM_HOST_IN_USE,
     ];
     driver.extend(CODES.map(|(code, _)| code));
-    let rules = Code::ALL.iter().map(|code| code.as_str()).collect();
+    let rules = Code::ALL
+        .iter()
+        .map(|code| code.as_str())
+        .filter(|code| !driver.contains(code))
+        .collect();
     let sections: [(&str, &str, Vec<&str>); 3] = [
         (
             "Clients",

@@ -300,9 +300,16 @@ pub fn take_options<T: super::Options>(args: &mut CallArgs) -> Result<T, Error> 
 }
 
 fn take_fields(args: &mut CallArgs, record: &Record, set: Set<'_>) -> Result<(), Error> {
-    let names = record.fields.iter().map(|field| field.name);
-    for name in names.chain(["extra"]) {
-        if let Some(value) = args.remove(name) {
+    let fields = record
+        .fields
+        .iter()
+        .map(|field| (field.name, matches!(field.kind, super::Type::Optional(_))));
+    for (name, is_optional) in fields.chain([("extra", false)]) {
+        // Null leaves an optional field at its default.
+        if let Some(value) = args
+            .remove(name)
+            .filter(|it| !(is_optional && it.is_null()))
+        {
             set(name, value).map_err(|error| {
                 Error::invalid_input(message![Suggestion::argument(name), format!(": {error}")])
             })?;

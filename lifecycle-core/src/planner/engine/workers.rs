@@ -15,6 +15,7 @@ use crate::planner::{Context, Demand, Draft, Reason, Rule, housekeeping, suspens
 
 /// Applies rules W-a to W-f to every worker pool. W-g runs after allocation.
 pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft<'_>) {
+    out.turns = pools_with_turn(fleet, cluster_at, out);
     let pools = Context::all(fleet, &fleet.clusters[cluster_at]);
     for at in pools.filter(|at| !at.pool.is_cp) {
         let drains = finish_drains_and_scale_down(&at.by(Rule::GiveWorkersBack), out);
@@ -350,24 +351,34 @@ fn may_update_now(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
         let text = "waiting for `node_repave_interval_s` to pass before the next node is replaced";
         return at.wait(text, facts! {"at_ms": until}, UnblockKind::Time, out);
     }
-    // A pool removes its surplus nodes even out of turn, because the updating pool may need their machines. A pool that
-    // is only waiting does not block others.
-    let rolls = |p: &Context<'_, '_>| {
-        let is_outdated = !p.pool.is_cp && p.pool.outdated > 0;
-        is_outdated && !suspension::is_suspended(out, p.pool) && !only_waits_for_machine(p, out)
-    };
-    let mut turns: Vec<_> = Context::all(at.fleet, at.cluster).filter(rolls).collect();
-    turns.sort_by_key(|p| at.cluster.spec.place_in_order(&p.pool.spec.id));
-    let first = turns
-        .iter()
-        .take(to_usize(index.policy.max_pools_rolling.max(1)));
-    let first: Vec<&str> = first.map(|p| p.pool.spec.id.as_str()).collect();
+    // A pool removes its surplus nodes even out of turn, because the updating pool may need their machines.
+    let first = Vec::from_iter(
+        out.turns
+            .iter()
+            .map(|index| at.cluster.pools[*index].spec.id.as_str()),
+    );
     let may_roll = pool.staying > pool.size || first.contains(&pool.spec.id.as_str());
     if !may_roll && !only_waits_for_machine(at, out) {
         let text = "waiting for the rolling update of {pools} to finish";
         return at.wait(text, facts! {"pools": first}, UnblockKind::Node, out);
     }
     true
+}
+
+/// Returns the indexes of the worker pools whose turn it is. A pool that is only waiting does not block others.
+fn pools_with_turn(fleet: &Fleet<'_>, cluster_at: usize, out: &Draft<'_>) -> Vec<usize> {
+    let cluster = &fleet.clusters[cluster_at];
+    let mut outdated = Vec::from_iter(
+        Context::all(fleet, cluster).filter(|it| !it.pool.is_cp && it.pool.outdated > 0),
+    );
+    outdated.sort_by_key(|it| cluster.spec.place_in_order(&it.pool.spec.id));
+    let rolling = outdated
+        .iter()
+        .filter(|it| !suspension::is_suspended(out, it.pool) && !only_waits_for_machine(it, out));
+    rolling
+        .take(to_usize(fleet.index.policy.max_pools_rolling.max(1)))
+        .map(|it| it.pool_at)
+        .collect()
 }
 
 /// Returns whether the pool is idle and cannot proceed until it gets a machine.

@@ -3,6 +3,7 @@
 //! It uses no planner: the strategy determines which nodes are replaced, and the step durations determine when. It
 //! names a node or machine only if that is predictable. It cannot predict which machine MAAS allocates, or which
 //! workers a scale-down removes. For an engine-managed cluster, it allocates the smallest matching machine by ID.
+mod deployments;
 mod members;
 
 use core::cmp::Reverse;
@@ -19,12 +20,15 @@ use crate::{
     State, Status, Step, StepTime, Strategy, Timings, Verb, World, cluster_pool_key,
 };
 
+use self::deployments::Deployment;
 use self::members::{Member, Members, Phase};
 use super::figures::{Figures, would_wait};
 use super::{IsCancelled, Pace, too_many_steps, unapproved};
 
+/// The control plane, or one MachineDeployment. The zones of a pool share its name.
 struct Pool {
     spec: PoolSpec,
+    is_removed: bool,
     is_control_plane: bool,
     /// The manifests for Cluster API pass `max_parallel` on. Palette has no such setting.
     uses_max_parallel: bool,
@@ -35,8 +39,7 @@ struct Pool {
     next_free: usize,
     /// Number of nodes at the start.
     had: u32,
-    /// Number of nodes created so far.
-    created: u32,
+
     /// Number of nodes that are waiting for a matching machine.
     waiting: u32,
 }
@@ -44,6 +47,8 @@ struct Pool {
 struct Cluster {
     spec: ClusterSpec,
     pools: Vec<Pool>,
+    /// Number of nodes created so far, by pool name.
+    created: BTreeMap<String, u32>,
     has_api: bool,
     /// Whether the cluster has ever had all of its nodes.
     is_complete: bool,
@@ -98,11 +103,12 @@ pub(super) struct Rollout {
 }
 
 impl Pool {
-    fn new(w: &World, cluster: &ClusterSpec, spec: PoolSpec, times: Times) -> Self {
+    fn new(w: &World, cluster: &ClusterSpec, deployment: Deployment<'_>, times: Times) -> Self {
+        let spec = deployment.spec;
         let revision = target(cluster, &spec).map(|target| target.revision.to_owned());
-        let is_own = |n: &&Node| n.cluster == cluster.id && n.pool == spec.id;
+
         let mut nodes = Members::default();
-        for node in w.observed.nodes.iter().filter(is_own) {
+        for node in deployment.nodes {
             nodes.push(member(w, &spec, revision.as_ref(), node, times));
         }
         let control_plane = cluster.control_plane.as_ref();
@@ -113,7 +119,7 @@ impl Pool {
             is_control_plane: control_plane.is_some_and(|cp| cp.id == spec.id),
             nodes,
             revision,
-            created: 0,
+            is_removed: deployment.is_removed,
             waiting: 0,
             spec,
         }
@@ -260,19 +266,14 @@ fn release(cluster: &Id, pool: &PoolSpec, node: &Member) -> Action {
 }
 
 impl Cluster {
-    fn new(w: &World, spec: &ClusterSpec, times: Times) -> Self {
-        let mut pools: Vec<PoolSpec> = spec.pools().cloned().collect();
-        for node in w.observed.nodes.iter().filter(|n| n.cluster == spec.id) {
-            if pools.iter().all(|pool| pool.id != node.pool) {
-                // A removed pool is scaled to 0.
-                pools.push(PoolSpec::worker(&node.pool, 0));
-            }
-        }
+    fn new(w: &World, spec: &ClusterSpec, before: &[ClusterSpec], times: Times) -> Self {
+        let pools = deployments::of_cluster(w, spec, before.iter().find(|it| it.id == spec.id));
         let seen = w.observed.clusters.get(&spec.id);
         let runs = seen.is_some_and(ClusterObs::runs);
         let pools = pools.into_iter();
         Self {
             pools: pools.map(|pool| Pool::new(w, spec, pool, times)).collect(),
+            created: BTreeMap::new(),
             // Workers without a control plane do not wait for an API server.
             has_api: runs
                 || spec.control_plane.is_none()
@@ -333,20 +334,22 @@ impl Cluster {
     /// Returns whether all pools that precede this one in `update_order` have finished.
     fn has_turn(&self, pool: &Pool) -> bool {
         let place = |pool: &Pool| self.spec.place_in_order(&pool.spec.id);
-        let mut before = self.pools.iter().filter(|other| place(other) < place(pool));
+        let mut before = self
+            .pools
+            .iter()
+            .filter(|other| !other.is_removed && place(other) < place(pool));
         before.all(Pool::is_settled)
     }
 
     /// Returns whether `pool` was removed from the specification while other pools are still changing. The driver deletes
     /// such a pool last.
     fn is_removal_deferred(&self, pool: &Pool) -> bool {
-        let is_kept = |pool: &Pool| self.spec.pool(&pool.spec.id).is_some();
         self.spec.managed_by.follows_cluster_api()
-            && !is_kept(pool)
+            && pool.is_removed
             && self
                 .pools
                 .iter()
-                .any(|other| is_kept(other) && !other.is_settled())
+                .any(|other| !other.is_removed && !other.is_settled())
     }
 
     /// Returns the actions that the controllers take now.
@@ -398,8 +401,10 @@ impl Cluster {
                 let Some(machine) = pool.take_machine(free) else {
                     break;
                 };
-                (pool.waiting, pool.created) = (pool.waiting - 1, pool.created + 1);
-                let id = format!("new-{}", pool.created);
+                pool.waiting -= 1;
+                let created = self.created.entry(pool.spec.id.clone()).or_default();
+                *created += 1;
+                let id = format!("new-{created}");
                 let mut system_id = String::new();
                 if names_machines {
                     system_id.clone_from(&machine.system_id);
@@ -470,20 +475,18 @@ impl Cluster {
             (.., true) => State::Running,
             _ => State::Updating,
         };
-        let pools = self.pools.iter().map(|pool| {
-            let status = PoolStatus {
-                size: pool.spec.size,
-                live: pool.count(|node| !node.phase.is_leaving()),
-                available: pool.count(|node| node.phase == Phase::Ready),
-                up_to_date: pool.count(|node| !node.is_old),
-                held: pool.count(|_| true),
-                ..PoolStatus::default()
-            };
-            (pool.spec.id.clone(), status)
-        });
+        let mut pools: BTreeMap<String, PoolStatus> = BTreeMap::new();
+        for pool in &self.pools {
+            let status = pools.entry(pool.spec.id.clone()).or_default();
+            status.size = status.size.saturating_add(pool.spec.size);
+            status.live += pool.count(|node| !node.phase.is_leaving());
+            status.available += pool.count(|node| node.phase == Phase::Ready);
+            status.up_to_date += pool.count(|node| !node.is_old);
+            status.held += pool.count(|_| true);
+        }
         Status {
             state,
-            pools: pools.collect(),
+            pools,
             ..Status::default()
         }
     }
@@ -540,7 +543,11 @@ impl Cluster {
             let mut nodes = pool.nodes.unready().map(|(_, node)| node);
             let mut args = facts! {"pool": name.as_str()};
             let (code, message, hint) = if pool.waiting > 0 {
-                let message = shortage_message("pool", name, format!("{} more", pool.waiting), 0);
+                let needed = match pool.spec.has_deployment_per_zone(self.spec.managed_by) {
+                    true => format!("{} more in zone \"{}\"", pool.waiting, pool.spec.azs[0]),
+                    false => format!("{} more", pool.waiting),
+                };
+                let message = shortage_message("pool", name, needed, 0);
                 (Code::Capacity, message, SHORTAGE_HINT)
             } else {
                 let node = nodes.find(|node| node.phase == Phase::Unwell)?;
@@ -568,6 +575,22 @@ impl Cluster {
         let own = actions.filter(|a| a.cluster() == Some(&self.spec.id));
         let drains = own.filter(|a| matches!(a.verb, Verb::Drain { .. }));
         drains.filter_map(Action::pool).collect()
+    }
+
+    /// Says how the zones of each rolling worker pool are updated.
+    fn zone_notes(&self, plan: &Plan) -> Vec<String> {
+        let drained = self.drained(plan);
+        let pools = self.spec.workers.iter().filter(|it| {
+            it.azs.len() > 1
+                && it.size > 1
+                && drained.contains(&*it.id)
+                && self.created.contains_key(&it.id)
+        });
+        let notes = pools.map(|PoolSpec { id, .. }| match self.spec.managed_by {
+ManagedBy::ClusterApi => format!("The zones of pool \"{id}\" are updated at the same time, each with the pool's strategy."),
+_ => format!("Assumes that Palette applies the strategy of pool \"{id}\" to the whole pool, not to each zone."),
+});
+        notes.collect()
     }
 
     /// Warns about outdated nodes that are cordoned or in maintenance, which Cluster API replaces anyway.
@@ -621,7 +644,12 @@ fn world_before_pool_update(world: &World, cluster: &ClusterSpec, pool: &str) ->
 
 impl Rollout {
     /// Creates the model for the cluster named `subject`, or for all clusters.
-    pub(super) fn new(world: &World, subject: Option<&str>, pace: Pace) -> Self {
+    pub(super) fn new(
+        world: &World,
+        before: &[ClusterSpec],
+        subject: Option<&str>,
+        pace: Pace,
+    ) -> Self {
         let t = &world.policy.timings;
         let ms = |t: StepTime| pace.ms(t);
         let creation = [t.allocate, t.deploy, t.join, t.settle];
@@ -638,7 +666,9 @@ impl Rollout {
         let mut free: Vec<Machine> = free.cloned().collect();
         free.sort_by_key(|m| (m.cpu, m.mem_mib));
         Self {
-            clusters: specs.map(|spec| Cluster::new(world, spec, times)).collect(),
+            clusters: specs
+                .map(|spec| Cluster::new(world, spec, before, times))
+                .collect(),
             machines: Machines {
                 free: free.into_iter().map(Some).collect(),
                 returning: Vec::new(),
@@ -654,7 +684,7 @@ impl Rollout {
         let mut seen = Decision::default();
         let status = |c: &Cluster| (c.spec.id.clone(), c.status());
         seen.status.clusters = self.clusters.iter().map(status).collect();
-        figures.observe(&self.world, &seen);
+        figures.observe(&self.world, &seen, 0);
         for cluster in &self.clusters {
             figures.etcd(self.world.now_ms, &cluster.spec.id, cluster.tolerance());
         }
@@ -735,11 +765,13 @@ impl Rollout {
         }
         figures.finish(&mut plan, &self.world, is_halted);
         for cluster in theirs {
+            plan.notes.extend(cluster.zone_notes(&plan));
             plan.risks.extend(cluster.maintenance_warnings(&self.world));
         }
         for cluster in &self.clusters {
             plan.risks.extend(cluster.unapproved());
         }
+        plan.risks.dedup();
         plan
     }
 }

@@ -73,7 +73,7 @@ impl Simulation {
                     if self.world.policy.lease_held_while_returning {
                         self.adjust_free_ips(&o.cluster, o.pool.as_deref().unwrap_or(""), true);
                     }
-                    self.remove_gone_nodes(&o.cluster);
+                    self.released_from.insert(o.cluster);
                 }
             }
             Effect::PoweredOn { cluster, node } => {

@@ -158,7 +158,10 @@ impl Simulation {
 
     /// Takes an address from the pool's subnet, or returns one if `back` is true.
     pub(super) fn adjust_free_ips(&mut self, cluster: &str, pool: &str, back: bool) {
-        let Some(cluster) = self.cluster(cluster) else {
+        let Some(cluster) = self
+            .cluster(cluster)
+            .filter(|_| !self.world.observed.subnets.is_empty())
+        else {
             return;
         };
         let own = cluster.pool(pool).and_then(|p| p.subnet.as_ref());

@@ -138,6 +138,8 @@ pub struct Simulation {
     waiting: BTreeSet<(String, String)>,
     /// Whether nodes are kept sorted by cluster and ID, which speeds up lookups.
     sorted: bool,
+    /// Clusters that may have nodes without a machine. A run of releases ends with one pass over the nodes.
+    released_from: BTreeSet<String>,
 }
 
 impl Simulation {
@@ -152,6 +154,7 @@ impl Simulation {
             broken: BTreeSet::new(),
             waiting: BTreeSet::new(),
             sorted: false,
+            released_from: BTreeSet::new(),
         };
         sim.adopt();
         sim
@@ -201,12 +204,22 @@ impl Simulation {
         self.world.now_ms = self.world.now_ms.max(to);
         while let Some(entry) = self.effects.first_entry().filter(|e| e.key().0 <= to) {
             let effect = entry.remove();
+            if !matches!(effect, Effect::Back(_)) {
+                self.remove_released_nodes();
+            }
             self.apply_effect(effect);
         }
+        self.remove_released_nodes();
         let now = self.world.now_ms;
         self.world.observed.as_of_ms = now;
         for view in self.world.observed.etcd.values_mut() {
             view.as_of_ms = now;
+        }
+    }
+
+    fn remove_released_nodes(&mut self) {
+        while let Some(cluster) = self.released_from.pop_first() {
+            self.remove_gone_nodes(&cluster);
         }
     }
 

@@ -632,7 +632,11 @@ fn matches_template(text: &str, template: &str) -> bool {
 }
 
 /// Codes that the driver reports: document errors with a position, and requests that MAAS would reject.
-const DRIVER_CODES: [Code; 10] = [
+const DRIVER_CODES: [Code; 14] = [
+    Code::NotMentioned,
+    Code::LocalVolumes,
+    Code::ManualPower,
+    Code::TooManyLost,
     Code::PackValues,
     Code::FreeForAMoment,
     Code::LeftOut,

@@ -238,7 +238,12 @@ pub(crate) fn reject_kubernetes_downgrade(
     document: Option<&ProfileReference>,
     profile: Option<&ClusterProfile>,
 ) {
-    let running = changes.approved_version.or(stored.kubernetes_version());
+    // A pending upgrade is approved before any other change, unless the document only reverts it.
+    let is_reverted = matches!(changes.pending_repave, PendingRepave::Reverted);
+    let running = changes
+        .approved_version
+        .filter(|_| is_reverted)
+        .or(stored.kubernetes_version());
     let desired = profile.map(published_packs).and_then(kubernetes_version);
     let (Some(running), Some(desired)) = (running, desired) else {
         return;
@@ -247,7 +252,10 @@ pub(crate) fn reject_kubernetes_downgrade(
         return;
     }
     let message = format!("cannot downgrade Kubernetes from {running} to {desired}");
-    let hint = format!("use a profile version with Kubernetes {running} or later");
+    let mut hint = format!("use a profile version with Kubernetes {running} or later");
+    if changes.approved_version == Some(desired) {
+        hint += ", or first revert the pending upgrade, with the pack values that the nodes run";
+    }
     // Drop the advice to write the older version into the document, which would not help.
     changes
         .problems

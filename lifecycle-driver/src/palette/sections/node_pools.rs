@@ -1,6 +1,7 @@
 //! Comparison and update of node pools.
 
 use lifecycle_core::Code;
+use lifecycle_core::spec::change_rules::check_palette_control_plane_size;
 use lifecycle_core::spec::{ClusterDocument, ControlPlaneDocument, WorkerPoolDocument};
 use palette_client::NodePoolOptions;
 use sdk_transport::{Error, ErrorKind};
@@ -75,14 +76,10 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
         if (currently_skips || pool.skip_update) != are_skipping {
             continue;
         }
-        if let Some(current) = current.filter(|it| it.is_control_plane && pool.size < it.size) {
-            let message = format!(
-                "Palette cannot scale the control plane down from {} to {}",
-                current.size, pool.size
+        if let Some(current) = current.filter(|it| it.is_control_plane) {
+            changes.problems.extend(
+                check_palette_control_plane_size(current.size, pool.size).map(Problem::from),
             );
-            let problem = Problem::new(Code::Unsupported, "/control_plane/size", message);
-            let hint = format!("keep `control_plane.size` at {}", current.size);
-            changes.problems.push(problem.hint(hint));
         }
         let Some(current) = current else {
             let size = pool.size;
@@ -117,10 +114,11 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
         }
         let changes_machines =
             comparison.replaces_nodes(|rebuilt| rebuilt == name, &["/machines", "/on_vm_hosts"]);
-        // A pool that stops skipping updates receives any update that it missed.
+        // A pool that stops skipping updates receives any update that it missed, or that awaits approval.
         let look = comparison.sources.look;
-        let catches_up =
-            currently_skips && !pool.skip_update && may_have_outdated_nodes(look, &name, stored);
+        let catches_up = currently_skips
+            && !pool.skip_update
+            && (look.repave_pending || may_have_outdated_nodes(look, &name, stored));
         let replaces_nodes = changes_machines || catches_up;
         changes.steps.push(ChangeStep {
             request: UpdateRequest::Pool(Box::new(pool)),

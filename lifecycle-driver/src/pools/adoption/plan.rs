@@ -28,13 +28,11 @@ use crate::pools::readiness::run_ready_checks_once;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::annotations::{
     ADOPTED, COMPLETE, CREATED, ERASE, JOINED, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, READMITTED,
-    REMOVED, REVISION, SIZES, STARTED, WORKER, adoption_tag, annotated_pool, erase_annotation,
+    REMOVED, REVISION, SIZES, STARTED, UNMATCHED_REVISION, WORKER, adoption_tag, annotated_pool,
+    erase_annotation,
 };
 use crate::pools::store::ownership::{RELEASE_STATUSES, node_name, runs_other_image};
 use crate::{Problem, Purpose};
-
-/// The revision of a machine that does not match its pool. No pool has it, so the machine is outdated.
-const UNMATCHED_REVISION: &str = "adopted";
 
 pub(crate) struct AdoptionPlan {
     pub(crate) preview: AdoptionPreview,

@@ -171,6 +171,10 @@ pub(super) async fn acquire_drain_lease(
     }
     let mut updates = vec![(LEAVING, since.to_string()), (RENEWED, now_ms.to_string())];
     updates.extend(identity);
+    // A failed release clears the agent name, which is the only mark of a machine whose allocation was interrupted.
+    if !now.workload_annotations.contains_key(NODE_ANNOTATION) {
+        updates.push((NODE_ANNOTATION, tick.snapshot.name.clone()));
+    }
     ctx.annotate_machine(&machine.system_id, updates).await?;
     Ok(true)
 }

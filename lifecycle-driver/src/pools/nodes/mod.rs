@@ -8,6 +8,7 @@ pub(super) mod ambiguous_match;
 pub(super) mod cordon;
 pub(super) mod drain;
 pub(super) mod drain_warnings;
+pub(super) mod local_volumes;
 mod matching;
 pub(super) mod restart_drain;
 pub(super) mod user_settings;
@@ -16,6 +17,7 @@ pub(super) mod workers;
 use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::try_join_all;
+use lifecycle_core::repair::Phase;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
 use lifecycle_core::{Millis, OnDrainDeadline, Owner, PoolSpec, Tri, ms_of};
 use maas_client::Machine;
@@ -31,6 +33,7 @@ use super::snapshot::Snapshot;
 use super::store::annotations::{
     JOINED, LEAVING, NODE_ANNOTATION, REMOVED, parse_owner, parse_timestamp,
 };
+use super::store::incident::read_incident;
 use super::store::ownership::{is_released, is_running};
 use crate::Problem;
 use crate::kubernetes::ApiServer;
@@ -287,7 +290,11 @@ impl NodeMatches {
         let has_joined = |it: &&Machine| {
             let annotations = &it.workload_annotations;
             let is_leaving = annotations.contains_key(LEAVING) || annotations.contains_key(REMOVED);
-            is_running(it) && annotations.contains_key(JOINED) && !is_leaving
+            // A machine that had no Node when it was powered on registers one only after its boot.
+            let is_registering = read_incident(it).attempt.is_some_and(|it| {
+                it.boot_id.is_none() && matches!(it.phase, Phase::PoweringOn | Phase::Booting)
+            });
+            is_running(it) && annotations.contains_key(JOINED) && !is_leaving && !is_registering
         };
         let joined: Vec<&Machine> = snapshot.member_machines().filter(has_joined).collect();
         let lacks_node = |it: &&&Machine| {

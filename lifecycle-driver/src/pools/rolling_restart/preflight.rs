@@ -347,7 +347,9 @@ fn unsafe_to_restart_reason(
         "it is deployed in memory, so a restart would destroy its system".to_owned()
     } else if hosts.contains(&machine.system_id) {
         "it is a VM host, and its virtual machines would stop".to_owned()
-    } else if machine.osystem.is_empty() && !job.tests.is_empty() {
+    } else if machine.osystem.is_empty() && !job.tests.is_empty() && !resumes {
+        // A resumed step is cancelled instead, which returns the machine to service.
+
         "MAAS has no record of its OS, and would treat it as free after a failed test".to_owned()
     } else {
         return None;

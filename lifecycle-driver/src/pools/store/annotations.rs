@@ -14,6 +14,8 @@ pub(crate) use crate::status::repairs::{BROKEN, REPAIR, RETIRING};
 pub(crate) const PREFIX: &str = "palette-maas.";
 /// The revision of the pool's template that was deployed.
 pub(crate) const REVISION: &str = "palette-maas.revision";
+/// The revision of a machine that does not match its pool. No pool has it, so the machine is outdated.
+pub(crate) const UNMATCHED_REVISION: &str = "adopted";
 /// When the machine was allocated.
 pub(crate) const CREATED: &str = "palette-maas.created";
 /// When it was adopted. Absent if its pool deployed it.

@@ -217,7 +217,11 @@ async fn manual_removal_requested_before_apply_does_not_count_toward_the_release
         create_pools(&fixture.testbed, &fixture.admin, &file).await;
         let (removed, _) = fixture.deployed_by("admin").await.pop_last().unwrap();
         fixture.admin.remove("lab", &removed).await.unwrap();
-        assert_eq!(fixture.admin.preview(&file).await.unwrap().warnings, []);
+        let warnings = fixture.admin.preview(&file).await.unwrap().warnings;
+        assert!(
+            warnings.iter().all(|it| it.code == "W_MANUAL_POWER"),
+            "{warnings:?}"
+        );
         if is_watch {
             fixture.run_for(&mut fixture.admin.keep(file), HOUR).await;
         } else {

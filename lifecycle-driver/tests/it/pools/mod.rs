@@ -13,6 +13,7 @@ mod machine_release;
 mod machine_release_limits;
 mod messages;
 mod node_identity;
+mod plan_contents;
 mod power_and_ip_recovery;
 mod preserved_disks;
 mod protection;

@@ -431,7 +431,11 @@ impl FakeManagementCluster {
 
     /// Starts without clusters, and uploads this image to MAAS.
     pub(crate) async fn start(image_name: &str) -> Self {
-        let testbed = testbed_builder().start().await.unwrap();
+        Self::start_with(testbed_builder(), image_name).await
+    }
+
+    async fn start_with(region: testbed::TestbedBuilder, image_name: &str) -> Self {
+        let testbed = region.start().await.unwrap();
         let client = maas_client(&testbed);
         let image = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(image.path(), "an image").unwrap();
@@ -465,14 +469,29 @@ impl FakeManagementCluster {
 
     /// Starts with a running cluster that matches the document.
     pub(crate) async fn start_with_cluster(document: &ClusterDocument) -> Self {
-        let management = Self::start(document.image.as_deref().unwrap()).await;
-        management
-            .driver
+        Self::start(document.image.as_deref().unwrap())
+            .await
+            .with_cluster(document)
+            .await
+    }
+
+    pub(crate) async fn start_in_region(document: &ClusterDocument, machines: usize) -> Self {
+        Self::start_with(
+            testbed_builder().machines(machines),
+            document.image.as_deref().unwrap(),
+        )
+        .await
+        .with_cluster(document)
+        .await
+    }
+
+    async fn with_cluster(self, document: &ClusterDocument) -> Self {
+        self.driver
             .apply(document, &ApplyOptions::new())
             .await
             .unwrap();
-        management.objects.lock().unwrap().written.clear();
-        management
+        self.objects.lock().unwrap().written.clear();
+        self
     }
 }
 

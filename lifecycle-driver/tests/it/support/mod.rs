@@ -5,6 +5,7 @@ pub(crate) mod event_collection;
 pub(crate) mod fake_kubernetes;
 pub(crate) mod fake_management_cluster;
 pub(crate) mod fault_injection;
+pub(crate) mod field_edits;
 pub(crate) mod member_origin;
 pub(crate) mod palette_fixture;
 pub(crate) mod pools_fixture;

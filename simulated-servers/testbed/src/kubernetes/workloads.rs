@@ -105,7 +105,8 @@ impl Cluster {
     /// Returns why a disruption budget forbids evicting a pod in this namespace.
     pub(super) fn budget_violation(&self, namespace: &str) -> Option<String> {
         let (needed, running) = (self.min_available, self.count_running_web_pods());
-        (namespace == SHOP && running <= needed).then(|| {
+        // A minimum of 0 stands for no budget.
+        (namespace == SHOP && needed > 0 && running <= needed).then(|| {
             format!(
                 "The disruption budget web needs {needed} healthy pods and has {running} currently"
             )

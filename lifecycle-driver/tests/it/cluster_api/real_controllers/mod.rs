@@ -3,3 +3,4 @@
 mod drain;
 mod lifecycle;
 mod repair;
+mod zones;

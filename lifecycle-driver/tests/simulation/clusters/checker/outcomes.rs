@@ -146,6 +146,10 @@ impl Checker {
                 document["control_plane"]["rolling_update"] == "contract_first"
             }
             "E_POOL_DUPLICATE" => document["workers"][0]["name"] == document["workers"][1]["name"],
+            "E_SURGE_AND_UNAVAILABLE_ZERO" => pools_of(document).any(|pool| {
+                let custom = &pool["rolling_update"]["custom"];
+                custom["max_surge"] == 0 && custom["max_unavailable"] == 0
+            }),
             "E_DOWNGRADE" => is_older,
             "NOT_FOUND" | "E_NOT_FOUND" => lacks_addon,
             "E_INVALID" if lacks_addon => true,

@@ -282,6 +282,9 @@ impl Checker {
             self.report(self.check_machines_are_back_on(&run));
         }
         self.shutdowns.record_end(&run, has_succeeded);
+        if run.is_deletion() || run.command == Command::Resume {
+            self.settings.unpaused_ms = self.trace.now_ms();
+        }
         if has_succeeded {
             self.promise_disks_after(&run);
             self.record_workers_after(&run);

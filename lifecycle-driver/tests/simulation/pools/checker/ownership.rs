@@ -112,6 +112,16 @@ fn is_allowed(reason: Reason, attempt: &Attempt<'_>, shutdowns: &Shutdowns) -> b
         (Reason::Unmanaged, _) if change.kind == Kind::Other && host.has_status(&["Broken"]) => {
             !host.pools.is_empty() && !host.has_annotation("disowned")
         }
+        // Its Node is deleted too, even if it has been marked fixed since and is still off.
+        (Reason::Unmanaged, _)
+            if change.kind == Kind::DeleteNode
+                && !host.pools.is_empty()
+                && host.machine.osystem.is_empty()
+                && !host.is_powered()
+                && !host.has_annotation("disowned") =>
+        {
+            true
+        }
         // We always undo our own work.
         (Reason::Locked | Reason::Maintenance, _) if change.kind == Kind::PowerOn => {
             shutdowns.is_ours(host)

@@ -36,6 +36,8 @@ pub(super) struct Settings {
     applied_size: Option<(u64, Option<(u64, u64)>)>,
     pub(super) paused_since_ms: Option<i64>,
     pub(super) may_be_paused: bool,
+    /// When the last command that removes a pause ended.
+    pub(super) unpaused_ms: i64,
 }
 
 fn uid(node: &Value) -> String {
@@ -114,7 +116,8 @@ impl Settings {
         let is_alone = !run.disturbances.contains(&super::run::Disturbance::Command);
         match run.command {
             Command::Pause
-                if !others.any(|it| it.is_deletion() || it.command == Command::Resume) =>
+                if run.started_ms >= self.unpaused_ms
+                    && !others.any(|it| it.is_deletion() || it.command == Command::Resume) =>
             {
                 self.paused_since_ms.get_or_insert(now_ms);
             }

@@ -4,7 +4,9 @@
 //! cloud-init uses PyYAML, which implements YAML 1.1 and allows tabs only in comments and in quoted or block scalars.
 //! Input that only this crate's stricter parser rejects is not reported.
 
-use std::{collections::HashMap, ops::Range};
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+use core::ops::Range;
 
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, Tag};
 
@@ -146,7 +148,7 @@ struct Reader {
     top: RootType,
     documents: usize,
     open: Vec<OpenCollection>,
-    anchors: HashMap<usize, Kind>,
+    anchors: BTreeMap<usize, Kind>,
     /// The spans of quoted and block scalars.
     scalar_spans: Vec<Range<usize>>,
 }
@@ -157,7 +159,7 @@ impl Reader {
             top,
             documents: 0,
             open: Vec::new(),
-            anchors: HashMap::new(),
+            anchors: BTreeMap::new(),
             scalar_spans: Vec::new(),
         }
     }

@@ -1,5 +1,10 @@
 //! Splits MIME multipart user data as cloud-init does.
 
+use alloc::borrow::ToOwned;
+use alloc::string::String;
+use alloc::vec;
+use alloc::vec::Vec;
+
 use base64::{Engine, engine::general_purpose::STANDARD};
 
 /// Maximum nesting of multipart messages. Deeper parts are skipped.

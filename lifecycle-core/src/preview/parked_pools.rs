@@ -1,0 +1,226 @@
+//! Takes idle worker pools out of a simulated world, so that a decision costs the same with any number of pools.
+//!
+//! An idle pool is either up to date or waiting for its turn. A waiting pool returns as soon as a decision shows that
+//! it might have had the turn.
+use crate::fleet::pool::falls_back;
+use crate::fleet::{Cluster, Fleet, Pool};
+use crate::prelude::*;
+use crate::{
+    Action, ConditionCode, Decision, PoolMemory, PoolSpec, Repave, World, cluster_pool_key,
+};
+
+/// A pool's position in `update_order`, and its name.
+type Rank = (usize, String);
+
+/// Everything that decides whether an idle, outdated pool can begin its update.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Class {
+    kind: usize,
+    subnet: Option<String>,
+    can_remove_first: bool,
+}
+
+/// A pool that may be parked, and its class if it is outdated.
+pub(super) struct IdlePool {
+    name: String,
+    class: Option<Class>,
+}
+
+#[derive(Default)]
+pub(super) struct ParkedPools {
+    /// The complete `update_order`.
+    order: Vec<String>,
+    pools: BTreeMap<String, (PoolSpec, Option<PoolMemory>)>,
+    nodes: u32,
+    /// The parked pools that are outdated.
+    waiting: BTreeMap<Rank, Class>,
+    /// The pools that have returned, and have not acted since.
+    returned: BTreeMap<Rank, Class>,
+}
+
+/// Returns the pools that may be parked. `kinds` has the kind of each pool, by key.
+pub(super) fn idle_pools(
+    fleet: &Fleet<'_>,
+    kinds: &BTreeMap<String, usize>,
+    has_only_idle_nodes: impl Fn(&Pool<'_>) -> bool,
+) -> Vec<IdlePool> {
+    let [cluster] = &*fleet.clusters else {
+        return Vec::new();
+    };
+    if cluster.provisioned_ms.is_none()
+        || cluster.invalid.is_some()
+        || cluster.spec.repave != Repave::Approved
+    {
+        return Vec::new();
+    }
+    let returning = cluster
+        .machines
+        .iter()
+        .filter(|it| it.status.is_returning());
+    let releasing =
+        BTreeSet::from_iter(returning.filter_map(|it| it.owner.as_ref()?.pool.as_ref()));
+    let idle = cluster.workers().iter().filter(|pool| {
+        let rollout = fleet
+            .index
+            .memory
+            .pools
+            .get(&pool.key)
+            .and_then(|it| it.rollout.as_ref());
+        pool.size > 0
+            && pool.is_complete()
+            && pool.hold_off_ms.is_none()
+            && rollout.is_none_or(|it| it.failures == 0 && it.frozen_ms.is_none())
+            && !releasing.contains(&pool.spec.id)
+            && has_only_idle_nodes(pool)
+    });
+    let idle = idle.filter_map(|pool| {
+        Some(IdlePool {
+            name: pool.spec.id.clone(),
+            class: classify(cluster, pool, *kinds.get(&pool.key)?),
+        })
+    });
+    // A cluster without a pool is invalid.
+    idle.take(cluster.spec.pools().count().saturating_sub(1))
+        .collect()
+}
+
+fn classify(cluster: &Cluster<'_>, pool: &Pool<'_>, kind: usize) -> Option<Class> {
+    let mut outdated = pool
+        .nodes
+        .iter()
+        .filter(|it| it.outdated)
+        .filter_map(|it| it.machine);
+    (pool.outdated > 0).then(|| Class {
+        kind,
+        subnet: cluster.subnet(pool.spec).map(str::to_owned),
+        can_remove_first: (pool.unavailable > 0 || falls_back(pool.spec))
+            && outdated.any(|it| it.fits(pool.spec)),
+    })
+}
+
+impl ParkedPools {
+    pub(super) const fn nodes(&self) -> u32 {
+        self.nodes
+    }
+
+    pub(super) fn names(&self) -> Vec<String> {
+        self.pools.keys().cloned().collect()
+    }
+
+    fn rank(&self, name: &str) -> Rank {
+        (
+            self.order
+                .iter()
+                .position(|it| it == name)
+                .unwrap_or(self.order.len()),
+            name.to_owned(),
+        )
+    }
+
+    /// Removes the specs and the memory of these pools from the world.
+    pub(super) fn park(&mut self, world: &mut World, idle: Vec<IdlePool>) {
+        let Some(cluster) = world.desired.clusters.first_mut() else {
+            return;
+        };
+        if self.pools.is_empty() {
+            self.order.clone_from(&cluster.update_order);
+        }
+        for IdlePool { name, class } in idle {
+            let Some(index) = cluster.workers.iter().position(|it| it.id == name) else {
+                continue;
+            };
+            let spec = cluster.workers.swap_remove(index);
+            let memory = world
+                .memory
+                .pools
+                .remove(&cluster_pool_key(&cluster.id, &name));
+            let rank = self.rank(&name);
+            self.returned.remove(&rank);
+            self.waiting.extend(class.map(|class| (rank, class)));
+            self.nodes += spec.size;
+            self.pools.insert(name, (spec, memory));
+        }
+        cluster
+            .update_order
+            .retain(|it| !self.pools.contains_key(it));
+    }
+
+    pub(super) fn unpark(&mut self, world: &mut World, names: &[String]) {
+        let Some(cluster) = world
+            .desired
+            .clusters
+            .first_mut()
+            .filter(|_| !names.is_empty())
+        else {
+            return;
+        };
+        for name in names {
+            let Some((spec, memory)) = self.pools.remove(name) else {
+                continue;
+            };
+            self.returned
+                .extend(self.waiting.remove_entry(&self.rank(name)));
+            self.nodes -= spec.size;
+            world
+                .memory
+                .pools
+                .extend(memory.map(|it| (cluster_pool_key(&cluster.id, name), it)));
+            cluster.workers.push(spec);
+        }
+        cluster.update_order = self
+            .order
+            .iter()
+            .filter(|it| !self.pools.contains_key(*it))
+            .cloned()
+            .collect();
+    }
+
+    pub(super) fn record_actions(&mut self, actions: &[Action]) {
+        self.returned
+            .retain(|(_, name), _| actions.iter().all(|it| it.pool() != Some(name)));
+    }
+
+    /// Returns parked pools without which the decision may be wrong. `turns` are the pools that had the turn.
+    pub(super) fn missed_by(
+        &self,
+        decision: &Decision,
+        turns: &[String],
+        max_turns: u32,
+    ) -> Vec<String> {
+        // These depend on the whole cluster.
+        let mut conditions = decision
+            .status
+            .clusters
+            .values()
+            .flat_map(|it| &it.conditions);
+        if conditions.any(|it| {
+            matches!(
+                it.code,
+                ConditionCode::MassFailure
+                    | ConditionCode::ObservationStale
+                    | ConditionCode::InvalidSpec
+            )
+        }) || decision.actions.iter().any(|it| it.pool().is_none())
+        {
+            return self.names();
+        }
+        let last_turn = turns
+            .get(to_usize(max_turns.max(1)) - 1)
+            .map(|name| self.rank(name));
+        let earlier = self
+            .waiting
+            .iter()
+            .take_while(|(rank, _)| last_turn.as_ref().is_none_or(|last| *rank < last));
+        // If an earlier pool of the same class did not get the turn, neither would this one.
+        let missed = earlier.filter(|(rank, class)| {
+            !self.returned.iter().any(|(other, its_class)| {
+                its_class == *class && other < *rank && !turns.contains(&other.1)
+            })
+        });
+        // Doubling the number bounds the repeats of a decision.
+        missed
+            .take(self.returned.len().max(1))
+            .map(|((_, name), _)| name.clone())
+            .collect()
+    }
+}

@@ -1,0 +1,62 @@
+//! Assigns a cluster's nodes to its control plane and its MachineDeployments.
+use crate::prelude::*;
+use crate::{ClusterSpec, Node, PoolSpec, World};
+
+pub(super) struct Deployment<'w> {
+    pub(super) spec: PoolSpec,
+    pub(super) nodes: Vec<&'w Node>,
+    /// Whether the cluster no longer has this pool or zone. Its size is 0.
+    pub(super) is_removed: bool,
+}
+
+/// `before` is the spec from which the nodes were created.
+pub(super) fn of_cluster<'w>(
+    world: &'w World,
+    cluster: &ClusterSpec,
+    before: Option<&ClusterSpec>,
+) -> Vec<Deployment<'w>> {
+    let is_zoned = |pool: &PoolSpec| pool.has_deployment_per_zone(cluster.managed_by);
+    let specs = cluster
+        .pools()
+        .flat_map(|it| it.deployments(cluster.managed_by));
+    let mut deployments = Vec::from_iter(specs.map(|spec| Deployment {
+        spec,
+        nodes: Vec::new(),
+        is_removed: false,
+    }));
+    for node in world
+        .observed
+        .nodes
+        .iter()
+        .filter(|it| it.cluster == cluster.id)
+    {
+        let machine = node
+            .system_id
+            .as_ref()
+            .and_then(|id| world.observed.machine_at(id));
+        let zone = node
+            .zone
+            .as_ref()
+            .or(machine.map(|index| &world.observed.machines[index].zone));
+        let was_zoned = before.and_then(|it| it.pool(&node.pool)).map(is_zoned);
+        let owns_node = |it: &Deployment<'_>| match (is_zoned(&it.spec), zone) {
+            _ if it.is_removed => true,
+            (is_zoned, _) if was_zoned == Some(!is_zoned) => false,
+            (false, _) => true,
+            (true, Some(zone)) => it.spec.azs.contains(zone),
+            (true, None) => it.nodes.len() < to_usize(it.spec.size),
+        };
+        match deployments
+            .iter_mut()
+            .find(|it| it.spec.id == node.pool && owns_node(it))
+        {
+            Some(owner) => owner.nodes.push(node),
+            None => deployments.push(Deployment {
+                spec: PoolSpec::worker(&node.pool, 0),
+                nodes: vec![node],
+                is_removed: true,
+            }),
+        }
+    }
+    deployments
+}

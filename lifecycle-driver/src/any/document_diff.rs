@@ -1,0 +1,188 @@
+//! Lists the fields in which two versions of a document differ.
+
+use std::collections::BTreeMap;
+
+use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::Edit;
+use sdk_transport::Error;
+use serde_json::{Value, json};
+
+use super::document::{AnyDocument, Described};
+use crate::Problem;
+use crate::plan::diff::{FieldDiff, diff_fields, unescape_pointer};
+
+/// Lists whose order has no meaning.
+const SETS: [&str; 6] = [
+    "availability_zones",
+    "keep_disks",
+    "ntp_servers",
+    "ssh_keys",
+    "tags",
+    "tests",
+];
+
+/// Returns a description of each changed field, and a warning for each change that Palette ignores.
+pub(super) fn diff_documents(
+    before: &AnyDocument,
+    after: &AnyDocument,
+) -> Result<(BTreeMap<String, String>, Vec<Problem>), Error> {
+    let mut diffs = diff_fields(&comparable_fields(before)?, &comparable_fields(after)?);
+    let mut warnings = Vec::new();
+    let mut changes = BTreeMap::new();
+    diffs.retain(|it| !is_same_image(it));
+    for diff in &diffs {
+        let Some((name, change)) = describe_field(diff, &diffs) else {
+            continue;
+        };
+        match reason_palette_ignores(diff, after) {
+            Some(reason) => warnings.push(diff.no_effect_warning(reason)),
+            None => {
+                changes.insert(name, change);
+            }
+        }
+    }
+    Ok((changes, warnings))
+}
+
+/// A pool's image may be written with or without its operating system.
+fn is_same_image(diff: &FieldDiff) -> bool {
+    let Some((old, new)) = diff.current.as_str().zip(diff.desired.as_str()) else {
+        return false;
+    };
+    let is_long_form = |long: &str, short| {
+        long.split_once('/')
+            .is_some_and(|(_, release)| release == short)
+    };
+    diff.path.starts_with("/pools/")
+        && diff.path.ends_with("/image")
+        && (is_long_form(old, new) || is_long_form(new, old))
+}
+
+fn reason_palette_ignores(diff: &FieldDiff, document: &AnyDocument) -> Option<&'static str> {
+    let path = match diff
+        .path
+        .strip_prefix("/workers/")
+        .and_then(|it| it.split_once('/'))
+    {
+        Some((_, field)) => format!("/workers/0/{field}"),
+        None => diff.path.clone(),
+    };
+    match (&document.described, Edit::of(&path)?) {
+        (Described::Cluster(cluster), Edit::OnlyRead(reason))
+            if cluster.managed_by == ManagedBy::Palette =>
+        {
+            Some(reason)
+        }
+        _ => None,
+    }
+}
+
+fn sort_sets(value: &mut Value) {
+    for (key, field) in value
+        .as_object_mut()
+        .into_iter()
+        .flatten()
+        .filter(|(key, _)| *key != "patch")
+    {
+        match field {
+            Value::Array(items) if SETS.contains(&&**key) => {
+                items.sort_by_cached_key(Value::to_string);
+                items.dedup();
+            }
+            _ => sort_sets(field),
+        }
+    }
+}
+
+/// Returns a document's fields with pools and profiles keyed by name, so that their order is not a difference.
+fn comparable_fields(document: &AnyDocument) -> Result<Value, Error> {
+    let mut fields = key_by_name(match &document.described {
+        Described::Cluster(cluster) => json!(cluster),
+        Described::Gateway(gateway) => json!(gateway),
+        Described::Pools(_) => json!(document.pools()?.with_inline_user_data()?),
+        Described::Profile(_) => json!(document.profile()?.with_inline_manifests()?),
+    });
+    sort_sets(&mut fields);
+    Ok(fields)
+}
+
+/// Replaces each value of a patch with its JSON text, because a diff takes `false` and `null` for a missing value.
+fn encode_patches(value: &mut Value, is_in_patch: bool) {
+    match value {
+        Value::Object(fields) => fields.iter_mut().for_each(|(key, it)| {
+            encode_patches(it, is_in_patch || key == "patch" && it.is_object());
+        }),
+        value if is_in_patch => *value = value.to_string().into(),
+        Value::Array(items) => items.iter_mut().for_each(|it| encode_patches(it, false)),
+        _ => {}
+    }
+}
+
+fn describe_patch_diff(diff: &FieldDiff) -> Option<String> {
+    let (_, path) = diff.path.split_once("/packs/")?.1.split_once("/patch/")?;
+    let keys = Vec::from_iter(path.split('/').map(unescape_pointer));
+    let [old, new] = [&diff.current, &diff.desired].map(|value| match value {
+        Value::Null => "(not set)".to_owned(),
+        Value::String(text) => {
+            pack_values::display_patch_value(&keys, &serde_json::from_str(text).unwrap_or_default())
+        }
+        _ => "(a map)".to_owned(),
+    });
+    Some(format!("{old} → {new}"))
+}
+
+fn key_by_name(mut fields: Value) -> Value {
+    encode_patches(&mut fields, false);
+    for key in ["pools", "workers", "addon_profiles", "packs", "variables"] {
+        if let Some(Value::Array(items)) = fields.get(key) {
+            let named = items
+                .iter()
+                .filter_map(|it| Some((it["name"].as_str()?.to_owned(), it.clone())));
+            fields[key] = Value::Object(named.collect());
+        }
+    }
+    fields
+}
+
+/// Describes a changed field. An entry that is added or removed is described once, by its name.
+fn describe_field(diff: &FieldDiff, all: &[FieldDiff]) -> Option<(String, String)> {
+    let is_added_or_removed = |it: &&FieldDiff| it.current.is_null() || it.desired.is_null();
+    let entries = all
+        .iter()
+        .filter(is_added_or_removed)
+        .filter_map(|it| it.path.strip_suffix("name"));
+    let mut entries = entries.filter(|it| it.ends_with('/') && it.matches('/').count() == 3);
+    if let Some(entry) =
+        entries.find(|entry| diff.path.starts_with(entry) && !entry.starts_with("/control_plane"))
+    {
+        let change = if diff.current.is_null() {
+            "added"
+        } else {
+            "removed"
+        };
+        return (diff.path[entry.len()..] == *"name")
+            .then(|| (entry.trim_matches('/').to_owned(), change.to_owned()));
+    }
+    if let Some(change) = describe_patch_diff(diff) {
+        return Some((diff.name(), change));
+    }
+    let may_be_secret = diff.path.split('/').any(|it| {
+        [
+            "user_data",
+            "values",
+            "variables",
+            "addons",
+            "manifests",
+            "proxy",
+        ]
+        .contains(&it)
+    });
+    Some((
+        diff.name(),
+        if may_be_secret {
+            "changed".to_owned()
+        } else {
+            diff.describe_change()
+        },
+    ))
+}

@@ -1,0 +1,96 @@
+//! What the machines in MAAS add to a plan: why they are replaced, and which steps need a person.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lifecycle_core::spec::PoolsDocument;
+use lifecycle_core::spec::change_rules::{Deployment, replacement_causes};
+use lifecycle_core::{Code, Erase, Plan, Verb};
+use maas_client::Machine;
+
+use super::power::has_power_control;
+use super::snapshot::Snapshot;
+use super::store::annotations::{REVISION, UNMATCHED_REVISION};
+use crate::Problem;
+
+/// Names the settings that make the released members outdated. `user_data` has each pool's text.
+pub(super) fn add_replacement_causes(
+    plan: &mut Plan,
+    document: &PoolsDocument,
+    user_data: &BTreeMap<String, String>,
+    deployments: &BTreeMap<String, Deployment>,
+) {
+    let mut by_pool: BTreeMap<_, BTreeSet<&Deployment>> = BTreeMap::new();
+    for action in plan.steps.iter().flat_map(|step| &step.actions) {
+        if let Verb::Release { system_id, .. } = &action.verb {
+            by_pool
+                .entry(action.pool())
+                .or_default()
+                .extend(deployments.get(system_id));
+        }
+    }
+    for figures in &mut plan.pools {
+        let Some(pool) = document.pools.iter().find(|it| it.name == figures.name) else {
+            continue;
+        };
+        let deployments = by_pool.get(&Some(&*pool.name)).into_iter().flatten();
+        let causes = BTreeSet::from_iter(
+            deployments.flat_map(|it| replacement_causes(pool, user_data.get(&pool.name), it)),
+        );
+        figures.replaced_because =
+            (!causes.is_empty()).then(|| causes.into_iter().map(str::to_owned).collect());
+    }
+}
+
+/// Returns how each member was deployed, by system ID. Call it before the snapshot's revisions are adjusted.
+pub(super) fn read_deployments(snapshot: &Snapshot) -> BTreeMap<String, Deployment> {
+    snapshot
+        .member_machines()
+        .filter_map(|it| Some((it.system_id.clone(), to_deployment(it)?)))
+        .collect()
+}
+
+fn to_deployment(machine: &Machine) -> Option<Deployment> {
+    let revision = machine.workload_annotations.get(REVISION)?;
+    Some(Deployment {
+        revision: (!revision.is_empty() && revision != UNMATCHED_REVISION)
+            .then(|| revision.clone()),
+        image: match &*machine.osystem {
+            "" => String::new(),
+            system => format!("{system}/{}", machine.distro_series),
+        },
+        in_memory: machine.ephemeral_deploy,
+        zone: machine
+            .zone
+            .as_ref()
+            .map(|it| it.name.clone())
+            .unwrap_or_default(),
+    })
+}
+
+/// Returns a warning for each step that needs a person at the machine.
+pub(super) fn manual_power_warnings(plan: &Plan, snapshot: &Snapshot) -> Vec<Problem> {
+    let manual = snapshot.machines.iter().filter(|it| !has_power_control(it));
+    let manual = BTreeMap::from_iter(manual.map(|it| (&*it.system_id, &*it.hostname)));
+    let steps = plan
+        .steps
+        .iter()
+        .flat_map(|step| &step.actions)
+        .filter_map(|action| {
+            let task = match action.verb {
+                Verb::Deploy { .. } => "power it on when its deployment begins",
+                Verb::Release {
+                    erase: Erase::None, ..
+                } => "power it off after its release",
+                Verb::Release { .. } => {
+                    "restart it when it is released, so that MAAS can erase its disks"
+                }
+                _ => return None,
+            };
+            let hostname = *manual.get(action.verb.system_id()?)?;
+            let message = format!("MAAS cannot power {hostname}: you must {task}");
+            let warning = Problem::new(Code::ManualPower, "", message)
+                .hint("to automate this step, configure the machine's BMC in MAAS");
+            Some(warning.arg("machine", hostname).arg("reason", task))
+        });
+    steps.collect()
+}
