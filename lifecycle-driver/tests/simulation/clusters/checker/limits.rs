@@ -76,6 +76,14 @@ impl Checker {
         after: &ClusterSummary,
     ) -> Option<Finding> {
         let condemned = condemned(before, after);
+        let replaced = condemned
+            .iter()
+            .filter(|it| pool_size(after, &it.pool).is_some());
+        if let Some(run) = self.runs.get_mut(&write.process) {
+            run.losses
+                .replaced_pools
+                .extend(replaced.map(|it| it.pool.clone()));
+        }
         let pools = after.settings["pools"].as_object().unwrap().keys();
         let surplus = Vec::from_iter(
             pools
@@ -105,9 +113,7 @@ impl Checker {
             {
                 continue;
             }
-            run.losses
-                .replaced_pools
-                .extend(pool_size(after, &node.pool).map(|_| node.pool.clone()));
+
             run.losses.named.insert(node.uid.clone());
             // It may be the node that Palette would have chosen.
             run.losses
