@@ -78,9 +78,23 @@ async fn accept_updates(lab: &Lab) {
         .apply_profile_updates()
         .await
         .is_err()
+        && let Ok(stored) = lab.palette.cluster(&cluster.uid).get().await
     {
+        // The Kubernetes pack has the cluster's ranges, which must not change.
+        let profiles = Vec::from_iter(stored.spec.profiles.iter().map(|profile| {
+            let packs = profile.packs.iter().map(|pack| match &*pack.name {
+                "kubernetes" => json!({"name": pack.name, "values": pack.values}),
+                _ => json!({"name": pack.name}),
+            });
+            json!({"uid": profile.uid, "packs": Vec::from_iter(packs)})
+        }));
         lab.palette
-            .call(http::Method::PATCH, &path, &[], Some(json!({})))
+            .call(
+                http::Method::PATCH,
+                &path,
+                &[],
+                Some(json!({"profiles": profiles})),
+            )
             .await
             .ok();
     }

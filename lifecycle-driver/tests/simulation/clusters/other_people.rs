@@ -164,6 +164,10 @@ async fn perform(lab: &Lab, action: OtherAction) -> Option<()> {
 async fn customize(lab: &Lab, uid: &str, pool: palette_client::NodePoolHandle) -> Option<()> {
     let cluster = lab.palette.cluster(uid);
     let mut metadata = cluster.get().await.ok()?.metadata;
+    // Palette computes these for each response, so they are not settings.
+    metadata.annotations.retain(|name, _| {
+        !name.ends_with("Uid") && !name.starts_with("scope") && name != "permissions"
+    });
     metadata
         .annotations
         .insert(OWN_KEY.to_owned(), "7".to_owned());

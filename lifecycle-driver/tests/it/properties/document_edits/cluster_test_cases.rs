@@ -79,6 +79,16 @@ fn profile_edits() -> Vec<Edit> {
         attach("/addon_profiles/*/packs/*/tag", "1.12.3"),
         attach("/addon_profiles/*/packs/*/values", "1.13.1"),
         attach("/addon_profiles/*/variables", "1.13.1"),
+        new_edit(
+            "/addon_profiles/*/packs/*/patch",
+            "attached",
+            json!({"/addon_profiles": example_addon("1.13.1"), "/addon_profiles/0/packs/0/patch": {"replicas": 4}}),
+        ),
+        new_edit(
+            "/cluster_profile/packs/*/patch",
+            "changed",
+            json!({"/cluster_profile/packs/0/patch": {"pack": {"more": 1}}}),
+        ),
     ]
 }
 
