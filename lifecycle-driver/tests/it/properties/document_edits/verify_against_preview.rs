@@ -126,16 +126,18 @@ fn check_describe_has_field(
     described: &ClusterDocument,
 ) -> Result<(), String> {
     let place = edit.field.replace('*', "0");
-    let has = |document| {
+    // Plain `describe` has the patched text in `values`.
+    let described_place = place.replace("/packs/0/patch", "/packs/0/values");
+    let has = |document, place: &str| {
         json!(document)
-            .pointer(&place)
+            .pointer(place)
             .is_some_and(|it| ![json!(null), json!({}), json!([])].contains(it))
     };
     let is_held = matches!(
         Field::of_cluster(&place).unwrap().edit,
         lifecycle_driver::Edit::CarriedOut
     ) && !NOT_IN_DESCRIBE.iter().any(|it| edit.name().starts_with(it));
-    match is_held && has(wanted) && !has(described) {
+    match is_held && has(wanted, &place) && !has(described, &described_place) {
         true => Err(format!("the description lacks {place}: see `outline`")),
         false => Ok(()),
     }
