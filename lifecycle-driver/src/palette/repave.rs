@@ -74,7 +74,7 @@ pub(crate) async fn palette_requires_approval(
     if let Some(is_required) = resolved.is_repave_required {
         return Ok(is_required);
     }
-    // If Palette cannot be asked, the user must approve the replacement in advance.
+    // Without a result from Palette's repave check, the user must approve the replacement in advance.
     Ok(check_repave(&context.palette, diff.uid(), resolved)
         .await?
         .unwrap_or(false))

@@ -135,7 +135,7 @@ pub(crate) struct ResolvedProfile {
     pub(crate) entry: ProfileEntry,
     /// The problems of the entry's `values` and patches.
     pub(crate) value_problems: Vec<Problem>,
-    /// Whether the profile is still to be published, so that Palette cannot be asked about it.
+    /// Whether the profile is only planned, and does not exist in Palette yet.
     pub(crate) is_planned: bool,
     /// Palette's answer to whether the update replaces nodes. `None` if it was not asked.
     pub(crate) is_repave_required: Option<bool>,
