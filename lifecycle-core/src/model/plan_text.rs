@@ -65,6 +65,7 @@ fn describe(action: &Action, plan: &Plan) -> String {
             RecordField::UpdateStartedMs => "start the update".to_owned(),
             RecordField::RequestedMs => format!("register {node}"),
         },
+        (Verb::FinishDeleted { .. }, _) => format!("{node} is deleted"),
         (verb, _) => format!("{} {node}", verb.name().replace('_', " ")),
     }
 }
