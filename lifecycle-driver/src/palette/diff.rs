@@ -127,6 +127,8 @@ pub(crate) struct ChangeSet {
     pub(crate) pending_repave: PendingRepave,
     /// The Kubernetes version that the nodes run until the pending repave is approved.
     pub(crate) approved_version: Option<Version>,
+    /// Whether the pending repave changes only pack values, so that Palette may replace fewer nodes than predicted.
+    pub(crate) is_repave_for_values: bool,
     pub(crate) control_plane: String,
     /// The pools that skip updates before and after this update.
     pub(crate) skipping_before: BTreeSet<String>,
@@ -220,17 +222,17 @@ impl ChangeSet {
     }
 
     pub(crate) fn may_replace_pool(&self, pool: &str) -> bool {
-        self.has_step_replacing_pool(pool, |_| true)
+        self.is_in_pending_repave(pool) || self.has_step_replacing_pool(pool, |_| true)
     }
 
     pub(crate) fn certainly_replaces_pool(&self, pool: &str) -> bool {
-        self.has_step_replacing_pool(pool, |step| step.is_certain)
+        self.is_in_pending_repave(pool) && !self.is_repave_for_values
+            || self.has_step_replacing_pool(pool, |step| step.is_certain)
     }
 
     fn has_step_replacing_pool(&self, pool: &str, counts: impl Fn(&ChangeStep) -> bool) -> bool {
         let mut steps = self.steps.iter().filter(|step| counts(step));
-        self.is_in_pending_repave(pool)
-            || steps.any(|step| self.covers(&step.replaces, pool, &self.skipping_after))
+        steps.any(|step| self.covers(&step.replaces, pool, &self.skipping_after))
     }
 
     /// Returns whether approving the pending repave replaces the nodes of this pool.

@@ -304,6 +304,16 @@ impl<'a> UpdateReconciler<'a> {
             self.is_created || !self.sent.is_empty() || final_diff.resumes_approved_repave();
         self.losses
             .check(&required.name, &final_diff.pool_sizes())?;
+        if !has_started {
+            // A cluster that was still being created had no nodes to count at the start.
+            let (in_use, limit) = (
+                final_diff.count_nodes_in_use(),
+                self.source.document.max_lost,
+            );
+            self.context
+                .limits
+                .check_max_lost(&required, in_use, limit)?;
+        }
         let current = has_started.then(|| final_diff.pool_sizes());
         self.context.limits.authorize_request(&required, current)
     }

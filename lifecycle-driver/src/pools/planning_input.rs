@@ -1,5 +1,6 @@
 //! Converts a snapshot to the engine's input. Performs no I/O.
 
+use lifecycle_core::MassFailure;
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{
     ClusterSpec, Desired, Drain, DrainBy, DrainState, Exclusion, Millis, Node, Owner, Policy, Tri,
@@ -129,11 +130,31 @@ fn to_world(
         resumed_ms: snapshot.annotation_timestamps(RESUMED).max(),
         ..spec
     };
+    if let Some(resumed_ms) = spec.resumed_ms.filter(|_| is_outage_permanent(snapshot)) {
+        // A blocked plan stores no open circuit breaker, so `resume` would have none to override.
+        let memory = world.memory.clusters.entry(spec.id.clone()).or_default();
+        memory.mass_failure.get_or_insert(MassFailure {
+            since_ms: resumed_ms,
+            clear: 0,
+            as_of_ms: snapshot.at_ms,
+        });
+    }
     world.desired = Desired {
         clusters: vec![spec],
         ..Desired::default()
     };
     world
+}
+
+/// Whether the circuit breaker could open only because of members that have no system left to boot.
+fn is_outage_permanent(snapshot: &Snapshot) -> bool {
+    const MIN_MASS_FAILURE: usize = 3;
+    let failed = snapshot.member_machines().filter(|it| {
+        it.workload_annotations.contains_key(JOINED) && snapshot.health_failure(it).is_some()
+    });
+    let (unbootable, others): (Vec<_>, Vec<_>) =
+        failed.partition(|it| power_on_obstacle(it).is_some());
+    !unbootable.is_empty() && others.len() < MIN_MASS_FAILURE
 }
 
 fn is_healthy_and_staying(snapshot: &Snapshot, machine: &Machine) -> bool {

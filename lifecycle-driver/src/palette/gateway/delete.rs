@@ -103,6 +103,9 @@ async fn run_gateway_deletion(
     report
         .announce_step(format!("{name} (gateway): deleting"))
         .await;
+    if let Some(current) = none_if_not_found(handle.get().await)? {
+        check_not_installed_again(&current, &cluster_uid)?;
+    }
     none_if_not_found(permit.delete_gateway(&handle).await)?;
     report.mark_resource_removed(&resource);
     let dns_names = match &*hosts {
@@ -118,4 +121,22 @@ async fn run_gateway_deletion(
         dns_names,
         objects: Vec::new(),
     })
+}
+
+/// Fails if the gateway has a new cluster, whose machines would stay allocated after the deletion.
+fn check_not_installed_again(gateway: &Gateway, released_uid: &str) -> Result<(), Error> {
+    let cluster_uid = &gateway.spec.spectro_cluster_uid;
+    if cluster_uid.is_empty() || cluster_uid == released_uid {
+        return Ok(());
+    }
+    let name = &gateway.metadata.name;
+    let message =
+        format!("another user or process installed gateway \"{name}\" during its deletion");
+    Err(
+        Error::new(ErrorKind::StateConflict, message).with_hint(message![
+            "repeat ",
+            Retry,
+            " to delete the new installation"
+        ]),
+    )
 }

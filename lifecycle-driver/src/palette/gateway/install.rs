@@ -185,12 +185,19 @@ async fn run_gateway_install(
     if let Some(warning) = check_installed_proxy(document, &stored) {
         report.warn(warning.with_position(positions));
     }
+    let installed_tags = stored
+        .pools
+        .last()
+        .map(|it| it.tags.clone())
+        .unwrap_or_default();
     let mut cluster = installed_gateway_to_cluster_document(document, stored.pools.pop());
     let current_size = cluster.control_plane.size;
     let pool = vec![cluster.control_plane.name.clone()];
     let mut watch = ClusterWatch::new(context, &document.name, cluster_uid, pool);
     let ready = watch.poll_initial_status().await?.nodes.into_iter();
     if !gateway.is_running() || ready.filter(|node| node.ready).count() < current_size as usize {
+        // The installation request has no tags. Adding them replaces nodes, which this run's plan has not shown.
+        cluster.control_plane.machines.tags = installed_tags;
         wait_for_creation(context, &cluster, cluster_uid, report).await?;
     }
     cluster.control_plane.size = document.size;

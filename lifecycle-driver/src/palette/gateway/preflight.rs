@@ -55,9 +55,12 @@ pub(crate) async fn preflight_gateway(
         check_gateway_endpoints(context, gateway),
     );
     let ended = context.clock.now();
-    let mut checks = vec![check_gateway_document(gateway)];
-    checks.extend(endpoint_checks);
     let existing = palette.as_ref().ok().and_then(|(_, existing)| *existing);
+    let mut checks = vec![check_gateway_document(
+        gateway,
+        existing.is_none_or(|it| it.size == 0),
+    )];
+    checks.extend(endpoint_checks);
     match &mut maas {
         Ok(inventory) => {
             checks.push(check_maas_api_key(context, gateway, inventory, existing));
@@ -226,7 +229,7 @@ struct ExistingGateway {
     size: u32,
 }
 
-fn check_gateway_document(gateway: &GatewayDocument) -> Check {
+fn check_gateway_document(gateway: &GatewayDocument, is_new: bool) -> Check {
     let findings = gateway.check().into_iter();
     let problems = findings
         .filter(|finding| !is_ip_address_error_code(finding.code))
@@ -240,7 +243,16 @@ fn check_gateway_document(gateway: &GatewayDocument) -> Check {
         gateway.name,
         counted(gateway.size as usize, "node")
     );
-    Check::new(CheckName::Document, summary, problems.collect())
+    let ignored_tags = (is_new && !gateway.machines.tags.is_empty()).then(|| {
+ let message = "Palette ignores `tags` when it selects the first machines of a gateway".to_owned();
+ let hint = "select the machines by resource pool or zone, or apply the document again to replace them";
+ build_warning(Code::Unsupported, "/machines/tags", message, hint)
+});
+    Check::new(
+        CheckName::Document,
+        summary,
+        problems.chain(ignored_tags).collect(),
+    )
 }
 
 fn check_gateway_name(gateway: &GatewayDocument, existing: Option<ExistingGateway>) -> Check {

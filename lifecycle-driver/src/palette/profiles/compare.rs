@@ -120,17 +120,24 @@ impl<'a> ProfileComparison<'a> {
                     .push(Problem::new(Code::NotFound, format!("{path}/name"), message).hint(hint));
                 continue;
             };
-            // Palette itself validates the tags in the cluster profile of a new cluster.
-            if self.attached().is_none() && !resolved.entry.is_addon() {
-                continue;
-            }
+
             let version = pack_version(pack);
             if let Some(tag) = own.tag.as_ref().filter(|tag| *tag != version) {
                 let difference = format!(
                     "the document sets pack \"{name}\" to {tag}, but the profile has {version}"
                 );
-                self.problems
-                    .push(rejected_change(&format!("{path}/tag"), &difference));
+                let path = format!("{path}/tag");
+                // Palette itself validates the tags in the cluster profile of a new cluster.
+                if self.attached().is_none() && !resolved.entry.is_addon() {
+                    let message = format!("Palette may reject the cluster: {difference}");
+                    self.warn(
+                        &path,
+                        message,
+                        "remove `tag`, or select a profile version that has this pack version",
+                    );
+                } else {
+                    self.problems.push(rejected_change(&path, &difference));
+                }
             }
             let hidden = match self
                 .attached()

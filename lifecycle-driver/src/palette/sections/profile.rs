@@ -336,3 +336,11 @@ pub(crate) fn pending_repave_nodes(reasons: &[RepaveReason]) -> (ReplacedNodes, 
         kubernetes.and_then(|pack| pack_version(pack).parse().ok()),
     )
 }
+
+pub(super) fn changes_only_values(reason: &RepaveReason) -> bool {
+    let packs = reason
+        .pack
+        .as_ref()
+        .and_then(|it| it.current.as_ref().zip(it.target.as_ref()));
+    packs.is_some_and(|(before, after)| packs_differ_only_in_values(before, after))
+}

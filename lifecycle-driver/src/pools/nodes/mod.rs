@@ -290,10 +290,10 @@ impl NodeMatches {
         let has_joined = |it: &&Machine| {
             let annotations = &it.workload_annotations;
             let is_leaving = annotations.contains_key(LEAVING) || annotations.contains_key(REMOVED);
-            // A machine that had no Node when it was powered on registers one only after its boot.
-            let is_registering = read_incident(it).attempt.is_some_and(|it| {
-                it.boot_id.is_none() && matches!(it.phase, Phase::PoweringOn | Phase::Booting)
-            });
+            // A machine whose Node is missing registers one only after its boot.
+            let is_registering = read_incident(it)
+                .attempt
+                .is_some_and(|it| matches!(it.phase, Phase::PoweringOn | Phase::Booting));
             is_running(it) && annotations.contains_key(JOINED) && !is_leaving && !is_registering
         };
         let joined: Vec<&Machine> = snapshot.member_machines().filter(has_joined).collect();
@@ -311,9 +311,12 @@ impl NodeMatches {
                 "node {name} has {identity} and does not run on machine {hostname} ({id})"
             ))
         });
+        let has_member_node = snapshot
+            .member_machines()
+            .any(|it| self.by_machine.contains_key(&it.system_id));
         let cause = match mismatch {
             Some(cause) => cause,
-            None if !joined.is_empty() && missing.len() == joined.len() => {
+            None if !joined.is_empty() && missing.len() == joined.len() && !has_member_node => {
                 let names: Vec<&str> = joined.iter().map(|it| &*it.hostname).collect();
                 format!("the cluster has no node for {}", names.join(", "))
             }

@@ -58,7 +58,10 @@ impl Checker {
                 .then_some(("a blocked plan changes nothing", outcome));
         }
         if let Some(code) = code {
+            let has_warned_of_tag = outcome.contains("has the tag")
+                && plan.warnings.iter().any(|it| it.path.ends_with("/tag"));
             let is_expected = has_warned(code)
+                || has_warned_of_tag
                 || code == APPROVAL_NEEDED && run.resumes_approval && run.writes == 0;
             return (!is_expected).then_some(("a feasible plan succeeds", outcome));
         }
@@ -90,10 +93,12 @@ impl Checker {
         let promise = "the output of describe changes nothing";
         // A repave that another person has caused can have blockers of its own.
         let has_pending_repave = !plan.replaces.is_empty() && self.has_upgraded_profile;
+        // So can a change that Palette has not finished.
+        let is_held = plan.blockers.iter().all(|it| it.code == "E_IN_MAINTENANCE");
         if self
             .trace
             .check_applies(promise, self.is_undisturbed(process))
-            && !((plan.feasible || has_pending_repave) && plan.changes.is_empty())
+            && !((plan.feasible || has_pending_repave || is_held) && plan.changes.is_empty())
         {
             self.trace.violate(promise, plan);
         }

@@ -27,8 +27,8 @@ pub(super) struct Shutdowns {
     unhealthy: BTreeMap<String, u32>,
     /// The installations that a repair has tried to release for good, by system ID.
     replaced: BTreeMap<String, u32>,
-    /// The rolling restarts that have not succeeded.
-    unfinished: Vec<Service>,
+    /// The rolling restarts that have not succeeded, each with the name of its pool.
+    unfinished: Vec<(Service, Option<String>)>,
 }
 
 impl Shutdowns {
@@ -79,6 +79,10 @@ impl Shutdowns {
 
     pub(super) fn record_end(&mut self, run: &Run, has_succeeded: bool) {
         if let Command::Service(service) = run.command {
+            let pool = service
+                .pool
+                .and_then(|index| run.document.pools().nth(index));
+            let service = (service, pool.map(|it| it.name().to_owned()));
             self.unfinished.retain(|it| *it != service);
             self.unfinished.extend((!has_succeeded).then_some(service));
         }
@@ -89,10 +93,16 @@ impl Checker {
     /// Returns the rolling restarts to repeat, if one has left a machine out of service.
     pub(crate) fn unfinished_services(&self) -> Vec<Service> {
         let is_needed = self.hosts.members().any(|it| it.has_annotation("service"));
+        let document = self.document();
         self.shutdowns
             .unfinished
             .iter()
-            .copied()
+            .map(|(service, name)| Service {
+                pool: document
+                    .pools()
+                    .position(|it| Some(it.name()) == name.as_deref()),
+                ..*service
+            })
             .filter(|_| is_needed)
             .collect()
     }

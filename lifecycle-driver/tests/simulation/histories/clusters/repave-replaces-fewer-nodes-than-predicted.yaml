@@ -1,0 +1,36 @@
+seed: 81331
+start: {document: [{field: max_lost, to: "50%"}, {field: workers/0/size, to: 1}, {field: max_lost, to: null}], gateway: [{field: network/pod_cidr, to: "10.200.0.0/16"}], rules: [{field: masks_defaults, to: true}, {field: repaves_only_for_node_values, to: true}, {field: omits_node_ready, to: true}]}
+steps:
+  - {do: {edit: {field: cluster_profile/packs/1/patch, to: {kubeadmconfig: {scheduler: {v: high}}}}}}
+  - {do: {apply: {}}}
+  - {do: {update: {field: description, to: null}}, then: {seconds: 200}}
+  - {do: {crash_after_write: 5}, then: {writes: 5}}
+  - {do: {apply: {}}}
+  - {do: {update: {field: workers/0/remove_first, to: null}}}
+  - {do: {apply: {approve: true}}}
+  - {do: {crash_after_write: 2}, then: {writes: 6}}
+  - {do: {resize: 1}}
+  - {do: {update: {field: control_plane/machines/min_cpu, to: 4}}}
+  - {do: {edit: {field: max_lost, to: null}}, then: {seconds: 20}}
+  - {do: {update: {field: description, to: Checkout}}}
+  - {do: {crash_before_write: 2}}
+  - {do: {try: {field: cluster_profile/packs/0/tag, to: "3.29.0"}}}
+  - {do: {edit: {field: cluster_profile/packs/0/patch, to: {manifests: {calico: {vethMtu: auto}}}}}, then: {seconds: 400}}
+  - {do: {crash_before_write: 4}}
+  - {do: {apply: {approve: true}}, then: {seconds: 400}}
+  - {do: {try: {field: domain, to: maas}}}
+  - {do: {edit: {field: cluster_profile/packs/1/patch, to: {clientConfig: {scope: email}}}}}
+  - {do: {crash_before_write: 7}, then: {seconds: 0}}
+  - {do: {apply: {}}}
+  - {do: {update: {field: workers/0/size, to: 2}}}
+  - {do: {crash_before_write: 1}}
+  - {do: {crash_after_write: 11}}
+  - {do: {crash_before_write: 5}}
+  - {do: {edit: {field: ssh_keys, to: null}}}
+  - {do: {try: {field: network/vip, to: "10.10.0.250"}}}
+  - {do: {resize: 1}}
+  - {do: {update: {field: workers/0/size, to: 2}}}
+  - {do: {update: {field: addon_profiles/0/name, to: null}}}
+  - {do: {apply: {approve: true}}}
+  - {do: {update: {field: workers/0/size, to: 1}}}
+  - {do: {crash_before_write: 12}}
