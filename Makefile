@@ -1,7 +1,7 @@
 # The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo cluster-api generate test lint lint-scripts rust rust-quick rust-long python node docs manual site live prove bench packages image licences clean
+.PHONY: help demo cluster-api kubernetes generate test lint lint-scripts rust rust-quick rust-long python node docs manual site live prove bench packages image licences clean
 
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
 # A separate `cargo clippy` would check every dependency and crate a second time.
@@ -86,6 +86,10 @@ prove: ## Run the long tests: exhaustive searches, soak tests, fault injection, 
 cluster-api: ## Test against Cluster API's real controllers. Needs Go 1.25 or later; the first build takes 11 minutes of CPU time.
 	tests/management-cluster/management-cluster build
 	cargo test --locked -p lifecycle-driver --test it -- --ignored --nocapture cluster_api
+
+kubernetes: ## Test drains and fencing against a real Kubernetes control plane. Needs its programs on PATH, or micromamba.
+	cargo build --locked -p command-line
+	bash tests/kubernetes/run.sh
 
 docs: lint ## Run the Rust doctests, and build the rustdoc pages in target/doc.
 	RUSTDOC=tests/rustdoc.sh nice -n 5 $(cargo_test) --doc

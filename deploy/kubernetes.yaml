@@ -7,6 +7,12 @@
 #   kubectl create configmap palette-maas --from-file=pools.yaml
 #   kubectl apply -f kubernetes.yaml
 #
+# For pools of Kubernetes workers, set `kubernetes: {kubeconfig: /workers/kubeconfig}` in pools.yaml, and create this Secret too.
+# The image has no credential plugins, so the kubeconfig must contain its token or certificates.
+#
+#   kubectl create secret generic palette-maas-workers --from-file=kubeconfig=workers.kubeconfig
+#
+# Run the pod on a node that it does not manage: it cannot repair the machine that it runs on.
 # The pod has no service account token, and needs no permissions in the cluster where it runs.
 apiVersion: apps/v1
 kind: Deployment
@@ -68,7 +74,14 @@ spec:
             - name: pools
               mountPath: /pools
               readOnly: true
+            - name: workers
+              mountPath: /workers
+              readOnly: true
       volumes:
+        - name: workers
+          secret:
+            secretName: palette-maas-workers
+            optional: true
         - name: pools
           configMap:
             name: palette-maas

@@ -16,6 +16,9 @@ name: lab
 # in-use machines. This limit guards against a typo that would replace every machine.
 # max_lost: 20%
 
+# Start to take healthy machines out of service only at these times.
+# maintenance_windows: [{days: [sat, sun], start: "22:00", duration_s: 21600, time_zone: Europe/Berlin}]
+
 # Maximum number of simultaneous deployments across all pools. Lower it if your network or image servers are slow.
 max_concurrent_deploys: 10
 
@@ -65,6 +68,8 @@ pools:
     #   tests: [smartctl-validate]
     #   # Repair nothing while more than this share of the machines is unreachable, because a network fault is likely.
     #   max_unhealthy: 40%
+    #   # For Kubernetes workers: move the pods and volumes of a dead node once its machine is off.
+    #   fence: true
     #   # Kubernetes node labels that request a restart or a replacement.
     #   restart_label: nke.nvidia.com/reboot=requested-by-nvsentinel
     #   replace_label: nke.nvidia.com/terminate=requested-by-nvsentinel

@@ -282,6 +282,7 @@ fn render_suggestion(suggestion: &Suggestion) -> Option<String> {
         Suggestion::Option("allow_power_cut") => "allowPowerCut",
         Suggestion::Option("allow_replacement") => "allowReplacement",
         Suggestion::Option("ignore_agent_name") => "ignoreAgentName",
+        Suggestion::Option("ignore_windows") => "ignoreWindows",
         Suggestion::Option("max_lost") => "maxLost",
         _ => return Some(suggestion.to_javascript_text()),
     };

@@ -373,9 +373,9 @@ export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
  * Converts the limits for the native module. An `undefined` limit is sent as `null` and rejected, so that it cannot
  * disable the limit.
  */
-function limitsOf(limits: ApplyLimits): object {
-  const { timeoutMs, agreed = null, maxLost = null } = limits;
-  return { timeoutMs, ...('agreed' in limits && { agreed }), ...('maxLost' in limits && { maxLost }) };
+function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undefined }): object {
+  const { timeoutMs, ignoreWindows, agreed = null, maxLost = null } = limits;
+  return { timeoutMs, ignoreWindows, ...('agreed' in limits && { agreed }), ...('maxLost' in limits && { maxLost }) };
 }
 
 /** @internal */

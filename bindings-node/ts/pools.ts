@@ -25,8 +25,17 @@ export type {
   Agreement, AppliedPools, DeletionPreview, Look, MachineSet, NodeSeen, PoolsPreview, Preflight, ReleasedPools, RepairedServers, RepairPreview, ServicedPools, ServicePreview,
 } from './lifecycle-types.js';
 /** The types of the fields in a document. */
-export type { KubernetesWorkers, MachineConditions, MachinePool, ReadyCheck, Repair, Strategy } from './lifecycle-types.js';
+export type { KubernetesWorkers, MachineConditions, MachinePool, MaintenanceWindow, ReadyCheck, Repair, Strategy } from './lifecycle-types.js';
 export type { RepairOptions, ServiceOptions } from './service.js';
+
+/** The option of operations that follow a document's `maintenance_windows`. */
+export interface WindowOptions {
+  /**
+   * Take machines out of service even outside the windows. Otherwise the operation does what it may, and then fails
+   * with `E_OUTSIDE_WINDOW`.
+   */
+  ignoreWindows?: boolean | undefined;
+}
 
 /** Selects the deployed machines to adopt. A machine must match every filter that is set. */
 export interface AdoptOptions {
@@ -251,7 +260,10 @@ export class PoolDriver {
 
   /** Returns the current MAAS status of the machines in a document's pools. */
   async status(pools: string | PoolsFields, options?: OperationOptions): Promise<Look> {
-    return this.#ask('status', 'Look', nameOf(pools), options);
+    const name = nameOf(pools);
+    // MAAS does not store maintenance windows, so only the document can tell whether work is waiting for one.
+    if (typeof pools === 'object' && pools.maintenance_windows) return this.#ask('status_of_document', 'Look', written(pools), options);
+    return this.#ask('status', 'Look', name, options);
   }
 
   /**
@@ -266,8 +278,8 @@ export class PoolDriver {
    * await driver.apply(document, { agreed: preview });
    * ```
    */
-  apply(document: PoolsFields, options?: ApplyLimits): Operation<AppliedPools> {
-    return new Operation(this.#native, 'apply', 'AppliedPools', () => ({ given: [written(document), {}], options, known: APPLY_LIMITS, hooks: this.#hooks }));
+  apply(document: PoolsFields, options?: ApplyLimits & WindowOptions): Operation<AppliedPools> {
+    return new Operation(this.#native, 'apply', 'AppliedPools', () => ({ given: [written(document), {}], options, known: [...APPLY_LIMITS, 'ignoreWindows'], hooks: this.#hooks }));
   }
 
   /**
@@ -316,8 +328,8 @@ export class PoolDriver {
    * Kubernetes workers are drained first. The first failure stops the operation, and the failed machine stays out of
    * service. After an interruption or a repair, repeat the call to continue with the remaining machines.
    */
-  service(document: PoolsFields, what: ServiceOptions = {}, options?: OperationLimits): Operation<ServicedPools> {
-    return new Operation(this.#native, 'service', 'ServicedPools', () => ({ given: [written(document), serviceOf(what)], options, known: LIMITS, hooks: this.#hooks }));
+  service(document: PoolsFields, what: ServiceOptions = {}, options?: OperationLimits & WindowOptions): Operation<ServicedPools> {
+    return new Operation(this.#native, 'service', 'ServicedPools', () => ({ given: [written(document), serviceOf(what)], options, known: [...LIMITS, 'ignoreWindows'], hooks: this.#hooks }));
   }
 
   /**
@@ -335,8 +347,8 @@ export class PoolDriver {
    * If `ready.replace_after_s` is set, a machine that cannot be repaired is marked Broken and replaced. Other changes
    * in the document are not applied.
    */
-  repair(document: PoolsFields, what: RepairOptions = {}, options?: OperationLimits): Operation<RepairedServers> {
-    return new Operation(this.#native, 'repair', 'RepairedServers', () => ({ given: [written(document), optionsOf(what)], options, known: LIMITS, hooks: this.#hooks }));
+  repair(document: PoolsFields, what: RepairOptions = {}, options?: OperationLimits & WindowOptions): Operation<RepairedServers> {
+    return new Operation(this.#native, 'repair', 'RepairedServers', () => ({ given: [written(document), optionsOf(what)], options, known: [...LIMITS, 'ignoreWindows'], hooks: this.#hooks }));
   }
 
   /**

@@ -14,6 +14,7 @@ use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
 use lifecycle_core::repair::State;
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
+use lifecycle_driver::pools::WAITING_FOR_WINDOW;
 use lifecycle_driver::{Event, EventKind, Look};
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::encoding::prometheus_text::{CONTENT_TYPE, encode};
@@ -91,6 +92,7 @@ pub(crate) struct Metrics {
     unhealthy: Family<PoolLabels, Gauge>,
     in_repair: Family<PoolLabels, Gauge>,
     stuck: Family<PoolLabels, Gauge>,
+    waiting_for_window: Gauge,
     failures: Family<FailureLabels, Counter>,
     calls: Family<CallLabels, Counter>,
     durations: Histogram,
@@ -115,6 +117,7 @@ impl Metrics {
             unhealthy: Family::default(),
             in_repair: Family::default(),
             stuck: Family::default(),
+            waiting_for_window: Gauge::default(),
             failures: Family::default(),
             calls: Family::default(),
             durations: Histogram::new(exponential_buckets(0.01, 4.0, 8)),
@@ -143,6 +146,12 @@ impl Metrics {
         registry.register("machines_in_repair", in_repair, self.in_repair.clone());
         let stuck = "Number of replaced machines that MAAS cannot release";
         registry.register("machines_stuck", stuck, self.stuck.clone());
+        let waiting = "1 while work is waiting for a maintenance window, otherwise 0";
+        registry.register(
+            "waiting_for_window",
+            waiting,
+            self.waiting_for_window.clone(),
+        );
         let failures = "Number of failures and warnings, by code";
         registry.register("failures", failures, self.failures.clone());
         let calls = "Number of API calls, by operation and outcome (ok or an error code)";
@@ -232,6 +241,11 @@ impl Metrics {
     pub(crate) fn record_event(&self, event: &Event) {
         self.set_last_machine_count_time(None);
         match &event.kind {
+            EventKind::Condition {
+                condition, status, ..
+            } if condition == WAITING_FOR_WINDOW => {
+                self.waiting_for_window.set((status == "True").into());
+            }
             EventKind::LookFailed { code, .. } => self.record_failure(code),
             EventKind::Warning { problem } => self.record_failure(problem.code.as_str()),
             EventKind::Machine {

@@ -2,7 +2,9 @@
 //!
 //! Rolling updates, scale-downs, repairs and rolling restarts all call [`check`] before they drain a machine. Each
 //! operation passes its own limit, and counts the machines in its own scope. The rule is never applied to a power-on or
-//! to the removal of a cordon.
+//! to the removal of a cordon or a fence.
+
+use crate::{Millis, Opening};
 
 /// How a machine counts towards the limits on disruptions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -47,9 +49,63 @@ impl Others {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Budget {
     pub(crate) is_paused: bool,
+    pub(crate) window: Window,
     /// Zero counts as one.
     pub(crate) max_parallel: u32,
     pub(crate) reserve: Reserve,
+}
+
+/// The state of the maintenance windows for one machine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Window {
+    /// A window is open, or no window applies.
+    Open,
+    /// The window has closed during the machine's drain, which may continue but must not be forced.
+    Overrun,
+    /// Holds the next opening.
+    Closed(Option<Millis>),
+}
+
+impl Window {
+    /// Returns the state for a machine whose drain has not begun.
+    pub(crate) fn at(openings: Option<&[Opening]>, now_ms: Millis) -> Self {
+        match openings.map(|it| first_opening_after(it, now_ms)) {
+            Some(next_ms) if next_ms.is_none_or(|at_ms| at_ms > now_ms) => Self::Closed(next_ms),
+            _ => Self::Open,
+        }
+    }
+
+    /// Returns the state for a machine whose drain began at `since_ms` and may take `deadline_ms`.
+    pub(crate) fn during_drain(
+        openings: Option<&[Opening]>,
+        now_ms: Millis,
+        since_ms: Millis,
+        deadline_ms: Millis,
+    ) -> Self {
+        let earliest_ms = now_ms.saturating_sub(deadline_ms);
+        // A resumed drain has a new start time, so the window must be recent too.
+        let was_open = openings
+            .and_then(|it| first_opening_after(it, earliest_ms))
+            .is_some_and(|at_ms| at_ms <= now_ms);
+        match Self::at(openings, now_ms) {
+            Self::Closed(_) if was_open && since_ms > earliest_ms => Self::Overrun,
+            window => window,
+        }
+    }
+
+    /// Applies the part of [`check`] that depends on the time.
+    pub(crate) const fn check(self, is_working: bool) -> Result<(), Denial> {
+        match self {
+            Self::Closed(next_ms) if is_working => Err(Denial::OutsideWindow(next_ms)),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// Returns the start of the first window that has not ended at `at_ms`.
+fn first_opening_after(openings: &[Opening], at_ms: Millis) -> Option<Millis> {
+    let index = openings.partition_point(|it| it.end_ms <= at_ms);
+    openings.get(index).map(|it| it.start_ms)
 }
 
 /// The capacity that must remain when a working machine is taken out of service.
@@ -67,7 +123,12 @@ pub(crate) enum Reserve {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Denial {
     Paused,
-    MaxParallel { unavailable: u32, limit: u32 },
+    /// Holds the next opening.
+    OutsideWindow(Option<Millis>),
+    MaxParallel {
+        unavailable: u32,
+        limit: u32,
+    },
     TooFewAvailable,
     OthersUnhealthy,
 }
@@ -79,6 +140,7 @@ pub(crate) fn check(candidate: Availability, others: Others, budget: Budget) -> 
     }
     // An unhealthy machine is unavailable already. If idle machines counted, two dead ones would block each other.
     let is_working = candidate != Availability::Unhealthy;
+    budget.window.check(is_working)?;
     // The same holds for two cordoned machines, because monitoring tools cordon a node before they request its restart.
     let cordoned = match candidate {
         Availability::Cordoned => 0,

@@ -484,9 +484,12 @@ def _milliseconds(name: str, value: float | timedelta) -> int:
     return round(seconds * 1000)
 
 
-def _limits(timeout: float | timedelta | None = None, agreed: Agreed = ANY, max_lost: int | str = ANY) -> dict[str, Any]:
+def _limits(
+    timeout: float | timedelta | None = None, agreed: Agreed = ANY, max_lost: int | str = ANY, ignore_windows: bool = False
+) -> dict[str, Any]:
     """Builds the timeout and approval limits of one operation, in the format of the native module."""
-    return {"timeout_ms": None if timeout is None else _milliseconds("timeout", timeout), "agreed": agreed, "max_lost": max_lost}
+    timeout_ms = None if timeout is None else _milliseconds("timeout", timeout)
+    return {"timeout_ms": timeout_ms, "agreed": agreed, "max_lost": max_lost, "ignore_windows": ignore_windows}
 
 
 def _name_of(cluster: str | Document | Gateway) -> str:

@@ -42,6 +42,7 @@ from .lifecycle_types import (
     MachineConditions,
     MachineHolders,
     MachinePool,
+    MaintenanceWindow,
     NodeSeen,
     PoolsPreview,
     Preflight,
@@ -70,6 +71,7 @@ __all__ = [
     "MachineConditions",
     "MachineHolders",
     "MachinePool",
+    "MaintenanceWindow",
     "NodeSeen",
     "PoolDriver",
     "PoolsDocument",
@@ -200,7 +202,13 @@ class _PoolDriver:
 
     @checked
     def apply(
-        self, document: Pools, *, agreed: Agreed = ANY, max_lost: int | str = ANY, timeout: float | timedelta | None = None
+        self,
+        document: Pools,
+        *,
+        agreed: Agreed = ANY,
+        max_lost: int | str = ANY,
+        ignore_windows: bool = False,
+        timeout: float | timedelta | None = None,
     ) -> Operation[AppliedPools]:
         """Reconciles the machine pools with the document, or resumes an interrupted run.
 
@@ -220,10 +228,12 @@ class _PoolDriver:
             max_lost: Maximum number of in-use machines to release or redeploy, such as 2 or `"20%"`. If the plan
                 exceeds it, the call raises `RefusedError` with the code `TOO_MANY_LOST` before it changes anything.
                 Overrides `max_lost` in the document.
+            ignore_windows: Take machines out of service even outside the document's `maintenance_windows`. Otherwise
+                the call does what it may, and then raises `RefusedError` with the code `E_OUTSIDE_WINDOW`.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout. Changes that have
                 started continue after a timeout; repeat the call to resume.
         """
-        return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, agreed, max_lost))
+        return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, agreed, max_lost, ignore_windows))
 
     @checked
     def delete(self, pools: str | Pools, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]:
@@ -277,6 +287,7 @@ class _PoolDriver:
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
         allow_power_cut: bool = False,
+        ignore_windows: bool = False,
         agreed: Agreed = ANY,
         timeout: float | timedelta | None = None,
     ) -> Operation[ServicedPools]:
@@ -296,16 +307,23 @@ class _PoolDriver:
             older_than: Skip machines that passed all of the tests within this period, in seconds or as a timedelta.
             allow_power_cut: Allow a hard power-off if neither MAAS nor the driver's `shut_down` hook can shut a machine
                 down gracefully. Without it, the driver refuses to service such machines.
+            ignore_windows: See `apply()`.
             agreed: The result of `preview_service()` for the same arguments, or its `agreement`. Only the machines that
                 it lists are powered off.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout.
         """
         options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
-        return self._begin("service", [_written(document), options], ServicedPools, _limits(timeout, agreed))
+        return self._begin("service", [_written(document), options], ServicedPools, _limits(timeout, agreed, ignore_windows=ignore_windows))
 
     @checked
     def repair(
-        self, document: Pools, *, machines: Sequence[str] = (), watch: bool = False, timeout: float | timedelta | None = None
+        self,
+        document: Pools,
+        *,
+        machines: Sequence[str] = (),
+        watch: bool = False,
+        ignore_windows: bool = False,
+        timeout: float | timedelta | None = None,
     ) -> Operation[RepairedServers]:
         """Repairs unreachable machines, following the `repair` policy of each machine pool.
 
@@ -316,12 +334,20 @@ class _PoolDriver:
             document: The document that describes the machine pools.
             machines: Hostnames of machines to repair immediately, regardless of their health and the repair policy.
             watch: Keep monitoring and repairing until the operation is stopped.
+            ignore_windows: Obey restart labels even outside the document's `maintenance_windows`.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout.
         """
-        return self._begin("repair", [_written(document), _repair(machines, None, watch)], RepairedServers, _limits(timeout))
+        return self._begin("repair", [_written(document), _repair(machines, None, watch)], RepairedServers, _limits(timeout, ignore_windows=ignore_windows))
 
     def _begin(self, name: str, asked: object, kind: type[T], limits: dict[str, Any]) -> Operation[T]:
         return Operation(self._native.start(name, asked, list(self._hooks), limits), kind, name, Hooks(self._hooks), self._awaited)
+
+
+def _status_query(pools: str | Pools) -> tuple[str, object]:
+    """MAAS does not store maintenance windows, so only the document can tell whether work is waiting for one."""
+    if isinstance(pools, Mapping) and pools.get("maintenance_windows"):
+        return "status_of_document", _written(pools)
+    return "status", _name_of(pools)
 
 
 def _machines(machine: str | None, zone: str | None, tag: str | None) -> dict[str, str]:
@@ -419,7 +445,7 @@ class PoolDriver(_PoolDriver):
 
     def status(self, pools: str | Pools) -> Look:
         """Returns the current MAAS status of the machines in a document's pools."""
-        return given(Look, self._native.ask("status", _name_of(pools)))
+        return given(Look, self._native.ask(*_status_query(pools)))
 
     @checked
     def preview_adopt(
@@ -604,7 +630,7 @@ class AsyncPoolDriver(_PoolDriver):
 
     async def status(self, pools: str | Pools) -> Look:
         """Returns the current MAAS status of the machines in a document's pools."""
-        return given(Look, await self._native.ask("status", _name_of(pools)))
+        return given(Look, await self._native.ask(*_status_query(pools)))
 
     @checked
     async def preview_adopt(

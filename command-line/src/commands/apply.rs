@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use lifecycle_core::Pct;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome, AnyPreview};
+use lifecycle_driver::pools::OUTSIDE_WINDOW;
 use lifecycle_driver::{Agreement, ApplyOptions, PlanView, Problem, TOO_MANY_LOST};
 use sdk_transport::Error;
 
@@ -61,6 +62,9 @@ pub(crate) struct ApplyArguments {
     /// Where to save the Kubernetes manifest that you apply with kubectl to register a new gateway [default: gateway-manifest.yaml]
     #[arg(long, value_name = "FILE", help_heading = CLUSTER_OPTIONS)]
     manifest: Option<PathBuf>,
+    /// Take machines out of service even outside the document's `maintenance_windows`
+    #[arg(long, help_heading = POOL_OPTIONS)]
+    ignore_windows: bool,
     /// Reconcile continuously until interrupted, and reload the document when it changes
     #[arg(long, help_heading = POOL_OPTIONS)]
     watch: bool,
@@ -92,6 +96,7 @@ pub(crate) async fn run(
         let mut dry_run = PlanArguments::new(arguments.files, arguments.backend);
         dry_run.approve_repave = arguments.approve_repave;
         dry_run.max_lost = arguments.max_lost;
+        dry_run.ignore_windows = arguments.ignore_windows;
         return plan::run(invocation, dry_run).await;
     }
     let documents = arguments.files.read_documents()?;
@@ -114,7 +119,9 @@ pub(crate) async fn apply_documents(
             .create_driver_for_apply(&arguments.backend, &document)
             .await?;
         let driver = pools::add_shell_hooks_to_pool_driver(driver, &arguments.hooks);
-        let driver = driver.with_limits(None, arguments.max_lost);
+        let driver = driver
+            .with_limits(None, arguments.max_lost)
+            .ignore_windows(arguments.ignore_windows);
         jobs.push(ApplyJob { document, driver });
     }
     let mut approval_state =
@@ -236,6 +243,7 @@ impl ApplyArguments {
     fn reject_options_without_effect(&self, documents: &[AnyDocument]) -> Result<(), Error> {
         let given = [
             ("--watch", self.watch, OptionScope::Pools),
+            ("--ignore-windows", self.ignore_windows, OptionScope::Pools),
             (
                 "--before-release",
                 self.hooks.before_release.is_some(),
@@ -353,6 +361,12 @@ async fn show_plans_and_get_approval(
             _ => continue,
         };
         warnings.retain(|warning| warning.code != TOO_MANY_LOST);
+    }
+    for preview in previews.iter_mut().flatten().filter(|_| arguments.watch) {
+        // A watch waits for the window.
+        if let AnyPreview::PoolsPreview(preview) = preview {
+            preview.warnings.retain(|it| it.code != OUTSIDE_WINDOW);
+        }
     }
     let mut shown_warnings = Vec::new();
     for (ApplyJob { document, driver }, preview) in jobs.iter().zip(&previews) {

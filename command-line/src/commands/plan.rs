@@ -40,6 +40,9 @@ pub(crate) struct PlanArguments {
     /// Save the plan to FILE for `apply --plan`; if planning fails, an older plan in FILE is removed
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    /// Plan without the document's `maintenance_windows`
+    #[arg(long, conflicts_with = "from")]
+    pub(crate) ignore_windows: bool,
     /// Compare with the documents in PATH instead of with the servers; needs no credentials
     #[arg(long, value_name = "PATH", conflicts_with_all = ["out", "through", "management", "context", "namespace"], help_heading = "Offline options")]
     from: Option<PathBuf>,
@@ -71,6 +74,7 @@ impl PlanArguments {
             spare_machines: None,
             approve_repave: false,
             max_lost: None,
+            ignore_windows: false,
             backend,
         }
     }
@@ -131,7 +135,9 @@ pub(crate) async fn run(
         let driver = invocation
             .create_driver_for_apply(backend, document)
             .await?;
-        let driver = driver.with_limits(None, arguments.max_lost);
+        let driver = driver
+            .with_limits(None, arguments.max_lost)
+            .ignore_windows(arguments.ignore_windows);
         let preview = preview_document(&driver, document, &dependencies).await;
         let mut shown = Vec::new();
         if let Ok(preview) = &preview {

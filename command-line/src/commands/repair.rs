@@ -39,6 +39,9 @@ pub(crate) struct RepairArguments {
     /// List unhealthy machines and the next repair step, without changing anything
     #[arg(long, help_heading = REPAIR)]
     dry_run: bool,
+    /// Obey restart labels even outside the document's `maintenance_windows`
+    #[arg(long, help_heading = REPAIR)]
+    ignore_windows: bool,
     /// Skip the confirmation prompt
     #[arg(short, long, help_heading = REPAIR)]
     yes: bool,
@@ -111,7 +114,10 @@ pub(crate) async fn run(
         (servers, preview)
     } else {
         let preview_repair = async |driver: &AnyDriver| {
-            let servers = driver.servers(&name, document)?;
+            let servers = driver
+                .clone()
+                .ignore_windows(arguments.ignore_windows)
+                .servers(&name, document)?;
             servers.preview_repair(&options).await
         };
         let named = invocation.run_with_matching_driver(
@@ -130,7 +136,13 @@ pub(crate) async fn run(
         if let Some(metrics) = invocation.metrics() {
             metrics.select_machines_to_count(&driver, &name, document);
         }
-        (driver.servers(&name, document)?, preview)
+        (
+            driver
+                .clone()
+                .ignore_windows(arguments.ignore_windows)
+                .servers(&name, document)?,
+            preview,
+        )
     };
     let view = preview.view(shows_all(invocation));
     if arguments.dry_run {

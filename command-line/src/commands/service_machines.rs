@@ -55,6 +55,9 @@ pub(crate) struct ServiceArguments {
     /// Cut the power of running machines that neither MAAS nor --shut-down can shut down gracefully
     #[arg(long, help_heading = ROLLOUT)]
     allow_power_cut: bool,
+    /// Take machines out of service even outside the document's `maintenance_windows`
+    #[arg(long, help_heading = ROLLOUT)]
+    ignore_windows: bool,
     /// Run CMD before each machine is taken out of service
     #[arg(long, value_name = "CMD", help_heading = HOOK_OPTIONS)]
     before: Option<String>,
@@ -143,14 +146,24 @@ pub(crate) async fn run(
     let (backend, options) = (&arguments.backend, arguments.to_service_options());
     let document = document.as_ref();
     let preview = async |driver: &AnyDriver| {
-        let servers = arguments.with_shutdown_hook(driver.servers(&name, document)?);
+        let servers = arguments.with_shutdown_hook(
+            driver
+                .clone()
+                .ignore_windows(arguments.ignore_windows)
+                .servers(&name, document)?,
+        );
         servers.preview_service(&options).await
     };
     let (driver, preview) = invocation
         .run_with_matching_driver(backend, (&name, document), preview)
         .await?;
     let targets = resolve_target_endpoints(invocation, backend, &driver, &name).await?;
-    let mut servers = arguments.with_shutdown_hook(driver.servers(&name, document)?);
+    let mut servers = arguments.with_shutdown_hook(
+        driver
+            .clone()
+            .ignore_windows(arguments.ignore_windows)
+            .servers(&name, document)?,
+    );
     if let Some(command) = arguments.before.clone() {
         servers = servers.before_service(move |machine| run_shell_hook(command.clone(), machine));
     }

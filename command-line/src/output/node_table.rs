@@ -35,12 +35,14 @@ impl NodeTable {
         let headline = match is_machine_pools {
             false => Some(format!("{name}: {}", snapshot.describe())),
             true if snapshot.nodes.is_empty() => Some(format!("{name} has no machines")),
-            true => snapshot.is("Paused").then(|| {
-                format!(
-                    "{name} is paused. To allow changes again, run `{}`.",
-                    command!("pools", "resume", name)
-                )
-            }),
+            true if !snapshot.is("Paused") => snapshot
+                .conditions
+                .first()
+                .map(|it| format!("{name}: {}", it.message)),
+            true => Some(format!(
+                "{name} is paused. To allow changes again, run `{}`.",
+                command!("pools", "resume", name)
+            )),
         };
         let columns = if is_machine_pools {
             POOL_COLUMNS

@@ -282,3 +282,19 @@ async fn every_metric_in_the_alert_rules_is_served() {
         );
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn status_and_metrics_show_work_that_waits_for_a_window() {
+    let (lab, _) = Lab::start_with_pools().await;
+    let day = (lab.testbed.clock().now() - Duration::from_secs(86_400)).strftime("%A");
+    let window = format!("{{days: [{day}], start: 22:00, duration_s: 60, time_zone: UTC}}");
+    let pools = POOLS.replace("size: 3", "size: 2");
+    let document = format!("{pools}maintenance_windows: [{window}]");
+    std::fs::write(lab.folder.path().join("pools.yaml"), document).unwrap();
+    let status = lab.stdout_of("status pools.yaml").await;
+    assert!(status.contains("work is waiting"), "{status}");
+    let watch = lab.spawn_watch("apply pools.yaml");
+    watch.wait_for_samples(&["waiting_for_window 1"]).await;
+    std::fs::write(lab.folder.path().join("pools.yaml"), POOLS).unwrap();
+    watch.wait_for_samples(&["waiting_for_window 0"]).await;
+}

@@ -526,7 +526,7 @@ pub(crate) enum SetterInput {
     Parsed,
 }
 
-/// Generates a field's setter. The setter appends to an optional list, and replaces any other value.
+/// Generates a field's setter. The setter appends to a filter, and replaces any other value.
 pub(crate) fn setter(field: &Field, values: SetterInput) -> TokenStream {
     let (ident, kind): (&Option<Ident>, &Type) = (&field.ident, &field.ty);
     let docs: Vec<&Attribute> = field
@@ -536,12 +536,16 @@ pub(crate) fn setter(field: &Field, values: SetterInput) -> TokenStream {
         .collect();
     let optional = inner(kind, "Option");
     let value = optional.unwrap_or(kind);
+    let wrap = |value: TokenStream| match optional {
+        Some(_) => quote! { Some(#value) },
+        None => value,
+    };
     let takes_exact_type = |kind: &Type| {
         values == SetterInput::Parsed && kind.to_token_stream().to_string() != "String"
     };
     if let Some(element) = inner(value, "Vec") {
-        // Optional lists are used for filters, which accumulate values. A plain list is replaced as a whole.
-        if optional.is_some() {
+        // The optional lists of requests are filters, which accumulate values. Any other list is replaced as a whole.
+        if optional.is_some() && values == SetterInput::Converted {
             return quote! {
                 #(#docs)*
                 ///
@@ -561,23 +565,20 @@ pub(crate) fn setter(field: &Field, values: SetterInput) -> TokenStream {
                 Some(quote! { .map(Into::into) }),
             )
         };
+        let collected = wrap(quote! { values.into_iter()#converted.collect() });
         return quote! {
             #(#docs)*
             #[must_use]
             pub fn #ident(mut self, values: impl IntoIterator<Item = #item>) -> Self {
-                self.#ident = values.into_iter()#converted.collect();
+                self.#ident = #collected;
                 self
             }
         };
     }
     let has_string_values = value.to_token_stream().to_string().ends_with(", String >");
     if inner(value, "BTreeMap").is_some() && has_string_values {
-        let collected = quote! { pairs.map(|(name, value)| (name.into(), value.into())).collect() };
-        let collected = if optional.is_some() {
-            quote! { Some(#collected) }
-        } else {
-            collected
-        };
+        let collected =
+            wrap(quote! { pairs.map(|(name, value)| (name.into(), value.into())).collect() });
         return quote! {
             #(#docs)*
             #[must_use]
@@ -596,11 +597,7 @@ pub(crate) fn setter(field: &Field, values: SetterInput) -> TokenStream {
     } else {
         (quote! { impl Into<#value> }, quote! { value.into() })
     };
-    let stored = if optional.is_some() {
-        quote! { Some(#given) }
-    } else {
-        given
-    };
+    let stored = wrap(given);
     quote! {
         #(#docs)*
         #[must_use]

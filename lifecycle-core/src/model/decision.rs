@@ -283,6 +283,8 @@ pub enum ConditionCode {
     MayStillRun,
     /// A deleted cluster with the same name left machines that were never released. Argument: `machines`.
     LeftBehind,
+    /// A pool is waiting for a maintenance window. Arguments: `pool`, and `at_ms` if another window follows.
+    OutsideWindow,
 }
 
 /// Node counts and rolling update status of one pool.
@@ -522,4 +524,16 @@ pub enum DiagnosticCode {
     UnknownPool,
     /// The input exceeds one of the policy's `limits`, so the engine returns no actions.
     LimitExceeded,
+}
+
+impl Decision {
+    /// Returns when the next maintenance window opens, if a pool is waiting for it.
+    #[must_use]
+    pub fn awaited_window_ms(&self) -> Option<Millis> {
+        let conditions = self.status.clusters.values().flat_map(|it| &it.conditions);
+        conditions
+            .filter(|it| it.code == ConditionCode::OutsideWindow)
+            .filter_map(|it| it.args["at_ms"].as_i64())
+            .min()
+    }
 }

@@ -1,6 +1,7 @@
 //! Desired state: clusters, gateways and their pools.
 use core::fmt;
 
+use super::Opening;
 use super::defaults::{is_num, is_num8, num, num8};
 use crate::prelude::*;
 use crate::spec::reader::Read;
@@ -194,6 +195,8 @@ pub struct ClusterSpec {
     /// Names of the nodes that an operator has confirmed to be powered off.
     #[or_default]
     pub confirmed_off: BTreeSet<Id>,
+    /// The times at which the engine may start to drain a healthy worker, in order and without overlaps. Default: always.
+    pub maintenance_windows: Option<Vec<Opening>>,
 }
 
 impl ClusterSpec {
@@ -242,6 +245,7 @@ impl ClusterSpec {
             force_delete: None,
             reuses_name: false,
             confirmed_off: BTreeSet::new(),
+            maintenance_windows: None,
         }
     }
 

@@ -27,6 +27,7 @@ mod machine_status;
 mod memory;
 mod network;
 mod observed;
+mod opening;
 mod plan;
 mod plan_text;
 mod policy;
@@ -69,6 +70,7 @@ pub use observed::{
     ClusterObs, Drain, DrainBy, DrainState, EtcdMember, EtcdView, Maintenance, Node, Observed,
     PcgObs,
 };
+pub use opening::{Opening, WindowSchedule};
 pub use plan::{
     Alternative, Change, PackValueChange, Plan, Planner, PoolFigures, PreviewOptions, Step,
 };

@@ -1,5 +1,6 @@
 //! Options and results of a preview.
 
+use super::WindowSchedule;
 use super::defaults::{is_num, is_yes, num, yes};
 use crate::prelude::*;
 use crate::{Action, Explain, Finding, Id, Millis, Request, World};
@@ -115,6 +116,9 @@ pub struct Plan {
     /// The pack values that change. Absent unless the plan was made against Palette.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pack_values: Option<Vec<PackValueChange>>,
+    /// How the plan fits into the document's `maintenance_windows`. Absent if it needs no window.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub schedule: Option<WindowSchedule>,
 }
 
 /// One changed value in a Palette pack. A value that may be secret is shown as `(hidden)`.

@@ -10,7 +10,7 @@
 //! | `cluster_api`, `rolling_update` | Model of Cluster API's rules, which Palette follows |
 //! | `housekeeping`, `deletion`, `removal`, `creation`, `memory`, `quarantine`, `suspension`, `palette` | Rules that both planners share |
 //! | `permit`, `draft`, `context`, `actions`, `guard_check`, `demand`, `allocator`, `reservation` | Rule inputs and outputs, guards, and machine allocation |
-//! | `rule`, `explain`, `shortage`, `waits`, `wakeup`, `status` | Explanations, wake-up times and status |
+//! | `rule`, `explain`, `shortage`, `waits`, `windows`, `wakeup`, `status` | Explanations, wake-up times and status |
 pub(crate) mod actions;
 pub(crate) mod allocator;
 pub mod cluster_api;
@@ -37,6 +37,7 @@ pub(crate) mod status;
 pub(crate) mod suspension;
 pub(crate) mod waits;
 pub(crate) mod wakeup;
+mod windows;
 
 pub(crate) use context::Context;
 pub use decide::{decide, decide_by};

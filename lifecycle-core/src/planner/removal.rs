@@ -42,6 +42,7 @@ impl Context<'_, '_> {
         };
         let budget = Budget {
             is_paused: self.cluster.spec.paused,
+            window: self.window(node),
             max_parallel: self.pool.parallel(),
             reserve: Reserve::MinAvailable { available, minimum },
         };

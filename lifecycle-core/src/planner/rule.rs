@@ -121,5 +121,6 @@ reasons! {
     EtcdLost "etcd has lost quorum"
     OtherMember "another etcd member is unhealthy, so etcd could lose quorum"
     MassFailure "too many nodes are not ready at once"
+    WindowClosed "the maintenance window has closed"
     Invalid "the desired state is invalid"
 }

@@ -107,7 +107,8 @@ pub fn preview_cancellable(
     options: &PreviewOptions,
     is_cancelled: IsCancelled<'_>,
 ) -> Plan {
-    let scope = Scope::new(w, request, options);
+    let mut scope = Scope::new(w, request, options);
+    scope.ignore_windows_if_blocked(is_cancelled);
     let mut plan = if scope.refused.is_empty() {
         let mut plan = scope.run(Pace::P50, true, is_cancelled);
         plan.duration_p90_s = scope.run(Pace::P90, false, is_cancelled).duration_p50_s;
@@ -255,6 +256,25 @@ impl Scope {
         }
     }
 
+    /// Removes the maintenance windows if the change is blocked anyway, so that the wait does not hide the blocker.
+    fn ignore_windows_if_blocked(&mut self, is_cancelled: IsCancelled<'_>) {
+        let windows = Vec::from_iter(
+            self.world
+                .desired
+                .clusters
+                .iter_mut()
+                .map(|it| it.maintenance_windows.take()),
+        );
+        if self.refused.is_empty()
+            && windows.iter().any(Option::is_some)
+            && self.run(Pace::P50, false, is_cancelled).feasible
+        {
+            for (cluster, windows) in self.world.desired.clusters.iter_mut().zip(windows) {
+                cluster.maintenance_windows = windows;
+            }
+        }
+    }
+
     /// Returns whether alternatives are useful. They are not for deletions, empty plans, or rejections other than
     /// shortages.
     fn are_alternatives_useful(&self, request: Option<&Request>, plan: &Plan) -> bool {
@@ -333,7 +353,7 @@ impl Scope {
                 break;
             }
             let effect = sim.next_effect_ms();
-            if effect.is_some() {
+            if effect.is_some() || decision.awaited_window_ms().is_some() {
                 (last_move, looks) = (sim.world.now_ms, 0);
             }
             looks += 1;

@@ -2,14 +2,17 @@
 
 use super::decision::{Action, MachineDecision, NextStep, Step};
 use super::escalation::{impossibility, next_automatic_step};
+use super::fence::{self, Fence};
 use super::incident::{Attempt, Ending, Phase, Shutdown, Trigger, shorten_reason};
 use super::input::{Label, Machine, Membership, Outcome, Pool, Tests};
 use super::limits::Limits;
 use super::service;
 use super::timing::{
-    BOOT_GRACE_MS, BOOT_TIMEOUT_MS, CLAIM_SETTLE_MS, POWER_OFF_TIMEOUT_MS, REDEPLOY_RELEASE_MS,
-    RENEW_INTERVAL_MS, TEST_SYSTEM_OFF_MS, is_within,
+    BOOT_GRACE_MS, BOOT_TIMEOUT_MS, CLAIM_SETTLE_MS, FENCE_POLL_MS, FENCE_START_MS,
+    FENCE_TIMEOUT_MS, POWER_OFF_TIMEOUT_MS, REDEPLOY_RELEASE_MS, RENEW_INTERVAL_MS,
+    TEST_SYSTEM_OFF_MS, is_within,
 };
+use crate::disruption::Window;
 use crate::prelude::*;
 use crate::{Millis, Power, duration_text};
 
@@ -149,6 +152,7 @@ impl Progress<'_, '_> {
             Phase::Draining => self.drain(),
             Phase::PoweringOff => self.power_off(),
             Phase::ShuttingDown => self.wait_until_off(),
+            Phase::Fencing => self.fence(),
             Phase::StartingTests => self.start_tests(),
             Phase::Testing => self.wait_for_tests(),
             Phase::PoweringOn => self.power_on(),
@@ -164,14 +168,18 @@ impl Progress<'_, '_> {
         let is_due = trigger.is_request() || due == Ok((step, 0));
         if !is_due
             || self.cancel_reason().is_some()
-            || self.limits.start_blocker(self.machine).is_some()
+            || self
+                .limits
+                .start_blocker(self.machine, self.window())
+                .is_some()
         {
             return End(None);
         }
-        Enter(match step {
-            Step::Redeploy | Step::Replace => Phase::Leaving,
-            _ => Phase::Draining,
-        })
+        match self.is_replacement() {
+            true if self.may_fence() => self.begin_power_off(),
+            true => Enter(Phase::Leaving),
+            false => Enter(Phase::Draining),
+        }
     }
 
     fn drain(&mut self) -> Transition {
@@ -179,23 +187,29 @@ impl Progress<'_, '_> {
         if let Some(reason) = self.reason_to_stay_on() {
             return cancel(&reason);
         }
+        self.decision.is_overrunning = machine.is_healthy() && self.window() == Window::Overrun;
         match self.outcome(Action::TakeOutOfService { drain }) {
             Some(Outcome::Failed(reason)) => self.fail(&reason),
             Some(Outcome::Done) if !machine.needs_drain() => {
                 self.attempt.boot_id.clone_from(&machine.boot_id);
-                self.decision.incident.shutdown = Some(Shutdown {
-                    step: self.attempt.step,
-                    trigger: self.attempt.trigger,
-                    at_ms: self.pool.now_ms,
-                    boot_id: machine.boot_id.clone(),
-                    is_accepted: false,
-                    is_complete: false,
-                    has_tried_power_on: false,
-                });
-                Enter(Phase::PoweringOff)
+                self.begin_power_off()
             }
             _ => Stay(Some(Action::TakeOutOfService { drain })),
         }
+    }
+
+    /// Records the obligation to power the machine on again.
+    fn begin_power_off(&mut self) -> Transition {
+        self.decision.incident.shutdown = Some(Shutdown {
+            step: self.attempt.step,
+            trigger: self.attempt.trigger,
+            at_ms: self.pool.now_ms,
+            boot_id: self.machine.boot_id.clone(),
+            is_accepted: false,
+            is_complete: false,
+            has_tried_power_on: false,
+        });
+        Enter(Phase::PoweringOff)
     }
 
     fn power_off(&mut self) -> Transition {
@@ -228,6 +242,10 @@ impl Progress<'_, '_> {
         if let Some(reason) = self.reason_to_stay_on() {
             return cancel(&reason);
         }
+        // A replacement powers its machine off only in order to fence it.
+        if self.is_replacement() && !self.may_fence() {
+            return self.continue_after_fence();
+        }
         // The node may have recovered, rebooted or been uncordoned since the drain.
         if machine.needs_drain() || self.has_rebooted() {
             return Enter(Phase::Draining);
@@ -244,10 +262,7 @@ impl Progress<'_, '_> {
         if self.machine.power == Power::Off {
             self.update_shutdown(|shutdown| shutdown.is_complete = true);
             self.record_power_step();
-            return Enter(match self.attempt.step {
-                Step::Test => Phase::StartingTests,
-                _ => Phase::PoweringOn,
-            });
+            return Enter(Phase::Fencing);
         }
         if self.has_rebooted() && self.attempt.step != Step::Test {
             self.record_power_step();
@@ -263,6 +278,67 @@ impl Progress<'_, '_> {
                 timeout_ms,
             )),
             false => Stay(None),
+        }
+    }
+
+    /// Taints the node of a machine that is off, and keeps the machine off until its pods and volumes have left.
+    fn fence(&mut self) -> Transition {
+        let (machine, now_ms) = (self.machine, self.pool.now_ms);
+        let next_check_ms = now_ms.saturating_add(FENCE_POLL_MS);
+        if let Fence::Own { since_ms, .. } = machine.fence {
+            if machine.fenced_workloads.is_empty()
+                || machine.power == Power::On
+                || !is_within(since_ms, FENCE_TIMEOUT_MS, now_ms)
+            {
+                return self.continue_after_fence();
+            }
+            self.decision.check_at_ms =
+                Some(next_check_ms.min(since_ms.saturating_add(FENCE_TIMEOUT_MS)));
+            return Stay(None);
+        }
+        // A controller that takes the step over gets the whole time.
+        let since_ms = self.attempt.phase_ms.max(self.attempt.claimed_ms);
+        let failure = match self.outcome(Action::Fence) {
+            _ if !self.may_fence() => return self.continue_after_fence(),
+            Some(Outcome::Done) => "another client has removed the taint".into(),
+            Some(Outcome::Failed(reason)) => shorten_reason(&reason),
+            // The first try is never too late, however slow the controller's polls are.
+            outcome
+                if machine.is_confirmed_off
+                    && (outcome.is_none() || is_within(since_ms, FENCE_START_MS, now_ms)) =>
+            {
+                self.decision.check_at_ms = Some(next_check_ms);
+                return Stay(Some(Action::Fence));
+            }
+            _ if is_within(since_ms, FENCE_START_MS, now_ms) && machine.power != Power::On => {
+                self.decision.check_at_ms = Some(if since_ms == now_ms {
+                    now_ms
+                } else {
+                    next_check_ms
+                });
+                return Stay(None);
+            }
+            _ if machine.is_confirmed_off => "Kubernetes has not accepted the taint".into(),
+            _ => fence::UNCONFIRMED.into(),
+        };
+        self.decision.incident.fence.failure = Some(failure);
+        self.continue_after_fence()
+    }
+
+    fn may_fence(&self) -> bool {
+        fence::is_wanted(self.pool, self.machine, &self.decision.incident)
+            && fence::blocker(self.machine, self.limits, self.attempt.trigger.is_request())
+                .is_none()
+    }
+
+    /// Continues the step, whether its node has been fenced or not.
+    fn continue_after_fence(&self) -> Transition {
+        match self.attempt.step {
+            Step::Test => Enter(Phase::StartingTests),
+            Step::Redeploy | Step::Replace => self
+                .cancel_reason()
+                .map_or(Enter(Phase::Leaving), |it| cancel(&it)),
+            _ => Enter(Phase::PoweringOn),
         }
     }
 
@@ -448,7 +524,7 @@ impl Progress<'_, '_> {
 
     /// Returns the reason why the machine must not be drained or powered off.
     fn reason_to_stay_on(&self) -> Option<String> {
-        let blocker = || self.limits.shutdown_blocker(self.machine);
+        let blocker = || self.limits.shutdown_blocker(self.machine, self.window());
         self.cancel_reason()
             .or_else(|| Some(blocker()?.to_string()))
     }
@@ -494,10 +570,44 @@ impl Progress<'_, '_> {
     fn fail(&mut self, reason: &str) -> Transition {
         self.record_tried();
         let reason = shorten_reason(reason);
+        if matches!(self.attempt.phase, Phase::PoweringOff | Phase::ShuttingDown)
+            && self.may_fence()
+        {
+            self.decision.incident.fence.failure =
+                Some(shorten_reason(&format!("{}: {reason}", fence::UNCONFIRMED)));
+        }
+        if self.is_replacement() {
+            return self.continue_after_fence();
+        }
         match service::phase_after_failure(&self.attempt.phase).filter(|_| self.is_service()) {
             Some(phase) => Halt(phase, reason),
             None => Enter(Phase::Finishing(Ending::Failed(reason))),
         }
+    }
+
+    /// Returns the state of the maintenance windows for this step.
+    fn window(&self) -> Window {
+        let Attempt {
+            step,
+            trigger,
+            phase_ms,
+            ..
+        } = self.attempt;
+        let openings = self.pool.windows_for(step, trigger);
+        // The drain begins with the cordon, which a slow hook delays.
+        match self.attempt.phase == Phase::Claimed || self.machine.is_schedulable {
+            true => Window::at(openings, self.pool.now_ms),
+            false => Window::during_drain(
+                openings,
+                self.pool.now_ms,
+                phase_ms,
+                self.machine.drain_deadline_ms,
+            ),
+        }
+    }
+
+    const fn is_replacement(&self) -> bool {
+        matches!(self.attempt.step, Step::Redeploy | Step::Replace)
     }
 
     fn is_service(&self) -> bool {
@@ -536,7 +646,14 @@ impl Progress<'_, '_> {
 
     /// Whether the incident began after the current phase: the machine was healthy, or was not checked for too long.
     fn has_outlived_incident(&self) -> bool {
-        self.decision.incident.since_ms > Some(self.attempt.phase_ms)
+        let incident = &self.decision.incident;
+        // A replacement that fences first passes through several phases.
+        let shutdown = incident.shutdown.as_ref().filter(|it| {
+            self.is_replacement()
+                && it.step == self.attempt.step
+                && self.attempt.phase == Phase::Fencing
+        });
+        incident.since_ms > Some(shutdown.map_or(self.attempt.phase_ms, |it| it.at_ms))
     }
 
     const fn has_lasted(&self, duration_ms: Millis) -> bool {

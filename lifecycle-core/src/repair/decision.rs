@@ -35,6 +35,11 @@ pub struct MachineDecision {
     pub incident: Incident,
     /// The action to execute.
     pub action: Option<Action>,
+    /// Whether to remove the repair's own taint from the node. This needs no lease and no stored incident.
+    pub removes_fence: bool,
+    /// Whether the maintenance window has closed during the drain. The drain must neither be forced nor time out then,
+    /// because a later decision cancels it.
+    pub is_overrunning: bool,
     /// The step that is in progress or comes next.
     pub next: Option<NextStep>,
     /// The reason why the machine gets no step now, although it is unhealthy or its repair was requested.
@@ -134,6 +139,8 @@ pub enum Action {
     MarkBroken,
     /// Stop tracking a replaced machine.
     Forget,
+    /// Taint the machine's node as out of service, if its BMC still reports that the machine is off.
+    Fence,
 }
 
 /// The reason why a machine gets no repair step.
@@ -190,6 +197,8 @@ pub enum Blocker {
     NoPolicy,
     /// Every allowed step has been tried.
     NoStepLeft,
+    /// No maintenance window is open. Holds the next opening.
+    OutsideWindow(Option<Millis>),
 }
 
 impl Step {
@@ -282,6 +291,7 @@ impl fmt::Display for Blocker {
                     moment_text(*at_ms)
                 );
             }
+            Self::OutsideWindow(_) => "the maintenance window is closed",
             Self::NoPolicy => "the machine's pool has no repair policy",
             Self::NoStepLeft => {
                 "every allowed repair step has been tried, and each automatic step runs at most once in 24 hours"

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::decision::Step;
+use super::fence::FenceRecord;
 use super::timing::{BOOT_TIMEOUT_MS, LEASE_MS, MAX_CHECK_GAP_MS, is_within};
 use crate::Millis;
 use crate::prelude::*;
@@ -11,7 +12,7 @@ use crate::spec::{RepairStep, TRIED_AGAIN_AFTER_MS};
 /// Maximum length of a stored reason, in characters.
 const MAX_REASON_CHARS: usize = 200;
 
-fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
@@ -64,6 +65,9 @@ pub struct Incident {
     /// The step in progress.
     #[serde(skip_serializing_if = "is_default")]
     pub attempt: Option<Attempt>,
+    /// Whether the machine's node is fenced, and if not, why.
+    #[serde(skip_serializing_if = "is_default")]
+    pub fence: FenceRecord,
 }
 
 /// A power-off that obliges the repair to power the machine on again. It outlives the step that caused it.
@@ -128,7 +132,7 @@ pub enum Trigger {
     Service,
 }
 
-/// The progress of a step. A step passes through its phases in the order listed.
+/// The progress of a step. Apart from `Fencing`, a step passes through its phases in the order listed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Phase {
@@ -152,6 +156,8 @@ pub enum Phase {
     Leaving,
     /// The step has ended, and the cordon and other changes are being undone.
     Finishing(Ending),
+    /// The machine is off, and its pods and volumes are being moved. This phase follows `ShuttingDown`.
+    Fencing,
 }
 
 /// The way in which a step ended.

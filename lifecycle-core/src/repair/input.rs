@@ -1,7 +1,9 @@
 //! The input of the repair state machine: a pool's policy, and the observed state of its machines.
 
 use super::decision::{Action, Blocker, Step};
-use super::incident::{Attempt, Incident};
+use super::fence::Fence;
+use super::incident::{Attempt, Incident, Trigger};
+use crate::Opening;
 use crate::prelude::*;
 use crate::spec::Repair;
 use crate::{Millis, Power};
@@ -21,6 +23,9 @@ pub struct Pool {
     pub is_paused: bool,
     /// Whether the cluster is replacing or adding machines that are not in `machines`. A rolling restart waits then.
     pub is_cluster_busy: bool,
+    /// The times at which a rolling restart or a restart label may start to drain a healthy machine, in order and without
+    /// overlaps. Default: always.
+    pub maintenance_windows: Option<Vec<Opening>>,
     /// The repairs that the pool allows.
     pub policy: Policy,
     /// The members of the pool, and its replaced machines that are not marked Broken yet.
@@ -91,6 +96,15 @@ pub struct Machine {
     pub is_node_ready: bool,
     /// Whether the machine's Kubernetes node has pods that a drain must evict. Needed only during a step.
     pub has_pods_to_evict: bool,
+    /// The time that a drain may take. It limits how long a drain outlasts its maintenance window.
+    pub drain_deadline_ms: Millis,
+    /// The `out-of-service` taint on the machine's Kubernetes node.
+    pub fence: Fence,
+    /// Whether the BMC has reported during this observation that the machine is off. A state that MAAS has stored does
+    /// not count. Needed only in [`Phase::Fencing`](super::Phase::Fencing).
+    pub is_confirmed_off: bool,
+    /// The pods and volumes that must still leave the fenced node. Needed only in that phase.
+    pub fenced_workloads: Vec<String>,
     /// The boot ID that the machine's Kubernetes node reports.
     pub boot_id: Option<String>,
     /// The repair that a label on the machine's node requests.
@@ -191,6 +205,15 @@ pub enum Outcome {
 }
 
 impl Pool {
+    /// Returns the maintenance windows that apply to a step. Repairs and replacements need none.
+    pub(super) fn windows_for(&self, step: Step, trigger: Trigger) -> Option<&[Opening]> {
+        let is_planned = matches!(
+            (trigger, step),
+            (Trigger::Service, _) | (Trigger::Label, Step::Restart)
+        );
+        self.maintenance_windows.as_deref().filter(|_| is_planned)
+    }
+
     /// Whether a controller that may still be running holds the lease on an attempt.
     pub(super) fn is_leased(&self, attempt: &Attempt) -> bool {
         attempt.has_valid_lease(self.now_ms) && !self.stopped_controllers.contains(&attempt.holder)

@@ -6,7 +6,7 @@ use super::input::{Machine, Membership, Pool};
 use super::retirement::is_draining_in_cluster;
 use super::timing::{AWAITING_DRAIN_MS, is_within};
 use crate::Millis;
-use crate::disruption::{self, Availability, Budget, Denial, Others, Reserve};
+use crate::disruption::{self, Availability, Budget, Denial, Others, Reserve, Window};
 use crate::prelude::*;
 
 /// The machines of a pool that count towards its limits, by system ID.
@@ -87,7 +87,7 @@ impl<'a> Limits<'a> {
     }
 
     /// Returns the reason why a step must not begin on this machine. Of two claims, the earlier one wins.
-    pub(super) fn start_blocker(&self, machine: &Machine) -> Option<Blocker> {
+    pub(super) fn start_blocker(&self, machine: &Machine, window: Window) -> Option<Blocker> {
         let id = &*machine.system_id;
         let own_claim = self.claims.get(id).map(|at_ms| (at_ms, id));
         let is_earlier =
@@ -99,22 +99,22 @@ impl<'a> Limits<'a> {
         }
         // A rolling restart keeps all of its limits for a machine that it finds unhealthy.
         let is_working = machine.is_healthy() || self.pool.policy.service_step.is_some();
-        self.check(machine, is_working, others)
+        self.check(machine, is_working, others, window)
     }
 
     /// Returns the reason why a step that has begun must not power this machine off. A hook or a drain can take hours.
     ///
     /// Claims do not count, because they yield to this step. An unhealthy machine keeps the slot that it has.
-    pub(super) fn shutdown_blocker(&self, machine: &Machine) -> Option<Blocker> {
+    pub(super) fn shutdown_blocker(&self, machine: &Machine, window: Window) -> Option<Blocker> {
         match machine.is_healthy() {
-            true => self.check(machine, true, self.count_others(machine)),
+            true => self.check(machine, true, self.count_others(machine), window),
             false => self.pause_blocker(machine),
         }
     }
 
     /// Applies the disruption rule to a machine that needs no slot.
     pub(super) fn pause_blocker(&self, machine: &Machine) -> Option<Blocker> {
-        self.check(machine, false, Others::default())
+        self.check(machine, false, Others::default(), Window::Open)
     }
 
     fn count_others(&self, machine: &Machine) -> Others {
@@ -130,7 +130,13 @@ impl<'a> Limits<'a> {
         }
     }
 
-    fn check(&self, machine: &Machine, is_working: bool, others: Others) -> Option<Blocker> {
+    fn check(
+        &self,
+        machine: &Machine,
+        is_working: bool,
+        others: Others,
+        window: Window,
+    ) -> Option<Blocker> {
         let policy = &self.pool.policy;
         let candidate = match (is_working, machine.is_cordoned_by_user) {
             (false, _) => Availability::Unhealthy,
@@ -139,6 +145,7 @@ impl<'a> Limits<'a> {
         };
         let budget = Budget {
             is_paused: self.pool.is_paused,
+            window,
             max_parallel: policy.max_parallel,
             reserve: match policy.service_step {
                 Some(_) => Reserve::AllHealthy,
@@ -147,6 +154,7 @@ impl<'a> Limits<'a> {
         };
         Some(match disruption::check(candidate, others, budget).err()? {
             Denial::Paused => Blocker::Paused,
+            Denial::OutsideWindow(next_ms) => Blocker::OutsideWindow(next_ms),
             Denial::MaxParallel { unavailable, limit } => {
                 Blocker::MaxParallel { unavailable, limit }
             }

@@ -3,6 +3,7 @@
 use super::attempt::Progress;
 use super::decision::{Action, Blocker, MachineDecision, NextStep, State, Step};
 use super::escalation::{impossibility, next_automatic_step, next_requested_step};
+use super::fence;
 use super::incident::{Attempt, Ending, Incident, Phase, Trigger, shorten_reason};
 use super::input::{Label, Machine, Membership, Outcome, Pool, Tests};
 use super::limits::Limits;
@@ -10,6 +11,7 @@ use super::timing::{
     CLAIM_SETTLE_MS, LABEL_RETRY_MS, PAUSED_RENEW_INTERVAL_MS, RENEW_INTERVAL_MS,
     RETRY_INTERVAL_MS, SHUTDOWN_WAIT_MS, is_within,
 };
+use crate::disruption::Window;
 use crate::spec::TRIED_AGAIN_AFTER_MS;
 use crate::{Millis, Power};
 
@@ -34,6 +36,12 @@ pub(super) fn decide<'a>(
         false => member.decide(),
     }
     let mut decision = member.decision;
+    if matches!(
+        machine.membership,
+        Membership::InService | Membership::Leaving
+    ) {
+        fence::update_record(pool, machine, limits, &mut decision);
+    }
     decision.incident.bind_to(machine.installation);
     let is_unwritable = machine.protection == Some(Blocker::Locked)
         || is_skipped
@@ -252,7 +260,7 @@ impl Member<'_, '_> {
             .or(tripped)
             .or_else(|| match has_slot {
                 true => limits.pause_blocker(machine),
-                false => limits.start_blocker(machine),
+                false => limits.start_blocker(machine, Window::Open),
             })
     }
 
@@ -396,9 +404,10 @@ impl Member<'_, '_> {
         if let Some(blocker) = self.unavailable_reason(true).or(impossible) {
             return self.block(blocker);
         }
-        match self.limits.start_blocker(machine) {
+        let window = Window::at(self.pool.windows_for(step, trigger), self.pool.now_ms);
+        match self.limits.start_blocker(machine, window) {
             None => self.claim(step, trigger, Phase::Claimed),
-            Some(Blocker::Paused) => self.block(Blocker::Paused),
+            Some(blocker @ (Blocker::Paused | Blocker::OutsideWindow(_))) => self.block(blocker),
             blocker => {
                 let is_pending = self.decision.is_pending
                     || machine.requested_ms.is_some()
@@ -458,7 +467,7 @@ impl Member<'_, '_> {
         self.decision.is_pending = true;
     }
 
-    /// Reports a blocker that only a user can remove. It closes a user's request.
+    /// Reports a blocker that a one-shot run does not wait for. It closes a user's request.
     fn block(&mut self, blocker: Blocker) {
         let machine = self.machine;
         self.decision.closes_request = machine.requested_ms.is_some();

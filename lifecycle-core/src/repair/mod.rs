@@ -29,6 +29,7 @@
 mod attempt;
 mod decision;
 mod escalation;
+mod fence;
 mod incident;
 mod input;
 mod limits;
@@ -39,6 +40,7 @@ mod timing;
 
 pub use self::decision::{Action, Blocker, Decision, MachineDecision, NextStep, State, Step};
 pub use self::escalation::first_preempted_step;
+pub use self::fence::{Fence, FenceRecord};
 pub use self::incident::{Attempt, Ending, Incident, Phase, Shutdown, Trigger};
 pub use self::input::{
     ActionReport, Label, Machine, Membership, Outcome, Policy, Pool, Retirement, Tests,
@@ -72,6 +74,8 @@ pub fn decide(pool: &Pool) -> Decision {
             _ => member::decide(pool, machine, &mut limits),
         };
         machines[index].availability = availability;
+        machines[index].removes_fence = fence::must_be_removed(machine);
+        machines[index].is_pending |= machines[index].removes_fence;
     }
     Decision {
         machines,

@@ -13,9 +13,11 @@ use crate::Millis;
 pub(super) fn phase_after_failure(phase: &Phase) -> Option<Phase> {
     match phase {
         Phase::Claimed | Phase::Draining | Phase::Leaving => None,
-        Phase::PoweringOff | Phase::ShuttingDown | Phase::StartingTests | Phase::Testing => {
-            Some(Phase::PoweringOff)
-        }
+        Phase::PoweringOff
+        | Phase::ShuttingDown
+        | Phase::Fencing
+        | Phase::StartingTests
+        | Phase::Testing => Some(Phase::PoweringOff),
         Phase::PoweringOn | Phase::Booting => Some(Phase::PoweringOn),
         Phase::Finishing(_) => Some(phase.clone()),
     }

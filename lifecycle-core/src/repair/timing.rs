@@ -17,6 +17,12 @@ pub const BOOT_TIMEOUT_MS: Millis = 30 * MINUTE_MS;
 /// Time that a machine without a readiness check is given to boot.
 pub const BOOT_GRACE_MS: Millis = 10 * MINUTE_MS;
 
+/// Maximum time for which a fenced machine stays off while its pods and volumes leave.
+pub(super) const FENCE_TIMEOUT_MS: Millis = 5 * MINUTE_MS;
+/// Maximum time for the BMC to confirm a power-off, and for the taint to be set.
+pub(super) const FENCE_START_MS: Millis = 2 * MINUTE_MS;
+/// How often a machine is observed while it is being fenced.
+pub(super) const FENCE_POLL_MS: Millis = 10_000;
 /// How often a lease and the counted time are stored.
 pub(super) const RENEW_INTERVAL_MS: Millis = MINUTE_MS;
 /// How often a health check is stored while the time does not count.

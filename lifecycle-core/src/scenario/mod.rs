@@ -15,6 +15,7 @@ use crate::{
     PoolSpec, PreviewOptions, Refusal, Request, Strategy, World, preview_cancellable,
     preview_update,
 };
+use crate::{Millis, Opening};
 
 /// The name of the cluster in calls that take no name. It appears in keys, but not in messages.
 const PLACEHOLDER: &str = "example";
@@ -288,6 +289,15 @@ impl Scenario {
         })
     }
 
+    /// Plans as if the change began at `now_ms`, within these maintenance windows.
+    pub fn set_windows(&mut self, openings: &[Opening], now_ms: Millis) {
+        let shift_ms = self.world.now_ms - now_ms;
+        let shifted = openings
+            .iter()
+            .map(|it| Opening::new(it.start_ms + shift_ms, it.end_ms + shift_ms));
+        self.target.maintenance_windows = Some(shifted.collect());
+    }
+
     #[must_use]
     pub fn plan(&self, is_cancelled: IsCancelled<'_>) -> Plan {
         if !self.blockers.is_empty() {
@@ -307,6 +317,13 @@ impl Scenario {
             preview_update(&self.world, self.target.clone(), is_cancelled)
         };
         plan.notes.extend_from_slice(&self.notes);
+        if let Some(WorldSource::Pools(after)) = &self.after
+            && after.maintenance_windows.is_some()
+            && self.target.maintenance_windows.is_none()
+        {
+            plan.notes
+                .push("Assumes that a maintenance window is open throughout.".to_owned());
+        }
         self.add_intermediate_upgrades(&mut plan, is_cancelled);
         match &self.after {
             Some(after) => complete_plan(&mut plan, &self.world, self.before.as_ref(), after),

@@ -380,6 +380,10 @@ pub const POOLS_FIELDS: &[(&str, Replaces)] = &[
     ("/max_lost", Replaces::Nothing),
     ("/kubernetes/kubeconfig", Replaces::Nothing),
     ("/kubernetes/context", Replaces::Nothing),
+    ("/maintenance_windows/*/days", Replaces::Nothing),
+    ("/maintenance_windows/*/start", Replaces::Nothing),
+    ("/maintenance_windows/*/duration_s", Replaces::Nothing),
+    ("/maintenance_windows/*/time_zone", Replaces::Nothing),
     // Renaming a pool replaces it.
     ("/pools/*/name", Replaces::Pool),
     ("/pools/*/size", Replaces::Nothing),
@@ -420,6 +424,7 @@ pub const POOLS_FIELDS: &[(&str, Replaces)] = &[
     ("/pools/*/repair/max_unhealthy", Replaces::Nothing),
     ("/pools/*/repair/restart_label", Replaces::Nothing),
     ("/pools/*/repair/replace_label", Replaces::Nothing),
+    ("/pools/*/repair/fence", Replaces::Nothing),
     ("/pools/*/drain_deadline_s", Replaces::Nothing),
     ("/pools/*/on_drain_deadline", Replaces::Nothing),
 ];

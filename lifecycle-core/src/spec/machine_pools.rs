@@ -1,6 +1,7 @@
 //! The machine pools document (`pools.yaml`), which needs only MAAS.
 
 use super::cluster::{SCHEMA_VERSION, read_root, schema_version, this_version};
+use super::maintenance_window::{self, MaintenanceWindow};
 use super::reader::{Located, New, Read};
 use super::repair::Repair;
 use super::template::revision;
@@ -42,6 +43,9 @@ pub struct PoolsDocument {
     /// Kubernetes cluster in which the machines are worker nodes. If you set `kubernetes`, each node is drained before
     /// its machine is released or redeployed. Your `user_data` must join the machines to the cluster.
     pub kubernetes: Option<KubernetesWorkers>,
+    /// Periods in which rolling updates, scale-downs and restarts may start to take a healthy machine out of service.
+    /// Growth and the repair of unhealthy machines continue outside them. Default: any time.
+    pub maintenance_windows: Option<Vec<MaintenanceWindow>>,
 }
 
 /// Connection to the Kubernetes cluster in which the machines of the pools are worker nodes.
@@ -267,6 +271,21 @@ impl PoolsDocument {
         }
         let pools = self.pools.iter().enumerate();
         findings.extend(pools.filter_map(|(index, pool)| pool.contradiction(index)));
+        findings.extend(
+            self.maintenance_windows
+                .iter()
+                .flat_map(|it| maintenance_window::check(it)),
+        );
+        for (index, pool) in self.pools.iter().enumerate() {
+            if pool.repair.as_ref().is_some_and(|it| it.fence) && self.kubernetes.is_none() {
+                let finding = Finding::new(
+                    Code::Invalid,
+                    format!("/pools/{index}/repair/fence"),
+                    "`fence` requires a `kubernetes` section",
+                );
+                findings.push(finding.hint("add `kubernetes.kubeconfig`, or remove `fence`"));
+            }
+        }
         findings.sort_by_key(|finding| finding.severity != Severity::Error);
         findings
     }
@@ -319,6 +338,7 @@ impl PoolsDocument {
     pub fn fingerprint(&self, user_data: &BTreeMap<String, String>) -> String {
         let mut wanted = self.clone();
         (wanted.kubernetes, wanted.max_lost) = (None, None);
+        wanted.maintenance_windows = None;
         wanted.pools.sort_by(|a, b| a.name.cmp(&b.name));
         for pool in &mut wanted.pools {
             (pool.user_data, pool.repair) = (None, None);

@@ -33,6 +33,7 @@ mod features;
 mod fields;
 mod gateway;
 mod machine_pools;
+mod maintenance_window;
 mod network;
 mod normalize;
 mod pack_overrides;
@@ -57,6 +58,7 @@ pub use gateway::GatewayDocument;
 pub use machine_pools::{
     KubernetesWorkers, MachineConditions, MachinePool, PoolsDocument, ReadyCheck,
 };
+pub use maintenance_window::MaintenanceWindow;
 pub use network::NetworkDocument;
 pub use normalize::{is_synchronised, pack_values, ssh_key, user_data, worker_pack_values};
 pub use pack_overrides::{PackOverride, Patch};

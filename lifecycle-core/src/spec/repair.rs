@@ -46,6 +46,12 @@ pub struct Repair {
     /// replacement by label. Default: `nke.nvidia.com/terminate=requested-by-nvsentinel`.
     #[serde(default = "replace_label")]
     pub replace_label: String,
+    /// Move the pods and volumes of a failed machine to other nodes, by tainting its node as out of service once the BMC
+    /// confirms that the machine is off. Fencing ignores PodDisruptionBudgets. It requires a `kubernetes` section, and
+    /// `restart_after_s` or `power_cycle_after_s`. Default: `false`.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
+    pub fence: bool,
 }
 
 fn some() -> Pct {
@@ -71,6 +77,7 @@ impl Default for Repair {
             max_unhealthy: some(),
             restart_label: restart_label(),
             replace_label: replace_label(),
+            fence: false,
         }
     }
 }
@@ -160,6 +167,12 @@ impl Repair {
                 "repair/test_after_s",
                 message,
                 "set `test_after_s` to the number of seconds that a machine may be unhealthy before it is tested",
+            )
+        } else if self.fence && self.restart_after_s.or(self.power_cycle_after_s).is_none() {
+            (
+                "repair/fence",
+                "`fence` requires a repair step that powers the machine off",
+                "set `restart_after_s` or `power_cycle_after_s`",
             )
         } else {
             let labels = [

@@ -72,6 +72,7 @@ fn phase() -> impl Strategy<Value = Phase> {
         Draining,
         PoweringOff,
         ShuttingDown,
+        Fencing,
         StartingTests,
         Testing,
         PoweringOn,
@@ -182,6 +183,7 @@ fn incident() -> impl Strategy<Value = Incident> {
                 recovered_ms,
                 shutdown,
                 attempt,
+                ..Incident::default()
             }
         },
     )
@@ -206,6 +208,7 @@ fn action_report() -> impl Strategy<Value = ActionReport> {
     let actions = [
         TakeOutOfService { drain: false },
         ShutDown,
+        Fence,
         StartTests,
         PowerOn,
         RemoveFromPool,

@@ -3,6 +3,8 @@
 use std::collections::VecDeque;
 
 use lifecycle_core::Millis;
+use lifecycle_core::Opening;
+use lifecycle_core::repair::Action;
 use lifecycle_core::repair::{
     ActionReport, Incident, MachineDecision, Membership, Policy, Pool, Retirement, Step, decide,
 };
@@ -47,6 +49,7 @@ pub(crate) struct Task {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Request {
+    RemoveFence,
     /// Read the stored incident again, and abandon the task if it has changed.
     Compare,
     Write,
@@ -112,6 +115,9 @@ fn observe(world: &World<'_>, controller: &Controller) -> (Pool, Vec<usize>) {
         stopped_controllers: world.known_stopped.iter().map(u32::to_string).collect(),
         is_paused: world.is_paused,
         is_cluster_busy: false,
+        maintenance_windows: world
+            .window_closed_ms
+            .map(|at_ms| vec![Opening::new(0, at_ms)]),
         policy: match controller.service_step {
             None => world.scope.policy.clone(),
             service_step => Policy {
@@ -140,6 +146,7 @@ pub(crate) fn plan_tasks(world: &World<'_>, index: usize) -> Result<Vec<Task>, V
     {
         let server = &world.servers[machine];
         let mut requests = VecDeque::new();
+        requests.extend(decision.removes_fence.then_some(Request::RemoveFence));
         if decision.incident != input.incident {
             requests.extend([Request::Compare, Request::Write]);
         }
@@ -187,10 +194,10 @@ pub(crate) fn accept_tasks(world: &mut World<'_>, index: usize, tasks: Vec<Task>
         .min();
     for task in tasks {
         // A rolling restart moves on only after the end of its step is stored.
-        if !(task.is_requested_service && task.requests.front() == Some(&Request::Compare)) {
+        if !(task.is_requested_service && task.requests.contains(&Request::Compare)) {
             close_request(world, index, &task);
         }
-        if task.requests.front() != Some(&Request::Compare) {
+        if !task.requests.contains(&Request::Compare) {
             invariants::record_decision(world, &task);
         }
         if !task.requests.is_empty() {
@@ -223,6 +230,7 @@ pub(crate) fn send_request(world: &mut World<'_>, index: usize) {
         .pop_front()
         .expect("a queued task has a request")
     {
+        Request::RemoveFence => world.servers[machine].taint = None,
         Request::Compare if world.stored[machine] != task.observed => return,
         Request::Write if !before.accepts_writes() => return,
         Request::Write => {
@@ -240,6 +248,11 @@ pub(crate) fn send_request(world: &mut World<'_>, index: usize) {
         Request::Execute => {
             let action = task.decision.action.expect("the decision has an action");
             let outcome = world.servers[machine].execute(action, scope.equipment);
+            if action == Action::Fence {
+                world.servers[machine]
+                    .taint
+                    .get_or_insert((now_ms, before.reported_boot_count));
+            }
             world.histories[machine].record_action(action, &outcome);
             let last = &mut world.controllers[index].last_actions[machine];
             world.has_progressed |= last

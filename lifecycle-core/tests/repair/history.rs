@@ -77,7 +77,10 @@ impl History {
             Action::StartTests => true,
             _ => matches!(outcome, Outcome::Failed(_)),
         };
-        if let Some(step) = self.last_step.filter(|_| is_attempt) {
+        if let Some(step) = self
+            .last_step
+            .filter(|step| is_attempt && *step <= Step::Test)
+        {
             self.attempted[step as usize] = true;
         }
         match action {
@@ -97,7 +100,10 @@ impl History {
             // A repeated power-on does not delay the next step unless it is confirmed.
             self.powered_on_ms = None;
         }
-        if let Some((step, _)) = self.powered_off_by.filter(|_| has_dead_bmc) {
+        if let Some((step, _)) = self
+            .powered_off_by
+            .filter(|(step, _)| has_dead_bmc && *step <= Step::Test)
+        {
             // The step fails, because it cannot confirm its power-off.
             self.attempted[step as usize] = true;
         }
@@ -137,7 +143,7 @@ impl History {
         if has_entered(System::Off)
             && before.system != System::TestsEnded
             && let Some((step, trigger)) = self.powered_off_by
-            && step != Step::Test
+            && step < Step::Test
             && !matches!(trigger, Trigger::Label | Trigger::Service)
         {
             self.took_effect_ms[step as usize] = Some(now_ms);

@@ -3,6 +3,8 @@
 //! The checks compare a decision with the simulated machines and the checker's [`History`](crate::history::History).
 
 use lifecycle_core::Millis;
+use lifecycle_core::repair::Incident;
+use lifecycle_core::repair::Phase;
 use lifecycle_core::repair::{
     Action, BOOT_TIMEOUT_MS, Blocker, Decision, LEASE_MS, Pool, Retirement, State, Step, Trigger,
     decide,
@@ -12,6 +14,7 @@ use crate::controller::{Request, Task};
 use crate::history::{Evidence, STEPS};
 use crate::server::{Condition, Stage, System};
 use crate::world::World;
+use crate::{DRAIN_DEADLINE_MS, MINUTE_MS};
 
 /// The ID of a broken invariant, and a description.
 pub(crate) type Violation = &'static str;
@@ -96,8 +99,9 @@ pub(crate) fn evidence_after_check(world: &World<'_>, machine: usize) -> Evidenc
 fn starting_step(world: &World<'_>, task: &Task) -> Option<(Step, Trigger)> {
     let is_first_action = matches!(
         task.decision.action,
-        Some(Action::TakeOutOfService { .. } | Action::RemoveFromPool)
-    );
+        Some(Action::TakeOutOfService { .. } | Action::RemoveFromPool))
+ // A replacement that fences begins with its power-off.
+ || task.decision.incident.attempt.as_ref().is_some_and(|it| it.step > Step::Test && matches!(it.phase, Phase::PoweringOff | Phase::Fencing));
     let is_in_pool = matches!(
         world.servers[task.machine].stage,
         Stage::Deployed | Stage::FailedToJoin
@@ -202,10 +206,16 @@ pub(crate) fn check_task(
     task: &Task,
 ) -> Result<(), Violation> {
     check_status(world, task)?;
+    check_fence(world, task)?;
     let server = &world.servers[task.machine];
     let action = task.decision.action;
     let releases = task.requests.contains(&Request::Release) || action == Some(Action::Release);
-    if !releases && matches!(action, None | Some(Action::ReturnToService { .. })) {
+    if !releases
+        && matches!(
+            action,
+            None | Some(Action::ReturnToService { .. } | Action::Fence)
+        )
+    {
         return Ok(());
     }
     require(
@@ -228,6 +238,40 @@ pub(crate) fn check_task(
         }
         _ => check_step(world, controller, task),
     }
+}
+
+fn check_fence(world: &World<'_>, task: &Task) -> Result<(), Violation> {
+    let (server, decision) = (&world.servers[task.machine], &task.decision);
+    if decision.action == Some(Action::Fence) {
+        require(
+            world.scope.fences() && server.is_confirmed_off(),
+            "R-15: a node is fenced without a fresh answer from the BMC",
+        )?;
+        let is_tripped = count_unexplained_failures(world) > world.scope.max_unhealthy();
+        require(
+            !server.is_protected() && !world.is_paused && !is_tripped,
+            "R-15: a node is fenced despite a blocker",
+        )?;
+    }
+    let Some((since_ms, boots)) = server.taint else {
+        return Ok(());
+    };
+    require(
+        decision.removes_fence == (boots != server.reported_boot_count),
+        "R-16: the taint is not removed exactly after the reboot",
+    )?;
+    let is_fencing = |it: &Incident| {
+        it.attempt
+            .as_ref()
+            .is_some_and(|it| it.phase == Phase::Fencing)
+    };
+    let must_stay_off = server.has(Condition::StuckPod)
+        && server.system == System::Off
+        && world.now_ms - since_ms < 5 * MINUTE_MS;
+    require(
+        !must_stay_off || !is_fencing(&task.observed) || is_fencing(&decision.incident),
+        "R-16: a fenced machine is not kept off for its pods",
+    )
 }
 
 fn check_status(world: &World<'_>, task: &Task) -> Result<(), Violation> {
@@ -288,7 +332,9 @@ fn check_step(world: &World<'_>, controller: usize, task: &Task) -> Result<(), V
         .ok_or("R-1: an action belongs to no announced step")?;
     let action = task.decision.action.unwrap_or(Action::RemoveFromPool);
     let is_part_of_step = match next.step {
-        Step::Redeploy | Step::Replace => action == Action::RemoveFromPool,
+        Step::Redeploy | Step::Replace => {
+            action == Action::RemoveFromPool || action == Action::CutPower && world.scope.fences()
+        }
         Step::Restart => matches!(
             action,
             Action::TakeOutOfService { .. } | Action::ShutDown | Action::PowerOn
@@ -384,6 +430,27 @@ fn check_disruption(
             || count_other_unavailable(world, task.machine) < world.scope.policy.max_parallel,
         "R-12: a healthy machine is disrupted although too many others are unavailable",
     )?;
+    let is_planned = task
+        .decision
+        .next
+        .is_some_and(|it| matches!(it.trigger, Trigger::Label | Trigger::Service));
+    if let Some(closed_ms) = world
+        .window_closed_ms
+        .filter(|_| is_planned && server.is_healthy())
+    {
+        require(
+            server.is_cordoned() && world.histories[task.machine].current_step.is_some(),
+            "R-14: a drain starts outside the window",
+        )?;
+        require(
+            world.now_ms - closed_ms < DRAIN_DEADLINE_MS,
+            "R-14: a drain outlasts the window by more than its deadline",
+        )?;
+        require(
+            is_power_off || task.decision.is_overrunning,
+            "R-14: a drain may be forced outside the window",
+        )?;
+    }
     let is_drained = server.is_cordoned() && !server.has_pods;
     require(
         !is_power_off || !world.scope.equipment.has_node || !server.is_node_ready() || is_drained,

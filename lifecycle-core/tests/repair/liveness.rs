@@ -166,7 +166,9 @@ fn check_member(world: &World<'_>, machine: usize) -> Result<(), Violation> {
                 FailingHook,
             ]);
         return require(
-            waits_for_slot || !would_work,
+            waits_for_slot
+                || !would_work
+                || server.is_healthy() && world.window_closed_ms.is_some(),
             "liveness: a labelled machine is never restarted",
         );
     }

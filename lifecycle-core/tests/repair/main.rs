@@ -20,3 +20,4 @@ mod world;
 
 const MINUTE_MS: lifecycle_core::Millis = 60_000;
 const DAY_MS: lifecycle_core::Millis = 24 * 60 * MINUTE_MS;
+const DRAIN_DEADLINE_MS: lifecycle_core::Millis = 10 * MINUTE_MS;

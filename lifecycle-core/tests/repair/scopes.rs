@@ -39,6 +39,15 @@ impl Scope {
             .expect("every scope has a repair policy")
     }
 
+    pub(crate) fn fences(&self) -> bool {
+        self.repair().fence
+    }
+
+    fn with_fencing(mut self) -> Self {
+        self.policy.repair.as_mut().unwrap().fence = true;
+        self
+    }
+
     pub(crate) fn max_unhealthy(&self) -> usize {
         self.repair().max_unhealthy.down(3) as usize
     }
@@ -518,4 +527,77 @@ fn all_kinds_of_faults_can_be_combined() {
         &[&faults, &others, CRASH, GAPS],
     )
     .verify(1, 2);
+}
+
+#[test]
+fn node_is_fenced_only_while_its_machine_is_confirmed_off() {
+    let faults = on_first_machine(&[
+        Condition::FailingQuery,
+        Condition::StuckPod,
+        DeadBmc,
+        Cordon,
+        Maintenance,
+    ]);
+    for defect in [Frozen, CorruptSystem] {
+        let steps = [Step::Restart, Step::PowerCycle, Step::Replace];
+        Scope::new(
+            &steps,
+            &[Break(0, defect)],
+            &[
+                &faults,
+                &[Pause, ReturnByHand(0), Gap { minutes: 20 }],
+                CRASH,
+            ],
+        )
+        .with_fencing()
+        .verify(1, 2);
+    }
+}
+
+#[test]
+fn replacement_fences_before_the_release() {
+    let faults = on_first_machine(&[Condition::FailingQuery, Condition::StuckPod, DeadBmc, Lock]);
+    let initial = [Break(0, Frozen)];
+    Scope::new(
+        RESTART_THEN_REPLACE,
+        &initial,
+        &[&faults, &[Begin(0, ReplaceLabel), Pause], CRASH],
+    )
+    .with_fencing()
+    .verify(1, 3);
+}
+
+#[test]
+fn two_controllers_finish_each_others_fence() {
+    let faults = [Begin(0, Condition::StuckPod), NetworkOutage];
+    let mut scope = Scope::new(
+        &[Step::Restart],
+        &[Break(0, Hung)],
+        &[&faults, CRASH, SECOND_CONTROLLER],
+    )
+    .with_fencing();
+    scope.schedule = Schedule::TwoControllers;
+    scope.verify(1, 2);
+}
+
+#[test]
+fn closed_window_stops_planned_drains_and_no_repair_or_power_on() {
+    let faults = [
+        Fault::CloseWindow,
+        Begin(0, SlowHook),
+        Begin(0, SlowDrain),
+        Uncordon(0),
+        Gap { minutes: 20 },
+    ];
+    for initial in [
+        Begin(0, RestartLabel),
+        Begin(0, ReplaceLabel),
+        Request(0),
+        Break(0, Hung),
+        service(0, 0),
+    ] {
+        let mut scope = Scope::new(&[Step::Restart], &[initial], &[&faults, CRASH]);
+        scope.service_steps[0] = (initial == service(0, 0)).then_some(Step::Restart);
+        scope.verify(2, 3);
+    }
 }

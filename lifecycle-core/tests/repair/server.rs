@@ -1,5 +1,6 @@
 //! A simulated machine: its true state, what a controller observes of it, and the effect of each action.
 
+use lifecycle_core::repair::Fence;
 use lifecycle_core::repair::{
     Action, Blocker, Incident, Label, Machine, Membership, Outcome, Retirement, Step, Tests,
 };
@@ -42,10 +43,14 @@ pub(crate) enum Condition {
     UserTest,
     /// The region would erase disks that the pool keeps.
     DiskErasing,
+    /// MAAS shows a stored power state, but a query of the BMC fails.
+    FailingQuery,
+    /// A pod does not leave the fenced node.
+    StuckPod,
 }
 
 impl Condition {
-    pub(crate) const ALL: [Self; 17] = [
+    pub(crate) const ALL: [Self; 19] = [
         Self::Outage,
         Self::FailedCheck,
         Self::Cordon,
@@ -63,6 +68,8 @@ impl Condition {
         Self::FailingHook,
         Self::UserTest,
         Self::DiskErasing,
+        Self::FailingQuery,
+        Self::StuckPod,
     ];
 }
 
@@ -121,6 +128,8 @@ pub(crate) struct Server {
     pub(crate) boot_count: u32,
     /// The value of `boot_count` when the machine was last healthy and not shutting down.
     pub(crate) reported_boot_count: u32,
+    /// When a repair tainted the node, and the `reported_boot_count` at that time.
+    pub(crate) taint: Option<(Millis, u32)>,
 }
 
 impl Server {
@@ -136,6 +145,7 @@ impl Server {
         installation: 1,
         boot_count: 0,
         reported_boot_count: 0,
+        taint: None,
     };
 
     pub(crate) const fn has(&self, condition: Condition) -> bool {
@@ -175,6 +185,10 @@ impl Server {
             && self.defect.is_none()
             && !self.has_failed_tests
             && !self.has(Condition::Outage)
+    }
+
+    pub(crate) fn is_confirmed_off(&self) -> bool {
+        self.system == System::Off && !self.has_any(&[Condition::DeadBmc, Condition::FailingQuery])
     }
 
     pub(crate) const fn is_protected(&self) -> bool {
@@ -249,6 +263,17 @@ impl Server {
                 true => Label::Absent,
             },
             incident: stored.clone(),
+            drain_deadline_ms: crate::DRAIN_DEADLINE_MS,
+            fence: match self.taint {
+                _ if !equipment.has_node => Fence::NoNode,
+                None => Fence::Absent,
+                Some((since_ms, boots)) => Fence::Own {
+                    since_ms,
+                    has_rebooted: boots != self.reported_boot_count,
+                },
+            },
+            is_confirmed_off: self.is_confirmed_off(),
+            fenced_workloads: Vec::from_iter(self.has(Condition::StuckPod).then(|| "pod".into())),
             ..Machine::default()
         }
     }
@@ -288,7 +313,8 @@ impl Server {
             PowerOn if self.system == System::Off && !self.has(Condition::DeadPowerSupply) => {
                 self.system = System::Booting;
             }
-            PowerOn => {}
+            // The caller records the time of the taint.
+            PowerOn | Action::Fence => {}
             Action::ReturnToService { remove_label } => {
                 self.uncordon();
                 if remove_label {
@@ -349,6 +375,7 @@ impl Server {
             tests_ended_ms: None,
             is_drained: false,
             has_pods: true,
+            taint: None,
             ..*self
         };
     }

@@ -16,6 +16,7 @@ use lifecycle_core::repair::{
 use crate::controller::Controller;
 use crate::history::{Evidence, History, STEPS};
 use crate::server::{Server, Stage};
+use crate::world::Fault;
 use crate::world::{POLL_MS, World};
 use crate::{DAY_MS, MINUTE_MS};
 
@@ -25,6 +26,7 @@ pub(crate) fn state_key(world: &World<'_>) -> u64 {
         bytes: Vec::with_capacity(256),
     };
     key.add_flags(&[world.has_progressed, world.is_paused]);
+    key.add_deadline(world.window_closed_ms, crate::DRAIN_DEADLINE_MS / MINUTE_MS);
     for machine in 0..3 {
         key.add_server(&world.servers[machine]);
         key.add_history(&world.histories[machine]);
@@ -113,6 +115,12 @@ impl Key<'_> {
         if let Stage::Retiring(stage) = server.stage {
             self.bytes.push(stage as u8);
         }
+        self.add_deadline(server.taint.map(|(at_ms, _)| at_ms), 5);
+        self.add(
+            &server
+                .taint
+                .map(|(_, boots)| boots == server.reported_boot_count),
+        );
         let has_tested = self.is_within(server.tests_ended_ms, 5 * MINUTE_MS);
         self.add_flags(&[
             server.has_failed_tests,
@@ -173,6 +181,9 @@ impl Key<'_> {
             follows_request(incident.recovered_ms),
             incident.shutdown.is_some(),
             incident.attempt.is_some(),
+            incident.fence.is_set,
+            incident.fence.blocker.is_some(),
+            incident.fence.failure.is_some(),
         ]);
         let uncounted_ms = self.uncounted_ms(incident.checked_ms, incident.is_paused);
         self.add_remaining(
@@ -212,6 +223,10 @@ impl Key<'_> {
             Phase::ShuttingDown | Phase::Booting if attempt.trigger == Trigger::Service => Some(60),
             Phase::ShuttingDown => Some(10),
             Phase::Booting => Some(30),
+            Phase::Fencing => Some(2),
+            Phase::Draining if world.scope.faults.contains(&Fault::CloseWindow) => {
+                Some(crate::DRAIN_DEADLINE_MS / MINUTE_MS)
+            }
             Phase::Leaving if world.scope.policy.is_managed => Some(60),
             Phase::Leaving if attempt.step == Step::Redeploy => Some(15),
             _ => None,
@@ -240,6 +255,8 @@ impl Key<'_> {
             world.known_stopped.contains(&holder),
             world.servers[machine].tests_ended_ms >= Some(attempt.phase_ms),
             attempt.is_reclaimed,
+            attempt.phase == Phase::Fencing
+                && self.is_within(Some(attempt.claimed_ms), 2 * MINUTE_MS),
             attempt.holder.is_empty(),
             matches!(attempt.phase, Phase::Finishing(Ending::Failed(_)))
                 && attempt.trigger == Trigger::Service,

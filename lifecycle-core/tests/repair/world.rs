@@ -40,6 +40,7 @@ pub(crate) enum Fault {
     /// A user powers on a machine that a step has powered off, and removes its cordon.
     ReturnByHand(usize),
     Pause,
+    CloseWindow,
     /// The cluster redeploys the machine between two rounds, and the stored incident survives.
     RedeployByCluster(usize),
     AllocateByOtherClient(usize),
@@ -69,6 +70,7 @@ pub(crate) enum Event {
     End(usize, Condition),
     WithdrawRequest(usize),
     EndPause,
+    OpenWindow,
     Resume {
         controller: usize,
     },
@@ -79,6 +81,8 @@ pub(crate) struct World<'a> {
     pub(crate) scope: &'a Scope,
     pub(crate) now_ms: Millis,
     pub(crate) is_paused: bool,
+    /// When the maintenance window closed, unless it is open.
+    pub(crate) window_closed_ms: Option<Millis>,
     pub(crate) servers: [Server; 3],
     pub(crate) stored: [Incident; 3],
     pub(crate) histories: [History; 3],
@@ -100,6 +104,7 @@ impl<'a> World<'a> {
             scope,
             now_ms: 100 * DAY_MS,
             is_paused: false,
+            window_closed_ms: None,
             servers: [Server::HEALTHY; 3],
             stored: Default::default(),
             histories: Default::default(),
@@ -141,6 +146,7 @@ impl<'a> World<'a> {
         let suspended = controllers.filter(|(_, it)| it.is_suspended);
         events.extend(suspended.map(|(controller, _)| Event::Resume { controller }));
         events.extend(self.is_paused.then_some(Event::EndPause));
+        events.extend(self.window_closed_ms.map(|_| Event::OpenWindow));
         // A rolling restart keeps its requests until they are closed.
         let first = &self.controllers[0];
         let may_withdraw = first.service_step.is_none();
@@ -212,6 +218,7 @@ impl<'a> World<'a> {
                     && self.stored[index].attempt.is_some()
             }
             Fault::Pause => !self.is_paused,
+            Fault::CloseWindow => self.window_closed_ms.is_none(),
             Fault::RedeployByCluster(index) => is_deployed(index) && is_between_requests,
             Fault::Suspend { .. } => {
                 is_between_requests && !self.controllers.iter().any(|it| it.is_suspended)
@@ -227,6 +234,9 @@ impl<'a> World<'a> {
             }
             Condition::DeadPowerSupply => {
                 server.stage == Stage::Deployed && server.system == System::Off
+            }
+            Condition::FailingQuery | Condition::StuckPod => {
+                self.scope.fences() && self.stored[index].attempt.is_some()
             }
             Condition::SlowBoot => server.system == System::Booting,
             Condition::SlowDrain | Condition::SlowHook | Condition::FailingHook => {
@@ -261,6 +271,7 @@ impl<'a> World<'a> {
             Event::End(index, condition) => self.end_condition(index, condition),
             Event::WithdrawRequest(index) => self.controllers[0].requested_ms[index] = None,
             Event::EndPause => self.is_paused = false,
+            Event::OpenWindow => self.window_closed_ms = None,
             Event::Resume { controller } => self.controllers[controller].is_suspended = false,
         }
         self.has_progressed |= !matches!(event, Event::Run { .. } | Event::AdvanceClock);
@@ -326,6 +337,7 @@ impl<'a> World<'a> {
                 self.histories[index].powered_off_by = None;
             }
             Fault::Pause => self.is_paused = true,
+            Fault::CloseWindow => self.window_closed_ms = Some(self.now_ms),
             Fault::RedeployByCluster(index) => {
                 let server = &mut self.servers[index];
                 server.erase(Stage::Deployed);

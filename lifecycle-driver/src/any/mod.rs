@@ -110,6 +110,15 @@ impl AnyDriver {
         self
     }
 
+    /// Makes plans and operations ignore `maintenance_windows`, which only machine pools have. `false` keeps the current setting.
+    #[must_use]
+    pub fn ignore_windows(mut self, ignore: bool) -> Self {
+        if let Self::Pools(driver) = &mut self {
+            driver.context.ignores_windows |= ignore;
+        }
+        self
+    }
+
     /// Checks everything that applying the document needs and returns all findings. Changes nothing.
     ///
     /// For an existing cluster, only findings that prevent the update are errors.

@@ -18,6 +18,7 @@ use crate::plan::render::{
     LineKind, PlanView, PoolTurnover, describe_actions, display_as_plan, timed_steps,
 };
 use crate::plan::{format_count, run_cancellable};
+use crate::pools::windows::{Calendar, schedule_of_plan};
 use crate::problem::{bad_argument_to_error, plan_blocking_problems};
 
 /// The result of `palette-maas plan --from`.
@@ -73,7 +74,7 @@ pub(crate) fn plan_documents(
         None => Scenario::creation(&new, spare_machines),
     };
     Ok(scenario.map(|scenario| {
-        let mut plan = scenario.plan(is_cancelled);
+        let mut plan = plan_within_windows(scenario, &new, is_cancelled);
         if let WorldSource::Cluster(cluster) = &new
             && cluster.managed_by == ManagedBy::ClusterApi
         {
@@ -87,6 +88,27 @@ pub(crate) fn plan_documents(
         );
         plan
     }))
+}
+
+/// Plans as if the change began now.
+fn plan_within_windows(
+    mut scenario: Scenario,
+    document: &WorldSource,
+    is_cancelled: IsCancelled<'_>,
+) -> Plan {
+    let calendar = match document {
+        WorldSource::Pools(pools) => Calendar::of(pools),
+        _ => None,
+    };
+    let Some(calendar) = calendar else {
+        return scenario.plan(is_cancelled);
+    };
+    let now_ms = jiff::Timestamp::now().as_millisecond();
+    let openings = calendar.openings(now_ms, scenario.world.observed.nodes.len());
+    scenario.set_windows(&openings, now_ms);
+    let mut plan = scenario.plan(is_cancelled);
+    plan.schedule = schedule_of_plan(calendar, &openings, &plan, scenario.world.now_ms, now_ms);
+    plan
 }
 
 fn shared_user_data_warnings(before: &AnyDocument, after: &AnyDocument) -> Vec<Finding> {

@@ -49,6 +49,8 @@ pub struct Limits {
     agreed: Option<Value>,
     #[serde(alias = "maxLost", deserialize_with = "deserialize_rejecting_null")]
     max_lost: Option<Pct>,
+    #[serde(alias = "ignoreWindows")]
+    ignore_windows: bool,
 }
 
 /// An omitted field means no limit. `null` comes from an unset variable and must not silently mean the same.
@@ -71,7 +73,9 @@ fn parse_saved_plan(arguments: &Value) -> Result<Agreement, Error> {
 
 pub(super) fn apply_call_limits(driver: AnyDriver, limits: &Limits) -> Result<AnyDriver, Error> {
     let agreed = limits.agreed.as_ref().map(parse_saved_plan).transpose()?;
-    let driver = driver.with_limits(agreed.as_ref(), limits.max_lost);
+    let driver = driver
+        .with_limits(agreed.as_ref(), limits.max_lost)
+        .ignore_windows(limits.ignore_windows);
     Ok(match limits.timeout_ms {
         Some(timeout_ms) => driver.timeout(Duration::from_millis(timeout_ms)),
         None => driver,

@@ -39,6 +39,7 @@ enum Query {
     // Machine pools.
     List,
     Get(String),
+    StatusOfDocument(DocumentArg),
     Adopt(DocumentArg, AdoptOptions),
     PreviewAdopt(DocumentArg, AdoptOptions),
     Disown(String, Vec<String>),
@@ -132,6 +133,10 @@ pub(super) async fn run_query(
             to_json(&pools()?.preview_disown(&name, machines).await?)
         }
         Query::List => to_json(&pools()?.list().await?),
+        Query::StatusOfDocument(source) => {
+            let file = source.parse_for_driver(driver)?.pools()?;
+            to_json(&pools()?.status_with_checks(&file).await?)
+        }
         Query::Get(name) => to_json(&pools()?.get(&name).await?),
         Query::Remove(name, machine) => to_json(&pools()?.remove(&name, &machine).await?),
         Query::Readmit(name, machine) => to_json(&pools()?.readmit(&name, &machine).await?),

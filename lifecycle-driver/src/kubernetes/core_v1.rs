@@ -184,6 +184,17 @@ pub(crate) struct Claim {
 #[serde(default)]
 pub(crate) struct PodSpec {
     pub(crate) volumes: Vec<Volume>,
+    pub(crate) tolerations: Option<Vec<Toleration>>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(crate) struct Toleration {
+    key: String,
+    operator: String,
+    value: String,
+    effect: String,
+    toleration_seconds: Option<i64>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -250,6 +261,17 @@ impl Node {
 }
 
 impl Pod {
+    /// Whether the pod may stay on a Node with this taint for an unlimited time.
+    pub(crate) fn tolerates(&self, taint: &Taint) -> bool {
+        // Kubernetes uses the first toleration that matches.
+        let first = self.spec.tolerations.iter().flatten().find(|it| {
+            (it.key.is_empty() || it.key == taint.key)
+                && (it.effect.is_empty() || it.effect == taint.effect)
+                && (it.operator == "Exists" || it.value == taint.value)
+        });
+        first.is_some_and(|it| it.toleration_seconds.is_none())
+    }
+
     pub(crate) fn is_finished(&self) -> bool {
         matches!(&*self.status.phase, "Succeeded" | "Failed")
     }
@@ -267,6 +289,15 @@ impl Pod {
 impl ApiServer {
     pub(crate) async fn list_nodes(&self) -> Result<Vec<Node>, Error> {
         self.list("kubernetes.nodes", "/api/v1/nodes", "").await
+    }
+
+    /// Reads a Node again. It uses a list, because the documented role has no `get`.
+    pub(crate) async fn find_node(&self, name: &str) -> Result<Option<Node>, Error> {
+        let filter = format!("&fieldSelector=metadata.name%3D{name}");
+        let nodes: Vec<Node> = self
+            .list("kubernetes.nodes", "/api/v1/nodes", &filter)
+            .await?;
+        Ok(nodes.into_iter().find(|it| it.metadata.name == name))
     }
 
     pub(crate) async fn list_pods_on_node(&self, node: &Node) -> Result<Vec<Pod>, Error> {

@@ -205,6 +205,15 @@ pub(crate) async fn count_volumes_to_detach(
     if node.is_ready() == Tri::Unknown {
         return Ok(0);
     }
+    count_attached_volumes(api, node, staying).await
+}
+
+/// Returns the number of volumes that are attached to a node, apart from those of the `staying` pods.
+pub(crate) async fn count_attached_volumes(
+    api: &ApiServer,
+    node: &Node,
+    staying: &[Pod],
+) -> Result<usize, Error> {
     let volumes = node.status.volumes_attached.iter();
     let mut attached: BTreeSet<String> = volumes.map(|it| it.name.clone()).collect();
     let path = "/apis/storage.k8s.io/v1/volumeattachments";

@@ -336,7 +336,9 @@ impl PlanView {
         self.counts = [added, replaced, removed];
         let added = format_count(added, noun);
         self.summary = format!("{added} to add, {replaced} to replace, {removed} to remove");
-        if plan.feasible && plan.duration_p90_s > 0 {
+        if let Some(schedule) = plan.schedule.as_ref().filter(|_| plan.feasible) {
+            self.estimate = format!("The rollout {}.", schedule.summary);
+        } else if plan.feasible && plan.duration_p90_s > 0 {
             let [median, slow] = [plan.duration_p50_s, plan.duration_p90_s].map(duration_text);
             self.estimate = format!("Estimated time: {median} (90th percentile: {slow}).");
         }

@@ -9,6 +9,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion::Retry, write_escaped};
 
 use super::context::Context;
 use super::desired_state::{DesiredState, PoolsFile};
+use super::error_codes::OUTSIDE_WINDOW;
 use super::guarded_requests::SavedPlanDrift;
 use super::preflight::{check_preconditions, resolve_images_and_sizes};
 use super::preview::{PoolsPreview, preview_with_options, skipped_machine_warnings};
@@ -82,14 +83,21 @@ pub(super) async fn run_apply(
     if purpose != Purpose::Apply {
         state.limiter.ignore_document_max_lost();
     }
-    // The limit has been checked above, as it applies to this purpose. A pause ends the run with its own error.
+    // The limit has been checked above, as it applies to this purpose. A pause or a closed window ends the run with
+    // its own error.
     let warnings = preview.warnings.into_iter();
-    for problem in
-        warnings.filter(|warning| ![TOO_MANY_LOST, Code::Paused.as_str()].contains(&&*warning.code))
-    {
+    for problem in warnings.filter(|warning| {
+        ![TOO_MANY_LOST, Code::Paused.as_str(), OUTSIDE_WINDOW].contains(&&*warning.code)
+    }) {
         state.reported.warn(problem, report);
     }
-    report.set_eta(preview.plan.duration_p50_s);
+    if preview
+        .plan
+        .schedule
+        .is_none_or(|it| it.waits_until_ms.is_none())
+    {
+        report.set_eta(preview.plan.duration_p50_s);
+    }
     report.set_resume_hint(format!(
         "machines of \"{name}\" may still be deploying or releasing: repeat {Retry} to resume"
     ));

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{Millis, Policy};
 use maas_client::{Client, Machine, MachineFilter};
 use sdk_transport::{Clock, Error, ErrorKind};
@@ -10,6 +11,7 @@ use sdk_transport::{Clock, Error, ErrorKind};
 use super::hooks::Hooks;
 use super::store::adopted_members::AdoptedMembers;
 use super::store::ownership::Identity;
+use super::windows::Calendar;
 use crate::holders::ClaimSource;
 use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Reporter;
@@ -33,6 +35,7 @@ pub(crate) struct Context {
     pub(super) hooks: Hooks,
     pub(crate) limits: OperationLimits,
     pub(super) mode: Mode,
+    pub(crate) ignores_windows: bool,
     /// A back end whose machines an adoption must refuse.
     pub(crate) clusters: Option<Arc<dyn ClaimSource>>,
 }
@@ -53,8 +56,14 @@ impl Context {
             hooks: Hooks::default(),
             limits: OperationLimits::default(),
             mode: Mode::Once,
+            ignores_windows: false,
             clusters: None,
         }
+    }
+
+    /// Returns the maintenance windows that apply to an operation with this document.
+    pub(super) fn calendar<'d>(&self, document: Option<&'d PoolsDocument>) -> Option<Calendar<'d>> {
+        Calendar::of(document.filter(|_| !self.ignores_windows)?)
     }
 
     pub(super) fn now_ms(&self) -> Millis {

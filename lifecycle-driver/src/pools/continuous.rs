@@ -25,6 +25,7 @@ use super::release_limit::plan_without_repairs;
 use super::repair::state::Repairs;
 use super::snapshot::Snapshot;
 use super::user_data::check_user_data_size;
+use super::windows::AwaitedWindow;
 use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
@@ -214,6 +215,13 @@ impl ContinuousReconciler<'_> {
                 .repairs
                 .sleep(&self.ctx.clock, IDLE_INTERVAL)
                 .await;
+            if plan
+                .awaited_window
+                .as_ref()
+                .is_some_and(|it| self.ctx.now_ms() >= it.opens_ms)
+            {
+                return;
+            }
             let is_relevant = |node: &String| !plan.is_done || members.contains(&**node);
             match self.state.observer.cache.poll_events(&self.ctx.maas).await {
                 Ok(nodes) if !nodes.iter().any(is_relevant) => {}
@@ -279,7 +287,11 @@ impl ContinuousReconciler<'_> {
     /// Reports why the pools are waiting. If they are up to date, reports that.
     fn report_idle_status(&mut self, plan: &TickPlan, report: &Reporter) {
         if !plan.is_done {
-            for reason in self.state.waiting_reasons(&plan.decision, &plan.snapshot) {
+            let reasons = self
+                .state
+                .waiting_reasons(&plan.decision, &plan.snapshot)
+                .into_iter();
+            for reason in reasons.chain(plan.awaited_window.as_ref().map(AwaitedWindow::describe)) {
                 if self.reported.insert(reason.clone()) {
                     report.report_step(format!("waiting: {reason}"));
                 }

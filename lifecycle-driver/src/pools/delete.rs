@@ -256,6 +256,8 @@ async fn drain_and_release(
 
 fn zero_pool_sizes(file: &PoolsFile) -> PoolsFile {
     let mut file = file.clone();
+    // A deletion waits for no window.
+    file.document.maintenance_windows = None;
     for pool in &mut file.document.pools {
         // With bounds, the size that `scale` has set, or the minimum, would apply.
         pool.size = 0;

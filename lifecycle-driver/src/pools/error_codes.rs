@@ -16,6 +16,9 @@ pub(super) const OTHER_DOCUMENT: &str = "E_OTHER_DOCUMENT";
 pub(super) const OTHER_PROGRAM: &str = "W_OTHER_PROGRAM";
 pub(super) const OTHER_USER: &str = "W_OTHER_USER";
 pub(super) const NOT_SERVICED: &str = "E_NOT_SERVICED";
+/// The code of the error with which a run ends if its remaining work needs a maintenance window.
+pub const OUTSIDE_WINDOW: &str = "E_OUTSIDE_WINDOW";
+pub(super) const FENCE_INCOMPLETE: &str = "W_FENCE_INCOMPLETE";
 pub(super) const PODS_END: &str = "W_PODS_END";
 pub(super) const POWER_CUT: &str = "W_POWER_CUT";
 pub(super) const PROTECTION_REMOVED: &str = "W_PROTECTION_REMOVED";
@@ -26,7 +29,7 @@ pub(super) const UNCLEAR_MACHINE: &str = "W_UNCLEAR_MACHINE";
 pub(super) const UPDATE_BLOCKED: &str = "W_UPDATE_BLOCKED";
 
 /// The error and warning codes that are specific to machine pools, each with its description.
-pub const CODES: [(&str, &str); 24] = [
+pub const CODES: [(&str, &str); 26] = [
     (
         ADDRESS_RESERVED,
         "MAAS released an automatic IP address after a machine failed its tests. The address was reserved, because the installed system still uses it.",
@@ -98,6 +101,14 @@ pub const CODES: [(&str, &str); 24] = [
     (
         OTHER_USER,
         "Machines of another MAAS user are annotated as members of your machine pools. They are ignored.",
+    ),
+    (
+        OUTSIDE_WINDOW,
+        "The remaining work takes healthy machines out of service, and no maintenance window is open.",
+    ),
+    (
+        FENCE_INCOMPLETE,
+        "The node of a failed machine could not be fenced, or some of its pods or volumes did not leave it.",
     ),
     (
         PODS_END,

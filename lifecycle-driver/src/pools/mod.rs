@@ -40,6 +40,10 @@ mod snapshot;
 mod status_queries;
 mod store;
 mod user_data;
+pub(crate) mod windows;
+
+pub use self::error_codes::OUTSIDE_WINDOW;
+pub use self::windows::WAITING_FOR_WINDOW;
 
 pub use self::adoption::disown::{DisownPreview, DisownedMachines};
 pub use self::adoption::options::{AdoptOptions, AdoptedMachines, AdoptionPreview};
@@ -175,6 +179,13 @@ impl PoolDriver {
     #[must_use]
     pub fn max_lost(mut self, limit: Pct) -> Self {
         self.context.limits.max_lost = Some(limit);
+        self
+    }
+
+    /// Makes plans and operations ignore the document's `maintenance_windows`.
+    #[must_use]
+    pub fn ignore_windows(mut self, ignore: bool) -> Self {
+        self.context.ignores_windows = ignore;
         self
     }
 

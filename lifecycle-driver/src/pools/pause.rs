@@ -27,7 +27,10 @@ pub(super) fn check_may_start(snapshot: &Snapshot) -> Result<(), Error> {
         let incident = read_incident(machine);
         let is_draining = machine.workload_annotations.contains_key(LEAVING)
             && !RELEASE_STATUSES.contains(&machine.status);
-        is_draining || incident.attempt.is_some() || incident.shutdown.is_some()
+        is_draining
+            || incident.attempt.is_some()
+            || incident.shutdown.is_some()
+            || incident.fence.is_set
     };
     match snapshot.is_paused() && !snapshot.member_machines().any(is_disrupted) {
         true => Err(paused_error(snapshot)),

@@ -25,6 +25,7 @@ use super::size_overrides::apply_size_overrides;
 use super::snapshot::Snapshot;
 use super::store::ownership::{is_running, power_on_obstacle};
 use super::user_data::skip_bad_user_data_actions;
+use super::windows::{AwaitedWindow, end_of_wait};
 use crate::Look;
 use crate::inventory::convert_machine_status;
 use crate::problem::problems_to_error;
@@ -46,6 +47,7 @@ pub(super) struct TickPlan {
     pub(super) is_draining: bool,
     /// The reason why a repair could not replace a machine in this tick.
     pub(super) user_data_error: Option<Error>,
+    pub(super) awaited_window: Option<AwaitedWindow>,
 }
 
 impl TickPlan {
@@ -119,7 +121,21 @@ pub(super) fn plan_tick(
     };
 
     let cluster = decision.status.clusters.get(&desired.spec.id);
-    let status = snapshot.to_status(cluster.map(|cluster| cluster.state.to_string()));
+    let mut status = snapshot.to_status(cluster.map(|cluster| cluster.state.to_string()));
+    let opens_ms = decision
+        .awaited_window_ms()
+        .or_else(|| repairs.awaited_window_ms());
+    let awaited_window = AwaitedWindow::new(ctx.calendar(desired.document.as_ref()), opens_ms);
+    match &awaited_window {
+        Some(window) => window.add_to_status(&mut status),
+        None => status.conditions.extend(
+            state
+                .observer
+                .last_status()
+                .next_window_ms
+                .map(|_| end_of_wait()),
+        ),
+    }
     let is_converged = || are_pools_converged(&snapshot, state) && !repairs.is_pending();
     let is_reached = match &desired.document {
         Some(_) if is_repair_only => {
@@ -176,6 +192,7 @@ pub(super) fn plan_tick(
         is_progressing,
         is_draining: false,
         user_data_error: user_data_error.flatten(),
+        awaited_window,
     };
     (Box::new(plan), changes)
 }

@@ -60,6 +60,9 @@ pub(super) fn build_planning_input(
     if state.repairs.is_repair_only() {
         extend_to_current_size(&mut spec, snapshot);
     }
+    spec.maintenance_windows = ctx
+        .calendar(document)
+        .map(|it| it.openings(snapshot.at_ms, snapshot.owners.len()));
     let mut world = to_world(ctx, spec, snapshot, state);
     state.repairs.hide_out_of_scope_pools(&mut world);
     let mut unusable = UnusableMachines::new();

@@ -41,6 +41,7 @@ use super::store::annotations::{ADOPTED, BY, CREATED, parse_timestamp};
 use super::store::lease::{ControllerId, is_lease_alive};
 use super::store::ownership::{RELEASE_STATUSES, node_name};
 use super::user_data::check_user_data;
+use super::windows::{AwaitedWindow, schedule_of_plan};
 use crate::plan::render::{
     LineKind, PlanView, describe_actions, describe_causes, display_as_plan, format_count,
     timed_steps, with_remarks,
@@ -360,6 +361,14 @@ pub(super) fn preview_with_options<'a>(
         let mut warnings: Vec<Problem> = snapshot.unknown_pool_warnings().collect();
         warnings.extend(snapshot.other_user_warnings());
         warnings.extend(pause_warning(&snapshot).filter(|_| purpose == Purpose::Apply));
+        let calendar = ctx.calendar(Some(&file.document));
+        if let Some((calendar, openings)) =
+            calendar.zip(world.desired.clusters[0].maintenance_windows.as_ref())
+        {
+            plan.schedule = schedule_of_plan(calendar, openings, &plan, world.now_ms, world.now_ms);
+        }
+        let opens_ms = plan.schedule.as_ref().and_then(|it| it.waits_until_ms);
+        warnings.extend(AwaitedWindow::new(calendar, opens_ms).map(|it| it.to_warning()));
         warnings.extend(skipped_machine_warnings(&decision));
         warnings.extend(exclusion_warnings(&plan, &world, name));
         warnings.extend(abandoned.into_iter().map(abandoned_repair_warning));

@@ -279,6 +279,13 @@ impl Reconciler for PoolsReconciler<'_> {
         let (now, hold_ms) = (plan.status.at_ms, ms_of(ctx.policy.cancel_hold_s));
         let is_waiting = plan.is_progressing || state.memory.is_backing_off(now, hold_ms);
         self.idle_ticks = if is_waiting { 0 } else { self.idle_ticks + 1 };
+        if let Some(window) = plan
+            .awaited_window
+            .as_ref()
+            .filter(|_| !is_waiting && plan.actions.is_empty())
+        {
+            return Err(window.to_error(&desired.spec.id));
+        }
         if self.idle_ticks + 1 == MAX_IDLE_TICKS {
             // Give up only after a complete read.
             state.observer.cache.invalidate();

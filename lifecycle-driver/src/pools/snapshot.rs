@@ -552,9 +552,13 @@ impl Snapshot {
     pub(super) fn is_paused(&self) -> bool {
         // A machine that was Broken when the pools were resumed still has the annotation when it returns.
         let resumed_ms = self.annotation_timestamps(RESUMED).max();
+        // So does a stuck machine, which counts as a member again while it is being released.
+        let members = self
+            .member_machines()
+            .filter(|it| !matches!(it.status, NodeStatus::Releasing | NodeStatus::DiskErasing));
         self.has_pause_tag
-            || self
-                .annotation_timestamps(PAUSED)
+            || members
+                .filter_map(|it| parse_timestamp(&it.workload_annotations, PAUSED))
                 .any(|at_ms| Some(at_ms) >= resumed_ms)
     }
 

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 
+use lifecycle_core::Millis;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
 use lifecycle_core::{Owner, Rev};
@@ -16,18 +17,23 @@ use super::desired_state::{DesiredState, PoolsFile, pool_fields_from_machine};
 use super::nodes::read_worker_nodes;
 use super::observe::{FULL_POLL_INTERVAL, read_members_and_log_other_owners, read_snapshot};
 use super::pause::{has_pause_tag, observe_pause_tag};
+use super::preview::preview_with_options;
 use super::protection::Protection;
 use super::protection::disk_list::DiskLists;
 use super::protection::settings::Settings;
 use super::protection::tags::list_pool_tags;
 use super::readiness::run_ready_checks_once;
+use super::repair::state::{Repairs, observe_and_plan};
 use super::size_overrides::pool_min_and_max_size;
 use super::snapshot::Snapshot;
 use super::store::annotations::{ERASE, LEAVING, REVISION, parse_owner, pool_tag};
 use super::store::ownership::{INSTALLED_STATUSES, RELEASE_STATUSES, has_left_pool};
+use super::windows::AwaitedWindow;
+use crate::Purpose;
 use crate::document::pools_of;
 use crate::inventory::cache::EventCursor;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
+use crate::status::repairs::with_fence_state;
 use crate::{Look, WatchOptions};
 
 pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error> {
@@ -44,19 +50,70 @@ pub(super) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Resu
         .await?
         .or_other_users_pools();
     observe_pause_tag(ctx, &mut snapshot).await?;
+    let mut repairs = Repairs::enabled();
     let checks = async {
         let desired = DesiredState::from_file(file)?;
         if let Some(api) = &desired.kubernetes {
             snapshot.workers = Some(read_worker_nodes(api, &snapshot, Some(&file.document)).await?);
         }
-        run_ready_checks_once(ctx, &desired, &mut snapshot).await;
+        if has_windows_or_fencing(file) {
+            repairs.load_policies(&desired);
+            Box::pin(observe_and_plan(ctx, &desired, &mut snapshot, &mut repairs)).await?;
+        } else {
+            run_ready_checks_once(ctx, &desired, &mut snapshot).await;
+        }
         snapshot.has_ready_results = false;
         Ok::<(), Error>(())
     };
     if let Err(error) = checks.await {
         warn(&format!("cannot run the ready checks: {}", error.message()));
     }
-    Ok(snapshot.to_status_with_pause())
+    let mut status = snapshot.to_status_with_pause();
+    for repair in &mut status.repairs {
+        let mut plans = repairs.latest.machines.iter();
+        if let Some(plan) = plans.find(|it| {
+            it.hostname == repair.name && it.decision.incident.fence != it.input.incident.fence
+        }) {
+            repair.reason = with_fence_state(plan.reason(), &plan.decision.incident.fence);
+        }
+    }
+    let opens_ms = match repairs.latest.awaited_window_ms() {
+        None => window_awaited_by_apply(ctx, file).await,
+        opens_ms => opens_ms,
+    };
+    if let Some(window) = AwaitedWindow::new(ctx.calendar(Some(file)), opens_ms) {
+        window.add_to_status(&mut status);
+    }
+    Ok(status)
+}
+
+fn has_windows_or_fencing(document: &PoolsDocument) -> bool {
+    document.maintenance_windows.is_some()
+        || document
+            .pools
+            .iter()
+            .flat_map(|it| &it.repair)
+            .any(|it| it.fence)
+}
+
+/// Returns the next opening, if the windows are closed and the document's plan needs one.
+async fn window_awaited_by_apply(ctx: &Context, file: &PoolsFile) -> Option<Millis> {
+    let now_ms = ctx.now_ms();
+    let openings = ctx.calendar(Some(file))?.openings(now_ms, 0);
+    if openings
+        .iter()
+        .any(|it| (it.start_ms..it.end_ms).contains(&now_ms))
+    {
+        return None;
+    }
+    let preview = preview_with_options(ctx, file, Purpose::Apply, false, &[]).await;
+    let preview = preview.inspect_err(|error| {
+        warn(&format!(
+            "cannot tell whether work is waiting for a window: {}",
+            error.message()
+        ));
+    });
+    preview.ok()?.plan.schedule?.waits_until_ms
 }
 
 pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, Error> {

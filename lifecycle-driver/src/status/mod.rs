@@ -45,6 +45,9 @@ pub struct Look {
     /// The Palette packs that have failed, or that a running cluster is still installing.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unready_packs: Vec<UnreadyPack>,
+    /// When the next maintenance window opens, in milliseconds since the epoch. Present only while work is waiting for it,
+    /// and only in a status that was read with the document.
+    pub next_window_ms: Option<Millis>,
 }
 
 /// A Palette pack that has failed or is being installed.

@@ -1,6 +1,7 @@
 //! The repair state of machines, as the status of a cluster or machine pools shows it.
 
 use lifecycle_core::Millis;
+use lifecycle_core::repair::FenceRecord;
 use lifecycle_core::repair::{self, Incident, Membership, Retirement, State};
 use maas_client::{Client, Machine, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::Error;
@@ -54,6 +55,15 @@ pub(crate) fn repair_status(
     decide_repair_status((&machine.hostname, pool), observed, false, now_ms)
 }
 
+/// Adds to a health failure whether the machine's node is fenced, or why it is not.
+pub(crate) fn with_fence_state(reason: String, fence: &FenceRecord) -> String {
+    match fence.blocker.as_ref().or(fence.failure.as_ref()) {
+        _ if fence.is_set => format!("{reason} (fenced)"),
+        Some(cause) => format!("{reason} (not fenced: {cause})"),
+        None => reason,
+    }
+}
+
 fn decide_repair_status(
     (hostname, pool): (&str, &str),
     machine: repair::Machine,
@@ -61,7 +71,10 @@ fn decide_repair_status(
     now_ms: Millis,
 ) -> Option<RepairStatus> {
     let failure = machine.health_failure.as_ref();
-    let reason = failure.unwrap_or(&machine.incident.reason).clone();
+    let reason = with_fence_state(
+        failure.unwrap_or(&machine.incident.reason).clone(),
+        &machine.incident.fence,
+    );
     let mut input = repair::Pool {
         now_ms,
         observed_ms: now_ms,

@@ -17,6 +17,8 @@ use tokio::sync::{Notify, watch};
 use crate::history::{Source, name_of};
 use crate::trace::Trace;
 
+/// A Monday.
+pub(crate) const START_TIME: &str = "2026-03-02T10:00:00Z";
 const MAX_LATENCY_MS: i64 = 200;
 /// Requests of different processes arrive in different milliseconds. Their order then does not depend on the order in
 /// which Tokio fires timers.
@@ -84,7 +86,9 @@ pub(crate) struct Call {
 impl Call {
     pub(crate) fn is_write(&self) -> bool {
         let path = self.request.uri().path();
+        // A Kubernetes Event changes nothing that a promise covers.
         let is_query = [
+            "/default/events",
             "/selfsubjectaccessreviews",
             "/search",
             "/validate",
@@ -276,13 +280,13 @@ pub(crate) fn client_clock(clock: SimClock) -> Clock {
 }
 
 /// Starts the simulated servers without sockets, at a fixed time.
-pub(crate) async fn start_servers(seed: u64, timings: Timings) -> Testbed {
+pub(crate) async fn start_servers(seed: u64, timings: Timings, time: &str) -> Testbed {
     Testbed::builder()
         .in_process()
         .healthy(true)
         .seed(seed)
         .timings(timings)
-        .start_time("2026-03-02T10:00:00Z".parse().unwrap())
+        .start_time(time.parse().unwrap())
         .start()
         .await
         .unwrap()

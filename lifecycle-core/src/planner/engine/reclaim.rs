@@ -67,7 +67,9 @@ impl<'f, 'a> Reclaim<'f, 'a> {
             self.collect_candidates(out);
         }
         let wanted = &self.fleet.clusters[d.cluster_at].pools[d.pool_at];
-        let k = self.candidate(d.class, wanted);
+        let k = self
+            .candidate(d.class, wanted)
+            .filter(|(_, it)| !it.at.waits_for_window(it.node));
         // Reclaiming a machine destroys its node. Wait instead if another machine becomes free before that node could
         // be recreated.
         let creation_s = self.fleet.index.policy.timings.creation_p50_s();

@@ -22,6 +22,10 @@ pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft<'_>) {
         let drains = replace_unhealthy_node(&at.by(Rule::ReplaceUnhealthyWorker), drains, out);
         create_missing_nodes(&at.by(Rule::CreateMissingWorkers), out);
         let drains = drain_for_maintenance(&at.by(Rule::EmptyForMaintenance), drains, out);
+        if at.update_waits_for_window() && !suspension::is_suspended(out, at.pool) {
+            at.by(Rule::ReplaceOutdatedWorkers)
+                .explain_closed_window(out);
+        }
         if at.pool.outdated > 0 && may_update_now(&at.by(Rule::WaitForTurn), out) {
             create_before_removing(&at.by(Rule::CreateWorkerBeforeRemoving), out);
             let at = at.by(Rule::ReplaceOutdatedWorkers);
@@ -178,6 +182,8 @@ fn finish_drains_and_scale_down(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u3
             at.cancel(node, Reason::NotNeeded, out);
         } else if at.is_needed_for_availability(node) {
             at.cancel(node, Reason::TooFew, out);
+        } else if at.waits_for_window(node) {
+            at.cancel(node, Reason::WindowClosed, out);
         } else if node.phase == Phase::Drained {
             at.commit(node, out);
         }
@@ -204,6 +210,7 @@ fn finish_drains_and_scale_down(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u3
         return drains;
     }
     let (mut avail, mut waits, mut is_passed_over) = (pool.avail, false, false);
+    let mut is_window_closed = false;
     for node in pool.victims(|node| !suspension::protects(out, pool, node)) {
         if staying <= keep {
             break;
@@ -211,6 +218,11 @@ fn finish_drains_and_scale_down(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u3
         match at.check_disruption(node, drains, avail, pool.size) {
             Ok(()) => {}
             Err(Denial::TooFewAvailable) => {
+                is_passed_over = true;
+                continue;
+            }
+            Err(Denial::OutsideWindow(_)) => {
+                is_window_closed = true;
                 is_passed_over = true;
                 continue;
             }
@@ -229,7 +241,11 @@ fn finish_drains_and_scale_down(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u3
         staying -= 1;
         drains += 1;
     }
-    if waits {
+    if is_window_closed {
+        if !at.update_waits_for_window() {
+            at.explain_closed_window(out);
+        }
+    } else if waits {
         let text =
             "the scale-down is waiting until the cluster's other pools can take over the workloads";
         out.waits(at.whole(), text, facts! {}, UnblockKind::Node);
@@ -371,7 +387,13 @@ fn pools_with_turn(fleet: &Fleet<'_>, cluster_at: usize, out: &Draft<'_>) -> Vec
     let mut outdated = Vec::from_iter(
         Context::all(fleet, cluster).filter(|it| !it.pool.is_cp && it.pool.outdated > 0),
     );
-    outdated.sort_by_key(|it| cluster.spec.place_in_order(&it.pool.spec.id));
+    // A pool that waits for a window must not delay a repair in another pool.
+    outdated.sort_by_key(|it| {
+        (
+            it.update_waits_for_window(),
+            cluster.spec.place_in_order(&it.pool.spec.id),
+        )
+    });
     let rolling = outdated
         .iter()
         .filter(|it| !suspension::is_suspended(out, it.pool) && !only_waits_for_machine(it, out));
@@ -434,7 +456,7 @@ fn drain_outdated_nodes(
     out: &mut Draft<'_>,
 ) {
     let pool = at.pool;
-    if at.explain_hold_off(out) {
+    if at.update_waits_for_window() || at.explain_hold_off(out) {
         return;
     }
     let (mut avail, mut staying) = (at.available(out), pool.staying);
@@ -448,7 +470,9 @@ fn drain_outdated_nodes(
         creatable_node_count(at.fleet, &out.memory, at.cluster, pool)
     };
     let may_go = |node: &NodeView<'_>| {
-        node.outdated && (staying > pool.size || free > 0 || at.can_reuse_own_machine(node, out))
+        node.outdated
+            && !at.waits_for_window(node)
+            && (staying > pool.size || free > 0 || at.can_reuse_own_machine(node, out))
     };
     // Each iteration either drains one node or ends the loop.
     let turns = to_usize(pool.parallel().saturating_sub(drains));
@@ -461,7 +485,11 @@ fn drain_outdated_nodes(
         .map(|node| at.can_reuse_own_machine(node, out))
         .collect();
     if victims.is_empty() {
-        let outdated = pool.first_victims(1, &|node| node.outdated, &|node| (node.avail, 0));
+        let outdated = pool.first_victims(
+            1,
+            &|node| node.outdated && !at.waits_for_window(node),
+            &|node| (node.avail, 0),
+        );
         if let Some(node) = outdated.first() {
             at.explain_capacity_loss(node, out);
         }

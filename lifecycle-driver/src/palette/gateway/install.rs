@@ -105,6 +105,13 @@ async fn run_gateway_install(
     let required = saved_plan_for_create(context, &to_cluster_document(document))
         .with_document_hash(document_fingerprint);
     context.limits.check(&required, 0, None)?;
+    if found
+        .as_ref()
+        .is_none_or(|it| it.spec.spectro_cluster_uid.is_empty())
+    {
+        // A saved plan for an update does not allow a registration.
+        context.limits.authorize_request(&required, None)?;
+    }
     let mut gateway = match found {
         Some(gateway) => {
             let uid = Some(gateway.metadata.uid.clone());
@@ -157,7 +164,7 @@ async fn run_gateway_install(
         problems.into_iter().for_each(|it| report.warn(it));
         let packs = network_pack_overrides(&context.palette, document, published_packs(&profile))?;
         let copy = published_copy(&profile);
-        // Registration allocates no machines, so the permit is needed only from here on.
+
         let permit = context.limits.authorize_request(&required, None)?;
         report
             .announce_step(format!("{name} (gateway): creating its cluster"))

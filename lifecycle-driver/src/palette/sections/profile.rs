@@ -171,7 +171,9 @@ fn add_cluster_profile_step(
     // Palette repaves only for some keys of a pack. A new version or variable needs approval whatever it answers.
     let is_values_only = !profile.changes_node_pack_versions()
         && profile.replaced_by_variables() == ReplacedNodes::Nothing;
-    let is_certain = replaces == profile.replaced_by_packs;
+    // Palette's response does not say whether the changed values reach the workers.
+    let may_spare_workers = is_values_only && replaces > ReplacedNodes::ControlPlane;
+    let is_certain = replaces == profile.replaced_by_packs && !may_spare_workers;
     let (replaces, is_certain) = match resolved.is_repave_required {
         Some(false) if is_values_only => (ReplacedNodes::Nothing, true),
         Some(false) => (replaces, false),

@@ -13,8 +13,6 @@ use crate::pools::store::annotations::{JOINED, LEAVING, parse_timestamp};
 use crate::pools::store::incident::{has_unreadable_service_annotation, read_incident};
 use crate::pools::store::service_annotation::SERVICE;
 
-/// Declares a node shut down, so that Kubernetes moves its pods and volumes.
-const OUT_OF_SERVICE_TAINT: &str = "node.kubernetes.io/out-of-service";
 /// A marker of this age needs no record in MAAS, because MAAS and Kubernetes are not read at the same time.
 const RECENT_MARKER_MS: Millis = 15 * 60_000;
 
@@ -116,13 +114,6 @@ fn is_cordoned_by_other_client(node: &Node, marker: &str) -> bool {
     let marked_by = node.metadata.managers_of(Field::Annotation(marker));
     let cordoned_by = node.metadata.managers_of(Field::Unschedulable);
     !marked_by.is_empty() && cordoned_by.iter().any(|it| !marked_by.contains(it))
-}
-
-pub(super) fn has_out_of_service_taint(node: &Node) -> bool {
-    node.spec
-        .taints
-        .iter()
-        .any(|it| it.key == OUT_OF_SERVICE_TAINT)
 }
 
 #[cfg(test)]

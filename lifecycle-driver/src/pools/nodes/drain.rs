@@ -8,6 +8,7 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
 use super::cordon::Cordon;
+use super::events::NodeEvent;
 use super::user_settings::UserSettings;
 use super::workers::{DrainBlocker, Worker, Workers};
 use super::{drain_deadline_ms, forces_drain_after_timeout, read_worker_nodes};
@@ -220,6 +221,9 @@ impl Drains {
                 workers
                     .uncordon(machine, Cordon::ForRelease, snapshot.at_ms)
                     .await?;
+                NodeEvent::BackInService
+                    .create(snapshot, id, "The node is no longer being drained")
+                    .await;
             } else {
                 // The next tick reads the changed Node.
                 ignore_error_kinds(
@@ -254,6 +258,13 @@ impl Drains {
                 report.announce_step(format!("{label}: draining")).await;
                 let cordon = Cordon::ForRelease.to_patch(snapshot.at_ms);
                 workers.api.patch_node(&worker.node, &cordon).await?;
+                NodeEvent::DrainStarted
+                    .create(
+                        snapshot,
+                        id,
+                        "Draining the node before its machine is released",
+                    )
+                    .await;
             }
             let deadline = Deadline::new(desired, machine, owner, snapshot.at_ms);
             let is_forced = deadline.is_forced;
@@ -272,6 +283,15 @@ impl Drains {
                             "{label}: still draining: {}",
                             blocker.describe()
                         ));
+                    }
+                    if self
+                        .blocked
+                        .get(id)
+                        .is_none_or(|it| it.cause != blocker.cause)
+                    {
+                        NodeEvent::DrainBlocked
+                            .create(snapshot, id, &blocker.describe())
+                            .await;
                     }
                     self.blocked.insert(id.clone(), blocker);
                 }
@@ -304,7 +324,8 @@ async fn annotate_node(
         .pool_template(owner)
         .is_some_and(|it| it.same_machine);
     let mut restored = None;
-    if is_same_machine && annotated.is_none() && !has(JOINED) && !has(NEW) {
+    let is_redeployed = is_same_machine && annotated.is_none() && !has(JOINED) && !has(NEW);
+    if is_redeployed {
         restored = UserSettings::read(tick.ctx, &machine.system_id)
             .await?
             .into_patch(&worker.node);
@@ -317,5 +338,15 @@ async fn annotate_node(
     }
     let mut patch = restored.unwrap_or_else(|| json!({}));
     patch["metadata"]["annotations"] = json!({NODE_ANNOTATION: path});
-    workers.api.patch_node(&worker.node, &patch).await
+    workers.api.patch_node(&worker.node, &patch).await?;
+    if is_redeployed {
+        NodeEvent::BackInService
+            .create(
+                tick.snapshot,
+                &machine.system_id,
+                "The machine has been redeployed",
+            )
+            .await;
+    }
+    Ok(())
 }

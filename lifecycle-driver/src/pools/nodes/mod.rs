@@ -8,6 +8,8 @@ pub(super) mod ambiguous_match;
 pub(super) mod cordon;
 pub(super) mod drain;
 pub(super) mod drain_warnings;
+pub(super) mod events;
+pub(super) mod fence;
 pub(super) mod local_volumes;
 mod matching;
 pub(super) mod restart_drain;
@@ -66,7 +68,7 @@ fn find_pool_in_document<'d>(
 }
 
 /// Returns the time that a drain may take. A pool that the document no longer lists has the default.
-fn drain_deadline_ms(configured_s: Option<u32>) -> Millis {
+pub(super) fn drain_deadline_ms(configured_s: Option<u32>) -> Millis {
     ms_of(configured_s.unwrap_or_else(|| PoolSpec::worker("", 0).drain_deadline_s))
 }
 

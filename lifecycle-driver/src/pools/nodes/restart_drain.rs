@@ -24,6 +24,8 @@ pub(crate) struct DrainWait {
     /// What a user can do about it.
     pub(crate) hint: &'static str,
     pub(crate) is_late: bool,
+    /// Whether an eviction was rejected.
+    pub(crate) is_blocked: bool,
 }
 
 pub(super) async fn load_drain_rules(
@@ -110,11 +112,13 @@ impl<'a> RestartDrain<'a> {
                 reason: drain::describe_attached_volumes(volumes),
                 hint: "",
                 is_late: false,
+                is_blocked: false,
             }));
         }
         let blocker = workers
             .evict_pods(worker, is_overdue && self.is_forced)
             .await?;
+        let is_blocked = blocker.is_some();
         let (reason, hint) = match blocker {
             Some(blocker) if blocker.is_disruption_budget() => (
                 blocker.describe(),
@@ -137,6 +141,7 @@ impl<'a> RestartDrain<'a> {
             reason,
             hint,
             is_late: is_overdue && !self.is_forced,
+            is_blocked,
         }))
     }
 }

@@ -3,26 +3,22 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::join_all;
-use http::Method;
-use jiff::Timestamp;
 use lifecycle_core::{Drain, DrainBy, DrainState, Millis, Node, Tri};
 use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
 use super::ambiguous_match::Ambiguity;
-use super::cordon::{Cordon, has_out_of_service_taint, stale_marker_patch};
+use super::cordon::{Cordon, stale_marker_patch};
+use super::fence::has_foreign_taint;
 use crate::kubernetes::core_v1::{Metadata, Pod};
 use crate::kubernetes::drain::{PodAction, PodRules};
 use crate::kubernetes::{ApiServer, core_v1};
-use crate::problem::ignore_error_kinds;
 
 /// If `true`, the cluster autoscaler does not remove the Node.
 const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
 /// The previous value of [`SCALE_DOWN_DISABLED`], possibly empty. If this annotation is absent, a user set that one.
 const PREVIOUS_SCALE_DOWN: &str = "palette-maas.scale-down-disabled";
-/// Nodes have no namespace, so their events are in `default`.
-const EVENTS_PATH: &str = "/api/v1/namespaces/default/events";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DrainBlocker {
@@ -91,16 +87,19 @@ impl Workers {
         if is_starting {
             self.check_unambiguous(system_id)?;
         }
-        Ok(
-            match (
-                self.by_machine.get(system_id),
-                self.ambiguous.get(system_id),
-            ) {
-                (Some(worker), _) => std::slice::from_ref(&worker.node),
-                (None, Some(ambiguity)) => &ambiguity.candidates,
-                (None, None) => &[],
-            },
-        )
+        Ok(self.possible_nodes(system_id))
+    }
+
+    /// Returns a member's Node, or all candidates if the match is ambiguous.
+    pub(super) fn possible_nodes(&self, system_id: &str) -> &[core_v1::Node] {
+        match (
+            self.by_machine.get(system_id),
+            self.ambiguous.get(system_id),
+        ) {
+            (Some(worker), _) => std::slice::from_ref(&worker.node),
+            (None, Some(ambiguity)) => &ambiguity.candidates,
+            (None, None) => &[],
+        }
     }
 
     pub(crate) fn not_ready_reason(&self, system_id: &str) -> Option<String> {
@@ -139,9 +138,7 @@ impl Workers {
     /// Whether a user has cordoned the Node, or has tainted it as out of service.
     pub(crate) fn is_cordoned_by_user(&self, system_id: &str) -> bool {
         let worker = self.by_machine.get(system_id);
-        worker.is_some_and(|it| {
-            it.cordon == Some(Cordon::ByUser) || has_out_of_service_taint(&it.node)
-        })
+        worker.is_some_and(|it| it.cordon == Some(Cordon::ByUser) || has_foreign_taint(&it.node))
     }
 
     pub(crate) fn is_schedulable(&self, system_id: &str) -> bool {
@@ -315,10 +312,7 @@ impl Workers {
     ) -> Result<(), Error> {
         for node in self.nodes_for_restart(system_id, is_disabled)? {
             let (path, name) = ("/api/v1/nodes", &node.metadata.name);
-            let filter = format!("&fieldSelector=metadata.name%3D{name}");
-            let nodes: Vec<core_v1::Node> =
-                self.api.list("kubernetes.nodes", path, &filter).await?;
-            let node = nodes.iter().find(|node| node.metadata.name == *name);
+            let node = self.api.find_node(name).await?;
             let Some(annotations) =
                 node.and_then(|node| autoscaler_annotations(&node.metadata, is_disabled))
             else {
@@ -345,38 +339,6 @@ impl Workers {
         let labels = Map::from_iter([(key.to_owned(), Value::Null)]);
         let change = json!({"metadata": {"labels": labels}});
         self.api.patch_node(node, &change).await
-    }
-
-    /// Creates an event that `kubectl describe node` shows. Does nothing without the permission.
-    pub(crate) async fn create_event(
-        &self,
-        system_id: &str,
-        reason: &str,
-        message: &str,
-        now_ms: Millis,
-    ) -> Result<(), Error> {
-        let Some(Worker { node, .. }) = self.by_machine.get(system_id) else {
-            return Ok(());
-        };
-        let name = &node.metadata.name;
-        let now = Timestamp::from_millisecond(now_ms).unwrap_or_default();
-        let now = now.strftime("%Y-%m-%dT%H:%M:%SZ").to_string();
-        let event = json!({
-            "apiVersion": "v1",
-            "kind": "Event",
-            "metadata": {"generateName": format!("{name}."), "namespace": "default"},
-            "involvedObject": {"apiVersion": "v1", "kind": "Node", "name": name, "uid": node.metadata.uid},
-            "type": "Warning",
-            "reason": reason,
-            "message": message,
-            "source": {"component": "palette-maas"},
-            "firstTimestamp": now,
-            "lastTimestamp": now,
-            "count": 1,
-        });
-        let (api, operation) = (&self.api, "kubernetes.create_event");
-        let response = api.send(operation, Method::POST, EVENTS_PATH, Some(&event));
-        ignore_error_kinds(&[ErrorKind::Forbidden], response.await).map(drop)
     }
 }
 

@@ -19,6 +19,8 @@ use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED};
 use crate::pools::execute::release::repeat_release_of_replaced_machine;
 use crate::pools::guarded_requests::Guard;
 use crate::pools::hooks::Hook;
+use crate::pools::nodes::events::NodeEvent;
+use crate::pools::nodes::fence;
 use crate::pools::nodes::read_worker_nodes;
 use crate::pools::nodes::restart_drain::{DrainWait, InitialPods, RestartDrain};
 use crate::pools::observe::{Tick, read_snapshot, read_snapshot_with_nodes};
@@ -50,6 +52,7 @@ pub(super) struct ActionMemory {
     hook_ended_ms: Option<Millis>,
     pub(super) initial_pods: Option<InitialPods>,
     last_message: String,
+    is_drain_blocked: bool,
 }
 
 /// A machine, with all that an action needs in order to outlive the tick.
@@ -67,6 +70,8 @@ pub(super) struct ActionTarget {
     /// Present if the action belongs to the step of a rolling restart.
     service: Option<Arc<ServiceSettings>>,
     is_healthy: bool,
+    /// Whether the maintenance window has closed during the drain.
+    is_overrunning: bool,
     pub(super) memory: ActionMemory,
 }
 
@@ -101,6 +106,7 @@ impl ActionTarget {
                     .is_some_and(|it| it.trigger == Trigger::Service)
             }),
             is_healthy: plan.input.health_failure.is_none(),
+            is_overrunning: plan.decision.is_overrunning,
             memory: ActionMemory::default(),
         })
     }
@@ -162,6 +168,7 @@ impl ActionTarget {
                     guard.power_off(machine, &PowerOffOptions::new()).await?;
                 }
             }
+            Action::Fence => Box::pin(self.fence()).await?,
             Action::StartTests => Box::pin(self.start_tests()).await?,
             Action::PowerOn => {
                 auto_ips::reserve_unassigned_ips(ctx, machine, report).await?;
@@ -231,6 +238,7 @@ impl ActionTarget {
         let phase_ms = self.attempt.as_ref().map(|attempt| attempt.phase_ms);
         let since_ms = phase_ms
             .max(self.memory.hook_ended_ms)
+            .filter(|_| !self.is_overrunning)
             .unwrap_or(snapshot.at_ms);
         self.drain(&snapshot, since_ms).await
     }
@@ -245,6 +253,15 @@ impl ActionTarget {
             self.memory.initial_pods = None;
         }
         workers.cordon_for_restart(id, snapshot.at_ms).await?;
+        if self.memory.initial_pods.is_none() {
+            NodeEvent::DrainStarted
+                .create(
+                    snapshot,
+                    id,
+                    "Draining the node before its machine is powered off",
+                )
+                .await;
+        }
         let drain =
             RestartDrain::read(snapshot, &self.desired, id, &mut self.memory.initial_pods).await?;
         let Some(drain) = drain else {
@@ -254,6 +271,11 @@ impl ActionTarget {
             None => Ok(Outcome::Done),
             Some(wait) if wait.is_late => Err(self.drain_timeout_error(wait)),
             Some(wait) => {
+                if wait.is_blocked && !std::mem::replace(&mut self.memory.is_drain_blocked, true) {
+                    NodeEvent::DrainBlocked
+                        .create(snapshot, id, &wait.reason)
+                        .await;
+                }
                 if self.memory.last_message != wait.reason {
                     self.report
                         .report_step(format!("{}: draining: {}", self.label(), wait.reason));
@@ -325,6 +347,27 @@ impl ActionTarget {
             }
             self.ctx.clock.sleep(self.ctx.watch.poll_interval()).await;
         }
+    }
+
+    async fn fence(&self) -> Result<(), Error> {
+        let snapshot = read_snapshot_with_nodes(&self.ctx, &self.desired).await?;
+        let Some(workers) = &snapshot.workers else {
+            return Ok(());
+        };
+        self.report
+            .announce_minor_step(format!("{}: fencing", self.label()))
+            .await;
+        fence::set(&self.ctx, workers, &self.machine).await?;
+        self.report.report_step(format!(
+            "{}: fenced, so that its pods and volumes move",
+            self.label()
+        ));
+        let message =
+            "The BMC reports that the machine is off, so the node is tainted as out of service";
+        NodeEvent::Fenced
+            .create(&snapshot, &self.machine.system_id, message)
+            .await;
+        Ok(())
     }
 
     async fn start_tests(&self) -> Result<(), Error> {

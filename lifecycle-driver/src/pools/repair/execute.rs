@@ -10,6 +10,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::actions::ActionTarget;
 use super::annotation::store_incident;
+use super::node_changes::{remove_fence, report_transition};
 use super::options::ServiceSettings;
 use super::plan::MachinePlan;
 use super::preview::too_many_unhealthy_warnings;
@@ -17,6 +18,7 @@ use super::state::{Progress, Repairs};
 use crate::Problem;
 use crate::pools::context::ReportOnce;
 use crate::pools::error_codes::{NOT_SERVICED, STUCK};
+use crate::pools::nodes::events::NodeEvent;
 use crate::pools::observe::Tick;
 use crate::problem::ignore_error_kinds;
 use crate::status::machine_label;
@@ -31,13 +33,16 @@ pub(crate) async fn execute_repairs(
     }
     for index in 0..repairs.latest.machines.len() {
         let plan = &repairs.latest.machines[index];
+        if plan.decision.removes_fence {
+            Box::pin(remove_fence(tick, plan)).await?;
+        }
         if !store_decision(tick, plan, repairs.service.as_deref()).await? {
             continue;
         }
         let has_policy = repairs.policies.contains_key(&plan.pool);
         let progress = &mut repairs.progress;
-        progress.report_changes(tick, plan, has_policy).await?;
-        progress.report_blocker(tick, plan).await?;
+        progress.report_changes(tick, plan, has_policy).await;
+        progress.report_blocker(tick, plan).await;
         if plan.decision.closes_request {
             repairs.requests.remove(&plan.hostname);
         }
@@ -54,6 +59,9 @@ pub(crate) async fn execute_service_steps(
 ) -> Result<(), Error> {
     for index in 0..repairs.latest.machines.len() {
         let plan = &repairs.latest.machines[index];
+        if plan.decision.removes_fence {
+            Box::pin(remove_fence(tick, plan)).await?;
+        }
         if store_decision(tick, plan, repairs.service.as_deref()).await? {
             stored.push(plan.clone());
             start_action(tick, repairs, index);
@@ -86,7 +94,11 @@ async fn store_decision(
             return Ok(false);
         }
     }
-    store_incident(tick, machine, plan, service.map(|it| &it.job)).await
+    let is_stored = store_incident(tick, machine, plan, service.map(|it| &it.job)).await?;
+    if is_stored {
+        report_transition(tick, plan).await;
+    }
+    Ok(is_stored)
 }
 
 fn start_action(tick: Tick<'_>, repairs: &mut Repairs, index: usize) {
@@ -112,12 +124,7 @@ fn start_action(tick: Tick<'_>, repairs: &mut Repairs, index: usize) {
 }
 
 impl Progress {
-    async fn report_changes(
-        &mut self,
-        tick: Tick<'_>,
-        plan: &MachinePlan,
-        has_policy: bool,
-    ) -> Result<(), Error> {
+    async fn report_changes(&mut self, tick: Tick<'_>, plan: &MachinePlan, has_policy: bool) {
         let (report, name, pool, reason) = (tick.report, &plan.hostname, &plan.pool, plan.reason());
         let label = machine_label(name, pool);
         let (before, after) = (&plan.input.incident, &plan.decision.incident);
@@ -177,22 +184,21 @@ impl Progress {
                 let message = format!("repair step `{step}` failed for {name}: {reason}");
                 report.warn(Problem::warning(NOT_SERVICED, message).arg("machine", &**name));
                 match trigger {
-                    Trigger::Label => create_node_event(tick, plan, reason).await?,
+                    Trigger::Label => create_node_event(tick, plan, reason).await,
                     _ => drop(self.failed.insert(name.clone(), reason.clone())),
                 }
             }
             None => {}
         }
-        Ok(())
     }
 
     /// Reports a blocker once. If it blocks a label's request, the node gets an event too, and the label stays.
-    async fn report_blocker(&mut self, tick: Tick<'_>, plan: &MachinePlan) -> Result<(), Error> {
+    async fn report_blocker(&mut self, tick: Tick<'_>, plan: &MachinePlan) {
         let (report, name, decision) = (tick.report, &plan.hostname, &plan.decision);
         let blocker = decision.blocker.as_ref();
         let Some(blocker) = blocker.filter(|it| **it != Blocker::NoPolicy) else {
             self.blockers.remove(name);
-            return Ok(());
+            return;
         };
         if decision.closes_request {
             self.failed
@@ -201,13 +207,13 @@ impl Progress {
         }
         let kind = discriminant(blocker);
         if self.blockers.insert(name.clone(), kind) == Some(kind) {
-            return Ok(());
+            return;
         }
         let label = machine_label(name, &plan.pool);
         let is_labelled = matches!(plan.input.label, Label::Restart | Label::Replace);
         match blocker {
             Blocker::TooManyUnhealthy | Blocker::NotInService | Blocker::Paused => {}
-            Blocker::OtherController | Blocker::RetryAt(_) => {
+            Blocker::OtherController | Blocker::RetryAt(_) | Blocker::OutsideWindow(_) => {
                 report.report_step(format!("{label}: repair delayed: {blocker}"));
             }
             _ if is_labelled => {
@@ -218,26 +224,22 @@ impl Progress {
                         .with_evidence("trigger", plan.reason())
                         .arg("machine", &**name),
                 );
-                create_node_event(tick, plan, &blocker.to_string()).await?;
+                create_node_event(tick, plan, &blocker.to_string()).await;
             }
             Blocker::MaxParallel { .. } => {
                 report.report_step(format!("{label}: repair delayed: {blocker}"));
             }
             _ => report.report_step(format!("{label}: cannot be repaired: {blocker}")),
         }
-        Ok(())
     }
 }
 
-async fn create_node_event(tick: Tick<'_>, plan: &MachinePlan, message: &str) -> Result<(), Error> {
-    let reason = if plan.input.label == Label::Replace {
-        "NotReplaced"
-    } else {
-        "NotRestarted"
+async fn create_node_event(tick: Tick<'_>, plan: &MachinePlan, message: &str) {
+    let event = match plan.input.label {
+        Label::Replace => NodeEvent::NotReplaced,
+        _ => NodeEvent::NotRestarted,
     };
-    let Some(workers) = &tick.snapshot.workers else {
-        return Ok(());
-    };
-    let (id, at_ms) = (&plan.input.system_id, tick.snapshot.at_ms);
-    workers.create_event(id, reason, message, at_ms).await
+    event
+        .create(tick.snapshot, &plan.input.system_id, message)
+        .await;
 }

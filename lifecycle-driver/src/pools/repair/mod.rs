@@ -5,6 +5,7 @@
 mod actions;
 pub(super) mod annotation;
 pub(super) mod execute;
+mod node_changes;
 pub(super) mod observation;
 pub(super) mod options;
 pub(super) mod plan;
@@ -35,6 +36,7 @@ use super::reconciler::PoolsReconciler;
 use super::snapshot::Snapshot;
 use super::store::incident::read_incident;
 use super::store::service_annotation::is_restart_or_test_running;
+use super::windows::{AwaitedWindow, Calendar};
 use crate::WatchOptions;
 use crate::problem::problems_to_error;
 use crate::reconcile::{
@@ -134,6 +136,10 @@ fn summarize_repairs_or_fail(
     {
         (problem.code, problem.severity) = (STUCK.to_owned(), Severity::Error);
         return Err(problems_to_error(&[problem]));
+    }
+    let calendar = desired.document.as_ref().and_then(Calendar::of);
+    if let Some(window) = AwaitedWindow::new(calendar, repairs.latest.awaited_window_ms()) {
+        return Err(window.to_error(&desired.spec.id));
     }
     let hostnames_in = |state: State| {
         let plans = repairs

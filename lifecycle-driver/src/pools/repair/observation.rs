@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures_util::future::join_all;
-use lifecycle_core::repair::{self, Blocker, Label, Membership, Phase, Policy, Step, Tests};
+use lifecycle_core::repair::{self, Blocker, Fence, Label, Membership, Phase, Policy, Step, Tests};
 use lifecycle_core::spec::{Repair, label_of};
 use maas_client::{Machine, NodeStatus, PowerState};
 use sdk_transport::Error;
@@ -19,6 +19,7 @@ use crate::pools::execute::hardware_tests::{
 use crate::pools::hooks::Hook;
 use crate::pools::nodes::ambiguity::find_ambiguity;
 use crate::pools::nodes::restart_drain::{InitialPods, RestartDrain};
+use crate::pools::nodes::{drain_deadline_ms, fence};
 use crate::pools::power::{has_power_control, supports_graceful_shutdown};
 use crate::pools::protection::Protection;
 use crate::pools::protection::checks::region_erases_disks;
@@ -47,14 +48,19 @@ pub(crate) async fn refresh_power_states(
         }
     });
     let queries = machines.map(async |machine| {
-        let handle = ctx.maas.machine(&machine.system_id);
-        if let Ok(Ok(state)) =
-            tokio::time::timeout(BMC_QUERY_TIMEOUT, handle.query_power_state()).await
-        {
+        if let Some(state) = query_bmc(ctx, &machine.system_id).await {
             machine.power_state = state;
         }
     });
     join_all(queries.collect::<Vec<_>>()).await;
+}
+
+async fn query_bmc(ctx: &Context, system_id: &str) -> Option<PowerState> {
+    let handle = ctx.maas.machine(system_id);
+    tokio::time::timeout(BMC_QUERY_TIMEOUT, handle.query_power_state())
+        .await
+        .ok()?
+        .ok()
 }
 
 pub(super) fn pool_policy(desired: &DesiredState, pool: &str, repair: Option<Repair>) -> Policy {
@@ -166,6 +172,15 @@ impl<'a> MemberObserver<'a> {
         let Some((step, phase)) = step else {
             return Ok(());
         };
+        if let Some(workers) = snapshot
+            .workers
+            .as_ref()
+            .filter(|_| phase == Phase::Fencing)
+        {
+            observed.fenced_workloads = fence::list_remaining_workloads(workers, id).await?;
+            observed.is_confirmed_off = observed.fence == Fence::Absent
+                && query_bmc(ctx, id).await == Some(PowerState::Off);
+        }
         if step == Step::Test {
             let results = test_results(ctx, id).await?.into_iter();
             let ended = results.filter_map(|set| Some((set.ended?.as_millisecond(), set.status)));
@@ -229,6 +244,10 @@ impl<'a> MemberObserver<'a> {
             let found = label_of(label).zip(node);
             found.is_some_and(|((key, value), node)| node.node_label(id, key) == Some(value))
         };
+        let template = snapshot
+            .owners
+            .get(id)
+            .and_then(|it| self.desired.pool_template(it));
         let cluster = &snapshot.cluster;
         let unsupported_reason = cluster.tests_unsupported_reason.clone();
         let cluster_blocker = unsupported_reason.map(Blocker::Cluster);
@@ -268,6 +287,11 @@ impl<'a> MemberObserver<'a> {
             is_schedulable: node.is_some_and(|it| it.is_schedulable(id)),
             is_node_ready: node.is_some_and(|it| it.is_node_ready(id)),
             boot_id: node.and_then(|it| it.boot_id(id)),
+            drain_deadline_ms: drain_deadline_ms(template.map(|it| it.drain_deadline_s)),
+            fence: snapshot
+                .workers
+                .as_ref()
+                .map_or(Fence::NoNode, |it| fence::observe(it, id)),
             label: match policy.repair.as_ref().filter(|_| node.is_some()) {
                 Some(repair) if has_label(&repair.replace_label) => Label::Replace,
                 Some(repair) if has_label(&repair.restart_label) => Label::Restart,

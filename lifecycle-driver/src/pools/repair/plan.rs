@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle_core::Millis;
 use lifecycle_core::repair::{self, Blocker, Incident, MachineDecision, Phase};
 
 /// The input of the state machine for each set of machines that shares a limit: a pool, or all pools in a rolling
@@ -37,6 +38,16 @@ impl RepairPlan {
         plans.map(|it| &it.input.system_id)
     }
 
+    /// Returns when the next maintenance window opens, if a restart is waiting for it.
+    pub(crate) fn awaited_window_ms(&self) -> Option<Millis> {
+        self.machines
+            .iter()
+            .find_map(|plan| match plan.decision.blocker {
+                Some(Blocker::OutsideWindow(at_ms)) => at_ms,
+                _ => None,
+            })
+    }
+
     /// Whether a one-shot run must continue.
     pub(crate) fn is_pending(&self) -> bool {
         self.machines.iter().any(|plan| plan.decision.is_pending)
@@ -63,7 +74,10 @@ impl RepairPlan {
                 )),
                 None
                 | Some(
-                    Blocker::NoPolicy | Blocker::OtherController | Blocker::MaxParallel { .. },
+                    Blocker::NoPolicy
+                    | Blocker::OtherController
+                    | Blocker::OutsideWindow(_)
+                    | Blocker::MaxParallel { .. },
                 ) => None,
                 Some(blocker) => Some(format!("cannot repair {}: {blocker}", plan.hostname)),
             })

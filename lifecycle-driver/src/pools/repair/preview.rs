@@ -26,6 +26,9 @@ pub(super) async fn plan_next_repair_steps(
     options: &RepairOptions,
 ) -> Result<Repairs, Error> {
     check_may_start(snapshot)?;
+    if desired.kubernetes.is_none() || desired.manager.is_some() {
+        check_no_fence(options)?;
+    }
     if let Some(document) = &desired.document {
         check_maas_support(ctx, document).await?;
     }
@@ -134,4 +137,14 @@ fn early_auto_remediation_warning(snapshot: &Snapshot, repairs: &Repairs) -> Opt
     Some(
         Problem::warning(REPLACED, message).hint("raise the timeout of the cluster's health check"),
     )
+}
+
+fn check_no_fence(options: &RepairOptions) -> Result<(), Error> {
+    if options.allowed.as_ref().is_some_and(|it| it.fence) {
+        let error = Error::invalid_input(
+            "`fence` requires a machine pools document with a `kubernetes` section",
+        );
+        return Err(error.with_hint("remove `fence` from the repair policy"));
+    }
+    Ok(())
 }

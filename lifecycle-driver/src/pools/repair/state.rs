@@ -170,12 +170,16 @@ impl Repairs {
         snapshot: &Snapshot,
     ) -> RepairInputs {
         let controller = self.controller.as_ref().map(|it| it.id.to_string());
+        let openings = ctx
+            .calendar(desired.document.as_ref())
+            .map(|it| it.openings(snapshot.at_ms, 0));
         let new_input = |pool: &str| repair::Pool {
             now_ms: snapshot.at_ms,
             observed_ms: snapshot.at_ms,
             controller: controller.clone().unwrap_or_default(),
             is_paused: is_paused(desired, snapshot),
             is_cluster_busy: snapshot.cluster.busy_reason.is_some(),
+            maintenance_windows: openings.clone(),
             policy: match &self.service {
                 Some(service) => Policy {
                     service_step: Some(service.job.step()),
@@ -359,7 +363,7 @@ impl Repairs {
 }
 
 /// Runs the health checks and the state machine, for an operation that does not use the rollout engine.
-pub(super) async fn observe_and_plan(
+pub(crate) async fn observe_and_plan(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &mut Snapshot,

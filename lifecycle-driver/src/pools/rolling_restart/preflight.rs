@@ -33,6 +33,7 @@ use crate::pools::snapshot::Snapshot;
 use crate::pools::store::service_annotation::{
     JobProgress, JobSpec, Phase, mask_parameters, secret_parameters,
 };
+use crate::pools::windows::{AwaitedWindow, schedule_of_rounds};
 use crate::problem::problems_to_error;
 use crate::{Agreement, Problem, Purpose};
 
@@ -210,6 +211,16 @@ pub(crate) async fn plan_restarts_or_tests(
         .max(drain_s.unwrap_or(0))
         .saturating_add(tests_s)
         .saturating_add(options.between_s);
+    let calendar = ctx.calendar(desired.document.as_ref());
+    if let Some(schedule) =
+        calendar.and_then(|it| schedule_of_rounds(it, rounds, job_s, snapshot.at_ms))
+    {
+        let window = AwaitedWindow::new(calendar, schedule.waits_until_ms);
+        warnings.extend(window.map(|it| {
+            it.to_warning()
+                .with_evidence("at the maximum time", schedule.summary)
+        }));
+    }
     let rounds = u32::try_from(rounds).unwrap_or(u32::MAX);
     let is_planned = |machine: &Machine| pending.iter().any(|it| it.system_id == machine.system_id);
     let masked = ServiceOptions {
@@ -381,7 +392,10 @@ fn preview_decisions(
     let strictest = pending.iter().min_by_key(is_cordoned);
     let mut repairs = Repairs::for_service(options.to_settings(job));
     repairs.request_service(strictest.iter().map(|it| it.system_id.clone()).collect());
-    repairs.preview_service(ctx, desired, snapshot)
+    // A closed window must not hide a blocker that would remain when it opens.
+    let mut ctx = ctx.clone();
+    ctx.ignores_windows = true;
+    repairs.preview_service(&ctx, desired, snapshot)
 }
 
 fn max_parallel_blocker(decisions: &RepairPlan, unavailable: &[String]) -> Option<Problem> {

@@ -27,6 +27,7 @@ use crate::pools::repair::plan::MachinePlan;
 use crate::pools::repair::state::Repairs;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::service_annotation::{self, JobProgress, JobSpec};
+use crate::pools::windows::AwaitedWindow;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{count, machine_label};
 use crate::{Problem, WatchOptions};
@@ -249,6 +250,13 @@ impl<'a> ServiceRun<'a> {
                 None => format!("cancelled: {reason}"),
             },
             (_, Some(Blocker::Paused)) => return Some(Exit::Failed(paused_error(snapshot))),
+            (_, Some(Blocker::OutsideWindow(opens_ms))) => {
+                let window = AwaitedWindow::new(
+                    self.ctx.calendar(self.desired.document.as_ref()),
+                    *opens_ms,
+                )?;
+                return Some(Exit::Failed(window.to_error(&snapshot.name)));
+            }
             (_, Some(Blocker::OtherController)) => {
                 if !job.machine.is_resumed {
                     return Some(Exit::Skipped(

@@ -288,7 +288,10 @@ async fn machine_pool_plans_and_runs_agree() {
     let mut comparisons = Comparisons::default();
     // These fields need a running system, which the plan assumes to be healthy.
     let is_edited = |field: &&str| {
-        !NOT_EDITS.contains(field) && !field.starts_with("/kubernetes") && !field.ends_with("/port")
+        !NOT_EDITS.contains(field)
+            && !field.starts_with("/kubernetes")
+            && !field.ends_with("/port")
+            && !field.ends_with("/fence")
     };
     for field in POOLS_FIELDS
         .iter()
@@ -303,6 +306,9 @@ async fn machine_pool_plans_and_runs_agree() {
                 .as_object_mut()
                 .unwrap()
                 .extend(pool_edit(field).as_object().unwrap().clone()),
+            None if field.starts_with("/maintenance_windows") => {
+                after["maintenance_windows"] = json!([{"days": ["mon"], "start": "9am", "duration_s": 86_400, "time_zone": "UTC"}]);
+            }
             None => after[&field[1..]] = 1.into(),
         }
         // First the edit alone, then together with a rolling update, which it may affect.

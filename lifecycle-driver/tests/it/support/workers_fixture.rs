@@ -148,6 +148,13 @@ impl WorkersFixture {
         });
     }
 
+    /// Makes a node unreachable until its machine reboots.
+    pub(crate) fn hang(&self, hostname: &str) {
+        let mut state = self.kubernetes.state();
+        state.hung.insert(hostname.to_owned());
+        state.mark_unreachable(hostname);
+    }
+
     pub(crate) fn request_restart(&self, hostname: &str) {
         self.edit_node(hostname, |node| {
             node["metadata"]["labels"][RESTART_LABEL] = "requested-by-nvsentinel".into();

@@ -57,7 +57,7 @@ impl Lab {
         let mut timings = Timings::default();
         timings.deploy = Duration::from_secs(150);
         timings.release = Duration::from_secs(30);
-        let testbed = start_servers(seed, timings).await;
+        let testbed = start_servers(seed, timings, crate::network::START_TIME).await;
         let rules = Value::from_iter(start.rules.iter().map(|it| (&it.field, it.to.clone())));
         testbed
             .palette()

@@ -157,6 +157,10 @@ impl Session {
                 self.finish(driver.clone().max_lost(Pct::Count(limit)).apply(file))
                     .await
             }
+            Command::ApplyIgnoringWindows => {
+                self.finish(driver.clone().ignore_windows(true).apply(file))
+                    .await
+            }
             Command::Watch => {
                 self.finish(driver.reconcile(self.lab.document_path()))
                     .await

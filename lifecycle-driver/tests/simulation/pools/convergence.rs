@@ -21,8 +21,9 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
     tokio::time::sleep(SETTLE_TIME).await;
 
     let result = users.run(Command::Apply).await.unwrap();
-    if let Err(error) = &result {
-        lab.checker().check_blocker_exists(error);
+    match &result {
+        Ok(()) => lab.checker().check_fences_have_ended(),
+        Err(error) => lab.checker().check_blocker_exists(error),
     }
 
     lab.trace.log("END of other people's changes");

@@ -15,6 +15,18 @@ pub(super) fn fields() -> Vec<Field> {
     let fields = [
         ("/kubernetes/context", 1, json!(["lab", null])),
         ("/kubernetes/kubeconfig", 1, json!([KUBECONFIG, null])),
+        (
+            "/maintenance_windows/*/days",
+            1,
+            json!([["Sunday", "MON"], ["tue"]]),
+        ),
+        (
+            "/maintenance_windows/*/duration_s",
+            2,
+            json!([300, 1200, null]),
+        ),
+        ("/maintenance_windows/*/start", 1, json!(["02:00", "11:05"])),
+        ("/maintenance_windows/*/time_zone", 1, json!(["UTC"])),
         ("/max_concurrent_deploys", 1, json!([1, null])),
         ("/max_lost", 4, json!([0, 1, "50%", null])),
         ("/pools/*/drain_deadline_s", 2, json!([120, null])),
@@ -66,6 +78,7 @@ pub(super) fn fields() -> Vec<Field> {
             json!([600, 2400, null]),
         ),
         ("/pools/*/ready/within_s", 1, json!([300, null])),
+        ("/pools/*/repair/fence", 3, json!([true, true, null])),
         ("/pools/*/repair/max_unhealthy", 1, json!([2, "100%", null])),
         ("/pools/*/repair/power_cycle_after_s", 3, json!([300, null])),
         ("/pools/*/repair/replace_label", 1, json!(["", null])),
@@ -131,6 +144,7 @@ impl Document {
             ["kubernetes", "kubeconfig"] if edit.to.is_null() => {
                 set(&mut json, &["kubernetes"], &edit.to);
             }
+            ["maintenance_windows", _, field] => edit_windows(&mut json, field, &edit.to),
             path => set(&mut json, path, &edit.to),
         }
         let document = Self(json);
@@ -148,6 +162,7 @@ impl Document {
     ) -> Self {
         let mut json = self.0.clone();
         set(&mut json, &["max_lost"], &Value::Null);
+        set(&mut json, &["maintenance_windows"], &Value::Null);
         if has_kubernetes {
             json["kubernetes"] = json!({"kubeconfig": KUBECONFIG});
         }
@@ -173,6 +188,10 @@ impl Document {
 
     pub(super) fn has_kubernetes(&self) -> bool {
         !self.0["kubernetes"].is_null()
+    }
+
+    pub(super) fn windows(&self) -> Option<&Vec<Value>> {
+        self.0["maintenance_windows"].as_array()
     }
 
     pub(super) fn max_lost(&self) -> &Value {
@@ -260,6 +279,9 @@ fn edit_pool(pool: &mut Value, path: &[&str], value: &Value) {
         ["same_machine"] => required.push((&["keep_disks"], Value::Null)),
         ["min_size"] => required.push((&["max_size"], or_null(json!(3)))),
         ["max_size"] => required.push((&["min_size"], or_null(json!(1)))),
+        ["repair", "fence"] if !value.is_null() => {
+            required.push((&["repair", "restart_after_s"], json!(60)))
+        }
         ["repair", "tests"] => required.push((&["repair", "test_after_s"], or_null(json!(400)))),
         ["repair", "test_after_s"] => {
             required.push((&["repair", "tests"], or_null(json!(["memtester"]))));
@@ -277,4 +299,23 @@ fn edit_pool(pool: &mut Value, path: &[&str], value: &Value) {
         set(pool, path, &value);
     }
     set(pool, path, value);
+}
+
+/// Edits windows that open hourly around the time of a history. A null value removes them all.
+fn edit_windows(document: &mut Value, field: &str, value: &Value) {
+    if value.is_null() {
+        return set(document, &["maintenance_windows"], value);
+    }
+    let windows = &mut document["maintenance_windows"];
+    if windows.is_null() {
+        *windows = json!([1, 2, 4, 5, 11, 12, 13, 14].map(|hour| json!({"start": format!("{hour:02}:20"), "duration_s": 1200, "time_zone": "Europe/Berlin"})));
+    }
+    for window in windows
+        .as_array_mut()
+        .unwrap()
+        .iter_mut()
+        .take(if field == "start" { 1 } else { usize::MAX })
+    {
+        window[field] = value.clone();
+    }
 }

@@ -176,7 +176,7 @@ impl Host {
 
 pub(super) struct Hosts {
     region: Region,
-    clock: SimClock,
+    pub(super) clock: SimClock,
     kubernetes: Kubernetes,
     pub(super) all: Vec<Host>,
     pub(super) cluster: Cluster,

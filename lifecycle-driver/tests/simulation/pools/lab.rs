@@ -17,6 +17,7 @@ use super::checker::Checker;
 use super::checker::change::{Change, Kind};
 use super::document::{Document, KUBECONFIG};
 use super::hosts::{Hosts, MANUAL_MACHINE, OUR_USER};
+use super::steps::ClockChange;
 use super::steps::{Kubernetes, Origin, Start};
 use crate::edits::Edit;
 use crate::network::{
@@ -239,7 +240,12 @@ async fn start_testbed(seed: u64, start: &Start) -> Testbed {
     timings.release = Duration::from_secs(30);
     timings.quick_erase = Duration::from_secs(60);
     timings.erase = Duration::from_secs(200);
-    let testbed = start_servers(seed, timings).await;
+    let time = match start.clock_change {
+        None => crate::network::START_TIME,
+        Some(ClockChange::Forward) => "2026-03-29T00:30:00Z",
+        Some(ClockChange::Back) => "2026-10-25T00:10:00Z",
+    };
+    let testbed = start_servers(seed, timings, time).await;
     let region = testbed.region();
     for machine in region.machines() {
         if MACHINES.contains(&&*machine.hostname)

@@ -33,6 +33,16 @@ pub(crate) struct Start {
     /// The duration of every hook, if commands have hooks.
     #[serde(skip_serializing_if = "is_default")]
     pub(super) hook_seconds: Option<u64>,
+    /// The change of daylight saving time in Berlin that the history begins shortly before.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) clock_change: Option<ClockChange>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum ClockChange {
+    Forward,
+    Back,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -79,6 +89,7 @@ pub(crate) enum UserAction {
 pub(crate) enum Command {
     Apply,
     ApplyWithMaxLost(u32),
+    ApplyIgnoringWindows,
     Watch,
     SavePlan(Purpose),
     /// Runs the command of the last saved plan, with the document of that time.
@@ -190,6 +201,8 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
         Edit::new("pools/0/ready/replace_after_s", json!(1200)),
         Edit::new("pools/0/repair/restart_after_s", json!(60)),
         Edit::new("pools/1/size", json!(1)),
+        Edit::new("pools/0/repair/fence", json!(true)),
+        Edit::new("maintenance_windows/0/duration_s", json!(2400)),
     ];
     let features = Vec::from_iter(
         features
@@ -211,15 +224,19 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
         proptest::bool::weighted(0.6),
         proptest::bool::weighted(0.25),
         hooks,
+        proptest::option::of(select(&[ClockChange::Forward, ClockChange::Back])),
     )
         .prop_map(
-            |(kubernetes, document, running, adopted, manual_power, hook_seconds)| Start {
-                kubernetes,
-                document,
-                running,
-                adopted,
-                manual_power,
-                hook_seconds,
+            |(kubernetes, document, running, adopted, manual_power, hook_seconds, clock_change)| {
+                Start {
+                    kubernetes,
+                    document,
+                    running,
+                    adopted,
+                    manual_power,
+                    hook_seconds,
+                    clock_change,
+                }
             },
         )
 }
@@ -246,7 +263,14 @@ fn commands() -> Vec<Source<Command>> {
     ]
     .map(SavePlan);
     vec![
-        one_of(2, &[ApplyWithMaxLost(0), ApplyWithMaxLost(1)]),
+        one_of(
+            2,
+            &[
+                ApplyWithMaxLost(0),
+                ApplyWithMaxLost(1),
+                ApplyIgnoringWindows,
+            ],
+        ),
         one_of(3, &[Watch]),
         one_of(8, &[&plans[..], &[RunSavedPlan; 4]].concat()),
         one_of(4, &[Scale(1), Scale(2), Scale(3)]),

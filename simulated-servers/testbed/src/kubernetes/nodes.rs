@@ -75,6 +75,7 @@ impl Cluster {
         merge(&mut node, patch);
         node["metadata"]["resourceVersion"] = self.next_serial().to_string().into();
         self.nodes.insert(name.to_owned(), node.clone());
+        self.clear_out_of_service_node(&node);
         self.schedule_pods();
         Ok(node)
     }

@@ -5,12 +5,17 @@ use serde_json::{Value, json};
 use super::{Cluster, Failure};
 
 impl Cluster {
-    /// Records the permission that a request uses, and rejects a forbidden list request.
+    /// Records the permission that a request uses, and rejects a forbidden list or creation.
     pub(super) fn authorize(&mut self, method: &str, path: &[&str]) -> Result<(), Failure> {
         self.used_permissions
             .extend(required_permission(method, path));
         let kind = path.last().copied().unwrap_or_default();
-        if method == "GET" && self.forbidden.contains(&format!("list {kind}")) {
+        let verb = match method {
+            "GET" => "list",
+            "POST" => "create",
+            _ => return Ok(()),
+        };
+        if self.forbidden.contains(&format!("{verb} {kind}")) {
             return Err(Failure::new(
                 403,
                 "Forbidden",

@@ -97,6 +97,23 @@ impl Cluster {
         Ok(pod)
     }
 
+    /// Deletes the pods of a node that is not Ready and is tainted as out of service, unless they have a finalizer or
+    /// tolerate every taint. Its volumes stay attached until a test detaches them.
+    pub(super) fn clear_out_of_service_node(&mut self, node: &Value) {
+        let mut taints = node["spec"]["taints"].as_array().into_iter().flatten();
+        if is_ready(node) || taints.all(|it| it["key"] != "node.kubernetes.io/out-of-service") {
+            return;
+        }
+        let leaving = self.pods.iter().filter(|(_, pod)| {
+            pod["spec"]["nodeName"] == node["metadata"]["name"]
+                && pod["metadata"]["finalizers"].is_null()
+                && pod["spec"]["tolerations"] != json!([{"operator": "Exists"}])
+        });
+        for key in Vec::from_iter(leaving.map(|(key, _)| key.clone())) {
+            self.terminate_pod(&key);
+        }
+    }
+
     fn terminate_pod(&mut self, key: &str) {
         if let Some(pod) = self.pods.remove(key) {
             self.replace_pod(key, &pod);

@@ -19,6 +19,8 @@ pub(crate) struct Repave {
     changed_ms: i64,
     /// The last approved node revision and Kubernetes version, while a repave is pending.
     approved: Option<(NodeRevision, Option<Version>)>,
+    /// The last approved infrastructure profile, while a repave is pending.
+    approved_infra: Option<Profile>,
     changes: Vec<PackChange>,
 }
 
@@ -142,9 +144,17 @@ impl Cluster {
         if fresh == old {
             return;
         }
-        let changes = changes(old_infra.as_ref(), self.infra());
+        if self.repave.approved.is_none() {
+            self.repave.approved_infra.clone_from(&old_infra);
+        }
         let approved = self.repave.approved.take().unwrap_or((old, old_version));
         let is_back = approved.0 == fresh;
+        let base = if is_back {
+            &old_infra
+        } else {
+            &self.repave.approved_infra
+        };
+        let changes = changes(base.as_ref(), self.infra());
         self.repave.state = Some(if is_back { "Reverted" } else { "Pending" });
         self.repave.changed_ms = now_ms;
         self.repave.approved = (!is_back).then_some(approved);

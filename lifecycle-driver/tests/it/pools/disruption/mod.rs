@@ -3,7 +3,10 @@
 mod cordons;
 mod drains;
 mod earlier_releases;
+mod events;
+mod fencing;
 mod limits;
 mod node_settings;
 mod pauses;
 mod races;
+mod windows;

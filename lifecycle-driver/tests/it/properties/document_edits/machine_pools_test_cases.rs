@@ -42,7 +42,22 @@ fn under_contract_first(edit: &Edit) -> Option<Edit> {
 fn document_edits() -> Vec<Edit> {
     let compute = || json!({"/pools/1": {"name": "compute", "size": 1, "image": "ubuntu/jammy"}});
     let kubernetes = || json!({"/kubernetes": {"kubeconfig": "workers.kubeconfig"}});
+    let window = |field, value| {
+        let window =
+            json!({"days": ["sat"], "start": "22:00", "duration_s": 3600, "time_zone": "UTC"});
+        set_field(field, "changed", value).created_with(json!({"/maintenance_windows": [window]}))
+    };
     vec![
+        window("/maintenance_windows/*/days", json!(["mon-fri"])),
+        window("/maintenance_windows/*/start", json!("3am")),
+        window("/maintenance_windows/*/duration_s", json!(60)),
+        window("/maintenance_windows/*/time_zone", json!("Asia/Tokyo")),
+        new_edit(
+            "/pools/*/repair/fence",
+            "set",
+            json!({"/pools/0/repair": {"restart_after_s": 600, "fence": true}}),
+        )
+        .created_with(kubernetes()),
         set_field("/name", "changed", json!("another")),
         set_field("/max_concurrent_deploys", "changed", json!(1)),
         set_field("/max_lost", "changed", json!("100%")),

@@ -68,6 +68,7 @@ impl Checker {
     pub(crate) fn check_blocker_exists(&self, error: &Error) {
         let (text, document) = (error.to_string(), self.document());
         let exists = match error.code() {
+            "E_OUTSIDE_WINDOW" => self.was_closed_within(&document, 0),
             "E_PAUSED" => self.settings.may_be_paused,
             "E_NOT_MENTIONED" => self
                 .hosts

@@ -21,6 +21,7 @@ pub(crate) enum Kind {
     Cordon,
     Uncordon,
     PatchNode,
+    Fence,
     DeleteNode,
     Evict,
     Other,
@@ -41,7 +42,7 @@ impl Kind {
         self.takes_down()
             || matches!(
                 self,
-                Allocate | Deploy | PowerOn | HideDisk | Cordon | Evict | DeleteNode
+                Allocate | Deploy | PowerOn | HideDisk | Cordon | Evict | Fence | DeleteNode
             )
     }
 }
@@ -107,6 +108,9 @@ fn classify_kubernetes_request<'h>(call: &Call, hosts: &'h Hosts) -> (Kind, Opti
         ["nodes", name] => match body["spec"].get("unschedulable") {
             Some(Value::Bool(true)) => (Kind::Cordon, Some(*name)),
             Some(_) => (Kind::Uncordon, Some(*name)),
+            None if body["metadata"]["annotations"]["palette-maas.fenced"].is_string() => {
+                (Kind::Fence, Some(*name))
+            }
             None => (Kind::PatchNode, Some(*name)),
         },
         ["namespaces", namespace, "pods", name, ..] => {

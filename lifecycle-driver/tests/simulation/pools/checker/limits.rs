@@ -12,7 +12,7 @@ use crate::pools::other_people::is_cordoned_or_tainted;
 use crate::pools::steps::Command;
 
 impl Attempt<'_> {
-    fn takes_down_working_member(&self) -> bool {
+    pub(super) fn takes_down_working_member(&self) -> bool {
         self.change.kind.takes_down()
             && self.host.is_in_use()
             && self.host.is_serving()

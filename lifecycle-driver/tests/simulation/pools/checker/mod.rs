@@ -5,12 +5,14 @@
 mod blockers;
 pub(super) mod change;
 mod disks;
+mod fences;
 mod limits;
 mod ownership;
 mod plans;
 mod power;
 pub(super) mod run;
 pub(super) mod settings;
+mod windows;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -360,6 +362,8 @@ impl Checker {
             self.check_max_lost(attempt),
             self.check_saved_plan(attempt),
             self.check_drained(attempt),
+            self.check_window(attempt),
+            self.check_fence(attempt),
         ];
         findings.into_iter().flatten().collect()
     }

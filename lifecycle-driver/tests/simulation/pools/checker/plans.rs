@@ -72,7 +72,11 @@ impl Checker {
                 code => code,
             };
             let has_warned = expectation.text.contains(warning);
-            let is_expected = has_warned || self.names_an_obstacle(error);
+            let is_expected = match error.code() {
+                // The plan's times are estimates.
+                "E_OUTSIDE_WINDOW" => self.has_met_closed_window(run),
+                _ => has_warned || self.names_an_obstacle(error),
+            };
             return (!is_expected).then(|| {
                 (
                     "a feasible plan succeeds",

@@ -60,7 +60,9 @@ impl Shutdowns {
     }
 
     pub(super) fn record_change(&mut self, change: &Change, before: &Host, run: &Run) {
-        if change.kind == Kind::Release && before.has_annotation("broken") {
+        if change.kind == Kind::Release
+            && (before.has_annotation("broken") || before.has_annotation("removed"))
+        {
             self.replaced
                 .insert(before.id().to_owned(), before.installation);
         }

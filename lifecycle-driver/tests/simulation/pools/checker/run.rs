@@ -64,7 +64,10 @@ impl Run {
     pub(crate) const fn is_apply(&self) -> bool {
         matches!(
             self.command,
-            Command::Apply | Command::ApplyWithMaxLost(_) | Command::Watch
+            Command::Apply
+                | Command::ApplyWithMaxLost(_)
+                | Command::ApplyIgnoringWindows
+                | Command::Watch
         )
     }
 

@@ -1,0 +1,208 @@
+//! The `out-of-service` taint: who has set it, and the requests that set and remove the driver's own.
+//!
+//! An annotation records the time of the driver's taint. The taint has that time too, so an annotation that has outlived
+//! its taint does not claim a user's.
+
+use std::time::Duration;
+
+use jiff::Timestamp;
+use lifecycle_core::repair::Fence;
+use maas_client::{Machine, PowerState};
+use sdk_transport::{Error, ErrorKind};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+use super::workers::Workers;
+use crate::kubernetes::ApiServer;
+use crate::kubernetes::core_v1::{Node, Pod, Taint};
+use crate::kubernetes::drain::{count_attached_volumes, describe_attached_volumes};
+use crate::pools::context::Context;
+use crate::pools::error_codes::NOT_SERVICED;
+use crate::pools::guarded_requests::Guard;
+use crate::problem::ignore_error_kinds;
+
+/// Declares a node shut down, so that Kubernetes moves its pods and volumes.
+const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
+/// Holds a [`Marker`], as JSON.
+const FENCED: &str = "palette-maas.fenced";
+/// A merge patch replaces all taints, so it fails whenever the Node has changed since it was read.
+const MAX_CONFLICTS: usize = 5;
+/// The client repeats a failed patch. After this time, the BMC must be asked again first.
+const MAX_ANSWER_AGE: Duration = Duration::from_secs(5);
+
+#[derive(Serialize, Deserialize)]
+struct Marker {
+    /// In whole seconds, as Kubernetes stores the time of a taint.
+    at: Timestamp,
+    boot_id: String,
+}
+
+impl Marker {
+    /// Returns the marker of a Node that has the driver's taint.
+    fn of(node: &Node) -> Option<Self> {
+        let marker: Self = serde_json::from_str(node.metadata.annotations.get(FENCED)?).ok()?;
+        node.spec.taints.contains(&marker.taint()).then_some(marker)
+    }
+
+    fn taint(&self) -> Taint {
+        Taint {
+            key: OUT_OF_SERVICE.to_owned(),
+            value: "nodeshutdown".to_owned(),
+            effect: "NoExecute".to_owned(),
+            time_added: Some(self.at.to_string()),
+        }
+    }
+}
+
+pub(super) fn has_foreign_taint(node: &Node) -> bool {
+    let mut taints = node
+        .spec
+        .taints
+        .iter()
+        .filter(|it| it.key == OUT_OF_SERVICE);
+    taints.any(|taint| Marker::of(node).is_none_or(|it| it.taint() != *taint))
+}
+
+/// Returns the Node that has the driver's taint. The match may have become ambiguous since.
+fn find_fenced<'w>(workers: &'w Workers, system_id: &str) -> Option<(&'w Node, Marker)> {
+    workers
+        .possible_nodes(system_id)
+        .iter()
+        .find_map(|node| Some((node, Marker::of(node)?)))
+}
+
+pub(crate) fn observe(workers: &Workers, system_id: &str) -> Fence {
+    match (
+        find_fenced(workers, system_id),
+        workers.by_machine.get(system_id),
+    ) {
+        (Some((node, marker)), _) => Fence::Own {
+            since_ms: marker.at.as_millisecond(),
+            has_rebooted: node.status.node_info.boot_id != marker.boot_id,
+        },
+        (None, Some(worker)) if has_foreign_taint(&worker.node) => Fence::Foreign,
+        (None, Some(_)) => Fence::Absent,
+        (None, None) => Fence::NoNode,
+    }
+}
+
+/// Describes the pods and volumes that have yet to leave a fenced Node.
+pub(crate) async fn list_remaining_workloads(
+    workers: &Workers,
+    system_id: &str,
+) -> Result<Vec<String>, Error> {
+    let Some((node, marker)) = find_fenced(workers, system_id) else {
+        return Ok(Vec::new());
+    };
+    let taint = marker.taint();
+    // A static pod cannot move.
+    let stays = |pod: &Pod| {
+        pod.tolerates(&taint)
+            || pod
+                .metadata
+                .annotations
+                .contains_key("kubernetes.io/config.mirror")
+    };
+    let (staying, leaving): (Vec<_>, Vec<_>) = workers
+        .api
+        .list_pods_on_node(node)
+        .await?
+        .into_iter()
+        .partition(stays);
+    let volumes = count_attached_volumes(&workers.api, node, &staying).await?;
+    let pods = leaving
+        .iter()
+        .map(|it| format!("pod {}", it.metadata.full_name()));
+    Ok(pods
+        .chain((volumes > 0).then(|| describe_attached_volumes(volumes)))
+        .collect())
+}
+
+/// Taints a member's Node. The last request before each patch asks the BMC whether the machine is off.
+pub(crate) async fn set(ctx: &Context, workers: &Workers, machine: &Machine) -> Result<(), Error> {
+    let refused = |reason: &str| Err(Error::refused(NOT_SERVICED, reason.to_owned()));
+    let Some(worker) = workers.by_machine.get(&machine.system_id) else {
+        return refused("the machine's node is missing or uncertain");
+    };
+    for _ in 0..MAX_CONFLICTS {
+        let handle = Guard::new(ctx).check_may_change(machine).await?;
+        let node = match reload(&workers.api, &worker.node).await? {
+            Some(node) if Marker::of(&node).is_some() => return Ok(()),
+            Some(node) if !node.is_ready().is_true() && !has_foreign_taint(&node) => node,
+            _ => return refused("the node is Ready, or another client has tainted or deleted it"),
+        };
+        let marker = Marker {
+            at: Timestamp::from_second(ctx.clock.now().as_second()).unwrap_or_default(),
+            boot_id: node.status.node_info.boot_id.clone(),
+        };
+        let taints = [node.spec.taints.clone(), vec![marker.taint()]].concat();
+        if handle.query_power_state().await? != PowerState::Off {
+            return refused("the BMC does not report that the machine is off");
+        }
+        let patched = tokio::time::timeout(
+            MAX_ANSWER_AGE,
+            patch(&workers.api, &node, &taints, Some(&marker)),
+        )
+        .await;
+        if patched.unwrap_or(Ok(false))? {
+            return Ok(());
+        }
+    }
+    Err(conflict_error(&worker.node))
+}
+
+/// Removes the driver's taint from a member's Node, and leaves every other taint.
+pub(crate) async fn remove(workers: &Workers, system_id: &str) -> Result<(), Error> {
+    let Some((observed, marker)) = find_fenced(workers, system_id) else {
+        return Ok(());
+    };
+    let own = marker.taint();
+    for _ in 0..MAX_CONFLICTS {
+        let Some(node) = reload(&workers.api, observed)
+            .await?
+            .filter(|it| it.spec.taints.contains(&own))
+        else {
+            return Ok(());
+        };
+        let others = Vec::from_iter(node.spec.taints.iter().filter(|it| **it != own).cloned());
+        if patch(&workers.api, &node, &others, None).await? {
+            return Ok(());
+        }
+    }
+    Err(conflict_error(observed))
+}
+
+async fn reload(api: &ApiServer, node: &Node) -> Result<Option<Node>, Error> {
+    Ok(api
+        .find_node(&node.metadata.name)
+        .await?
+        .filter(|it| it.metadata.uid == node.metadata.uid))
+}
+
+/// Writes the taints and the marker together. Returns false if the Node has changed since it was read.
+async fn patch(
+    api: &ApiServer,
+    node: &Node,
+    taints: &[Taint],
+    marker: Option<&Marker>,
+) -> Result<bool, Error> {
+    let marker = marker.map(|it| json!(it).to_string());
+    let patch = node.unless_modified(
+        json!({"metadata": {"annotations": {FENCED: marker}}, "spec": {"taints": taints}}),
+    );
+    Ok(ignore_error_kinds(
+        &[ErrorKind::StateConflict],
+        api.patch_node(node, &patch).await,
+    )?
+    .is_some())
+}
+
+fn conflict_error(node: &Node) -> Error {
+    Error::new(
+        ErrorKind::StateConflict,
+        format!(
+            "cannot change the taints of node {}: it keeps changing, or the API server is slow",
+            node.metadata.name
+        ),
+    )
+}

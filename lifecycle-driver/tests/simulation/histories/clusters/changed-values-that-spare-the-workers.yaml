@@ -1,0 +1,41 @@
+seed: 82365
+start: {document: [{field: update_order, to: [workers]}, {field: addon_profiles/0/version, to: "2.0.0"}], rules: [{field: repaves_only_for_node_values, to: true}, {field: omits_node_ready, to: true}, {field: repave_stalls_deletion, to: true}, {field: omits_node_ready, to: true}]}
+steps:
+  - {do: {update: {field: cluster_profile/packs/1/patch, to: {kubeadmconfig: {kubeletExtraArgs: {v: high}}}}}}
+  - {do: {apply: {approve: true}}, then: {seconds: 20}}
+  - {do: {update: {field: workers/0/machines/min_memory_mib, to: 8192}}}
+  - {do: delete_profile, then: {writes: 5}}
+  - {do: {lose_response: 5}}
+  - {do: {trouble: silent_agent}, then: {seconds: 400}}
+  - {do: {outage: {after_write: 1, seconds: 1}}}
+  - {do: {outage: {after_write: 1, seconds: 400}}, then: {seconds: 20}}
+  - {do: {update: {field: tags, to: ["team:shop"]}}}
+  - {do: {apply: {approve: true}}}
+  - {do: {update: {field: max_lost, to: 1}}}
+  - {do: {edit: {field: addon_profiles/0/packs/0/values, to: "replicas: 2\n"}}}
+  - {do: {edit: {field: workers/0/size, to: 3}}}
+  - {do: {apply: {approve: true}}}
+  - {do: {update: {field: addon_profiles/0/version, to: "1.0.0"}}}
+  - {do: {update: {field: addon_profiles/0/packs/0/values, to: "replicas: 3\n"}}}
+  - {do: {lose_response: 3}}
+  - {do: {apply: {approve: true}}, then: {seconds: 1000}}
+  - {do: {apply: {approve: true}}}
+  - {do: {update: {field: max_lost, to: null}}}
+  - {do: {apply: {approve: true}}}
+  - {do: {edit: {field: workers/0/size, to: 3}}, then: {seconds: 200}}
+  - {do: {apply: {approve: true}}, then: {writes: 5}}
+  - {do: {lose_response: 4}, then: {seconds: 0}}
+  - {do: {update: {field: workers/0/name, to: null}}}
+  - {do: {update: {field: workers/1/size, to: 2}}, then: {writes: 11}}
+  - {do: {edit: {field: features/machine_management/patch_on_boot, to: false}}}
+  - {do: {lose_response: 22}, then: {seconds: 1000}}
+  - {do: {trouble: expired_credentials}, then: {writes: 1}}
+  - {do: {edit: {field: ssh_keys, to: ["ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA operator@lab.test"]}}, then: {seconds: 1000}}
+  - {do: {edit: {field: cluster_profile/packs/1/patch, to: {clientConfig: {scope: email}}}}, then: {seconds: 0}}
+  - {do: {trouble: expired_credentials}, then: {writes: 11}}
+  - {do: {update: {field: workers/0/name, to: workers}}, then: {writes: 10}}
+  - {do: {trouble: failed_deployments}}
+  - {do: {lose_response: 7}, then: {writes: 2}}
+  - {do: {edit: {field: cluster_profile/packs/1/patch, to: {kubeadmconfig: {scheduler: {v: high}}}}}, then: {seconds: 70}}
+  - {do: {trouble: failed_pack}, then: {writes: 7}}
+  - {do: {edit: {field: workers/0/max_unhealthy, to: 1}}}

@@ -1,0 +1,134 @@
+"""Machine pools against a real control plane, with only the permissions that the manual grants."""
+
+import re
+import shutil
+import time
+import unittest
+from pathlib import Path
+
+from control_plane import ControlPlane, wait_for
+from kubelets import NODES, PODS, Kubelets, node_name
+from simulator import Simulator
+
+ROOT = Path(__file__).resolve().parents[2]
+RBAC = "/apis/rbac.authorization.k8s.io/v1"
+APPS = "/apis/apps/v1/namespaces/default"
+BUDGETS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets"
+SELECTOR = {"matchLabels": {"app": "shop"}}
+RESTART = ["service", "pools.yaml", "--reboot", "--allow-power-cut", "--yes"]
+DOCUMENT = """
+name: lab
+kubernetes: {kubeconfig: palette-maas.kubeconfig}
+pools:
+  - name: workers
+    size: 2
+    image: ubuntu/jammy
+    machines: {resource_pool: pool-a}
+    drain_deadline_s: 3600
+    repair: {power_cycle_after_s: 1, fence: true}
+"""
+
+
+class WorkersTest(unittest.TestCase):
+    def setUp(self):
+        folder = ROOT / "target/kubernetes" / self.id()
+        shutil.rmtree(folder, ignore_errors=True)
+        folder.mkdir(parents=True)
+        (folder / "pools.yaml").write_text(DOCUMENT)
+        self.cluster = ControlPlane(folder)
+        self.addCleanup(self.cluster.stop)
+        self.cluster.start()
+        self.grant_documented_role()
+        self.simulator = Simulator(folder)
+        self.addCleanup(self.simulator.stop)
+        self.kubelets = Kubelets(self.cluster, self.simulator)
+        self.kubelets.start()
+        self.addCleanup(self.kubelets.stop)
+        self.simulator.run("apply", "pools.yaml", "--yes")
+
+    def grant_documented_role(self):
+        guide = (ROOT / "docs/guide/kubernetes-workers.md").read_bytes()
+        role = self.cluster.request("POST", f"{RBAC}/clusterroles", re.search(rb"(?s)```yaml\n(.*?)```", guide)[1])
+        reference = {"kind": "ClusterRole", "name": role["metadata"]["name"]}
+        subjects = [{"kind": "User", "name": "palette-maas"}]
+        self.cluster.create(f"{RBAC}/clusterrolebindings", "pools", roleRef=reference, subjects=subjects)
+
+    def start_pods(self, kind, replicas, volumes=()):
+        mounts = [{"name": it["name"], "mountPath": "/data"} for it in volumes]
+        pod = {"containers": [{"name": "shop", "image": "shop", "volumeMounts": mounts}], "volumes": volumes}
+        template = {"metadata": {"labels": SELECTOR["matchLabels"]}, "spec": pod}
+        spec = {"replicas": replicas, "selector": SELECTOR, "template": template}
+        self.cluster.create(f"{APPS}/{kind}", "shop", spec=spec)
+        wait_for("the pods", lambda: len(self.nodes_of_running_pods()) == replicas)
+
+    def nodes_of_running_pods(self):
+        return [pod["spec"]["nodeName"] for pod in self.cluster.list(PODS) if pod["status"]["phase"] == "Running"]
+
+    def node(self, name):
+        return self.cluster.request("GET", f"{NODES}/{name}")
+
+    def taints(self, name):
+        return {it["key"].removeprefix("node.kubernetes.io/") for it in self.node(name)["spec"].get("taints", [])}
+
+    def addresses(self, names):
+        return {self.node(name)["status"]["addresses"][0]["address"] for name in names}
+
+    def events(self):
+        """Returns the reason and the node of each of our Events."""
+        events = self.cluster.list("/api/v1/events?fieldSelector=source=palette-maas")
+        return {(it["reason"], it["involvedObject"]["name"]) for it in events}
+
+    def test_drain_waits_for_the_disruption_budget(self):
+        self.start_pods("deployments", 2)
+        self.cluster.create(BUDGETS, "shop", spec={"minAvailable": 2, "selector": SELECTOR})
+        placement, nodes = self.nodes_of_running_pods(), set(self.kubelets.boots)
+        restart = self.simulator.start(*RESTART)
+        wait_for("a blocked drain", lambda: "DrainBlocked" in dict(self.events()))
+        assert self.nodes_of_running_pods() == placement
+        self.cluster.request("PATCH", f"{BUDGETS}/shop", {"spec": {"minAvailable": 1}})
+        self.simulator.finish(restart)
+        assert self.kubelets.lost_pods == []
+        for name in nodes:
+            assert {(it, name) for it in ("DrainStarted", "Restarting", "BackInService")} <= self.events()
+            assert "unschedulable" not in self.node(name)["spec"]
+
+    def test_stale_node_with_a_reused_address_is_not_drained_instead(self):
+        stale = set(self.kubelets.boots)
+        # A deletion by name leaves the Nodes behind.
+        self.simulator.run("delete", "lab", "--yes")
+        for machine in self.simulator.control("GET", "inventory"):
+            if node_name(machine["hostname"]) in stale:
+                self.simulator.run("maas", "machine", "mark-broken", machine["hostname"])
+        wait_for("unreachable nodes", lambda: all("unreachable" in self.taints(name) for name in stale))
+        self.simulator.run("apply", "pools.yaml", "--yes")
+        current = set(self.kubelets.boots)
+        assert current.isdisjoint(stale)
+        assert self.addresses(current) & self.addresses(stale)
+        self.start_pods("deployments", 2)
+        self.simulator.run(*RESTART)
+        assert self.kubelets.lost_pods == []
+        assert {name for _, name in self.events()} == current
+
+    def test_pod_of_a_fenced_node_moves_with_its_volume(self):
+        size, modes = {"storage": "1Gi"}, {"accessModes": ["ReadWriteOnce"]}
+        volume = {**modes, "capacity": size, "csi": {"driver": "disks", "volumeHandle": "data"}}
+        self.cluster.create("/api/v1/persistentvolumes", "data", spec=volume)
+        claim = {**modes, "resources": {"requests": size}}
+        self.cluster.create("/api/v1/namespaces/default/persistentvolumeclaims", "data", spec=claim)
+        self.start_pods("statefulsets", 1, [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}])
+        [dead] = self.nodes_of_running_pods()
+        self.kubelets.hung.add(dead)
+        wait_for("an unreachable node", lambda: "unreachable" in self.taints(dead))
+
+        self.simulator.control("PUT", "clock", {"speed": 1})
+        repair = self.simulator.start("repair", "pools.yaml")
+        wait_for("the fence", lambda: "out-of-service" in self.taints(dead), timeout_s=400)
+        wait_for("the kubelet's next poll", lambda: dead not in self.kubelets.boots, timeout_s=2)
+        powered_off_at = self.kubelets.powered_at[dead]
+        wait_for("the pod to move", lambda: set(self.nodes_of_running_pods()) - {dead})
+        print(f"the pod ran elsewhere {time.monotonic() - powered_off_at:.0f} s after the power-off (target: 60 s)")
+
+        self.simulator.control("PUT", "clock", {"speed": 40})
+        self.simulator.finish(repair)
+        assert "out-of-service" not in self.taints(dead)
+        assert {("Fenced", dead), ("BackInService", dead)} <= self.events()
