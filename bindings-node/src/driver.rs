@@ -243,7 +243,11 @@ impl NativeOperation {
                 let forward_events = async {
                     while let Some(item) = operation.next().await {
                         match item {
-                            OperationItem::Event(event) => context.tell.tell("event", &event),
+                            OperationItem::Event(event) => {
+                                context
+                                    .tell
+                                    .tell("event", &(&event, operation.progress_line(&event)));
+                            }
                             OperationItem::Question(question) => {
                                 context.tell.tell("question", &question);
                             }

@@ -469,6 +469,7 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
   #waiting: (() => void)[] = [];
   #ended = false;
   #isHandled = false;
+  #write: ((line: string) => unknown) | undefined;
 
   /** @internal */
   constructor(driver: NativeDriver, name: string, kind: string, wanted: () => Wanted) {
@@ -519,6 +520,17 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
       [Symbol.asyncIterator]: () => events,
     };
     return events;
+  }
+
+  /**
+   * Prints the progress to standard error as the CLI does, from now on. Returns the operation.
+   *
+   * Pass `write` to receive each line instead. If it throws, the operation stops.
+   */
+  showProgress(write: (line: string) => unknown = console.error): this {
+    if (typeof write !== 'function') throw invalidInput('`write` must be a function, such as `console.log`');
+    this.#write = write;
+    return this;
   }
 
   /** Stops the operation without rolling anything back. Code that awaits it gets an {@link OperationStopped} error. */
@@ -580,8 +592,14 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
       const signal = AbortSignal.any(signals);
       open(this.#native.begin(driver, this.#name, stringify(given as object), Object.keys(hooks), stringify(limitsOf(limits)), environment()));
       running.add(this);
-      const onEvent = (event: unknown): void => {
-        this.#events.push(inWordsToo('Event', event as Event));
+      const onEvent = (message: unknown): void => {
+        const [event, line] = message as [Event, string | null];
+        this.#events.push(inWordsToo('Event', event));
+        try {
+          if (line !== null) this.#write?.(line);
+        } catch (error) {
+          this.#stopper.abort(error);
+        }
         this.#wake();
       };
       const onQuestion = (question: unknown): void => void this.#answer(question as Question);

@@ -634,6 +634,8 @@ export interface ClusterSpec {
   force_delete?: ForceDelete | null;
   /** Name of the cluster. The name must be unique among clusters and gateways. */
   id: string;
+  /** The times at which the engine may start to drain a healthy worker, in order and without overlaps. Default: always. */
+  maintenance_windows?: Opening[] | null;
   /**
    * Back end that manages the cluster. For Palette and Cluster API, the engine validates, previews and reports
    * status, but returns no actions. Default: `engine`.
@@ -692,7 +694,7 @@ export interface Condition {
 }
 
 /** Types of status conditions for clusters and gateways. */
-export type ConditionCode = 'Degraded' | 'QuorumLost' | 'EtcdUnknown' | 'EtcdNotObservable' | 'MassFailure' | 'ObservationStale' | 'CapacityShort' | 'RepavePendingApproval' | 'Paused' | 'Frozen' | 'BlockedByPcg' | 'QueuedBehindPcg' | 'MachineLocked' | 'ReturnStuck' | 'CannotRemediate' | 'InvalidSpec' | 'PaletteError' | 'ZoneSkewTolerated' | 'PendingStuck' | 'DrainBlocked' | 'OutOfService' | 'MayStillRun' | 'LeftBehind';
+export type ConditionCode = 'Degraded' | 'QuorumLost' | 'EtcdUnknown' | 'EtcdNotObservable' | 'MassFailure' | 'ObservationStale' | 'CapacityShort' | 'RepavePendingApproval' | 'Paused' | 'Frozen' | 'BlockedByPcg' | 'QueuedBehindPcg' | 'MachineLocked' | 'ReturnStuck' | 'CannotRemediate' | 'InvalidSpec' | 'PaletteError' | 'ZoneSkewTolerated' | 'PendingStuck' | 'DrainBlocked' | 'OutOfService' | 'MayStillRun' | 'LeftBehind' | 'OutsideWindow';
 
 /** A provisioning condition. */
 export interface ConditionSeen {
@@ -1496,6 +1498,11 @@ export interface Look {
   health?: string | null;
   /** The MAAS machines that back the nodes, or did so earlier in this operation. */
   machines: MachineSeen[];
+  /**
+   * When the next maintenance window opens, in milliseconds since the epoch. Present only while work is waiting for it,
+   * and only in a status that was read with the document.
+   */
+  next_window_ms?: number | null;
   /** The nodes. */
   nodes: NodeSeen[];
   /** The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`. */
@@ -1782,6 +1789,18 @@ export type MachineStatus = 'new' | 'commissioning' | 'failed_commissioning' | '
 /** A maintenance state that an operator sets on a node, which limits what the engine does with the node. */
 export type Maintenance = 'none' | 'locked' | 'cordoned';
 
+/** A weekly period in which palette-maas may start to take healthy machines out of service. */
+export interface MaintenanceWindow {
+  /** Days on which the window opens, such as `sat`, `Saturday` or `mon-fri`. Default: every day. */
+  days?: string[] | null;
+  /** How long the window stays open, in seconds of elapsed time. It may extend past midnight. Maximum: one week. */
+  duration_s: number;
+  /** Local time at which the window opens, such as `22:00` or `10pm`. */
+  start: string;
+  /** IANA time zone of `days` and `start`, such as `Europe/Berlin` or `UTC`. */
+  time_zone: string;
+}
+
 /** The back end that creates and updates a cluster or gateway. */
 export type ManagedBy = 'engine' | 'palette' | 'cluster_api';
 
@@ -2037,6 +2056,14 @@ export type OnDrainDeadline = 'wait' | 'force';
 /** Action to take if an Expand First rolling update finds no free machine for the new node. */
 export type OnNoSpare = 'wait' | 'fallback_contract' | 'refuse';
 
+/** One occurrence of a maintenance window. */
+export interface Opening {
+  /** When the window closes, in milliseconds since the Unix epoch. This time is outside the window. */
+  end_ms: number;
+  /** When the window opens, in milliseconds since the Unix epoch. */
+  start_ms: number;
+}
+
 /** Settings for patching the operating system of the nodes. */
 export interface OsPatching {
   /** Apply OS patches once, when a node first boots. Default: `false`. */
@@ -2214,6 +2241,8 @@ export interface Plan {
   pools: PoolFigures[];
   /** Warnings about the change, such as a period of reduced capacity. */
   risks: Finding[];
+  /** How the plan fits into the document's `maintenance_windows`. Absent if it needs no window. */
+  schedule?: WindowSchedule | null;
   /** The simulated steps, in chronological order. */
   steps: Step[];
   /** Minimum number of nodes that are available in all pools together at any time. */
@@ -2470,6 +2499,11 @@ export interface PoolsDocument {
    * its machine is released or redeployed. Your `user_data` must join the machines to the cluster.
    */
   kubernetes?: KubernetesWorkers | null;
+  /**
+   * Periods in which rolling updates, scale-downs and restarts may start to take a healthy machine out of service.
+   * Growth and the repair of unhealthy machines continue outside them. Default: any time.
+   */
+  maintenance_windows?: MaintenanceWindow[] | null;
   /**
    * Maximum number of machines that MAAS deploys at the same time, across all pools. Choose a number of simultaneous
    * deployments that your network and image servers can handle. Default: 10.
@@ -2767,6 +2801,12 @@ export interface ReleasedPools {
  * tried.
  */
 export interface Repair {
+  /**
+   * Move the pods and volumes of a failed machine to other nodes, by tainting its node as out of service once the BMC
+   * confirms that the machine is off. Fencing ignores PodDisruptionBudgets. It requires a `kubernetes` section, and
+   * `restart_after_s` or `power_cycle_after_s`. Default: `false`.
+   */
+  fence?: boolean;
   /**
    * Suspend repairs while more than this number or percentage of the pool's machines are unreachable. Many
    * unreachable machines suggest a network failure, which repairing the machines would not fix. The limit is never
@@ -3317,6 +3357,21 @@ export type Verdict = 'did' | 'waiting' | 'blocked' | 'refused';
 
 /** A Kubernetes version. */
 export type Version = string;
+
+/** How a plan fits into the maintenance windows, if every step takes its median time. */
+export interface WindowSchedule {
+  /** When the plan ends, in milliseconds since the Unix epoch. */
+  ends_ms: number;
+  /** The schedule as text, such as `needs 3 windows; ends Sun 17 Jan, about 02:10 CET`. */
+  summary: string;
+  /**
+   * The first opening that the plan waits for, in milliseconds since the Unix epoch. Absent if the current window
+   * is enough.
+   */
+  waits_until_ms?: number | null;
+  /** Number of windows in which machines are taken out of service. */
+  windows: number;
+}
 
 /** One entry of `workers` in a cluster document: a pool of identically configured worker nodes. */
 export interface WorkerPoolDocument {

@@ -43,14 +43,25 @@ impl IntoPython for palette_client::Kubeconfig {
     }
 }
 
-/// Converts to an event, or to a hook request (`{"question": …}`).
-impl IntoPython for Option<OperationItem> {
+/// The next item of an operation, and the line that the CLI prints for it.
+#[derive(Default)]
+struct NextItem {
+    item: Option<OperationItem>,
+    line: Option<String>,
+}
+
+/// Converts to an event with a `progress_line`, or to a hook request (`{"question": …}`).
+impl IntoPython for NextItem {
     fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
-        match self {
+        match self.item {
             Some(OperationItem::Question(question)) => {
                 to_python(py, &json!({ "question": question }))
             }
-            Some(OperationItem::Event(event)) => to_python(py, &event),
+            Some(OperationItem::Event(event)) => {
+                let event = to_python(py, &event)?;
+                event.set_item("progress_line", self.line)?;
+                Ok(event)
+            }
             None => Ok(py.None().into_bound(py)),
         }
     }
@@ -258,15 +269,20 @@ impl Operation {
         run_call(py, awaited, async move {
             let next = async {
                 let mut work = work.lock().await;
-                match work.operation.as_mut() {
-                    Some(operation) => operation.next().await,
-                    None => None,
-                }
+                let Some(operation) = work.operation.as_mut() else {
+                    return NextItem::default();
+                };
+                let item = operation.next().await;
+                let line = match &item {
+                    Some(OperationItem::Event(event)) => operation.progress_line(event),
+                    _ => None,
+                };
+                NextItem { item, line }
             };
             let stopped = stopped.wait_for(|stopped| *stopped);
             Ok(match select(pin!(next), pin!(stopped)).await {
                 Either::Left((event, _)) => event,
-                Either::Right(_) => None,
+                Either::Right(_) => NextItem::default(),
             })
         })
     }

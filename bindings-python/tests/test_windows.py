@@ -3,6 +3,7 @@
 from datetime import datetime, timedelta, timezone
 
 import pytest
+
 from palette_maas import RefusedError, maas, testbed
 from palette_maas.pools import PoolDriver
 

@@ -10,11 +10,7 @@
 //! let driver = Driver::new(maas::Client::from_env()?, palette::Client::from_env()?);
 //! let cluster = ClusterDocument::read("cluster.yaml")?;
 //! println!("{}", driver.preview(&cluster).await?);
-//! let mut operation = driver.apply(&cluster, &ApplyOptions::new());
-//! while let Some(event) = operation.next().await {
-//!     println!("{event}");
-//! }
-//! println!("{}", operation.await?);
+//! println!("{}", driver.apply(&cluster, &ApplyOptions::new()).show_progress().await?);
 //! # Ok(())
 //! # }
 //! ```
@@ -30,6 +26,7 @@ mod deletion;
 pub mod doctor;
 pub mod document;
 mod driver_methods;
+#[doc(hidden)]
 pub mod ffi;
 mod holders;
 mod inventory;
@@ -40,6 +37,7 @@ mod plan;
 pub mod pools;
 mod preflight;
 mod problem;
+pub mod progress;
 mod reconcile;
 #[doc(hidden)]
 pub mod simulated_host;

@@ -103,9 +103,19 @@ impl Problem {
         stored.cloned().unwrap_or_else(|| text.into())
     }
 
-    /// Creates a warning with a code that the engine does not define.
-    pub(crate) fn warning(code: &'static str, message: impl Into<String>) -> Self {
-        Self::from_error(&Error::refused(code, message.into())).into_warning()
+    /// Creates an error with any code.
+    #[must_use]
+    pub fn error(code: &str, message: impl Into<String>) -> Self {
+        Self {
+            code: code.to_owned(),
+            ..Self::from_error(&Error::invalid_input(message.into()))
+        }
+    }
+
+    /// Creates a warning with any code.
+    #[must_use]
+    pub fn warning(code: &str, message: impl Into<String>) -> Self {
+        Self::error(code, message).into_warning()
     }
 
     pub(crate) fn with_path(mut self, path: impl Into<String>) -> Self {

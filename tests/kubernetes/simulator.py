@@ -3,7 +3,6 @@
 import json
 import os
 import re
-import shlex
 import subprocess
 from urllib.parse import urljoin
 
@@ -17,8 +16,7 @@ class Simulator:
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(folder), "TMPDIR": str(folder)}
         self.processes = []
         exports = self.run("simulate", "--background", "--speed", "40")
-        for assignments in re.findall(r"^export (.*?);?$", exports, re.MULTILINE):
-            self.environment.update(it.split("=", 1) for it in shlex.split(assignments))
+        self.environment.update(re.findall(r"^export (\w+)='(.*)'$", exports, re.MULTILINE))
         machines = self.control("GET", "inventory")
         self.already_deployed = {it["hostname"] for it in machines if it["status"] != "Ready"}
 

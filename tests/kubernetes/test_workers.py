@@ -95,10 +95,10 @@ class WorkersTest(unittest.TestCase):
     def test_stale_node_with_a_reused_address_is_not_drained_instead(self):
         stale = set(self.kubelets.boots)
         # A deletion by name leaves the Nodes behind.
-        self.simulator.run("delete", "lab", "--yes")
+        self.simulator.run("delete", "pools", "lab", "--yes")
         for machine in self.simulator.control("GET", "inventory"):
             if node_name(machine["hostname"]) in stale:
-                self.simulator.run("maas", "machine", "mark-broken", machine["hostname"])
+                self.simulator.run("maas", "machines", "allocate", "--system-id", machine["system_id"])
         wait_for("unreachable nodes", lambda: all("unreachable" in self.taints(name) for name in stale))
         self.simulator.run("apply", "pools.yaml", "--yes")
         current = set(self.kubelets.boots)

@@ -157,6 +157,13 @@ def shaped(hint: Any, value: Any) -> Any:
     return value
 
 
+def plain(value: Any) -> Any:
+    """Returns a deep copy of `value` in which every `Data` object is a plain dict."""
+    if isinstance(value, dict):
+        return {key: plain(element) for key, element in value.items()}
+    return [plain(element) for element in value] if isinstance(value, list) else value
+
+
 def _has_plain_dict(value: Any) -> bool:
     return type(value) is dict or isinstance(value, list) and any(type(element) is dict for element in value)
 

@@ -21,16 +21,17 @@ from __future__ import annotations
 
 import inspect
 import os
+import sys
 import warnings
-from collections.abc import AsyncIterator, Callable, Generator, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import AsyncIterator, Callable, Coroutine, Generator, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from datetime import timedelta
 from pathlib import Path
 from typing import Any, Generic, TypeVar, Union, cast, overload
 
 from . import _native, errors, lifecycle_types, maas, palette
 from ._calls import checked, decisive
-from ._data import given
+from ._data import given, plain
 from ._hooks import Hook, Hooks
 from ._hooks import checked as checked_hooks
 from ._native import ANY, Secret
@@ -198,6 +199,10 @@ class _Document:
         """
         return cast("Self", cls._shaped(dict(fields)))  # type: ignore[attr-defined]
 
+    def to_dict(self) -> dict[str, Any]:
+        """Returns a copy of the fields as plain dicts and lists, which `yaml.safe_dump()` and `from_dict()` accept."""
+        return cast("dict[str, Any]", plain(self))
+
     def to_yaml(self) -> str:
         """Serializes the document to YAML. Comments in the original file are not preserved."""
         return _native.write_document(type(self).__name__, self)
@@ -299,7 +304,7 @@ def _written(document: Document | Gateway) -> dict[str, Any]:
     )
 
 
-class Operation(Generic[T]):
+class Operation(Coroutine[Any, Any, T], Generic[T]):
     """A long-running driver operation, such as `apply()` or `delete()`.
 
     Iterate over it with `for` or `async for` to receive progress events. Call `result()`, or `await` it, to get the
@@ -319,12 +324,14 @@ class Operation(Generic[T]):
     ```
     """
 
-    __slots__ = ("_native", "_kind", "_name", "_started", "_outcomes", "_hooks", "_is_awaited", "__weakref__")
+    __slots__ = ("_native", "_kind", "_name", "_started", "_outcomes", "_hooks", "_is_awaited", "_write", "_coroutine", "__weakref__")
 
     def __init__(self, native: _native.Operation, kind: type[T], name: str, hooks: Hooks | None = None, is_awaited: bool = False) -> None:
         self._native, self._kind, self._name, self._started, self._is_awaited = native, kind, name, False, is_awaited
         self._outcomes: list[T | errors.Error] = []
         self._hooks = hooks
+        self._write: Callable[[str], object] | None = None
+        self._coroutine: Coroutine[Any, Any, T] | None = None
 
     @property
     def _outcome(self) -> T | errors.Error | None:
@@ -349,6 +356,23 @@ class Operation(Generic[T]):
         if self._hooks is not None:
             self._hooks.stop()
 
+    def show_progress(self, write: Callable[[str], object] | None = None) -> Self:
+        """Prints the progress to standard error as the CLI does, while the operation runs. Returns the operation.
+
+        Args:
+            write: Receives each line instead, such as `logger.info`.
+        """
+        if write is not None and not callable(write):
+            raise errors.InvalidInputError("`write`: expected a function, such as `print`")
+        self._write = write or _print_progress
+        return self
+
+    def _receive(self, fields: dict[str, Any]) -> Event:
+        line = fields.pop("progress_line")
+        if self._write is not None and line is not None:
+            self._write(line)
+        return given(Event, fields)  # type: ignore[arg-type]
+
     def result(self) -> T:
         """Blocks until the operation finishes, and returns its result.
 
@@ -364,6 +388,25 @@ class Operation(Generic[T]):
 
     def __await__(self) -> Generator[Any, None, T]:
         return self._awaited().__await__()
+
+    def send(self, value: Any, /) -> Any:
+        """Resumes the operation as a coroutine, for `asyncio.create_task()` and `asyncio.run()`."""
+        if self._coroutine is None:
+            self._coroutine = self._awaited()
+        return self._coroutine.send(value)
+
+    def throw(self, *exception: Any) -> Any:
+        """Raises an exception in the coroutine. asyncio calls this method to cancel a task."""
+        if self._coroutine is None:
+            self._stopped_by(None)
+            self._coroutine = self._awaited()
+        return self._coroutine.throw(*exception)
+
+    def close(self) -> None:
+        """Closes the coroutine, and stops the operation."""
+        if self._coroutine is not None:
+            self._coroutine.close()
+        self.stop()
 
     async def _awaited(self) -> T:
         async for _event in self:
@@ -381,11 +424,14 @@ class Operation(Generic[T]):
 
     def __next__(self) -> Event:
         """Returns the next progress event. If the operation failed, raises its error after the last event."""
+        if _is_current_task(self):
+            # asyncio resumes a coroutine with `__next__` instead of `send`, if it has both.
+            return self.send(None)  # type: ignore[no-any-return]
         if self._outcome is None:
             with self._running():
                 while (event := self._native.next(awaited=False)) is not None:
                     if self._hooks is None or (question := event.get("question")) is None:
-                        return given(Event, event)  # type: ignore[arg-type]
+                        return self._receive(event)
                     self._hooks.answer(self._native, question)
                 # Another thread may have stopped it meanwhile.
                 if self._outcome is None:
@@ -402,7 +448,7 @@ class Operation(Generic[T]):
             with self._running():
                 while (event := await self._native.next(awaited=True)) is not None:
                     if self._hooks is None or (question := event.get("question")) is None:
-                        return given(Event, event)  # type: ignore[arg-type]
+                        return self._receive(event)
                     self._hooks.begin(self._native, question)
                 if self._outcome is None:
                     self._outcomes.append(given(self._kind, await self._native.finish(awaited=True)))
@@ -465,6 +511,17 @@ class Operation(Generic[T]):
         else:
             message = f"{self._name} was never started; call `result()`, await it, or iterate over its events"
             warnings.warn(message, RuntimeWarning, stacklevel=2, source=self)
+
+
+def _print_progress(line: str) -> None:
+    with suppress(OSError):  # A closed pipe must not stop a rollout.
+        print(line, file=sys.stderr, flush=True)
+
+
+def _is_current_task(coroutine: object) -> bool:
+    asyncio = sys.modules.get("asyncio")
+    task = asyncio.current_task() if asyncio and _within_event_loop() else None
+    return task is not None and task.get_coro() is coroutine
 
 
 def _within_event_loop() -> bool:

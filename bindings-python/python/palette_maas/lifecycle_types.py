@@ -848,6 +848,8 @@ class ClusterSpec(TypedDict):
     """The accepted force delete request, if there is one."""
     id: str
     """Name of the cluster. The name must be unique among clusters and gateways."""
+    maintenance_windows: NotRequired[list[Opening] | None]
+    """The times at which the engine may start to drain a healthy worker, in order and without overlaps. Default: always."""
     managed_by: NotRequired[ManagedBy]
     """Back end that manages the cluster. For Palette and Cluster API, the engine validates, previews and reports
     status, but returns no actions. Default: `engine`.
@@ -1836,6 +1838,10 @@ class Look(Data):
     """The health as Palette names it."""
     machines: list[MachineSeen]
     """The MAAS machines that back the nodes, or did so earlier in this operation."""
+    next_window_ms: int | None = None
+    """When the next maintenance window opens, in milliseconds since the epoch. Present only while work is waiting for it,
+    and only in a status that was read with the document.
+    """
     nodes: list[NodeSeen]
     """The nodes."""
     repairs: list[RepairStatus] = default([])
@@ -2108,6 +2114,19 @@ class MachineSetZone(TypedDict):
     zone: str
 
 
+class MaintenanceWindow(Data):
+    """A weekly period in which palette-maas may start to take healthy machines out of service."""
+
+    days: list[str] | None = None
+    """Days on which the window opens, such as `sat`, `Saturday` or `mon-fri`. Default: every day."""
+    duration_s: int
+    """How long the window stays open, in seconds of elapsed time. It may extend past midnight. Maximum: one week."""
+    start: str
+    """Local time at which the window opens, such as `22:00` or `10pm`."""
+    time_zone: str
+    """IANA time zone of `days` and `start`, such as `Europe/Berlin` or `UTC`."""
+
+
 class Manifests(Data):
     """The Cluster API manifests of a cluster."""
 
@@ -2348,6 +2367,15 @@ class Observed(TypedDict):
     """
 
 
+class Opening(TypedDict):
+    """One occurrence of a maintenance window."""
+
+    end_ms: int
+    """When the window closes, in milliseconds since the Unix epoch. This time is outside the window."""
+    start_ms: int
+    """When the window opens, in milliseconds since the Unix epoch."""
+
+
 class OsPatching(Data):
     """Settings for patching the operating system of the nodes."""
 
@@ -2530,6 +2558,8 @@ class Plan(Data):
     """The peak machines and minimum available nodes of each pool, sorted by cluster and name."""
     risks: list[Finding]
     """Warnings about the change, such as a period of reduced capacity."""
+    schedule: WindowSchedule | None = None
+    """How the plan fits into the document's `maintenance_windows`. Absent if it needs no window."""
     steps: list[Step]
     """The simulated steps, in chronological order."""
     total_min_available: int
@@ -2768,6 +2798,10 @@ class PoolsDocument(Data):
     """Kubernetes cluster in which the machines are worker nodes. If you set `kubernetes`, each node is drained before
     its machine is released or redeployed. Your `user_data` must join the machines to the cluster.
     """
+    maintenance_windows: list[MaintenanceWindow] | None = None
+    """Periods in which rolling updates, scale-downs and restarts may start to take a healthy machine out of service.
+    Growth and the repair of unhealthy machines continue outside them. Default: any time.
+    """
     max_concurrent_deploys: int = 10
     """Maximum number of machines that MAAS deploys at the same time, across all pools. Choose a number of simultaneous
     deployments that your network and image servers can handle. Default: 10.
@@ -2795,6 +2829,7 @@ class PoolsDocument(Data):
             self,
             *,
             kubernetes: KubernetesWorkers | None = ...,
+            maintenance_windows: list[MaintenanceWindow] | None = ...,
             max_concurrent_deploys: int = ...,
             max_lost: Pct | None = ...,
             name: str,
@@ -3078,6 +3113,11 @@ class Repair(Data):
     tried.
     """
 
+    fence: bool = False
+    """Move the pods and volumes of a failed machine to other nodes, by tainting its node as out of service once the BMC
+    confirms that the machine is off. Fencing ignores PodDisruptionBudgets. It requires a `kubernetes` section, and
+    `restart_after_s` or `power_cycle_after_s`. Default: `false`.
+    """
     max_unhealthy: Pct = '40%'
     """Suspend repairs while more than this number or percentage of the pool's machines are unreachable. Many
     unreachable machines suggest a network failure, which repairing the machines would not fix. The limit is never
@@ -3658,6 +3698,21 @@ class VariableDefinition(Data):
     """Whether Palette masks the value."""
 
 
+class WindowSchedule(Data):
+    """How a plan fits into the maintenance windows, if every step takes its median time."""
+
+    ends_ms: int
+    """When the plan ends, in milliseconds since the Unix epoch."""
+    summary: str
+    """The schedule as text, such as `needs 3 windows; ends Sun 17 Jan, about 02:10 CET`."""
+    waits_until_ms: int | None = None
+    """The first opening that the plan waits for, in milliseconds since the Unix epoch. Absent if the current window
+    is enough.
+    """
+    windows: int
+    """Number of windows in which machines are taken out of service."""
+
+
 class WorkerPoolDocument(Data):
     """One entry of `workers` in a cluster document: a pool of identically configured worker nodes."""
 
@@ -3774,7 +3829,7 @@ ClusterChange = Union["ClusterChangeProfile", "ClusterChangePool", "ClusterChang
 """One difference between a cluster and its document."""
 Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'W_PACK_VALUES', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK', 'TOO_MANY_LOST', 'W_LOCAL_VOLUMES', 'W_MANUAL_POWER', 'E_NOT_MENTIONED']
 """The stable code of a refusal or a warning."""
-ConditionCode = Literal['Degraded', 'QuorumLost', 'EtcdUnknown', 'EtcdNotObservable', 'MassFailure', 'ObservationStale', 'CapacityShort', 'RepavePendingApproval', 'Paused', 'Frozen', 'BlockedByPcg', 'QueuedBehindPcg', 'MachineLocked', 'ReturnStuck', 'CannotRemediate', 'InvalidSpec', 'PaletteError', 'ZoneSkewTolerated', 'PendingStuck', 'DrainBlocked', 'OutOfService', 'MayStillRun', 'LeftBehind']
+ConditionCode = Literal['Degraded', 'QuorumLost', 'EtcdUnknown', 'EtcdNotObservable', 'MassFailure', 'ObservationStale', 'CapacityShort', 'RepavePendingApproval', 'Paused', 'Frozen', 'BlockedByPcg', 'QueuedBehindPcg', 'MachineLocked', 'ReturnStuck', 'CannotRemediate', 'InvalidSpec', 'PaletteError', 'ZoneSkewTolerated', 'PendingStuck', 'DrainBlocked', 'OutOfService', 'MayStillRun', 'LeftBehind', 'OutsideWindow']
 """Types of status conditions for clusters and gateways."""
 Created = list[Resource]
 """The resources that an operation created or may have created, in the order in which to remove them."""

@@ -208,9 +208,20 @@ fn parse_key_value_pairs(element: &Type, texts: &[&str]) -> Result<Value, Error>
             Type::Secrets => json!(value),
             element => parse_value_as_type(element, value)?,
         };
-        Ok((name.to_owned(), value))
+        Ok::<_, Error>((name, value))
     });
-    pairs.collect::<Result<Map<_, _>, _>>().map(Value::Object)
+    let mut object = Map::new();
+    for pair in pairs {
+        let (name, value) = pair?;
+        if object.get(name).is_some_and(|earlier| *earlier != value) {
+            return Err(Error::invalid_input(format!(
+                "`{name}` is given twice, with different values"
+            ))
+            .with_hint("give it once; to send a list, pass `@FILE` with all the pairs as YAML"));
+        }
+        object.insert(name.to_owned(), value);
+    }
+    Ok(object.into())
 }
 
 fn parse_value_as_type(kind: &Type, text: &str) -> Result<Value, Error> {

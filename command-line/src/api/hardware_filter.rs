@@ -11,8 +11,8 @@ use maas_client::{
     BootResourceFilter, Client, HardwareInfo, MachineFilter, NodeStatus, ResultType,
     ScriptResultFilter,
 };
-use sdk_transport::Error;
 use sdk_transport::definition::Definition;
+use sdk_transport::{Error, ErrorKind};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use url::Url;
@@ -155,11 +155,12 @@ impl HardwareFilter {
     }
 }
 
-/// Resolves a serial number, IP address or MAC address to a system ID. Returns `None` for a hostname or if no machine
-/// matches.
+/// Resolves a serial number, IP address or MAC address to a system ID. Returns `None` for a hostname. If no machine
+/// matches, fails if `must_exist`, because the call would list the whole region again to suggest similar hostnames.
 pub(super) async fn find_system_id_by_serial_or_address(
     maas: &Client,
     text: &str,
+    must_exist: bool,
 ) -> Result<Option<String>, Error> {
     let is_ip = text.parse::<IpAddr>().is_ok();
     let is_mac = text.len() == 17 && text.split([':', '-']).count() == 6;
@@ -168,14 +169,12 @@ pub(super) async fn find_system_id_by_serial_or_address(
     if !is_ip && !is_mac && !is_serial {
         return Ok(None);
     }
-    let hosts = MachineFilter::new().hostname(text);
     if !is_ip
         && !is_mac
-        && !maas
-            .machines()
-            .list_as::<MachineIdentity>(&hosts)
+        && maas_client::find_machines(maas, &[text.to_owned()])
             .await?
-            .is_empty()
+            .iter()
+            .any(Option::is_some)
     {
         return Ok(None);
     }
@@ -205,6 +204,14 @@ pub(super) async fn find_system_id_by_serial_or_address(
     let mut ids = found.into_keys();
     match (ids.next(), ids.next()) {
         (Some(id), None) => Ok(Some(id)),
+        (None, _) if must_exist => Err(Error::new(
+            ErrorKind::NotFound,
+            format!("no machine has the hostname, serial number or address \"{text}\""),
+        )
+        .with_hint(format!(
+            "hostnames are case-sensitive; list them with `{}`",
+            command!("maas", "machines", "list")
+        ))),
         (None, _) => Ok(None),
         (Some(first), Some(second)) => {
             let message = format!("`{text}` matches more than one machine");

@@ -316,13 +316,16 @@ impl ApiCall {
             return Ok(None);
         };
         let function = self.name.rsplit('.').next().unwrap_or_default();
+        let must_exist = function != "find";
         let is_of_machine = self.name.starts_with("Machine");
         if is_of_machine && HARDWARE_LOOKUP_CALLS.contains(&function) {
             for key in ["system_id", "hostname"] {
                 let text = given.get(key).and_then(Value::as_str).map(str::to_owned);
                 if let Some(text) = text
-                    && let Some(id) =
-                        hardware_filter::find_system_id_by_serial_or_address(maas, &text).await?
+                    && let Some(id) = hardware_filter::find_system_id_by_serial_or_address(
+                        maas, &text, must_exist,
+                    )
+                    .await?
                 {
                     self.name = self.name.replace(".find", ".get");
                     given.remove(key);

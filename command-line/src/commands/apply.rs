@@ -2,11 +2,13 @@
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use clap::Args;
 use lifecycle_core::Pct;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome, AnyPreview};
 use lifecycle_driver::pools::OUTSIDE_WINDOW;
+use lifecycle_driver::progress::count_planned_replacements;
 use lifecycle_driver::{Agreement, ApplyOptions, PlanView, Problem, TOO_MANY_LOST};
 use sdk_transport::Error;
 
@@ -14,6 +16,7 @@ use crate::commands::plan::{
     self, PlanArguments, build_view, fetch_status_if_exists, preview_document, set_target,
 };
 use crate::commands::pools::{self, HookArgs};
+use crate::commands::service_machines::parse_seconds;
 use crate::context::driver_selection::BackendArgs;
 use crate::help::APPROVAL_OPTIONS;
 use crate::input::dependencies::{Dependencies, uses_profile};
@@ -28,7 +31,6 @@ use crate::output::document_results::{
 };
 use crate::output::plan_text::log_plan;
 use crate::output::plans::shows_all;
-use crate::output::progress::log::count_planned_replacements;
 use crate::output::progress::{LogArgs, run_with_progress_and_event_callback};
 use crate::output::{can_prompt, prompt_for_plan_approval};
 
@@ -50,6 +52,9 @@ pub(crate) struct ApplyArguments {
     /// Fail if the plan releases or redeploys more than COUNT in-use machines, such as 2 or 20%; overrides `max_lost` in the document
     #[arg(long, value_name = "COUNT", help_heading = APPROVAL_OPTIONS)]
     max_lost: Option<Pct>,
+    /// Stop waiting for a document after TIME, such as 90m; run the command again to resume [default: 24h, or twice the planned time]
+    #[arg(long, value_name = "TIME", value_parser = parse_timeout, conflicts_with = "watch")]
+    timeout: Option<Duration>,
     /// Write an HTML report with a timeline of each node to FILE
     #[arg(long, value_name = "FILE")]
     report: Option<PathBuf>,
@@ -57,7 +62,7 @@ pub(crate) struct ApplyArguments {
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     approve_repave: bool,
     /// Start even if the plan is blocked, for example by too few machines, and let Palette wait
-    #[arg(long, help_heading = CLUSTER_OPTIONS)]
+    #[arg(long = "ignore-blockers", alias = "despite-blockers", help_heading = CLUSTER_OPTIONS)]
     despite_blockers: bool,
     /// Where to save the Kubernetes manifest that you apply with kubectl to register a new gateway [default: gateway-manifest.yaml]
     #[arg(long, value_name = "FILE", help_heading = CLUSTER_OPTIONS)]
@@ -80,6 +85,13 @@ pub(crate) struct ApplyArguments {
     pub(crate) log_args: LogArgs,
     #[command(flatten)]
     backend: BackendArgs,
+}
+
+fn parse_timeout(text: &str) -> Result<Duration, String> {
+    match parse_seconds(text)? {
+        0 => Err("the timeout must be at least 1s".to_owned()),
+        seconds => Ok(Duration::from_secs(seconds.into())),
+    }
 }
 
 /// A document and the driver that applies it.
@@ -122,6 +134,10 @@ pub(crate) async fn apply_documents(
         let driver = driver
             .with_limits(None, arguments.max_lost)
             .ignore_windows(arguments.ignore_windows);
+        let driver = match arguments.timeout {
+            Some(timeout) => driver.timeout(timeout),
+            None => driver,
+        };
         jobs.push(ApplyJob { document, driver });
     }
     let mut approval_state =
@@ -255,7 +271,7 @@ impl ApplyArguments {
                 OptionScope::Pools,
             ),
             (
-                "--despite-blockers",
+                "--ignore-blockers",
                 self.despite_blockers,
                 OptionScope::ClustersAndGateways,
             ),
@@ -406,7 +422,7 @@ async fn show_plans_and_get_approval(
     invocation.remember_printed_plan_warnings(&shown_warnings);
     let planned = || previews.iter().flatten();
     let is_feasible = planned().filter(|preview| preview.feasible()).count() == jobs.len();
-    // `--despite-blockers` and `--watch` wait for missing resources.
+    // `--ignore-blockers` and `--watch` wait for missing resources.
     if !is_feasible && !arguments.despite_blockers && !arguments.watch {
         if jobs.len() > 1 {
             log!(

@@ -6,6 +6,7 @@ use jiff::Timestamp;
 use lifecycle_core::ManagedBy;
 use lifecycle_driver::Look;
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
+use lifecycle_driver::progress::Detail;
 use palette_client::{ClusterFilter, ClusterSummary};
 use sdk_transport::Error;
 use serde::Serialize;
@@ -19,7 +20,6 @@ use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::is_human_readable_format;
 use crate::output::format::Format;
 use crate::output::node_table::NodeTable;
-use crate::output::progress::log::Detail;
 use crate::output::watch::{
     WatchLine, print_events_until_stdout_closes, watch_list_until_stdout_closes,
 };

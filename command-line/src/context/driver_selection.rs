@@ -32,7 +32,12 @@ pub(crate) enum BackendKind {
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct BackendArgs {
     /// Back end that manages the cluster [default: `managed_by` in the document, or palette]
-    #[arg(long, value_name = "BACKEND", help_heading = "Back end options")]
+    #[arg(
+        long = "backend",
+        alias = "through",
+        value_name = "BACKEND",
+        help_heading = "Back end options"
+    )]
     pub(crate) through: Option<BackendKind>,
     /// Kubeconfig of the Cluster API management cluster [default: $KUBECONFIG or ~/.kube/config]
     #[arg(long, value_name = "FILE", help_heading = "Back end options")]
@@ -89,7 +94,7 @@ impl BackendArgs {
 
     /// Returns the first option that was given, in the form that `reject_inapplicable_options` takes.
     pub(crate) fn first_given_backend_flag(&self) -> (&'static str, bool, OptionScope) {
-        let through = self.through.map(|_| "--through");
+        let through = self.through.map(|_| "--backend");
         let option = through.or_else(|| self.first_given_cluster_api_flag());
         (
             option.unwrap_or_default(),
@@ -98,13 +103,13 @@ impl BackendArgs {
         )
     }
 
-    /// Rejects Cluster API options together with `--through palette`.
+    /// Rejects Cluster API options together with `--backend palette`.
     pub(crate) fn reject_conflicting_flags(&self) -> Result<(), Error> {
         match (self.through, self.first_given_cluster_api_flag()) {
             (Some(BackendKind::Palette), Some(option)) => {
-                let message = format!("`{option}` cannot be used with `--through palette`");
+                let message = format!("`{option}` cannot be used with `--backend palette`");
                 Err(Error::invalid_input(message)
-                    .with_hint(format!("remove `{option}`, or use `--through cluster-api`")))
+                    .with_hint(format!("remove `{option}`, or use `--backend cluster-api`")))
             }
             _ => Ok(()),
         }

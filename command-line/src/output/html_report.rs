@@ -4,9 +4,8 @@ use std::fmt::Write;
 
 use jiff::{Timestamp, tz::TimeZone};
 use lifecycle_core::{Millis, Plan, Verb, duration_text};
+use lifecycle_driver::progress::{Detail, ProgressLog};
 use lifecycle_driver::{Event, EventKind, Look, NodeEventState};
-
-use crate::output::progress::log::{Detail, ProgressLog};
 
 /// Minimum time for which a number of ready nodes must last to appear in the graph.
 const MIN_GRAPH_STEP_S: f64 = 2.0;

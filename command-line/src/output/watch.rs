@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use jiff::tz::TimeZone;
+use lifecycle_driver::progress::{Detail, ProgressLog};
 use lifecycle_driver::{EventKind, Operation};
 use sdk_transport::text::one_line;
 use sdk_transport::{Clock, Error};
@@ -14,7 +15,6 @@ use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::is_human_readable_format;
 use crate::output::escape_control_chars;
 use crate::output::format::Format;
-use crate::output::progress::log::{Detail, ProgressLog};
 
 /// The time between two polls of a list, on the API's clock.
 const POLL_INTERVAL: Duration = Duration::from_secs(20);

@@ -91,22 +91,24 @@ fn demo_finishes_within_a_minute_and_reports_each_stage() {
         "{:?}",
         started.elapsed()
     );
+    assert!(out.lines().count() <= 90, "{out}");
+    assert!(out.lines().all(|line| line.chars().count() <= 100), "{out}");
+    let unwrapped = Vec::from_iter(out.split_whitespace()).join(" ");
     for needle in [
         "39 machines",
         "MAAS API key",
         "Gateway",
-        "ImageResolutionDone",
         "Running, Healthy",
-        "cluster_api",
-        "other strategy",
+        "peak machines",
         "control-plane (3 nodes, Expand First: each new node is ready before an old node is removed), then workers (2 nodes",
         "(workers): ready",
         "(workers): removed",
         "as planned or better",
         "E_FORCE_TOO_EARLY",
-        "Nothing is left over",
+        "all 5 machines are released",
+        "left in MAAS DNS name",
     ] {
-        assert!(out.contains(needle), "{needle} is missing in\n{out}");
+        assert!(unwrapped.contains(needle), "{needle} is missing in\n{out}");
     }
     assert!(!out.contains('≠'), "planned and seen agree:\n{out}");
     assert!(
@@ -123,8 +125,21 @@ fn demo_finishes_within_a_minute_and_reports_each_stage() {
 }
 
 #[test]
-fn json_output_contains_only_json_lines() {
-    let output = program(&["--json"]).output().unwrap();
+fn json_output_contains_only_json_lines_and_traces_go_to_standard_error() {
+    let output = program(&["--json"])
+        .env("RUST_LOG", "palette_maas=info")
+        .env("NO_COLOR", "1")
+        .output()
+        .unwrap();
+    let traces = text(&output.stderr);
+    for step in ["(workers): ready", "operation ended result=\"ok\""] {
+        assert!(
+            traces
+                .lines()
+                .any(|it| it.contains("operation{action=\"create\"}") && it.contains(step)),
+            "{traces}"
+        );
+    }
     let out = text(&output.stdout);
     assert_eq!(
         exit_code(&output),

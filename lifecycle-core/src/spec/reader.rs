@@ -134,11 +134,7 @@ impl Reader {
     ) -> Option<T> {
         let names: Vec<&str> = words.iter().map(|(name, _)| *name).collect();
         let Value::String(text) = &node.value else {
-            return self.wrong_type(
-                node,
-                path,
-                &format!("a string, one of {}", names.join(", ")),
-            );
+            return self.wrong_type(node, path, &format!("one of {}", names.join(", ")));
         };
         if let Some((_, value)) = words.iter().find(|(name, _)| name == text) {
             return Some(value.clone());

@@ -121,7 +121,7 @@ fn reserved_fields_are_unsupported() {
         ("/desired/clusters/0/workers/0/partition", "partition"),
         ("/desired/clusters/0/workers/0/delete_hint", "delete_hint"),
         (
-            "/desired/clusters/0/maintenance_windows",
+            "/desired/clusters/0/workers/0/maintenance_windows",
             "maintenance_windows",
         ),
         ("/desired/clusters/0/workers/0/static_ips", "static_ips"),

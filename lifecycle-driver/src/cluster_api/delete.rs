@@ -35,7 +35,7 @@ const GITOPS_MANAGERS: [(&str, &str); 4] = [
 
 pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluster> {
     let (ctx, name) = (ctx.clone(), name.to_owned());
-    Operation::start(ctx.clock.clone(), move |report| async move {
+    Operation::start("delete", ctx.clock.clone(), move |report| async move {
         delete_cluster(&ctx, &name, &report).await
     })
 }

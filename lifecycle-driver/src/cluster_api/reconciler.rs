@@ -267,7 +267,7 @@ pub(super) fn start_apply(
     options: ApplyOptions,
 ) -> Operation<AppliedCluster> {
     let (ctx, (document, positions)) = (ctx.clone(), source.into_owned());
-    Operation::start(ctx.clock.clone(), move |report| async move {
+    Operation::start("apply", ctx.clock.clone(), move |report| async move {
         let source = DocumentRef::from((&document, &positions));
         apply_document(&ctx, source, &options, &report).await
     })

@@ -131,7 +131,7 @@ impl<'a> ClusterWatcher<'a> {
 
 pub(super) fn stream_cluster_events(ctx: &Context, name: &str) -> Operation<()> {
     let (ctx, name) = (ctx.clone(), name.to_owned());
-    Operation::start(ctx.clock.clone(), |report| async move {
+    Operation::start("follow", ctx.clock.clone(), |report| async move {
         let (observed, _) = observe_existing_cluster(&ctx, &name).await?;
         let initial = read_cluster_status(&ctx, &observed, &Look::default()).await?;
         let mut reconciler = FollowReconciler(ClusterWatcher::new(&ctx, &name, initial));

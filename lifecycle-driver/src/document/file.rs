@@ -188,6 +188,12 @@ pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
         let error = file::too_large(file::MAX_FILE_BYTES);
         return Err(Error::invalid_input(format!("cannot read {file}: {error}")));
     }
+    if bytes.starts_with(b"\x1f\x8b") {
+        return Err(
+            Error::invalid_input(format!("{file} is compressed with gzip"))
+                .with_hint("decompress the file with `gunzip`"),
+        );
+    }
     let decode_utf16 = |from: fn([u8; 2]) -> u16| {
         let to_unit = |pair: &[u8]| from([pair[0], pair.get(1).copied().unwrap_or_default()]);
         String::from_utf16(&Vec::from_iter(bytes[2..].chunks(2).map(to_unit))).ok()

@@ -11,6 +11,7 @@
 
 mod error_hints;
 mod file;
+mod from_text;
 mod size_limits;
 mod yaml;
 

@@ -154,7 +154,10 @@ impl File {
         let name = path.display().to_string();
         let text = decode(bytes, &name)?;
         // Use the limits for manifests, because a file can hold hundreds of clusters with their certificates.
-        let documents = read_trees(&text).map_err(|error| error.in_file(&name))?;
+        // The error is plain text, because callers attribute a list of problems to their own document.
+        let documents = read_trees(&text).map_err(|error| {
+            Error::invalid_input("").with_lines(error.in_file(&name).to_string().lines())
+        })?;
         Ok(Self {
             path: path.to_owned(),
             config: documents.first().map_or(Value::Null, Node::to_json),

@@ -119,7 +119,7 @@ pub(crate) fn start_cluster_creation(
     source: DocumentRef<'_>,
 ) -> Operation<CreatedCluster> {
     let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
-    Operation::start(context.clock.clone(), |report| async move {
+    Operation::start("create", context.clock.clone(), |report| async move {
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
         let uid =
             submit_new_cluster(&context, (&document, &positions).into(), true, &report).await?;
@@ -136,7 +136,7 @@ pub(crate) fn start_cluster_creation(
 
 pub(crate) fn start_submission(context: &Context, source: DocumentRef<'_>) -> Operation<String> {
     let (context, (document, positions)) = (context.clone(), source.into_owned());
-    Operation::start(context.clock.clone(), |report| async move {
+    Operation::start("submit", context.clock.clone(), |report| async move {
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
         submit_new_cluster(&context, (&document, &positions).into(), true, &report).await
     })

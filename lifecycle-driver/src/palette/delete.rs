@@ -161,7 +161,7 @@ pub(crate) fn start_deletion(
     mode: DeletionMode,
 ) -> Operation<DeletedCluster> {
     let (context, name) = (context.clone(), name.to_owned());
-    Operation::start(context.clock.clone(), |report| async move {
+    Operation::start("delete", context.clock.clone(), |report| async move {
         run_deletion(&context, &name, mode, &report).await
     })
 }

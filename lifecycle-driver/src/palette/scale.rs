@@ -316,7 +316,7 @@ pub(crate) fn start_scale(
     size: u32,
 ) -> Operation<AppliedCluster> {
     let (context, cluster, pool) = (context.clone(), cluster.to_owned(), pool.map(str::to_owned));
-    Operation::start(context.clock.clone(), move |report| async move {
+    Operation::start("scale", context.clock.clone(), move |report| async move {
         report.report_step(format!("{cluster} (cluster): reading current state"));
         let resize = Resize::observe(&context, &cluster, pool.as_deref(), size).await?;
         resize.run(&report).await

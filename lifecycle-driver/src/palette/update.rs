@@ -51,7 +51,7 @@ pub(crate) fn start_update(
     options: UpdateOptions,
 ) -> Operation<UpdatedCluster> {
     let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
-    Operation::start(context.clock.clone(), |report| async move {
+    Operation::start("update", context.clock.clone(), |report| async move {
         report.report_step(format!(
             "{} (cluster): reading current state",
             document.name
@@ -178,7 +178,7 @@ pub(crate) fn start_apply(
     options: UpdateOptions,
 ) -> Operation<AppliedCluster> {
     let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
-    Operation::start(context.clock.clone(), |report| async move {
+    Operation::start("apply", context.clock.clone(), |report| async move {
         let source = DocumentRef::from((&document, &positions));
         let (context, found) = find_cluster_and_project(&context, source.name()).await?;
         let mut applied = match found {

@@ -519,7 +519,7 @@ const POOL_REFRESH_POLLS: u32 = 10;
 
 pub(crate) fn start_cluster_event_stream(context: &Context, name: &str) -> Operation<()> {
     let (context, name) = (context.clone(), name.to_owned());
-    Operation::start(context.clock.clone(), |report| async move {
+    Operation::start("follow", context.clock.clone(), |report| async move {
         let (context, found) = find_cluster_or_fail(&context, &name).await?;
         stream_cluster_events(&context, &name, &found.uid, &report).await
     })
@@ -527,7 +527,7 @@ pub(crate) fn start_cluster_event_stream(context: &Context, name: &str) -> Opera
 
 pub(crate) fn start_gateway_event_stream(context: &Context, name: &str) -> Operation<()> {
     let (context, name) = (context.for_tenant(), name.to_owned());
-    Operation::start(context.clock.clone(), |report| async move {
+    Operation::start("follow", context.clock.clone(), |report| async move {
         let gateway = context.palette.gateways().find(&name).await?;
         let uid = &gateway.spec.spectro_cluster_uid;
         stream_cluster_events(&context, &name, uid, &report).await

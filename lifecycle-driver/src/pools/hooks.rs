@@ -13,6 +13,7 @@ use serde::Serialize;
 use tokio::sync::{mpsc, oneshot};
 
 use super::error_codes::HOOK_FAILED;
+use crate::progress::{Detail, ProgressLog};
 use crate::reconcile::Reporter;
 use crate::status::machine_label;
 use crate::{Event, NodeSeen, Operation, Problem};
@@ -346,6 +347,7 @@ struct PendingReplies {
 /// An operation that yields hook requests as well as events.
 #[derive(Debug)]
 pub struct HookedOperation {
+    log: ProgressLog,
     operation: Operation<String>,
     requests: Option<mpsc::UnboundedReceiver<HookRequest>>,
     replies: HookReplies,
@@ -358,6 +360,7 @@ impl HookedOperation {
         replies: HookReplies,
     ) -> Self {
         Self {
+            log: ProgressLog::new(Detail::Normal),
             operation,
             requests,
             replies,
@@ -385,6 +388,12 @@ impl HookedOperation {
             Some(request) = requests.recv() => Some(OperationItem::Question(request)),
             event = self.operation.next() => event.map(OperationItem::Event),
         }
+    }
+
+    /// Returns the line that the CLI prints for an event, if any. Pass every event, in order.
+    #[doc(hidden)]
+    pub fn progress_line(&mut self, event: &Event) -> Option<String> {
+        self.log.timed_line(event)
     }
 
     /// Runs the operation to its end and returns its result as JSON. Any further hook request fails.

@@ -245,7 +245,7 @@ impl PoolDriver {
     /// [`Refused`](sdk_transport::ErrorKind::Refused) if it cannot make progress. Errors of the MAAS client.
     pub fn apply(&self, file: &PoolsFile) -> Operation<AppliedPools> {
         let (ctx, file) = (self.context.clone(), file.clone());
-        Operation::start(ctx.clock.clone(), |report| async move {
+        Operation::start("apply", ctx.clock.clone(), |report| async move {
             run_apply(&ctx, &file, Purpose::Apply, &report).await
         })
     }
@@ -258,7 +258,7 @@ impl PoolDriver {
     /// are reported as events.
     pub fn reconcile(&self, source: impl Into<PoolsSource>) -> Operation<()> {
         let (ctx, source) = (self.context.clone(), source.into());
-        Operation::start(ctx.clock.clone(), |report| async move {
+        Operation::start("reconcile", ctx.clock.clone(), |report| async move {
             run_continuously(&ctx, &source, Repairs::enabled(), &report).await
         })
     }
@@ -283,7 +283,7 @@ impl PoolDriver {
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist. Errors of the MAAS client.
     pub fn delete(&self, name: &str) -> Operation<ReleasedPools> {
         let (ctx, name) = (self.context.clone(), name.to_owned());
-        Operation::start(ctx.clock.clone(), |report| async move {
+        Operation::start("delete", ctx.clock.clone(), |report| async move {
             release_all_machines(&ctx, Settings::without_document(&name), &report).await
         })
     }
@@ -294,7 +294,7 @@ impl PoolDriver {
     /// [`Refused`](sdk_transport::ErrorKind::Refused) if a drain is blocked. Errors of [`delete`](Self::delete).
     pub fn destroy(&self, file: &PoolsFile) -> Operation<ReleasedPools> {
         let (ctx, file) = (self.context.clone(), file.clone());
-        Operation::start(ctx.clock.clone(), |report| async move {
+        Operation::start("delete", ctx.clock.clone(), |report| async move {
             release_pool_machines(&ctx, &file, &report).await
         })
     }
@@ -351,7 +351,7 @@ impl PoolDriver {
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist. Permanent errors of the MAAS client.
     pub fn follow(&self, name: &str) -> Operation<()> {
         let (ctx, name) = (self.context.clone(), name.to_owned());
-        Operation::start(ctx.clock.clone(), |report| async move {
+        Operation::start("follow", ctx.clock.clone(), |report| async move {
             follow_status(&ctx, &name, &report).await
         })
     }

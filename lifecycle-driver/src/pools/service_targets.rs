@@ -133,7 +133,7 @@ impl ServiceTargets {
     /// - The error of a failed request.
     pub fn service(&self, options: &ServiceOptions) -> Operation<ServicedPools> {
         let (targets, options) = (self.clone(), options.clone());
-        Operation::start(self.ctx.clock.clone(), |report| async move {
+        Operation::start("service", self.ctx.clock.clone(), |report| async move {
             let desired = targets.desired_state().await?;
             run_restarts_or_tests(&targets.ctx, &desired, &options, &report).await
         })
@@ -193,7 +193,7 @@ impl ServiceTargets {
 
     /// Runs [`Self::preview_repair`] as an operation, so that the bindings can answer its hook calls.
     pub(crate) fn start_repair_preview(self, options: RepairOptions) -> Operation<RepairPreview> {
-        Operation::start(self.ctx.clock.clone(), |_| async move {
+        Operation::start("preview_repair", self.ctx.clock.clone(), |_| async move {
             self.preview_repair(&options).await
         })
     }
@@ -210,7 +210,7 @@ impl ServiceTargets {
     /// - The error of a failed request.
     pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedServers> {
         let (targets, options) = (self.clone(), options.clone());
-        Operation::start(self.ctx.clock.clone(), |report| async move {
+        Operation::start("repair", self.ctx.clock.clone(), |report| async move {
             let desired = targets.desired_state().await?;
             let file = match &targets.kind {
                 TargetKind::Pools(file) => Some(&**file),

@@ -204,6 +204,19 @@ impl NodeEventState {
 }
 
 impl Event {
+    /// Creates an event, for example to test code that handles events. `at_ms` counts from the Unix epoch.
+    #[must_use]
+    pub const fn new(at_ms: Millis, kind: EventKind) -> Self {
+        Self {
+            at_ms,
+            left_s: None,
+            up_to_date: false,
+            kind,
+            is_detail: false,
+            unhealthy: Vec::new(),
+        }
+    }
+
     /// Formats the local time of day. Returns `None` if the timestamp is out of range.
     #[doc(hidden)]
     pub fn format_local_time(&self) -> Option<String> {

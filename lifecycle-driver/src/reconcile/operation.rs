@@ -2,6 +2,7 @@
 
 use std::fmt;
 use std::future::{Future, IntoFuture};
+use std::io::Write;
 use std::pin::Pin;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
@@ -15,8 +16,13 @@ use sdk_transport::text::OneLine;
 use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Map, Value, json};
 use tokio::sync::mpsc;
+use tracing::Instrument;
 
+use crate::progress::{Detail, ProgressLog};
 use crate::{Created, Event, EventKind, Problem, Resource, WatchOptions};
+
+/// The `tracing` target of operations. The loggers of Python and Node.js, which report requests, do not receive it.
+const TRACE_TARGET: &str = "palette_maas::operation";
 
 type Work<T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>;
 
@@ -89,7 +95,7 @@ impl fmt::Display for Remainder {
 }
 
 impl<T> Operation<T> {
-    pub(crate) fn start<F, W>(clock: Clock, work: F) -> Self
+    pub(crate) fn start<F, W>(action: &'static str, clock: Clock, work: F) -> Self
     where
         F: FnOnce(Reporter) -> W,
         W: Future<Output = Result<T, Error>> + Send + 'static,
@@ -105,11 +111,14 @@ impl<T> Operation<T> {
             remainder: Arc::clone(&remainder),
         };
         let starter = reporter.clone();
-        let work = work(reporter);
+        let work = Box::pin(work(reporter));
         let shared = Arc::clone(&remainder);
         let wrapped = async move {
             starter.started_ms();
-            let outcome = work.await;
+            let span = tracing::info_span!(target: TRACE_TARGET, "operation", action);
+            let outcome = work.instrument(span.clone()).await;
+            let result = outcome.as_ref().map_or_else(Error::code, |_| "ok");
+            tracing::info!(target: TRACE_TARGET, parent: &span, result, "operation ended");
             // The event stream ends with the last reporter, so one must outlive work that reports nothing.
             drop(starter);
             lock_remainder(&shared).goes_on = None;
@@ -159,6 +168,21 @@ impl<T> Operation<T> {
     /// Returns the next event, or `None` when the operation has ended.
     pub async fn next(&mut self) -> Option<Event> {
         StreamExt::next(self).await
+    }
+
+    /// Runs the operation to completion, and prints its progress to standard error as the CLI does.
+    ///
+    /// # Errors
+    /// See [`Operation::finish`].
+    pub async fn show_progress(mut self) -> Result<T, Error> {
+        let mut log = ProgressLog::new(Detail::Normal);
+        while let Some(event) = self.next().await {
+            if let Some(line) = log.timed_line(&event) {
+                // A closed pipe must not stop a rollout.
+                let _ = writeln!(std::io::stderr(), "{line}");
+            }
+        }
+        self.finish().await
     }
 
     /// Runs the operation to completion and returns its result. Discards unread events.
@@ -350,6 +374,20 @@ impl Reporter {
     }
 
     fn send(&self, event: Event) {
+        match &event.kind {
+            kind @ (EventKind::Warning { .. } | EventKind::LookFailed { .. }) => {
+                tracing::warn!(target: TRACE_TARGET, "{kind}");
+            }
+            kind @ (EventKind::Step { .. }
+            | EventKind::Created { .. }
+            | EventKind::Removed { .. }
+            | EventKind::Node { .. })
+                if !event.is_detail =>
+            {
+                tracing::info!(target: TRACE_TARGET, "{kind}");
+            }
+            kind => tracing::debug!(target: TRACE_TARGET, "{kind}"),
+        }
         // Sending fails only if the operation is being dropped.
         let _ = self.sender.send(event);
     }
@@ -359,15 +397,11 @@ impl Reporter {
         let end_ms = *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner);
         let left_ms = end_ms.map(|end_ms| end_ms.saturating_sub(at_ms));
         Event {
-            at_ms,
             // There is no estimate once the ETA has passed.
             left_s: left_ms
                 .filter(|left_ms| *left_ms > 0)
                 .and_then(|left_ms| u32::try_from(left_ms / 1000).ok()),
-            kind,
-            up_to_date: false,
-            is_detail: false,
-            unhealthy: Vec::new(),
+            ..Event::new(at_ms, kind)
         }
     }
 
@@ -482,7 +516,7 @@ mod tests {
     async fn events_arrive_in_order_before_the_result() {
         let clock = test_clock();
         let pace = clock.clone();
-        let mut operation = Operation::start(clock, move |report| async move {
+        let mut operation = Operation::start("test", clock, move |report| async move {
             for n in 0..3 {
                 report.report_step(n.to_string());
                 pace.sleep(Duration::from_secs(1)).await;
@@ -503,18 +537,19 @@ mod tests {
     async fn created_resources_include_a_resource_whose_creation_is_unconfirmed() {
         let resource = Resource::cluster("prod", None);
         let pending = resource.clone();
-        let mut operation = Operation::<()>::start(test_clock(), move |report| async move {
-            report.add_pending_resource(&pending);
-            report.report_step("sending");
-            std::future::pending().await
-        });
+        let mut operation =
+            Operation::<()>::start("test", test_clock(), move |report| async move {
+                report.add_pending_resource(&pending);
+                report.report_step("sending");
+                std::future::pending().await
+            });
         operation.next().await;
         assert_eq!(operation.created().resources(), [resource]);
     }
 
     #[tokio::test]
     async fn awaiting_a_failed_operation_returns_its_error() {
-        let operation = Operation::<()>::start(test_clock(), |report| async move {
+        let operation = Operation::<()>::start("test", test_clock(), |report| async move {
             report.report_step("begin");
             Err(Error::new(ErrorKind::Forbidden, "no"))
         });

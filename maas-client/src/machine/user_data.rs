@@ -46,6 +46,9 @@ pub(super) fn check(given: &Map<String, Value>, _: &mut Map<String, Value>) -> R
         ("user_data", plain.map(|data| data.0)),
         ("user_data_base64", encoded),
     ] {
+        if let Some(error) = data.as_deref().and_then(super::user_data_size_error) {
+            return Err(Problem::new(name, error));
+        }
         for problem in data.map(user_data_problems).unwrap_or_default() {
             warn(&format!("`{name}` {problem}"));
         }

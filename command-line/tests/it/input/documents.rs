@@ -239,19 +239,19 @@ fn flag_that_applies_to_none_of_the_given_documents_is_rejected() {
         "apply cluster.yaml --watch",
         "apply cluster.yaml --before-release true",
         "apply gateway.yaml --after-deploy true",
-        "apply pools.yaml --despite-blockers",
+        "apply pools.yaml --ignore-blockers",
         "apply cluster.yaml --manifest m.yaml",
-        "apply pools.yaml --through palette",
+        "apply pools.yaml --backend palette",
         "apply gateway.yaml --namespace a",
         "check pools.yaml --management a",
-        "plan gateway.yaml --through cluster-api",
+        "plan gateway.yaml --backend cluster-api",
         "delete pools.yaml --force reason",
         "delete gateway.yaml --force reason",
         "delete edge pools.yaml --force reason",
         "delete edge --before-release true",
         "delete gateway.yaml --context a",
         "status pools.yaml --context a",
-        "status edge --through palette --context a",
+        "status edge --backend palette --context a",
     ] {
         let arguments: Vec<&str> = words.split(' ').collect();
         let option = words

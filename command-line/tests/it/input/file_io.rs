@@ -31,7 +31,7 @@ async fn oversized_input_error_states_the_size_limit() {
         ("plan user-data.yaml", "32 MiB"),
         ("apply pools.yaml --plan /dev/zero", "32 MiB"),
         (
-            "status edge --through cluster-api --management sparse",
+            "status edge --backend cluster-api --management sparse",
             "32 MiB",
         ),
         ("maas ssh-keys create key@=-", "32 MiB"),

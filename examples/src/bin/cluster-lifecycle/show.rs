@@ -4,16 +4,19 @@ use std::io::Write;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use console::{Style, Term, measure_text_width, style, truncate_str};
+use console::{Style, Term, measure_text_width, style};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
-use lifecycle_core::{Plan, Planner, duration_text};
+use lifecycle_core::{Plan, duration_text};
 use lifecycle_driver::document::DocumentError;
+use lifecycle_driver::progress::{Detail, ProgressLog, Tone};
 use lifecycle_driver::{
     Check, CheckOutcome, Comparison, Created, Difference, Event, EventKind, Problem,
 };
 use sdk_transport::Error;
 use serde::Serialize;
 use serde_json::{Value, json};
+
+const MAX_WIDTH: usize = 100;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Mode {
@@ -31,6 +34,7 @@ pub(crate) struct Reporter {
 
 struct Bar {
     bar: ProgressBar,
+    log: ProgressLog,
     started_ms: i64,
     state: String,
     nodes: String,
@@ -69,7 +73,7 @@ impl Reporter {
         if self.mode == Mode::Json {
             return self.json(&json!({ "kind": "fact", "name": name, "text": text }));
         }
-        self.line(&format!("   {:<14} {text}", style(name).dim()));
+        self.wrapped_line(&format!("   {:<14} {text}", style(name).dim()), 18);
     }
 
     /// Prints a success message.
@@ -99,11 +103,10 @@ impl Reporter {
             CheckOutcome::Failed => style("✗").red(),
             CheckOutcome::Skipped => style("-").dim(),
         };
-        self.line(&format!(
-            "   {mark} {:<16} {}",
-            check.name.title(),
-            check.summary
-        ));
+        self.wrapped_line(
+            &format!("   {mark} {:<16} {}", check.name.title(), check.summary),
+            22,
+        );
         for problem in &check.problems {
             self.problem(problem, file);
         }
@@ -143,61 +146,28 @@ impl Reporter {
         if self.mode == Mode::Json {
             return self.tagged("plan", plan);
         }
-        let planner = match plan.planner {
-            Planner::Engine => "engine",
-            Planner::ClusterApi => "cluster_api (Palette follows Cluster API's rules)",
-        };
-        self.fact("planner", planner);
-        for line in in_words.to_string().lines().skip(1) {
-            self.line(&format!("   {line}"));
+        let mut shown = in_words.clone();
+        shown.alternatives.clear();
+        for line in shown.to_string().lines().skip(1) {
+            self.wrapped_line(&format!("   {line}"), 9);
         }
     }
 
-    /// Prints the planned and observed figures side by side.
+    /// Prints how the rollout differed from its plan.
     pub(crate) fn comparison(&self, comparison: &Comparison) {
         if self.mode == Mode::Json {
             return self.tagged("comparison", comparison);
         }
         let (planned, observed) = (&comparison.planned, &comparison.observed);
-        let mut rows = vec![(
-            "duration".to_owned(),
-            duration_text(planned.duration_s),
-            duration_text(observed.duration_s),
-        )];
-        for (title, planned, observed) in [
-            (
-                "peak machines",
-                &planned.peak_machines,
-                &observed.peak_machines,
-            ),
-            (
-                "minimum available",
-                &planned.min_available,
-                &observed.min_available,
-            ),
-            ("new nodes", &planned.new_nodes, &observed.new_nodes),
-        ] {
-            for (subject, count) in planned {
-                let seen = observed.get(subject).copied().unwrap_or(0);
-                rows.push((
-                    format!("{title} {subject}"),
-                    count.to_string(),
-                    seen.to_string(),
-                ));
-            }
-        }
-        let width = rows.iter().map(|(name, ..)| name.len()).max().unwrap_or(0);
-        self.line(&format!(
-            "   {:width$}  {:>10}  {:>10}",
-            "",
-            style("planned").dim(),
-            style("observed").dim()
-        ));
-        for (name, planned, observed) in rows {
-            self.line(&format!("   {name:width$}  {planned:>10}  {observed:>10}"));
-        }
         if !comparison.differences.iter().any(Difference::is_worse) {
-            self.success("comparison", "as planned or better");
+            self.success(
+                "comparison",
+                &format!(
+                    "upgraded in {} (estimate: {}), as planned or better",
+                    duration_text(observed.duration_s),
+                    duration_text(planned.duration_s)
+                ),
+            );
         }
         for difference in &comparison.differences {
             let mark = if difference.is_worse() {
@@ -206,6 +176,13 @@ impl Reporter {
                 style("≠").yellow()
             };
             self.line(&format!("   {mark} {difference}"));
+        }
+    }
+
+    /// Prints a labelled value only as JSON, because the progress lines have already shown it.
+    pub(crate) fn detail(&self, name: &str, text: &str) {
+        if self.mode == Mode::Json {
+            self.fact(name, text);
         }
     }
 
@@ -242,8 +219,8 @@ impl Reporter {
             error.message()
         );
         match bar {
-            Some(bar) => bar.suspend(|| self.line(&line)),
-            None => self.line(&line),
+            Some(bar) => bar.suspend(|| self.wrapped_line(&line, 14)),
+            None => self.wrapped_line(&line, 14),
         }
     }
 
@@ -295,6 +272,7 @@ impl Reporter {
         bar.enable_steady_tick(Duration::from_millis(90));
         *self.lock() = Some(Bar {
             bar,
+            log: ProgressLog::new(Detail::Normal),
             started_ms: now_ms,
             state: String::new(),
             nodes: String::new(),
@@ -344,10 +322,19 @@ impl Reporter {
             style(&stamp).dim()
         ));
         let running = bar.bar.clone();
+        let line = bar
+            .log
+            .line(event)
+            .filter(|line| line.tone != Tone::Plain || is_result(&event.kind));
         drop(guard);
-        if let Some(text) = format_event(&event.kind) {
-            let line = format!("   {:>7}  {text}", style(stamp).dim());
-            running.suspend(|| self.truncated_line(&line));
+        if let Some(line) = line {
+            let text = match line.tone {
+                Tone::Success => style(line.text).green(),
+                Tone::Warning => style(line.text).yellow(),
+                _ => style(line.text),
+            };
+            let line = format!("   {:>9}  {text}", style(stamp).dim());
+            running.suspend(|| self.wrapped_line(&line, 14));
         }
     }
 
@@ -401,8 +388,8 @@ impl Reporter {
 
     fn width(&self) -> usize {
         match self.mode {
-            Mode::Terminal => usize::from(self.term.size().1).max(20),
-            Mode::Plain | Mode::Json => usize::MAX,
+            Mode::Terminal => usize::from(self.term.size().1).clamp(40, MAX_WIDTH),
+            Mode::Plain | Mode::Json => MAX_WIDTH,
         }
     }
 
@@ -412,14 +399,17 @@ impl Reporter {
         let _ = writeln!(std::io::stdout(), "{text}");
     }
 
-    /// Prints a progress line, truncated to the terminal width.
-    fn truncated_line(&self, text: &str) {
-        let width = self.width();
-        if measure_text_width(text) > width {
-            self.line(&truncate_str(text, width, "…"));
-        } else {
-            self.line(text);
+    /// Prints a line that wraps at words, and continues at the column `indent`.
+    fn wrapped_line(&self, text: &str, indent: usize) {
+        let mut line = String::new();
+        for word in text.split_inclusive(' ') {
+            if measure_text_width(&line) + measure_text_width(word.trim_end()) > self.width() {
+                self.line(line.trim_end());
+                line = " ".repeat(indent);
+            }
+            line.push_str(word);
         }
+        self.line(&line);
     }
 
     fn json(&self, value: &impl Serialize) {
@@ -441,27 +431,11 @@ impl Reporter {
     }
 }
 
-/// Formats an event as a coloured line. Returns `None` for events that only advance the progress bar.
-fn format_event(kind: &EventKind) -> Option<String> {
+/// Whether an event reports finished work. The progress bar stands for the work that has only started.
+fn is_result(kind: &EventKind) -> bool {
     match kind {
-        EventKind::Progress { .. } => return None,
-        EventKind::Condition { status, .. } if status != "True" => return None,
-        EventKind::Node { ready, state, .. }
-            if !matches!(
-                (ready, state.as_str()),
-                (true, "Running") | (_, "Deleting" | "Gone")
-            ) =>
-        {
-            return None;
-        }
-        _ => {}
+        EventKind::Step { .. } => false,
+        EventKind::Node { state, .. } => state == "Gone",
+        _ => true,
     }
-    let text = style(kind);
-    let text = match kind {
-        EventKind::Node { ready: true, .. } => text.green(),
-        EventKind::Warning { .. } | EventKind::Difference { .. } => text.yellow(),
-        EventKind::Condition { .. } | EventKind::PaletteEvent { .. } => text.dim(),
-        _ => text,
-    };
-    Some(text.to_string())
 }

@@ -422,7 +422,7 @@ impl Demo<'_> {
         let forced = self.servers.testbed.as_ref().map(|_| input.name());
         let gone = self.watch(operation, forced).await?;
         for machine in &gone.machines {
-            self.show.fact(
+            self.show.detail(
                 "machine",
                 &format!(
                     "{} ({}) is {}",
@@ -431,7 +431,7 @@ impl Demo<'_> {
             );
         }
         for name in &gone.dns_names {
-            self.show.fact("in MAAS", &name.to_string());
+            self.show.fact("left in MAAS", &name.to_string());
         }
         let mut left: Vec<String> = gone.leftovers.iter().map(ToString::to_string).collect();
         if let Some(testbed) = &self.servers.testbed {
@@ -444,7 +444,7 @@ impl Demo<'_> {
         }
         if left.is_empty() {
             let text = format!(
-                "Nothing is left over: the cluster is deleted, and all {} machines are released.",
+                "The cluster is deleted, and all {} machines are released.",
                 gone.machines.len()
             );
             self.show.success("leftovers", &text);

@@ -17,9 +17,11 @@ use crate::{Agreement, DeletionPreview, Operation, Problem, Resource, ResourceKi
 pub(crate) fn start_gateway_deletion(context: &Context, name: &str) -> Operation<DeletedCluster> {
     let context = context.for_tenant();
     let name = name.to_owned();
-    Operation::start(context.clock.clone(), |report| async move {
-        run_gateway_deletion(&context, &name, &report).await
-    })
+    Operation::start(
+        "delete_gateway",
+        context.clock.clone(),
+        |report| async move { run_gateway_deletion(&context, &name, &report).await },
+    )
 }
 
 pub(crate) async fn preview_gateway_deletion(

@@ -73,10 +73,14 @@ pub(crate) fn start_gateway_install(
 ) -> Operation<InstalledGateway> {
     let context = context.with_machine_cache();
     let (gateway, positions) = (gateway.clone(), positions.clone());
-    Operation::start(context.clock.clone(), |report| async move {
-        let context = gateway_context_or_error(&context, &gateway)?.for_tenant();
-        run_gateway_install(&context, &gateway, &positions, &manifest, &options, &report).await
-    })
+    Operation::start(
+        "install_gateway",
+        context.clock.clone(),
+        |report| async move {
+            let context = gateway_context_or_error(&context, &gateway)?.for_tenant();
+            run_gateway_install(&context, &gateway, &positions, &manifest, &options, &report).await
+        },
+    )
 }
 
 async fn run_gateway_install(

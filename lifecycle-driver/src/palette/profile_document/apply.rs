@@ -25,35 +25,39 @@ pub(crate) fn start_profile_apply(
     file: &ProfileFile,
 ) -> Operation<AppliedProfile> {
     let (context, file) = (context.clone(), file.clone());
-    Operation::start(context.clock.clone(), |report| async move {
-        let mut plan = Box::pin(plan_profile(&context, &file)).await?;
-        let first = plan.preview.clone();
-        first.warnings.into_iter().for_each(|it| report.warn(it));
-        let mut attempts = 1;
-        let uid = loop {
-            match publish(&plan, &report).await {
-                Err(error)
-                    if attempts < MAX_ATTEMPTS
-                        && matches!(
-                            error.kind(),
-                            ErrorKind::OutcomeUnknown | ErrorKind::AlreadyExists
-                        ) =>
-                {
-                    report.report_poll_failure(&error);
+    Operation::start(
+        "apply_profile",
+        context.clock.clone(),
+        |report| async move {
+            let mut plan = Box::pin(plan_profile(&context, &file)).await?;
+            let first = plan.preview.clone();
+            first.warnings.into_iter().for_each(|it| report.warn(it));
+            let mut attempts = 1;
+            let uid = loop {
+                match publish(&plan, &report).await {
+                    Err(error)
+                        if attempts < MAX_ATTEMPTS
+                            && matches!(
+                                error.kind(),
+                                ErrorKind::OutcomeUnknown | ErrorKind::AlreadyExists
+                            ) =>
+                    {
+                        report.report_poll_failure(&error);
+                    }
+                    published => break published?,
                 }
-                published => break published?,
-            }
-            context.clock.sleep(context.watch.poll_interval()).await;
-            (plan, attempts) = (Box::pin(plan_profile(&context, &file)).await?, attempts + 1);
-        };
-        Ok(AppliedProfile {
-            name: first.name,
-            version: first.version,
-            uid,
-            is_new: first.is_new,
-            changes: first.changes,
-        })
-    })
+                context.clock.sleep(context.watch.poll_interval()).await;
+                (plan, attempts) = (Box::pin(plan_profile(&context, &file)).await?, attempts + 1);
+            };
+            Ok(AppliedProfile {
+                name: first.name,
+                version: first.version,
+                uid,
+                is_new: first.is_new,
+                changes: first.changes,
+            })
+        },
+    )
 }
 
 async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error> {

@@ -54,26 +54,30 @@ pub(crate) fn start_profile_deletion(
     selector: ProfileSelector,
 ) -> Operation<DeletedProfile> {
     let context = context.clone();
-    Operation::start(context.clock.clone(), |report| async move {
-        let (context, StoredProfile { profile, .. }, preview) =
-            plan_deletion(&context, selector).await?;
-        authorize_deletion(
-            &context,
-            &preview
-                .agreement
-                .ok_or_else(|| problems_to_error(&preview.blockers))?,
-        )?;
-        let (name, version, uid) = (
-            profile.metadata.name,
-            profile.spec.version,
-            profile.metadata.uid,
-        );
-        report
-            .announce_step(format!(
-                "{name} (cluster profile): deleting version {version}"
-            ))
-            .await;
-        none_if_not_found(context.palette.cluster_profile(&uid).delete().await)?;
-        Ok(DeletedProfile { name, version, uid })
-    })
+    Operation::start(
+        "delete_profile",
+        context.clock.clone(),
+        |report| async move {
+            let (context, StoredProfile { profile, .. }, preview) =
+                plan_deletion(&context, selector).await?;
+            authorize_deletion(
+                &context,
+                &preview
+                    .agreement
+                    .ok_or_else(|| problems_to_error(&preview.blockers))?,
+            )?;
+            let (name, version, uid) = (
+                profile.metadata.name,
+                profile.spec.version,
+                profile.metadata.uid,
+            );
+            report
+                .announce_step(format!(
+                    "{name} (cluster profile): deleting version {version}"
+                ))
+                .await;
+            none_if_not_found(context.palette.cluster_profile(&uid).delete().await)?;
+            Ok(DeletedProfile { name, version, uid })
+        },
+    )
 }

@@ -66,7 +66,11 @@ async fn user_data_size_check_matches_the_maas_request_size_limit() {
     for (characters, fits) in [(1_311_000, false), (1_310_000, true)] {
         let text = format!("#!/bin/bash\n{}", "\u{fffe}".repeat(characters));
         assert_eq!(user_data_error(&text).is_none(), fits);
-        let deployed = machine.deploy(&DeployOptions::new().user_data(text)).await;
+        // `extra` skips the client's own check, so that the server decides.
+        let encoded = format!("IyEvYmluL2Jhc2gK{}", "77++".repeat(characters));
+        let deployed = machine
+            .deploy(&DeployOptions::new().extra("user_data", encoded))
+            .await;
         let status = deployed.err().and_then(|error| error.status());
         assert_eq!(status, (!fits).then_some(413));
     }

@@ -4,7 +4,6 @@ use std::future::Future;
 use std::pin::Pin;
 use std::time::Duration;
 
-use lifecycle_core::spec::KubernetesWorkers;
 use lifecycle_driver::pools::{PoolDriver, PoolsFile};
 use lifecycle_driver::{NodeSeen, Operation};
 use maas_client::{AllocateOptions, Client, MachineFilter, NodeStatus};
@@ -16,7 +15,7 @@ use testbed::maas::MachineSummary;
 
 use super::fake_kubernetes::FakeKubernetes;
 use super::member_origin::create_pools;
-use super::pools_fixture::{HOUR, lab_document};
+use super::pools_fixture::HOUR;
 use super::request_history::shut_down_hook;
 use super::simulated_time::{maas_client, run_until, testbed_builder, watch_options};
 
@@ -51,11 +50,13 @@ impl WorkersFixture {
         kubernetes.sync_with_power_state(&testbed);
         let folder = tempfile::tempdir().unwrap();
         kubernetes.write_kubeconfig(&folder.path().join("workers.kubeconfig"));
-        let mut file = lab_document(size, "jammy", fields);
-        file.document.kubernetes = Some(KubernetesWorkers::new("workers.kubeconfig"));
+        let pool = format!("{{name: web, size: {size}, image: ubuntu/jammy, {fields}}}");
+        let text = format!(
+            "name: lab\nkubernetes: {{kubeconfig: workers.kubeconfig}}\npools:\n  - {pool}\n"
+        );
         let path = folder.path().join("pools.yaml");
         let mut fixture = Self {
-            file: PoolsFile::new(file.document, file.positions, path.to_str().unwrap()),
+            file: PoolsFile::parse(&text, path.to_str().unwrap()).unwrap(),
             names: Vec::new(),
             testbed,
             maas,

@@ -280,7 +280,7 @@ fn edit_pool(pool: &mut Value, path: &[&str], value: &Value) {
         ["min_size"] => required.push((&["max_size"], or_null(json!(3)))),
         ["max_size"] => required.push((&["min_size"], or_null(json!(1)))),
         ["repair", "fence"] if !value.is_null() => {
-            required.push((&["repair", "restart_after_s"], json!(60)))
+            required.push((&["repair", "restart_after_s"], json!(60)));
         }
         ["repair", "tests"] => required.push((&["repair", "test_after_s"], or_null(json!(400)))),
         ["repair", "test_after_s"] => {

@@ -94,9 +94,17 @@ async fn reboot_node_label_drains_and_restarts_the_node() {
     }
     cluster.kubernetes.state().min_available = 4;
     cluster.set_request_label(name, RESTART);
-    let has_event = || !cluster.kubernetes.state().events.is_empty();
-    let log = lab.watch_until(&file, has_event).await;
-    let event = cluster.kubernetes.state().events[0].clone();
+    let find_event = || {
+        cluster
+            .kubernetes
+            .state()
+            .events
+            .iter()
+            .find(|it| it["reason"] == "NotRestarted")
+            .cloned()
+    };
+    let log = lab.watch_until(&file, || find_event().is_some()).await;
+    let event = find_event().unwrap();
     assert_eq!(event["involvedObject"]["name"], **name, "{log}");
     let message = event["message"].as_str().unwrap();
     assert!(

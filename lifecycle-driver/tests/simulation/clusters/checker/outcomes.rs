@@ -1,6 +1,6 @@
 //! Promises 5 and 6: a run does what its plan said, the cluster then matches its document, and nothing is leaked.
 
-use lifecycle_driver::{APPROVAL_NEEDED, ClusterPreview, PLAN_CHANGED, TOO_MANY_LOST};
+use lifecycle_driver::{APPROVAL_NEEDED, Change, ClusterPreview, PLAN_CHANGED, TOO_MANY_LOST};
 use sdk_transport::Error;
 use serde_json::Value;
 use testbed::palette::ClusterSummary;
@@ -72,10 +72,20 @@ impl Checker {
         if !is_settled(&cluster) {
             return Some(("a run waits for its nodes", outcome));
         }
+        // Promise 5: Palette does not say in advance whether changed pack values reach the workers.
+        let may_keep_workers = self.palette.rules().repaves_only_for_node_values
+            && plan.changes.iter().all(|change| match change {
+                Change::Profile { from, to, .. } => from == to,
+                Change::Pool { replaces_nodes, .. } | Change::Settings { replaces_nodes, .. } => {
+                    !replaces_nodes
+                }
+                _ => true,
+            });
         let kept = plan.replaces.iter().find(|name| {
             let machine = self.region.machine_named(name);
             cluster.nodes.iter().any(|it| {
-                run.first_nodes.contains(&it.uid)
+                (!may_keep_workers || it.is_control_plane)
+                    && run.first_nodes.contains(&it.uid)
                     && machine
                         .as_ref()
                         .is_some_and(|machine| machine.system_id == it.system_id)

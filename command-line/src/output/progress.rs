@@ -1,7 +1,5 @@
 //! Reports the progress of an operation, with a progress bar on a terminal and with log lines elsewhere.
 
-pub(crate) mod log;
-
 use std::io::IsTerminal;
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,12 +8,12 @@ use clap::{Args, ValueEnum};
 use console::style;
 use indicatif::{ProgressBar, ProgressStyle};
 use lifecycle_core::duration_text;
+use lifecycle_driver::progress::{Detail, Line, ProgressLog, Tone};
 use lifecycle_driver::{Event, EventKind, Operation, Remainder, Resource, ResourceKind};
 use sdk_transport::text::into_one_line;
 use sdk_transport::{Error, record};
 use tracing::instrument::WithSubscriber;
 
-use self::log::{Detail, Line, ProgressLog, Tone};
 use crate::invocation::Invocation;
 use crate::output;
 
@@ -130,10 +128,10 @@ fn style_line(event: &Event, line: Line) -> String {
     let time = style(event.format_local_time().unwrap_or_default()).for_stderr();
     let text = style(line.text).for_stderr();
     let text = match line.tone {
-        Tone::Plain => text,
         Tone::Success => text.green(),
         Tone::Warning => text.yellow(),
         Tone::Dim => text.dim(),
+        _ => text,
     };
     format!("{} {text}", time.dim())
 }
@@ -157,7 +155,7 @@ fn hint_for_leftover_resource(resource: &Resource) -> String {
         Some(namespace) => command!(
             command,
             name,
-            "--through",
+            "--backend",
             "cluster-api",
             "--namespace",
             namespace

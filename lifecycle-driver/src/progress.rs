@@ -1,8 +1,11 @@
 //! Turns the events of an operation into one line for each change of state.
+//!
+//! [`Operation::show_progress`](crate::Operation::show_progress) prints these lines. Use [`ProgressLog`] to style them
+//! or write them elsewhere.
 
 use std::collections::BTreeMap;
 
-use lifecycle_driver::{Agreement, Event, EventKind, NodeEventState, ResourceKind};
+use crate::{Agreement, Event, EventKind, NodeEventState, ResourceKind};
 use sdk_transport::text::into_one_line;
 
 /// Words that mark a condition as a failure. Conditions have no severity, and most are `False` during a normal rollout.
@@ -34,7 +37,8 @@ const ROUTINE_STATES: [&str; 6] = [
 
 /// Which events get a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Detail {
+#[non_exhaustive]
+pub enum Detail {
     /// Steps, failures and the main states of each node.
     Normal,
     /// Also the initial status and intermediate states, for `status --watch`.
@@ -45,9 +49,13 @@ pub(crate) enum Detail {
 
 /// How a line is coloured on a terminal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Tone {
+#[non_exhaustive]
+pub enum Tone {
+    /// A step or a routine change of state.
     Plain,
+    /// Something has become ready.
     Success,
+    /// A warning or a failure.
     Warning,
     /// A line that only `--verbose` shows.
     Dim,
@@ -55,14 +63,18 @@ pub(crate) enum Tone {
 
 /// The escaped text for an event, without its time. A warning or a failure can span several lines.
 #[derive(Debug)]
-pub(crate) struct Line {
-    pub(crate) text: String,
-    pub(crate) tone: Tone,
+#[non_exhaustive]
+pub struct Line {
+    /// The text, without a final line break.
+    pub text: String,
+    /// How to colour the text.
+    pub tone: Tone,
 }
 
 impl Line {
     /// Returns the text, preceded by the local time of `event`.
-    pub(crate) fn with_time(&self, event: &Event) -> String {
+    #[must_use]
+    pub fn with_time(&self, event: &Event) -> String {
         match event.format_local_time() {
             Some(time) => format!("{time} {}", self.text),
             None => self.text.clone(),
@@ -72,7 +84,7 @@ impl Line {
 
 /// Remembers what has been printed, so that no line repeats a state.
 #[derive(Debug)]
-pub(crate) struct ProgressLog {
+pub struct ProgressLog {
     detail: Detail,
     /// The last state of each node, by pool and name.
     nodes: BTreeMap<(String, String), NodeEventState>,
@@ -84,7 +96,9 @@ pub(crate) struct ProgressLog {
 }
 
 impl ProgressLog {
-    pub(crate) fn new(detail: Detail) -> Self {
+    /// Creates the log of one operation.
+    #[must_use]
+    pub fn new(detail: Detail) -> Self {
         Self {
             detail,
             nodes: BTreeMap::new(),
@@ -96,13 +110,14 @@ impl ProgressLog {
     }
 
     /// Sets the number of nodes that the plan replaces. Without it, replacements are not counted.
-    pub(crate) const fn with_planned_replacements(mut self, total: u32) -> Self {
+    #[must_use]
+    pub const fn with_planned_replacements(mut self, total: u32) -> Self {
         self.replacements.total = total;
         self
     }
 
     /// Returns the line for an event, or `None` if the event is too detailed. Pass every event, in order.
-    pub(crate) fn line(&mut self, event: &Event) -> Option<Line> {
+    pub fn line(&mut self, event: &Event) -> Option<Line> {
         let last_poll_error = self.last_poll_error.take();
         let shown_if = |is_shown: bool, tone| if is_shown { tone } else { Tone::Dim };
         let mut text = event.kind.to_string();
@@ -180,6 +195,11 @@ impl ProgressLog {
         (tone != Tone::Dim || self.detail == Detail::Verbose).then_some(Line { text, tone })
     }
 
+    /// Like [`line`](Self::line), but returns plain text that starts with the time.
+    pub(crate) fn timed_line(&mut self, event: &Event) -> Option<String> {
+        self.line(event).map(|line| line.with_time(event))
+    }
+
     /// Returns the tone of a node event, and whether the event completes a replacement.
     fn record_node(
         &mut self,
@@ -246,7 +266,8 @@ fn reports_failure(text: &str) -> bool {
 }
 
 /// Returns the number of nodes that a plan replaces: in each pool, those that both leave and have a successor.
-pub(crate) fn count_planned_replacements(plan: &Agreement) -> u32 {
+#[must_use]
+pub fn count_planned_replacements(plan: &Agreement) -> u32 {
     let unfinished = plan.unfinished.iter();
     let unfinished = unfinished.filter(|it| !plan.staying.contains(&it.uid));
     let mut leaving = plan.chosen.clone();
@@ -290,7 +311,7 @@ impl Replacements {
 
 #[cfg(test)]
 mod tests {
-    use lifecycle_driver::{Look, NodeSeen};
+    use crate::{Look, NodeSeen};
     use serde_json::{Value, json};
 
     use super::*;

@@ -1,0 +1,45 @@
+//! Standard conversions from text, for documents that are not read from a file.
+
+use std::str::FromStr;
+
+use sdk_transport::Error;
+
+use crate::any::AnyDocument;
+use crate::{ClusterFile, PoolsFile, ProfileFile};
+
+macro_rules! from_text {
+    ($($document:ty),*) => {$(
+        impl $document {
+            /// Parses YAML or JSON text. Paths in it are relative to the current directory.
+            ///
+            /// # Errors
+            /// See [`parse`](Self::parse).
+            pub fn from_yaml(text: &str) -> Result<Self, Error> {
+                Self::parse(text, "document")
+            }
+        }
+
+        impl FromStr for $document {
+            type Err = Error;
+
+            fn from_str(text: &str) -> Result<Self, Error> {
+                Self::from_yaml(text)
+            }
+        }
+    )*};
+}
+
+from_text!(AnyDocument, ClusterFile, PoolsFile, ProfileFile);
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn text_is_parsed_and_errors_name_their_line() {
+        let text = "name: lab\npools: [{name: web, size: 2, image: ubuntu/jammy}]";
+        assert_eq!(text.parse::<PoolsFile>().unwrap().document.pools[0].size, 2);
+        let error = PoolsFile::from_yaml(&text.replace("size", "sise")).unwrap_err();
+        assert!(error.to_string().contains("document:2:"), "{error}");
+    }
+}
