@@ -19,6 +19,7 @@
 //! manages.
 
 pub mod any;
+mod calendar;
 mod cluster_api;
 mod cluster_worker_access;
 mod deletion;

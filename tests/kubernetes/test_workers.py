@@ -100,6 +100,8 @@ class WorkersTest(unittest.TestCase):
             if node_name(machine["hostname"]) in stale:
                 self.simulator.run("maas", "machines", "allocate", "--system-id", machine["system_id"])
         wait_for("unreachable nodes", lambda: all("unreachable" in self.taints(name) for name in stale))
+        # Pools of the same name would delete their old Nodes.
+        (self.cluster.folder / "pools.yaml").write_text(DOCUMENT.replace("name: lab", "name: shop"))
         self.simulator.run("apply", "pools.yaml", "--yes")
         current = set(self.kubelets.boots)
         assert current.isdisjoint(stale)

@@ -13,12 +13,13 @@ use sdk_transport::Error;
 use super::document::{AnyDocument, Described};
 use super::document_diff::diff_documents;
 use crate::Problem;
+use crate::calendar::Calendar;
 use crate::cluster_api::plan::manifest_errors;
 use crate::plan::render::{
     LineKind, PlanView, PoolTurnover, describe_actions, display_as_plan, timed_steps,
 };
 use crate::plan::{format_count, run_cancellable};
-use crate::pools::windows::{Calendar, schedule_of_plan};
+use crate::pools::windows::schedule_of_plan;
 use crate::problem::{bad_argument_to_error, plan_blocking_problems};
 
 /// The result of `palette-maas plan --from`.

@@ -272,11 +272,7 @@ pub fn read_checked_gateway(
 pub fn read_checked_pools(
     text: &str,
 ) -> Result<(PoolsDocument, Positions, Vec<Located<Finding>>), DocumentError> {
-    parse_and_validate(
-        text,
-        PoolsDocument::read,
-        crate::pools::windows::check_document,
-    )
+    parse_and_validate(text, PoolsDocument::read, crate::calendar::check_document)
 }
 
 pub(crate) fn read_checked_profile(

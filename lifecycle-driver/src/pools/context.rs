@@ -11,7 +11,7 @@ use sdk_transport::{Clock, Error, ErrorKind};
 use super::hooks::Hooks;
 use super::store::adopted_members::AdoptedMembers;
 use super::store::ownership::Identity;
-use super::windows::Calendar;
+use crate::calendar::Calendar;
 use crate::holders::ClaimSource;
 use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Reporter;

@@ -124,7 +124,7 @@ impl PoolsFile {
 
     /// Validates the document again, because the caller may have modified it after parsing.
     pub(super) fn validate(&self) -> Result<(), Error> {
-        let findings = super::windows::check_document(&self.document).into_iter();
+        let findings = crate::calendar::check_document(&self.document).into_iter();
         let errors = findings.filter(|finding| finding.severity == Severity::Error);
         let problems = errors.map(|finding| Problem {
             position: self.positions.locate(&finding.path),

@@ -1,7 +1,4 @@
-//! The `out-of-service` taint: who has set it, and the requests that set and remove the driver's own.
-//!
-//! An annotation records the time of the driver's taint. The taint has that time too, so an annotation that has outlived
-//! its taint does not claim a user's.
+//! Observes, sets and removes the driver's `out-of-service` taint.
 
 use std::time::Duration;
 
@@ -9,9 +6,9 @@ use jiff::Timestamp;
 use lifecycle_core::repair::Fence;
 use maas_client::{Machine, PowerState};
 use sdk_transport::{Error, ErrorKind};
-use serde::{Deserialize, Serialize};
 use serde_json::json;
 
+use super::fence_marker::{FENCED, Marker, has_foreign_taint};
 use super::workers::Workers;
 use crate::kubernetes::ApiServer;
 use crate::kubernetes::core_v1::{Node, Pod, Taint};
@@ -21,47 +18,10 @@ use crate::pools::error_codes::NOT_SERVICED;
 use crate::pools::guarded_requests::Guard;
 use crate::problem::ignore_error_kinds;
 
-/// Declares a node shut down, so that Kubernetes moves its pods and volumes.
-const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
-/// Holds a [`Marker`], as JSON.
-const FENCED: &str = "palette-maas.fenced";
 /// A merge patch replaces all taints, so it fails whenever the Node has changed since it was read.
 const MAX_CONFLICTS: usize = 5;
 /// The client repeats a failed patch. After this time, the BMC must be asked again first.
 const MAX_ANSWER_AGE: Duration = Duration::from_secs(5);
-
-#[derive(Serialize, Deserialize)]
-struct Marker {
-    /// In whole seconds, as Kubernetes stores the time of a taint.
-    at: Timestamp,
-    boot_id: String,
-}
-
-impl Marker {
-    /// Returns the marker of a Node that has the driver's taint.
-    fn of(node: &Node) -> Option<Self> {
-        let marker: Self = serde_json::from_str(node.metadata.annotations.get(FENCED)?).ok()?;
-        node.spec.taints.contains(&marker.taint()).then_some(marker)
-    }
-
-    fn taint(&self) -> Taint {
-        Taint {
-            key: OUT_OF_SERVICE.to_owned(),
-            value: "nodeshutdown".to_owned(),
-            effect: "NoExecute".to_owned(),
-            time_added: Some(self.at.to_string()),
-        }
-    }
-}
-
-pub(super) fn has_foreign_taint(node: &Node) -> bool {
-    let mut taints = node
-        .spec
-        .taints
-        .iter()
-        .filter(|it| it.key == OUT_OF_SERVICE);
-    taints.any(|taint| Marker::of(node).is_none_or(|it| it.taint() != *taint))
-}
 
 /// Returns the Node that has the driver's taint. The match may have become ambiguous since.
 fn find_fenced<'w>(workers: &'w Workers, system_id: &str) -> Option<(&'w Node, Marker)> {

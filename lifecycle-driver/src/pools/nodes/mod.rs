@@ -10,6 +10,7 @@ pub(super) mod drain;
 pub(super) mod drain_warnings;
 pub(super) mod events;
 pub(super) mod fence;
+mod fence_marker;
 pub(super) mod local_volumes;
 mod matching;
 pub(super) mod restart_drain;

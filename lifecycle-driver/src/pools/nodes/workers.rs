@@ -10,7 +10,7 @@ use serde_json::{Map, Value, json};
 
 use super::ambiguous_match::Ambiguity;
 use super::cordon::{Cordon, stale_marker_patch};
-use super::fence::has_foreign_taint;
+use super::fence_marker::has_foreign_taint;
 use crate::kubernetes::core_v1::{Metadata, Pod};
 use crate::kubernetes::drain::{PodAction, PodRules};
 use crate::kubernetes::{ApiServer, core_v1};

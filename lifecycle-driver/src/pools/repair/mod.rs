@@ -36,8 +36,9 @@ use super::reconciler::PoolsReconciler;
 use super::snapshot::Snapshot;
 use super::store::incident::read_incident;
 use super::store::service_annotation::is_restart_or_test_running;
-use super::windows::{AwaitedWindow, Calendar};
+use super::windows::AwaitedWindow;
 use crate::WatchOptions;
+use crate::calendar::Calendar;
 use crate::problem::problems_to_error;
 use crate::reconcile::{
     Next, Reconciler, Reporter, Requeue, is_transient, reconcile, without_timeout,

@@ -43,7 +43,7 @@ impl<'a> Calendar<'a> {
     }
 
     /// Formats a time in the zone of the first window, with a `strftime` format.
-    pub(super) fn format(self, at_ms: Millis, format: &str) -> String {
+    pub(crate) fn format(self, at_ms: Millis, format: &str) -> String {
         let zone = self
             .0
             .first()

@@ -1,15 +1,13 @@
 //! Maintenance windows in plans, errors and the status. The disruption rule of the engine enforces them.
 
-mod calendar;
-
 use std::collections::BTreeSet;
 
 use lifecycle_core::{Millis, Opening, Plan, Verb, WindowSchedule, ms_of};
 use sdk_transport::{Error, Suggestion, message};
 use serde_json::json;
 
-pub(crate) use self::calendar::{Calendar, check_document};
 use super::error_codes::OUTSIDE_WINDOW;
+use crate::calendar::Calendar;
 use crate::plan::render::format_count;
 use crate::status::count;
 use crate::{ConditionSeen, Look, Problem};
