@@ -2,6 +2,7 @@
 
 use lifecycle_driver::Operation;
 use lifecycle_driver::pools::{RepairOptions, RepairedServers};
+use maas_client::MachineUpdate;
 use serde_json::json;
 
 use crate::support::member_origin::repeat_with_adopted_members;
@@ -70,19 +71,59 @@ async fn next_run_ends_the_fence_even_if_fencing_is_turned_off() {
 
 #[tokio::test]
 async fn status_says_why_a_node_is_not_fenced() {
-    for cause in ["BMC", "unhealthy"] {
+    for cause in ["BMC", "unhealthy", "power", "ambiguous"] {
         let (lab, name) = start_with_hung_node().await;
-        if cause == "BMC" {
-            lab.testbed.region().lose_power_controller(&name, true);
-        } else {
-            lab.hang(&lab.names[1]);
+        match cause {
+            "BMC" => {
+                lab.testbed.region().lose_power_controller(&name, true);
+            }
+            "unhealthy" => lab.hang(&lab.names[1]),
+            "power" => {
+                lab.maas
+                    .machine(&name)
+                    .update(&MachineUpdate::new().power_type("manual"))
+                    .await
+                    .unwrap();
+            }
+            _ => {
+                let mut state = lab.kubernetes.state();
+                let mut node = state.nodes.remove(&name).unwrap();
+                for twin in ["first", "second"] {
+                    node["metadata"]["name"] = twin.into();
+                    node["metadata"]["uid"] = twin.into();
+                    state.nodes.insert(twin.to_owned(), node.clone());
+                }
+            }
         }
         lab.run_for(&mut repair(&lab), HOUR).await;
-        assert!(!is_fenced(&lab, &name));
+        assert!(
+            !json!(lab.kubernetes.state().nodes)
+                .to_string()
+                .contains("out-of-service")
+        );
         let status = json!(lab.driver().status_with_checks(&lab.file).await.unwrap()).to_string();
         let (_, rest) = status.split_once("not fenced: ").expect(&status);
         assert!(rest.split("\",").next().unwrap().contains(cause), "{rest}");
     }
+}
+
+#[tokio::test]
+async fn replacement_fences_the_node_before_the_release() {
+    let lab = WorkersFixture::start(3, "repair: {restart_after_s: 9000, fence: true}").await;
+    let name = &lab.names[0];
+    lab.hang(name);
+    lab.edit_node(name, |node| {
+        node["metadata"]["labels"]["nke.nvidia.com/terminate"] = "requested-by-nvsentinel".into();
+    });
+    let mut run = repair(&lab);
+    lab.run_until(&mut run, || {
+        is_fenced(&lab, name) || lab.machine(name).status != "Deployed"
+    })
+    .await;
+    assert_eq!(lab.machine(name).status, "Deployed");
+    assert!(lab.is_off(name));
+    run.await.unwrap();
+    assert_eq!(lab.machine(name).status, "Broken");
 }
 
 repeat_with_adopted_members!(node_is_fenced_while_it_is_off_and_keeps_its_other_taints,);
