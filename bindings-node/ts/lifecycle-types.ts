@@ -1975,6 +1975,11 @@ export interface Node {
   ready?: Tri;
   /** Time at which `ready` last changed, in milliseconds since the Unix epoch. */
   ready_since_ms?: number | null;
+  /**
+   * Whether the node is healthy, and is not ready only because it is returning from a cancelled drain. Its next drain
+   * waits for a maintenance window.
+   */
+  rejoining?: boolean;
   /** Revision (configuration hash) that the node was deployed with. */
   revision?: string | null;
   /** MAAS system ID of the node's machine. */

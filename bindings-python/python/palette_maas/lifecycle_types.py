@@ -2292,6 +2292,10 @@ class Node(TypedDict):
     """Status of the node's Ready condition: true, false or unknown."""
     ready_since_ms: NotRequired[int | None]
     """Time at which `ready` last changed, in milliseconds since the Unix epoch."""
+    rejoining: NotRequired[bool]
+    """Whether the node is healthy, and is not ready only because it is returning from a cancelled drain. Its next drain
+    waits for a maintenance window.
+    """
     revision: NotRequired[str | None]
     """Revision (configuration hash) that the node was deployed with."""
     system_id: NotRequired[str | None]

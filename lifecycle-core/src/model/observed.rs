@@ -123,6 +123,10 @@ pub struct Node {
     /// Reason why the node is not ready, if the caller runs its own health checks. While this is set, the engine
     /// neither restarts nor replaces the machine: the caller decides how long to wait.
     pub unready: Option<String>,
+    /// Whether the node is healthy, and is not ready only because it is returning from a cancelled drain. Its next drain
+    /// waits for a maintenance window.
+    #[or_default]
+    pub rejoining: bool,
     /// Reason why a new node will never become ready. Setting it makes the engine release the node's machine.
     pub failed: Option<String>,
     /// Reason to replace the node regardless of its revision. Setting it makes the engine treat the node as outdated.

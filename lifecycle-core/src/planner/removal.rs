@@ -46,7 +46,8 @@ impl Context<'_, '_> {
             max_parallel: self.pool.parallel(),
             reserve: Reserve::MinAvailable { available, minimum },
         };
-        disruption::check(candidate, others, budget)
+        disruption::check(candidate, others, budget)?;
+        self.check_window(node)
     }
 
     /// Drains a node. An unhealthy node gets a shorter deadline.

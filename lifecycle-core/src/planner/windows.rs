@@ -1,7 +1,7 @@
 //! The maintenance windows of a worker pool: their input to the disruption rule, and the explanation of a wait.
 
 use super::{Context, Draft};
-use crate::disruption::Window;
+use crate::disruption::{Denial, Window};
 use crate::fleet::NodeView;
 use crate::prelude::*;
 use crate::{ConditionCode, ms_of};
@@ -26,8 +26,15 @@ impl Context<'_, '_> {
 
     /// Returns whether the node must stay in service until the next window.
     pub(crate) fn waits_for_window(&self, node: &NodeView<'_>) -> bool {
-        let is_working = node.avail || node.phase.is_draining() && node.ready().is_true();
-        self.window(node).check(is_working).is_err()
+        self.check_window(node).is_err()
+    }
+
+    /// Applies the windows to a node. They also protect a healthy node that does not count as available.
+    pub(crate) fn check_window(&self, node: &NodeView<'_>) -> Result<(), Denial> {
+        let is_working = node.avail
+            || node.phase.is_draining() && node.ready().is_true()
+            || node.observed.is_some_and(|it| it.rejoining);
+        self.window(node).check(is_working)
     }
 
     /// Returns whether the pool has outdated nodes, and all of them must wait for the next window.

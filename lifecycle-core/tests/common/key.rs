@@ -353,6 +353,7 @@ impl<'w> Walk<'w> {
             failed,
             must_go,
             must_stay,
+            rejoining,
             endpoint_attached,
             inplace_revision,
             drain,
@@ -361,7 +362,7 @@ impl<'w> Walk<'w> {
         (revision, zone, object, *ready as u8, cordoned).hash(to);
         k8s_version.map(|v| (v.major, v.minor, v.patch)).hash(to);
         (*maintenance as u8, endpoint_attached, inplace_revision).hash(to);
-        (unready, failed, must_go, must_stay).hash(to);
+        (unready, failed, must_go, must_stay, rejoining).hash(to);
         out_of_service.is_some().hash(to);
         let broken = self.sim.failed_nodes();
         broken

@@ -229,6 +229,7 @@ fn to_engine_node(
     node.object = !observed.status.is_returning() || has_node();
     let awaits_hook = snapshot.has_ready_results && is_running(machine) && is_rejoining(machine);
     node.ready = Tri::from(is_running(machine) && unready.is_none() && !awaits_hook);
+    node.rejoining = awaits_hook && unready.is_none();
     // The driver owns these deadlines, not the engine. For example, an allocated machine is waiting for the next tick.
     let not_started = || "its deployment has not begun".to_owned();
     let is_allocated = observed.status.is_allocated();

@@ -142,6 +142,28 @@ async fn drain_that_outlasts_the_window_is_cancelled_and_never_forced() {
 }
 
 #[tokio::test]
+async fn machine_that_returns_from_a_cancelled_drain_waits_for_the_next_window() {
+    for (size, series) in [(1, "jammy"), (2, "noble")] {
+        let lab = start(2, "rolling_update: contract_first").await;
+        lab.add_pods(true);
+        advance_to_opening(&lab).await;
+        let driver = lab.driver().after_deploy(lab.slow_hook(HOUR / 12, |_| ()));
+        let mut run = driver.apply(&lab.edited(size, series));
+        let log = lab.run_for(&mut run, 2 * HOUR).await;
+        assert_eq!(log.matches("selected for release").count(), 1, "{log}");
+        assert_eq!(run.await.unwrap_err().code(), "E_OUTSIDE_WINDOW");
+        for name in &lab.names {
+            assert!(
+                !lab.machine(name)
+                    .annotations
+                    .contains_key("palette-maas.rejoining"),
+                "{log}"
+            );
+        }
+    }
+}
+
+#[tokio::test]
 async fn rolling_restart_and_restart_label_wait() {
     let lab = start(2, "repair: {}").await;
     let boots = lab.boots();

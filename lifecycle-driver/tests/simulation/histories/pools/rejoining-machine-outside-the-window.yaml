@@ -1,0 +1,42 @@
+seed: 90369
+start: {adopted: true, document: [{field: pools/0/rolling_update, to: contract_first}, {field: pools/0/ready/replace_after_s, to: 1200}, {field: maintenance_windows/0/duration_s, to: 2400}, {field: pools/0/repair/restart_label, to: null}], hook_seconds: 0, kubernetes: with_addresses, running: [enlisted, deployed_by_hand]}
+steps:
+  - {do: apply}
+  - {do: apply}
+  - {do: apply}
+  - {do: {update: {field: pools/1/image, to: ubuntu/noble}}}
+  - {do: {block_evictions: true}}
+  - {do: {block_evictions: false}}
+  - {do: {delete_tag: 0}}
+  - {do: {service: {max_parallel: 2, pool: 0}}}
+  - {do: apply}
+  - {do: {edit: {field: maintenance_windows/0/time_zone, to: UTC}}}
+  - {do: watch}
+  - {do: {delete_tag: 4}}
+  - {do: {update: {field: pools/0/in_memory, to: null}}, then: {writes: 5}}
+  - {do: {service: {pool: 1}}}
+  - {do: {edit: {field: pools/0/image, to: ubuntu/22.04}}}
+  - {do: {edit: {field: pools/0/keep_disks, to: null}}}
+  - {do: {service: {pool: 1}}, then: {writes: 5}}
+  - {do: {apply_with_max_lost: 0}}
+  - {do: {update: {field: pools/0/user_data, to: null}}}
+  - {do: {service: {pool: 1}}}
+  - {do: apply}
+  - {do: {apply_with_max_lost: 1}}
+  - {do: {apply_with_max_lost: 1}}
+  - {do: {apply_with_max_lost: 0}}
+  - {do: {block_evictions: true}}
+  - {do: {delete_tag: 1}, then: {seconds: 20}}
+  - {do: {service: {pool: 0, test: true}}}
+  - {do: {service: {}}}
+  - {do: {update: {field: pools/0/size, to: 2}}}
+  - {do: {delete_tag: 5}}
+  - {do: watch, then: {writes: 9}}
+  - {do: apply_ignoring_windows}
+  - {do: watch}
+  - {do: {delete_tag: 0}}
+  - {do: {block_evictions: true}, then: {writes: 3}}
+  - {do: {update: {field: pools/0/size, to: 1}}}
+  - {do: {service: {}}}
+  - {do: {service: {max_parallel: 2, pool: 0}}}
+  - {do: {service: {pool: 1}}, then: {writes: 5}}
