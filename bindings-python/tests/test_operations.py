@@ -39,6 +39,16 @@ def test_operation_runs_as_a_task_and_stops_when_the_task_is_cancelled(client):
     asyncio.run(main())
 
 
+def test_several_tasks_can_wait_for_one_operation(client):
+    async def main():
+        operation = AsyncPoolDriver(client).apply(DOCUMENT)
+        first, second = await asyncio.gather(asyncio.ensure_future(operation), asyncio.shield(operation))
+        assert first.name == "lab"
+        assert first is second is await asyncio.wait_for(operation, 60)
+
+    asyncio.run(main())
+
+
 def test_document_converts_to_plain_dicts():
     fields = PoolsDocument.from_dict(DOCUMENT).to_dict()
     assert fields == DOCUMENT

@@ -324,14 +324,15 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
     ```
     """
 
-    __slots__ = ("_native", "_kind", "_name", "_started", "_outcomes", "_hooks", "_is_awaited", "_write", "_coroutine", "__weakref__")
+    __slots__ = ("_native", "_kind", "_name", "_started", "_outcomes", "_hooks", "_is_awaited", "_write", "_coroutines", "__weakref__")
 
     def __init__(self, native: _native.Operation, kind: type[T], name: str, hooks: Hooks | None = None, is_awaited: bool = False) -> None:
         self._native, self._kind, self._name, self._started, self._is_awaited = native, kind, name, False, is_awaited
         self._outcomes: list[T | errors.Error] = []
         self._hooks = hooks
         self._write: Callable[[str], object] | None = None
-        self._coroutine: Coroutine[Any, Any, T] | None = None
+        # Several tasks can wait for one operation, so each task has its own coroutine.
+        self._coroutines: dict[object, Coroutine[Any, Any, T]] = {}
 
     @property
     def _outcome(self) -> T | errors.Error | None:
@@ -391,22 +392,26 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
 
     def send(self, value: Any, /) -> Any:
         """Resumes the operation as a coroutine, for `asyncio.create_task()` and `asyncio.run()`."""
-        if self._coroutine is None:
-            self._coroutine = self._awaited()
-        return self._coroutine.send(value)
+        return self._resume(lambda coroutine: coroutine.send(value))
 
     def throw(self, *exception: Any) -> Any:
         """Raises an exception in the coroutine. asyncio calls this method to cancel a task."""
-        if self._coroutine is None:
-            self._stopped_by(None)
-            self._coroutine = self._awaited()
-        return self._coroutine.throw(*exception)
+        if not self._started:
+            self.stop()
+        return self._resume(lambda coroutine: coroutine.throw(*exception))
 
     def close(self) -> None:
         """Closes the coroutine, and stops the operation."""
-        if self._coroutine is not None:
-            self._coroutine.close()
+        while self._coroutines:
+            self._coroutines.popitem()[1].close()
         self.stop()
+
+    def _resume(self, step: Callable[[Coroutine[Any, Any, T]], Any]) -> Any:
+        task = _current_task()
+        coroutine = self._coroutines.pop(task, None) or self._awaited()
+        awaited = step(coroutine)  # Raises when the coroutine ends, so that it is not stored again.
+        self._coroutines[task] = coroutine
+        return awaited
 
     async def _awaited(self) -> T:
         async for _event in self:
@@ -424,7 +429,7 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
 
     def __next__(self) -> Event:
         """Returns the next progress event. If the operation failed, raises its error after the last event."""
-        if _is_current_task(self):
+        if (task := _current_task()) is not None and task.get_coro() is self:
             # asyncio resumes a coroutine with `__next__` instead of `send`, if it has both.
             return self.send(None)  # type: ignore[no-any-return]
         if self._outcome is None:
@@ -518,10 +523,9 @@ def _print_progress(line: str) -> None:
         print(line, file=sys.stderr, flush=True)
 
 
-def _is_current_task(coroutine: object) -> bool:
+def _current_task() -> Any:
     asyncio = sys.modules.get("asyncio")
-    task = asyncio.current_task() if asyncio and _within_event_loop() else None
-    return task is not None and task.get_coro() is coroutine
+    return asyncio.current_task() if asyncio and _within_event_loop() else None
 
 
 def _within_event_loop() -> bool:
