@@ -201,7 +201,7 @@ impl NativeTestbed {
                 }
                 "history" => to_json_result(&testbed.history().requests()),
                 "reset" => to_json_result(&testbed.reset()),
-                "fault.order" => to_json_result(&testbed.faults().order(parse_fault(&context)?)),
+                "fault.order" => to_json_result(&testbed.faults().inject(parse_fault(&context)?)),
                 "fault.clear" => to_json_result(&testbed.faults().clear()),
                 "machine.fail_next_deploy" => {
                     let FailNextDeploy { hostname, reason } = context.read()?;

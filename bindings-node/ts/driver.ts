@@ -13,9 +13,9 @@ import { call, type CallOptions, open, stringify } from './call.js';
 import { decided } from './decisive.js';
 import { invalidInput, PaletteMaasError } from './error.js';
 import type {
-  Agreement, AppliedCluster, ClusterDocument as ClusterFields, ClusterPreview, CreatedCluster, DeletedCluster, DeletionPreview, Event, GatewayDocument as GatewayFields, GatewayQuestion,
-  GatewayStep, InstalledGateway, Look, MachineHolders, NodeSeen,
-  Preflight, Problem, Resource, RepairedServers, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview, WorkerPoolDocument,
+  SavedPlan, AppliedCluster, ClusterDocument as ClusterFields, ClusterPreview, CreatedCluster, DeletedCluster, DeletionPreview, Event, GatewayDocument as GatewayFields, GatewayQuestion,
+  GatewayStep, InstalledGateway, DriverStatus as Status, MachineHolders, ObservedNode,
+  Preflight, Problem, Resource, RepairedMachines, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview, WorkerPoolDocument,
 } from './lifecycle-types.js';
 import type { AddonProfile, AppliedProfile, ClusterProfile, DeletedProfile, PackOverride, ProfileDocument as ProfileFields, ProfilePreview } from './lifecycle-types.js';
 import { Client as MaasClient } from './maas.js';
@@ -27,15 +27,18 @@ import { clusterRepairOf, type ClusterRepairOptions, type ClusterServiceOptions,
 import { inWordsToo } from './words.js';
 
 export type {
-  Agreement, AppliedCluster, ClusterChange, ClusterPreview, Comparison, CreatedCluster, DeletedCluster, DeletionPreview, Difference, Event, GatewayQuestion, InstalledGateway, Leftover, Look, Plan,
-  Preflight, Problem, Resource, RepairedServers, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
+  SavedPlan, AppliedCluster, ClusterChange, ClusterPreview, Comparison, CreatedCluster, DeletedCluster, DeletionPreview, Difference, Event, GatewayQuestion, InstalledGateway, Leftover, DriverStatus as Status, Plan,
+  Preflight, Problem, Resource, RepairedMachines, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
 } from './lifecycle-types.js';
 export type { AppliedProfile, DeletedProfile, PackManifest, PackValueChange, ProfileChange, ProfilePack, ProfilePreview, VariableDefinition } from './lifecycle-types.js';
 export type { HeldMachine, HolderKind, MachineHolders } from './lifecycle-types.js';
+export type { AffectedResource, Endpoints, ObservedCondition, ObservedMachine, UnhealthyMachine } from './lifecycle-types.js';
+// Former names.
+export type { Agreement, Look, NodeSeen, RepairedServers } from './lifecycle-types.js';
 /** The types of the fields in a document. */
 export type {
   AddonProfile, ProfileScope, SecretVariable,
-  BackupPolicy, CloudAccount, ClusterProfile, ControlPlaneDocument, Features, ImageRegistry, MaasAccess, MachineRequirements, NetworkDocument, NodeSeen, OsPatching, PackOverride,
+  BackupPolicy, CloudAccount, ClusterProfile, ControlPlaneDocument, Features, ImageRegistry, MaasAccess, MachineRequirements, NetworkDocument, ObservedNode, OsPatching, PackOverride,
   PaletteAccess, Proxy, Scan, ScanPolicy, SecretSource, Strategy, Taint, WorkerPoolDocument,
 } from './lifecycle-types.js';
 export type { ClusterRepairOptions, ClusterServiceOptions, RepairOptions, ServiceOptions } from './service.js';
@@ -192,7 +195,7 @@ export interface GatewayDocument extends GatewayFields {
  * The desired state of a Palette private cloud gateway (PCG), usually read from `gateway.yaml`.
  *
  * The document contains no secrets, only the names of the environment variables or files that hold them. Pass it to
- * {@link Driver.check} or {@link Driver.installGateway}. {@link Driver.guideGateway} builds a document interactively.
+ * {@link Driver.check} or {@link Driver.installGateway}. {@link Driver.gatewayWizard} builds a document interactively.
  *
  * ```ts
  * import { Driver, GatewayDocument } from 'palette-maas/driver';
@@ -307,7 +310,7 @@ function targetOf(target: string | { name: string }): string | object {
   return isProfile(target) ? written(target) : nameOf(target);
 }
 
-/** Return this value from the `ask` callback of {@link Driver.guideGateway} to go back to the previous prompt. */
+/** Return this value from the `ask` callback of {@link Driver.gatewayWizard} to go back to the previous prompt. */
 export const BACK: unique symbol = Symbol('back');
 
 /** @internal */
@@ -349,7 +352,9 @@ export interface OperationLimits extends OperationOptions {
    *
    * If the operation would allocate, release or power off a machine beyond this plan, it fails with `PLAN_CHANGED`.
    */
-  agreed?: Agreement | { agreement?: Agreement | null };
+  plan?: SavedPlan | { agreement?: SavedPlan | null };
+  /** @hidden The former name of `plan`. */
+  agreed?: SavedPlan | { agreement?: SavedPlan | null };
 }
 
 /** Options for an operation that can release or redeploy in-use machines. */
@@ -364,7 +369,7 @@ export interface ApplyLimits extends OperationLimits {
 }
 
 /** @internal The options of operations that take {@link OperationLimits}. */
-export const LIMITS = ['signal', 'timeoutMs', 'agreed'];
+export const LIMITS = ['signal', 'timeoutMs', 'plan', 'agreed'];
 
 /** @internal The options of operations that take {@link ApplyLimits}. */
 export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
@@ -374,15 +379,15 @@ export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
  * disable the limit.
  */
 function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undefined }): object {
-  const { timeoutMs, ignoreWindows, agreed = null, maxLost = null } = limits;
-  return { timeoutMs, ignoreWindows, ...('agreed' in limits && { agreed }), ...('maxLost' in limits && { maxLost }) };
+  const { timeoutMs, ignoreWindows, plan = null, agreed = null, maxLost = null } = limits;
+  return { timeoutMs, ignoreWindows, ...('plan' in limits && { plan }), ...('agreed' in limits && { agreed }), ...('maxLost' in limits && { maxLost }) };
 }
 
 /** @internal */
 export function checked(options: OperationLimits | null | undefined, known = ['signal']): OperationOptions {
   const given = optionsOf(options);
   const other = Object.keys(given).find((name) => !known.includes(name));
-  if (other !== undefined) throw invalidInput(`unknown option \`${other}\``, `valid options are \`${known.join('`, `')}\``);
+  if (other !== undefined) throw invalidInput(`unknown option \`${other}\``, `valid options are \`${known.filter((name) => name !== 'agreed').join('`, `')}\``);
   const { signal } = given;
   if (signal !== undefined && !(signal instanceof AbortSignal)) throw invalidInput('`signal` must be an AbortSignal');
   return signal ? { signal } : {};
@@ -390,7 +395,6 @@ export function checked(options: OperationLimits | null | undefined, known = ['s
 
 /** Builds an operation's request, separating the limits from the operation's own options. */
 function withLimits(document: object, own: object, options?: OperationOptions, extra: unknown[] = []): Wanted {
-  if ('plan' in optionsOf(own)) throw invalidInput('unknown option `plan`', 'pass an approved preview as `agreed`');
   const limits: Record<string, unknown> = {};
   const others: Record<string, unknown> = {};
   for (const [name, value] of Object.entries({ ...optionsOf(own), ...optionsOf(options) })) (APPLY_LIMITS.includes(name) ? limits : others)[name] = value;
@@ -413,7 +417,7 @@ export class OperationStopped extends Error {
 }
 
 /** @internal The user's hooks for an operation, keyed by their names in the native module. */
-export type Hooks = Record<string, (machine: NodeSeen) => unknown>;
+export type Hooks = Record<string, (machine: ObservedNode) => unknown>;
 
 /** The arguments, options and hooks for starting an operation. */
 interface Wanted {
@@ -427,7 +431,7 @@ interface Wanted {
 interface Question {
   id: number;
   hook: string;
-  machine: NodeSeen;
+  machine: ObservedNode;
 }
 
 /** Running operations. If the process exits, their leftover resources are printed. */
@@ -731,6 +735,8 @@ export interface UpdateOptions extends ApplyLimits {
    * Start even if the plan has a blocker, such as too few machines. Palette then waits until the blocker is resolved.
    * Without this option, a blocker fails the update before anything is changed.
    */
+  ignore_blockers?: boolean | undefined;
+  /** @hidden The former name of `ignore_blockers`. */
   despite_blockers?: boolean | undefined;
 }
 
@@ -756,7 +762,7 @@ export interface ForceDeleteOptions {
  * const document = await ClusterDocument.read('cluster.yaml');
  * const preview = await driver.preview(document);
  * console.log(preview);
- * await driver.apply(document, { agreed: preview });
+ * await driver.apply(document, { plan: preview });
  * console.log(await driver.status(document));
  * ```
  */
@@ -869,13 +875,13 @@ export class Driver {
   }
 
   /** Returns the current nodes of a cluster. */
-  async nodes(cluster: string | ClusterInput, options?: OperationOptions): Promise<NodeSeen[]> {
+  async nodes(cluster: string | ClusterInput, options?: OperationOptions): Promise<ObservedNode[]> {
     return (await this.status(cluster, options)).nodes;
   }
 
   /** Returns the current state of a cluster, with its nodes and machines. */
-  async status(cluster: string | ClusterInput, options?: OperationOptions): Promise<Look> {
-    return this.#ask('status', 'Look', nameOf(cluster), options);
+  async status(cluster: string | ClusterInput, options?: OperationOptions): Promise<Status> {
+    return this.#ask('status', 'Status', nameOf(cluster), options);
   }
 
   /** Returns the cluster's admin kubeconfig. The value prints as `***`; call {@link Secret.expose} to read it. */
@@ -903,12 +909,12 @@ export class Driver {
    * Creates or updates the cluster to match the document, or resumes an interrupted run.
    *
    * The call is idempotent: completed steps are not repeated. To apply only the changes that you have reviewed, pass
-   * the preview as `agreed`:
+   * the preview as `plan`:
    *
    * ```ts
    * const preview = await driver.preview(document);
    * console.log(preview);
-   * await driver.apply(document, { agreed: preview });
+   * await driver.apply(document, { plan: preview });
    * ```
    */
   apply(document: ClusterInput, apply?: ApplyOptions, options?: OperationOptions): Operation<AppliedCluster>;
@@ -962,7 +968,7 @@ export class Driver {
   /**
    * Lists the resources that {@link Driver.delete} would release, without changing anything.
    *
-   * To approve the result, pass it back: `driver.delete('lab', { agreed: preview })`. `blockers` lists the problems
+   * To approve the result, pass it back: `driver.delete('lab', { plan: preview })`. `blockers` lists the problems
    * that would prevent the deletion.
    */
   async previewDelete(cluster: string | ClusterInput | ProfileFields, options?: OperationOptions): Promise<DeletionPreview> {
@@ -989,8 +995,8 @@ export class Driver {
    * Also handles repair requests made with node labels. Machines listed in `machines` are repaired immediately, even if
    * they are healthy.
    */
-  repair(cluster: string | ClusterInput, what: ClusterRepairOptions = {}, options?: OperationLimits): Operation<RepairedServers> {
-    return new Operation(this.#native, 'repair', 'RepairedServers', () => {
+  repair(cluster: string | ClusterInput, what: ClusterRepairOptions = {}, options?: OperationLimits): Operation<RepairedMachines> {
+    return new Operation(this.#native, 'repair', 'RepairedMachines', () => {
       const { repair, hooks } = clusterRepairOf(what);
       return { given: [nameOf(cluster), repair], options, known: LIMITS, hooks };
     });
@@ -1045,7 +1051,7 @@ export class Driver {
   /**
    * Lists the resources that {@link Driver.deleteGateway} would release, without changing anything.
    *
-   * To approve the result, pass it as `agreed`. `blockers` lists the problems that would prevent the deletion.
+   * To approve the result, pass it as `plan`. `blockers` lists the problems that would prevent the deletion.
    */
   async previewDeleteGateway(gateway: string | GatewayFields, options?: OperationOptions): Promise<DeletionPreview> {
     return this.#ask('preview_delete_gateway', 'DeletionPreview', nameOf(gateway), options);
@@ -1062,7 +1068,7 @@ export class Driver {
    * Each prompt offers the choices that exist in your environment. `ask` is called with each prompt, including the
    * validation error if the previous answer was rejected. It returns the answer, or {@link BACK} to go back one prompt.
    */
-  async guideGateway(ask: (question: GatewayQuestion) => unknown, options?: OperationOptions): Promise<GatewayDocument> {
+  async gatewayWizard(ask: (question: GatewayQuestion) => unknown, options?: OperationOptions): Promise<GatewayDocument> {
     if (typeof ask !== 'function') throw invalidInput('`ask` must be a function');
     const answers: Record<string, unknown> = {};
     for (;;) {
@@ -1074,6 +1080,11 @@ export class Driver {
       if (answer !== BACK) answers[path] = answer;
       else for (const back of [path, before]) if (back != null) delete answers[back];
     }
+  }
+
+  /** @hidden The former name of `gatewayWizard`. */
+  async guideGateway(ask: (question: GatewayQuestion) => unknown, options?: OperationOptions): Promise<GatewayDocument> {
+    return this.gatewayWizard(ask, options);
   }
 
   /**

@@ -11,7 +11,7 @@ import {
 import { invalidInput } from './error.js';
 import type {
   AdoptedMachines, AdoptionPreview, DisownedMachines, DisownPreview, MachineHolders,
-  AppliedPools, DeletionPreview, Look, MachineSet, NodeSeen, PoolsDocument as PoolsFields, PoolsPreview, Preflight, Problem, ReleasedPools, RepairedServers, RepairPreview,
+  AppliedPools, DeletionPreview, DriverStatus as Status, MachineSet, ObservedNode, PoolsDocument as PoolsFields, PoolsPreview, Preflight, Problem, ReleasedPools, RepairedMachines, RepairPreview,
   ServicedPools, ServicePreview,
 } from './lifecycle-types.js';
 import { Client as MaasClient } from './maas.js';
@@ -22,8 +22,11 @@ import { inWordsToo } from './words.js';
 
 export type {
   AdoptedMachines, AdoptionPreview, DisownedMachines, DisownPreview, MachineHolders,
-  Agreement, AppliedPools, DeletionPreview, Look, MachineSet, NodeSeen, PoolsPreview, Preflight, ReleasedPools, RepairedServers, RepairPreview, ServicedPools, ServicePreview,
+  SavedPlan, AppliedPools, DeletionPreview, DriverStatus as Status, MachineSet, ObservedNode, PoolsPreview, Preflight, ReleasedPools, RepairedMachines, RepairPreview, ServicedPools, ServicePreview,
 } from './lifecycle-types.js';
+export type { AffectedResource, Endpoints, ObservedCondition, ObservedMachine, UnhealthyMachine } from './lifecycle-types.js';
+// Former names.
+export type { Agreement, Look, NodeSeen, RepairedServers } from './lifecycle-types.js';
 /** The types of the fields in a document. */
 export type { KubernetesWorkers, MachineConditions, MachinePool, MaintenanceWindow, ReadyCheck, Repair, Strategy } from './lifecycle-types.js';
 export type { RepairOptions, ServiceOptions } from './service.js';
@@ -149,29 +152,29 @@ export interface PoolDriverOptions {
    */
   timeoutMs?: number | undefined;
   /** Called for each deployed machine on every poll. Returns whether the machine is ready. */
-  isReady?: ((machine: NodeSeen) => boolean | Promise<boolean>) | undefined;
+  isReady?: ((machine: ObservedNode) => boolean | Promise<boolean>) | undefined;
   /**
    * Called before an in-use machine is released. The release waits until the hook returns.
    *
    * If the hook throws, the driver reports an event and calls the hook again later.
    */
-  beforeRelease?: ((machine: NodeSeen) => unknown) | undefined;
+  beforeRelease?: ((machine: ObservedNode) => unknown) | undefined;
   /**
    * Called when a new machine is ready, and when a machine's pending release is cancelled.
    *
    * The machine counts as available only after the hook returns. If the hook throws, it is called again later.
    */
-  afterDeploy?: ((machine: NodeSeen) => unknown) | undefined;
+  afterDeploy?: ((machine: ObservedNode) => unknown) | undefined;
   /**
    * Called before {@link PoolDriver.service} takes a machine out of service.
    *
    * If the hook throws, the machine stays in service and no further machines are serviced.
    */
-  beforeService?: ((machine: NodeSeen) => unknown) | undefined;
+  beforeService?: ((machine: ObservedNode) => unknown) | undefined;
   /** Called after a serviced machine is back in service. */
-  afterService?: ((machine: NodeSeen) => unknown) | undefined;
+  afterService?: ((machine: ObservedNode) => unknown) | undefined;
   /** Called to shut down a drained machine that MAAS cannot shut down gracefully, for example with `ssh … poweroff`. */
-  shutDown?: ((machine: NodeSeen) => unknown) | undefined;
+  shutDown?: ((machine: ObservedNode) => unknown) | undefined;
 }
 
 /**
@@ -189,7 +192,7 @@ export interface PoolDriverOptions {
  * const document = await PoolsDocument.read('pools.yaml');
  * const preview = await driver.preview(document);
  * console.log(preview);
- * await driver.apply(document, { agreed: preview });
+ * await driver.apply(document, { plan: preview });
  * console.log(await driver.status(document));
  * ```
  */
@@ -233,9 +236,9 @@ export class PoolDriver {
   }
 
   /** Returns the status of all machine pools in the MAAS region, keyed by document name. */
-  async list(options?: OperationOptions): Promise<Record<string, Look>> {
-    const pools = await this.#ask<Record<string, Look>>('list', 'null', null, options);
-    for (const look of Object.values(pools)) inWordsToo('Look', look);
+  async list(options?: OperationOptions): Promise<Record<string, Status>> {
+    const pools = await this.#ask<Record<string, Status>>('list', 'null', null, options);
+    for (const look of Object.values(pools)) inWordsToo('Status', look);
     return pools;
   }
 
@@ -244,8 +247,8 @@ export class PoolDriver {
    *
    * @throws `NOT_FOUND` if no machine pools have this name. The message lists the names that exist.
    */
-  async get(name: string, options?: OperationOptions): Promise<Look> {
-    return this.#ask('get', 'Look', nameOf(name), options);
+  async get(name: string, options?: OperationOptions): Promise<Status> {
+    return this.#ask('get', 'Status', nameOf(name), options);
   }
 
   /**
@@ -259,23 +262,23 @@ export class PoolDriver {
   }
 
   /** Returns the current MAAS status of the machines in a document's pools. */
-  async status(pools: string | PoolsFields, options?: OperationOptions): Promise<Look> {
+  async status(pools: string | PoolsFields, options?: OperationOptions): Promise<Status> {
     const name = nameOf(pools);
     // MAAS does not store maintenance windows, so only the document can tell whether work is waiting for one.
-    if (typeof pools === 'object' && pools.maintenance_windows) return this.#ask('status_of_document', 'Look', written(pools), options);
-    return this.#ask('status', 'Look', name, options);
+    if (typeof pools === 'object' && pools.maintenance_windows) return this.#ask('status_of_document', 'Status', written(pools), options);
+    return this.#ask('status', 'Status', name, options);
   }
 
   /**
    * Reconciles the machine pools with the document, or resumes an interrupted run.
    *
    * Allocates and deploys missing machines, replaces outdated machines and releases surplus machines. You can safely
-   * repeat the call. To apply only the changes that you have reviewed, pass the preview as `agreed`:
+   * repeat the call. To apply only the changes that you have reviewed, pass the preview as `plan`:
    *
    * ```ts
    * const preview = await driver.preview(document);
    * console.log(preview);
-   * await driver.apply(document, { agreed: preview });
+   * await driver.apply(document, { plan: preview });
    * ```
    */
   apply(document: PoolsFields, options?: ApplyLimits & WindowOptions): Operation<AppliedPools> {
@@ -315,7 +318,7 @@ export class PoolDriver {
   /**
    * Lists the resources that {@link PoolDriver.delete} would release, without changing anything.
    *
-   * To approve the result, pass it back: `driver.delete('lab', { agreed: preview })`. `blockers` lists the problems
+   * To approve the result, pass it back: `driver.delete('lab', { plan: preview })`. `blockers` lists the problems
    * that would prevent the deletion.
    */
   async previewDelete(pools: string | PoolsFields, options?: OperationOptions): Promise<DeletionPreview> {
@@ -347,8 +350,8 @@ export class PoolDriver {
    * If `ready.replace_after_s` is set, a machine that cannot be repaired is marked Broken and replaced. Other changes
    * in the document are not applied.
    */
-  repair(document: PoolsFields, what: RepairOptions = {}, options?: OperationLimits & WindowOptions): Operation<RepairedServers> {
-    return new Operation(this.#native, 'repair', 'RepairedServers', () => ({ given: [written(document), optionsOf(what)], options, known: [...LIMITS, 'ignoreWindows'], hooks: this.#hooks }));
+  repair(document: PoolsFields, what: RepairOptions = {}, options?: OperationLimits & WindowOptions): Operation<RepairedMachines> {
+    return new Operation(this.#native, 'repair', 'RepairedMachines', () => ({ given: [written(document), optionsOf(what)], options, known: [...LIMITS, 'ignoreWindows'], hooks: this.#hooks }));
   }
 
   /**

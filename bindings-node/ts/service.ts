@@ -1,7 +1,7 @@
 /** Options for rolling restarts, hardware tests and repairs. */
 
 import { invalidInput } from './error.js';
-import type { NodeSeen, Repair } from './lifecycle-types.js';
+import type { ObservedNode, Repair } from './lifecycle-types.js';
 import { optionsOf } from './plain-data.js';
 
 /** Options for a rolling restart or rolling hardware tests. */
@@ -53,7 +53,7 @@ export interface ClusterRepairOptions extends RepairOptions, Pick<ClusterService
 }
 
 /** Splits cluster repair options into the native module's options and the hooks. */
-export function clusterRepairOf(what: ClusterRepairOptions): { repair: object; hooks: Record<string, (machine: NodeSeen) => unknown> } {
+export function clusterRepairOf(what: ClusterRepairOptions): { repair: object; hooks: Record<string, (machine: ObservedNode) => unknown> } {
   const { machines, watch, allowed, ...others } = optionsOf(what);
   const { hooks } = clusterServiceOf(others);
   return { repair: { ...(machines && { machines }), ...(allowed && { allowed }), watch: watch ?? false }, hooks };
@@ -65,15 +65,15 @@ export interface ClusterServiceOptions extends ServiceOptions {
    * Called before a machine is taken out of service. If it throws, the machine stays in service and no further machines
    * are serviced.
    */
-  beforeService?: ((machine: NodeSeen) => unknown) | undefined;
+  beforeService?: ((machine: ObservedNode) => unknown) | undefined;
   /** Called after a serviced machine is back in service. */
-  afterService?: ((machine: NodeSeen) => unknown) | undefined;
+  afterService?: ((machine: ObservedNode) => unknown) | undefined;
   /** Called to shut down a drained machine that MAAS cannot shut down gracefully, for example with `ssh … poweroff`. */
-  shutDown?: ((machine: NodeSeen) => unknown) | undefined;
+  shutDown?: ((machine: ObservedNode) => unknown) | undefined;
 }
 
 /** Splits cluster service options into the native module's options and the hooks. */
-export function clusterServiceOf(what: ClusterServiceOptions): { service: object; hooks: Record<string, (machine: NodeSeen) => unknown> } {
+export function clusterServiceOf(what: ClusterServiceOptions): { service: object; hooks: Record<string, (machine: ObservedNode) => unknown> } {
   const { beforeService, afterService, shutDown, ...others } = optionsOf(what);
   for (const [name, hook] of Object.entries({ beforeService, afterService, shutDown })) if (hook !== undefined && typeof hook !== 'function') throw invalidInput(`\`${name}\` must be a function`);
   const hooks = { ...(beforeService && { before_service: beforeService }), ...(afterService && { after_service: afterService }), ...(shutDown && { shut_down: shutDown }) };

@@ -260,8 +260,13 @@ export class Testbed implements AsyncDisposable {
    * A `trouble` fault affects the cluster or gateway that the request names or creates. For example, a fault on `POST
    * /v1/spectroclusters/maas` affects the next new cluster.
    */
-  async orderFault(fault: Fault, options?: CallOptions): Promise<number> {
+  async injectFault(fault: Fault, options?: CallOptions): Promise<number> {
     return (await this.#call('fault.order', fault, options)) as number;
+  }
+
+  /** @hidden The former name of `injectFault`. */
+  async orderFault(fault: Fault, options?: CallOptions): Promise<number> {
+    return this.injectFault(fault, options);
   }
 
   /** Removes all injected faults. */

@@ -183,7 +183,7 @@ impl Driver {
 
     /// Starts an operation by name.
     ///
-    /// `hooks` names the hooks that the caller provides. `limits` holds `timeout_ms`, `agreed` and `max_lost`.
+    /// `hooks` names the hooks that the caller provides. `limits` holds `timeout_ms`, `plan` and `max_lost`.
     #[pyo3(signature = (name, given, hooks = Vec::new(), limits = None))]
     #[allow(clippy::needless_pass_by_value, reason = "PyO3 passes lists by value")]
     fn start(

@@ -252,7 +252,7 @@ impl Testbed {
     /// `op`, `skip`, `count` and `probability` limit which requests are affected. With `deed_done`, the server
     /// processes the request even though the response is lost or replaced.
     #[pyo3(signature = (**fault))]
-    fn order_fault(&self, py: Python<'_>, fault: Option<&Bound<'_, PyDict>>) -> PyResult<u64> {
+    fn inject_fault(&self, py: Python<'_>, fault: Option<&Bound<'_, PyDict>>) -> PyResult<u64> {
         let empty = PyDict::new(py);
         let fault = fault.unwrap_or(&empty);
         for name in fault.keys() {
@@ -262,10 +262,14 @@ impl Testbed {
             }
         }
         let fault: Fault = from_python("", fault, Quoting::Never)?;
-        self.with_running(|running| running.faults().order(fault))
+        self.with_running(|running| running.faults().inject(fault))
     }
 
-    /// Removes all injected faults.
+    /// The former name of `inject_fault`.
+#[pyo3(signature = (**fault))]
+fn order_fault(&self, py: Python<'_>, fault: Option<&Bound<'_, PyDict>>) -> PyResult<u64> { self.inject_fault(py, fault) }
+
+/// Removes all injected faults.
     fn clear_faults(&self) -> PyResult<()> {
         self.with_running(|running| running.faults().clear())
     }

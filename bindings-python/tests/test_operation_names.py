@@ -14,6 +14,7 @@ ROOT = Path(__file__).parents[2]
 DIFFERENCES = {
     "Driver": [
         ("rust python", "observe", "returns the input of the engine's low-level calls"),
+        ("python node", "guide_gateway", "former name of `gateway_wizard`; Rust has it in former_names.rs"),
         ("rust", "start ask gateway_question", "entry points of the bindings"),
         ("rust", "preview_gateway apply_gateway", "the other languages pass a gateway document to `preview` and `apply`"),
         ("rust", "check_profile preview_profile apply_profile preview_delete_profile", "the other languages pass a profile document to the usual calls"),
@@ -21,7 +22,7 @@ DIFFERENCES = {
         ("rust", "workers", "the other languages pass hooks to `service` and `repair`"),
         (
             "rust",
-            "submit scale preview_scale follow follow_gateway gateway_status describe_for_cluster_api profile_options place_of plan_in_words",
+            "submit scale preview_scale follow follow_gateway gateway_status describe_for_cluster_api profile_options place_of describe_plan",
             "building blocks of CLI commands",
         ),
     ],

@@ -15,7 +15,7 @@ use hyper_util::rt::TokioIo;
 use lifecycle_core::repair::State;
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use lifecycle_driver::pools::WAITING_FOR_WINDOW;
-use lifecycle_driver::{Event, EventKind, Look};
+use lifecycle_driver::{Event, EventKind, Status};
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::encoding::prometheus_text::{CONTENT_TYPE, encode};
 use prometheus_client::metrics::counter::Counter;
@@ -198,7 +198,7 @@ impl Metrics {
         }
     }
 
-    fn set_machine_gauges(&self, status: &Look, document_pools: &[String]) {
+    fn set_machine_gauges(&self, status: &Status, document_pools: &[String]) {
         let _updating = self.gauges_lock.lock();
         self.machines.clear();
         for node in &status.nodes {

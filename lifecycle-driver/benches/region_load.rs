@@ -52,7 +52,7 @@ async fn roll_large_pool(size: usize) {
         preview.releases.len(),
         started.elapsed()
     );
-    let mut rollout = driver.agreed(&preview.agreement.unwrap()).apply(&new);
+    let mut rollout = driver.plan(&preview.agreement.unwrap()).apply(&new);
     let events = simulated_time::run_until(&testbed, &mut rollout, HOUR, || false).await;
     println!(
         "its first hour released {} machines",

@@ -12,8 +12,8 @@ use sdk_transport::{Clock, Error, ErrorKind, write_escaped};
 use crate::inventory::is_being_released;
 use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
-use crate::status::{Look, MachineSeen, count};
-use crate::{Agreement, EventKind, Problem, Resource, ResourceKind, WatchOptions};
+use crate::status::{Status, ObservedMachine, count};
+use crate::{SavedPlan, EventKind, Problem, Resource, ResourceKind, WatchOptions};
 
 /// Maximum wait for machines after the cluster is deleted. It does not apply while MAAS is releasing a machine, because
 /// erasing disks can take a day.
@@ -32,11 +32,11 @@ pub struct DeletionPreview {
     /// Problems that prevent the deletion.
     pub blockers: Vec<Problem>,
     /// The plan to save and approve. Absent if there are blockers.
-    pub agreement: Option<Agreement>,
+    pub agreement: Option<SavedPlan>,
 }
 
 impl DeletionPreview {
-    pub(crate) fn new(agreement: Agreement, blockers: Vec<Problem>) -> Self {
+    pub(crate) fn new(agreement: SavedPlan, blockers: Vec<Problem>) -> Self {
         let machines = agreement.lost.iter().chain(&agreement.unfinished);
         let machines = machines.filter(|it| it.kind == ResourceKind::Machine);
         let mut machines: Vec<String> = machines.map(|it| it.name.clone()).collect();
@@ -87,7 +87,7 @@ pub struct DeletedCluster {
     /// Seconds until all machines were released, on the driver's clock.
     pub duration_s: u32,
     /// Its former machines, with their current MAAS status.
-    pub machines: Vec<MachineSeen>,
+    pub machines: Vec<ObservedMachine>,
     /// Resources that you must remove manually. Normally empty.
     pub leftovers: Vec<Leftover>,
     /// MAAS DNS names of its API server, which Palette never removes. They are harmless.
@@ -148,7 +148,7 @@ pub(crate) async fn leftover_dns_names(
     maas: &maas_client::Client,
     cluster: &str,
     hosts: &[String],
-    nodes: &[crate::NodeSeen],
+    nodes: &[crate::ObservedNode],
     report: &Reporter,
 ) -> Vec<Leftover> {
     let names = match maas.dns_resources().list(&Default::default()).await {
@@ -189,13 +189,13 @@ fn is_api_server_dns_name(fqdn: &str, cluster: &str) -> bool {
     cluster_of_api_server_dns_name(fqdn) == Some(cluster)
 }
 
-fn is_machine_releasing(machine: &MachineSeen) -> bool {
+fn is_machine_releasing(machine: &ObservedMachine) -> bool {
     !machine.back && is_being_released(machine.status)
 }
 
 pub(crate) fn find_unreleased_machines(
-    look: &Look,
-    resource_of: impl Fn(&MachineSeen) -> Resource,
+    look: &Status,
+    resource_of: impl Fn(&ObservedMachine) -> Resource,
 ) -> Vec<Leftover> {
     let machines = look
         .unreleased_machines()
@@ -218,7 +218,7 @@ pub(crate) fn cluster_deleting_error(name: &str) -> Error {
 /// The part of a cluster deletion that differs between back ends.
 pub(crate) trait DeletionBackend: Send {
     /// Reads the cluster and its former machines, and reports changes.
-    fn observe(&mut self, report: &Reporter) -> impl Future<Output = Result<Look, Error>> + Send;
+    fn observe(&mut self, report: &Reporter) -> impl Future<Output = Result<Status, Error>> + Send;
 
     /// Requests the deletion. Succeeds if the cluster is already deleted.
     fn delete(&mut self) -> impl Future<Output = Result<(), Error>> + Send;
@@ -233,7 +233,7 @@ pub(crate) struct DeletionReconciler<L> {
     /// Whether to finish as soon as the cluster is deleted, without waiting for its machines.
     is_forced: bool,
     deleted_at_ms: Option<Millis>,
-    last_status: Look,
+    last_status: Status,
 }
 
 impl<L: DeletionBackend> DeletionReconciler<L> {
@@ -243,7 +243,7 @@ impl<L: DeletionBackend> DeletionReconciler<L> {
             is_requested: false,
             is_forced,
             deleted_at_ms: None,
-            last_status: Look::default(),
+            last_status: Status::default(),
         }
     }
 
@@ -252,7 +252,7 @@ impl<L: DeletionBackend> DeletionReconciler<L> {
         clock: &Clock,
         options: &WatchOptions,
         report: &Reporter,
-    ) -> Result<Look, Error> {
+    ) -> Result<Status, Error> {
         let outcome = Box::pin(reconcile(&mut self, clock, options, report)).await;
         match outcome {
             // MAAS finishes releasing the remaining machines by itself.
@@ -264,12 +264,12 @@ impl<L: DeletionBackend> DeletionReconciler<L> {
 }
 
 impl<L: DeletionBackend> Reconciler for DeletionReconciler<L> {
-    type Observation = Look;
+    type Observation = Status;
     type Step = ();
 
-    async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
+    async fn observe(&mut self, report: &Reporter) -> Result<Status, Error> {
         if !self.is_requested {
-            return Ok(Look::default());
+            return Ok(Status::default());
         }
         self.last_status = self.cluster.observe(report).await?;
         let mut machines = self.last_status.machines.iter();
@@ -280,7 +280,7 @@ impl<L: DeletionBackend> Reconciler for DeletionReconciler<L> {
         Ok(self.last_status.clone())
     }
 
-    fn plan(&mut self, look: Look) -> Result<Next<()>, Error> {
+    fn plan(&mut self, look: Status) -> Result<Next<()>, Error> {
         if !self.is_requested {
             return Ok(Next::Execute(()));
         }

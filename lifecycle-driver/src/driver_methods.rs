@@ -28,7 +28,7 @@ macro_rules! cluster_node_methods {
         ///
         /// # Errors
         /// Errors of [`status`](Self::status).
-        pub async fn nodes(&self, cluster: &str) -> Result<Vec<NodeSeen>, Error> {
+        pub async fn nodes(&self, cluster: &str) -> Result<Vec<ObservedNode>, Error> {
             Ok(self.status(cluster).await?.nodes)
         }
 
@@ -57,7 +57,7 @@ macro_rules! cluster_node_methods {
         ///
         /// # Errors
         /// Errors of [`ServiceTargets::repair`].
-        pub fn repair(&self, cluster: &str, options: &RepairOptions) -> Operation<RepairedServers> {
+        pub fn repair(&self, cluster: &str, options: &RepairOptions) -> Operation<RepairedMachines> {
             self.workers(cluster).repair(options)
         }
 

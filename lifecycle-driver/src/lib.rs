@@ -29,6 +29,7 @@ pub mod document;
 mod driver_methods;
 #[doc(hidden)]
 pub mod ffi;
+mod former_names;
 mod holders;
 mod inventory;
 mod kubernetes;
@@ -65,7 +66,7 @@ pub use plan::preview::{
 #[doc(hidden)]
 pub use plan::render::{Line, LineKind, PlanView, timed_steps};
 pub use plan::safety_limits::TOO_MANY_LOST;
-pub use plan::saved_plan::{Agreement, Lost, PLAN_CHANGED, Place, Purpose};
+pub use plan::saved_plan::{SavedPlan, AffectedResource, PLAN_CHANGED, Endpoints, Purpose};
 pub use pools::{PoolDriver, PoolsDocument, PoolsFile};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
 pub use problem::{Evidence, Problem};
@@ -75,8 +76,8 @@ pub use reconcile::event::{Difference, Event, EventKind, Figure};
 pub use reconcile::operation::{Operation, Remainder};
 pub use reconcile::options::WatchOptions;
 pub use status::created_resources::{Created, Holder, Resource, ResourceKind};
-pub use status::{ConditionSeen, Look, MachineSeen, NodeSeen, RepairStatus, UnreadyPack};
+pub use status::{ObservedCondition, Status, ObservedMachine, ObservedNode, RepairStatus, UnreadyPack};
 
 // Former names, which existing code may still use.
 #[doc(hidden)]
-pub use {DocumentRef as Written, Remainder as Left, ffi as plain};
+pub use {SavedPlan as Agreement, Status as Look, ObservedNode as NodeSeen, ObservedMachine as MachineSeen, ObservedCondition as ConditionSeen, AffectedResource as Lost, Endpoints as Place, DocumentRef as Written, Remainder as Left, ffi as plain};

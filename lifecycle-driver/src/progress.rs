@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::{Agreement, Event, EventKind, NodeEventState, ResourceKind};
+use crate::{SavedPlan, Event, EventKind, NodeEventState, ResourceKind};
 use sdk_transport::text::into_one_line;
 
 /// Words that mark a condition as a failure. Conditions have no severity, and most are `False` during a normal rollout.
@@ -267,7 +267,7 @@ fn reports_failure(text: &str) -> bool {
 
 /// Returns the number of nodes that a plan replaces: in each pool, those that both leave and have a successor.
 #[must_use]
-pub fn count_planned_replacements(plan: &Agreement) -> u32 {
+pub fn count_planned_replacements(plan: &SavedPlan) -> u32 {
     let unfinished = plan.unfinished.iter();
     let unfinished = unfinished.filter(|it| !plan.staying.contains(&it.uid));
     let mut leaving = plan.chosen.clone();
@@ -311,7 +311,7 @@ impl Replacements {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Look, NodeSeen};
+    use crate::{Status, ObservedNode};
     use serde_json::{Value, json};
 
     use super::*;
@@ -443,19 +443,19 @@ mod tests {
 
     #[test]
     fn new_node_is_ready_before_the_old_node_drains_in_the_same_poll() {
-        let nodes = [("old", "Deleting"), ("new", "Running")].map(|(name, state)| NodeSeen {
+        let nodes = [("old", "Deleting"), ("new", "Running")].map(|(name, state)| ObservedNode {
             name: name.to_owned(),
             uid: name.to_owned(),
             pool: "web".to_owned(),
             state: state.to_owned(),
             ready: true,
-            ..NodeSeen::default()
+            ..ObservedNode::default()
         });
-        let after = Look {
+        let after = Status {
             nodes: nodes.to_vec(),
-            ..Look::default()
+            ..Status::default()
         };
-        let changes = after.changes(&Look::default());
+        let changes = after.changes(&Status::default());
         let lines: Vec<String> = changes.iter().map(ToString::to_string).collect();
         assert_eq!(lines, ["new (web): ready", "old (web): draining"]);
     }

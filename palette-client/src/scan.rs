@@ -251,11 +251,11 @@ impl ClusterHandle {
         "/v1/spectroclusters/{uid}/features/complianceScan/logs/{report}/drivers/syft/sbom",
         called = "bill"
     )]
-    pub async fn software_bill(
-        &self,
-        #[of(SyftReport)] report: &str,
-        image: &str,
-    ) -> Result<Bytes, Error>;
+    pub async fn sbom(&self, #[of(SyftReport)] report: &str, image: &str) -> Result<Bytes, Error>;
+
+/// The former name of `sbom`.
+#[doc(hidden)]
+pub async fn software_bill(&self, #[of(SyftReport)] report: &str, image: &str) -> Result<Bytes, Error> { self.sbom(report, image).await }
 
     /// Deletes a scan report.
     ///

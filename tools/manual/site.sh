@@ -23,7 +23,7 @@ python() {
     mkdir "$work/python"
     cp -r bindings-python/python/palette_maas "$work/python"
     cp "$native" "$work/python/palette_maas/_native.abi3.so"
-    PYTHONPATH=$work/python "$tools/pdoc" --docformat google --no-show-source --output-directory "$site/api/python" \
+    PYTHONPATH=$work/python "$tools/python" tools/manual/python_reference.py "$site/api/python" \
         palette_maas palette_maas.{maas,palette,driver,pools,cluster_api,lifecycle,lifecycle_types,testbed}
 }
 

@@ -9,18 +9,18 @@ from typing import TYPE_CHECKING, Any, Callable, Union
 
 from . import _native, errors
 from ._data import given
-from .lifecycle_types import NodeSeen
+from .lifecycle_types import ObservedNode
 
 if TYPE_CHECKING:
     import asyncio
 
-Hook = Callable[[NodeSeen], Union[object, Awaitable[object]]]
+Hook = Callable[[ObservedNode], Union[object, Awaitable[object]]]
 """A callback that receives a machine. Its return value is ignored. If it raises, it is called again later."""
 
 _logger = logging.getLogger("palette_maas.driver")
 
 
-def checked(hooks: Mapping[str, Any], awaited: bool, driver: str) -> dict[str, Callable[[NodeSeen], Any]]:
+def checked(hooks: Mapping[str, Any], awaited: bool, driver: str) -> dict[str, Callable[[ObservedNode], Any]]:
     """Returns the hooks that are set, after checking that this driver can call each hook."""
     present = {name: hook for name, hook in hooks.items() if hook is not None}
     for name, hook in present.items():
@@ -36,7 +36,7 @@ class Hooks:
 
     __slots__ = ("_hooks", "_tasks")
 
-    def __init__(self, hooks: dict[str, Callable[[NodeSeen], Any]]) -> None:
+    def __init__(self, hooks: dict[str, Callable[[ObservedNode], Any]]) -> None:
         self._hooks = hooks
         self._tasks: set[asyncio.Task[None]] = set()
 
@@ -44,7 +44,7 @@ class Hooks:
         """Calls the requested hook, waits for it to return, and reports the result to the operation."""
         name = question["hook"]
         try:
-            outcome = self._hooks[name](given(NodeSeen, question["machine"]))
+            outcome = self._hooks[name](given(ObservedNode, question["machine"]))
             if inspect.isawaitable(outcome):
                 if inspect.iscoroutine(outcome):
                     outcome.close()
@@ -68,7 +68,7 @@ class Hooks:
 
         name = question["hook"]
         try:
-            outcome = self._hooks[name](given(NodeSeen, question["machine"]))
+            outcome = self._hooks[name](given(ObservedNode, question["machine"]))
             ready = _ready(name, await outcome if inspect.isawaitable(outcome) else outcome)
         except asyncio.CancelledError:
             operation.answer(question["id"], f"{name} was cancelled")

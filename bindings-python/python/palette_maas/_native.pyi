@@ -210,7 +210,7 @@ class Driver:
     def start(self, name: str, given: Any, hooks: list[str] = ..., limits: Any = None) -> Operation:
         """Starts an operation by name.
 
-        `hooks` names the hooks that the caller provides. `limits` holds `timeout_ms`, `agreed` and `max_lost`.
+        `hooks` names the hooks that the caller provides. `limits` holds `timeout_ms`, `plan` and `max_lost`.
         """
 
 @final
@@ -320,6 +320,35 @@ class Testbed:
     def clock(self) -> TestbedClock:
         """The simulated clock. Pass it to your clients so that they wait in simulated time."""
     def order_fault(
+        self,
+        *,
+        method: str,
+        path: str,
+        kind: Literal["refuse", "reset_after_headers", "delay", "status", "cut", "garbage", "content_type", "trouble"],
+        op: str = ...,
+        skip: int = ...,
+        count: int = ...,
+        probability: float = ...,
+        deed_done: bool = ...,
+        ms: int = ...,
+        status: int = ...,
+        retry_after: int = ...,
+        body: str = ...,
+        bytes: int = ...,
+        value: str = ...,
+        trouble: Literal[
+            "stuck_deletion",
+            "failed_deployments",
+            "silent_agent",
+            "failed_pack",
+            "expired_credentials",
+            "gateway_down",
+            "gateway_restarting",
+        ] = ...,
+        seconds: int = ...,
+    ) -> int:
+        """The former name of `inject_fault()`."""
+    def inject_fault(
         self,
         *,
         method: str,

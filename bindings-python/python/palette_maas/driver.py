@@ -39,6 +39,7 @@ from ._typing import Self
 from .errors import *  # noqa: F403
 from .lifecycle_types import (
     AddonProfile,
+    AffectedResource,
     Agreement,
     AppliedCluster,
     AppliedProfile,
@@ -51,6 +52,8 @@ from .lifecycle_types import (
     DeletedCluster,
     DeletedProfile,
     DeletionPreview,
+    DriverStatus as Status,
+    Endpoints,
     Event,
     Features,
     GatewayQuestion,
@@ -62,6 +65,9 @@ from .lifecycle_types import (
     MachineRequirements,
     NetworkDocument,
     NodeSeen,
+    ObservedCondition,
+    ObservedMachine,
+    ObservedNode,
     OsPatching,
     PackManifest,
     PackOverride,
@@ -73,8 +79,10 @@ from .lifecycle_types import (
     ProfilePreview,
     Proxy,
     RepairPreview,
+    RepairedMachines,
     RepairedServers,
     Resource,
+    SavedPlan,
     Scan,
     ScanPolicy,
     SecretSourceEnv,
@@ -85,6 +93,7 @@ from .lifecycle_types import (
     StrategyCustom,
     StrategyCustomCustom,
     Taint,
+    UnhealthyMachine,
     UpdatePreview,
     UpdatedCluster,
     VariableDefinition,
@@ -95,6 +104,7 @@ from .lifecycle_types import (
 __all__ = [
     "BACK",
     "AddonProfile",
+    "AffectedResource",
     "Agreement",
     "AppliedCluster",
     "AppliedProfile",
@@ -110,6 +120,7 @@ __all__ = [
     "DeletedProfile",
     "DeletionPreview",
     "Driver",
+    "Endpoints",
     "Event",
     "Features",
     "GatewayDocument",
@@ -122,6 +133,9 @@ __all__ = [
     "MachineRequirements",
     "NetworkDocument",
     "NodeSeen",
+    "ObservedCondition",
+    "ObservedMachine",
+    "ObservedNode",
     "Operation",
     "OsPatching",
     "PackManifest",
@@ -134,8 +148,10 @@ __all__ = [
     "ProfilePreview",
     "Proxy",
     "RepairPreview",
+    "RepairedMachines",
     "RepairedServers",
     "Resource",
+    "SavedPlan",
     "Scan",
     "ScanPolicy",
     "SecretSourceEnv",
@@ -143,9 +159,11 @@ __all__ = [
     "SecretVariable",
     "ServicePreview",
     "ServicedPools",
+    "Status",
     "StrategyCustom",
     "StrategyCustomCustom",
     "Taint",
+    "UnhealthyMachine",
     "UpdatePreview",
     "UpdatedCluster",
     "VariableDefinition",
@@ -246,7 +264,7 @@ class GatewayDocument(_Document, lifecycle_types.GatewayDocument, of="GatewayDoc
     """The desired state of a Palette private cloud gateway (PCG), usually read from `gateway.yaml`.
 
     The document contains no secrets, only the names of the environment variables or files that hold them. Pass it to
-    `Driver.check()` or `Driver.apply()`. `Driver.guide_gateway()` builds a document interactively. See
+    `Driver.check()` or `Driver.apply()`. `Driver.gateway_wizard()` builds a document interactively. See
     `examples/gateway.yaml` for a commented example.
 
     ```python
@@ -287,11 +305,11 @@ def _target(target: str | Document) -> object:
 Document = Union[ClusterDocument, Mapping[str, Any]]
 Gateway = Union[GatewayDocument, Mapping[str, Any]]
 
-Agreed = Union[Agreement, ClusterPreview, PoolsPreview, ProfilePreview, DeletionPreview, ServicePreview, Mapping[str, Any]]
+Agreed = Union[SavedPlan, ClusterPreview, PoolsPreview, ProfilePreview, DeletionPreview, ServicePreview, Mapping[str, Any]]
 """An approved plan: a preview or its `agreement` field, either as an object or as loaded from JSON."""
 
 BACK: Any = type("Back", (), {"__repr__": lambda self: "BACK"})()
-"""Return this value from the `ask` callback of `guide_gateway()` to go back to the previous prompt."""
+"""Return this value from the `ask` callback of `gateway_wizard()` to go back to the previous prompt."""
 
 
 def _written(document: Document | Gateway) -> dict[str, Any]:
@@ -546,11 +564,11 @@ def _milliseconds(name: str, value: float | timedelta) -> int:
 
 
 def _limits(
-    timeout: float | timedelta | None = None, agreed: Agreed = ANY, max_lost: int | str = ANY, ignore_windows: bool = False
+    timeout: float | timedelta | None = None, plan: Agreed = ANY, agreed: Agreed = ANY, max_lost: int | str = ANY, ignore_windows: bool = False
 ) -> dict[str, Any]:
     """Builds the timeout and approval limits of one operation, in the format of the native module."""
     timeout_ms = None if timeout is None else _milliseconds("timeout", timeout)
-    return {"timeout_ms": timeout_ms, "agreed": agreed, "max_lost": max_lost, "ignore_windows": ignore_windows}
+    return {"timeout_ms": timeout_ms, "plan": plan, "agreed": agreed, "max_lost": max_lost, "ignore_windows": ignore_windows}
 
 
 def _name_of(cluster: str | Document | Gateway) -> str:
@@ -661,7 +679,7 @@ class _Driver:
         asked: object,
         kind: type[T],
         limits: dict[str, Any],
-        hooks: Mapping[str, Callable[[NodeSeen], Any]] | None = None,
+        hooks: Mapping[str, Callable[[ObservedNode], Any]] | None = None,
     ) -> Operation[T]:
         hooks = dict(hooks or {})
         return Operation(self._native.start(name, asked, list(hooks), limits), kind, name, Hooks(hooks), self._awaited)
@@ -720,7 +738,9 @@ class _Driver:
         *,
         approve_repave: bool = False,
         wait_for_approval: bool = False,
+        ignore_blockers: bool = False,
         despite_blockers: bool = False,
+        plan: Agreed = ANY,
         agreed: Agreed = ANY,
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
@@ -729,7 +749,7 @@ class _Driver:
 
     @overload
     def apply(  # type: ignore[overload-overlap]
-        self, document: ProfileDocument, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+        self, document: ProfileDocument, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[AppliedProfile]: ...
 
     @overload
@@ -739,7 +759,9 @@ class _Driver:
         *,
         approve_repave: bool = False,
         wait_for_approval: bool = False,
+        ignore_blockers: bool = False,
         despite_blockers: bool = False,
+        plan: Agreed = ANY,
         agreed: Agreed = ANY,
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
@@ -753,7 +775,9 @@ class _Driver:
         *,
         approve_repave: bool = False,
         wait_for_approval: bool = False,
+        ignore_blockers: bool = False,
         despite_blockers: bool = False,
+        plan: Agreed = ANY,
         agreed: Agreed = ANY,
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
@@ -762,12 +786,12 @@ class _Driver:
         """Creates or updates a cluster, gateway or cluster profile to match the document, or resumes an interrupted run.
 
         The call is idempotent: completed steps are not repeated. To apply only the changes that you have reviewed, pass
-        the preview as `agreed`:
+        the preview as `plan`:
 
         ```python
         preview = driver.preview(document)
         print(preview)
-        driver.apply(document, agreed=preview).result()
+        driver.apply(document, plan=preview).result()
         ```
 
         Args:
@@ -778,8 +802,8 @@ class _Driver:
                 Resuming an approved call needs no second approval.
             wait_for_approval: Wait for a user to approve the repave in Palette. Palette asks for approval only when a
                 cluster profile changes.
-            despite_blockers: Start even if the plan has a blocker. See `update()`.
-            agreed: A preview or its `agreement`, which can come from a saved plan. It approves the node replacements
+            ignore_blockers: Start even if the plan has a blocker. See `update()`.
+            plan: A preview or its `agreement`, which can come from a saved plan. It approves the node replacements
                 that it lists. If the call needs to do more, it raises `RefusedError` with the code `PLAN_CHANGED`.
             max_lost: Maximum number of in-use machines to release or redeploy, such as 2 or `"20%"`. If the plan
                 exceeds it, the call raises `RefusedError` with the code `TOO_MANY_LOST` before it changes anything.
@@ -792,20 +816,20 @@ class _Driver:
         options = {
             "approve_repave": approve_repave,
             "wait_for_approval": wait_for_approval,
-            "despite_blockers": despite_blockers,
+            "despite_blockers": ignore_blockers or despite_blockers,
         }
         arguments = [_written(document), options, None if manifest is None else os.fspath(manifest)]
         is_cluster = "control_plane" in document or "master" in document
         result: type[Any] = AppliedCluster if is_cluster else AppliedProfile if _is_profile(document) else InstalledGateway
-        return self._begin("apply", arguments, result, _limits(timeout, agreed, max_lost))
+        return self._begin("apply", arguments, result, _limits(timeout, plan, agreed, max_lost))
 
     @checked
-    def create(self, document: Document, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[CreatedCluster]:
+    def create(self, document: Document, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[CreatedCluster]:
         """Creates the cluster and waits until it is running and healthy, with all nodes ready.
 
-        See `apply()` for `agreed` and `timeout`.
+        See `apply()` for `plan` and `timeout`.
         """
-        return self._begin("create", _written(document), CreatedCluster, _limits(timeout, agreed))
+        return self._begin("create", _written(document), CreatedCluster, _limits(timeout, plan, agreed))
 
     @checked
     def update(
@@ -813,7 +837,9 @@ class _Driver:
         document: Document,
         *,
         approve_repave: bool = False,
+        ignore_blockers: bool = False,
         despite_blockers: bool = False,
+        plan: Agreed = ANY,
         agreed: Agreed = ANY,
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
@@ -827,35 +853,35 @@ class _Driver:
             document: The desired state of the cluster.
             approve_repave: Approve replacing nodes if Palette asks for approval. Without it, the update waits until a
                 user approves the repave.
-            despite_blockers: Start even if the plan has a blocker, such as too few machines. Palette then waits until
+            ignore_blockers: Start even if the plan has a blocker, such as too few machines. Palette then waits until
                 the blocker is resolved. Without it, a blocker raises `RefusedError` before anything is changed.
-            agreed: See `apply()`.
+            plan: See `apply()`.
             max_lost: See `apply()`.
             timeout: See `apply()`.
         """
-        options = {"approve_repave": approve_repave, "despite_blockers": despite_blockers}
-        return self._begin("update", [_written(document), options], UpdatedCluster, _limits(timeout, agreed, max_lost))
+        options = {"approve_repave": approve_repave, "despite_blockers": ignore_blockers or despite_blockers}
+        return self._begin("update", [_written(document), options], UpdatedCluster, _limits(timeout, plan, agreed, max_lost))
 
     @checked
     def delete_profile(
-        self, profile: str | ProfileDocument, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+        self, profile: str | ProfileDocument, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[DeletedProfile]:
         """Deletes one version of a cluster profile, given by its document or as `"base@1.2.0"`.
 
-        Raises `RefusedError` if clusters use the version. See `delete()` for `agreed` and `timeout`.
+        Raises `RefusedError` if clusters use the version. See `delete()` for `plan` and `timeout`.
         """
-        return self._begin("delete_profile", _target(profile), DeletedProfile, _limits(timeout, agreed))
+        return self._begin("delete_profile", _target(profile), DeletedProfile, _limits(timeout, plan, agreed))
 
     @overload
     def delete(  # type: ignore[overload-overlap]
-        self, cluster: ProfileDocument, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+        self, cluster: ProfileDocument, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[DeletedProfile]: ...
 
     @overload
-    def delete(self, cluster: str | Document, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]: ...
+    def delete(self, cluster: str | Document, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]: ...
 
     @checked
-    def delete(self, cluster: str | Document, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[Any]:
+    def delete(self, cluster: str | Document, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[Any]:
         """Deletes a cluster and the cloud account that was created for it.
 
         Waits until MAAS has released every machine, then checks for leftover resources. Fails if the cluster is still
@@ -863,12 +889,12 @@ class _Driver:
 
         Args:
             cluster: The cluster's name or document. A profile document deletes that version of the profile instead.
-            agreed: The result of `preview_delete()`, or its `agreement`. If the deletion would now release more than
+            plan: The result of `preview_delete()`, or its `agreement`. If the deletion would now release more than
                 the preview showed, the call deletes nothing and raises `RefusedError` with the code `PLAN_CHANGED`.
             timeout: See `apply()`.
         """
         result: type[Any] = DeletedProfile if _is_profile(cluster) else DeletedCluster
-        return self._begin("delete", _target(cluster), result, _limits(timeout, agreed))
+        return self._begin("delete", _target(cluster), result, _limits(timeout, plan, agreed))
 
     @checked
     def service(
@@ -885,6 +911,7 @@ class _Driver:
         before_service: Hook | None = None,
         after_service: Hook | None = None,
         shut_down: Hook | None = None,
+        plan: Agreed = ANY,
         agreed: Agreed = ANY,
         timeout: float | timedelta | None = None,
     ) -> Operation[ServicedPools]:
@@ -911,14 +938,14 @@ class _Driver:
             after_service: Called with each machine after it is back in service.
             shut_down: Called to shut down a drained machine that MAAS cannot shut down gracefully, for example with
                 `ssh … poweroff`.
-            agreed: The result of `preview_service()` for the same arguments, or its `agreement`. Only the machines that
+            plan: The result of `preview_service()` for the same arguments, or its `agreement`. Only the machines that
                 it lists are powered off.
             timeout: See `apply()`.
         """
         options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
         given = {"before_service": before_service, "after_service": after_service, "shut_down": shut_down}
         hooks = checked_hooks(given, self._awaited, "Driver")
-        return self._begin("service", [_name_of(cluster), options], ServicedPools, _limits(timeout, agreed), hooks)
+        return self._begin("service", [_name_of(cluster), options], ServicedPools, _limits(timeout, plan, agreed), hooks)
 
     @checked
     def repair(
@@ -932,7 +959,7 @@ class _Driver:
         after_service: Hook | None = None,
         shut_down: Hook | None = None,
         timeout: float | timedelta | None = None,
-    ) -> Operation[RepairedServers]:
+    ) -> Operation[RepairedMachines]:
         """Repairs unreachable workers of a running cluster, and handles repair requests made with node labels.
 
         Args:
@@ -949,7 +976,7 @@ class _Driver:
         """
         given = {"before_service": before_service, "after_service": after_service, "shut_down": shut_down}
         hooks = checked_hooks(given, self._awaited, "Driver")
-        return self._begin("repair", [_name_of(cluster), _repair(machines, allowed, watch)], RepairedServers, _limits(timeout), hooks)
+        return self._begin("repair", [_name_of(cluster), _repair(machines, allowed, watch)], RepairedMachines, _limits(timeout), hooks)
 
     @checked
     def abort(self, cluster: str | Document, *, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]:
@@ -971,7 +998,7 @@ class _Driver:
 
     @checked
     def delete_gateway(
-        self, gateway: str | Gateway, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+        self, gateway: str | Gateway, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[DeletedCluster]:
         """Deletes a private cloud gateway and waits until MAAS has released its machines.
 
@@ -979,14 +1006,14 @@ class _Driver:
 
         Args:
             gateway: The gateway's name or document.
-            agreed: The result of `preview_delete_gateway()`.
+            plan: The result of `preview_delete_gateway()`.
             timeout: See `apply()`.
         """
-        return self._begin("delete_gateway", _name_of(gateway), DeletedCluster, _limits(timeout, agreed))
+        return self._begin("delete_gateway", _name_of(gateway), DeletedCluster, _limits(timeout, plan, agreed))
 
     @checked
     def install_gateway(
-        self, gateway: Gateway, *, manifest: str | os.PathLike[str], agreed: Agreed = ANY, timeout: float | timedelta | None = None
+        self, gateway: Gateway, *, manifest: str | os.PathLike[str], plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[InstalledGateway]:
         """Installs a private cloud gateway and waits until it is ready, which takes about 40 minutes.
 
@@ -998,12 +1025,12 @@ class _Driver:
             manifest: Path to write the installer manifest to. The file contains secrets. When you receive the
                 `apply_manifest` event, apply the file to a small cluster that can reach Palette and MAAS. A cluster
                 from `kind create cluster` is enough.
-            agreed: A plan saved with `palette-maas plan gateway.yaml -o json`. The installation allocates no more
+            plan: A plan saved with `palette-maas plan gateway.yaml -o json`. The installation allocates no more
                 machines than the plan allows.
             timeout: See `apply()`.
         """
         given = [_written(gateway), os.fspath(manifest)]
-        return self._begin("install_gateway", given, InstalledGateway, _limits(timeout, agreed))
+        return self._begin("install_gateway", given, InstalledGateway, _limits(timeout, plan, agreed))
 
 
 def _answered(answers: dict[str, Any], question: GatewayQuestion, answer: Any) -> None:
@@ -1032,7 +1059,7 @@ class Driver(_Driver):
     document = ClusterDocument.read("cluster.yaml")
     preview = driver.preview(document)
     print(preview)
-    driver.apply(document, agreed=preview).result()
+    driver.apply(document, plan=preview).result()
     print(driver.status(document))
     ```
     """
@@ -1073,7 +1100,7 @@ class Driver(_Driver):
     def preview_delete(self, cluster: str | Document) -> DeletionPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
-        To approve the result, pass it back: `driver.delete("lab", agreed=preview)`. `blockers` lists the problems that
+        To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
         return given(DeletionPreview, self._native.ask("preview_delete", _target(cluster)))
@@ -1139,15 +1166,15 @@ class Driver(_Driver):
         query = "describe_with_patches" if patches else "describe"
         return cast(ClusterDocument, ClusterDocument._shaped(self._native.ask(query, _name_of(cluster))))
 
-    def status(self, cluster: str | Document) -> Look:
+    def status(self, cluster: str | Document) -> Status:
         """Returns the current state of a cluster, with its nodes and machines."""
-        return given(Look, self._native.ask("status", _name_of(cluster)))
+        return given(Status, self._native.ask("status", _name_of(cluster)))
 
     def machine_holders(self) -> MachineHolders:
         """Lists every allocated or deployed machine with what holds it, according to MAAS and this back end."""
         return given(MachineHolders, self._native.ask("machine_holders", None))
 
-    def nodes(self, cluster: str | Document) -> list[NodeSeen]:
+    def nodes(self, cluster: str | Document) -> list[ObservedNode]:
         """Returns the current nodes of a cluster."""
         return self.status(cluster).nodes
 
@@ -1169,11 +1196,11 @@ class Driver(_Driver):
     def preview_delete_gateway(self, gateway: str | Gateway) -> DeletionPreview:
         """Lists the resources that `delete_gateway()` would release, without changing anything.
 
-        To approve the result, pass it as `agreed`. `blockers` lists the problems that would prevent the deletion.
+        To approve the result, pass it as `plan`. `blockers` lists the problems that would prevent the deletion.
         """
         return given(DeletionPreview, self._native.ask("preview_delete_gateway", _name_of(gateway)))
 
-    def guide_gateway(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
+    def gateway_wizard(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
         """Builds a gateway document interactively, with the same prompts as Spectro Cloud's installer.
 
         Each prompt offers the choices that exist in your environment.
@@ -1191,6 +1218,10 @@ class Driver(_Driver):
                 raise errors.InvalidInputError("`ask` is a coroutine function, which requires an `AsyncDriver`")
             _answered(answers, question, answer)
         return cast(GatewayDocument, GatewayDocument._shaped(step["done"]))
+
+    def guide_gateway(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
+        """The former name of `gateway_wizard()`."""
+        return self.gateway_wizard(ask)
 
     def vendor_installers(self, gateway: Gateway) -> list[str]:
         """Returns the commands and prompt answers for installing this gateway with Spectro Cloud's own installers.
@@ -1241,7 +1272,7 @@ class AsyncDriver(_Driver):
     async def preview_delete(self, cluster: str | Document) -> DeletionPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
-        To approve the result, pass it back: `driver.delete("lab", agreed=preview)`. `blockers` lists the problems that
+        To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
         return given(DeletionPreview, await self._native.ask("preview_delete", _target(cluster)))
@@ -1307,15 +1338,15 @@ class AsyncDriver(_Driver):
         query = "describe_with_patches" if patches else "describe"
         return cast(ClusterDocument, ClusterDocument._shaped(await self._native.ask(query, _name_of(cluster))))
 
-    async def status(self, cluster: str | Document) -> Look:
+    async def status(self, cluster: str | Document) -> Status:
         """Returns the current state of a cluster, with its nodes and machines."""
-        return given(Look, await self._native.ask("status", _name_of(cluster)))
+        return given(Status, await self._native.ask("status", _name_of(cluster)))
 
     async def machine_holders(self) -> MachineHolders:
         """Lists every allocated or deployed machine with what holds it, according to MAAS and this back end."""
         return given(MachineHolders, await self._native.ask("machine_holders", None))
 
-    async def nodes(self, cluster: str | Document) -> list[NodeSeen]:
+    async def nodes(self, cluster: str | Document) -> list[ObservedNode]:
         """Returns the current nodes of a cluster."""
         return (await self.status(cluster)).nodes
 
@@ -1337,11 +1368,11 @@ class AsyncDriver(_Driver):
     async def preview_delete_gateway(self, gateway: str | Gateway) -> DeletionPreview:
         """Lists the resources that `delete_gateway()` would release, without changing anything.
 
-        To approve the result, pass it as `agreed`. `blockers` lists the problems that would prevent the deletion.
+        To approve the result, pass it as `plan`. `blockers` lists the problems that would prevent the deletion.
         """
         return given(DeletionPreview, await self._native.ask("preview_delete_gateway", _name_of(gateway)))
 
-    async def guide_gateway(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
+    async def gateway_wizard(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
         """Builds a gateway document interactively, with the same prompts as Spectro Cloud's installer.
 
         Each prompt offers the choices that exist in your environment.
@@ -1356,6 +1387,10 @@ class AsyncDriver(_Driver):
             answer = ask(question)
             _answered(answers, question, await answer if inspect.isawaitable(answer) else answer)
         return cast(GatewayDocument, GatewayDocument._shaped(step["done"]))
+
+    async def guide_gateway(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
+        """The former name of `gateway_wizard()`."""
+        return await self.gateway_wizard(ask)
 
     async def vendor_installers(self, gateway: Gateway) -> list[str]:
         """Returns the commands and prompt answers for installing this gateway with Spectro Cloud's own installers.

@@ -32,11 +32,14 @@ from .errors import *  # noqa: F403
 from .lifecycle_types import (
     AdoptedMachines,
     AdoptionPreview,
+    AffectedResource,
     Agreement,
     AppliedPools,
     DeletionPreview,
     DisownPreview,
     DisownedMachines,
+    DriverStatus as Status,
+    Endpoints,
     KubernetesWorkers,
     Look,
     MachineConditions,
@@ -44,28 +47,36 @@ from .lifecycle_types import (
     MachinePool,
     MaintenanceWindow,
     NodeSeen,
+    ObservedCondition,
+    ObservedMachine,
+    ObservedNode,
     PoolsPreview,
     Preflight,
     ReadyCheck,
     ReleasedPools,
     Repair,
     RepairPreview,
+    RepairedMachines,
     RepairedServers,
+    SavedPlan,
     ServicePreview,
     ServicedPools,
     StrategyCustom,
     StrategyCustomCustom,
+    UnhealthyMachine,
 )
 
 __all__ = [
     "AdoptedMachines",
     "AdoptionPreview",
+    "AffectedResource",
     "Agreement",
     "AppliedPools",
     "AsyncPoolDriver",
     "DeletionPreview",
     "DisownPreview",
     "DisownedMachines",
+    "Endpoints",
     "KubernetesWorkers",
     "Look",
     "MachineConditions",
@@ -73,6 +84,9 @@ __all__ = [
     "MachinePool",
     "MaintenanceWindow",
     "NodeSeen",
+    "ObservedCondition",
+    "ObservedMachine",
+    "ObservedNode",
     "PoolDriver",
     "PoolsDocument",
     "PoolsPreview",
@@ -80,11 +94,15 @@ __all__ = [
     "ReleasedPools",
     "Repair",
     "RepairPreview",
+    "RepairedMachines",
     "RepairedServers",
+    "SavedPlan",
     "ServicePreview",
     "ServicedPools",
+    "Status",
     "StrategyCustom",
     "StrategyCustomCustom",
+    "UnhealthyMachine",
 ]
 __all__ += errors.__all__
 
@@ -111,7 +129,7 @@ class PoolsDocument(_Document, lifecycle_types.PoolsDocument, of="PoolsDocument"
 
 Pools = Union[PoolsDocument, Mapping[str, Any]]
 
-Check = Callable[[NodeSeen], Union[bool, Awaitable[bool]]]
+Check = Callable[[ObservedNode], Union[bool, Awaitable[bool]]]
 """A readiness check: called with a machine, and returns whether the machine is ready."""
 
 
@@ -205,6 +223,7 @@ class _PoolDriver:
         self,
         document: Pools,
         *,
+        plan: Agreed = ANY,
         agreed: Agreed = ANY,
         max_lost: int | str = ANY,
         ignore_windows: bool = False,
@@ -213,17 +232,17 @@ class _PoolDriver:
         """Reconciles the machine pools with the document, or resumes an interrupted run.
 
         Allocates and deploys missing machines, replaces outdated machines and releases surplus machines. You can safely
-        repeat the call. To apply only the changes that you have reviewed, pass the preview as `agreed`:
+        repeat the call. To apply only the changes that you have reviewed, pass the preview as `plan`:
 
         ```python
         preview = driver.preview(document)
         print(preview)
-        driver.apply(document, agreed=preview).result()
+        driver.apply(document, plan=preview).result()
         ```
 
         Args:
             document: The desired state of the machine pools.
-            agreed: A preview or its `agreement`, which can come from a saved plan. If the call needs to do more than
+            plan: A preview or its `agreement`, which can come from a saved plan. If the call needs to do more than
                 the preview showed, it raises `RefusedError` with the code `PLAN_CHANGED`.
             max_lost: Maximum number of in-use machines to release or redeploy, such as 2 or `"20%"`. If the plan
                 exceeds it, the call raises `RefusedError` with the code `TOO_MANY_LOST` before it changes anything.
@@ -233,10 +252,10 @@ class _PoolDriver:
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout. Changes that have
                 started continue after a timeout; repeat the call to resume.
         """
-        return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, agreed, max_lost, ignore_windows))
+        return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, plan, agreed, max_lost, ignore_windows))
 
     @checked
-    def delete(self, pools: str | Pools, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]:
+    def delete(self, pools: str | Pools, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]:
         """Releases all machines in a document's pools.
 
         If you pass the document, Kubernetes workers are drained and removed from their cluster first. If you pass only
@@ -244,23 +263,23 @@ class _PoolDriver:
 
         Args:
             pools: The document, or its name.
-            agreed: The result of `preview_delete()`, or its `agreement`. If the call would release any other machine,
+            plan: The result of `preview_delete()`, or its `agreement`. If the call would release any other machine,
                 it raises `RefusedError` with the code `PLAN_CHANGED` instead.
             timeout: See `apply()`.
         """
         asked = _written(pools) if isinstance(pools, Mapping) else _name_of(pools)
-        return self._begin("delete", asked, ReleasedPools, _limits(timeout, agreed))
+        return self._begin("delete", asked, ReleasedPools, _limits(timeout, plan, agreed))
 
     @checked
-    def destroy(self, document: Pools, *, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]:
+    def destroy(self, document: Pools, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]:
         """Releases all machines in a document's pools, after draining any Kubernetes workers.
 
         Args:
             document: The document that describes the machine pools.
-            agreed: The result of `preview_delete()`, or its `agreement`.
+            plan: The result of `preview_delete()`, or its `agreement`.
             timeout: See `apply()`.
         """
-        return self._begin("delete", _written(document), ReleasedPools, _limits(timeout, agreed))
+        return self._begin("delete", _written(document), ReleasedPools, _limits(timeout, plan, agreed))
 
     def watch(self, pools: str | os.PathLike[str] | Pools) -> Operation[None]:
         """The former name of `reconcile()`."""
@@ -288,6 +307,7 @@ class _PoolDriver:
         older_than: float | timedelta | None = None,
         allow_power_cut: bool = False,
         ignore_windows: bool = False,
+        plan: Agreed = ANY,
         agreed: Agreed = ANY,
         timeout: float | timedelta | None = None,
     ) -> Operation[ServicedPools]:
@@ -308,12 +328,12 @@ class _PoolDriver:
             allow_power_cut: Allow a hard power-off if neither MAAS nor the driver's `shut_down` hook can shut a machine
                 down gracefully. Without it, the driver refuses to service such machines.
             ignore_windows: See `apply()`.
-            agreed: The result of `preview_service()` for the same arguments, or its `agreement`. Only the machines that
+            plan: The result of `preview_service()` for the same arguments, or its `agreement`. Only the machines that
                 it lists are powered off.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout.
         """
         options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
-        return self._begin("service", [_written(document), options], ServicedPools, _limits(timeout, agreed, ignore_windows=ignore_windows))
+        return self._begin("service", [_written(document), options], ServicedPools, _limits(timeout, plan, agreed, ignore_windows=ignore_windows))
 
     @checked
     def repair(
@@ -324,7 +344,7 @@ class _PoolDriver:
         watch: bool = False,
         ignore_windows: bool = False,
         timeout: float | timedelta | None = None,
-    ) -> Operation[RepairedServers]:
+    ) -> Operation[RepairedMachines]:
         """Repairs unreachable machines, following the `repair` policy of each machine pool.
 
         If `ready.replace_after_s` is set, a machine that cannot be repaired is marked Broken and replaced. Other
@@ -337,7 +357,7 @@ class _PoolDriver:
             ignore_windows: Obey restart labels even outside the document's `maintenance_windows`.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout.
         """
-        return self._begin("repair", [_written(document), _repair(machines, None, watch)], RepairedServers, _limits(timeout, ignore_windows=ignore_windows))
+        return self._begin("repair", [_written(document), _repair(machines, None, watch)], RepairedMachines, _limits(timeout, ignore_windows=ignore_windows))
 
     def _begin(self, name: str, asked: object, kind: type[T], limits: dict[str, Any]) -> Operation[T]:
         return Operation(self._native.start(name, asked, list(self._hooks), limits), kind, name, Hooks(self._hooks), self._awaited)
@@ -371,7 +391,7 @@ class PoolDriver(_PoolDriver):
     document = PoolsDocument.read("pools.yaml")
     preview = driver.preview(document)
     print(preview)
-    driver.apply(document, agreed=preview).result()
+    driver.apply(document, plan=preview).result()
     print(driver.status(document))
     ```
     """
@@ -392,7 +412,7 @@ class PoolDriver(_PoolDriver):
     def preview_delete(self, pools: str | Pools) -> DeletionPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
-        To approve the result, pass it back: `driver.delete("lab", agreed=preview)`. `blockers` lists the problems that
+        To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
         return given(DeletionPreview, self._native.ask("preview_delete", _written(pools) if isinstance(pools, Mapping) else _name_of(pools)))
@@ -423,17 +443,17 @@ class PoolDriver(_PoolDriver):
         options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
         return given(ServicePreview, self._native.ask("preview_service", [_written(document), options, list(self._hooks)]))
 
-    def list(self) -> dict[str, Look]:
+    def list(self) -> dict[str, Status]:
         """Returns the status of all machine pools in the MAAS region, keyed by document name."""
-        return given(dict[str, Look], self._native.ask("list", None))
+        return given(dict[str, Status], self._native.ask("list", None))
 
-    def get(self, name: str) -> Look:
+    def get(self, name: str) -> Status:
         """Returns the status of the machine pools with this document name.
 
         Raises:
             NotFoundError: No machine pools have this name. `str(error)` lists the names that exist.
         """
-        return given(Look, self._native.ask("get", _name_of(name)))
+        return given(Status, self._native.ask("get", _name_of(name)))
 
     def describe(self, name: str) -> PoolsDocument:
         """Exports existing machine pools as a document.
@@ -443,9 +463,9 @@ class PoolDriver(_PoolDriver):
         """
         return cast(PoolsDocument, PoolsDocument._shaped(self._native.ask("describe", _name_of(name))))
 
-    def status(self, pools: str | Pools) -> Look:
+    def status(self, pools: str | Pools) -> Status:
         """Returns the current MAAS status of the machines in a document's pools."""
-        return given(Look, self._native.ask(*_status_query(pools)))
+        return given(Status, self._native.ask(*_status_query(pools)))
 
     @checked
     def preview_adopt(
@@ -577,7 +597,7 @@ class AsyncPoolDriver(_PoolDriver):
     async def preview_delete(self, pools: str | Pools) -> DeletionPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
-        To approve the result, pass it back: `driver.delete("lab", agreed=preview)`. `blockers` lists the problems that
+        To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
         return given(DeletionPreview, await self._native.ask("preview_delete", _written(pools) if isinstance(pools, Mapping) else _name_of(pools)))
@@ -608,17 +628,17 @@ class AsyncPoolDriver(_PoolDriver):
         options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
         return given(ServicePreview, await self._native.ask("preview_service", [_written(document), options, list(self._hooks)]))
 
-    async def list(self) -> dict[str, Look]:
+    async def list(self) -> dict[str, Status]:
         """Returns the status of all machine pools in the MAAS region, keyed by document name."""
-        return given(dict[str, Look], await self._native.ask("list", None))
+        return given(dict[str, Status], await self._native.ask("list", None))
 
-    async def get(self, name: str) -> Look:
+    async def get(self, name: str) -> Status:
         """Returns the status of the machine pools with this document name.
 
         Raises:
             NotFoundError: No machine pools have this name. `str(error)` lists the names that exist.
         """
-        return given(Look, await self._native.ask("get", _name_of(name)))
+        return given(Status, await self._native.ask("get", _name_of(name)))
 
     async def describe(self, name: str) -> PoolsDocument:
         """Exports existing machine pools as a document.
@@ -628,9 +648,9 @@ class AsyncPoolDriver(_PoolDriver):
         """
         return cast(PoolsDocument, PoolsDocument._shaped(await self._native.ask("describe", _name_of(name))))
 
-    async def status(self, pools: str | Pools) -> Look:
+    async def status(self, pools: str | Pools) -> Status:
         """Returns the current MAAS status of the machines in a document's pools."""
-        return given(Look, await self._native.ask(*_status_query(pools)))
+        return given(Status, await self._native.ask(*_status_query(pools)))
 
     @checked
     async def preview_adopt(

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use sdk_transport::definition::is_former_name;
 use clap::{Arg, ArgAction, Args, Command, ValueHint};
 use sdk_transport::definition::{Api, Definition, Field, RecordOf, Type};
 
@@ -130,7 +131,7 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
     let doc = help(&first_paragraph(known.call.doc), "");
     let (summary, description) = summarize_api_call(known, resource, &doc);
     let mut command = Command::new(known.call.function.replace('_', "-"))
-        .about(summary)
+        .about(summary).hide(is_former_name(known.call.function))
         .after_help(help_examples::for_call(client, resource, known));
     if !description.is_empty() {
         command = command
@@ -338,7 +339,8 @@ fn build_clap_arg_from_api_field(field: &'static Field, is_positional: bool) -> 
         (Type::Wait, _) => "timeout".to_owned(),
         (_, name) => name.replace('_', "-"),
     };
-    if dashed != field.name {
+    if is_former_name(field.name) { argument = argument.hide(true); }
+if dashed != field.name {
         argument = argument.alias(field.name);
     }
     argument.long(dashed).allow_hyphen_values(true)

@@ -79,7 +79,7 @@ const SUMMARIES: &[(&str, &str)] = &[
     ("cluster set_control_plane_health_check_timeout", "Set how long a control plane node can be `NotReady`"),
     ("cluster set_host_cluster", "Set whether the cluster hosts virtual clusters"),
     ("cluster set_meta_attribute", "Set the cluster's free-form meta attribute"),
-    ("cluster software_bill", "Download the SBOM of a container image"),
+    ("cluster sbom", "Download the SBOM of a container image"),
     ("cluster token_kubeconfig", "Download an admin kubeconfig that uses a token"),
     ("cluster update_packs", "Approve pending pack updates"),
     ("cluster validate_repave", "Check whether a profile change would repave nodes"),

@@ -9,7 +9,7 @@ use lifecycle_core::Pct;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome, AnyPreview};
 use lifecycle_driver::pools::OUTSIDE_WINDOW;
 use lifecycle_driver::progress::count_planned_replacements;
-use lifecycle_driver::{Agreement, ApplyOptions, PlanView, Problem, TOO_MANY_LOST};
+use lifecycle_driver::{SavedPlan, ApplyOptions, PlanView, Problem, TOO_MANY_LOST};
 use sdk_transport::Error;
 
 use crate::commands::plan::{
@@ -213,7 +213,7 @@ impl ApplyJob {
     async fn apply(
         &self,
         invocation: &Invocation,
-        limit: Option<&Agreement>,
+        limit: Option<&SavedPlan>,
         planned_replacements: u32,
         options: &ApplyOptions,
         manifest: &Path,
@@ -303,7 +303,7 @@ struct Approval {
     /// Whether the user was prompted, and can therefore be prompted again if a plan changes.
     was_prompted: bool,
     /// The plan that was shown for each document, if it is feasible.
-    plans: Vec<Option<Agreement>>,
+    plans: Vec<Option<SavedPlan>>,
     /// Whether the run must fail if it needs more than `plans` contain.
     is_limited_to_plans: bool,
     /// The warnings that the plans have shown.

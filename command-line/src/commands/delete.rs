@@ -5,7 +5,7 @@ use clap::builder::NonEmptyStringValueParser;
 use lifecycle_core::Code;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome};
 use lifecycle_driver::pools::PoolDriver;
-use lifecycle_driver::{DeletionPreview, Look, PlanView, ProfileSelector};
+use lifecycle_driver::{DeletionPreview, Status, PlanView, ProfileSelector};
 use sdk_transport::{Error, Report};
 
 use crate::args::DocumentKind;
@@ -265,7 +265,7 @@ async fn delete_targets(
 async fn reject_unresolved_targets(
     invocation: &Invocation,
     arguments: &DeleteArguments,
-    found: &[(DeletionTarget, Result<Look, Error>)],
+    found: &[(DeletionTarget, Result<Status, Error>)],
     skips_missing: bool,
 ) -> Option<Vec<DocumentResult<AnyOutcome>>> {
     let mut errors = Vec::new();
@@ -406,7 +406,7 @@ impl DeleteArguments {
         &self,
         invocation: &Invocation,
         requested: RequestedDeletion,
-    ) -> Result<(DeletionTarget, Result<Look, Error>), Error> {
+    ) -> Result<(DeletionTarget, Result<Status, Error>), Error> {
         let RequestedDeletion {
             mut name,
             kind,
@@ -457,7 +457,7 @@ impl DeleteArguments {
                 }
                 (
                     AnyDriver::Clusters(Box::new(driver)),
-                    preview.map(|_| Look::default()),
+                    preview.map(|_| Status::default()),
                 )
             }
             Some(DocumentKind::Pools) => {
@@ -551,7 +551,7 @@ impl DeletionTarget {
     }
 
     /// Fails unless the name identifies one resource, or what an interrupted deletion left of it.
-    async fn check_exists(&self, status: &Result<Look, Error>) -> Result<(), Error> {
+    async fn check_exists(&self, status: &Result<Status, Error>) -> Result<(), Error> {
         match (&self.driver, status) {
             // A document has a status even if its pools do not exist.
             (AnyDriver::Pools(driver), _) => driver.check_name(&self.name).await,

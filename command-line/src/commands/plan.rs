@@ -6,7 +6,7 @@ use clap::Args;
 use lifecycle_core::Pct;
 use lifecycle_driver::any::offline_preview::OfflinePreview;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview};
-use lifecycle_driver::{Look, PlanView, Preflight, timed_steps};
+use lifecycle_driver::{Status, PlanView, Preflight, timed_steps};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::commands::status::fetch_status;
@@ -300,7 +300,7 @@ pub(crate) async fn preview_document(
 pub(crate) async fn fetch_status_if_exists(
     driver: &AnyDriver,
     document: &AnyDocument,
-) -> Result<Option<Look>, Error> {
+) -> Result<Option<Status>, Error> {
     if document.profile().is_ok() {
         return Ok(None);
     }

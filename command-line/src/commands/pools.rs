@@ -8,7 +8,7 @@ use clap::Args;
 use lifecycle_core::MachineSet;
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use lifecycle_driver::pools::{PoolDriver, PoolsSource};
-use lifecycle_driver::{Look, NodeSeen};
+use lifecycle_driver::{Status, ObservedNode};
 use sdk_transport::{Clock, Error};
 use serde::Serialize;
 use serde_json::json;
@@ -62,7 +62,7 @@ fn redact_hook_command_arguments(command: &str) -> String {
 }
 
 /// Runs a hook in a shell, with the machine's details in environment variables.
-pub(crate) async fn run_shell_hook(command: String, machine: NodeSeen) -> Result<(), Error> {
+pub(crate) async fn run_shell_hook(command: String, machine: ObservedNode) -> Result<(), Error> {
     let mut process = shell_exports_and_hooks::build_system_shell_command(&command);
     process
         .env("MACHINE_NAME", machine.name)
@@ -258,8 +258,8 @@ impl PoolRow {
     }
 }
 
-fn build_pool_table_rows(name: &str, snapshot: &Look) -> Vec<PoolRow> {
-    let mut pools: BTreeMap<&str, Vec<&NodeSeen>> = BTreeMap::new();
+fn build_pool_table_rows(name: &str, snapshot: &Status) -> Vec<PoolRow> {
+    let mut pools: BTreeMap<&str, Vec<&ObservedNode>> = BTreeMap::new();
     for node in &snapshot.nodes {
         pools.entry(&node.pool).or_default().push(node);
     }

@@ -186,7 +186,7 @@ pub(crate) async fn run(
         for saved in &plans {
             log_plan(&on_targets(PlanView::of_saved_plan(saved, shows_all)));
         }
-        let servers = plans.iter().fold(servers, Servers::agreed);
+        let servers = plans.iter().fold(servers, Servers::plan);
         let serviced = run_with_progress(invocation, servers.service(&options)).await?;
         return invocation.output.print_value(&serviced.name, &serviced);
     }
@@ -199,7 +199,7 @@ pub(crate) async fn run(
         }
         let needs_confirmation = !arguments.yes && !preview.machines.is_empty();
         let agreement = preview.agreement.iter().filter(|_| needs_confirmation);
-        let agreed = agreement.fold(servers.clone(), Servers::agreed);
+        let agreed = agreement.fold(servers.clone(), Servers::plan);
         if needs_confirmation {
             let action = if arguments.reboot { "Restart" } else { "Test" };
             let machines = match preview.machines.len() {

@@ -4,7 +4,7 @@ use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use jiff::Timestamp;
 use lifecycle_core::ManagedBy;
-use lifecycle_driver::Look;
+use lifecycle_driver::Status;
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use lifecycle_driver::progress::Detail;
 use palette_client::{ClusterFilter, ClusterSummary};
@@ -95,7 +95,7 @@ pub(crate) async fn fetch_status(
     driver: &AnyDriver,
     name: &str,
     document: Option<&AnyDocument>,
-) -> Result<Look, Error> {
+) -> Result<Status, Error> {
     let is_gateway = document.is_some_and(|document| document.gateway().is_ok());
     match (driver, document.map(AnyDocument::pools)) {
         (AnyDriver::Clusters(driver), _) if is_gateway => driver.gateway_status(name).await,

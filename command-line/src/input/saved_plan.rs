@@ -4,7 +4,7 @@ use std::fs::{self, Permissions};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use lifecycle_driver::Agreement;
+use lifecycle_driver::SavedPlan;
 use lifecycle_driver::document::read_tree;
 use lifecycle_driver::stored_file::{self, Readers};
 use sdk_transport::Error;
@@ -30,7 +30,7 @@ impl PlanFileArgs {
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file is not a plan for exactly these names.
-    pub(crate) fn read_saved_plans(&self, names: &[&str]) -> Result<Option<Vec<Agreement>>, Error> {
+    pub(crate) fn read_saved_plans(&self, names: &[&str]) -> Result<Option<Vec<SavedPlan>>, Error> {
         let Some(path) = &self.plan else {
             return Ok(None);
         };
@@ -103,7 +103,7 @@ impl PlanOutputFile {
     }
 }
 
-fn read_saved_plans(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error> {
+fn read_saved_plans(path: &Path, names: &[&str]) -> Result<Vec<SavedPlan>, Error> {
     let hint = format!(
         "save a new plan with `{}`, or with `--dry-run -o json` for `delete` and `service`",
         command!("plan", "FILE", "--out", "plan.json")
@@ -132,7 +132,7 @@ fn read_saved_plans(path: &Path, names: &[&str]) -> Result<Vec<Agreement>, Error
         }
         let agreement = match &plan["agreement"] {
             Value::Null => return Err(invalid_plan("not a saved plan".to_owned())),
-            agreement => Agreement::deserialize(agreement),
+            agreement => SavedPlan::deserialize(agreement),
         };
         agreements
             .push(agreement.map_err(|error| invalid_plan(format!("not a saved plan: {error}")))?);

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use lifecycle_driver::stored_file::{self, Readers};
-use lifecycle_driver::{Event, Look};
+use lifecycle_driver::{Event, Status};
 use sdk_transport::Error;
 
 use crate::output::html_report::{Section, Timeline, render_page};
@@ -16,7 +16,7 @@ pub(crate) struct RunReport {
 /// The events and result of applying one document.
 struct DocumentRun {
     name: String,
-    before: Option<Look>,
+    before: Option<Status>,
     events: Vec<Event>,
     summary: Option<String>,
 }
@@ -43,7 +43,7 @@ impl RunReport {
         self.file.is_some()
     }
 
-    pub(crate) fn record_document_start(&mut self, name: &str, before: Option<Look>) {
+    pub(crate) fn record_document_start(&mut self, name: &str, before: Option<Status>) {
         self.runs.push(DocumentRun {
             name: name.to_owned(),
             before,

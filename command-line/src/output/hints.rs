@@ -28,7 +28,6 @@ pub(crate) fn render_suggestion(
         Suggestion::TrustCa => "set SSL_CERT_FILE to a PEM file with the server's CA certificate, or use the hostname in the server's certificate".to_owned(),
         Suggestion::ShowSteps => SHOW_STEPS.to_owned(),
         Suggestion::VendorInstaller => "see the Palette documentation".to_owned(),
-        Suggestion::Option("despite_blockers") => flag("ignore_blockers"),
         Suggestion::Option(name) => flag(name),
         // A name of one word already reads like its option.
         Suggestion::Argument(name) if name.contains('_') && call_options.contains(&name.as_str()) => flag(name),
@@ -450,7 +449,7 @@ mod tests {
         let root = build_cli();
         for (command, option) in [
             ("apply", "approve_repave"),
-            ("apply", "despite_blockers"),
+            ("apply", "ignore_blockers"),
             ("apply", "max_lost"),
             ("apply", "ignore_windows"),
             ("service", "ignore_windows"),

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use jiff::{Timestamp, tz::TimeZone};
 use lifecycle_core::{Millis, Plan, Verb, duration_text};
 use lifecycle_driver::progress::{Detail, ProgressLog};
-use lifecycle_driver::{Event, EventKind, Look, NodeEventState};
+use lifecycle_driver::{Event, EventKind, Status, NodeEventState};
 
 /// Minimum time for which a number of ready nodes must last to appear in the graph.
 const MIN_GRAPH_STEP_S: f64 = 2.0;
@@ -90,7 +90,7 @@ pub(crate) struct Timeline {
 }
 
 impl Timeline {
-    fn new(start_ms: Option<Millis>, before: Option<&Look>) -> Self {
+    fn new(start_ms: Option<Millis>, before: Option<&Status>) -> Self {
         let observed_ms = before.map(|snapshot| snapshot.at_ms);
         let now_ms = || Timestamp::now().as_millisecond();
         let nodes = before.into_iter().flat_map(|snapshot| &snapshot.nodes);
@@ -124,7 +124,7 @@ impl Timeline {
     }
 
     /// Builds the timeline of a plan. `described` is the same plan with readable action names.
-    pub(crate) fn from_plan(plan: &Plan, described: &Plan, before: Option<&Look>) -> Self {
+    pub(crate) fn from_plan(plan: &Plan, described: &Plan, before: Option<&Status>) -> Self {
         let mut timeline = Self::new(plan.steps.first().map(|step| step.at_ms), before);
         let start = timeline.start_ms;
         let seconds = |at_ms: i64| at_ms.saturating_sub(start) as f64 / 1000.0;
@@ -169,7 +169,7 @@ impl Timeline {
     }
 
     /// Builds the timeline of a run from its events.
-    pub(crate) fn from_events(events: &[Event], before: Option<&Look>) -> Self {
+    pub(crate) fn from_events(events: &[Event], before: Option<&Status>) -> Self {
         let mut timeline = Self::new(events.first().map(|event| event.at_ms), before);
         let start = timeline.start_ms;
         let mut log = ProgressLog::new(Detail::Normal);

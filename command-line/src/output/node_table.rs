@@ -1,7 +1,7 @@
 //! The table of a cluster's nodes, or of the machines in machine pools.
 
 use lifecycle_driver::any::AnyDriver;
-use lifecycle_driver::{Look, NodeSeen, RepairStatus, UnreadyPack};
+use lifecycle_driver::{Status, ObservedNode, RepairStatus, UnreadyPack};
 use sdk_transport::Error;
 use sdk_transport::definition::Type;
 use sdk_transport::text::into_one_line;
@@ -25,7 +25,7 @@ pub(crate) struct NodeTable {
 }
 
 impl NodeTable {
-    pub(crate) fn new(driver: &AnyDriver, name: &str, snapshot: &Look) -> Self {
+    pub(crate) fn new(driver: &AnyDriver, name: &str, snapshot: &Status) -> Self {
         let is_machine_pools = matches!(driver, AnyDriver::Pools(_));
         let rows = snapshot
             .nodes
@@ -110,7 +110,7 @@ fn render_packs(packs: &[UnreadyPack]) -> String {
     align_columns(&lines, &mut Vec::new())
 }
 
-fn node_to_table_row(node: &NodeSeen, snapshot: &Look, is_machine_pools: bool) -> Value {
+fn node_to_table_row(node: &ObservedNode, snapshot: &Status, is_machine_pools: bool) -> Value {
     let mut machines = snapshot.machines.iter();
     let machine = machines.find(|machine| machine.hostname == node.name);
     let cordoned = match (node.cordoned, is_machine_pools) {

@@ -67,7 +67,7 @@ async fn metrics_are_served_while_maas_is_unresponsive() {
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
     let silent = Fault::new("GET", "/MAAS/*", FaultKind::Delay { ms: 60_000 });
-    testbed.faults().order(silent.times(100));
+    testbed.faults().inject(silent.times(100));
     let requested_at = Instant::now();
     let metrics = http_get(port, "/metrics").unwrap_or_default();
     let took = requested_at.elapsed();

@@ -235,7 +235,7 @@ async fn unhealthy_palette_worker_is_not_counted_as_running() {
     lab.stdout_of("init cluster edge").await;
     lab.stdout_of("apply cluster.yaml --yes").await;
     let status = lab.stdout_of("status edge -o json").await;
-    let status: lifecycle_driver::Look = serde_json::from_str(&status).unwrap();
+    let status: lifecycle_driver::Status = serde_json::from_str(&status).unwrap();
     let worker = status
         .machines
         .iter()

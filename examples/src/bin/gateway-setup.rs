@@ -145,7 +145,7 @@ async fn run() -> Result<(), Box<dyn std::error::Error>> {
         Some(path) => path,
         None => {
             let answers = |question| async move { prompt(&question) };
-            let document = driver.guide_gateway(answers).await?;
+            let document = driver.gateway_wizard(answers).await?;
             std::fs::write(&arguments.write, write(&document)?)?;
             println!("\nwritten to {}", arguments.write.display());
             arguments.write

@@ -317,7 +317,7 @@ async fn failed_run_with_yes_flag_lists_remaining_resources() {
     };
     testbed
         .faults()
-        .order(Fault::new("POST", "/v1/spectroclusters/maas", refuse));
+        .inject(Fault::new("POST", "/v1/spectroclusters/maas", refuse));
     let output = command_for_testbed(&testbed, &["--yes"])
         .env("RUST_LOG", "trace")
         .output()
@@ -358,7 +358,7 @@ async fn json_output_lists_remaining_resources_with_removal_steps() {
     };
     testbed
         .faults()
-        .order(Fault::new("POST", "/v1/spectroclusters/maas", refuse));
+        .inject(Fault::new("POST", "/v1/spectroclusters/maas", refuse));
     let output = command_for_testbed(&testbed, &["--yes", "--json"])
         .output()
         .unwrap();
@@ -386,7 +386,7 @@ async fn remaining_resources_include_unconfirmed_creations() {
         body: None,
     };
     let fault = Fault::new("POST", "/v1/spectroclusters/maas", unavailable);
-    testbed.faults().order(fault);
+    testbed.faults().inject(fault);
     let mut child = ChildGuard(command_for_testbed(&testbed, &["--yes"]).spawn().unwrap());
     let mut lines = BufReader::new(child.0.stdout.take().unwrap()).lines();
     while !lines
@@ -470,7 +470,7 @@ async fn ctrl_c_during_dry_run_exits_with_130_without_changes() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     testbed
         .faults()
-        .order(Fault::new("GET", "/v1/*", FaultKind::Delay { ms: 60_000 }));
+        .inject(Fault::new("GET", "/v1/*", FaultKind::Delay { ms: 60_000 }));
     let mut child = ChildGuard(
         command_for_testbed(&testbed, &["--dry-run"])
             .spawn()

@@ -169,7 +169,7 @@ async fn default_run_is_read_only_and_continues_after_a_403() {
         body: Some(r#"{"code":"OperationForbidden","message":"no","ref":"r"}"#.to_owned()),
     };
     let fault = Fault::new("GET", "/v1/overlords", forbidden);
-    tenant.testbed.faults().order(fault);
+    tenant.testbed.faults().inject(fault);
     let output = tenant.run(&[]).await;
     let printed = text(&output.stdout);
     assert_eq!(output.status.code(), Some(1), "{printed}");
@@ -238,7 +238,7 @@ async fn cluster_is_restored_after_an_error() {
         .after(1)
         // Reject twice, because the first rejection alone does not end the update.
         .times(2);
-    tenant.testbed.faults().order(fault);
+    tenant.testbed.faults().inject(fault);
     let output = tenant.run(&["--cluster", "throw-away"]).await;
     let printed = text(&output.stdout);
     assert_eq!(output.status.code(), Some(1), "{printed}");

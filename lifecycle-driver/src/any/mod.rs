@@ -29,7 +29,7 @@ use crate::plan::render;
 use crate::plan::safety_limits::OperationLimits;
 use crate::pools::{PoolDriver, ServiceTargets};
 use crate::{
-    Agreement, ApplyOptions, ClusterFile, DeletionPreview, Driver, Look, Operation, Preflight,
+    SavedPlan, ApplyOptions, ClusterFile, DeletionPreview, Driver, Status, Operation, Preflight,
 };
 
 /// A driver of any kind.
@@ -93,18 +93,18 @@ impl AnyDriver {
         self
     }
 
-    /// Restricts operations to the saved plan `agreed`, and rejects those that would release or redeploy more than
+    /// Restricts operations to the saved plan `approved`, and rejects those that would release or redeploy more than
     /// `max_lost` in-use machines. `None` keeps the current setting.
     #[must_use]
-    pub fn with_limits(mut self, agreed: Option<&Agreement>, max_lost: Option<Pct>) -> Self {
+    pub fn with_limits(mut self, approved: Option<&SavedPlan>, max_lost: Option<Pct>) -> Self {
         let limits = match &mut self {
             Self::Clusters(driver) => &mut driver.context.limits,
             Self::ClusterApi(driver) => &mut driver.context.limits,
             Self::Pools(driver) => &mut driver.context.limits,
         };
-        let agreed = agreed.map(|agreed| Arc::new(agreed.clone()));
+        let approved = approved.map(|approved| Arc::new(approved.clone()));
         *limits = OperationLimits {
-            agreement: agreed.or(limits.agreement.take()),
+            agreement: approved.or(limits.agreement.take()),
             max_lost: max_lost.or(limits.max_lost),
         };
         self
@@ -169,7 +169,7 @@ impl AnyDriver {
     /// Errors of the MAAS client, which looks up the hostnames.
     pub async fn describe_plan(&self, plan: &Plan) -> Result<Plan, Error> {
         match self {
-            Self::Clusters(driver) => driver.plan_in_words(plan).await,
+            Self::Clusters(driver) => driver.describe_plan(plan).await,
             Self::ClusterApi(driver) => render::describe_plan(plan, &driver.context.maas).await,
             Self::Pools(driver) => render::describe_plan(plan, &driver.context.maas).await,
         }
@@ -178,15 +178,11 @@ impl AnyDriver {
     /// Former name of [`AnyDriver::with_limits`].
     #[doc(hidden)]
     #[must_use]
-    pub fn bounded(self, agreed: Option<&Agreement>, max_lost: Option<Pct>) -> Self {
-        self.with_limits(agreed, max_lost)
+    pub fn bounded(self, approved: Option<&SavedPlan>, max_lost: Option<Pct>) -> Self {
+        self.with_limits(approved, max_lost)
     }
 
-    /// Former name of [`AnyDriver::describe_plan`].
-    #[doc(hidden)]
-    pub async fn plan_in_words(&self, plan: &Plan) -> Result<Plan, Error> {
-        self.describe_plan(plan).await
-    }
+    
 
     /// Creates or updates the resources in a document, or resumes an interrupted run.
     ///
@@ -274,7 +270,7 @@ impl AnyDriver {
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound), and errors of the API clients.
-    pub async fn status(&self, name: &str) -> Result<Look, Error> {
+    pub async fn status(&self, name: &str) -> Result<Status, Error> {
         match self {
             Self::Clusters(driver) => driver.status(name).await,
             Self::ClusterApi(driver) => driver.status(name).await,

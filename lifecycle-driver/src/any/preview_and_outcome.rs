@@ -9,7 +9,7 @@ use serde::Serialize;
 use crate::gateway::InstalledGateway;
 use crate::pools::{AppliedPools, PoolsPreview, ReleasedPools};
 use crate::{
-    Agreement, AppliedCluster, AppliedProfile, ClusterPreview, DeletedCluster, DeletedProfile,
+    SavedPlan, AppliedCluster, AppliedProfile, ClusterPreview, DeletedCluster, DeletedProfile,
     PlanView, ProfilePreview,
 };
 
@@ -107,7 +107,7 @@ impl AnyPreview {
 
     /// Returns the plan to save and approve, or `None` if the document cannot be applied.
     #[must_use]
-    pub fn agreement(&self) -> Option<&Agreement> {
+    pub fn agreement(&self) -> Option<&SavedPlan> {
         match self {
             Self::ClusterPreview(preview) => preview.agreement.as_ref(),
             Self::ProfilePreview(preview) => preview.agreement.as_ref(),

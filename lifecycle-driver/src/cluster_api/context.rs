@@ -15,7 +15,7 @@ use crate::kubernetes::ApiServer;
 use crate::plan::safety_limits::{OperationLimits, Permit};
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::reconcile::{Reporter, retry_with_limit};
-use crate::{Place, WatchOptions};
+use crate::{Endpoints, WatchOptions};
 
 /// Maximum number of poll intervals to wait for an admission webhook that is restarting.
 const WEBHOOK_RETRIES: u32 = 30;
@@ -42,14 +42,14 @@ impl Context {
     }
 
     /// Identifies the management cluster by the UID of `kube-system`, or by its address if that is unreadable.
-    pub(super) async fn management_cluster_id(&self) -> Result<Place, Error> {
+    pub(super) async fn management_cluster_id(&self) -> Result<Endpoints, Error> {
         let path = "/api/v1/namespaces/kube-system";
         let found = self.api.get::<Object>("kubernetes.get", path).await;
         let found = ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
         let uid = found.as_ref().map_or(self.api.address(), Object::uid);
-        Ok(Place {
+        Ok(Endpoints {
             management_cluster: Some(format!("{uid}/{}", self.namespace)),
-            ..Place::for_maas(&self.maas)
+            ..Endpoints::for_maas(&self.maas)
         })
     }
 

@@ -17,12 +17,12 @@ use crate::deletion::{
 };
 use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::plan::safety_limits::Permit;
-use crate::plan::saved_plan::{Agreement, Place};
+use crate::plan::saved_plan::{SavedPlan, Endpoints};
 use crate::problem::ignore_error_kinds;
 use crate::reconcile::Reporter;
 use crate::status::machine_tracking::AllocationTracker;
 use crate::{
-    DeletedCluster, DeletionPreview, Leftover, Look, Operation, Problem, Resource, ResourceKind,
+    DeletedCluster, DeletionPreview, Leftover, Status, Operation, Problem, Resource, ResourceKind,
 };
 
 /// Field managers of GitOps tools, which would recreate the cluster.
@@ -42,7 +42,7 @@ pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluste
 
 pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<DeletionPreview, Error> {
     let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
-    let before = read_cluster_status(ctx, observed, &Look::default()).await?;
+    let before = read_cluster_status(ctx, observed, &Status::default()).await?;
     let held = before.unreleased_machines();
     let held = held.map(|machine| &*machine.system_id).collect();
     let consequence = format!("cluster \"{name}\" cannot be deleted");
@@ -68,7 +68,7 @@ async fn delete_cluster(
     if !cluster.is_deleting() {
         check_cluster_deletable(ctx, name, cluster, observed).await?;
     }
-    let before = read_cluster_status(ctx, observed, &Look::default()).await?;
+    let before = read_cluster_status(ctx, observed, &Status::default()).await?;
     if !cluster.is_deleting() {
         let held = before.unreleased_machines();
         let held = held.map(|machine| &*machine.system_id).collect();
@@ -208,7 +208,7 @@ struct ClusterDeletion<'a> {
 }
 
 impl DeletionBackend for ClusterDeletion<'_> {
-    async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
+    async fn observe(&mut self, report: &Reporter) -> Result<Status, Error> {
         let observed = self.watch.poll(report).await?;
         // The reason names the deletion stage, and the message says what that stage waits for.
         let cluster = observed.cluster.as_ref();
@@ -241,9 +241,9 @@ fn build_deletion_saved_plan(
     observed: &Snapshot,
     name: &str,
     cluster: &Object,
-    place: Place,
-) -> Agreement {
-    let mut required = Agreement::for_delete(ResourceKind::Cluster, name, cluster.uid(), place);
+    place: Endpoints,
+) -> SavedPlan {
+    let mut required = SavedPlan::for_delete(ResourceKind::Cluster, name, cluster.uid(), place);
     required.add_removed_nodes(&observed.nodes_with_maas_machine());
     required.sort_and_compute_id()
 }

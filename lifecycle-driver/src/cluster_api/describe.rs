@@ -18,7 +18,7 @@ use super::observe::{observe_existing_cluster, read_cluster_status};
 use super::stall_detection::find_rollout_stalls;
 use crate::problem::problems_to_error;
 use crate::status::repairs::add_quarantined_workers;
-use crate::{Look, Problem};
+use crate::{Status, Problem};
 
 pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<ClusterDocument, Error> {
     let (observed, cluster) = observe_existing_cluster(ctx, name).await?;
@@ -47,12 +47,12 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<Cluster
     Ok(described.document)
 }
 
-pub(super) async fn fetch_cluster_status(ctx: &Context, name: &str) -> Result<Look, Error> {
+pub(super) async fn fetch_cluster_status(ctx: &Context, name: &str) -> Result<Status, Error> {
     let (observed, _) = observe_existing_cluster(ctx, name).await?;
     for stall in find_rollout_stalls(&observed) {
         warn(&stall.to_warning(observed.at_ms).to_string());
     }
-    let mut status = read_cluster_status(ctx, &observed, &Look::default()).await?;
+    let mut status = read_cluster_status(ctx, &observed, &Status::default()).await?;
     add_quarantined_workers(&mut status, &ctx.maas).await?;
     Ok(status)
 }

@@ -39,8 +39,8 @@ use self::context::Context;
 use crate::kubernetes::ApiServer;
 use crate::plan::safety_limits::OperationLimits;
 use crate::{
-    Agreement, AppliedCluster, ApplyOptions, ClusterPreview, DeletedCluster, DeletionPreview,
-    DocumentRef, Look, Operation, Preflight, WatchOptions,
+    SavedPlan, AppliedCluster, ApplyOptions, ClusterPreview, DeletedCluster, DeletionPreview,
+    DocumentRef, Status, Operation, Preflight, WatchOptions,
 };
 
 /// The cluster that runs the Cluster API controllers, and the namespace of the managed cluster's objects.
@@ -136,7 +136,7 @@ impl ClusterApiDriver {
     /// Restricts operations to a saved plan, which a preview has in its `agreement`. An operation that would exceed
     /// the plan finishes what it has started and fails with `PLAN_CHANGED`.
     #[must_use]
-    pub fn agreed(mut self, agreement: &Agreement) -> Self {
+    pub fn plan(mut self, agreement: &SavedPlan) -> Self {
         self.context.limits.agreement = Some(Arc::new(agreement.clone()));
         self
     }
@@ -203,7 +203,7 @@ impl ClusterApiDriver {
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or a failed request.
-    pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
+    pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Status, Error>> {
         Box::pin(describe::fetch_cluster_status(&self.context, name))
     }
 

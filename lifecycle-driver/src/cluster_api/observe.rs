@@ -16,7 +16,7 @@ use crate::inventory::{
     convert_machine_status, is_being_released, is_free, is_in_use, list_machines_by_filter,
 };
 use crate::status::repairs::add_cluster_repairs;
-use crate::status::{ConditionSeen, Look, MachineSeen, NodeSeen};
+use crate::status::{ObservedCondition, Status, ObservedMachine, ObservedNode};
 
 pub(super) const DEPLOYMENT_LABEL: &str = "cluster.x-k8s.io/deployment-name";
 /// The annotation that names the template from which an object was created.
@@ -182,7 +182,7 @@ impl Snapshot {
         counts.then(|| health.to_owned())
     }
 
-    pub(super) fn conditions(&self) -> Vec<ConditionSeen> {
+    pub(super) fn conditions(&self) -> Vec<ObservedCondition> {
         // During deletion, the conditions report nothing but the deletion.
         let cluster = self.cluster.as_ref();
         let Some(cluster) = cluster.filter(|it| !it.is_deleting()) else {
@@ -190,7 +190,7 @@ impl Snapshot {
         };
         let conditions = REPORTED_CONDITIONS.iter().filter_map(|name| {
             let condition = cluster.condition(name)?;
-            Some(ConditionSeen {
+            Some(ObservedCondition {
                 name: (*name).to_owned(),
                 status: condition.status.to_owned(),
                 reason: condition.reason.to_owned(),
@@ -264,11 +264,11 @@ impl Snapshot {
     }
 
     /// Returns the Machines as nodes. A node without a hostname has the name of its Machine.
-    pub(super) fn nodes(&self) -> Vec<NodeSeen> {
+    pub(super) fn nodes(&self) -> Vec<ObservedNode> {
         self.machines.iter().map(|it| self.to_node(it)).collect()
     }
 
-    pub(super) fn to_node(&self, machine: &Object) -> NodeSeen {
+    pub(super) fn to_node(&self, machine: &Object) -> ObservedNode {
         let maas_machine = self.maas_machine(machine);
         let maas_text = |pointer: &str| maas_machine.map_or("", |it| it.str_at(pointer));
         let is_ready = machine.is_condition_true("Ready") && !machine.is_deleting();
@@ -303,7 +303,7 @@ impl Snapshot {
         } else {
             "Deploying"
         };
-        NodeSeen {
+        ObservedNode {
             name: names.next().unwrap_or(machine.name()).to_owned(),
             uid: machine.uid().to_owned(),
             system_id: has_machine.then(|| maas_text("/spec/systemID").to_owned()),
@@ -341,16 +341,16 @@ impl Snapshot {
     }
 
     /// Returns the status, without the MAAS machines.
-    pub(super) fn to_status(&self, at_ms: Millis) -> Look {
+    pub(super) fn to_status(&self, at_ms: Millis) -> Status {
         let leaving = self.cluster.as_ref().and_then(Object::deleted_at_ms);
-        Look {
+        Status {
             at_ms,
             state: Some(self.state().as_str().to_owned()),
             health: self.health(),
             conditions: self.conditions(),
             deletion_started_ms: leaving,
             nodes: self.nodes(),
-            ..Look::default()
+            ..Status::default()
         }
     }
 
@@ -376,7 +376,7 @@ impl Snapshot {
         observed
     }
 
-    pub(super) fn nodes_with_maas_machine(&self) -> Vec<NodeSeen> {
+    pub(super) fn nodes_with_maas_machine(&self) -> Vec<ObservedNode> {
         let mut nodes = self.nodes();
         nodes.retain(|node| self.has_maas_machine(&node.uid));
         nodes
@@ -411,8 +411,8 @@ pub(super) async fn observe_cluster(ctx: &Context, name: &str) -> Result<Snapsho
 pub(super) async fn read_cluster_status(
     ctx: &Context,
     observed: &Snapshot,
-    before: &Look,
-) -> Result<Look, Error> {
+    before: &Status,
+) -> Result<Status, Error> {
     let at_ms = ctx.now_ms();
     let to_entry = |it: &Object| (it.str_at("/spec/systemID").into(), pool_name(it).into());
     let mut allocated: BTreeMap<String, String> =
@@ -432,7 +432,7 @@ pub(super) async fn read_cluster_status(
         let is_released =
             !is_allocated && !is_being_released(status) && (is_free(status) || is_in_use(status));
         let pool = pools.get(&machine.system_id).cloned().unwrap_or_default();
-        MachineSeen::from_summary(machine, pool, is_released, (before, at_ms))
+        ObservedMachine::from_summary(machine, pool, is_released, (before, at_ms))
     });
     status.machines = machines.collect();
     Ok(status)
@@ -527,7 +527,7 @@ mod tests {
             snapshot!("created").to_status(0),
             snapshot!("rolling").to_status(0),
         ];
-        let mut before = Look::default();
+        let mut before = Status::default();
         let mut reported = Vec::new();
         for status in statuses {
             reported.extend(status.changes(&before).iter().map(ToString::to_string));

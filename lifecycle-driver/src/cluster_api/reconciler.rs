@@ -24,8 +24,8 @@ use crate::plan::diff::concurrent_change_error;
 use crate::plan::safety_limits::{ClusterLosses, Permit};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
-use crate::status::{Look, count};
-use crate::{AppliedCluster, ApplyOptions, DocumentRef, Operation, Place, Resource};
+use crate::status::{Status, count};
+use crate::{AppliedCluster, ApplyOptions, DocumentRef, Operation, Endpoints, Resource};
 
 /// Consecutive settled polls required after a step. Controllers react late, so one poll proves nothing.
 const SETTLED_POLLS: u32 = 2;
@@ -45,7 +45,7 @@ struct ApplyReconciler<'a> {
     required_polls: u32,
     /// The approved [`ReplacementTargets`](crate::plan::approval::ReplacementTargets), as text.
     approved: String,
-    place: Place,
+    place: Endpoints,
     losses: ClusterLosses,
     applied: BTreeSet<String>,
     stages: Vec<Vec<Object>>,
@@ -60,7 +60,7 @@ enum Step {
 }
 
 impl<'a> ApplyReconciler<'a> {
-    fn new(ctx: &'a Context, source: DocumentRef<'a>, staged: StagedChanges, before: Look) -> Self {
+    fn new(ctx: &'a Context, source: DocumentRef<'a>, staged: StagedChanges, before: Status) -> Self {
         let mut watch = ClusterWatcher::new(ctx, source.name(), before);
         let version = source.document.kubernetes_version;
         watch.version = version.map_or_else(String::new, |version| format!("v{version}"));
@@ -77,7 +77,7 @@ impl<'a> ApplyReconciler<'a> {
             settled_polls: 0,
             required_polls: 1,
             approved: String::new(),
-            place: Place::default(),
+            place: Endpoints::default(),
             losses: ClusterLosses::default(),
             applied: BTreeSet::new(),
             stages: Vec::new(),

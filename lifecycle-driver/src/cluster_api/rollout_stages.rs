@@ -11,7 +11,7 @@ use super::object::{Object, is_worker_pool};
 use super::observe::{DEPLOYMENT_LABEL, Snapshot, pool_name};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::safety_limits::PoolSize;
-use crate::{Agreement, Change, NodeSeen, Place, Problem};
+use crate::{SavedPlan, Change, ObservedNode, Endpoints, Problem};
 
 #[derive(Default)]
 pub(super) struct StagedChanges {
@@ -58,7 +58,7 @@ impl StagedChanges {
         pools.collect()
     }
 
-    pub(super) fn replaces_node(&self, node: &NodeSeen) -> bool {
+    pub(super) fn replaces_node(&self, node: &ObservedNode) -> bool {
         self.overdue_machines.contains(&node.uid)
             || (self.replaced_pools().contains(&*node.pool)
                 && self
@@ -94,13 +94,13 @@ impl StagedChanges {
         owners.collect()
     }
 
-    pub(super) fn to_saved_plan(&self, document: &ClusterDocument, place: Place) -> Agreement {
-        let mut needed = Agreement::for_apply(document, place);
+    pub(super) fn to_saved_plan(&self, document: &ClusterDocument, place: Endpoints) -> SavedPlan {
+        let mut needed = SavedPlan::for_apply(document, place);
         needed.uid = self.observed.cluster.as_ref().map(|it| it.uid().to_owned());
         let nodes = self.observed.nodes_with_maas_machine();
         let outdated = self.observed.outdated_nodes();
         let is_replaced =
-            |node: &NodeSeen| self.replaces_node(node) || outdated.contains(&node.name);
+            |node: &ObservedNode| self.replaces_node(node) || outdated.contains(&node.name);
         let plan = document.plan();
         for pool in plan.pools() {
             let of_pool = nodes.iter().filter(|node| node.pool == pool.id);
@@ -109,7 +109,7 @@ impl StagedChanges {
                 continue;
             }
             // Each zone is scaled on its own, so one can lose a node while another gains one.
-            let zone_of = |node: &NodeSeen| self.observed.deployment_zone(&node.uid);
+            let zone_of = |node: &ObservedNode| self.observed.deployment_zone(&node.uid);
             for (zone, size) in pool.azs.iter().zip(zone_sizes(pool.size, &pool.azs)) {
                 let of_zone = of_pool.clone().filter(|node| zone_of(node) == Some(zone));
                 needed.add_pool(&pool.id, of_zone, is_replaced, size);

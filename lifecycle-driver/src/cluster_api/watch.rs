@@ -11,7 +11,7 @@ use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, read_c
 use super::stall_detection::{Stall, find_rollout_stalls};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
-use crate::status::{Look, MachineSeen, cluster_timeout_error};
+use crate::status::{Status, ObservedMachine, cluster_timeout_error};
 use crate::{Operation, Resource};
 
 /// A stall is reported again when its age has doubled and is at least this long.
@@ -43,7 +43,7 @@ fn stalls_due_for_warning<'w>(
     due
 }
 
-pub(super) fn machine_as_created_resource(machine: &MachineSeen) -> Resource {
+pub(super) fn machine_as_created_resource(machine: &ObservedMachine) -> Resource {
     Resource::machine(&machine.hostname, Some(machine.system_id.clone()))
 }
 
@@ -51,7 +51,7 @@ pub(super) fn machine_as_created_resource(machine: &MachineSeen) -> Resource {
 pub(super) struct ClusterWatcher<'a> {
     pub(super) ctx: &'a Context,
     pub(super) name: &'a str,
-    pub(super) last: Look,
+    pub(super) last: Status,
     /// The age of each stall when it was last reported.
     reported: BTreeMap<String, Millis>,
     observed: Snapshot,
@@ -65,7 +65,7 @@ pub(super) struct ClusterWatcher<'a> {
 
 impl<'a> ClusterWatcher<'a> {
     /// Changes are reported relative to `last`.
-    pub(super) fn new(ctx: &'a Context, name: &'a str, last: Look) -> Self {
+    pub(super) fn new(ctx: &'a Context, name: &'a str, last: Status) -> Self {
         Self {
             ctx,
             name,
@@ -133,10 +133,10 @@ pub(super) fn stream_cluster_events(ctx: &Context, name: &str) -> Operation<()> 
     let (ctx, name) = (ctx.clone(), name.to_owned());
     Operation::start("follow", ctx.clock.clone(), |report| async move {
         let (observed, _) = observe_existing_cluster(&ctx, &name).await?;
-        let initial = read_cluster_status(&ctx, &observed, &Look::default()).await?;
+        let initial = read_cluster_status(&ctx, &observed, &Status::default()).await?;
         let mut reconciler = FollowReconciler(ClusterWatcher::new(&ctx, &name, initial));
         // Report the current state as the first changes.
-        reconciler.0.last = Look::default();
+        reconciler.0.last = Status::default();
         let options = without_timeout(&ctx.watch);
         Box::pin(reconcile(&mut reconciler, &ctx.clock, &options, &report)).await
     })

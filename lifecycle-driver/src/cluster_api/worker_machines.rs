@@ -8,10 +8,10 @@ use sdk_transport::Error;
 
 use crate::driver_methods::cluster_node_methods;
 use crate::pools::{
-    RepairOptions, RepairPreview, RepairedServers, ServiceOptions, ServicePreview, ServiceTargets,
+    RepairOptions, RepairPreview, RepairedMachines, ServiceOptions, ServicePreview, ServiceTargets,
     ServicedPools,
 };
-use crate::{ClusterApiDriver, NodeSeen, Operation};
+use crate::{ClusterApiDriver, ObservedNode, Operation};
 
 impl ClusterApiDriver {
     /// Returns the worker machines of a cluster as the target of a rolling restart, hardware tests or a repair.

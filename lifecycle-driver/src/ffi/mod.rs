@@ -14,7 +14,7 @@ use crate::manifests::Manifests;
 use crate::palette::gateway::InstalledGateway;
 use crate::pools::{
     AdoptedMachines, AdoptionPreview, AppliedPools, DisownPreview, DisownedMachines,
-    HookedOperation, PoolsPreview, ReleasedPools, RepairPreview, RepairedServers, ServicePreview,
+    HookedOperation, PoolsPreview, ReleasedPools, RepairPreview, RepairedMachines, ServicePreview,
     ServicedPools,
 };
 use crate::{
@@ -37,7 +37,7 @@ impl AnyDriver {
     /// Applies the timeout and limits of one operation.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if `agreed` is not a saved plan, or is the preview of
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if `plan` is not a saved plan, or is the preview of
     /// an infeasible change.
     pub fn limited(self, limits: &Limits) -> Result<Self, Error> {
         operations::apply_call_limits(self, limits)
@@ -108,6 +108,7 @@ macro_rules! displayable_types {
         /// # Errors
         /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the value is not of that type.
         pub fn format_value(kind: &str, value: Value) -> Result<Option<String>, Error> {
+            let kind = if kind == "RepairedServers" { "RepairedMachines" } else { kind };
             let text = match kind {
                 $(stringify!($kind) => serde_json::from_value::<$kind>(value).map(|value| value.to_string()),)*
                 _ => return Ok(None),
@@ -147,7 +148,7 @@ displayable_types![
     ProfilePreview,
     ReleasedPools,
     RepairPreview,
-    RepairedServers,
+    RepairedMachines,
     Resource,
     ServicePreview,
     ServicedPools,

@@ -12,7 +12,7 @@ use sdk_transport::Error;
 
 use crate::status::created_resources::NODE_ANNOTATION;
 use crate::status::node_machines::{MachineIdentity, match_nodes};
-use crate::{NodeSeen, Problem};
+use crate::{ObservedNode, Problem};
 
 /// What holds a machine.
 #[data(Copy, Eq)]
@@ -93,7 +93,7 @@ impl Claim {
 pub(crate) struct ListedCluster {
     pub(crate) kind: HolderKind,
     pub(crate) name: String,
-    pub(crate) nodes: Vec<NodeSeen>,
+    pub(crate) nodes: Vec<ObservedNode>,
 }
 
 /// What all sources say.

@@ -153,7 +153,7 @@ impl MaasInventory {
         };
         let hosts = self.vm_hosts.iter().filter(has_room);
         let names: Vec<&str> = hosts.map(|host| &*host.name).collect();
-        let option = Suggestion::Option("despite_blockers");
+        let option = Suggestion::Option("ignore_blockers");
         (!names.is_empty()).then(|| {
             message![
                 "with ",

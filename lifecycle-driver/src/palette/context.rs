@@ -8,7 +8,7 @@ use crate::WatchOptions;
 use crate::inventory::cache::MachineListCache;
 use crate::plan::preview::format_palette_project_scope;
 use crate::plan::safety_limits::OperationLimits;
-use crate::plan::saved_plan::{Place, normalize_url};
+use crate::plan::saved_plan::{Endpoints, normalize_url};
 use crate::status::planning_input::EngineInput;
 
 pub(crate) const SELECT_PROJECT_HINT: &str =
@@ -140,11 +140,11 @@ impl Context {
         }
     }
 
-    pub(crate) fn endpoints(&self) -> Place {
-        Place {
+    pub(crate) fn endpoints(&self) -> Endpoints {
+        Endpoints {
             palette: Some(normalize_url(self.palette.base_url())),
             project: self.project.name().map(str::to_owned),
-            ..Place::for_maas(&self.maas)
+            ..Endpoints::for_maas(&self.maas)
         }
     }
 

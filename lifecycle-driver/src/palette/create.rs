@@ -31,7 +31,7 @@ use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
 use crate::reconcile::{Reporter, retry};
 use crate::{
-    ClusterPreview, Created, DocumentRef, EventKind, Look, Operation, Preflight, Problem, Resource,
+    ClusterPreview, Created, DocumentRef, EventKind, Status, Operation, Preflight, Problem, Resource,
     ResourceKind,
 };
 
@@ -49,7 +49,7 @@ pub struct CreatedCluster {
     /// Seconds until the cluster was running and healthy, on the driver's clock.
     pub duration_s: u32,
     /// The last observed status of the cluster.
-    pub look: Look,
+    pub look: Status,
     /// The resources that the operation created.
     pub created: Created,
 }
@@ -396,7 +396,7 @@ pub(crate) async fn wait_for_creation(
     document: &ClusterDocument,
     uid: &str,
     report: &Reporter,
-) -> Result<Look, Error> {
+) -> Result<Status, Error> {
     let mut reconciler = UpdateReconciler::for_creation(context, document.into(), uid);
     reconciler.run(report).await?;
     reconciler.watch.fail_if_packs_failed()?;

@@ -31,7 +31,7 @@ use crate::plan::safety_limits::Permit;
 use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
 use crate::reconcile::Reporter;
 use crate::status::planning_input::EngineInput;
-use crate::status::{Look, count};
+use crate::status::{Status, count};
 use crate::{Created, EventKind, Operation, Resource, ResourceKind};
 
 /// The time without progress after which a deletion counts as stuck.
@@ -280,7 +280,7 @@ async fn delete_existing_cluster(
 }
 
 /// Fails if the cluster's machines host other users' virtual machines, unless deletion has already started.
-async fn fail_if_hosts_vms(context: &Context, look: &Look, consequence: &str) -> Result<(), Error> {
+async fn fail_if_hosts_vms(context: &Context, look: &Status, consequence: &str) -> Result<(), Error> {
     if is_deletion_started(look) {
         return Ok(());
     }
@@ -312,7 +312,7 @@ fn check_deletion_allowed(
     mode: &DeletionMode,
     role: Role,
     stored: Option<&StoredCluster>,
-    look: &Look,
+    look: &Status,
 ) -> Result<(), Error> {
     let spec = match stored {
         Some(stored) => stored.to_cluster_spec(),
@@ -346,7 +346,7 @@ pub(crate) async fn delete_and_wait(
     permit: Option<Permit>,
     is_forced: bool,
     report: &Reporter,
-) -> Result<Look, Error> {
+) -> Result<Status, Error> {
     let context = watch.context;
     // A forced deletion ends as soon as Palette has removed its record.
     if !is_forced && let Some(seconds) = estimate_deletion_s(context, &watch.last).await {
@@ -365,7 +365,7 @@ pub(crate) async fn delete_and_wait(
 }
 
 /// Estimates the seconds until all machines are released. Returns `None` if MAAS erases disks, or might.
-async fn estimate_deletion_s(context: &Context, look: &Look) -> Option<u32> {
+async fn estimate_deletion_s(context: &Context, look: &Status) -> Option<u32> {
     let settings = context.maas.configuration();
     let erases = settings.get(ERASE_ON_RELEASE_SETTING).await;
     if !erases.is_ok_and(|erases| erases != true) {
@@ -456,7 +456,7 @@ struct ClusterDeletion<'w, 'a> {
 }
 
 impl DeletionBackend for ClusterDeletion<'_, '_> {
-    async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
+    async fn observe(&mut self, report: &Reporter) -> Result<Status, Error> {
         let status = self.watch.poll(Some(report)).await?;
         if let Some(check) = self.stuck_check.take_if(|check| check.is_stuck(&status)) {
             report.warn(check.warning(&self.resource.name));
@@ -486,12 +486,12 @@ impl DeletionBackend for ClusterDeletion<'_, '_> {
 
 /// Detects a deletion that makes no progress and can be forced.
 struct StuckCheck {
-    last: Look,
+    last: Status,
     progressed_ms: Millis,
 }
 
 impl StuckCheck {
-    fn new(status: &Look) -> Self {
+    fn new(status: &Status) -> Self {
         Self {
             last: status.clone(),
             progressed_ms: status.at_ms,
@@ -499,7 +499,7 @@ impl StuckCheck {
     }
 
     /// Records a poll, and returns whether to suggest force delete.
-    fn is_stuck(&mut self, status: &Look) -> bool {
+    fn is_stuck(&mut self, status: &Status) -> bool {
         // Conditions do not count, because every failed retry can change them.
         let is_progress =
             |it: &EventKind| matches!(it, EventKind::Node { .. } | EventKind::Machine { .. });
@@ -539,14 +539,14 @@ fn can_force_delete(resource: &Resource, is_forced: bool) -> bool {
     resource.kind == ResourceKind::Cluster && !is_forced
 }
 
-fn describe_unreleased_machines(status: &Look) -> String {
+fn describe_unreleased_machines(status: &Status) -> String {
     let machines = status.unreleased_machines();
     let machines = machines.map(|it| format!("{} ({})", it.hostname, it.label));
     machines.collect::<Vec<_>>().join(", ")
 }
 
 /// Describes a deletion that did not finish in time and, for a cluster, when it can be force-deleted.
-fn deletion_timeout_error(resource: &Resource, last: &Look, is_forced: bool) -> Error {
+fn deletion_timeout_error(resource: &Resource, last: &Status, is_forced: bool) -> Error {
     let Resource { kind, name, .. } = resource;
     let message = format!("timed out waiting for Palette to delete {kind} \"{name}\"");
     let error = Error::new(ErrorKind::Timeout, message)
@@ -594,14 +594,14 @@ mod tests {
     use lifecycle_core::MachineStatus;
 
     use super::*;
-    use crate::status::MachineSeen;
+    use crate::status::ObservedMachine;
 
-    fn deleting_for(minutes: i64) -> Look {
-        Look {
+    fn deleting_for(minutes: i64) -> Status {
+        Status {
             at_ms: minutes * 60_000,
             state: Some("Deleting".to_owned()),
             deletion_started_ms: Some(0),
-            ..Look::default()
+            ..Status::default()
         }
     }
 
@@ -636,12 +636,12 @@ mod tests {
             (0..200).find(|minute| {
                 let mut status = deleting_for(*minute);
                 status.state = Some(state.to_owned());
-                status.machines.push(MachineSeen {
+                status.machines.push(ObservedMachine {
                     status: match *minute <= erases_until {
                         true => MachineStatus::DiskErasing,
                         false => MachineStatus::Deployed,
                     },
-                    ..MachineSeen::default()
+                    ..ObservedMachine::default()
                 });
                 check.is_stuck(&status)
             })

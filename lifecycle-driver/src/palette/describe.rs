@@ -22,7 +22,7 @@ use super::sections::{current_cluster_as_document, fetch_cluster_details};
 use super::stored_cluster::{ClusterState, StoredCluster, fetch_cluster};
 use super::watch::poll_status_once;
 use crate::document::cluster_of;
-use crate::{Look, Problem};
+use crate::{Status, Problem};
 
 pub(crate) async fn export_document(
     context: &Context,
@@ -93,7 +93,7 @@ pub(crate) async fn export_cluster_api_document(
     Ok(document)
 }
 
-pub(crate) async fn fetch_status(context: &Context, name: &str) -> Result<Look, Error> {
+pub(crate) async fn fetch_status(context: &Context, name: &str) -> Result<Status, Error> {
     let (scoped, found) = find_cluster_or_fail(context, name).await?;
     let stored = fetch_cluster(&scoped, &found.uid).await?;
     poll_status_once(&scoped, name, &stored).await

@@ -20,7 +20,7 @@ use crate::plan::approval::ReplacementTargets;
 use crate::plan::diff::FieldDiff;
 use crate::plan::safety_limits::{Permit, PoolSize};
 use crate::reconcile::Reporter;
-use crate::status::{Look, count};
+use crate::status::{Status, count};
 use crate::{Change, Edit, Problem};
 
 pub(crate) struct ClusterDiff {
@@ -30,7 +30,7 @@ pub(crate) struct ClusterDiff {
     pub(crate) profiles: ObservedProfiles,
     pub(crate) locations: Vec<BackupLocation>,
     pub(crate) changes: ChangeSet,
-    pub(crate) look: Look,
+    pub(crate) look: Status,
     /// Set if Palette would release a machine that is in maintenance.
     pub(crate) maintenance_warning: Option<Problem>,
     /// The minimum and maximum size of each autoscaled pool.
@@ -282,7 +282,7 @@ pub(crate) struct DiffSources<'a> {
     pub(crate) gateways: &'a [Gateway],
     pub(crate) profiles: &'a ObservedProfiles,
     pub(crate) locations: &'a [BackupLocation],
-    pub(crate) look: &'a Look,
+    pub(crate) look: &'a Status,
 }
 
 pub(crate) struct FieldComparison<'a> {

@@ -46,13 +46,13 @@ use crate::driver_methods::{cluster_node_methods, polling_setters};
 use crate::ffi::start_operation_without_hooks;
 use crate::plan::render;
 use crate::pools::{
-    RepairOptions, RepairPreview, RepairedServers, ServiceOptions, ServicePreview, ServiceTargets,
+    RepairOptions, RepairPreview, RepairedMachines, ServiceOptions, ServicePreview, ServiceTargets,
     ServicedPools,
 };
 use crate::preflight::Preflight;
 use crate::{
-    Agreement, AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterPreview, Created,
-    DeletedCluster, DeletionPreview, DocumentRef, Look, ManagementCluster, NodeSeen, Operation,
+    SavedPlan, AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterPreview, Created,
+    DeletedCluster, DeletionPreview, DocumentRef, Status, ManagementCluster, ObservedNode, Operation,
     WatchOptions,
 };
 
@@ -136,7 +136,7 @@ impl Driver {
     ///
     /// An operation that would exceed the plan finishes the work in progress and then fails with `PLAN_CHANGED`.
     #[must_use]
-    pub fn agreed(mut self, agreement: &Agreement) -> Self {
+    pub fn plan(mut self, agreement: &SavedPlan) -> Self {
         self.context.limits.agreement = Some(Arc::new(agreement.clone()));
         self
     }
@@ -394,7 +394,7 @@ impl Driver {
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
-    pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
+    pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Status, Error>> {
         Box::pin(fetch_status(&self.context, name))
     }
 
@@ -473,7 +473,7 @@ impl Driver {
     ///
     /// # Errors
     /// Any error from the MAAS client, which looks up the hostnames.
-    pub fn plan_in_words<'a>(&'a self, plan: &'a Plan) -> BoxFuture<'a, Result<Plan, Error>> {
+    pub fn describe_plan<'a>(&'a self, plan: &'a Plan) -> BoxFuture<'a, Result<Plan, Error>> {
         Box::pin(render::describe_plan(plan, &self.context.maas))
     }
 
@@ -522,7 +522,7 @@ impl Driver {
     ///
     /// # Errors
     /// An error from `ask`, which is the way to cancel, or from [`Driver::gateway_question`].
-    pub async fn guide_gateway<F>(
+    pub async fn gateway_wizard<F>(
         &self,
         ask: impl FnMut(GatewayQuestion) -> F,
     ) -> Result<GatewayDocument, Error>
@@ -603,7 +603,7 @@ impl Driver {
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
-    pub fn gateway_status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
+    pub fn gateway_status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Status, Error>> {
         Box::pin(fetch_gateway_status(&self.context, name))
     }
 

@@ -17,7 +17,7 @@ use sdk_transport::Error;
 use super::context::Context;
 use super::diff::ClusterDiff;
 use crate::plan::safety_limits::Permit;
-use crate::{Agreement, Look, Lost, Purpose, Resource, ResourceKind};
+use crate::{SavedPlan, Status, AffectedResource, Purpose, Resource, ResourceKind};
 
 macro_rules! requests {
     ($($name:ident = $handle:ident.$call:ident($($options:ident: $kind:ty)?) -> $response:ty;)*) => {
@@ -50,14 +50,14 @@ requests! {
 
 pub(crate) fn bind_saved_plan_to_cluster(context: &Context, cluster: &ClusterDocument) -> Context {
     let mut scoped = context.clone();
-    let agreed = scoped.limits.agreement.as_deref().cloned();
-    let fingerprint = Agreement::for_apply(cluster, context.endpoints()).document;
-    scoped.limits.agreement = agreed.map(|agreed| Arc::new(agreed.with_document_hash(fingerprint)));
+    let approved = scoped.limits.agreement.as_deref().cloned();
+    let fingerprint = SavedPlan::for_apply(cluster, context.endpoints()).document;
+    scoped.limits.agreement = approved.map(|approved| Arc::new(approved.with_document_hash(fingerprint)));
     scoped
 }
 
-pub(crate) fn saved_plan_for_create(context: &Context, document: &ClusterDocument) -> Agreement {
-    let mut required = Agreement::for_apply(document, context.endpoints());
+pub(crate) fn saved_plan_for_create(context: &Context, document: &ClusterDocument) -> SavedPlan {
+    let mut required = SavedPlan::for_apply(document, context.endpoints());
     for pool in document.plan().pools() {
         required.add_pool(&pool.id, [].into_iter(), |_| false, pool.size);
     }
@@ -68,8 +68,8 @@ pub(crate) fn saved_plan_for_update(
     context: &Context,
     document: &ClusterDocument,
     update: &ClusterDiff,
-) -> Agreement {
-    let mut required = Agreement::for_apply(document, context.endpoints());
+) -> SavedPlan {
+    let mut required = SavedPlan::for_apply(document, context.endpoints());
     required.uid = Some(update.uid().to_owned());
     for pool in update.changes.removed_pools() {
         required.add_removed_nodes(update.look.pool(&pool));
@@ -85,10 +85,10 @@ pub(crate) fn saved_plan_for_leftover_cloud_account(
     context: &Context,
     name: &str,
     account: &Resource,
-) -> Agreement {
-    let mut required = Agreement::new(Purpose::Delete, name, context.endpoints(), String::new());
+) -> SavedPlan {
+    let mut required = SavedPlan::new(Purpose::Delete, name, context.endpoints(), String::new());
     let uid = account.uid.as_deref().unwrap_or_default();
-    required.lost = vec![Lost::new(account.kind, &account.name, uid)];
+    required.lost = vec![AffectedResource::new(account.kind, &account.name, uid)];
     required.sort_and_compute_id()
 }
 
@@ -96,18 +96,18 @@ pub(crate) fn saved_plan_for_delete(
     context: &Context,
     name: &str,
     uid: &str,
-    look: &Look,
+    look: &Status,
     account: Option<&Resource>,
-) -> Agreement {
-    let mut required = Agreement::for_delete(ResourceKind::Cluster, name, uid, context.endpoints());
+) -> SavedPlan {
+    let mut required = SavedPlan::for_delete(ResourceKind::Cluster, name, uid, context.endpoints());
     let account = account.and_then(|account| Some((account, account.uid.as_ref()?)));
-    let account = account.map(|(it, uid)| Lost::new(it.kind, &it.name, uid));
+    let account = account.map(|(it, uid)| AffectedResource::new(it.kind, &it.name, uid));
     required.lost.extend(account);
     required.add_removed_nodes(&look.nodes);
     required.sort_and_compute_id()
 }
 
-pub(crate) fn authorize_deletion(context: &Context, required: &Agreement) -> Result<Permit, Error> {
+pub(crate) fn authorize_deletion(context: &Context, required: &SavedPlan) -> Result<Permit, Error> {
     let limits = &context.limits;
     limits.check(required, required.machines_lost(), None)?;
     limits.authorize_request(required, None)

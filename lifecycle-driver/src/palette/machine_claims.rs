@@ -7,7 +7,7 @@ use sdk_transport::Error;
 use super::inventory::list_gateways;
 use super::project::project_uid_and_name;
 use super::watch::list_pool_nodes;
-use crate::NodeSeen;
+use crate::ObservedNode;
 use crate::holders::{ClaimSource, Claims, DeletedClusterRecord, HolderKind, ListedCluster};
 
 impl ClaimSource for super::Driver {
@@ -92,7 +92,7 @@ async fn list_clusters(palette: &Client, deleted: bool) -> Result<Vec<ClusterSum
     Ok(clusters)
 }
 
-async fn list_nodes(palette: &Client, uid: &str) -> Result<Vec<NodeSeen>, Error> {
+async fn list_nodes(palette: &Client, uid: &str) -> Result<Vec<ObservedNode>, Error> {
     let (cluster, mut nodes) = (palette.cluster(uid).get().await?, Vec::new());
     // A gateway can run in another cloud.
     if let Some(uid) = cluster

@@ -24,11 +24,11 @@ use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{reject_machines_in_maintenance, system_ids_in_maintenance};
 use crate::preflight::maas::{machines_matching_sent_constraints, pools_with_paths};
-use crate::{Look, MachineSeen, NodeSeen, Problem};
+use crate::{Status, ObservedMachine, ObservedNode, Problem};
 
 pub(crate) async fn check_not_in_maintenance(
     context: &Context,
-    look: &Look,
+    look: &Status,
     consequence: &str,
 ) -> Result<(), Error> {
     // Palette continues a deletion regardless, so there is nothing left to protect.
@@ -77,14 +77,14 @@ pub(crate) fn warn_if_maintenance_machines_allocatable(
 }
 
 /// The machines that an update may release. The flag is true if a machine leaves without a replacement.
-pub(crate) struct OutgoingMachines<'l>(Vec<(&'l MachineSeen, bool)>);
+pub(crate) struct OutgoingMachines<'l>(Vec<(&'l ObservedMachine, bool)>);
 
 impl<'l> OutgoingMachines<'l> {
     pub(crate) fn new(
         changes: &ChangeSet,
         stored: &StoredCluster,
         document: &ClusterDocument,
-        look: &'l Look,
+        look: &'l Status,
     ) -> Self {
         let removed = changes.removed_pools();
         let outgoing = look.unreleased_machines().filter_map(|machine| {
@@ -119,7 +119,7 @@ impl<'l> OutgoingMachines<'l> {
         guests: &Guests,
         document: &ClusterDocument,
     ) -> Option<Problem> {
-        let id = |(machine, _): &(&'l MachineSeen, bool)| &*machine.system_id;
+        let id = |(machine, _): &(&'l ObservedMachine, bool)| &*machine.system_id;
         let all = self.0.iter();
         let leaving = all
             .clone()
@@ -217,7 +217,7 @@ impl ClusterManager for Context {
                 managed.busy_reason = Some(format!("{} is being replaced", machine.hostname));
             } else if managed.pools.contains_key(&machine.pool) && !machine.back {
                 managed.workers.push(ManagedWorker {
-                    is_joining: !nodes().any(NodeSeen::has_joined),
+                    is_joining: !nodes().any(ObservedNode::has_joined),
                     is_cordoned: nodes().any(|node| node.cordoned),
                     system_id: machine.system_id,
                     pool: machine.pool,

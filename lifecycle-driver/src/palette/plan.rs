@@ -32,7 +32,7 @@ use crate::plan::render::{PlanView, display_as_plan};
 use crate::preflight::maas::ignored_constraint_warnings;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
-use crate::{Change, ClusterPreview, DocumentRef, Look, Problem};
+use crate::{Change, ClusterPreview, DocumentRef, Status, Problem};
 
 /// The maximum number of reads when slow responses make the engine's input stale.
 const MAX_PLANNING_ATTEMPTS: u32 = 3;
@@ -132,7 +132,7 @@ pub(crate) fn fail_if_plan_has_blockers(plan: &Plan) -> Result<(), Error> {
     }
     Err(problems_to_error(&blockers).with_hint(message![
         "fix the cause, or use ",
-        Suggestion::Option("despite_blockers"),
+        Suggestion::Option("ignore_blockers"),
         " to start anyway and let Palette wait"
     ]))
 }
@@ -147,7 +147,7 @@ pub(crate) struct ObservedCluster {
     locations: Vec<BackupLocation>,
     machines: Vec<Machine>,
     subnets: Vec<Subnet>,
-    look: Look,
+    look: Status,
     repave_reasons: Vec<RepaveReason>,
     in_maintenance: BTreeSet<String>,
     guests: Guests,

@@ -26,7 +26,7 @@ use crate::plan::planned_vs_actual::FiguresRecorder;
 use crate::plan::safety_limits::{ClusterLosses, Permit};
 use crate::problem::{plan_blocking_problems, problems_from_error};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
-use crate::status::{Look, NodeSeen, count};
+use crate::status::{Status, ObservedNode, count};
 use crate::{Change, DocumentRef, Problem};
 
 /// The interval between routine comparisons with the document. Each comparison takes about a dozen requests.
@@ -75,7 +75,7 @@ pub(crate) struct UpdateReconciler<'a> {
 }
 
 pub(crate) struct UpdateObservation {
-    look: Look,
+    look: Status,
     /// A fresh update plan, if one was due.
     plan: Option<Box<UpdatePlan>>,
 
@@ -135,9 +135,9 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     pub(crate) fn for_creation(context: &'a Context, source: DocumentRef<'a>, uid: &str) -> Self {
-        let look = Look {
+        let look = Status {
             at_ms: context.now_ms(),
-            ..Look::default()
+            ..Status::default()
         };
         let plan = source.document.plan();
         let pools: Vec<String> = plan.pools().map(|pool| pool.id.clone()).collect();
@@ -157,7 +157,7 @@ impl<'a> UpdateReconciler<'a> {
         source: DocumentRef<'a>,
         watch: ClusterWatch<'a>,
         goal: UpdateGoal,
-        look: &Look,
+        look: &Status,
     ) -> Self {
         Self {
             recorder: FiguresRecorder::new(source.name(), look),
@@ -190,12 +190,12 @@ impl<'a> UpdateReconciler<'a> {
         Box::pin(reconcile(self, &context.clock, &context.watch, report)).await
     }
 
-    pub(crate) fn is_complete(&self, look: &Look) -> bool {
+    pub(crate) fn is_complete(&self, look: &Status) -> bool {
         self.goal.is_reached(look)
     }
 
     /// Returns whether to wait for packs: always while the document's add-on profiles install, and briefly for others.
-    fn awaits_packs(&self, look: &Look) -> bool {
+    fn awaits_packs(&self, look: &Status) -> bool {
         let is_recent =
             |write_ms: Millis| look.at_ms - write_ms.max(self.goal.since_ms) < PACK_RETRY_MS;
         if self.last_write_ms.is_some_and(is_recent) {
@@ -210,7 +210,7 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     /// A machine can become usable or unusable without a MAAS event, so a blocked operation needs a complete list.
-    async fn relist_machines_if_blocked(&mut self, look: &Look) {
+    async fn relist_machines_if_blocked(&mut self, look: &Status) {
         let is_busy = look.unreleased_machines().any(|it| {
             matches!(
                 it.status,
@@ -259,7 +259,7 @@ impl<'a> UpdateReconciler<'a> {
         &mut self,
         drifted: &[Change],
         plan: &UpdatePlan,
-        look: &Look,
+        look: &Status,
     ) -> Result<(), Error> {
         self.next_drift_check_ms = look.at_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS);
         let name = self.source.name();
@@ -568,7 +568,7 @@ struct UpdateGoal {
 }
 
 impl UpdateGoal {
-    fn new(before: &Look) -> Self {
+    fn new(before: &Status) -> Self {
         Self {
             since_ms: before.at_ms,
             ..Self::default()
@@ -609,12 +609,12 @@ impl UpdateGoal {
     }
 
     /// An interrupted operation may have left any of the nodes outdated.
-    fn mark_nodes_possibly_outdated(&mut self, look: &Look) {
+    fn mark_nodes_possibly_outdated(&mut self, look: &Status) {
         let nodes = look.nodes.iter().map(|node| node.uid.clone());
         self.possibly_outdated.extend(nodes);
     }
 
-    fn track_node_changes(&mut self, look: &Look) {
+    fn track_node_changes(&mut self, look: &Status) {
         let nodes = look.nodes.iter();
         let last_nodes: Vec<_> = nodes.map(|node| (node.uid.clone(), node.ready)).collect();
         if last_nodes != self.last_nodes || look.repave_pending {
@@ -624,7 +624,7 @@ impl UpdateGoal {
 
     /// Returns whether every pool has enough ready, up-to-date nodes, and the old machines are released. Does not wait
     /// for disk erasure, which can take a day.
-    fn is_reached(&self, look: &Look) -> bool {
+    fn is_reached(&self, look: &Status) -> bool {
         let complete = self.sizes.iter().all(|(pool, size)| {
             let (min, max) = self.autoscaled.get(pool).copied().unwrap_or((*size, *size));
             (min..=max).contains(&count(look.pool(pool)))
@@ -632,7 +632,7 @@ impl UpdateGoal {
                     .pool(pool)
                     .all(|node| is_ready_and_staying(node) && !self.outdated.contains(&node.uid))
         });
-        let is_in_removed_pool = |node: &NodeSeen| self.removed_pools.contains(&node.pool);
+        let is_in_removed_pool = |node: &ObservedNode| self.removed_pools.contains(&node.pool);
         let mut possibly_outdated = look.nodes.iter().map(|node| &node.uid);
         let settled = look.at_ms.saturating_sub(self.since_ms) >= SETTLE_TIME_MS
             || !possibly_outdated.any(|uid| self.possibly_outdated.contains(uid));
@@ -644,7 +644,7 @@ impl UpdateGoal {
             && settled
     }
 
-    fn progress(&self, look: &Look, timings: &Timings) -> (u8, u32, u32) {
+    fn progress(&self, look: &Status, timings: &Timings) -> (u8, u32, u32) {
         let replaced = self.replaced.iter();
         let total = replaced.filter_map(|pool| self.sizes.get(pool)).sum();
         if total == 0 {

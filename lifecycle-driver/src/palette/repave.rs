@@ -255,9 +255,17 @@ pub struct UpdateOptions {
     /// Approve a repave if Palette asks. Otherwise the update waits until the repave is approved in Palette.
     pub approve_repave: bool,
     /// Start even if the plan has a blocker, such as too few machines. Palette then waits until the blocker is removed.
-    pub despite_blockers: bool,
+    #[doc(hidden)]
+#[serde(alias = "ignore_blockers")]
+pub despite_blockers: bool,
     #[serde(skip)]
     pub(crate) unapproved: ApprovalPolicy,
+}
+
+impl UpdateOptions {
+    /// Starts although the plan has a blocker, such as too few machines. Palette then waits until it is resolved.
+    #[must_use]
+    pub fn ignore_blockers(self, value: bool) -> Self { self.despite_blockers(value) }
 }
 
 impl From<&ApplyOptions> for UpdateOptions {

@@ -32,7 +32,7 @@ use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_t
 use crate::reconcile::{Reporter, poll_until, without_timeout};
 use crate::status::count;
 use crate::status::planning_input::EngineInput;
-use crate::{Agreement, AppliedCluster, Change, ClusterPreview, Look, Operation, Problem, Purpose};
+use crate::{SavedPlan, AppliedCluster, Change, ClusterPreview, Status, Operation, Problem, Purpose};
 
 /// Selects the worker pool to scale from pairs of a name and whether the pool is autoscaled.
 ///
@@ -77,7 +77,7 @@ pub fn select_pool_to_scale(
 pub(crate) struct Resize {
     context: Context,
     stored: StoredCluster,
-    look: Look,
+    look: Status,
     pool: String,
     size: u32,
 }
@@ -202,9 +202,9 @@ impl Resize {
             .collect())
     }
 
-    fn saved_plan(&self) -> Agreement {
+    fn saved_plan(&self) -> SavedPlan {
         let request = fingerprint(&(&self.pool, self.size));
-        let mut plan = Agreement::new(
+        let mut plan = SavedPlan::new(
             Purpose::Apply,
             &self.stored.name,
             self.context.endpoints(),
@@ -230,7 +230,7 @@ impl Resize {
         let watch = Mutex::new(watch);
         if !preview.changes.is_empty() {
             let is_created =
-                |look: &Look| ClusterState::from_status(look) != ClusterState::Creating;
+                |look: &Status| ClusterState::from_status(look) != ClusterState::Creating;
             self.wait_until(&watch, "the cluster to run", is_created, report)
                 .await?;
             report.set_eta(preview.plan.duration_p50_s);
@@ -248,7 +248,7 @@ impl Resize {
                 "Palette continues to scale pool \"{pool}\" in the background"
             ));
         }
-        let is_resized = |look: &Look| {
+        let is_resized = |look: &Status| {
             count(look.pool(pool)) == self.size
                 && look.pool(pool).all(is_ready_and_staying)
                 && are_old_machines_released(look)
@@ -268,9 +268,9 @@ impl Resize {
         &self,
         watch: &Mutex<ClusterWatch<'_>>,
         awaited: &str,
-        is_done: impl Fn(&Look) -> bool + Sync,
+        is_done: impl Fn(&Status) -> bool + Sync,
         report: &Reporter,
-    ) -> Result<Look, Error> {
+    ) -> Result<Status, Error> {
         let context = &self.context;
         let poll = || async {
             let mut watch = watch.lock().await;

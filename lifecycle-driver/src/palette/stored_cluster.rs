@@ -15,7 +15,7 @@ use super::context::Context;
 use super::profiles::annotation::{AppliedProfiles, SECRET_LABEL_PREFIX};
 use super::sections::node_pool_spec::pool_from_palette;
 use super::sections::packs::kubernetes_version;
-use crate::{ConditionSeen, Look, Problem, UnreadyPack};
+use crate::{ObservedCondition, Status, Problem, UnreadyPack};
 
 /// The cluster annotation that records an approved node replacement.
 pub(crate) const APPROVAL_ANNOTATION: &str = "palette-maas/approved";
@@ -43,7 +43,7 @@ impl ClusterState {
         }
     }
 
-    pub(crate) fn from_status(status: &Look) -> Self {
+    pub(crate) fn from_status(status: &Status) -> Self {
         status.state.as_deref().map_or(Self::Other, Self::parse)
     }
 }
@@ -232,16 +232,16 @@ fn format_cluster_state(state: Option<&palette_client::ClusterState>) -> Option<
     state.map(|state| state.as_str().to_owned())
 }
 
-pub(crate) fn cluster_to_status(cluster: &Cluster, at_ms: i64) -> Look {
+pub(crate) fn cluster_to_status(cluster: &Cluster, at_ms: i64) -> Status {
     let ms = |time: jiff::Timestamp| time.as_millisecond();
     let status = cluster.status.as_ref();
-    Look {
+    Status {
         at_ms,
         state: format_cluster_state(cluster.state()),
         conditions: cluster
             .conditions()
             .iter()
-            .map(|condition| ConditionSeen {
+            .map(|condition| ObservedCondition {
                 name: condition.kind.clone(),
                 status: condition.status.clone(),
                 reason: condition.reason.clone(),
@@ -254,7 +254,7 @@ pub(crate) fn cluster_to_status(cluster: &Cluster, at_ms: i64) -> Look {
         deletion_started_ms: cluster.metadata.deletion_timestamp.map(ms),
         abort_started_ms: status.and_then(|status| status.abort_timestamp).map(ms),
         unready_packs: list_unready_packs(cluster),
-        ..Look::default()
+        ..Status::default()
     }
 }
 
@@ -296,7 +296,7 @@ fn list_unready_packs(cluster: &Cluster) -> Vec<UnreadyPack> {
     unready
 }
 
-pub(crate) fn describe_unmet_conditions(look: &Look) -> String {
+pub(crate) fn describe_unmet_conditions(look: &Status) -> String {
     let open = look.conditions.iter().filter(|it| it.status != "True");
     let open = open.map(|condition| match &*condition.message {
         "" => condition.name.clone(),
@@ -438,7 +438,7 @@ pub(crate) fn string_or_empty(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
 
-pub(crate) fn is_deletion_started(look: &Look) -> bool {
+pub(crate) fn is_deletion_started(look: &Status) -> bool {
     look.deletion_started_ms.is_some() || look.abort_started_ms.is_some()
 }
 

@@ -29,7 +29,7 @@ use crate::plan::approval::ApprovalPolicy;
 use crate::plan::render::{append_lines, append_reports};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, retry};
-use crate::{AppliedCluster, Change, Comparison, DocumentRef, EventKind, Look, Operation, Problem};
+use crate::{AppliedCluster, Change, Comparison, DocumentRef, EventKind, Status, Operation, Problem};
 
 pub(crate) fn preview_cluster_update<'a>(
     context: &'a Context,
@@ -93,7 +93,7 @@ pub(crate) async fn update_cluster(
     for problem in preview.warnings.iter().cloned() {
         report.warn(problem);
     }
-    let done = |look: Look, comparison| UpdatedCluster {
+    let done = |look: Status, comparison| UpdatedCluster {
         name: name.to_owned(),
         uid: uid.to_owned(),
         changes: preview.changes.clone(),
@@ -219,7 +219,7 @@ async fn create_or_update_cluster(
     }
 }
 
-pub(crate) fn build_apply_result(name: &str, uid: String, look: Look) -> AppliedCluster {
+pub(crate) fn build_apply_result(name: &str, uid: String, look: Status) -> AppliedCluster {
     AppliedCluster {
         name: name.to_owned(),
         uid,
@@ -276,7 +276,7 @@ pub struct UpdatedCluster {
     /// A comparison of the plan with the actual run.
     pub comparison: Comparison,
     /// The last observed status of the cluster.
-    pub look: Look,
+    pub look: Status,
 }
 
 impl fmt::Display for UpdatedCluster {

@@ -24,7 +24,7 @@ use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_t
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
 use crate::status::node_machines::{MachineIdentity, match_nodes, system_id_in_provider_id};
 use crate::status::repairs::add_cluster_repairs;
-use crate::status::{Look, MachineSeen, NodeSeen, cluster_timeout_error};
+use crate::status::{Status, ObservedMachine, ObservedNode, cluster_timeout_error};
 use crate::{EventKind, Holder, Operation, Resource, WatchOptions};
 
 /// Polls a cluster and remembers the last status, so that each poll reports only changes.
@@ -43,7 +43,7 @@ pub(crate) struct ClusterWatch<'a> {
     foreign: BTreeSet<String>,
     reported_events: BTreeSet<String>,
     last_message: String,
-    pub(crate) last: Look,
+    pub(crate) last: Status,
     allocations: AllocationTracker,
     started_ms: Millis,
     failures: MachineFailures,
@@ -63,7 +63,7 @@ impl<'a> ClusterWatch<'a> {
             foreign: BTreeSet::new(),
             reported_events: BTreeSet::new(),
             last_message: String::new(),
-            last: Look::default(),
+            last: Status::default(),
             allocations: AllocationTracker::default(),
             started_ms: context.now_ms(),
             failures: MachineFailures::new(&context.maas, ""),
@@ -86,7 +86,7 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
-    pub(crate) async fn poll(&mut self, report: Option<&Reporter>) -> Result<Look, Error> {
+    pub(crate) async fn poll(&mut self, report: Option<&Reporter>) -> Result<Status, Error> {
         let at_ms = self.context.now_ms();
         let mut look = match self.cluster_handle().get().await {
             Ok(cluster) => {
@@ -95,10 +95,10 @@ impl<'a> ClusterWatch<'a> {
                 }
                 cluster_to_status(&cluster, at_ms)
             }
-            Err(error) if is_palette_not_found_error(&error) => Look {
+            Err(error) if is_palette_not_found_error(&error) => Status {
                 at_ms,
                 state: Some(palette_client::ClusterState::Deleted.as_str().to_owned()),
-                ..Look::default()
+                ..Status::default()
             },
             Err(error) => return Err(error),
         };
@@ -138,7 +138,7 @@ impl<'a> ClusterWatch<'a> {
             self.emit_events(events, &look, report);
             let changes = self.failures.explain_failures(&self.last, &look).await;
             changes.into_iter().for_each(|change| report.emit(change));
-            let resource_of = |machine: &MachineSeen| self.machine_as_created_resource(machine);
+            let resource_of = |machine: &ObservedMachine| self.machine_as_created_resource(machine);
             self.allocations
                 .track_allocations(&look, resource_of, report);
         }
@@ -146,7 +146,7 @@ impl<'a> ClusterWatch<'a> {
         Ok(look)
     }
 
-    fn emit_events(&mut self, events: Vec<palette_client::Event>, look: &Look, report: &Reporter) {
+    fn emit_events(&mut self, events: Vec<palette_client::Event>, look: &Status, report: &Reporter) {
         for event in events.into_iter().rev() {
             // Conditions are reported separately, and a repeated message is reported once.
             let is_duplicate = look.conditions.iter().any(|it| it.message == event.message)
@@ -162,7 +162,7 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
-    pub(crate) fn machine_as_created_resource(&self, machine: &MachineSeen) -> Resource {
+    pub(crate) fn machine_as_created_resource(&self, machine: &ObservedMachine) -> Resource {
         let ownership = self.ownership.get(&machine.system_id);
         let holder = ownership.map(|it| it.holder.clone()).unwrap_or_default();
         Resource::machine(&machine.hostname, Some(machine.system_id.clone())).with_owner(holder)
@@ -170,7 +170,7 @@ impl<'a> ClusterWatch<'a> {
 
     /// Records the machines that the cluster holds as resources of the operation.
     pub(crate) fn record_held_machines(&self, report: &Reporter) {
-        let resource_of = |machine: &MachineSeen| self.machine_as_created_resource(machine);
+        let resource_of = |machine: &ObservedMachine| self.machine_as_created_resource(machine);
         AllocationTracker::default().track_allocations(&self.last, resource_of, report);
     }
 
@@ -188,7 +188,7 @@ impl<'a> ClusterWatch<'a> {
         Ok(health.filter(|state| !state.is_empty()))
     }
 
-    async fn fetch_nodes(&self, deleted: bool) -> Result<Vec<NodeSeen>, Error> {
+    async fn fetch_nodes(&self, deleted: bool) -> Result<Vec<ObservedNode>, Error> {
         let Some(config_uid) = self.config_uid.as_deref().filter(|_| !deleted) else {
             return Ok(Vec::new());
         };
@@ -218,7 +218,7 @@ impl<'a> ClusterWatch<'a> {
     }
 
     /// Adds the MAAS machines and their repair states to a status that has its nodes.
-    async fn add_machines(&mut self, look: &mut Look) -> Result<(), Error> {
+    async fn add_machines(&mut self, look: &mut Status) -> Result<(), Error> {
         let found = self
             .node_machines
             .fetch(&self.context.maas, &mut look.nodes)
@@ -253,7 +253,7 @@ impl<'a> ClusterWatch<'a> {
             let pool = pool.unwrap_or_default();
             let previous = (&self.last, look.at_ms);
             look.machines
-                .push(MachineSeen::from_summary(machine, pool, back, previous));
+                .push(ObservedMachine::from_summary(machine, pool, back, previous));
         }
         Ok(())
     }
@@ -291,7 +291,7 @@ impl<'a> ClusterWatch<'a> {
     }
 
     /// Takes the initial status, so that existing events and machines are not reported as new.
-    pub(crate) async fn poll_initial_status(&mut self) -> Result<Look, Error> {
+    pub(crate) async fn poll_initial_status(&mut self) -> Result<Status, Error> {
         // Later polls stop at the first known event, so the newest ones are enough.
         const NEWEST_EVENTS: usize = 20;
         let events = self.fetch_new_events(NEWEST_EVENTS).await?;
@@ -321,9 +321,9 @@ impl NodeMachines {
     async fn fetch(
         &mut self,
         maas: &maas_client::Client,
-        nodes: &mut [NodeSeen],
+        nodes: &mut [ObservedNode],
     ) -> Result<Vec<MachineSummary>, Error> {
-        let key = |node: &NodeSeen| (node.uid.clone(), node.name.clone());
+        let key = |node: &ObservedNode| (node.uid.clone(), node.name.clone());
         let mut nodes = Vec::from_iter(nodes.iter_mut().filter(|it| !it.name.is_empty()));
         for node in &mut nodes {
             self.hostnames.insert(node.name.clone());
@@ -384,7 +384,7 @@ impl NodeMachines {
     }
 }
 
-pub(crate) fn failed_packs_error(cluster: &str, look: &Look) -> Option<Error> {
+pub(crate) fn failed_packs_error(cluster: &str, look: &Status) -> Option<Error> {
     let failed: Vec<_> = look
         .unready_packs
         .iter()
@@ -417,7 +417,7 @@ pub(crate) fn failed_packs_error(cluster: &str, look: &Look) -> Option<Error> {
 }
 
 /// Returns whether every machine without a node is released or being erased.
-pub(crate) fn are_old_machines_released(look: &Look) -> bool {
+pub(crate) fn are_old_machines_released(look: &Status) -> bool {
     look.machines.iter().all(|machine| {
         machine.back
             || machine.status.is_gone()
@@ -430,14 +430,14 @@ pub(crate) fn are_old_machines_released(look: &Look) -> bool {
 }
 
 /// Whether a node counts towards its pool's size. A node stays ready while Palette drains it for its removal.
-pub(super) fn is_ready_and_staying(node: &NodeSeen) -> bool {
+pub(super) fn is_ready_and_staying(node: &ObservedNode) -> bool {
     node.ready && node.state != MachineState::Deleting.as_str()
 }
 
 pub(super) async fn list_pool_nodes(
     pool: NodePoolHandle,
     name: &str,
-) -> Result<Vec<NodeSeen>, Error> {
+) -> Result<Vec<ObservedNode>, Error> {
     let all = palette_client::MachineFilter::default();
     let machines = match pool.machines(&all).collect_all().await {
         // The pool may have been deleted since the last request.
@@ -448,7 +448,7 @@ pub(super) async fn list_pool_nodes(
     Ok(nodes.collect())
 }
 
-fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
+fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> ObservedNode {
     let host = if machine.spec.hostname.is_empty() {
         &machine.metadata.name
     } else {
@@ -457,7 +457,7 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> NodeSeen {
     let (status, created) = (&machine.status, machine.metadata.creation_timestamp);
     let maintenance = status.maintenance_status.as_ref();
     let (state, addresses) = (status.instance_state.as_ref(), status.addresses.iter());
-    NodeSeen {
+    ObservedNode {
         name: host.split('.').next().unwrap_or_default().to_owned(),
         uid: machine.metadata.uid.clone(),
         system_id: reported_system_id(machine),
@@ -543,7 +543,7 @@ async fn stream_cluster_events(
     let mut watch = ClusterWatch::for_cluster(context, name, &fetch_cluster(context, uid).await?);
     watch.poll_initial_status().await?;
     // Report the initial state as the first changes.
-    watch.last = Look::default();
+    watch.last = Status::default();
     let mut follower = StatusFollower {
         watch,
         polls: 0,
@@ -560,10 +560,10 @@ struct StatusFollower<'a> {
 }
 
 impl Reconciler for StatusFollower<'_> {
-    type Observation = Look;
+    type Observation = Status;
     type Step = Infallible;
 
-    async fn observe(&mut self, report: &Reporter) -> Result<Look, Error> {
+    async fn observe(&mut self, report: &Reporter) -> Result<Status, Error> {
         self.polls += 1;
         if self.polls.is_multiple_of(POOL_REFRESH_POLLS)
             && ClusterState::from_status(&self.watch.last) != ClusterState::Deleting
@@ -579,7 +579,7 @@ impl Reconciler for StatusFollower<'_> {
         Ok(look)
     }
 
-    fn plan(&mut self, look: Look) -> Result<Next<Infallible>, Error> {
+    fn plan(&mut self, look: Status) -> Result<Next<Infallible>, Error> {
         Ok(match ClusterState::from_status(&look) {
             ClusterState::Deleted => Next::Done,
             _ => Next::Wait,
@@ -604,7 +604,7 @@ pub(crate) async fn poll_status_once(
     context: &Context,
     name: &str,
     stored: &StoredCluster,
-) -> Result<Look, Error> {
+) -> Result<Status, Error> {
     let mut watch = ClusterWatch::for_cluster(context, name, stored);
     watch.poll(None).await
 }

@@ -6,7 +6,7 @@ use call_definitions::data;
 use lifecycle_core::{MachineStatus, Millis, Plan, Verb, cluster_pool_key};
 
 use crate::inventory::is_free;
-use crate::status::{Look, count};
+use crate::status::{Status, count};
 use crate::{Difference, Figure};
 
 /// The measurable figures of an operation, either planned or observed.
@@ -53,7 +53,7 @@ pub(crate) struct FiguresRecorder {
 
 impl FiguresRecorder {
     /// `before` is the status before the first change.
-    pub(crate) fn new(cluster: &str, before: &Look) -> Self {
+    pub(crate) fn new(cluster: &str, before: &Status) -> Self {
         Self {
             cluster: cluster.to_owned(),
             started_ms: before.at_ms,
@@ -62,7 +62,7 @@ impl FiguresRecorder {
         }
     }
 
-    pub(crate) fn record_machine_counts(&mut self, look: &Look) {
+    pub(crate) fn record_machine_counts(&mut self, look: &Status) {
         let node_pools = look.nodes.iter().map(|node| node.pool.as_str());
         let machine_pools = look.machines.iter().map(|machine| machine.pool.as_str());
         let pools: BTreeSet<&str> = node_pools.chain(machine_pools).collect();

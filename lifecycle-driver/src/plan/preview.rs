@@ -13,7 +13,7 @@ use super::render::{
     PlanView, PoolTurnover, append_lines, append_reports, describe_actions, display_as_plan,
     format_count, timed_steps,
 };
-use crate::{Agreement, Change, Look, NodeSeen, Problem};
+use crate::{SavedPlan, Change, Status, ObservedNode, Problem};
 
 /// The changes that [`Driver::apply`](crate::Driver::apply) would make to a cluster.
 #[data(Default)]
@@ -51,13 +51,13 @@ pub struct ClusterPreview {
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub in_use: u32,
     /// The plan to save and approve. Absent if the document cannot be applied.
-    pub agreement: Option<Agreement>,
+    pub agreement: Option<SavedPlan>,
 }
 
 impl ClusterPreview {
     /// Warns that machines in `remove_first` may be allocated again, because the same change also replaces nodes of
     /// their pool.
-    pub(crate) fn warn_if_node_rejoins(&mut self, document: &ClusterDocument, nodes: &[NodeSeen]) {
+    pub(crate) fn warn_if_node_rejoins(&mut self, document: &ClusterDocument, nodes: &[ObservedNode]) {
         for (index, pool) in document.workers.iter().enumerate() {
             let pool_nodes = nodes.iter().filter(|node| node.pool == pool.name);
             let pool_nodes: Vec<&str> = pool_nodes.map(|node| &*node.name).collect();
@@ -231,7 +231,15 @@ pub struct ApplyOptions {
     pub wait_for_approval: bool,
     /// Start although the plan has a blocker, such as too few machines. Palette then waits until the blocker is
     /// resolved.
-    pub despite_blockers: bool,
+    #[doc(hidden)]
+#[serde(alias = "ignore_blockers")]
+pub despite_blockers: bool,
+}
+
+impl ApplyOptions {
+    /// Starts although the plan has a blocker, such as too few machines. Palette then waits until it is resolved.
+    #[must_use]
+    pub fn ignore_blockers(self, value: bool) -> Self { self.despite_blockers(value) }
 }
 
 /// The result of applying a cluster document.
@@ -251,7 +259,7 @@ pub struct AppliedCluster {
     /// The duration in seconds, on the driver's clock.
     pub duration_s: u32,
     /// The last observed status of the cluster.
-    pub look: Look,
+    pub look: Status,
 }
 
 impl fmt::Display for AppliedCluster {

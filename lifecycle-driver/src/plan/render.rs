@@ -13,7 +13,7 @@ use sdk_transport::{Error, Suggestion};
 pub(crate) use super::saved_plan::PoolTurnover;
 pub(crate) use super::{format_count, join_names_truncated};
 use crate::inventory::list_machines_by_filter;
-use crate::{Agreement, Problem, Purpose, ResourceKind};
+use crate::{SavedPlan, Problem, Purpose, ResourceKind};
 
 const MAX_LISTED_NAMES: usize = 10;
 const MAX_SIMILAR_PROBLEMS: usize = 3;
@@ -136,7 +136,7 @@ pub struct PlanView {
 
 impl PlanView {
     /// Starts a view with the target that `saved` names, if the plan is feasible.
-    pub(crate) fn new(name: &str, saved: Option<&Agreement>, shows_all: bool) -> Self {
+    pub(crate) fn new(name: &str, saved: Option<&SavedPlan>, shows_all: bool) -> Self {
         let name = name.to_owned();
         let mut view = Self {
             kind: "Cluster",
@@ -144,7 +144,7 @@ impl PlanView {
             shows_all,
             ..Self::default()
         };
-        let Some(Agreement { place, lost, .. }) = saved else {
+        let Some(SavedPlan { place, lost, .. }) = saved else {
             return view;
         };
         match (&place.palette, &place.management_cluster) {
@@ -169,7 +169,7 @@ impl PlanView {
 
     /// Returns the view of a saved plan, which lists everything that the operation may affect.
     #[must_use]
-    pub fn of_saved_plan(saved: &Agreement, shows_all: bool) -> Self {
+    pub fn of_saved_plan(saved: &SavedPlan, shows_all: bool) -> Self {
         let mut view = Self::new(&saved.name, Some(saved), shows_all);
         let mut pools = saved.turnover();
         if saved.purpose == Purpose::Apply {

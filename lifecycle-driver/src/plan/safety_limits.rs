@@ -7,7 +7,7 @@ use lifecycle_core::Pct;
 use lifecycle_core::spec::change_rules::check_max_lost;
 use sdk_transport::{Error, Suggestion, message};
 
-use super::saved_plan::{Agreement, Lost, describe_excess_removals, plan_changed_error};
+use super::saved_plan::{SavedPlan, AffectedResource, describe_excess_removals, plan_changed_error};
 use crate::Problem;
 
 /// The code of the error for a change that exceeds `max_lost`.
@@ -23,13 +23,13 @@ pub(crate) struct PoolSize {
 }
 
 impl PoolSize {
-    fn describe_excess_over_saved_plan(&self, agreed: &Agreement) -> Option<String> {
+    fn describe_excess_over_saved_plan(&self, approved: &SavedPlan) -> Option<String> {
         let name = &self.name;
-        let is_in_pool = |it: &&Lost| it.pool.as_ref() == Some(name);
+        let is_in_pool = |it: &&AffectedResource| it.pool.as_ref() == Some(name);
         let named =
-            u32::try_from(agreed.lost.iter().filter(is_in_pool).count()).unwrap_or(u32::MAX);
+            u32::try_from(approved.lost.iter().filter(is_in_pool).count()).unwrap_or(u32::MAX);
         let count = |counts: &BTreeMap<String, u32>| counts.get(name).copied().unwrap_or(0);
-        let (taken, chosen) = (count(&agreed.taken), count(&agreed.chosen));
+        let (taken, chosen) = (count(&approved.taken), count(&approved.chosen));
         let (removed, allowed) = match self.is_replaced {
             true => (self.current, named.max(taken)),
             false => (
@@ -139,7 +139,7 @@ impl ClusterLosses {
 /// The saved plan and the `max_lost` limit that restrict a driver's operations.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OperationLimits {
-    pub(crate) agreement: Option<Arc<Agreement>>,
+    pub(crate) agreement: Option<Arc<SavedPlan>>,
     pub(crate) max_lost: Option<Pct>,
 }
 
@@ -148,10 +148,10 @@ impl OperationLimits {
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`], and the errors of
-    /// [`Agreement::check_made_for_operation`].
+    /// [`SavedPlan::check_made_for_operation`].
     pub(crate) fn check(
         &self,
-        needed: &Agreement,
+        needed: &SavedPlan,
         in_use: u32,
         document_limit: Option<Pct>,
     ) -> Result<(), Error> {
@@ -159,14 +159,14 @@ impl OperationLimits {
         self.check_max_lost(needed, in_use, document_limit)
     }
 
-    pub(crate) fn check_saved_plan(&self, needed: &Agreement) -> Result<(), Error> {
-        let agreed = self.agreement.as_ref();
-        agreed.map_or(Ok(()), |agreed| agreed.check_made_for_operation(needed))
+    pub(crate) fn check_saved_plan(&self, needed: &SavedPlan) -> Result<(), Error> {
+        let approved = self.agreement.as_ref();
+        approved.map_or(Ok(()), |approved| approved.check_made_for_operation(needed))
     }
 
     pub(crate) fn check_max_lost(
         &self,
-        needed: &Agreement,
+        needed: &SavedPlan,
         in_use: u32,
         document_limit: Option<Pct>,
     ) -> Result<(), Error> {
@@ -181,7 +181,7 @@ impl OperationLimits {
     /// can raise the limit.
     pub(crate) fn limit_warning(
         &self,
-        needed: Option<&Agreement>,
+        needed: Option<&SavedPlan>,
         in_use: u32,
         document_limit: Option<Pct>,
     ) -> Option<Problem> {
@@ -206,10 +206,10 @@ impl OperationLimits {
     /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`PLAN_CHANGED`](crate::PLAN_CHANGED).
     pub(crate) fn authorize_request(
         &self,
-        needed: &Agreement,
+        needed: &SavedPlan,
         pools: Option<Vec<PoolSize>>,
     ) -> Result<Permit, Error> {
-        let Some(agreed) = &self.agreement else {
+        let Some(approved) = &self.agreement else {
             return Ok(Permit(()));
         };
         let mut needed = needed.clone();
@@ -217,18 +217,18 @@ impl OperationLimits {
         let mut excess = Vec::new();
         if let Some(pools) = pools {
             consequence = "changes that were already requested continue";
-            let describe = |pool: &PoolSize| pool.describe_excess_over_saved_plan(agreed);
+            let describe = |pool: &PoolSize| pool.describe_excess_over_saved_plan(approved);
             excess.extend(pools.iter().filter_map(describe));
             needed.lost.clear();
             needed.chosen.clear();
-            if agreed.uid.is_none() {
+            if approved.uid.is_none() {
                 needed.uid = None;
             }
         }
-        excess.extend(agreed.describe_unplanned_changes(&needed));
+        excess.extend(approved.describe_unplanned_changes(&needed));
         match excess.is_empty() {
             true => Ok(Permit(())),
-            false => Err(plan_changed_error(&agreed.name, &excess, consequence)),
+            false => Err(plan_changed_error(&approved.name, &excess, consequence)),
         }
     }
 
@@ -238,7 +238,7 @@ impl OperationLimits {
 
     /// Permits removing the leftovers of an earlier deletion. Its saved plan still applies although the cluster is
     /// gone.
-    pub(crate) fn authorize_leftover_cleanup(&self, needed: &Agreement) -> Result<Permit, Error> {
+    pub(crate) fn authorize_leftover_cleanup(&self, needed: &SavedPlan) -> Result<Permit, Error> {
         self.check(needed, 0, None)?;
         let mut needed = needed.clone();
         needed.uid = self.agreement.as_ref().and_then(|it| it.uid.clone());
@@ -262,8 +262,8 @@ impl OperationLimits {
     }
 
     pub(crate) fn plan_approves_replacement(&self) -> bool {
-        let agreed = self.agreement.as_ref();
-        agreed.is_some_and(|agreed| !agreed.lost.is_empty())
+        let approved = self.agreement.as_ref();
+        approved.is_some_and(|approved| !approved.lost.is_empty())
     }
 }
 

@@ -13,7 +13,7 @@ use serde_json::json;
 
 use super::{format_count, join_names_truncated};
 use crate::status::count;
-use crate::{NodeSeen, ResourceKind};
+use crate::{ObservedNode, ResourceKind};
 
 /// The error code for an operation that would exceed its saved plan.
 pub const PLAN_CHANGED: &str = "PLAN_CHANGED";
@@ -34,7 +34,7 @@ pub enum Purpose {
 
 /// The endpoints that a saved plan is valid for.
 #[data(Default, Eq)]
-pub struct Place {
+pub struct Endpoints {
     /// The MAAS URL.
     pub maas: String,
     /// The Palette URL.
@@ -45,7 +45,7 @@ pub struct Place {
     pub management_cluster: Option<String>,
 }
 
-impl Place {
+impl Endpoints {
     pub(crate) fn for_maas(maas: &maas_client::Client) -> Self {
         Self {
             maas: normalize_url(maas.base_url()),
@@ -56,7 +56,7 @@ impl Place {
 
 /// A resource in use that an operation may release, redeploy or delete.
 #[data(Eq, PartialOrd, Ord)]
-pub struct Lost {
+pub struct AffectedResource {
     /// The kind of resource.
     pub kind: ResourceKind,
     /// The name of the resource.
@@ -80,7 +80,7 @@ pub(crate) fn normalize_url(url: &url::Url) -> String {
     url.as_str().trim_end_matches('/').to_owned()
 }
 
-impl Lost {
+impl AffectedResource {
     pub(crate) fn new(kind: ResourceKind, name: &str, uid: &str) -> Self {
         Self {
             kind,
@@ -106,10 +106,10 @@ impl Lost {
     }
 }
 
-/// A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `agreed`
+/// A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `plan`
 /// restricts an operation to it.
 #[data(Eq)]
-pub struct Agreement {
+pub struct SavedPlan {
     /// The format version, currently 1.
     pub version: u32,
     /// A checksum of the plan. Machines that are allocated under the plan are annotated with it.
@@ -119,16 +119,16 @@ pub struct Agreement {
     /// The name of the cluster, gateway or machine pools.
     pub name: String,
     /// The endpoints that the plan is valid for.
-    pub place: Place,
+    pub place: Endpoints,
     /// A fingerprint of the document or options that the plan was made for.
     pub document: String,
     /// The UID of the cluster or gateway, if it exists.
     pub uid: Option<String>,
     /// Resources that may be released, redeployed or deleted. Includes machines that a rolling restart powers off
     /// temporarily.
-    pub lost: Vec<Lost>,
+    pub lost: Vec<AffectedResource>,
     /// Machines that were allocated earlier and are not in service yet. They may be deployed or released.
-    pub unfinished: Vec<Lost>,
+    pub unfinished: Vec<AffectedResource>,
     /// System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub staying: Vec<String>,
@@ -161,9 +161,9 @@ impl PoolTurnover {
     }
 }
 
-impl Agreement {
+impl SavedPlan {
     /// Creates a plan that permits nothing.
-    pub(crate) fn new(purpose: Purpose, name: &str, place: Place, document: String) -> Self {
+    pub(crate) fn new(purpose: Purpose, name: &str, place: Endpoints, document: String) -> Self {
         Self {
             version: VERSION,
             id: String::new(),
@@ -180,7 +180,7 @@ impl Agreement {
         }
     }
 
-    pub(crate) fn for_apply(document: &ClusterDocument, place: Place) -> Self {
+    pub(crate) fn for_apply(document: &ClusterDocument, place: Endpoints) -> Self {
         // `max_lost` is a limit and not desired state, so it is not part of the fingerprint.
         let mut wanted = document.clone();
         wanted.max_lost = None;
@@ -188,10 +188,10 @@ impl Agreement {
     }
 
     /// Creates a plan for deleting a cluster or gateway. The caller adds the machines.
-    pub(crate) fn for_delete(kind: ResourceKind, name: &str, uid: &str, place: Place) -> Self {
+    pub(crate) fn for_delete(kind: ResourceKind, name: &str, uid: &str, place: Endpoints) -> Self {
         Self {
             uid: Some(uid.to_owned()),
-            lost: vec![Lost::new(kind, name, uid)],
+            lost: vec![AffectedResource::new(kind, name, uid)],
             ..Self::new(Purpose::Delete, name, place, String::new())
         }
     }
@@ -214,8 +214,8 @@ impl Agreement {
     pub(crate) fn add_pool<'a>(
         &mut self,
         pool: &str,
-        nodes: impl Iterator<Item = &'a NodeSeen>,
-        is_removed: impl Fn(&NodeSeen) -> bool,
+        nodes: impl Iterator<Item = &'a ObservedNode>,
+        is_removed: impl Fn(&ObservedNode) -> bool,
         size: u32,
     ) {
         let (lost, remaining): (Vec<_>, Vec<_>) =
@@ -231,10 +231,10 @@ impl Agreement {
         }
     }
 
-    pub(crate) fn add_removed_nodes<'a>(&mut self, nodes: impl IntoIterator<Item = &'a NodeSeen>) {
+    pub(crate) fn add_removed_nodes<'a>(&mut self, nodes: impl IntoIterator<Item = &'a ObservedNode>) {
         // A node without a name never had a machine.
         for node in nodes.into_iter().filter(|node| !node.name.is_empty()) {
-            let mut lost = Lost::new(ResourceKind::Machine, &node.name, &node.uid);
+            let mut lost = AffectedResource::new(ResourceKind::Machine, &node.name, &node.uid);
             lost.pool = Some(node.pool.clone());
             self.lost.push(lost);
         }
@@ -292,12 +292,12 @@ impl Agreement {
         pools
     }
 
-    pub(crate) fn lists_affected_resource(&self, now: &Lost) -> bool {
+    pub(crate) fn lists_affected_resource(&self, now: &AffectedResource) -> bool {
         let mut named = self.lost.iter().chain(&self.unfinished);
         named.any(|then| then.is_same_resource(now))
     }
 
-    pub(crate) fn allows_releasing(&self, now: &Lost) -> bool {
+    pub(crate) fn allows_releasing(&self, now: &AffectedResource) -> bool {
         self.lists_affected_resource(now) && !self.staying.contains(&now.uid)
     }
 
@@ -372,7 +372,7 @@ impl Agreement {
             _ => {}
         }
         let lost = needed.lost.iter().filter(|it| !self.allows_releasing(it));
-        excess.extend(lost.map(Lost::describe_removal));
+        excess.extend(lost.map(AffectedResource::describe_removal));
         for (pool, count) in &needed.chosen {
             let planned = self.chosen.get(pool).copied().unwrap_or(0);
             excess.extend(describe_excess_removals(pool, *count, planned));

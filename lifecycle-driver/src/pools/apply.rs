@@ -21,7 +21,7 @@ use super::user_data::check_user_data_size;
 use crate::plan::render::{append_reports, format_count};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, retry};
-use crate::{Look, Problem, Purpose, TOO_MANY_LOST};
+use crate::{Status, Problem, Purpose, TOO_MANY_LOST};
 
 /// The result of applying a machine pools document.
 #[data]
@@ -31,7 +31,7 @@ pub struct AppliedPools {
     /// The duration of the operation, in seconds.
     pub duration_s: u32,
     /// The final status of the machines.
-    pub look: Look,
+    pub look: Status,
     /// Warnings about machines that were skipped because they are locked or in maintenance.
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(!default))]

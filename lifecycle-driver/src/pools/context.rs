@@ -15,7 +15,7 @@ use crate::calendar::Calendar;
 use crate::holders::ClaimSource;
 use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Reporter;
-use crate::{IN_MAINTENANCE, Place, Problem, WatchOptions};
+use crate::{IN_MAINTENANCE, Endpoints, Problem, WatchOptions};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Mode {
@@ -77,8 +77,8 @@ impl Context {
         self.maas.machines().list(filter).await?.complete()
     }
 
-    pub(super) fn endpoints(&self) -> Place {
-        Place::for_maas(&self.maas)
+    pub(super) fn endpoints(&self) -> Endpoints {
+        Endpoints::for_maas(&self.maas)
     }
 
     pub(super) async fn annotate_machine(

@@ -27,7 +27,7 @@ use super::store::ownership::check_unlocked;
 use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
 use crate::reconcile::Reporter;
-use crate::{Agreement, DeletionPreview, Problem, Purpose};
+use crate::{SavedPlan, DeletionPreview, Problem, Purpose};
 
 /// The first clause of errors that stop a deletion before it starts.
 const NOT_RELEASED: &str = "cannot delete the machine pools";
@@ -153,9 +153,9 @@ async fn protection_blockers(
     Ok(Vec::new())
 }
 
-fn saved_plan_for_deletion(ctx: &Context, snapshot: &Snapshot) -> Agreement {
+fn saved_plan_for_deletion(ctx: &Context, snapshot: &Snapshot) -> SavedPlan {
     let (name, endpoints) = (&snapshot.name, ctx.endpoints());
-    let agreement = Agreement::new(Purpose::Delete, name, endpoints, String::new());
+    let agreement = SavedPlan::new(Purpose::Delete, name, endpoints, String::new());
     add_members_to_saved_plan(agreement, snapshot, |_| true)
 }
 

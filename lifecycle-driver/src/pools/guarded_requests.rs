@@ -19,14 +19,14 @@ use super::store::annotations::{
 };
 use super::store::ownership::{Identity, RELEASE_STATUSES, is_retiring, power_on_obstacle};
 use crate::ResourceKind;
-use crate::plan::saved_plan::{Agreement, Lost, plan_changed_error};
+use crate::plan::saved_plan::{SavedPlan, AffectedResource, plan_changed_error};
 
 /// The only way to make destructive MAAS calls. Clippy's `disallowed-methods` enforces this.
 #[derive(Clone, Copy)]
 pub(super) struct Guard<'a> {
     maas: &'a Client,
     identity: &'a Identity,
-    approved: Option<&'a Agreement>,
+    approved: Option<&'a SavedPlan>,
     /// Absent for the commands that begin and end maintenance.
     maintenance_tag: Option<&'a String>,
 }
@@ -194,7 +194,7 @@ pub(super) fn ids_to_release<'a>(
     ids.collect()
 }
 
-fn was_allocated_by_saved_plan(machine: &Machine, approved: &Agreement) -> bool {
+fn was_allocated_by_saved_plan(machine: &Machine, approved: &SavedPlan) -> bool {
     machine.workload_annotations.get(SAVED_PLAN_ID) == Some(&approved.id)
 }
 
@@ -214,22 +214,22 @@ pub(super) fn is_in_service(machine: &Machine) -> bool {
         || has_joined && !RELEASE_STATUSES.contains(&machine.status)
 }
 
-fn to_saved_plan_entry(machine: &Machine, pool: Option<&String>) -> Lost {
+fn to_saved_plan_entry(machine: &Machine, pool: Option<&String>) -> AffectedResource {
     let (name, uid) = (&machine.hostname, &machine.system_id);
-    Lost {
+    AffectedResource {
         pool: pool.cloned(),
         taken_ms: parse_timestamp(&machine.workload_annotations, CREATED),
         installation: machine.current_installation_result_id,
-        ..Lost::new(ResourceKind::Machine, name, uid)
+        ..AffectedResource::new(ResourceKind::Machine, name, uid)
     }
 }
 
 /// Adds members to a saved plan: in-service machines for which `is_affected` holds, and all that are not in service.
 pub(super) fn add_members_to_saved_plan(
-    mut agreement: Agreement,
+    mut agreement: SavedPlan,
     snapshot: &Snapshot,
     is_affected: impl Fn(&Machine) -> bool,
-) -> Agreement {
+) -> SavedPlan {
     for (machine, owner) in snapshot.members() {
         let resource = to_saved_plan_entry(machine, owner.pool.as_ref());
         if !is_in_service(machine) {
@@ -238,7 +238,7 @@ pub(super) fn add_members_to_saved_plan(
             if !is_affected(machine) {
                 agreement.staying.push(machine.system_id.clone());
             }
-            agreement.unfinished.push(Lost {
+            agreement.unfinished.push(AffectedResource {
                 installation,
                 ..resource
             });
@@ -253,7 +253,7 @@ pub(super) fn add_members_to_saved_plan(
     agreement
 }
 
-pub(super) fn add_allocations_to_saved_plan(mut agreement: Agreement, plan: &Plan) -> Agreement {
+pub(super) fn add_allocations_to_saved_plan(mut agreement: SavedPlan, plan: &Plan) -> SavedPlan {
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
         if let (Verb::Allocate { .. }, Some(pool)) = (&action.verb, action.pool()) {
             *agreement.taken.entry(pool.to_owned()).or_default() += 1;
@@ -297,8 +297,8 @@ impl PoolCounts {
 
 impl SavedPlanDrift {
     pub(super) fn compare(
-        approved: Option<&Agreement>,
-        needed: &Agreement,
+        approved: Option<&SavedPlan>,
+        needed: &SavedPlan,
         snapshot: &Snapshot,
     ) -> Self {
         let Some(approved) = approved else {
@@ -400,7 +400,7 @@ impl SavedPlanDrift {
 
 /// Counts the machines of each pool. Machines in `releasing` do not count as allocated, because they will be replaced.
 fn count_machines_by_pool(
-    approved: &Agreement,
+    approved: &SavedPlan,
     snapshot: &Snapshot,
     releasing: &BTreeSet<&str>,
 ) -> BTreeMap<String, PoolCounts> {

@@ -16,13 +16,13 @@ use super::error_codes::HOOK_FAILED;
 use crate::progress::{Detail, ProgressLog};
 use crate::reconcile::Reporter;
 use crate::status::machine_label;
-use crate::{Event, NodeSeen, Operation, Problem};
+use crate::{Event, ObservedNode, Operation, Problem};
 
 /// The delay after a hook's first failure. It doubles with each further failure.
 const INITIAL_BACKOFF_MS: Millis = 60_000;
 const MAX_BACKOFF_MS: Millis = 30 * 60_000;
 
-type HookFn = Arc<dyn Fn(NodeSeen) -> BoxFuture<'static, Result<bool, Error>> + Send + Sync>;
+type HookFn = Arc<dyn Fn(ObservedNode) -> BoxFuture<'static, Result<bool, Error>> + Send + Sync>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Hook {
@@ -60,7 +60,7 @@ impl Hooks {
     pub(super) fn set<W>(
         &mut self,
         hook: Hook,
-        hook_fn: impl Fn(NodeSeen) -> W + Send + Sync + 'static,
+        hook_fn: impl Fn(ObservedNode) -> W + Send + Sync + 'static,
     ) where
         W: Future<Output = Result<bool, Error>> + Send + 'static,
     {
@@ -74,7 +74,7 @@ impl Hooks {
     }
 
     /// Runs a hook to completion. An unregistered hook succeeds.
-    pub(super) async fn call(&self, hook: Hook, machine: &NodeSeen) -> Result<bool, Error> {
+    pub(super) async fn call(&self, hook: Hook, machine: &ObservedNode) -> Result<bool, Error> {
         match self.0.get(&hook) {
             Some(hook_fn) => hook_fn(machine.clone()).await,
             None => Ok(true),
@@ -125,7 +125,7 @@ macro_rules! hook_setters {
     ($($(#[$doc:meta])* $name:ident: $hook:ident;)*) => {$(
         $(#[$doc])*
         #[must_use]
-        pub fn $name<W>(mut self, hook: impl Fn($crate::NodeSeen) -> W + Send + Sync + 'static) -> Self
+        pub fn $name<W>(mut self, hook: impl Fn($crate::ObservedNode) -> W + Send + Sync + 'static) -> Self
         where
             W: Future<Output = Result<(), Error>> + Send + 'static,
         {
@@ -188,7 +188,7 @@ impl HookRuns {
         &mut self,
         hook: Hook,
         hooks: &Hooks,
-        machine: &NodeSeen,
+        machine: &ObservedNode,
         report: &Reporter,
     ) -> bool {
         let Some(hook_fn) = hooks.0.get(&hook) else {
@@ -296,7 +296,7 @@ pub struct HookRequest {
     /// The name of the hook, such as `is_ready` or `before_release`.
     pub hook: &'static str,
     /// The machine to run the hook for.
-    pub machine: NodeSeen,
+    pub machine: ObservedNode,
 }
 
 /// The next output of a [`HookedOperation`].

@@ -55,7 +55,7 @@ pub use self::desired_state::{PoolsFile, PoolsFile as PoolsDocument};
 pub use self::error_codes::CODES;
 pub use self::hooks::{HookReplies, HookRequest, HookedOperation, OperationItem};
 pub use self::preview::PoolsPreview;
-pub use self::repair::options::{RepairOptions, RepairPreview, RepairedServers, SilentServer};
+pub use self::repair::options::{RepairOptions, RepairPreview, RepairedMachines, UnhealthyMachine};
 pub use self::rolling_restart::options::{ServiceOptions, ServicePreview, ServicedPools};
 pub use self::service_targets::ServiceTargets;
 pub use self::store::annotations::{rename_annotations, snapshot_annotations};
@@ -64,7 +64,7 @@ pub use self::store::ownership::{agent_name_of, owner_of};
 // Former names, which existing code may still use.
 #[doc(hidden)]
 pub use self::{
-    HookReplies as Answers, HookRequest as Question, HookedOperation as Asking,
+    HookReplies as Answers, RepairedMachines as RepairedServers, UnhealthyMachine as SilentServer, HookRequest as Question, HookedOperation as Asking,
     OperationItem as Told, ServiceTargets as Servers, rename_annotations as rename_notes,
 };
 
@@ -99,7 +99,7 @@ use self::status_queries::{
 };
 use crate::deletion::DeletionPreview;
 use crate::driver_methods::polling_setters;
-use crate::{Agreement, Look, NodeSeen, Operation, Preflight, Problem, Purpose, WatchOptions};
+use crate::{SavedPlan, Status, ObservedNode, Operation, Preflight, Problem, Purpose, WatchOptions};
 
 /// Manages machine pools in one MAAS region, without Palette.
 ///
@@ -169,7 +169,7 @@ impl PoolDriver {
     /// Restricts operations to a saved plan, which is the `agreement` of a preview. An operation that needs more
     /// finishes the work in progress and then fails with `PLAN_CHANGED`.
     #[must_use]
-    pub fn agreed(mut self, agreement: &Agreement) -> Self {
+    pub fn plan(mut self, agreement: &SavedPlan) -> Self {
         self.context.limits.agreement = Some(Arc::new(agreement.clone()));
         self
     }
@@ -191,7 +191,7 @@ impl PoolDriver {
 
     /// Sets a ready check for every deployed machine, which runs at each poll. Rolling updates wait for it to pass.
     #[must_use]
-    pub fn is_ready<W>(mut self, check: impl Fn(NodeSeen) -> W + Send + Sync + 'static) -> Self
+    pub fn is_ready<W>(mut self, check: impl Fn(ObservedNode) -> W + Send + Sync + 'static) -> Self
     where
         W: Future<Output = Result<bool, Error>> + Send + 'static,
     {
@@ -303,7 +303,7 @@ impl PoolDriver {
     ///
     /// # Errors
     /// Errors of the MAAS client.
-    pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
+    pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Status, Error>> {
         Box::pin(read_status(&self.context, name))
     }
 
@@ -311,7 +311,7 @@ impl PoolDriver {
     ///
     /// # Errors
     /// Errors of [`check_name`](Self::check_name).
-    pub fn get<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Look, Error>> {
+    pub fn get<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Status, Error>> {
         Box::pin(read_existing_status(&self.context, name))
     }
 
@@ -319,7 +319,7 @@ impl PoolDriver {
     ///
     /// # Errors
     /// Errors of the MAAS client.
-    pub fn list(&self) -> BoxFuture<'_, Result<BTreeMap<String, Look>, Error>> {
+    pub fn list(&self) -> BoxFuture<'_, Result<BTreeMap<String, Status>, Error>> {
         Box::pin(list_pools(&self.context))
     }
 
@@ -533,7 +533,7 @@ impl PoolDriver {
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist, or the error of a failed request.
-    pub async fn status_with_checks(&self, file: &PoolsFile) -> Result<Look, Error> {
+    pub async fn status_with_checks(&self, file: &PoolsFile) -> Result<Status, Error> {
         check_pools_exist(&self.context, &file.document.name).await?;
         Box::pin(status_queries::read_checked_status(&self.context, file)).await
     }
@@ -554,7 +554,7 @@ impl PoolDriver {
     ///
     /// # Errors
     /// Errors of [`ServiceTargets::repair`].
-    pub fn repair(&self, file: &PoolsFile, options: &RepairOptions) -> Operation<RepairedServers> {
+    pub fn repair(&self, file: &PoolsFile, options: &RepairOptions) -> Operation<RepairedMachines> {
         self.service_targets(file).repair(options)
     }
 

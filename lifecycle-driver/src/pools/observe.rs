@@ -17,7 +17,7 @@ use super::store::ownership::deduplicate_node_names;
 use crate::cluster_worker_access::ClusterManager;
 use crate::reconcile::Reporter;
 use crate::status::count;
-use crate::{EventKind, Look, NodeEventState};
+use crate::{EventKind, Status, NodeEventState};
 
 /// The number of event polls after which the machines are read anyway, because some changes produce no event.
 pub(super) const FULL_POLL_INTERVAL: u32 = 10;
@@ -176,7 +176,7 @@ pub(super) fn to_progress(done: u32, total: u32) -> (u8, u32, u32) {
 pub(super) struct Observer {
     pub(super) cache: MachineCache,
     initial_machines: Hosts,
-    last_status: Look,
+    last_status: Status,
     /// The largest number of members at any tick.
     peak_members: u32,
     /// The number of machines that are ready and up to date.
@@ -232,11 +232,11 @@ impl Observer {
         self.awaits_redeploy
     }
 
-    pub(super) const fn last_status(&self) -> &Look {
+    pub(super) const fn last_status(&self) -> &Status {
         &self.last_status
     }
 
-    pub(super) fn report_changes(&mut self, status: &Look, decision: &Decision, report: &Reporter) {
+    pub(super) fn report_changes(&mut self, status: &Status, decision: &Decision, report: &Reporter) {
         // Other changes of a node repeat the MAAS status, which the machine's own event has.
         let is_reported = |change: &EventKind| match change {
             EventKind::Node { state, ready, .. } => {

@@ -26,7 +26,7 @@ use super::snapshot::Snapshot;
 use super::store::ownership::{is_running, power_on_obstacle};
 use super::user_data::skip_bad_user_data_actions;
 use super::windows::{AwaitedWindow, end_of_wait};
-use crate::Look;
+use crate::Status;
 use crate::inventory::convert_machine_status;
 use crate::problem::problems_to_error;
 use crate::status::count;
@@ -38,7 +38,7 @@ pub(super) struct TickPlan {
     /// The actions of that decision which this tick executes.
     pub(super) actions: Vec<Action>,
     pub(super) nodes: NodePlan,
-    pub(super) status: Look,
+    pub(super) status: Status,
     pub(super) is_done: bool,
     /// If set, the tick only returns machines to service.
     pub(super) is_paused: bool,

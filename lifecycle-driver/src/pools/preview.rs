@@ -50,7 +50,7 @@ use crate::plan::run_cancellable;
 use crate::preflight::failed_login_checks;
 use crate::problem::problems_from_error;
 use crate::status::count;
-use crate::{Agreement, Check, CheckName, Preflight, Problem, Purpose};
+use crate::{SavedPlan, Check, CheckName, Preflight, Problem, Purpose};
 
 /// The plan for applying a machine pools document.
 #[data]
@@ -78,7 +78,7 @@ pub struct PoolsPreview {
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub in_use: u32,
     /// The saved plan, which limits what a later `apply` may allocate and release. Absent if it is not feasible.
-    pub agreement: Option<Agreement>,
+    pub agreement: Option<SavedPlan>,
 }
 
 /// The system IDs of the machines that a plan moves, in one pool.
@@ -354,7 +354,7 @@ pub(super) fn preview_with_options<'a>(
         releases.sort();
         let document = file.document.fingerprint(&texts);
         let name = &file.document.name;
-        let agreement = Agreement::new(Purpose::Apply, name, ctx.endpoints(), document);
+        let agreement = SavedPlan::new(Purpose::Apply, name, ctx.endpoints(), document);
         let is_released = |machine: &Machine| released.contains(&*machine.system_id);
         let agreement = add_members_to_saved_plan(agreement, &snapshot, is_released);
         let agreement = add_allocations_to_saved_plan(agreement, &plan);

@@ -19,7 +19,7 @@ use super::store::annotations::{JOINED, REJOINING};
 use super::store::ownership::{is_rejoining, is_running};
 use super::store::{annotate_if_owned, reload_if_owned};
 use crate::status::machine_label;
-use crate::{NodeSeen, simulated_host};
+use crate::{ObservedNode, simulated_host};
 
 pub(crate) const AWAITS_HOOK: &str = "the `after_deploy` hook has not succeeded yet";
 const PORT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -166,7 +166,7 @@ pub(super) async fn call_hook_if_machine_owned(
 }
 
 /// Runs the port check and the `is_ready` hook. Returns the reason if either fails.
-async fn run_ready_checks(ctx: &Context, machine: &NodeSeen, port: Option<u32>) -> Option<String> {
+async fn run_ready_checks(ctx: &Context, machine: &ObservedNode, port: Option<u32>) -> Option<String> {
     if let Some(port) = port
         && !is_port_open(machine, port).await
     {
@@ -180,7 +180,7 @@ async fn run_ready_checks(ctx: &Context, machine: &NodeSeen, port: Option<u32>) 
     }
 }
 
-async fn is_port_open(machine: &NodeSeen, port: u32) -> bool {
+async fn is_port_open(machine: &ObservedNode, port: u32) -> bool {
     let port = u16::try_from(port).unwrap_or_default();
     if let Some(host) = simulated_host::current() {
         return machine

@@ -15,7 +15,7 @@ use super::snapshot::Snapshot;
 use super::store::annotations::{CREATED, JOINED, LEAVING, REMOVED, parse_timestamp};
 use super::store::ownership::RELEASE_STATUSES;
 use crate::plan::safety_limits::OperationLimits;
-use crate::plan::saved_plan::Agreement;
+use crate::plan::saved_plan::SavedPlan;
 use crate::status::count;
 
 /// A desired state. The limit counts per change, and scaling a pool is a change too.
@@ -44,7 +44,7 @@ fn allocation_key(machine: &Machine) -> Allocation {
 }
 
 /// Returns a plan without the machines that a repair or an operator has removed. They do not count as losses.
-pub(super) fn plan_without_repairs(plan: &Agreement, snapshot: &Snapshot) -> Agreement {
+pub(super) fn plan_without_repairs(plan: &SavedPlan, snapshot: &Snapshot) -> SavedPlan {
     let is_marked = |machine: &Machine| machine.workload_annotations.contains_key(REMOVED);
     let mut plan = plan.clone();
     plan.lost

@@ -20,10 +20,10 @@ use crate::pools::hooks::{HookReplies, HookRequest, Hooks, hook_setters};
 use crate::pools::machine_names::{find_machine, to_hostnames};
 use crate::pools::observe::read_snapshot;
 use crate::pools::preflight::resolve_images_and_sizes;
-use crate::pools::repair::options::{RepairOptions, RepairPreview, RepairedServers};
+use crate::pools::repair::options::{RepairOptions, RepairPreview, RepairedMachines};
 use crate::pools::repair::{preview_repairs, run_repair};
 use crate::pools::store::ownership::owner_of;
-use crate::{Agreement, Operation, WatchOptions};
+use crate::{SavedPlan, Operation, WatchOptions};
 
 /// The target of a rolling restart or rolling MAAS hardware tests: the machines in machine pools, or the workers of a
 /// running cluster.
@@ -81,7 +81,7 @@ impl ServiceTargets {
 
     /// Restricts [`ServiceTargets::service`] to the machines in an approved plan, from [`ServicePreview::agreement`].
     #[must_use]
-    pub fn agreed(mut self, agreement: &Agreement) -> Self {
+    pub fn plan(mut self, agreement: &SavedPlan) -> Self {
         self.ctx.limits.agreement = Some(Arc::new(agreement.clone()));
         self
     }
@@ -208,7 +208,7 @@ impl ServiceTargets {
     /// - [`FailedState`](ErrorKind::FailedState): a machine is still unhealthy after the last step that this run tried.
     /// - [`NotFound`](ErrorKind::NotFound): a requested machine does not exist.
     /// - The error of a failed request.
-    pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedServers> {
+    pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedMachines> {
         let (targets, options) = (self.clone(), options.clone());
         Operation::start("repair", self.ctx.clock.clone(), |report| async move {
             let desired = targets.desired_state().await?;

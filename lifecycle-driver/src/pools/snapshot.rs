@@ -27,7 +27,7 @@ use crate::inventory::convert_machine_status;
 use crate::pools::store::incident::read_incident;
 use crate::status::machine_label;
 use crate::status::repairs::{last_stored_health_check_failure, repair_incident, repair_status};
-use crate::{Look, MachineSeen, NodeSeen, Problem, inventory};
+use crate::{Status, ObservedMachine, ObservedNode, Problem, inventory};
 
 /// The members of one document's pools, and the free machines that those pools could allocate.
 #[derive(Default)]
@@ -391,18 +391,18 @@ impl Snapshot {
         spec
     }
 
-    pub(super) fn to_status_with_pause(&self) -> Look {
+    pub(super) fn to_status_with_pause(&self) -> Status {
         self.to_status(self.is_paused().then(|| "Paused".to_owned()))
     }
 
-    pub(super) fn to_status(&self, state: Option<String>) -> Look {
-        let mut status = Look {
+    pub(super) fn to_status(&self, state: Option<String>) -> Status {
+        let mut status = Status {
             at_ms: self.at_ms,
             state,
-            ..Look::default()
+            ..Status::default()
         };
         for (machine, owner) in self.members() {
-            status.machines.push(MachineSeen {
+            status.machines.push(ObservedMachine {
                 system_id: machine.system_id.clone(),
                 hostname: machine.hostname.clone(),
                 status: convert_machine_status(machine.status),
@@ -444,12 +444,12 @@ impl Snapshot {
         machine.tag_names.contains(&self.maintenance_tag)
     }
 
-    pub(super) fn to_node_status(&self, machine: &Machine, owner: &Owner) -> NodeSeen {
+    pub(super) fn to_node_status(&self, machine: &Machine, owner: &Owner) -> ObservedNode {
         let annotations = &machine.workload_annotations;
         let is_ready = annotations.contains_key(JOINED)
             && !is_rejoining(machine)
             && self.health_failure(machine).is_none();
-        NodeSeen {
+        ObservedNode {
             name: machine.hostname.clone(),
             uid: machine.system_id.clone(),
             system_id: Some(machine.system_id.clone()),

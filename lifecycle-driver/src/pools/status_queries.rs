@@ -34,9 +34,9 @@ use crate::document::pools_of;
 use crate::inventory::cache::EventCursor;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::repairs::with_fence_state;
-use crate::{Look, WatchOptions};
+use crate::{Status, WatchOptions};
 
-pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error> {
+pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Status, Error> {
     let mut snapshot = read_members_and_log_other_owners(ctx, name)
         .await?
         .or_other_users_pools();
@@ -45,7 +45,7 @@ pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Look, Error
 }
 
 /// Reads the status, and runs the document's ready checks. A failure that another process has recorded counts too.
-pub(super) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Result<Look, Error> {
+pub(super) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Result<Status, Error> {
     let mut snapshot = read_members_and_log_other_owners(ctx, &file.document.name)
         .await?
         .or_other_users_pools();
@@ -116,7 +116,7 @@ async fn window_awaited_by_apply(ctx: &Context, file: &PoolsFile) -> Option<Mill
     preview.ok()?.plan.schedule?.waits_until_ms
 }
 
-pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, Error> {
+pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Status>, Error> {
     let deploying = [
         NodeStatus::Allocated,
         NodeStatus::Deploying,
@@ -141,7 +141,7 @@ pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Look>, 
     Ok(statuses.collect())
 }
 
-pub(super) async fn read_existing_status(ctx: &Context, name: &str) -> Result<Look, Error> {
+pub(super) async fn read_existing_status(ctx: &Context, name: &str) -> Result<Status, Error> {
     check_pools_exist(ctx, name).await?;
     read_status(ctx, name).await
 }
@@ -277,7 +277,7 @@ pub(super) async fn follow_status(
     let mut follower = StatusFollower {
         ctx,
         name,
-        last: Look::default(),
+        last: Status::default(),
         events: EventCursor::default(),
         follows_own: None,
         reported: ReportOnce::default(),
@@ -289,7 +289,7 @@ pub(super) async fn follow_status(
 struct StatusFollower<'a> {
     ctx: &'a Context,
     name: &'a str,
-    last: Look,
+    last: Status,
     events: EventCursor,
     /// Whether the caller owned members at the first poll. If so, other users' machines are not followed.
     follows_own: Option<bool>,

@@ -10,7 +10,7 @@ use super::error_codes::OUTSIDE_WINDOW;
 use crate::calendar::Calendar;
 use crate::plan::render::format_count;
 use crate::status::count;
-use crate::{ConditionSeen, Look, Problem};
+use crate::{ObservedCondition, Status, Problem};
 
 /// The status condition that is `True` while work waits for a maintenance window.
 pub const WAITING_FOR_WINDOW: &str = "WaitingForWindow";
@@ -38,7 +38,7 @@ impl AwaitedWindow {
         format!("the next maintenance window opens {}", self.text)
     }
 
-    pub(super) fn add_to_status(&self, status: &mut Look) {
+    pub(super) fn add_to_status(&self, status: &mut Status) {
         status.next_window_ms = Some(self.opens_ms);
         status.conditions.push(condition(
             "True",
@@ -77,15 +77,15 @@ impl AwaitedWindow {
 }
 
 /// Returns the condition that tells the reader of a watch's events that a wait has ended.
-pub(super) fn end_of_wait() -> ConditionSeen {
+pub(super) fn end_of_wait() -> ObservedCondition {
     condition(
         "False",
         "no work is waiting for a maintenance window".to_owned(),
     )
 }
 
-fn condition(status: &str, message: String) -> ConditionSeen {
-    ConditionSeen {
+fn condition(status: &str, message: String) -> ObservedCondition {
+    ObservedCondition {
         name: WAITING_FOR_WINDOW.to_owned(),
         status: status.to_owned(),
         reason: String::new(),

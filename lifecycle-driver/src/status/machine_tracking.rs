@@ -8,7 +8,7 @@ use maas_client::{Client, Diagnosis, EventFilter};
 use sdk_transport::Error;
 use sdk_transport::text::one_line;
 
-use super::{Look, MachineSeen};
+use super::{Status, ObservedMachine};
 use crate::reconcile::Reporter;
 use crate::reconcile::event::SCRIPT_OUTPUT_LINE;
 use crate::{EventKind, Resource};
@@ -37,7 +37,7 @@ impl MachineFailures {
 
     /// Returns the changes since the previous poll. Events of failed machines include the reason, even if the machine
     /// was released between the polls.
-    pub(crate) async fn explain_failures(&mut self, before: &Look, now: &Look) -> Vec<EventKind> {
+    pub(crate) async fn explain_failures(&mut self, before: &Status, now: &Status) -> Vec<EventKind> {
         let mut events = Vec::new();
         for (earlier, machine, since_ms) in machines_released_while_deploying(before, now) {
             if let Some(reason) = self.latest_error_event(&machine.system_id, since_ms).await {
@@ -83,12 +83,12 @@ impl MachineFailures {
         error
     }
 
-    fn record_failure(&mut self, machine: &MachineSeen, reason: &str) {
+    fn record_failure(&mut self, machine: &ObservedMachine, reason: &str) {
         let previous = self.failures.entry(machine.hostname.clone()).or_default();
         *previous = (previous.0 + 1, reason.to_owned());
     }
 
-    async fn find_failure_reason(&mut self, machine: &MachineSeen, since_ms: Millis) -> String {
+    async fn find_failure_reason(&mut self, machine: &ObservedMachine, since_ms: Millis) -> String {
         let handle = self.maas.machine(&machine.system_id);
         let (reason, output) = match handle.diagnose().await {
             // The machine was released and allocated again in the meantime.
@@ -138,9 +138,9 @@ fn is_being_deployed(status: MachineStatus) -> bool {
     matches!(status, MachineStatus::Allocated | MachineStatus::Deploying)
 }
 
-fn newly_failed_machines<'l>(before: &Look, now: &'l Look) -> Vec<&'l MachineSeen> {
+fn newly_failed_machines<'l>(before: &Status, now: &'l Status) -> Vec<&'l ObservedMachine> {
     let failed = now.machines.iter().filter(|it| is_failed_status(it.status));
-    let is_new = |machine: &&MachineSeen| {
+    let is_new = |machine: &&ObservedMachine| {
         let mut previous = before.machines.iter();
         let previous = previous.find(|it| it.system_id == machine.system_id);
         previous.is_none_or(|it| it.status != machine.status)
@@ -151,16 +151,16 @@ fn newly_failed_machines<'l>(before: &Look, now: &'l Look) -> Vec<&'l MachineSee
 /// Returns machines that were being deployed, have since left their node, and no longer show a failure. Each entry has
 /// the previous status, the current status and the creation time of the node.
 fn machines_released_while_deploying<'l>(
-    before: &'l Look,
-    now: &'l Look,
-) -> Vec<(&'l MachineSeen, &'l MachineSeen, Millis)> {
+    before: &'l Status,
+    now: &'l Status,
+) -> Vec<(&'l ObservedMachine, &'l ObservedMachine, Millis)> {
     let removed = before.nodes.iter().filter(|node| {
         let mut nodes = now.nodes.iter();
         !nodes.any(|it| (&it.uid, &it.name) == (&node.uid, &node.name))
     });
     let machines = removed.filter_map(|node| {
         let is_node_machine =
-            |machine: &&MachineSeen| node.runs_on(&machine.system_id, &machine.hostname);
+            |machine: &&ObservedMachine| node.runs_on(&machine.system_id, &machine.hostname);
         let earlier = before.machines.iter().find(is_node_machine)?;
         let machine = now.machines.iter().find(is_node_machine)?;
         let is_hidden = is_being_deployed(earlier.status) && !is_failed_status(machine.status);
@@ -194,7 +194,7 @@ pub(crate) struct AllocationTracker {
 
 impl AllocationTracker {
     /// `before` is the status before the first change.
-    pub(crate) fn new(before: &Look) -> Self {
+    pub(crate) fn new(before: &Status) -> Self {
         let machines = before.machines.iter();
         Self {
             initial_machines: machines.map(|it| it.system_id.clone()).collect(),
@@ -203,8 +203,8 @@ impl AllocationTracker {
 
     pub(crate) fn track_allocations(
         &self,
-        look: &Look,
-        resource_of: impl Fn(&MachineSeen) -> Resource,
+        look: &Status,
+        resource_of: impl Fn(&ObservedMachine) -> Resource,
         report: &Reporter,
     ) {
         for machine in &look.machines {
@@ -224,21 +224,21 @@ impl AllocationTracker {
 
 #[cfg(test)]
 mod tests {
-    use crate::status::NodeSeen;
+    use crate::status::ObservedNode;
 
     use super::*;
 
-    fn cluster_status_for_test(status: MachineStatus, nodes: Vec<NodeSeen>) -> Look {
-        let machine = MachineSeen {
+    fn cluster_status_for_test(status: MachineStatus, nodes: Vec<ObservedNode>) -> Status {
+        let machine = ObservedMachine {
             system_id: "qqtgah".to_owned(),
             hostname: "node22".to_owned(),
             status,
-            ..MachineSeen::default()
+            ..ObservedMachine::default()
         };
-        Look {
+        Status {
             machines: vec![machine],
             nodes,
-            ..Look::default()
+            ..Status::default()
         }
     }
 
@@ -253,11 +253,11 @@ mod tests {
 
     #[test]
     fn machine_released_during_deployment_is_detected() {
-        let node = |name: &str| NodeSeen {
+        let node = |name: &str| ObservedNode {
             uid: "bee058fa".to_owned(),
             name: name.to_owned(),
             created_ms: Some(7),
-            ..NodeSeen::default()
+            ..ObservedNode::default()
         };
         let before = cluster_status_for_test(MachineStatus::Deploying, vec![node("node22")]);
         let since = |status, nodes| {

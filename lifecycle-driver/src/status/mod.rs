@@ -20,7 +20,9 @@ use crate::inventory::{MachineSummary, convert_machine_status};
 /// A snapshot of the status of a cluster or machine pools.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct Look {
+// The engine also has a `Status`, and the bindings declare both in one module.
+#[cfg_attr(feature = "schema", schemars(rename = "DriverStatus"))]
+pub struct Status {
     /// The time of the snapshot, in milliseconds since the epoch on the driver's clock.
     pub at_ms: Millis,
     /// The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists.
@@ -28,7 +30,7 @@ pub struct Look {
     /// The health as Palette names it.
     pub health: Option<String>,
     /// The provisioning conditions.
-    pub conditions: Vec<ConditionSeen>,
+    pub conditions: Vec<ObservedCondition>,
     /// Whether replacing nodes is waiting for approval.
     pub repave_pending: bool,
     /// When the deletion started, in milliseconds since the epoch.
@@ -36,9 +38,9 @@ pub struct Look {
     /// When the abort started, in milliseconds since the epoch.
     pub abort_started_ms: Option<Millis>,
     /// The nodes.
-    pub nodes: Vec<NodeSeen>,
+    pub nodes: Vec<ObservedNode>,
     /// The MAAS machines that back the nodes, or did so earlier in this operation.
-    pub machines: Vec<MachineSeen>,
+    pub machines: Vec<ObservedMachine>,
     /// The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub repairs: Vec<RepairStatus>,
@@ -78,7 +80,7 @@ pub struct RepairStatus {
 
 /// A provisioning condition.
 #[data(Default, Eq)]
-pub struct ConditionSeen {
+pub struct ObservedCondition {
     /// The type of the condition.
     pub name: String,
     /// `True`, `False` or `Unknown`.
@@ -92,7 +94,7 @@ pub struct ConditionSeen {
 /// The observed state of a cluster node, or of a machine in a machine pool.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct NodeSeen {
+pub struct ObservedNode {
     /// The name of the node, which is the machine's hostname. A cluster's node keeps its name if the machine is renamed.
     pub name: String,
     /// The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool.
@@ -118,7 +120,7 @@ pub struct NodeSeen {
 
 /// The observed state of a MAAS machine.
 #[data(Default, Eq)]
-pub struct MachineSeen {
+pub struct ObservedMachine {
     /// The MAAS system ID.
     pub system_id: String,
     /// The hostname.
@@ -135,7 +137,7 @@ pub struct MachineSeen {
     pub back: bool,
 }
 
-impl Look {
+impl Status {
     /// Returns whether the state is `Running` and the health is `Healthy`. Palette does not set both at the same time.
     #[must_use]
     pub fn is_running_and_healthy(&self) -> bool {
@@ -155,11 +157,11 @@ impl Look {
     }
 
     /// Returns the nodes of a pool.
-    pub fn pool<'a>(&'a self, pool: &'a str) -> impl Iterator<Item = &'a NodeSeen> {
+    pub fn pool<'a>(&'a self, pool: &'a str) -> impl Iterator<Item = &'a ObservedNode> {
         self.nodes.iter().filter(move |node| node.pool == pool)
     }
 
-    pub(crate) fn unreleased_machines(&self) -> impl Iterator<Item = &MachineSeen> {
+    pub(crate) fn unreleased_machines(&self) -> impl Iterator<Item = &ObservedMachine> {
         self.machines.iter().filter(|machine| !machine.back)
     }
 
@@ -215,7 +217,7 @@ impl Look {
                 });
             }
         }
-        let node_event = |node: &NodeSeen, state: &str, ready| EventKind::Node {
+        let node_event = |node: &ObservedNode, state: &str, ready| EventKind::Node {
             node: node.name.clone(),
             pool: node.pool.clone(),
             state: state.to_owned(),
@@ -231,7 +233,7 @@ impl Look {
             }
         }
         // An old node starts to drain because its successor is ready, so report draining nodes last.
-        let mut nodes: Vec<&NodeSeen> = self.nodes.iter().collect();
+        let mut nodes: Vec<&ObservedNode> = self.nodes.iter().collect();
         nodes.sort_by_key(|node| node.state == "Deleting");
         for node in nodes {
             let known = old_nodes.get(&node.uid);
@@ -245,7 +247,7 @@ impl Look {
     }
 
     /// Estimates a node's progress in thousandths from its status and, while it is deploying, from the usual duration.
-    fn node_progress_permille(&self, node: &NodeSeen, timings: &Timings) -> u32 {
+    fn node_progress_permille(&self, node: &ObservedNode, timings: &Timings) -> u32 {
         if node.ready {
             return 1000;
         }
@@ -275,7 +277,7 @@ impl Look {
         &self,
         total: u32,
         timings: &Timings,
-        counts: impl Fn(&NodeSeen) -> bool,
+        counts: impl Fn(&ObservedNode) -> bool,
     ) -> (u8, u32, u32) {
         let nodes = || self.nodes.iter().filter(|node| counts(node));
         let ready = count(nodes().filter(|node| node.ready)).min(total);
@@ -308,13 +310,13 @@ impl UnreadyPack {
     }
 }
 
-impl MachineSeen {
+impl ObservedMachine {
     /// `before` is the previous snapshot, from which an unchanged status keeps its start time.
     pub(crate) fn from_summary(
         machine: MachineSummary,
         pool: String,
         back: bool,
-        (before, at_ms): (&Look, Millis),
+        (before, at_ms): (&Status, Millis),
     ) -> Self {
         let mut known = before.machines.iter();
         let known =
@@ -344,7 +346,7 @@ pub(crate) fn count<T>(items: impl Iterator<Item = T>) -> u32 {
 }
 
 /// Builds the timeout error of a cluster operation from its last status.
-pub(crate) fn cluster_timeout_error(cluster: &str, elapsed_ms: Millis, last: &Look) -> Error {
+pub(crate) fn cluster_timeout_error(cluster: &str, elapsed_ms: Millis, last: &Status) -> Error {
     let elapsed = duration_text(u32::try_from(elapsed_ms / 1000).unwrap_or(0));
     let is_deleting = last.is("Deleting") || last.is("Deleted");
     let goal = if is_deleting { "deleted" } else { "ready" };

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use maas_client::Machine;
 
-use crate::NodeSeen;
+use crate::ObservedNode;
 use crate::inventory::MachineSummary;
 
 /// The swap size that the Cluster API provider for MAAS, which Palette also uses, sets on every node.
@@ -46,32 +46,32 @@ impl<'a> From<&'a MachineSummary> for MachineIdentity<'a> {
 
 impl MachineIdentity<'_> {
     /// Kubernetes converts a node's name to lower case.
-    fn has_name_of(self, node: &NodeSeen) -> bool {
+    fn has_name_of(self, node: &ObservedNode) -> bool {
         self.hostname.eq_ignore_ascii_case(&node.name)
     }
 
-    fn has_address_of(self, node: &NodeSeen) -> bool {
+    fn has_address_of(self, node: &ObservedNode) -> bool {
         node.addresses.iter().any(|it| self.addresses.contains(it))
     }
 
-    fn contradicts_addresses_of(self, node: &NodeSeen) -> bool {
+    fn contradicts_addresses_of(self, node: &ObservedNode) -> bool {
         !self.addresses.is_empty() && !node.addresses.is_empty() && !self.has_address_of(node)
     }
 
     /// Whether the machine could be a node for which [`match_nodes`] found no machine.
-    pub(crate) fn could_be(self, node: &NodeSeen) -> bool {
+    pub(crate) fn could_be(self, node: &ObservedNode) -> bool {
         self.has_provider_swap_size || self.has_name_of(node) || self.has_address_of(node)
     }
 }
 
 /// Sets the system ID of each node that has none, if exactly one of the machines fits.
-pub(crate) fn match_nodes(nodes: &mut [&mut NodeSeen], machines: &[MachineIdentity<'_>]) {
+pub(crate) fn match_nodes(nodes: &mut [&mut ObservedNode], machines: &[MachineIdentity<'_>]) {
     let mut by_name: BTreeMap<String, Vec<MachineIdentity<'_>>> = BTreeMap::new();
     for machine in machines {
         let name = machine.hostname.to_ascii_lowercase();
         by_name.entry(name).or_default().push(*machine);
     }
-    let namesakes = |node: &NodeSeen| by_name.get(&node.name.to_ascii_lowercase());
+    let namesakes = |node: &ObservedNode| by_name.get(&node.name.to_ascii_lowercase());
     for node in nodes.iter_mut().filter(|it| it.system_id.is_none()) {
         let named = namesakes(node).into_iter().flatten();
         node.system_id = only_id(named.filter(|it| !it.contradicts_addresses_of(node)));
@@ -103,7 +103,7 @@ pub(crate) fn system_id_in_provider_id(provider_id: &str) -> Option<&str> {
     Some(system_id).filter(|it| !it.is_empty())
 }
 
-impl NodeSeen {
+impl ObservedNode {
     /// Whether this is the node of the machine. The hostname counts only if the node's system ID is unknown.
     pub(crate) fn runs_on(&self, system_id: &str, hostname: &str) -> bool {
         match &self.system_id {
@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     /// Each machine is its system ID, hostname and address. Machines named `manual` lack the provider's swap size.
-    fn machine_of(mut node: NodeSeen, machines: &[(&str, &str, &str)]) -> Option<String> {
+    fn machine_of(mut node: ObservedNode, machines: &[(&str, &str, &str)]) -> Option<String> {
         let addresses = Vec::from_iter(machines.iter().map(|it| [it.2.to_owned()]));
         let machines = machines.iter().zip(&addresses);
         let machines = machines.map(|((system_id, hostname, _), addresses)| MachineIdentity {
@@ -131,12 +131,12 @@ mod tests {
         node.system_id
     }
 
-    fn node(ready: bool) -> NodeSeen {
-        NodeSeen {
+    fn node(ready: bool) -> ObservedNode {
+        ObservedNode {
             name: "web".to_owned(),
             addresses: vec!["10.0.0.1".to_owned()],
             ready,
-            ..NodeSeen::default()
+            ..ObservedNode::default()
         }
     }
 
@@ -161,7 +161,7 @@ mod tests {
             );
         }
         assert_eq!(machine_of(node(false), &swapped), None);
-        let identified = NodeSeen {
+        let identified = ObservedNode {
             system_id: Some("c".to_owned()),
             ..node(true)
         };

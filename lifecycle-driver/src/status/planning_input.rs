@@ -8,7 +8,7 @@ use lifecycle_core::{
 };
 use palette_client::Gateway;
 
-use super::{Look, NodeSeen};
+use super::{Status, ObservedNode};
 
 /// Returns the cluster's current specification, based on `target` so that the engine sees only real differences.
 ///
@@ -39,7 +39,7 @@ pub(crate) fn derive_current_cluster_spec(
 pub(crate) struct EngineInput<'a> {
     /// The cluster's current specification. `None` if the cluster does not exist.
     pub(crate) spec: Option<&'a ClusterSpec>,
-    pub(crate) look: Option<&'a Look>,
+    pub(crate) look: Option<&'a Status>,
     /// `None` if MAAS was not queried.
     pub(crate) machines: Option<Vec<Machine>>,
     pub(crate) subnets: Vec<Subnet>,
@@ -105,7 +105,7 @@ impl EngineInput<'_> {
     }
 }
 
-fn to_planner_cluster(look: &Look) -> ClusterObs {
+fn to_planner_cluster(look: &Status) -> ClusterObs {
     let running = look.is("Running");
     let mut conditions = look.conditions.iter();
     let unmet = conditions.find(|it| it.status == "False" && !it.message.is_empty());
@@ -122,7 +122,7 @@ fn to_planner_cluster(look: &Look) -> ClusterObs {
     }
 }
 
-fn to_planner_node(spec: &ClusterSpec, look: &Look, observed: &NodeSeen) -> Node {
+fn to_planner_node(spec: &ClusterSpec, look: &Status, observed: &ObservedNode) -> Node {
     let mut node = Node::new(&spec.id, &observed.pool, &observed.name);
     let pool = spec.pool(&observed.pool);
     // Palette does not report a node's revision. In a stable cluster, it is the revision of the pool.

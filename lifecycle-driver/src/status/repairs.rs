@@ -6,7 +6,7 @@ use lifecycle_core::repair::{self, Incident, Membership, Retirement, State};
 use maas_client::{Client, Machine, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::Error;
 
-use super::{Look, NodeSeen, RepairStatus};
+use super::{Status, ObservedNode, RepairStatus};
 use crate::inventory::{MachineSummary, list_machines_by_filter, list_resource_pools};
 
 /// The machine's [`Incident`], as JSON.
@@ -92,10 +92,10 @@ fn decide_repair_status(
     })
 }
 
-/// Fills [`Look::repairs`] for a cluster, and corrects the state of each unhealthy node that is reported as `Running`.
+/// Fills [`Status::repairs`] for a cluster, and corrects the state of each unhealthy node that is reported as `Running`.
 ///
-/// [`NodeSeen::ready`] keeps the value that the cluster reports, because rollouts wait for it.
-pub(crate) fn add_cluster_repairs(status: &mut Look, machines: &[MachineSummary]) {
+/// [`ObservedNode::ready`] keeps the value that the cluster reports, because rollouts wait for it.
+pub(crate) fn add_cluster_repairs(status: &mut Status, machines: &[MachineSummary]) {
     for machine in machines {
         let replaced = replaced_worker_status(machine, status.at_ms);
         status.repairs.extend(replaced);
@@ -149,7 +149,7 @@ fn replaced_worker_status(machine: &MachineSummary, now_ms: Millis) -> Option<Re
 }
 
 /// Adds the replaced workers that Cluster API no longer lists, and that MAAS has not released.
-pub(crate) async fn add_quarantined_workers(status: &mut Look, maas: &Client) -> Result<(), Error> {
+pub(crate) async fn add_quarantined_workers(status: &mut Status, maas: &Client) -> Result<(), Error> {
     let mut pools = list_resource_pools(maas).await?;
     pools.retain(|name| name.starts_with(QUARANTINE_PREFIX));
     let mut machines = list_machines_by_filter(MachineFilter::pool, &pools, maas).await?;
@@ -162,7 +162,7 @@ pub(crate) async fn add_quarantined_workers(status: &mut Look, maas: &Client) ->
     Ok(())
 }
 
-impl NodeSeen {
+impl ObservedNode {
     /// Whether the node has joined its cluster and is not being deleted.
     pub(crate) fn has_joined(&self) -> bool {
         ["Running", NOT_READY, UNHEALTHY].contains(&&*self.state)

@@ -297,16 +297,14 @@ impl<'a> Batch<'a> {
             .map_or(self.count + DEFAULT_EXTRA_ATTEMPTS as usize, |it| {
                 it as usize
             });
-        let at_once = self
-            .options
-            .at_once
+        let concurrency = self.options.concurrency.or(self.options.at_once)
             .map_or(self.count, |it| it.max(1) as usize);
         if self.fatal_error.is_some() {
             return 0;
         }
         self.count
             .saturating_sub(begun)
-            .min(at_once.saturating_sub(self.active.len()))
+            .min(concurrency.saturating_sub(self.active.len()))
             .min(attempts.saturating_sub(begun + self.failures.len()))
     }
 

@@ -213,7 +213,7 @@ async fn allocation_with_lost_response_is_found_by_agent_name() {
         .op("allocate")
         .deed_done()
         .times(1);
-    testbed.faults().order(lost);
+    testbed.faults().inject(lost);
     let error = maas
         .machines()
         .allocate(&AllocateOptions::new().agent_name("c2"))
@@ -243,12 +243,12 @@ async fn database_conflict_and_truncated_list_are_retried() {
     };
     testbed
         .faults()
-        .order(Fault::new("POST", "*", busy).op("allocate").times(2));
+        .inject(Fault::new("POST", "*", busy).op("allocate").times(2));
     maas.machines()
         .allocate(&AllocateOptions::new())
         .await
         .unwrap();
-    testbed.faults().order(
+    testbed.faults().inject(
         Fault::new(
             "GET",
             "/MAAS/api/2.0/machines/",
@@ -450,7 +450,7 @@ async fn html_response_error_names_the_url_to_check() {
     for path in ["/MAAS/api/2.0/zones/", "/MAAS/api/2.0/machines/"] {
         testbed
             .faults()
-            .order(Fault::new("GET", path, page.clone()));
+            .inject(Fault::new("GET", path, page.clone()));
     }
     let machines = maas.machines().list(&MachineFilter::new()).await;
     let origin = testbed.maas_url().replace("/MAAS", "");

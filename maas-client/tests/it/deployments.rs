@@ -143,7 +143,7 @@ async fn deployment_recovers_from_lost_responses() {
         if is_done {
             fault = fault.deed_done();
         }
-        testbed.faults().order(fault);
+        testbed.faults().inject(fault);
         let wait = WaitOptions::new();
         let wanted = deploy_options_for(["node01"]);
         let done = maas.machines().deploy_any(&wanted, &wait).await;
@@ -167,7 +167,7 @@ async fn deployment_survives_maas_restart() {
     };
     let restart = async {
         testbed.clock().sleep(Duration::from_secs(200)).await;
-        testbed.faults().order(Fault::new("*", "*", unavailable));
+        testbed.faults().inject(Fault::new("*", "*", unavailable));
         testbed.clock().sleep(Duration::from_secs(200)).await;
         testbed.faults().clear();
     };
@@ -195,7 +195,7 @@ async fn wait_continues_through_proxy_503_errors() {
     // Inject far more failures than the retry limit of a single call.
     testbed
         .faults()
-        .order(Fault::new("GET", "*", unavailable).times(40));
+        .inject(Fault::new("GET", "*", unavailable).times(40));
     let deployed = handle.wait_deployed(&WaitOptions::new()).await.unwrap();
     assert_eq!(deployed.status, NodeStatus::Deployed);
     testbed.stop().await;
@@ -217,7 +217,7 @@ async fn watch_resumes_after_maas_restart() {
     let restart = async {
         testbed
             .faults()
-            .order(Fault::new("*", "*", unavailable.clone()));
+            .inject(Fault::new("*", "*", unavailable.clone()));
         testbed.clock().sleep(Duration::from_secs(300)).await;
         testbed.faults().clear();
         let taken = AllocateOptions::new().hostname("node01");
@@ -229,7 +229,7 @@ async fn watch_resumes_after_maas_restart() {
         (gone.kind, gone.hostname.as_str()),
         (ChangeKind::Removed, "node01")
     );
-    testbed.faults().order(Fault::new("*", "*", unavailable));
+    testbed.faults().inject(Fault::new("*", "*", unavailable));
     let error = watch.next().await.unwrap().unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Unavailable, "{error}");
     testbed.stop().await;

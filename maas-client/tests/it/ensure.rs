@@ -212,7 +212,7 @@ async fn concurrent_ensure_by_bmc_creates_one_machine() {
     let slow = FaultKind::Delay { ms: 300 };
     testbed
         .faults()
-        .order(Fault::new("POST", "*/machines/", slow));
+        .inject(Fault::new("POST", "*/machines/", slow));
     for hostname in [None, Some("db7")] {
         let address = format!("2001:db8::{}", hostname.map_or(1, str::len));
         let mut wanted = machine_with_bmc(&address);
@@ -293,7 +293,7 @@ async fn machine_with_different_nics_is_not_mistaken_for_deployed_machine() {
             body: Some(entry.to_string()),
         };
         let answer = Fault::new("GET", "*/machines/", answer);
-        testbed.faults().order(answer.after(after).times(1));
+        testbed.faults().inject(answer.after(after).times(1));
     };
     testbed.history().clear();
     for (wanted, part) in [
@@ -353,10 +353,10 @@ async fn concurrent_ensure_by_mac_address_creates_one_machine() {
     // One process adds the machine before the others look up its BMC address.
     let slow = FaultKind::Delay { ms: 200 };
     let power = Fault::new("GET", "*/machines/", slow.clone()).op("power_parameters");
-    testbed.faults().order(power);
+    testbed.faults().inject(power);
     testbed
         .faults()
-        .order(Fault::new("POST", "*/machines/", slow));
+        .inject(Fault::new("POST", "*/machines/", slow));
     let wanted = machine_with_bmc("10.250.41.9")
         .hostname("srv9")
         .mac_addresses(["0c:c4:7a:00:01:09"]);

@@ -54,7 +54,7 @@ async fn machine_allocated_by_another_process_is_not_deployed() {
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
     // The other process allocates the machine after the disk record is deleted, but before this client allocates it.
     let slow = FaultKind::Delay { ms: 600 };
-    testbed.faults().order(Fault::new("POST", "*", slow));
+    testbed.faults().inject(Fault::new("POST", "*", slow));
     let other = async {
         tokio::time::sleep(Duration::from_millis(300)).await;
         testbed
@@ -143,7 +143,7 @@ async fn a_machine_that_another_process_allocated_meanwhile_is_not_released() {
     let (testbed, maas) = testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
     let late = Fault::new("POST", "*/machines/*", FaultKind::Delay { ms: 500 });
-    testbed.faults().order(late);
+    testbed.faults().inject(late);
     let take = async {
         while testbed.region().disks("node12").unwrap()[1].known {
             tokio::time::sleep(std::time::Duration::from_millis(1)).await;

@@ -348,7 +348,7 @@ async fn concurrent_applies_do_not_undo_each_other() {
         testbed.reset();
         let late = FaultKind::Delay { ms: 3 };
         let fault = Fault::new("*", "/MAAS/*", late).probability(0.4);
-        testbed.faults().order(fault);
+        testbed.faults().inject(fault);
         let program = |delay: u64| {
             let maas = client(&testbed, testbed.maas_api_key());
             let wanted = &wanted;
@@ -387,11 +387,11 @@ async fn rollback_preserves_changes_by_other_processes() {
     };
     testbed
         .faults()
-        .order(Fault::new("POST", "*", refused).op("mount"));
+        .inject(Fault::new("POST", "*", refused).op("mount"));
     let late = FaultKind::Delay { ms: 200 };
     testbed
         .faults()
-        .order(Fault::new("POST", "*/volume-groups/", late).times(1));
+        .inject(Fault::new("POST", "*/volume-groups/", late).times(1));
     let others = async {
         let group = loop {
             let group = machine.get().await.unwrap().volume_groups.pop();

@@ -284,7 +284,7 @@ async fn rejected_allocation_or_deployment_leaves_machine_ready() {
     };
     testbed
         .faults()
-        .order(Fault::new("POST", "*", broken).op("allocate").times(1));
+        .inject(Fault::new("POST", "*", broken).op("allocate").times(1));
     let wait = WaitOptions::new();
     let error = maas.machines().deploy_any(&wanted("jammy"), &wait).await;
     assert_eq!(error.unwrap_err().kind(), ErrorKind::ServerError);
@@ -544,7 +544,7 @@ async fn image_upload_is_chunked_and_idempotent() {
     };
     testbed
         .faults()
-        .order(Fault::new("PUT", "*", removed).times(1));
+        .inject(Fault::new("PUT", "*", removed).times(1));
     let shared = images.upload("custom/shared", "amd64/generic", path, &options);
     let shared = shared.await.unwrap();
     assert!(shared.sets.values().all(|set| set.complete), "{shared:?}");
@@ -560,7 +560,7 @@ async fn image_upload_is_chunked_and_idempotent() {
     // A proxy that rejects large request bodies.
     testbed
         .faults()
-        .order(Fault::new("PUT", "*", FaultKind::Refuse));
+        .inject(Fault::new("PUT", "*", FaultKind::Refuse));
     let ended = images.upload("custom/stuck", "amd64/generic", path, &options);
     let error = ended.await.unwrap_err();
     assert!(error.message().contains("the upload stalled"), "{error}");
@@ -708,7 +708,7 @@ async fn failed_step_rolls_back_earlier_steps() {
         body: None,
     };
     let fault = Fault::new("POST", "*", broken).op("mount").times(1);
-    testbed.faults().order(fault);
+    testbed.faults().inject(fault);
     let error = handle.apply(&wanted).await.unwrap_err();
     let details = error.details().unwrap();
     assert!(details["done"].as_array().unwrap().len() > 2, "{details}");

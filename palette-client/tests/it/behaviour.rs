@@ -348,7 +348,7 @@ async fn lost_response_does_not_duplicate_create_or_fail_delete() {
     let account = create_account(&testbed, &palette).await;
     let options = cluster_options(&testbed, &palette, &account).await;
     let drop_response = |method: &str, path: &str| {
-        testbed.faults().order(
+        testbed.faults().inject(
             Fault::new(method, path, FaultKind::ResetAfterHeaders)
                 .deed_done()
                 .times(1),
@@ -428,7 +428,7 @@ async fn html_response_fails_with_url_hint() {
         retry_after: None,
         body: Some("<html><title>Sign in</title></html>".to_owned()),
     };
-    testbed.faults().order(Fault::new("GET", "/v1/*", page));
+    testbed.faults().inject(Fault::new("GET", "/v1/*", page));
     let error = palette.tenant().whoami().await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Decode, "{error}");
     assert!(error.message().contains("Sign in"), "{error}");

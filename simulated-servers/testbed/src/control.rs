@@ -79,7 +79,7 @@ pub(crate) async fn answer(shared: &Shared, parts: &Parts, body: &Bytes) -> Resp
         ("POST", ["clock", "advance"]) => advance(shared, body).await,
         ("GET", ["faults"]) => Ok(json_response(&shared.faults.list())),
         ("POST", ["faults"]) => parse_body::<Fault>(body)
-            .map(|fault| json_response(&json!({"id": shared.faults.order(fault)}))),
+            .map(|fault| json_response(&json!({"id": shared.faults.inject(fault)}))),
         ("DELETE", ["faults"]) => no_content_after(|| shared.faults.clear()),
         ("DELETE", ["faults", id]) => cancel_fault(shared, id),
         ("GET", ["history"]) => Ok(json_response(&shared.history.requests())),

@@ -204,8 +204,11 @@ impl Faults {
         }
     }
 
-    /// Injects a fault and returns its ID. If several faults apply to a request, the oldest is used.
-    pub fn order(&self, fault: Fault) -> u64 {
+    #[doc(hidden)]
+pub fn order(&self, fault: Fault) -> u64 { self.inject(fault) }
+
+/// Injects a fault and returns its ID. If several faults apply to a request, the oldest is used.
+pub fn inject(&self, fault: Fault) -> u64 {
         let mut orders = self.orders();
         orders.last_id += 1;
         let id = orders.last_id;

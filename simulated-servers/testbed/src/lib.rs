@@ -319,7 +319,7 @@ async fn listen(port: u16) -> Result<(TcpListener, u16), TestbedError> {
 /// use palette_maas::testbed::{Fault, FaultKind, Testbed};
 ///
 /// let testbed = Testbed::builder().speed(1000.0).seed(7).start().await?;
-/// testbed.faults().order(Fault::new("GET", "/MAAS/api/2.0/zones/", FaultKind::Refuse).times(1));
+/// testbed.faults().inject(Fault::new("GET", "/MAAS/api/2.0/zones/", FaultKind::Refuse).times(1));
 ///
 /// // Run the code under test with this URL and API key.
 /// println!("{} {}", testbed.maas_url(), testbed.maas_api_key());

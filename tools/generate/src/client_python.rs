@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use sdk_transport::definition::is_former_name;
 use sdk_transport::{
     ErrorKind, Settings,
     definition::{Choices, Definition, Field, Record, Recorded, Type},
@@ -826,7 +827,7 @@ impl<'a> Package<'a> {
         let mut doc = rewrap(&translated.text);
         let mut arguments = String::new();
         for parameter in positional.iter().chain(named) {
-            if !parameter.doc.is_empty() {
+            if !parameter.doc.is_empty() && !is_former_name(parameter.name) {
                 arguments += &section_entry(&format!("{}: {}", parameter.name, parameter.doc));
             }
         }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use sdk_transport::definition::is_former_name;
 use sdk_transport::{
     ErrorKind, Settings,
     definition::{Choices, Definition, Field, Record, Recorded, Type},
@@ -244,7 +245,7 @@ impl<'a> File<'a> {
                 self.duration(field, unset)?;
                 continue;
             }
-            self.doc(field.doc, "  ")?;
+            self.doc(&member_doc(field.name, field.doc), "  ")?;
             let kind = match (is_input, field.kind) {
                 (false, _) => {
                     self.expression(&model_field_type(record, field), Direction::Response)
@@ -565,7 +566,7 @@ impl<'a> File<'a> {
             _ => "return",
         };
         self.blank();
-        self.doc(call.doc, "  ")?;
+        self.doc(&member_doc(call.function, call.doc), "  ")?;
         if let Some(whole) = whole {
             // The positional overload from earlier releases comes last, because mocking libraries use the last
             // overload.
@@ -756,6 +757,12 @@ fn link_name(client: &Client, target: &str) -> Option<String> {
             .contains(&letters(member))
     })?;
     Some(format!("`{}`", quoted(value.label)))
+}
+
+
+/// Returns the documentation of a field or method, with the tag that hides a former name from the reference.
+fn member_doc(name: &str, doc: &str) -> String {
+    match is_former_name(name) { true => format!("@hidden {doc}"), false => doc.to_owned() }
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use schemars::Schema;
 use serde_json::Value;
 
+use crate::schemas::RENAMED_TYPES;
 use crate::{
     prose::docstring,
     shape::{Field, Record, Shape, definitions, reachable_types},
@@ -92,7 +93,9 @@ pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
         }
         aliases.push_str(&(docstring(&definition.doc, "") + "\n"));
     }
-    let classes: String = classes
+    aliases.push_str("\n# Former names.\n");
+for (former, current) in RENAMED_TYPES { aliases.push_str(&format!("{former} = {current}\n")); }
+let classes: String = classes
         .texts
         .values()
         .map(|text| format!("\n\n{text}"))

@@ -6,6 +6,7 @@ use lifecycle_driver::ffi::WORDED;
 use schemars::Schema;
 use serde_json::Value;
 
+use crate::schemas::RENAMED_TYPES;
 use crate::{
     prose::tsdoc,
     shape::{Definition, Record, Shape, definitions, reachable_types},
@@ -38,7 +39,8 @@ pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
             declared
         });
     }
-    text + &printable_types_table(&definitions)
+    for (former, current) in RENAMED_TYPES { text.push_str(&format!("\n/** @hidden */\nexport type {former} = {current};\n")); }
+text + &printable_types_table(&definitions)
 }
 
 /// Generates the table of types that have a `toString` method, and of the fields that contain those types.

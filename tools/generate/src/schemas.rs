@@ -9,7 +9,7 @@ use lifecycle_driver::gateway::{GatewayStep, InstalledGateway};
 use lifecycle_driver::manifests::Manifests;
 use lifecycle_driver::pools::{
     AdoptedMachines, AdoptionPreview, AppliedPools, DisownPreview, DisownedMachines, PoolsPreview,
-    ReleasedPools, RepairPreview, RepairedServers, ServicePreview, ServicedPools,
+    ReleasedPools, RepairPreview, RepairedMachines, ServicePreview, ServicedPools,
 };
 use lifecycle_driver::{
     AppliedCluster, AppliedProfile, ClusterPreview, CreatedCluster, DeletedCluster, DeletedProfile,
@@ -75,7 +75,7 @@ pub(crate) fn driver() -> Vec<(&'static str, Schema)> {
         "profile-preview" ProfilePreview,
         "released-pools" ReleasedPools,
         "repair-preview" RepairPreview,
-        "repaired-servers" RepairedServers,
+        "repaired-servers" RepairedMachines,
         "service-preview" ServicePreview,
         "serviced-pools" ServicedPools,
         "update-preview" UpdatePreview,
@@ -112,3 +112,6 @@ fn text(schema: &Schema) -> serde_json::Result<String> {
     let text = serde_json::to_string_pretty(schema)?;
     Ok(text.replacen('{', comment, 1) + "\n")
 }
+
+/// The former and current names of types. The bindings keep the former names as aliases.
+pub(crate) const RENAMED_TYPES: &[(&str, &str)] = &[("Agreement", "SavedPlan"),("ConditionSeen", "ObservedCondition"),("Look", "DriverStatus"),("Lost", "AffectedResource"),("MachineSeen", "ObservedMachine"),("NodeSeen", "ObservedNode"),("Place", "Endpoints"),("RepairedServers", "RepairedMachines"),("SilentServer", "UnhealthyMachine"),];

@@ -99,7 +99,7 @@ async fn run_init_wizard(invocation: &Invocation, file: &Path) -> Result<(), Exi
     }
     let driver = invocation.resolve_api_config()?.palette_driver()?;
     log!("Press Enter to accept the default in brackets, or type `<` to go back.");
-    let gateway = driver.guide_gateway(prompt_for_wizard_answer).await?;
+    let gateway = driver.gateway_wizard(prompt_for_wizard_answer).await?;
     write_new_file(invocation, file, &format!("---\n{}", write(&gateway)?))?;
     log!(
         "To install the gateway, run `{}`.",

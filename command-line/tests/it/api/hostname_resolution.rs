@@ -140,7 +140,7 @@ async fn failed_lookup_does_not_make_a_machine_count_as_deleted() {
     shell
         .testbed
         .faults()
-        .order(Fault::new("GET", "/MAAS/api/2.0/nodes/*", outage));
+        .inject(Fault::new("GET", "/MAAS/api/2.0/nodes/*", outage));
     let error = shell
         .fail("maas machine delete node09.maas --ignore-not-found")
         .await;

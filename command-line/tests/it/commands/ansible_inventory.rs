@@ -144,7 +144,7 @@ async fn palette_failure_does_not_remove_hosts_from_the_inventory() {
     ] {
         testbed
             .faults()
-            .order(Fault::new("*", path, unavailable.clone()).times(500));
+            .inject(Fault::new("*", path, unavailable.clone()).times(500));
         let (without, err) = run_inventory(&testbed, folder, &[]).await;
         assert_eq!(all_hosts(&without), all_hosts(&all));
         assert!(err.lines().count() == 1 && err.contains(group), "{err}");

@@ -48,7 +48,7 @@ async fn doctor_reports_the_result_of_each_read_only_api_call() {
 
     // An unexpected response is reported, and the other calls still run.
     let fault = Fault::new("GET", "/MAAS/api/2.0/subnets/", FaultKind::Garbage);
-    testbed.faults().order(fault.times(9));
+    testbed.faults().inject(fault.times(9));
     let (code, out, err) = run(palette_maas(&["doctor"])).await;
     assert!(code == 1 && err.contains("1 of "), "{err}");
     let failed: Vec<&str> = out.lines().filter(|line| line.contains("failed")).collect();

@@ -55,7 +55,7 @@ async fn hints_about_a_cluster() {
     shell
         .testbed
         .faults()
-        .order(Fault::new("DELETE", "/v1/spectroclusters/*", stuck));
+        .inject(Fault::new("DELETE", "/v1/spectroclusters/*", stuck));
     // The deletion times out after a simulated day.
     shell.testbed.clock().set_speed(100_000.0).unwrap();
     let force = hinted_command(&shell.fail("delete edge --yes").await);

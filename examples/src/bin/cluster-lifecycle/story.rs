@@ -387,7 +387,7 @@ impl Demo<'_> {
             self.show
                 .fact("order", &describe_update_order(&next, &preview.plan));
         }
-        let words = self.servers.driver.plan_in_words(&preview.plan);
+        let words = self.servers.driver.describe_plan(&preview.plan);
         let words = self
             .servers
             .interrupt

@@ -273,3 +273,8 @@ pub async fn invoke<A: Api>(client: A, name: &str, mut given: CallArgs) -> Resul
         None => client.send(definition, given).await,
     }
 }
+
+/// Whether a call or an option has this name only for existing programs, so that help and references omit it.
+pub fn is_former_name(name: &str) -> bool {
+    matches!(name, "at_once" | "software_bill")
+}

@@ -28,6 +28,8 @@ pub use block::{
     Api, Block, ByHand, BytesAs, Definition, Entry, Limit, Operation, Right, find, invoke,
     operations,
 };
+#[doc(hidden)]
+pub use block::is_former_name;
 pub use decode::{read_answer, read_element, read_model};
 #[doc(hidden)]
 pub use field_names::FieldNames;

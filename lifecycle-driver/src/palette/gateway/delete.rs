@@ -12,7 +12,7 @@ use crate::palette::stored_cluster::fetch_cluster;
 use crate::palette::watch::{ClusterWatch, poll_status_once};
 use crate::problem::none_if_not_found;
 use crate::reconcile::Reporter;
-use crate::{Agreement, DeletionPreview, Operation, Problem, Resource, ResourceKind};
+use crate::{SavedPlan, DeletionPreview, Operation, Problem, Resource, ResourceKind};
 
 pub(crate) fn start_gateway_deletion(context: &Context, name: &str) -> Operation<DeletedCluster> {
     let context = context.for_tenant();
@@ -39,9 +39,9 @@ pub(crate) async fn preview_gateway_deletion(
 async fn plan_gateway_deletion(
     context: &Context,
     gateway: &Gateway,
-) -> Result<(Agreement, Option<Error>), Error> {
+) -> Result<(SavedPlan, Option<Error>), Error> {
     let (name, uid) = (&gateway.metadata.name, &gateway.metadata.uid);
-    let mut required = Agreement::for_delete(ResourceKind::Gateway, name, uid, context.endpoints());
+    let mut required = SavedPlan::for_delete(ResourceKind::Gateway, name, uid, context.endpoints());
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
     if cluster_uid.is_empty() || gateway.spec.is_self_hosted {
         return Ok((required.sort_and_compute_id(), None));

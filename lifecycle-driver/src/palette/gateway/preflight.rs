@@ -29,7 +29,7 @@ use crate::palette::sections::node_pool_spec::gib_to_gb;
 use crate::palette::stored_cluster::{build_warning, fetch_cluster, find_gateway};
 use crate::palette::watch::poll_status_once;
 use crate::preflight::{is_ip_address_error_code, maas};
-use crate::{Check, CheckName, ClusterPreview, Look, Preflight, Problem, Unfinished};
+use crate::{Check, CheckName, ClusterPreview, Status, Preflight, Problem, Unfinished};
 
 /// With a larger clock skew, certificates and signed requests start to be rejected.
 const MAX_CLOCK_SKEW: Duration = Duration::from_secs(60);
@@ -368,15 +368,15 @@ pub(crate) async fn preview_gateway(
     Ok(preview)
 }
 
-pub(crate) async fn fetch_gateway_status(context: &Context, name: &str) -> Result<Look, Error> {
+pub(crate) async fn fetch_gateway_status(context: &Context, name: &str) -> Result<Status, Error> {
     let scoped = context.for_tenant();
     let gateway = scoped.palette.gateways().find(name).await?;
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
     if cluster_uid.is_empty() {
-        return Ok(Look {
+        return Ok(Status {
             at_ms: context.now_ms(),
             state: Some(gateway.status.state),
-            ..Look::default()
+            ..Status::default()
         });
     }
     let stored = fetch_cluster(&scoped, cluster_uid).await?;

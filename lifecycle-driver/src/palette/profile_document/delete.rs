@@ -9,7 +9,7 @@ use super::stored::{ProfileVersions, StoredProfile};
 use crate::palette::context::Context;
 use crate::palette::guarded_requests::authorize_deletion;
 use crate::problem::{none_if_not_found, problems_to_error};
-use crate::{Agreement, DeletionPreview, Lost, Operation, ResourceKind};
+use crate::{SavedPlan, DeletionPreview, AffectedResource, Operation, ResourceKind};
 
 async fn plan_deletion(
     context: &Context,
@@ -29,8 +29,8 @@ async fn plan_deletion(
     }
     let stored = versions.require(&selector).await?;
     let (kind, uid) = (ResourceKind::ClusterProfile, stored.uid());
-    let mut required = Agreement::for_delete(kind, name, uid, versions.context.endpoints());
-    required.lost = vec![Lost::new(
+    let mut required = SavedPlan::for_delete(kind, name, uid, versions.context.endpoints());
+    required.lost = vec![AffectedResource::new(
         kind,
         &format!("{name} {}", stored.profile.spec.version),
         uid,

@@ -17,7 +17,7 @@ use crate::palette::preflight::failed_palette_login_checks;
 use crate::palette::profiles::versions::parse_version;
 use crate::palette::sections::packs::describe_pack;
 use crate::problem::{locate_findings, problems_to_input_error};
-use crate::{Agreement, Check, CheckName, Preflight, Problem, Purpose};
+use crate::{SavedPlan, Check, CheckName, Preflight, Problem, Purpose};
 
 pub(crate) struct ProfilePlan {
     /// Scoped to the project or tenant that owns the profile.
@@ -69,7 +69,7 @@ pub(crate) async fn plan_profile(
         .into_iter()
         .map(|it| it.with_position(&file.positions));
     let (blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
-    let mut agreement = Agreement::new(
+    let mut agreement = SavedPlan::new(
         Purpose::Apply,
         &document.name,
         context.endpoints(),

@@ -7,7 +7,7 @@ use lifecycle_core::{PackValueChange, Plan};
 use sdk_transport::write_escaped;
 
 use crate::plan::render::{LineKind, PlanView, display_as_plan};
-use crate::{Agreement, Problem};
+use crate::{SavedPlan, Problem};
 
 /// The changes that applying a cluster profile document would make.
 #[data]
@@ -32,7 +32,7 @@ pub struct ProfilePreview {
     /// Problems that do not prevent applying the document.
     pub warnings: Vec<Problem>,
     /// The plan to save and approve. Absent if the document cannot be applied.
-    pub agreement: Option<Agreement>,
+    pub agreement: Option<SavedPlan>,
 }
 
 /// One difference between a cluster profile and its document.

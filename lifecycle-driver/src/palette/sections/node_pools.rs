@@ -20,7 +20,7 @@ use crate::plan::diff::{diff_fields, unescape_pointer};
 use crate::plan::safety_limits::Permit;
 use crate::problem::none_if_not_found;
 use crate::reconcile::Reporter;
-use crate::{Change, Edit, Look, NodeSeen, Problem};
+use crate::{Change, Edit, Status, ObservedNode, Problem};
 
 /// Describes the current pools. Fields that Palette does not store get their defaults, and new pools are left
 /// unchanged.
@@ -137,7 +137,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
 }
 
 /// Returns whether a pool has nodes older than the newest control plane node, which every upgrade replaces.
-fn may_have_outdated_nodes(look: &Look, pool: &str, stored: &StoredCluster) -> bool {
+fn may_have_outdated_nodes(look: &Status, pool: &str, stored: &StoredCluster) -> bool {
     let control_plane = stored.pools.iter().find(|pool| pool.is_control_plane);
     let created = |pool: &str| {
         let nodes = look.pool(pool).map(|node| node.created_ms);
@@ -156,8 +156,8 @@ fn select_nodes_to_remove<'a>(
     desired: &'a WorkerPoolDocument,
     from: u32,
     to: u32,
-    look: &'a Look,
-) -> (Vec<&'a NodeSeen>, Vec<&'a str>) {
+    look: &'a Status,
+) -> (Vec<&'a ObservedNode>, Vec<&'a str>) {
     let max = usize::try_from(from.saturating_sub(to)).unwrap_or(usize::MAX);
     let (mut removed, mut unknown) = (Vec::new(), Vec::new());
     for name in &desired.remove_first {
@@ -319,14 +319,14 @@ mod tests {
         let desired = &mut document.workers[0];
         let names = ["node01", "node02", "node03", "node04"];
         (desired.size, desired.remove_first) = (1, names.map(str::to_owned).into());
-        let node = |name: &str| NodeSeen {
+        let node = |name: &str| ObservedNode {
             name: name.to_owned(),
             pool: desired.name.clone(),
-            ..NodeSeen::default()
+            ..ObservedNode::default()
         };
-        let look = Look {
+        let look = Status {
             nodes: names.map(node).into(),
-            ..Look::default()
+            ..Status::default()
         };
         let (removed, unknown) = select_nodes_to_remove(desired, 4, 3, &look);
         let removed: Vec<&str> = removed.iter().map(|node| node.name.as_str()).collect();

@@ -21,7 +21,7 @@ use lifecycle_core::repair::{Membership, State, Trigger};
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
 use self::execute::execute_repairs;
-use self::options::{RepairOptions, RepairPreview, RepairedServers};
+use self::options::{RepairOptions, RepairPreview, RepairedMachines};
 use self::plan::MachinePlan;
 use self::preview::{plan_next_repair_steps, to_preview, too_many_unhealthy_warnings};
 use self::state::{Repairs, observe_and_plan};
@@ -63,7 +63,7 @@ pub(super) async fn run_repair(
     file: Option<&PoolsFile>,
     options: &RepairOptions,
     report: &Reporter,
-) -> Result<RepairedServers, Error> {
+) -> Result<RepairedMachines, Error> {
     if let Some(file) = file.filter(|_| options.watch) {
         report.set_resume_hint(resume_hint(desired));
         let repairs = Repairs::from_options(options);
@@ -118,7 +118,7 @@ fn summarize_repairs_or_fail(
     desired: &DesiredState,
     repairs: &Repairs,
     report: &Reporter,
-) -> Result<RepairedServers, Error> {
+) -> Result<RepairedMachines, Error> {
     if let Some((hostname, reason)) = repairs.progress.failed.first_key_value() {
         let hint = match desired.manager {
             Some(_) => message![
@@ -152,7 +152,7 @@ fn summarize_repairs_or_fail(
         hostnames.sort();
         hostnames
     };
-    Ok(RepairedServers {
+    Ok(RepairedMachines {
         name: desired.spec.id.clone(),
         machines: repairs.progress.recovered.iter().cloned().collect(),
         replaced: repairs.progress.replaced.iter().cloned().collect(),

@@ -40,7 +40,7 @@ pub(crate) struct ServiceSettings {
 
 /// A machine that is unhealthy or in repair, or whose repair was requested.
 #[data]
-pub struct SilentServer {
+pub struct UnhealthyMachine {
     /// The machine's hostname.
     pub name: String,
     /// The name of the machine's pool.
@@ -69,7 +69,7 @@ pub struct RepairPreview {
     /// The name of the cluster or machine pools document.
     pub name: String,
     /// The machines that are unhealthy or in repair, or whose repair was requested by hostname or by a node label.
-    pub machines: Vec<SilentServer>,
+    pub machines: Vec<UnhealthyMachine>,
     /// The number of machines that the repair allocates now, because pools with a repair policy are too small.
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(!default))]
@@ -78,7 +78,7 @@ pub struct RepairPreview {
     pub warnings: Vec<Problem>,
 }
 
-impl SilentServer {
+impl UnhealthyMachine {
     fn describe_problem(&self) -> String {
         let since = self
             .since_ms
@@ -98,7 +98,7 @@ impl SilentServer {
     }
 }
 
-impl fmt::Display for SilentServer {
+impl fmt::Display for UnhealthyMachine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (problem, next) = (self.describe_problem(), self.describe_next_step());
         write_escaped!(
@@ -152,7 +152,7 @@ display_as_plan!(RepairPreview);
 
 /// The result of a repair.
 #[data]
-pub struct RepairedServers {
+pub struct RepairedMachines {
     /// The name of the cluster or machine pools document.
     pub name: String,
     /// Hostnames of the machines that recovered.
@@ -169,7 +169,7 @@ pub struct RepairedServers {
     pub duration_s: u32,
 }
 
-impl fmt::Display for RepairedServers {
+impl fmt::Display for RepairedMachines {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let recovered = format!("recovered after {}", duration_text(self.duration_s));
         let kinds = [

@@ -5,7 +5,7 @@ use lifecycle_core::repair::{Blocker, Label, State, first_preempted_step};
 use sdk_transport::{Error, ErrorKind};
 
 use super::observation::machine_skip_reason;
-use super::options::{RepairOptions, RepairPreview, SilentServer};
+use super::options::{RepairOptions, RepairPreview, UnhealthyMachine};
 use super::plan::{MachinePlan, RepairPlan};
 use super::state::{Repairs, count_missing_machines, observe_and_plan};
 use crate::Problem;
@@ -85,13 +85,13 @@ pub(super) fn to_preview(
     }
 }
 
-fn describe_plan(plan: &MachinePlan, snapshot: &Snapshot) -> Option<SilentServer> {
+fn describe_plan(plan: &MachinePlan, snapshot: &Snapshot) -> Option<UnhealthyMachine> {
     let (input, decision) = (&plan.input, &plan.decision);
     let is_requested =
         input.requested_ms.is_some() || matches!(input.label, Label::Restart | Label::Replace);
     let retiring = snapshot.retiring.get(&input.system_id);
     let stored_since_ms = input.incident.since_ms;
-    (is_requested || decision.state != State::Healthy).then(|| SilentServer {
+    (is_requested || decision.state != State::Healthy).then(|| UnhealthyMachine {
         name: plan.hostname.clone(),
         pool: plan.pool.clone(),
         why: retiring.map_or_else(|| plan.reason(), |it| it.reason.clone()),

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
 use crate::pools::repair::options::ServiceSettings;
 use crate::pools::store::service_annotation::JobSpec;
-use crate::{Agreement, Problem};
+use crate::{SavedPlan, Problem};
 
 /// Options for a rolling restart or rolling hardware tests.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
@@ -78,7 +78,7 @@ pub struct ServicePreview {
     /// Maximum duration in seconds, assuming that every script runs until its timeout.
     pub most_s: u32,
     /// The plan to approve, which lists the machines that may be powered off. Absent if there are blockers.
-    pub agreement: Option<Agreement>,
+    pub agreement: Option<SavedPlan>,
 }
 
 impl ServicePreview {

@@ -35,7 +35,7 @@ use crate::pools::store::service_annotation::{
 };
 use crate::pools::windows::{AwaitedWindow, schedule_of_rounds};
 use crate::problem::problems_to_error;
-use crate::{Agreement, Problem, Purpose};
+use crate::{SavedPlan, Problem, Purpose};
 
 const MAX_LISTED_NAMES: usize = 5;
 /// Estimated maximum time for a machine to drain, restart and become ready.
@@ -228,7 +228,7 @@ pub(crate) async fn plan_restarts_or_tests(
         ..options.clone()
     };
     let digest = fingerprint(&masked);
-    let agreement = Agreement::new(Purpose::Service, name, ctx.endpoints(), digest);
+    let agreement = SavedPlan::new(Purpose::Service, name, ctx.endpoints(), digest);
     let agreement = add_members_to_saved_plan(agreement, &snapshot, is_planned);
     let stranded = cluster.workers.iter().filter(|it| it.is_stranded);
     Ok(ServicePlan {

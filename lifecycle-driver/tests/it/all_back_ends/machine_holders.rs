@@ -173,7 +173,7 @@ async fn machines_of_a_force_deleted_cluster_are_orphans_until_they_are_redeploy
     );
 }
 
-async fn first_worker(driver: &Driver, cluster: &str) -> lifecycle_driver::NodeSeen {
+async fn first_worker(driver: &Driver, cluster: &str) -> lifecycle_driver::ObservedNode {
     let status = driver.status(cluster).await.unwrap();
     status.pool("workers").next().unwrap().clone()
 }

@@ -257,7 +257,7 @@ async fn update_reports_promptly_that_palette_is_waiting_for_repave_approval() {
         .map(|node| node.uid)
         .collect();
     let applied = fixture.driver.apply(&next, &approved).await.unwrap();
-    let is_new = |node: &lifecycle_driver::NodeSeen| node.ready && !old.contains(&node.uid);
+    let is_new = |node: &lifecycle_driver::ObservedNode| node.ready && !old.contains(&node.uid);
     assert!(applied.look.nodes.iter().all(is_new), "{applied:?}");
 }
 

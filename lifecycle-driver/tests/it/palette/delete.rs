@@ -17,9 +17,9 @@ async fn repeated_delete_removes_the_cloud_account_left_by_an_interrupted_delete
     let created = fixture.driver.apply(&document, &ApplyOptions::new()).await;
     created.unwrap();
     let preview = fixture.driver.preview_delete(&document.name).await.unwrap();
-    let agreed = fixture.driver.clone().agreed(&preview.agreement.unwrap());
+    let agreed = fixture.driver.clone().plan(&preview.agreement.unwrap());
     let other = fixture.driver.preview(&document).await.unwrap();
-    let other = fixture.driver.clone().agreed(&other.agreement.unwrap());
+    let other = fixture.driver.clone().plan(&other.agreement.unwrap());
     let mut interrupted = agreed.delete(&document.name);
     while let Some(event) = interrupted.next().await {
         if matches!(event.kind, EventKind::Machine { .. }) {

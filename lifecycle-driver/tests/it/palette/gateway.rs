@@ -25,7 +25,7 @@ async fn wizard_produces_a_document_that_passes_preflight() {
     let prompts = RefCell::new(Vec::new());
     let document = fixture
         .driver
-        .guide_gateway(|question| {
+        .gateway_wizard(|question| {
             prompts.borrow_mut().push(question.path.clone());
             let time = prompts
                 .borrow()

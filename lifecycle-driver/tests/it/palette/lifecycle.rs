@@ -567,7 +567,7 @@ async fn interrupted_create_update_and_delete_resume_on_the_next_call() {
     assert_eq!(error.kind(), ErrorKind::NotFound);
 }
 
-fn count_ready_nodes(look: &lifecycle_driver::Look, pool: &str) -> usize {
+fn count_ready_nodes(look: &lifecycle_driver::Status, pool: &str) -> usize {
     look.pool(pool).filter(|node| node.ready).count()
 }
 

@@ -113,7 +113,7 @@ async fn unused_version_is_edited_in_place() {
 #[tokio::test]
 async fn interrupted_run_resumes_under_its_saved_plan() {
     let (lab, profile) = (ProfilesFixture::start().await, example());
-    let driver = lab.driver.clone().agreed(
+    let driver = lab.driver.clone().plan(
         &lab.driver
             .preview_profile(&profile)
             .await

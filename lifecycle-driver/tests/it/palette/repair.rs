@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use lifecycle_core::spec::Repair;
 use lifecycle_driver::pools::{RepairOptions, ServiceTargets};
-use lifecycle_driver::{ApplyOptions, Driver, Look, NodeSeen};
+use lifecycle_driver::{ApplyOptions, Driver, Status, ObservedNode};
 use palette_client::NodePoolHandle;
 use testbed::Testbed;
 use testbed::maas::MachineSummary;
@@ -22,7 +22,7 @@ struct ClusterFixture {
     testbed: Testbed,
     driver: Driver,
     name: String,
-    worker: NodeSeen,
+    worker: ObservedNode,
 }
 
 impl ClusterFixture {
@@ -52,7 +52,7 @@ impl ClusterFixture {
             .unwrap()
     }
 
-    async fn status(&self) -> Look {
+    async fn status(&self) -> Status {
         self.driver.status(&self.name).await.unwrap()
     }
 

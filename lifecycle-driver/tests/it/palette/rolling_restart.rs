@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use lifecycle_driver::pools::ServiceOptions;
-use lifecycle_driver::{ApplyOptions, Look};
+use lifecycle_driver::{ApplyOptions, Status};
 use serde_json::Value;
 
 use crate::support::event_collection::run_with_events;
@@ -17,7 +17,7 @@ use crate::support::virtual_network::palette_builder;
 /// busy test host.
 const SPEED: f64 = 300.0;
 
-fn node_uids(look: &Look) -> BTreeSet<String> {
+fn node_uids(look: &Status) -> BTreeSet<String> {
     look.nodes.iter().map(|node| node.uid.clone()).collect()
 }
 

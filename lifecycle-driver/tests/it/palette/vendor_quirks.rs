@@ -39,7 +39,7 @@ fn external_client(fixture: &PaletteFixture) -> palette_client::Client {
 }
 
 /// The Palette UIDs of a pool's nodes.
-fn pool_node_uids(look: &lifecycle_driver::Look, pool: &str) -> BTreeSet<String> {
+fn pool_node_uids(look: &lifecycle_driver::Status, pool: &str) -> BTreeSet<String> {
     look.pool(pool).map(|node| node.uid.clone()).collect()
 }
 

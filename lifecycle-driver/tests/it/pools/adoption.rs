@@ -135,7 +135,7 @@ async fn eight_machines_are_adopted_untouched_and_rolled_with_their_data() {
         "TOO_MANY_LOST"
     );
     let plan = lab.admin.preview(&next).await.unwrap().agreement.unwrap();
-    lab.admin.clone().agreed(&plan).apply(&next).await.unwrap();
+    lab.admin.clone().plan(&plan).apply(&next).await.unwrap();
     assert_rolled_with_data(&lab, &hostnames).await;
 
     lab.admin.delete("lab").await.unwrap();

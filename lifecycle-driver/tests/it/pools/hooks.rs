@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
 use lifecycle_core::spec::ReadyCheck;
-use lifecycle_driver::{EventKind, NodeSeen};
+use lifecycle_driver::{EventKind, ObservedNode};
 use maas_client::UpdateSubnet;
 use sdk_transport::Error;
 use tokio::net::TcpListener;
@@ -25,11 +25,11 @@ async fn deploy_and_release_hooks_keep_a_load_balancer_in_sync() {
     let fewest = least.clone();
     let (joins, leaves, refuses) = (balanced.clone(), balanced.clone(), refused.clone());
     let driver = driver
-        .after_deploy(move |machine: NodeSeen| {
+        .after_deploy(move |machine: ObservedNode| {
             joins.lock().unwrap().insert(machine.name);
             async { Ok(()) }
         })
-        .before_release(move |machine: NodeSeen| {
+        .before_release(move |machine: ObservedNode| {
             // Refuse the first release, once.
             let mut refused = refuses.lock().unwrap();
             let may_go = !refused.is_empty();
@@ -120,7 +120,7 @@ async fn unready_machine_is_replaced_after_the_configured_delay() {
     let (testbed, driver, client) = start_region().await;
     let dead = SharedHostnames::default();
     let known = dead.clone();
-    let driver = driver.is_ready(move |machine: NodeSeen| {
+    let driver = driver.is_ready(move |machine: ObservedNode| {
         let is_ready = !known.lock().unwrap().contains(&machine.name);
         async move { Ok(is_ready) }
     });

@@ -3,7 +3,7 @@
 use std::future::ready;
 use std::sync::{Arc, Mutex};
 
-use lifecycle_driver::NodeSeen;
+use lifecycle_driver::ObservedNode;
 use lifecycle_driver::pools::{PoolDriver, RepairOptions, ServiceOptions};
 use sdk_transport::ErrorKind;
 
@@ -16,7 +16,7 @@ fn with_hooks(driver: &PoolDriver) -> (PoolDriver, Arc<Mutex<Vec<String>>>) {
     let called = Arc::new(Mutex::new(Vec::new()));
     let hook = || {
         let called = called.clone();
-        move |machine: NodeSeen| {
+        move |machine: ObservedNode| {
             called.lock().unwrap().push(machine.name);
             ready(Ok(()))
         }

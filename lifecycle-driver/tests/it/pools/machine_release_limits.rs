@@ -295,7 +295,7 @@ async fn saved_plan_that_only_adds_machines_is_rejected_after_a_scale_down() {
             .unwrap()
             .agreement
             .unwrap();
-        let job = fixture.admin.clone().agreed(&plan);
+        let job = fixture.admin.clone().plan(&plan);
         let mut first_run = job.apply(&file);
         if is_killed {
             for _ in 0..3 {
@@ -331,7 +331,7 @@ async fn saved_plan_does_not_release_machines_that_were_deploying_when_it_was_sa
     first_run.finish().await.unwrap();
     fixture.admin.scale("lab", None, 1).await.unwrap();
 
-    let job = fixture.admin.clone().agreed(&plan);
+    let job = fixture.admin.clone().plan(&plan);
     assert_eq!(job.apply(&file).await.unwrap_err().code(), PLAN_CHANGED);
     assert_eq!(fixture.deployed_by("admin").await.len(), 2);
 }
@@ -351,7 +351,7 @@ async fn saved_plan_allows_replacing_a_new_machine_that_never_becomes_ready() {
     let job = fixture
         .admin
         .clone()
-        .agreed(&plan)
+        .plan(&plan)
         .is_ready(move |machine| {
             let is_first = *first.get_or_init(|| machine.uid.clone()) == machine.uid;
             std::future::ready(Ok(!is_first))

@@ -375,7 +375,7 @@ async fn undeployable_machine_is_skipped_for_another_candidate() {
             .unwrap();
         let path = format!("*/machines/{}/", odd.system_id);
         let refusal = Fault::new("POST", &path, refusal).op("deploy");
-        testbed.faults().order(refusal);
+        testbed.faults().inject(refusal);
         let mut log = Vec::new();
         let mut operation = driver.apply(&document);
         while let Some(event) = operation.next().await {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
 
 use lifecycle_core::MachineSet;
-use lifecycle_driver::NodeSeen;
+use lifecycle_driver::ObservedNode;
 use lifecycle_driver::pools::PoolsFile;
 use testbed::Testbed;
 use testbed::maas::MachineChange;
@@ -79,11 +79,11 @@ async fn interrupted_rollout_keeps_availability_and_preserved_disks() {
     let balanced = Arc::new(Mutex::new(BTreeSet::new()));
     let (joins, leaves) = (balanced.clone(), balanced.clone());
     let driver = driver
-        .after_deploy(move |machine: NodeSeen| {
+        .after_deploy(move |machine: ObservedNode| {
             joins.lock().unwrap().insert(machine.uid);
             async { Ok(()) }
         })
-        .before_release(move |machine: NodeSeen| {
+        .before_release(move |machine: ObservedNode| {
             leaves.lock().unwrap().remove(&machine.uid);
             async { Ok(()) }
         });

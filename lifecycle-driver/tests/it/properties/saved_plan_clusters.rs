@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::Pct;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::{Agreement, ApplyOptions, Look, NodeSeen, PLAN_CHANGED, TOO_MANY_LOST};
+use lifecycle_driver::{SavedPlan, ApplyOptions, Status, ObservedNode, PLAN_CHANGED, TOO_MANY_LOST};
 use proptest::prelude::*;
 use sdk_transport::Error;
 
@@ -33,7 +33,7 @@ async fn node_uids(fixture: &PaletteFixture) -> BTreeSet<String> {
     look.nodes.into_iter().map(|node| node.uid).collect()
 }
 
-async fn saved_plan_for(fixture: &PaletteFixture, wanted: &ClusterDocument) -> Agreement {
+async fn saved_plan_for(fixture: &PaletteFixture, wanted: &ClusterDocument) -> SavedPlan {
     let preview = fixture.driver.preview(wanted).await.unwrap();
     assert!(preview.feasible, "{preview}");
     preview.agreement.unwrap()
@@ -48,7 +48,7 @@ async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
     let created = fixture
         .driver
         .clone()
-        .agreed(&new)
+        .plan(&new)
         .apply(&small_cluster(), &options);
     created.await.unwrap();
 
@@ -66,11 +66,11 @@ async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
     let error = fixture
         .driver
         .clone()
-        .agreed(&plan)
+        .plan(&plan)
         .apply(&with_key, &options);
     let error = error.await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
-    let deleting = fixture.driver.clone().agreed(&deletion.agreement.unwrap());
+    let deleting = fixture.driver.clone().plan(&deletion.agreement.unwrap());
     let error = deleting.delete("edge-lab").await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
     assert_eq!(write_summaries(&fixture.testbed), sent);
@@ -84,7 +84,7 @@ async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
     let limited = fixture.driver.clone().max_lost(Pct::Count(0));
     let error = limited.apply(&small_cluster(), &options).await.unwrap_err();
     assert_eq!(error.code(), TOO_MANY_LOST, "{error}");
-    let agreed = fixture.driver.clone().agreed(&smaller);
+    let agreed = fixture.driver.clone().plan(&smaller);
     agreed.apply(&with_key, &options).await.unwrap();
     assert!(node_uids(&fixture).await.is_disjoint(&before));
 
@@ -94,7 +94,7 @@ async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
     let error = fixture
         .driver
         .clone()
-        .agreed(&plan)
+        .plan(&plan)
         .apply(&small_cluster(), &options);
     let error = error.await.unwrap_err();
     assert!(
@@ -107,7 +107,7 @@ async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
     let error = fixture
         .driver
         .clone()
-        .agreed(&plan)
+        .plan(&plan)
         .apply(&small_cluster(), &options);
     let error = error.await.unwrap_err();
     assert!(
@@ -129,7 +129,7 @@ async fn interrupted_update_resumes_with_the_same_saved_plan() {
     wanted.ssh_keys.push(KEY.to_owned());
     wanted.workers[0].machines.min_cpu = 2;
     let plan = saved_plan_for(&fixture, &wanted).await;
-    let driver = fixture.driver.clone().agreed(&plan);
+    let driver = fixture.driver.clone().plan(&plan);
     for events in (1..).step_by(3) {
         let mut apply = driver.apply(&wanted, &options);
         let mut count = 0;
@@ -156,7 +156,7 @@ async fn saved_plan_does_not_remove_a_node_that_another_client_adds_during_the_u
     let mut apply = fixture
         .driver
         .clone()
-        .agreed(&plan)
+        .plan(&plan)
         .apply(&wanted, &options);
     while let Some(event) = apply.next().await {
         if event.to_string().contains("updating SSH keys") {
@@ -214,9 +214,9 @@ async fn cluster_api_driver_enforces_the_saved_plan() {
         let objects = objects.lock().unwrap();
         (objects.machines(), objects.written.len())
     };
-    let error = driver.clone().agreed(&plan).apply(&wanted, &options).await;
+    let error = driver.clone().plan(&plan).apply(&wanted, &options).await;
     assert_eq!(error.unwrap_err().code(), PLAN_CHANGED);
-    let deleting = driver.clone().agreed(&deletion.agreement.unwrap());
+    let deleting = driver.clone().plan(&deletion.agreement.unwrap());
     let error = deleting.delete("edge").await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
     assert_eq!(objects.lock().unwrap().written.len(), written);
@@ -224,7 +224,7 @@ async fn cluster_api_driver_enforces_the_saved_plan() {
 
     // Interrupt the update after each of its events in turn.
     let plan = driver.preview(&wanted).await.unwrap().agreement.unwrap();
-    let driver = driver.clone().agreed(&plan);
+    let driver = driver.clone().plan(&plan);
     for events in 1.. {
         let mut apply = driver.apply(&wanted, &options);
         let mut count = 0;
@@ -282,10 +282,10 @@ fn race_scenarios() -> impl Strategy<Value = (DesiredState, DesiredState, bool)>
 }
 
 /// Asserts that the nodes that were added and removed stay within the saved plan.
-fn assert_within_plan(plan: &Agreement, before: &Look, after: &Look, outcome: &Result<(), Error>) {
-    let is_in = |node: &NodeSeen, look: &Look| look.nodes.iter().any(|it| it.uid == node.uid);
+fn assert_within_plan(plan: &SavedPlan, before: &Status, after: &Status, outcome: &Result<(), Error>) {
+    let is_in = |node: &ObservedNode, look: &Status| look.nodes.iter().any(|it| it.uid == node.uid);
     let gone = before.nodes.iter().filter(|node| !is_in(node, after));
-    let named = |node: &&NodeSeen| plan.lost.iter().any(|it| it.uid == node.uid);
+    let named = |node: &&ObservedNode| plan.lost.iter().any(|it| it.uid == node.uid);
     let chosen = gone.filter(|node| !named(node)).count();
     let may_go: u32 = plan.chosen.values().sum();
     assert!(
@@ -323,7 +323,7 @@ fn palette_changes_never_exceed_the_saved_plan() {
         let theirs = theirs.apply_to(small_cluster());
         fixture.driver.apply(&theirs, &approved).await.unwrap();
         let before = fixture.driver.status("edge-lab").await.unwrap();
-        let applying = fixture.driver.clone().agreed(&plan);
+        let applying = fixture.driver.clone().plan(&plan);
         let outcome = applying
             .apply(&wanted, &ApplyOptions::new())
             .await
@@ -349,7 +349,7 @@ fn cluster_api_changes_never_exceed_the_saved_plan() {
             .await
             .unwrap();
         let before = driver.status("edge").await.unwrap();
-        let applying = driver.clone().agreed(&plan);
+        let applying = driver.clone().plan(&plan);
         let outcome = applying
             .apply(&wanted, &ApplyOptions::new())
             .await

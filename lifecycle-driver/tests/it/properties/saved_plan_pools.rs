@@ -2,7 +2,7 @@
 
 use lifecycle_core::{Code, Pct};
 use lifecycle_driver::pools::{PoolDriver, PoolsFile, ServiceOptions};
-use lifecycle_driver::{Agreement, PLAN_CHANGED, TOO_MANY_LOST};
+use lifecycle_driver::{SavedPlan, PLAN_CHANGED, TOO_MANY_LOST};
 use sdk_transport::ErrorKind;
 use serde_json::{Value, json};
 
@@ -10,7 +10,7 @@ use crate::support::fault_injection::fail_next_deploy;
 use crate::support::pools_fixture::{allocated_hostnames, start_region, storage_pool};
 use crate::support::request_history::write_requests;
 
-async fn saved_plan_for(driver: &PoolDriver, file: &PoolsFile) -> Agreement {
+async fn saved_plan_for(driver: &PoolDriver, file: &PoolsFile) -> SavedPlan {
     let preview = driver.preview(file).await.unwrap();
     preview.agreement.unwrap()
 }
@@ -23,7 +23,7 @@ async fn saved_plan_does_not_release_machines_added_after_it_was_saved() {
     assert_eq!((agreement.lost.len(), agreement.taken["storage"]), (0, 1));
 
     driver.apply(&storage_pool(5, "a: 1")).await.unwrap();
-    let mine = driver.clone().agreed(&agreement);
+    let mine = driver.clone().plan(&agreement);
     let error = mine.apply(&storage_pool(2, "a: 1")).await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
     assert!(error.to_string().contains("nothing was changed"), "{error}");
@@ -36,7 +36,7 @@ async fn saved_plan_does_not_release_machines_added_after_it_was_saved() {
     // A new plan includes the releases, and succeeds.
     let agreement = saved_plan_for(&driver, &storage_pool(2, "a: 1")).await;
     assert_eq!(agreement.machines_lost(), 3);
-    let mine = driver.agreed(&agreement);
+    let mine = driver.plan(&agreement);
     mine.apply(&storage_pool(2, "a: 1")).await.unwrap();
     assert_eq!(allocated_hostnames(&client).await.len(), 2);
 }
@@ -53,7 +53,7 @@ async fn saved_plan_is_rejected_after_the_pools_are_recreated() {
     driver.delete("lab").await.unwrap();
     driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
     testbed.history().clear();
-    let error = driver.agreed(&agreement).apply(&newer).await.unwrap_err();
+    let error = driver.plan(&agreement).apply(&newer).await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
     assert!(error.to_string().contains("nothing was changed"), "{error}");
     let sent = write_requests(&testbed);
@@ -77,7 +77,7 @@ async fn interrupted_apply_resumes_with_the_same_saved_plan() {
     let _failure = fail_next_deploy(&testbed, &hostname);
     let agreement = preview.agreement.unwrap();
     assert_eq!((agreement.lost.len(), agreement.taken["storage"]), (2, 3));
-    let driver = driver.agreed(&agreement);
+    let driver = driver.plan(&agreement);
     for events in 1.. {
         let mut operation = driver.apply(&document);
         let mut count = 0;
@@ -111,7 +111,7 @@ async fn machine_removal_missing_from_the_saved_plan_fails_the_apply() {
     let before = allocated_hostnames(&client).await;
     let document = storage_pool(3, "a: 1");
     let agreement = saved_plan_for(&driver, &document).await;
-    let mut apply = driver.clone().agreed(&agreement).apply(&document);
+    let mut apply = driver.clone().plan(&agreement).apply(&document);
     while let Some(event) = apply.next().await {
         if event.to_string().ends_with(": allocating") {
             break;
@@ -141,17 +141,17 @@ async fn deletion_and_rolling_restart_enforce_their_saved_plans() {
     assert_eq!(service.lost.len(), 1);
 
     driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
-    let deleting = driver.clone().agreed(&deletion.agreement.unwrap());
+    let deleting = driver.clone().plan(&deletion.agreement.unwrap());
     let error = deleting.delete("lab").await.unwrap_err();
     assert_eq!(error.code(), PLAN_CHANGED, "{error}");
-    let servicing = driver.clone().agreed(&service);
+    let servicing = driver.clone().plan(&service);
     let error = servicing.service(&storage_pool(2, "a: 1"), &options).await;
     assert_eq!(error.unwrap_err().code(), PLAN_CHANGED);
     assert_eq!(allocated_hostnames(&client).await.len(), 2);
 
     let deletion = driver.preview_delete("lab", None).await.unwrap();
     assert_eq!(deletion.machines.len(), 2);
-    let deleting = driver.agreed(&deletion.agreement.unwrap());
+    let deleting = driver.plan(&deletion.agreement.unwrap());
     deleting.delete("lab").await.unwrap();
     assert!(allocated_hostnames(&client).await.is_empty());
 }
@@ -180,8 +180,8 @@ async fn release_limit_blocks_a_change_that_replaces_the_whole_pool() {
 async fn mismatched_or_tampered_saved_plan_is_rejected() {
     let (_testbed, driver, client) = start_region().await;
     let plan = saved_plan_for(&driver, &storage_pool(1, "a: 1")).await;
-    let refused = async |plan: &Agreement, file: &PoolsFile| {
-        let error = driver.clone().agreed(plan).apply(file).await.unwrap_err();
+    let refused = async |plan: &SavedPlan, file: &PoolsFile| {
+        let error = driver.clone().plan(plan).apply(file).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::InvalidInput);
         error.message().to_owned()
     };
@@ -190,7 +190,7 @@ async fn mismatched_or_tampered_saved_plan_is_rejected() {
         other.contains("a different version of the document"),
         "{other}"
     );
-    let edited = |pointer: &str, value: Value| -> Agreement {
+    let edited = |pointer: &str, value: Value| -> SavedPlan {
         let mut plan = serde_json::to_value(&plan).unwrap();
         *plan.pointer_mut(pointer).unwrap() = value;
         serde_json::from_value(plan).unwrap()

@@ -18,7 +18,7 @@ pub(crate) struct FaultGuard {
 
 pub(crate) fn inject_fault(testbed: &Testbed, fault: Fault) -> FaultGuard {
     let faults = testbed.faults();
-    let id = faults.order(fault);
+    let id = faults.inject(fault);
     FaultGuard { faults, id }
 }
 

@@ -2,7 +2,7 @@
 
 use std::future::{Ready, ready};
 
-use lifecycle_driver::NodeSeen;
+use lifecycle_driver::ObservedNode;
 use sdk_transport::Error;
 use testbed::{SeenRequest, Testbed};
 
@@ -43,7 +43,7 @@ pub(crate) fn assert_no_power_cuts(testbed: &Testbed) {
 /// A `shut_down` hook that powers the machine off from inside, like `ssh … poweroff`.
 pub(crate) fn shut_down_hook(
     testbed: &Testbed,
-) -> impl Fn(NodeSeen) -> Ready<Result<(), Error>> + Send + Sync + 'static {
+) -> impl Fn(ObservedNode) -> Ready<Result<(), Error>> + Send + Sync + 'static {
     let region = testbed.region();
     move |machine| {
         region.shut_down(&machine.name).unwrap();

@@ -1,9 +1,9 @@
 //! Short forms of a status, for assertions.
 
-use lifecycle_driver::Look;
+use lifecycle_driver::Status;
 
 /// Returns `hostname: state` for each machine that is unhealthy, in repair or stuck.
-pub(crate) fn repair_states(status: &Look) -> Vec<String> {
+pub(crate) fn repair_states(status: &Status) -> Vec<String> {
     let repairs = status.repairs.iter();
     repairs
         .map(|it| format!("{}: {}", it.name, it.state))
@@ -11,7 +11,7 @@ pub(crate) fn repair_states(status: &Look) -> Vec<String> {
 }
 
 /// Returns the state of a node, or `None` if the status does not list it.
-pub(crate) fn node_state<'a>(status: &'a Look, hostname: &str) -> Option<&'a str> {
+pub(crate) fn node_state<'a>(status: &'a Status, hostname: &str) -> Option<&'a str> {
     let node = status.nodes.iter().find(|node| node.name == hostname);
     node.map(|node| &*node.state)
 }

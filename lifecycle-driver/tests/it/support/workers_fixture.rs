@@ -5,7 +5,7 @@ use std::pin::Pin;
 use std::time::Duration;
 
 use lifecycle_driver::pools::{PoolDriver, PoolsFile};
-use lifecycle_driver::{NodeSeen, Operation};
+use lifecycle_driver::{ObservedNode, Operation};
 use maas_client::{AllocateOptions, Client, MachineFilter, NodeStatus};
 use sdk_transport::Error;
 use serde_json::Value;
@@ -82,7 +82,7 @@ impl WorkersFixture {
         &self,
         time: Duration,
         effect: F,
-    ) -> impl Fn(NodeSeen) -> HookResult + use<F>
+    ) -> impl Fn(ObservedNode) -> HookResult + use<F>
     where
         F: Fn(&str) + Send + Sync + 'static,
     {

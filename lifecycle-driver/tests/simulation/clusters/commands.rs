@@ -7,13 +7,13 @@ use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{ClusterDocument, GatewayDocument};
 use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
 use lifecycle_driver::{
-    Agreement, ApplyOptions, ClusterPreview, Created, Driver, Operation, UpdateOptions,
+    SavedPlan, ApplyOptions, ClusterPreview, Created, Driver, Operation, UpdateOptions,
     WatchOptions,
 };
 use sdk_transport::{Error, ErrorKind};
 use serde_json::Value;
 
-use super::checker::run::{Run, SavedPlan};
+use super::checker::run::{Run, ReviewedPlan};
 use super::documents::{Subject, parse_cluster, parse_gateway};
 use super::lab::{Lab, clients};
 use super::profiles;
@@ -102,7 +102,7 @@ impl Session {
                     .timeout(COMMAND_TIMEOUT),
             );
         if let Some(plan) = &plan {
-            driver = driver.agreed(&plan.agreement);
+            driver = driver.plan(&plan.agreement);
         }
         if let Command::Apply(Apply {
             max_lost: Some(limit),
@@ -259,11 +259,11 @@ impl Session {
         }
     }
 
-    fn save_plan(&self, command: Command, agreement: Option<Agreement>) -> Result<(), Error> {
+    fn save_plan(&self, command: Command, agreement: Option<SavedPlan>) -> Result<(), Error> {
         let agreement =
             agreement.ok_or_else(|| Error::new(ErrorKind::Refused, "the plan is blocked"))?;
         let documents = self.documents.clone();
-        self.lab.checker().saved_plan = Some(SavedPlan {
+        self.lab.checker().saved_plan = Some(ReviewedPlan {
             command,
             agreement,
             documents,
@@ -308,7 +308,7 @@ impl Session {
             .await
             .ok();
         driver
-            .plan_in_words(&driver.preview_update(cluster).await?.plan)
+            .describe_plan(&driver.preview_update(cluster).await?.plan)
             .await
             .map(drop)
     }

@@ -157,7 +157,7 @@ fn every_operation_is_generated() {
     ];
     let changes_nothing = [
         "gateway_question",
-        "guide_gateway",
+        "gateway_wizard",
         "profile_options",
         "vendor_installers",
     ];

@@ -5,10 +5,10 @@ use std::sync::Arc;
 use futures_util::FutureExt;
 use lifecycle_core::{MachineSet, Pct};
 use lifecycle_driver::pools::{AdoptOptions, PoolDriver, PoolsFile, RepairOptions, ServiceOptions};
-use lifecycle_driver::{Agreement, NodeSeen, Operation, WatchOptions};
+use lifecycle_driver::{SavedPlan, ObservedNode, Operation, WatchOptions};
 use sdk_transport::{Error, ErrorKind};
 
-use super::checker::run::{Expectation, Run, SavedPlan};
+use super::checker::run::{Expectation, Run, ReviewedPlan};
 use super::document::{Document, NAME};
 use super::faults::TEST_SCRIPT;
 use super::hosts::{Host, Hosts};
@@ -76,7 +76,7 @@ struct Session {
     document: Arc<Document>,
     file: PoolsFile,
     hostname: String,
-    saved_plan: Option<(Purpose, Agreement)>,
+    saved_plan: Option<(Purpose, SavedPlan)>,
 }
 
 impl Drop for Session {
@@ -170,7 +170,7 @@ impl Session {
                 let (purpose, agreement) = self.saved_plan.as_ref().unwrap();
                 self.run_for(
                     *purpose,
-                    &driver.clone().agreed(agreement),
+                    &driver.clone().plan(agreement),
                     Service::default(),
                 )
                 .await
@@ -227,7 +227,7 @@ impl Session {
         &self,
         purpose: Purpose,
         service: Service,
-    ) -> Result<(Option<Agreement>, String), Error> {
+    ) -> Result<(Option<SavedPlan>, String), Error> {
         let Self { driver, file, .. } = self;
         let (text, is_feasible, agreement) = match purpose {
             Purpose::Apply => {
@@ -283,7 +283,7 @@ impl Session {
         let agreement =
             agreement.ok_or_else(|| Error::new(ErrorKind::Refused, "the plan is blocked"))?;
         let mut checker = self.lab.checker();
-        let plan = SavedPlan::new(purpose, agreement, self.document.clone(), &checker.hosts);
+        let plan = ReviewedPlan::new(purpose, agreement, self.document.clone(), &checker.hosts);
         checker.saved_plans.push(plan);
         Ok(())
     }
@@ -349,7 +349,7 @@ fn new_driver(lab: &Arc<Lab>, connection: Arc<Connection>) -> PoolDriver {
     };
     let slow_hook = || {
         let lab = lab.clone();
-        move |_: NodeSeen| {
+        move |_: ObservedNode| {
             let fails = std::mem::take(&mut lab.faults.lock().unwrap().fails_next_hook);
             tokio::time::sleep(hook_time).map(move |()| match fails {
                 true => Err(Error::new(ErrorKind::Internal, "the hook failed")),

@@ -15,7 +15,7 @@ const TEAPOT: FaultKind = FaultKind::Status {
 async fn fault_respects_count_skip_and_operation() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
-    testbed.faults().order(
+    testbed.faults().inject(
         Fault::new("POST", "/MAAS/api/2.0/machines/*", TEAPOT)
             .op("deploy")
             .after(1)
@@ -40,7 +40,7 @@ async fn same_seed_gives_the_same_random_faults() {
         let maas = Maas::new(&testbed);
         testbed
             .faults()
-            .order(Fault::new("*", "*", TEAPOT).probability(0.5));
+            .inject(Fault::new("*", "*", TEAPOT).probability(0.5));
         let mut met = Vec::new();
         for _ in 0..64 {
             let answer = maas.request(Method::GET, "version/").send().await;

@@ -482,7 +482,7 @@ async fn only_transient_conflicts_have_retry_after() {
         retry_after: Some(5),
         body: None,
     };
-    testbed.faults().order(
+    testbed.faults().inject(
         Fault::new("POST", "*/machines/", conflict)
             .op("allocate")
             .times(1),

@@ -88,7 +88,7 @@ async fn injected_faults_reach_the_http_client() {
     let order = |kind| {
         testbed
             .faults()
-            .order(Fault::new("GET", zones, kind).times(1))
+            .inject(Fault::new("GET", zones, kind).times(1))
     };
     let get = || maas.request(reqwest::Method::GET, "zones/").send();
 
@@ -151,9 +151,9 @@ async fn request_can_take_effect_although_its_response_is_lost() {
             .send()
     };
     let fault = Fault::new("POST", "*/zones/", FaultKind::Refuse).times(1);
-    testbed.faults().order(fault.clone().deed_done());
+    testbed.faults().inject(fault.clone().deed_done());
     assert!(create("name=done").await.is_err());
-    testbed.faults().order(fault);
+    testbed.faults().inject(fault);
     assert!(create("name=undone").await.is_err());
     let zones = maas.get("zones/").await;
     let names: Vec<&str> = zones

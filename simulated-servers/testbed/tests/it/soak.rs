@@ -140,8 +140,8 @@ async fn concurrent_cluster_lifecycles_leak_no_resources() {
         retry_after: None,
         body: None,
     };
-    faults.order(Fault::new("GET", "/v1/*", unavailable).probability(0.05));
-    faults.order(
+    faults.inject(Fault::new("GET", "/v1/*", unavailable).probability(0.05));
+    faults.inject(
         Fault::new("POST", "/v1/spectroclusters/maas", FaultKind::Refuse)
             .deed_done()
             .probability(0.1),
@@ -175,7 +175,7 @@ async fn concurrent_cluster_lifecycles_leak_no_resources() {
         let seconds = Some(seconds);
         let fault = Fault::new(method, path, FaultKind::Trouble { trouble, seconds });
         let probability = if method == "GET" { 0.001 } else { 0.1 };
-        faults.order(fault.probability(probability));
+        faults.inject(fault.probability(probability));
     }
 
     let versions = console.testbed.palette().profile_versions();

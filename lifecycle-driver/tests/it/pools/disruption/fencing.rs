@@ -1,7 +1,7 @@
 //! A dead node has the `out-of-service` taint only from its confirmed power-off until its reboot.
 
 use lifecycle_driver::Operation;
-use lifecycle_driver::pools::{RepairOptions, RepairedServers};
+use lifecycle_driver::pools::{RepairOptions, RepairedMachines};
 use maas_client::MachineUpdate;
 use serde_json::json;
 
@@ -18,7 +18,7 @@ async fn start_with_hung_node() -> (WorkersFixture, String) {
     (lab, name)
 }
 
-fn repair(lab: &WorkersFixture) -> Operation<RepairedServers> {
+fn repair(lab: &WorkersFixture) -> Operation<RepairedMachines> {
     lab.driver().repair(&lab.file, &RepairOptions::new())
 }
 

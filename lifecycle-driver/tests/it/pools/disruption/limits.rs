@@ -17,7 +17,7 @@ async fn claim_is_stored_before_the_hook_runs() {
     let (region, seen) = (lab.testbed.region(), Arc::new(Mutex::new(Vec::new())));
     let record = |key: &'static str| {
         let (region, seen) = (region.clone(), seen.clone());
-        move |machine: lifecycle_driver::NodeSeen| {
+        move |machine: lifecycle_driver::ObservedNode| {
             let annotations = region.machine_named(&machine.name).unwrap().annotations;
             seen.lock()
                 .unwrap()

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use lifecycle_core::spec::Repair;
 use lifecycle_driver::Operation;
-use lifecycle_driver::pools::{PoolDriver, PoolsFile, RepairOptions, RepairedServers};
+use lifecycle_driver::pools::{PoolDriver, PoolsFile, RepairOptions, RepairedMachines};
 use maas_client::{Client, Machine};
 use testbed::Testbed;
 use testbed::maas::MachineSummary;
@@ -170,7 +170,7 @@ impl RepairFixture {
     }
 
     /// Runs a one-shot repair that must succeed, and returns its result and events.
-    pub(super) async fn repair(&self, file: &PoolsFile) -> (RepairedServers, String) {
+    pub(super) async fn repair(&self, file: &PoolsFile) -> (RepairedMachines, String) {
         let (repaired, events) =
             run_with_events(self.driver.repair(file, &RepairOptions::new())).await;
         let log = format_events(&events);

@@ -21,7 +21,7 @@ async fn saved_plan_allows_the_release_of_a_stuck_machine() {
     let (lab, file, name) = start_with_stuck_machine().await;
     lab.testbed.region().lose_power_controller(&name, false);
     let plan = lab.driver.preview(&file).await.unwrap().agreement.unwrap();
-    lab.driver.clone().agreed(&plan).apply(&file).await.unwrap();
+    lab.driver.clone().plan(&plan).apply(&file).await.unwrap();
     assert_eq!(lab.machine(&name).status, "Broken");
 }
 

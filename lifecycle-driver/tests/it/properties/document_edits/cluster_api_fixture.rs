@@ -2,7 +2,7 @@
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::{AppliedCluster, ApplyOptions, ClusterPreview, Look};
+use lifecycle_driver::{AppliedCluster, ApplyOptions, ClusterPreview, Status};
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
@@ -87,7 +87,7 @@ impl BackEnd for EditFixture {
         self.management.driver.describe(name).await
     }
 
-    async fn status(&self) -> Look {
+    async fn status(&self) -> Status {
         self.management.driver.status(Self::CLUSTER).await.unwrap()
     }
 

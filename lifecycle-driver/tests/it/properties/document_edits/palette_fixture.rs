@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::{AppliedCluster, ApplyOptions, ClusterPreview, Driver, Look};
+use lifecycle_driver::{AppliedCluster, ApplyOptions, ClusterPreview, Driver, Status};
 use sdk_transport::Error;
 use serde_json::Value;
 use testbed::Testbed;
@@ -93,7 +93,7 @@ impl BackEnd for EditFixture {
         self.driver.describe(name).await
     }
 
-    async fn status(&self) -> Look {
+    async fn status(&self) -> Status {
         self.driver.status(Self::CLUSTER).await.unwrap()
     }
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::{ClusterDocument, Field, Replaces};
 use lifecycle_driver::{
-    APPROVAL_NEEDED, AppliedCluster, ApplyOptions, Change, ClusterPreview, Look,
+    APPROVAL_NEEDED, AppliedCluster, ApplyOptions, Change, ClusterPreview, Status,
 };
 use sdk_transport::Error;
 use serde_json::json;
@@ -41,7 +41,7 @@ pub(crate) trait BackEnd {
         options: &ApplyOptions,
     ) -> Result<AppliedCluster, Error>;
     async fn describe(&self, name: &str) -> Result<ClusterDocument, Error>;
-    async fn status(&self) -> Look;
+    async fn status(&self) -> Status;
     /// Number of write requests so far.
     fn write_count(&self) -> usize;
 }
@@ -198,7 +198,7 @@ fn check_preview_against_table<B: BackEnd>(
 /// Checks that the previewed nodes are gone, and that other nodes were removed only by scaling down.
 fn check_replaced_nodes(
     preview: &ClusterPreview,
-    before: &Look,
+    before: &Status,
     applied: &AppliedCluster,
 ) -> Result<(), String> {
     let after: BTreeSet<&str> = applied.look.nodes.iter().map(|node| &*node.uid).collect();

@@ -39,7 +39,7 @@ fn new_surplus(before: &ClusterSummary, after: &ClusterSummary, pool: &str) -> u
 
 impl Losses {
     /// Whether a plan allows all these losses.
-    pub(super) fn are_within(&self, plan: &lifecycle_driver::Agreement) -> bool {
+    pub(super) fn are_within(&self, plan: &lifecycle_driver::SavedPlan) -> bool {
         let is_listed = |uid: &String| {
             plan.lost
                 .iter()

@@ -19,7 +19,7 @@ use testbed::Region;
 use testbed::maas::MachineSummary;
 use testbed::palette::{ClusterSummary, Palette};
 
-use self::run::{Run, SavedPlan};
+use self::run::{Run, ReviewedPlan};
 use super::documents::Subject;
 use super::other_people::{MAINTENANCE, TROUBLE_SECONDS};
 use super::steps::{Command, OtherAction};
@@ -42,7 +42,7 @@ pub(super) struct Checker {
     trace: Arc<Trace>,
     region: Region,
     palette: Palette,
-    pub(super) saved_plan: Option<SavedPlan>,
+    pub(super) saved_plan: Option<ReviewedPlan>,
     /// The document with which the cluster was created.
     pub(super) created_with: Value,
     runs: BTreeMap<usize, Run>,

@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_driver::{Agreement, ClusterPreview};
+use lifecycle_driver::{SavedPlan, ClusterPreview};
 use serde_json::Value;
 
 use crate::clusters::documents::Subject;
 use crate::clusters::steps::Command;
 
 #[derive(Clone)]
-pub(crate) struct SavedPlan {
+pub(crate) struct ReviewedPlan {
     pub(crate) command: Command,
-    pub(crate) agreement: Agreement,
+    pub(crate) agreement: SavedPlan,
     pub(crate) documents: [Value; 2],
 }
 
@@ -39,7 +39,7 @@ pub(crate) struct Run {
     pub(crate) step: String,
     /// The cluster's document.
     pub(crate) document: Value,
-    pub(crate) saved_plan: Option<Agreement>,
+    pub(crate) saved_plan: Option<SavedPlan>,
     /// The plan that the command showed directly before it ran.
     pub(crate) plan: Option<ClusterPreview>,
     pub(crate) is_disturbed: bool,
@@ -60,7 +60,7 @@ impl Run {
         command: Command,
         step: String,
         document: Value,
-        saved_plan: Option<Agreement>,
+        saved_plan: Option<SavedPlan>,
     ) -> Self {
         Self {
             command,

@@ -24,7 +24,7 @@ use self::change::Change;
 use self::disks::KeptDisks;
 use self::ownership::OffLimits;
 use self::power::Shutdowns;
-use self::run::{Disturbance, Expectation, Run, SavedPlan};
+use self::run::{Disturbance, Expectation, Run, ReviewedPlan};
 use self::settings::Settings;
 use super::document::{Document, Pool};
 use super::hosts::{Host, Hosts};
@@ -43,7 +43,7 @@ pub(super) struct Checker {
     trace: Arc<Trace>,
     region: Region,
     pub(super) hosts: Hosts,
-    pub(super) saved_plans: Vec<SavedPlan>,
+    pub(super) saved_plans: Vec<ReviewedPlan>,
     /// Every version of the document, with the time when it was saved.
     documents: Vec<(i64, Arc<Document>)>,
     /// The commands that are running, by process.

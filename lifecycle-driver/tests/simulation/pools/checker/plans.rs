@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_driver::Agreement;
+use lifecycle_driver::SavedPlan;
 use lifecycle_driver::pools::PoolsPreview;
 use sdk_transport::Error;
 
@@ -16,7 +16,7 @@ use crate::pools::other_people::has_taint;
 use crate::pools::steps::Command;
 
 /// Returns the system IDs of the machines that a plan releases, restarts or tests.
-fn planned_ids(agreement: &Agreement) -> BTreeSet<&str> {
+fn planned_ids(agreement: &SavedPlan) -> BTreeSet<&str> {
     agreement.lost.iter().map(|it| &*it.uid).collect()
 }
 

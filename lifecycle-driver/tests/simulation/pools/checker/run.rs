@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use lifecycle_driver::Agreement;
+use lifecycle_driver::SavedPlan;
 
 use super::change::Kind;
 use crate::pools::document::Document;
@@ -103,13 +103,13 @@ impl Run {
 /// The plan that a command showed directly before it ran.
 pub(crate) struct Expectation {
     /// Absent if the plan was blocked.
-    pub(crate) agreement: Option<Agreement>,
+    pub(crate) agreement: Option<SavedPlan>,
     pub(crate) text: String,
     pub(crate) members: Vec<Host>,
 }
 
 impl Expectation {
-    pub(crate) fn new(agreement: Option<Agreement>, text: String, hosts: &Hosts) -> Self {
+    pub(crate) fn new(agreement: Option<SavedPlan>, text: String, hosts: &Hosts) -> Self {
         let members = hosts.members().cloned().collect();
         Self {
             agreement,
@@ -119,9 +119,9 @@ impl Expectation {
     }
 }
 
-pub(crate) struct SavedPlan {
+pub(crate) struct ReviewedPlan {
     pub(crate) purpose: Purpose,
-    pub(crate) agreement: Agreement,
+    pub(crate) agreement: SavedPlan,
     pub(crate) document: Arc<Document>,
     /// The installation that each machine had when the plan was saved.
     pub(crate) installations: BTreeMap<String, u32>,
@@ -129,10 +129,10 @@ pub(crate) struct SavedPlan {
     pub(crate) allocated: BTreeSet<(String, u32)>,
 }
 
-impl SavedPlan {
+impl ReviewedPlan {
     pub(crate) fn new(
         purpose: Purpose,
-        agreement: Agreement,
+        agreement: SavedPlan,
         document: Arc<Document>,
         hosts: &Hosts,
     ) -> Self {

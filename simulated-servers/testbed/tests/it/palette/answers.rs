@@ -245,7 +245,7 @@ async fn faults_control_api_and_reset_apply_to_palette() {
     console
         .testbed
         .faults()
-        .order(Fault::new("GET", "/v1/overlords", fault).times(1));
+        .inject(Fault::new("GET", "/v1/overlords", fault).times(1));
     let http = reqwest::Client::builder()
         .no_proxy()
         .build()

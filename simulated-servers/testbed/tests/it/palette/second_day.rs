@@ -359,7 +359,7 @@ async fn injected_failures_affect_the_cluster() {
     let console = Console::start(SPEED).await;
     let order = |method: &str, path: &str, trouble: Trouble, seconds: Option<u64>| {
         let fault = Fault::new(method, path, FaultKind::Trouble { trouble, seconds });
-        console.testbed.faults().order(fault.times(1));
+        console.testbed.faults().inject(fault.times(1));
     };
     // Deployments fail for an hour, but the cluster still becomes healthy.
     order(
@@ -433,7 +433,7 @@ async fn deletion_waits_for_a_valid_maas_api_key() {
     console
         .testbed
         .faults()
-        .order(Fault::new("DELETE", &path, expired).times(1));
+        .inject(Fault::new("DELETE", &path, expired).times(1));
     console.send_ok(Method::DELETE, &path, None).await;
     console
         .testbed

@@ -1,0 +1,51 @@
+"""Writes the Python reference with pdoc, without the former names that only existing programs use.
+
+Usage: python_reference.py OUTPUT_FOLDER MODULE...
+"""
+
+import sys
+from pathlib import Path
+from typing import Any
+
+import pdoc
+
+FORMER_NAMES = {
+    "Agreement",
+    "ConditionSeen",
+    "Look",
+    "Lost",
+    "MachineSeen",
+    "NodeSeen",
+    "Place",
+    "RepairedServers",
+    "SilentServer",
+    "agreed",
+    "at_once",
+    "despite_blockers",
+    "guide_gateway",
+    "order_fault",
+    "software_bill",
+}
+
+
+def hide_former_names(namespace: pdoc.doc.Namespace[Any]) -> None:
+    for name, member in list(namespace.members.items()):
+        if name in FORMER_NAMES:
+            del namespace.members[name]
+        elif isinstance(member, pdoc.doc.Class):
+            hide_former_names(member)
+        elif isinstance(member, pdoc.doc.Function) and not FORMER_NAMES.isdisjoint(member.signature.parameters):
+            current = [it for it in member.signature.parameters.values() if it.name not in FORMER_NAMES]
+            member.signature = member.signature.replace(parameters=current)
+
+
+def main(output: str, *modules: str) -> None:
+    pdoc.render.configure(docformat="google", show_source=False)
+    # pdoc caches these objects, so it renders them as they are left here.
+    for module in pdoc.extract.walk_specs(modules):
+        hide_former_names(pdoc.doc.Module.from_name(module))
+    pdoc.pdoc(*modules, output_directory=Path(output))
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
