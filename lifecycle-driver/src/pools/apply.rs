@@ -21,7 +21,7 @@ use super::user_data::check_user_data_size;
 use crate::plan::render::{append_reports, format_count};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, retry};
-use crate::{Status, Problem, Purpose, TOO_MANY_LOST};
+use crate::{Problem, Purpose, Status, TOO_MANY_LOST};
 
 /// The result of applying a machine pools document.
 #[data]

@@ -48,6 +48,11 @@ fn auto_assign_ip_links(machine: &Machine) -> impl Iterator<Item = &Link> {
     links.filter(|link| link.mode == LinkMode::Auto)
 }
 
+/// Whether an automatic link has no address. MAAS then shows old DHCP leases, which the installed system does not use.
+pub(super) fn lacks_auto_address(machine: &Machine) -> bool {
+    auto_assign_ip_links(machine).any(|link| link.ip_address.is_none())
+}
+
 fn auto_assigned_addresses(machine: &Machine) -> BTreeSet<&str> {
     let mut addresses = read_ip_annotation(machine, ADDRESSES);
     addresses.extend(auto_assign_ip_links(machine).filter_map(|link| link.ip_address.as_deref()));
@@ -73,7 +78,7 @@ pub(super) fn has_ip_annotation(machine: &Machine) -> bool {
 ///
 /// If every automatic link has an address, the network configuration was changed on purpose.
 pub(super) fn unassigned_ips_to_reserve(machine: &Machine) -> Vec<&str> {
-    if auto_assign_ip_links(machine).all(|link| link.ip_address.is_some()) {
+    if !lacks_auto_address(machine) {
         return Vec::new();
     }
     let current = addresses_of(machine);

@@ -15,7 +15,7 @@ use crate::calendar::Calendar;
 use crate::holders::ClaimSource;
 use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Reporter;
-use crate::{IN_MAINTENANCE, Endpoints, Problem, WatchOptions};
+use crate::{Endpoints, IN_MAINTENANCE, Problem, WatchOptions};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Mode {

@@ -27,7 +27,7 @@ use super::store::ownership::check_unlocked;
 use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
 use crate::reconcile::Reporter;
-use crate::{SavedPlan, DeletionPreview, Problem, Purpose};
+use crate::{DeletionPreview, Problem, Purpose, SavedPlan};
 
 /// The first clause of errors that stop a deletion before it starts.
 const NOT_RELEASED: &str = "cannot delete the machine pools";

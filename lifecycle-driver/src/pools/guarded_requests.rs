@@ -19,7 +19,7 @@ use super::store::annotations::{
 };
 use super::store::ownership::{Identity, RELEASE_STATUSES, is_retiring, power_on_obstacle};
 use crate::ResourceKind;
-use crate::plan::saved_plan::{SavedPlan, AffectedResource, plan_changed_error};
+use crate::plan::saved_plan::{AffectedResource, SavedPlan, plan_changed_error};
 
 /// The only way to make destructive MAAS calls. Clippy's `disallowed-methods` enforces this.
 #[derive(Clone, Copy)]

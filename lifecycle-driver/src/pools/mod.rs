@@ -64,8 +64,9 @@ pub use self::store::ownership::{agent_name_of, owner_of};
 // Former names, which existing code may still use.
 #[doc(hidden)]
 pub use self::{
-    HookReplies as Answers, RepairedMachines as RepairedServers, UnhealthyMachine as SilentServer, HookRequest as Question, HookedOperation as Asking,
-    OperationItem as Told, ServiceTargets as Servers, rename_annotations as rename_notes,
+    HookReplies as Answers, HookRequest as Question, HookedOperation as Asking,
+    OperationItem as Told, RepairedMachines as RepairedServers, ServiceTargets as Servers,
+    UnhealthyMachine as SilentServer, rename_annotations as rename_notes,
 };
 
 use std::collections::BTreeMap;
@@ -99,7 +100,9 @@ use self::status_queries::{
 };
 use crate::deletion::DeletionPreview;
 use crate::driver_methods::polling_setters;
-use crate::{SavedPlan, Status, ObservedNode, Operation, Preflight, Problem, Purpose, WatchOptions};
+use crate::{
+    ObservedNode, Operation, Preflight, Problem, Purpose, SavedPlan, Status, WatchOptions,
+};
 
 /// Manages machine pools in one MAAS region, without Palette.
 ///

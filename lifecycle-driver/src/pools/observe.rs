@@ -17,7 +17,7 @@ use super::store::ownership::deduplicate_node_names;
 use crate::cluster_worker_access::ClusterManager;
 use crate::reconcile::Reporter;
 use crate::status::count;
-use crate::{EventKind, Status, NodeEventState};
+use crate::{EventKind, NodeEventState, Status};
 
 /// The number of event polls after which the machines are read anyway, because some changes produce no event.
 pub(super) const FULL_POLL_INTERVAL: u32 = 10;
@@ -236,7 +236,12 @@ impl Observer {
         &self.last_status
     }
 
-    pub(super) fn report_changes(&mut self, status: &Status, decision: &Decision, report: &Reporter) {
+    pub(super) fn report_changes(
+        &mut self,
+        status: &Status,
+        decision: &Decision,
+        report: &Reporter,
+    ) {
         // Other changes of a node repeat the MAAS status, which the machine's own event has.
         let is_reported = |change: &EventKind| match change {
             EventKind::Node { state, ready, .. } => {

@@ -50,7 +50,7 @@ use crate::plan::run_cancellable;
 use crate::preflight::failed_login_checks;
 use crate::problem::problems_from_error;
 use crate::status::count;
-use crate::{SavedPlan, Check, CheckName, Preflight, Problem, Purpose};
+use crate::{Check, CheckName, Preflight, Problem, Purpose, SavedPlan};
 
 /// The plan for applying a machine pools document.
 #[data]

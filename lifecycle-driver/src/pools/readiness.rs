@@ -166,7 +166,11 @@ pub(super) async fn call_hook_if_machine_owned(
 }
 
 /// Runs the port check and the `is_ready` hook. Returns the reason if either fails.
-async fn run_ready_checks(ctx: &Context, machine: &ObservedNode, port: Option<u32>) -> Option<String> {
+async fn run_ready_checks(
+    ctx: &Context,
+    machine: &ObservedNode,
+    port: Option<u32>,
+) -> Option<String> {
     if let Some(port) = port
         && !is_port_open(machine, port).await
     {

@@ -319,7 +319,17 @@ impl Reconciler for PoolsReconciler<'_> {
     fn timeout_error(&self) -> Error {
         let name = &self.desired.spec.id;
         let message = format!("timed out waiting for machine pools \"{name}\"");
-        Error::new(ErrorKind::Timeout, message).with_hint(message!["repeat ", Retry, " to resume"])
+        let nodes = self
+            .state
+            .observer
+            .last_status()
+            .nodes
+            .iter()
+            .filter(|it| !it.ready);
+        let waiting = Vec::from_iter(nodes.map(|it| format!("{} ({})", it.name, it.state)));
+        Error::new(ErrorKind::Timeout, message)
+            .with_evidence("not ready", waiting.join(", "))
+            .with_hint(message!["repeat ", Retry, " to resume"])
     }
 }
 

@@ -23,7 +23,7 @@ use crate::pools::preflight::resolve_images_and_sizes;
 use crate::pools::repair::options::{RepairOptions, RepairPreview, RepairedMachines};
 use crate::pools::repair::{preview_repairs, run_repair};
 use crate::pools::store::ownership::owner_of;
-use crate::{SavedPlan, Operation, WatchOptions};
+use crate::{Operation, SavedPlan, WatchOptions};
 
 /// The target of a rolling restart or rolling MAAS hardware tests: the machines in machine pools, or the workers of a
 /// running cluster.

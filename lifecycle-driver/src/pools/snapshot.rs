@@ -27,7 +27,7 @@ use crate::inventory::convert_machine_status;
 use crate::pools::store::incident::read_incident;
 use crate::status::machine_label;
 use crate::status::repairs::{last_stored_health_check_failure, repair_incident, repair_status};
-use crate::{Status, ObservedMachine, ObservedNode, Problem, inventory};
+use crate::{ObservedMachine, ObservedNode, Problem, Status, inventory};
 
 /// The members of one document's pools, and the free machines that those pools could allocate.
 #[derive(Default)]

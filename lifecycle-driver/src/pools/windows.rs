@@ -10,7 +10,7 @@ use super::error_codes::OUTSIDE_WINDOW;
 use crate::calendar::Calendar;
 use crate::plan::render::format_count;
 use crate::status::count;
-use crate::{ObservedCondition, Status, Problem};
+use crate::{ObservedCondition, Problem, Status};
 
 /// The status condition that is `True` while work waits for a maintenance window.
 pub const WAITING_FOR_WINDOW: &str = "WaitingForWindow";

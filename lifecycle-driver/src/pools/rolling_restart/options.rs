@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
 use crate::pools::repair::options::ServiceSettings;
 use crate::pools::store::service_annotation::JobSpec;
-use crate::{SavedPlan, Problem};
+use crate::{Problem, SavedPlan};
 
 /// Options for a rolling restart or rolling hardware tests.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]

@@ -35,7 +35,7 @@ use crate::pools::store::service_annotation::{
 };
 use crate::pools::windows::{AwaitedWindow, schedule_of_rounds};
 use crate::problem::problems_to_error;
-use crate::{SavedPlan, Problem, Purpose};
+use crate::{Problem, Purpose, SavedPlan};
 
 const MAX_LISTED_NAMES: usize = 5;
 /// Estimated maximum time for a machine to drain, restart and become ready.

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use lifecycle_core::spec::Repair;
 use lifecycle_driver::pools::{RepairOptions, ServiceTargets};
-use lifecycle_driver::{ApplyOptions, Driver, Status, ObservedNode};
+use lifecycle_driver::{ApplyOptions, Driver, ObservedNode, Status};
 use palette_client::NodePoolHandle;
 use testbed::Testbed;
 use testbed::maas::MachineSummary;

@@ -348,14 +348,10 @@ async fn saved_plan_allows_replacing_a_new_machine_that_never_becomes_ready() {
         .agreement
         .unwrap();
     let first = std::sync::OnceLock::new();
-    let job = fixture
-        .admin
-        .clone()
-        .plan(&plan)
-        .is_ready(move |machine| {
-            let is_first = *first.get_or_init(|| machine.uid.clone()) == machine.uid;
-            std::future::ready(Ok(!is_first))
-        });
+    let job = fixture.admin.clone().plan(&plan).is_ready(move |machine| {
+        let is_first = *first.get_or_init(|| machine.uid.clone()) == machine.uid;
+        std::future::ready(Ok(!is_first))
+    });
     job.apply(&file).await.unwrap();
     assert_eq!(
         (

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::Pct;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::{SavedPlan, ApplyOptions, Status, ObservedNode, PLAN_CHANGED, TOO_MANY_LOST};
+use lifecycle_driver::{
+    ApplyOptions, ObservedNode, PLAN_CHANGED, SavedPlan, Status, TOO_MANY_LOST,
+};
 use proptest::prelude::*;
 use sdk_transport::Error;
 
@@ -153,11 +155,7 @@ async fn saved_plan_does_not_remove_a_node_that_another_client_adds_during_the_u
     let mut wanted = small_cluster();
     wanted.ssh_keys.push(KEY.to_owned());
     let plan = saved_plan_for(&fixture, &wanted).await;
-    let mut apply = fixture
-        .driver
-        .clone()
-        .plan(&plan)
-        .apply(&wanted, &options);
+    let mut apply = fixture.driver.clone().plan(&plan).apply(&wanted, &options);
     while let Some(event) = apply.next().await {
         if event.to_string().contains("updating SSH keys") {
             break;
@@ -282,7 +280,12 @@ fn race_scenarios() -> impl Strategy<Value = (DesiredState, DesiredState, bool)>
 }
 
 /// Asserts that the nodes that were added and removed stay within the saved plan.
-fn assert_within_plan(plan: &SavedPlan, before: &Status, after: &Status, outcome: &Result<(), Error>) {
+fn assert_within_plan(
+    plan: &SavedPlan,
+    before: &Status,
+    after: &Status,
+    outcome: &Result<(), Error>,
+) {
     let is_in = |node: &ObservedNode, look: &Status| look.nodes.iter().any(|it| it.uid == node.uid);
     let gone = before.nodes.iter().filter(|node| !is_in(node, after));
     let named = |node: &&ObservedNode| plan.lost.iter().any(|it| it.uid == node.uid);

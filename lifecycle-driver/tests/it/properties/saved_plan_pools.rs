@@ -2,7 +2,7 @@
 
 use lifecycle_core::{Code, Pct};
 use lifecycle_driver::pools::{PoolDriver, PoolsFile, ServiceOptions};
-use lifecycle_driver::{SavedPlan, PLAN_CHANGED, TOO_MANY_LOST};
+use lifecycle_driver::{PLAN_CHANGED, SavedPlan, TOO_MANY_LOST};
 use sdk_transport::ErrorKind;
 use serde_json::{Value, json};
 

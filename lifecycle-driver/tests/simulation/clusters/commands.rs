@@ -7,13 +7,13 @@ use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{ClusterDocument, GatewayDocument};
 use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
 use lifecycle_driver::{
-    SavedPlan, ApplyOptions, ClusterPreview, Created, Driver, Operation, UpdateOptions,
+    ApplyOptions, ClusterPreview, Created, Driver, Operation, SavedPlan, UpdateOptions,
     WatchOptions,
 };
 use sdk_transport::{Error, ErrorKind};
 use serde_json::Value;
 
-use super::checker::run::{Run, ReviewedPlan};
+use super::checker::run::{ReviewedPlan, Run};
 use super::documents::{Subject, parse_cluster, parse_gateway};
 use super::lab::{Lab, clients};
 use super::profiles;

@@ -5,10 +5,10 @@ use std::sync::Arc;
 use futures_util::FutureExt;
 use lifecycle_core::{MachineSet, Pct};
 use lifecycle_driver::pools::{AdoptOptions, PoolDriver, PoolsFile, RepairOptions, ServiceOptions};
-use lifecycle_driver::{SavedPlan, ObservedNode, Operation, WatchOptions};
+use lifecycle_driver::{ObservedNode, Operation, SavedPlan, WatchOptions};
 use sdk_transport::{Error, ErrorKind};
 
-use super::checker::run::{Expectation, Run, ReviewedPlan};
+use super::checker::run::{Expectation, ReviewedPlan, Run};
 use super::document::{Document, NAME};
 use super::faults::TEST_SCRIPT;
 use super::hosts::{Host, Hosts};

@@ -27,6 +27,10 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
     }
 
     lab.trace.log("END of other people's changes");
+    let text = result.err().map(|it| it.to_string()).unwrap_or_default();
+    for host in hosts_that(lab, |it| it.is_erasing_and_named_in(&text)) {
+        lab.maas.machine(host.id()).abort(None).await.unwrap();
+    }
     remove_blockers(lab, users).await;
     if let Err(error) = converge(lab, users).await {
         return lab.trace.violate("apply converges", describe(&error));

@@ -100,6 +100,11 @@ impl Host {
         self.is_member() && self.has_annotation("joined")
     }
 
+    /// MAAS has no timeout for this status, and stays in it if the BMC fails just after the erasure.
+    pub(super) fn is_erasing_and_named_in(&self, text: &str) -> bool {
+        self.has_status(&["Disk erasing"]) && text.contains(&format!("{} (", self.name()))
+    }
+
     pub(super) fn is_under_repair(&self) -> bool {
         let repair = self.machine.annotations.get("palette-maas.repair");
         repair.is_some_and(|it| it.contains("\"attempt\"") || self.has_annotation("leaving"))

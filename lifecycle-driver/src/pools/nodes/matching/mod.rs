@@ -15,7 +15,7 @@ use maas_client::{Machine, NodeStatus};
 
 use self::system_uuid::SystemUuid;
 use crate::kubernetes::core_v1::Node;
-use crate::pools::auto_ips::addresses_of;
+use crate::pools::auto_ips::{addresses_of, lacks_auto_address};
 use crate::pools::store::annotations::{JOINED, NODE_ANNOTATION};
 
 /// The prefix of a provider ID such as `maas:///default/p77gwg`.
@@ -312,6 +312,9 @@ fn shares_address(machine: &Machine, node: &Node) -> bool {
 }
 
 fn has_other_addresses(machine: &Machine, node: &Node) -> bool {
+    if may_run_kubelet(machine) && lacks_auto_address(machine) {
+        return false;
+    }
     let (of_machine, of_node) = (machine_addresses(machine), node_addresses(node));
     !of_machine.is_empty() && !of_node.is_empty() && of_machine.is_disjoint(&of_node)
 }

@@ -19,7 +19,7 @@ use testbed::Region;
 use testbed::maas::MachineSummary;
 use testbed::palette::{ClusterSummary, Palette};
 
-use self::run::{Run, ReviewedPlan};
+use self::run::{ReviewedPlan, Run};
 use super::documents::Subject;
 use super::other_people::{MAINTENANCE, TROUBLE_SECONDS};
 use super::steps::{Command, OtherAction};

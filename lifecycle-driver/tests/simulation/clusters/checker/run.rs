@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_driver::{SavedPlan, ClusterPreview};
+use lifecycle_driver::{ClusterPreview, SavedPlan};
 use serde_json::Value;
 
 use crate::clusters::documents::Subject;

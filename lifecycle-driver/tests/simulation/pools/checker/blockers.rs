@@ -79,6 +79,15 @@ impl Checker {
             "E_UNSUPPORTED" => self.erasing_since_ms.is_some() && text.contains("erase"),
             "E_CAPACITY" | "E_NO_SPARE" => self.may_lack_machines(),
             "TOO_MANY_LOST" => !document.max_lost().is_null(),
+            "TIMEOUT"
+                if self
+                    .hosts
+                    .all
+                    .iter()
+                    .any(|it| it.is_erasing_and_named_in(&text)) =>
+            {
+                true
+            }
             _ if text.contains("no matching machine is free") && self.may_lack_machines() => true,
             _ if text.contains("suspended") => self.failure_ms.is_some(),
             _ => self.names_an_obstacle(error),

@@ -207,7 +207,8 @@ impl Checker {
             held.count() < agreement.taken.values().sum::<u32>() as usize
                 || self.shutdowns.is_replaced(host)
         } else if change.kind.takes_down() && host.is_in_use() {
-            let lists = |machines: &[AffectedResource]| machines.iter().any(|it| it.uid == host.id());
+            let lists =
+                |machines: &[AffectedResource]| machines.iter().any(|it| it.uid == host.id());
             let is_staying = agreement.staying.iter().any(|it| it == host.id());
             lists(&agreement.lost) && plan.installations[host.id()] == host.installation
                 || lists(&agreement.unfinished) && !is_staying

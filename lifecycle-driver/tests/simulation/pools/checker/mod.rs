@@ -24,7 +24,7 @@ use self::change::Change;
 use self::disks::KeptDisks;
 use self::ownership::OffLimits;
 use self::power::Shutdowns;
-use self::run::{Disturbance, Expectation, Run, ReviewedPlan};
+use self::run::{Disturbance, Expectation, ReviewedPlan, Run};
 use self::settings::Settings;
 use super::document::{Document, Pool};
 use super::hosts::{Host, Hosts};
