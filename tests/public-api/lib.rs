@@ -20,3 +20,7 @@ mod api_c788ab80;
 #[rustfmt::skip]
 #[path = "../fixtures/api-fb5407d9/rust/mod.rs"]
 mod api_fb5407d9;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-fb5407d9/literals/mod.rs"]
+mod api_fb5407d9_literals;

@@ -80,6 +80,18 @@ macro_rules! constructible {
     ($($rest:tt)*) => { constructible! { [] $($rest)* } };
 }
 
+/// The struct has exactly these fields. Its release offered no base value, so programs list them all in literals.
+macro_rules! no_new_fields {
+    ([$($generics:tt)*] $owner:path { $($field:tt),* }) => {
+        const _: () = {
+            fn check<$($generics)*>() -> $owner {
+                $owner { $($field: crate::macros::any()),* }
+            }
+        };
+    };
+    ($($rest:tt)*) => { no_new_fields! { [] $($rest)* } };
+}
+
 /// The enum has at least these variants, and each struct variant has at least these fields.
 macro_rules! variants {
     ([$($generics:tt)*] $($segment:ident)::+ $(<$($argument:tt),*>)? {

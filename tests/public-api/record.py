@@ -1,8 +1,8 @@
 """Records the public API of the working tree in tests/fixtures/api-VERSION.
 
-Usage: python3 tests/public-api/record.py VERSION [rust] [python] [node] [cli]
+Usage: python3 tests/public-api/record.py VERSION [rust] [literals] [python] [node] [cli]
 
-Without a part, the script records all four. Run `make test` first, which installs TypeScript.
+Without a part, the script records all five. Run `make test` first, which installs TypeScript.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from pathlib import Path
 
 import python_api
 import rust_api
+import rust_literals
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
@@ -72,6 +73,14 @@ def record_rust(folder: Path) -> None:
     subprocess.run([*CHECK_RUST, "--quiet"], cwd=ROOT, check=True)
 
 
+def record_literals(folder: Path) -> None:
+    write(folder / "mod.rs", [f"// {GENERATED}", "", *rust_literals.format_checks(folder.parent / "rust")])
+    module = re.sub(r"\W", "_", folder.parent.name) + "_literals"
+    if f"mod {module};" not in (root := (HERE / "lib.rs").read_text()):
+        path = f"../fixtures/{folder.parent.name}/literals/mod.rs"
+        (HERE / "lib.rs").write_text(f'{root}\n#[rustfmt::skip]\n#[path = "{path}"]\nmod {module};\n')
+
+
 def record_python(folder: Path) -> None:
     sources = ROOT / "bindings-python/python"
     for source in [*sources.rglob("*.py"), *sources.rglob("*.pyi")]:
@@ -97,7 +106,7 @@ def record_cli(folder: Path) -> None:
     subprocess.run(command, cwd=ROOT, env={**os.environ, "CLI_RECORD": str(folder)}, check=True)
 
 
-RECORDERS = {"rust": record_rust, "python": record_python, "node": record_node, "cli": record_cli}
+RECORDERS = {"rust": record_rust, "literals": record_literals, "python": record_python, "node": record_node, "cli": record_cli}
 
 
 def main(arguments: list[str]) -> None:
