@@ -69,6 +69,7 @@ extern crate self as lifecycle_core;
 
 mod admit;
 mod disruption;
+mod enum_names;
 mod fleet;
 mod json;
 pub mod model;

@@ -4,6 +4,7 @@ use super::WindowSchedule;
 use super::defaults::{is_num, is_yes, num, yes};
 use crate::prelude::*;
 use crate::{Action, Explain, Finding, Id, Millis, Request, World};
+use core::time::Duration;
 
 /// The set of rules that a preview or decision follows.
 #[data(Copy, Default, Eq, PartialOrd, Ord)]
@@ -119,6 +120,26 @@ pub struct Plan {
     /// How the plan fits into the document's `maintenance_windows`. Absent if it needs no window.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub schedule: Option<WindowSchedule>,
+}
+
+impl Plan {
+    /// Returns the estimated duration, if every step takes its median time.
+    #[must_use]
+    pub fn duration(&self) -> Duration {
+        Duration::from_secs(self.duration_p50_s.into())
+    }
+
+    /// Returns the estimated duration, if every step takes its 90th-percentile time.
+    #[must_use]
+    pub fn duration_p90(&self) -> Duration {
+        Duration::from_secs(self.duration_p90_s.into())
+    }
+
+    /// Returns the warnings about the change, which the JSON form calls `risks`.
+    #[must_use]
+    pub fn warnings(&self) -> &[Finding] {
+        &self.risks
+    }
 }
 
 /// One changed value in a Palette pack. A value that may be secret is shown as `(hidden)`.

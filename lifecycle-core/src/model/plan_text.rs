@@ -99,6 +99,7 @@ impl fmt::Display for Plan {
             }
         )?;
 
+        // Each label is the name of the field that has the value.
         let mut rows = vec![
             (
                 "duration",
@@ -109,17 +110,17 @@ impl fmt::Display for Plan {
                 ),
             ),
             (
-                "peak machines",
+                "total peak machines",
                 self.total_and_counts(self.total_peak_machines, &self.peak_machines),
             ),
             (
-                "min. available",
+                "total min available",
                 self.total_and_counts(self.total_min_available, &self.min_available),
             ),
         ];
         if !self.peak_ips.is_empty() {
             rows.push((
-                "extra IPs",
+                "peak IPs",
                 join_shortened(
                     self.peak_ips
                         .iter()
@@ -128,11 +129,18 @@ impl fmt::Display for Plan {
             ));
         }
         if !self.min_etcd_tolerance.is_empty() {
-            rows.push(("etcd tolerance", self.counts(&self.min_etcd_tolerance)));
+            rows.push((
+                "min etcd tolerance",
+                join_shortened(
+                    self.min_etcd_tolerance
+                        .iter()
+                        .map(|(cluster, count)| format!("{count} in {cluster}")),
+                ),
+            ));
         }
         rows.push(("steps", self.steps.len().to_string()));
         for (name, value) in rows {
-            write_line!(f, "  {name:<16} {value}")?;
+            write_line!(f, "  {name:<20} {value}")?;
         }
         for pool in &self.pools {
             if let Some(causes) = &pool.replaced_because {
@@ -170,7 +178,7 @@ impl fmt::Display for Plan {
             };
             write_line!(
                 f,
-                "alternative: {change:<16} {feasible:<12}  peak machines {}; min. available {}",
+                "alternative: {change:<16} {feasible:<12}  peak machines {}; min available {}",
                 self.counts(&a.peak_machines),
                 self.counts(&a.min_available)
             )?;

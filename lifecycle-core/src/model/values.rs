@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize, Serializer};
 
 use crate::prelude::*;
 
-/// Error for a string that cannot be parsed as a [`Pct`], a [`Version`] or a cron schedule.
+/// Error for a string that cannot be parsed as a [`Pct`], a [`Version`], an enum value or a cron schedule.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{text:?} is not {expected}")]
 pub struct ValueError {

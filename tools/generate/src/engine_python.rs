@@ -39,6 +39,23 @@ const ELIGIBILITY_METHODS: &str = r#"
         return self.allowed
 "#;
 
+const PLAN_METHODS: &str = r#"
+    @property
+    def duration(self) -> timedelta:
+        """The estimated duration, if every step takes its median time."""
+        return timedelta(seconds=self.duration_p50_s)
+
+    @property
+    def duration_p90(self) -> timedelta:
+        """The estimated duration, if every step takes its 90th-percentile time."""
+        return timedelta(seconds=self.duration_p90_s)
+
+    @property
+    def warnings(self) -> list[Finding]:
+        """The warnings about the change, which the JSON form calls `risks`."""
+        return self.risks
+"#;
+
 /// The input types, which users pass as dicts.
 const INPUT_TYPES: &[&str] = &["World", "Request", "NetworkInput", "PreviewOptions"];
 
@@ -94,8 +111,10 @@ pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
         aliases.push_str(&(docstring(&definition.doc, "") + "\n"));
     }
     aliases.push_str("\n# Former names.\n");
-for (former, current) in RENAMED_TYPES { aliases.push_str(&format!("{former} = {current}\n")); }
-let classes: String = classes
+    for (former, current) in RENAMED_TYPES {
+        aliases.push_str(&format!("{former} = {current}\n"));
+    }
+    let classes: String = classes
         .texts
         .values()
         .map(|text| format!("\n\n{text}"))
@@ -252,6 +271,7 @@ fn result_class(record: &Record, name: &str, of: &str, fields: &[(&Field, String
         "ClusterDocument" | "GatewayDocument" | "PoolsDocument" | "ProfileDocument" => {
             document_constructors(fields)
         }
+        "Plan" => PLAN_METHODS.to_owned(),
         "Eligibility" => ELIGIBILITY_METHODS.to_owned(),
         _ => String::new(),
     };

@@ -12,6 +12,16 @@ use crate::{
     shape::{Definition, Record, Shape, definitions, reachable_types},
 };
 
+/// The end of the `Plan` interface, with the properties that `words.ts` adds.
+const PLAN_PROPERTIES: &str = "
+  /** The estimated duration in milliseconds, if every step takes its median time. Not enumerable. */
+  readonly duration: number;
+  /** The estimated duration in milliseconds, if every step takes its 90th-percentile time. Not enumerable. */
+  readonly duration_p90: number;
+  /** The warnings about the change, which the JSON form calls `risks`. Not enumerable. */
+  readonly warnings: Finding[];
+}";
+
 pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
     let mut text = "// Made by `make generate` from the types of lifecycle-core.\n".to_owned();
     let definitions = definitions(schemas.iter().map(|(_, schema)| schema.as_value()));
@@ -19,6 +29,10 @@ pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
         text.push('\n');
         text.push_str(&tsdoc(&definition.doc, ""));
         let declared = match &definition.shape {
+            Shape::Record(record) if name == "Plan" => format!(
+                "export interface {name} {}\n",
+                fields(record, "").replace("\n}", PLAN_PROPERTIES)
+            ),
             // Released programs read `values` as a string, so `ClusterDocument` fills it in for a pack with only a patch.
             Shape::Record(record) if name == "PackOverride" => format!(
                 "export interface {name} {}\n",
@@ -32,15 +46,19 @@ pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
         text.push_str(&if WORDED.contains(&name.as_str()) {
             declared.replacen(
                 "\n}",
-                "\n  /** What it says, in words. */\n  toString(): string;\n}",
+                "\n  /** Formats the value as text. */\n  toString(): string;\n}",
                 1,
             )
         } else {
             declared
         });
     }
-    for (former, current) in RENAMED_TYPES { text.push_str(&format!("\n/** @hidden */\nexport type {former} = {current};\n")); }
-text + &printable_types_table(&definitions)
+    for (former, current) in RENAMED_TYPES {
+        text.push_str(&format!(
+            "\n/** @hidden */\nexport type {former} = {current};\n"
+        ));
+    }
+    text + &printable_types_table(&definitions)
 }
 
 /// Generates the table of types that have a `toString` method, and of the fields that contain those types.

@@ -1,0 +1,136 @@
+//! `FromStr` and `Display` for the enums that users type, with the names that documents use.
+
+use core::fmt;
+use core::str::FromStr;
+
+use crate::model::{
+    Erase, Etcd, ManagedBy, OnDrainDeadline, OnNoSpare, Planner, PoolRole, Repave, Role, Severity,
+    Strategy, ValueError,
+};
+use crate::prelude::*;
+use crate::spec::{Arch, IncludeClusterResources, ProfileScope, ProfileType, RepairStep};
+
+/// Ignores case and separators, so that `expand-first` and `Expand First` both mean `expand_first`.
+fn is_same_name(text: &str, name: &str) -> bool {
+    let letters = |it: &str| it.replace(['_', '-', ' '], "").to_ascii_lowercase();
+    letters(text) == letters(name)
+}
+
+macro_rules! from_str {
+    ($($enum:ident { $first:ident = $first_name:literal $(, $variant:ident = $name:literal)* })*) => {$(
+        impl FromStr for $enum {
+            type Err = ValueError;
+
+            fn from_str(text: &str) -> Result<Self, ValueError> {
+                let mut values = [($first_name, Self::$first) $(, ($name, Self::$variant))*].into_iter();
+                let found = values.find(|(name, _)| is_same_name(text, name));
+                found.map(|(_, value)| value).ok_or_else(|| ValueError {
+                    text: text.to_owned(),
+                    expected: concat!("one of ", $first_name $(, ", ", $name)*),
+                })
+            }
+        }
+    )*};
+}
+
+macro_rules! from_str_and_display {
+    ($($enum:ident { $($variant:ident = $name:literal),+ })*) => {
+        $(
+            from_str! { $enum { $($variant = $name),+ } }
+
+            impl fmt::Display for $enum {
+                fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                    f.pad(match self { $(Self::$variant => $name),+ })
+                }
+            }
+        )*
+
+        #[test]
+        fn names_are_those_of_the_json_form() {
+            $($(
+                assert_eq!(serde_json::to_value($enum::$variant).ok(), Some($enum::$variant.to_string().into()));
+                assert_eq!($name.parse(), Ok($enum::$variant));
+            )+)*
+        }
+    };
+}
+
+from_str_and_display! {
+    Arch { Amd64 = "amd64", Arm64 = "arm64" }
+    Erase { None = "none", Quick = "quick", Secure = "secure" }
+    Etcd { Stacked = "stacked", External = "external", Opaque = "opaque" }
+    IncludeClusterResources { Always = "always", Auto = "auto", Never = "never" }
+    ManagedBy { Engine = "engine", Palette = "palette", ClusterApi = "cluster_api" }
+    OnDrainDeadline { Wait = "wait", Force = "force" }
+    OnNoSpare { Wait = "wait", FallbackContract = "fallback_contract", Refuse = "refuse" }
+    Planner { Engine = "engine", ClusterApi = "cluster_api" }
+    PoolRole { ControlPlane = "control_plane", Worker = "worker" }
+    RepairStep { Restart = "restart", PowerCycle = "power_cycle", Test = "test" }
+    Repave { Approved = "approved", Pending = "pending", Reverted = "reverted" }
+    Role { TenantAdmin = "tenant_admin", ProjectAdmin = "project_admin", Other = "other" }
+    Severity { Error = "error", Warning = "warning" }
+}
+
+from_str! {
+    ProfileScope { Project = "project", Tenant = "tenant", System = "system" }
+    ProfileType { Cluster = "cluster", Infra = "infra", AddOn = "add_on" }
+}
+
+/// Formats the strategy as `expand_first`, `contract_first` or `max_surge=2,max_unavailable=10%`.
+impl fmt::Display for Strategy {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::ExpandFirst => f.pad("expand_first"),
+            Self::ContractFirst => f.pad("contract_first"),
+            Self::Custom {
+                max_surge,
+                max_unavailable,
+            } => f.pad(&format!(
+                "max_surge={max_surge},max_unavailable={max_unavailable}"
+            )),
+        }
+    }
+}
+
+impl FromStr for Strategy {
+    type Err = ValueError;
+
+    fn from_str(text: &str) -> Result<Self, ValueError> {
+        let custom = || {
+            let (surge, unavailable) = text
+                .strip_prefix("max_surge=")?
+                .split_once(",max_unavailable=")?;
+            Some(Self::Custom {
+                max_surge: surge.parse().ok()?,
+                max_unavailable: unavailable.parse().ok()?,
+            })
+        };
+        let named = [Self::ExpandFirst, Self::ContractFirst]
+            .into_iter()
+            .find(|it| is_same_name(text, &it.to_string()));
+        named.or_else(custom).ok_or_else(|| ValueError {
+            text: text.to_owned(),
+            expected: "expand_first, contract_first, or limits such as max_surge=2,max_unavailable=10%",
+        })
+    }
+}
+
+#[test]
+fn strategy_parses_its_own_text_and_other_spellings() {
+    for text in [
+        "expand_first",
+        "contract_first",
+        "max_surge=2,max_unavailable=10%",
+    ] {
+        assert_eq!(
+            text.parse::<Strategy>().map(|it| it.to_string()).as_deref(),
+            Ok(text)
+        );
+    }
+    assert_eq!("Contract-First".parse(), Ok(Strategy::ContractFirst));
+    assert!(
+        "rolling"
+            .parse::<Strategy>()
+            .is_err_and(|it| it.to_string().contains("expand_first"))
+    );
+}
