@@ -1,6 +1,7 @@
 //! Type and key information for API objects, which are plain objects in JavaScript.
 
 use napi_derive::napi;
+use palette_client::properties::{PROPERTIES, Property};
 use sdk_transport::definition;
 
 use crate::call::{envelope, read, to_json_result};
@@ -32,7 +33,27 @@ pub fn kinds(api: String) -> String {
     let kinds = if api == "maas" {
         definition::kinds::<maas_client::Client>()
     } else {
-        definition::kinds::<palette_client::Client>()
+        let mut kinds = definition::kinds::<palette_client::Client>();
+        for property in PROPERTIES {
+            let element = match property.kind {
+                definition::Type::List(definition::Type::Record(record)) => Some(record().name),
+                _ => None,
+            };
+            kinds["records"][property.model]["properties"][property.name] = element.into();
+        }
+        kinds
     };
     kinds.to_string()
+}
+
+/// Computes a property of a Palette object from its JSON text. Returns a JSON envelope.
+#[napi]
+#[allow(
+    clippy::needless_pass_by_value,
+    reason = "napi passes strings by value"
+)]
+pub fn read_property(model: String, name: String, object: String) -> String {
+    envelope(
+        Property::find(&model, &name).map_or_else(|| to_json_result(&()), |it| it.read(&object)),
+    )
 }

@@ -1,20 +1,21 @@
 /** Tracks the API type of each response object, because plain objects carry no type information. */
 
-import { kinds as described } from './native.js';
+import { type ErrorInfo, toError } from './error.js';
+import { kinds as described, readProperty } from './native.js';
 
 /** A record name, or a map from the object's `type` to a record name. The empty key is the fallback. */
 type RecordName = string | Record<string, string>;
 
 interface Described {
   answers: Record<string, RecordName>;
-  records: Record<string, { kinds: string[]; fields: Record<string, RecordName>; also: [name: string, place: string][] }>;
+  records: Record<string, { kinds: string[]; fields: Record<string, RecordName>; also: [name: string, place: string][]; properties?: Record<string, string | null> }>;
 }
 
 interface Kind {
   kinds: string[];
   fields: [name: string, record: RecordName][];
-  /** Aliases for the record's fields. */
-  also: PropertyDescriptorMap | undefined;
+  /** Aliases and computed properties. */
+  also: [string, PropertyDescriptor][];
 }
 
 interface Kinds {
@@ -32,9 +33,9 @@ function kindsOf(api: string): Kinds {
   let kinds = apis.get(api);
   if (kinds === undefined) {
     const { answers, records } = JSON.parse(described(api)) as Described;
-    const entries = Object.entries(records).map(([name, { kinds, fields, also }]): [string, Kind] => [
+    const entries = Object.entries(records).map(([name, { kinds, fields, also, properties = {} }]): [string, Kind] => [
       name,
-      { kinds, fields: Object.entries(fields), also: also.length === 0 ? undefined : Object.fromEntries(also.map(alias)) },
+      { kinds, fields: Object.entries(fields), also: [...also.map(alias), ...Object.entries(properties).map((it) => computed(api, name, it))] },
     ]);
     kinds = { answers, records: new Map(entries) };
     apis.set(api, kinds);
@@ -45,11 +46,26 @@ function kindsOf(api: string): Kinds {
 /** Defines a non-enumerable alias for a field. */
 function alias([name, place]: [string, string]): [string, PropertyDescriptor] {
   const way = place.split('/');
+  return getter(name, (object) => way.reduce((within, field) => (within as Record<string, unknown> | undefined)?.[field], object));
+}
+
+/** Defines a non-enumerable property that the native module computes. `element` is the record of a list's items. */
+function computed(api: string, model: string, [name, element]: [string, string | null]): [string, PropertyDescriptor] {
+  return getter(name, (object) => {
+    const { value, error } = JSON.parse(readProperty(model, name, JSON.stringify(object))) as { value?: unknown; error?: ErrorInfo };
+    if (error) throw toError(error);
+    if (element !== null) see(value, element, kindsOf(api).records);
+    return value;
+  });
+}
+
+/** @internal Defines a non-enumerable property that is computed on access. */
+export function getter<T>(name: string, read: (object: T) => unknown): [string, PropertyDescriptor] {
   return [name, {
     configurable: true,
     enumerable: false,
-    get(this: unknown) {
-      return way.reduce((within, field) => (within as Record<string, unknown> | undefined)?.[field], this);
+    get(this: T) {
+      return read(this);
     },
     // The caller may have added a field with this name.
     set(this: object, value: unknown) {
@@ -76,7 +92,7 @@ function see(value: unknown, record: RecordName, records: Kinds['records']): voi
   if (kind === undefined) return;
   known.set(value, kind.kinds);
   // Keep a field that a newer server sends under this name.
-  for (const name in kind.also) if (!(name in value)) Object.defineProperty(value, name, kind.also[name] as PropertyDescriptor);
+  for (const [name, property] of kind.also) if (!(name in value)) Object.defineProperty(value, name, property);
   for (const [name, inner] of kind.fields) see(fields[name], inner, records);
 }
 

@@ -8,6 +8,7 @@ import { type ClientOptions, connect, type Connection } from './client.js';
 import { ClientCalls } from './maas/client.js';
 import { type Fields, Response } from './response.js';
 
+export type { BorrowedMachines, BorrowOptions } from './borrow.js';
 export type { ClientOptions } from './client.js';
 export type { Fields, Response } from './response.js';
 export * from './maas/index.js';

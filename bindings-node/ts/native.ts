@@ -62,6 +62,7 @@ interface Native {
   inWords(kind: string, value: string): string;
   keyOf(api: string, definition: string, name: string, given: string): string;
   kinds(api: string): string;
+  readProperty(model: string, name: string, object: string): string;
   documentText(bytes: Uint8Array, file: string): string;
   readDocument(kind: string, text: string, file: string): string;
   writeDocument(kind: string, fields: string): string;
@@ -99,7 +100,7 @@ function load(): Native {
 
 /** @internal */
 export const { CallHandle, NativeClient, NativeDriver, NativeOperation, NativeTestbed, inWords, keyOf, kinds, lifecycle,
-  lifecycleAsync, clusterApi, documentText, readDocument, writeDocument, runCommand } = load();
+  lifecycleAsync, clusterApi, documentText, readDocument, readProperty, writeDocument, runCommand } = load();
 
 /**
  * @internal Returns `process.env` for the native module. In worker threads and some test runners, it differs from the

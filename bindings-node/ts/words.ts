@@ -3,8 +3,15 @@
 import { inspect } from 'node:util';
 
 import { open } from './call.js';
-import { worded } from './lifecycle-types.js';
+import { getter } from './kinds.js';
+import { type Plan, worded } from './lifecycle-types.js';
 import { inWords } from './native.js';
+
+const PLAN_PROPERTIES = Object.fromEntries([
+  getter('duration', (plan: Plan) => plan.duration_p50_s * 1000),
+  getter('duration_p90', (plan: Plan) => plan.duration_p90_s * 1000),
+  getter('warnings', (plan: Plan) => plan.risks),
+]);
 
 /**
  * @internal Makes `console.log`, `String` and template literals format a value and its contents as Rust does.
@@ -20,6 +27,7 @@ export function inWordsToo<T>(kind: string, value: T): T {
     return value;
   }
   for (const [field, kind] of Object.entries(type.fields)) inWordsToo(kind, (value as Record<string, unknown>)[field]);
+  if (kind === 'Plan') Object.defineProperties(value, PLAN_PROPERTIES);
   if (type.prints) {
     const say = (): string => open(inWords(kind, JSON.stringify(value))) as string;
     Object.defineProperty(value, 'toString', { value: say, configurable: true });

@@ -10,6 +10,7 @@ use std::{
 };
 
 use jiff::Timestamp;
+use palette_client::properties::Property;
 use pyo3::{
     IntoPyObjectExt,
     basic::CompareOp,
@@ -319,7 +320,13 @@ impl Model {
     fn _get<'py>(&self, py: Python<'py>, name: &str) -> PyResult<Bound<'py, PyAny>> {
         let known = (self.record)().fields;
         let Some(index) = known.iter().position(|field| field.name == name) else {
-            return Err(PyAttributeError::new_err(format!("unknown field {name}")));
+            let property = Property::find((self.record)().name, name);
+            let property = property
+                .ok_or_else(|| PyAttributeError::new_err(format!("unknown field {name}")))?;
+            let value = property
+                .read(self.part.text())
+                .map_err(|error| raise(&error))?;
+            return JsonSlice::from(value.into_boxed_str()).read(py, &property.kind);
         };
         let read = || self.field(index)?.read(py, &known[index].kind);
         if !should_cache(&known[index].kind) {

@@ -266,10 +266,12 @@ impl Testbed {
     }
 
     /// The former name of `inject_fault`.
-#[pyo3(signature = (**fault))]
-fn order_fault(&self, py: Python<'_>, fault: Option<&Bound<'_, PyDict>>) -> PyResult<u64> { self.inject_fault(py, fault) }
+    #[pyo3(signature = (**fault))]
+    fn order_fault(&self, py: Python<'_>, fault: Option<&Bound<'_, PyDict>>) -> PyResult<u64> {
+        self.inject_fault(py, fault)
+    }
 
-/// Removes all injected faults.
+    /// Removes all injected faults.
     fn clear_faults(&self) -> PyResult<()> {
         self.with_running(|running| running.faults().clear())
     }

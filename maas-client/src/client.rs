@@ -155,6 +155,13 @@ impl Client {
         }
     }
 
+    pub(crate) fn without_change_logs(&self) -> Self {
+        Self {
+            http: self.http.without_change_logs(),
+            ..self.clone()
+        }
+    }
+
     /// Returns a copy of the client for use by one handle. The copy resolves the handle's name to an ID only once.
     #[doc(hidden)]
     #[must_use]

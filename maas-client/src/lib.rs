@@ -300,6 +300,7 @@ pub const CALLS: &[&definition::Block<Client>] = &[
     Machines::APPLY_EACH_CALLS,
     Machines::CALLS,
     Machines::DEPLOY_CALLS,
+    Machines::BORROW_CALLS,
     Machines::DEPLOYABLE_CALLS,
     Machines::ENSURE_CALLS,
     Machines::MANY_CALLS,

@@ -56,6 +56,7 @@
 //!   scope.
 //! * **Rate limits** are respected: the client throttles requests to stay under Palette's published limits.
 
+mod accessors;
 mod alert;
 mod api_key;
 mod attached_profile;
@@ -112,6 +113,8 @@ mod password_policy;
 mod policy;
 mod profile_update;
 mod project;
+#[doc(hidden)]
+pub mod properties;
 mod rate;
 mod rbac;
 mod reading;

@@ -253,9 +253,15 @@ impl ClusterHandle {
     )]
     pub async fn sbom(&self, #[of(SyftReport)] report: &str, image: &str) -> Result<Bytes, Error>;
 
-/// The former name of `sbom`.
-#[doc(hidden)]
-pub async fn software_bill(&self, #[of(SyftReport)] report: &str, image: &str) -> Result<Bytes, Error> { self.sbom(report, image).await }
+    /// The former name of `sbom`.
+    #[doc(hidden)]
+    pub async fn software_bill(
+        &self,
+        #[of(SyftReport)] report: &str,
+        image: &str,
+    ) -> Result<Bytes, Error> {
+        self.sbom(report, image).await
+    }
 
     /// Deletes a scan report.
     ///

@@ -59,8 +59,8 @@ pub use maas_client as maas;
 pub use palette_client as palette;
 #[doc(inline)]
 pub use sdk_transport::{
-    Clock, Error, ErrorKind, List, Message, Patch, RetryPolicy, Secret, Suggestion, TlsOptions,
-    WaitOptions, WaitProgress, call::Call,
+    CancellationToken, Clock, Error, ErrorKind, List, Message, Patch, RetryPolicy, Secret,
+    Suggestion, TlsOptions, WaitOptions, WaitProgress, call::Call,
 };
 #[doc(inline)]
 #[cfg(feature = "testbed")]

@@ -610,6 +610,7 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
     let mut examples = Vec::new();
     for mut function in functions {
         let rust_only = document::take(&mut function.attributes, "rust_only").is_some();
+        let bindings_only = document::take(&mut function.attributes, "bindings_only").is_some();
         let paged_by: Option<Ident> = document::take(&mut function.attributes, "paged_by")
             .map(|attribute| attribute.parse_args())
             .transpose()?;
@@ -624,6 +625,7 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         let name = function.signature.ident.clone();
         let is_public = matches!(function.visibility, Visibility::Public(_));
         let is_listed = request.is_some()
+            || bindings_only
             || paged_by.is_some()
             || is_public && !rust_only && function.signature.asyncness.is_some();
         if !is_listed {

@@ -232,6 +232,7 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         &quote! { key: #key, names: #names, names_any: #names_any, tag: #tag, text: #text, also: &[#(#also),*], input: None, },
     );
     let (attributes, visibility, ident) = (&item.attrs, &item.vis, &item.ident);
+    let accessors = metadata_accessors(ident, &fields);
     let named = key_conversions(ident, key_name.as_deref(), &fields);
     let declared = fields.iter().map(|described| &described.field);
     let idents: Vec<_> = fields
@@ -303,6 +304,28 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         }
 
         #named
+        #accessors
+    })
+}
+
+/// Generates `name` and `uid` for a Palette object that has them in its metadata.
+fn metadata_accessors(ident: &Ident, fields: &[Described]) -> Option<TokenStream> {
+    let metadata = fields.iter().find(|it| it.name == "metadata")?;
+    let kind = metadata.field.ty.to_token_stream().to_string();
+    matches!(kind.rsplit(' ').next(), Some("Metadata" | "Reference")).then(|| {
+        quote! {
+            impl #ident {
+                /// Returns `metadata.name`.
+                pub fn name(&self) -> &str {
+                    &self.metadata.name
+                }
+
+                /// Returns `metadata.uid`.
+                pub fn uid(&self) -> &str {
+                    &self.metadata.uid
+                }
+            }
+        }
     })
 }
 

@@ -139,6 +139,15 @@ impl HttpClient {
         client
     }
 
+    /// Returns a client whose requests are in no change log, for a call that cleans up after an interruption itself.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_change_logs(&self) -> Self {
+        let mut client = self.clone();
+        client.changes.clear();
+        client
+    }
+
     /// The size limits for responses.
     pub fn limits(&self) -> &Limits {
         &self.shared.options.limits

@@ -90,6 +90,7 @@ pub use reqwest_transport::ReqwestTransport;
 pub use retry::{Decision, Outcome, RetryPolicy};
 pub use suggestion::{Message, Suggestion};
 pub use tls_options::TlsOptions;
+pub use tokio_util::sync::CancellationToken;
 pub use untrusted_text::{self as text, write_escaped, write_line};
 pub use waiter::{Observation, WaitOptions, WaitProgress, Waiter};
 #[cfg(feature = "client")]

@@ -2,16 +2,15 @@
 //! ones.
 
 use std::{
-    collections::{BTreeMap, HashMap, HashSet, VecDeque},
+    collections::{BTreeSet, HashMap, HashSet, VecDeque},
     time::Duration,
 };
 
-use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use futures_util::future::join_all;
 use jiff::Timestamp;
-use ring::rand::{SecureRandom as _, SystemRandom};
 use sdk_transport::{
-    Error, ErrorKind, Observation, WaitOptions, clock::format_duration, definition::ToArg,
+    CancellationToken, Error, ErrorKind, Observation, WaitOptions, clock::format_duration,
+    definition::ToArg,
 };
 use serde::Deserialize;
 use tokio::sync::Mutex;
@@ -21,6 +20,7 @@ use super::{
     MachineFilter, Machines, NodeStatus, ReleaseOptions,
     deployable::{DeployFacts as Facts, check},
     no_match::format_names,
+    owner_mark::{OPERATION_ANNOTATION, OwnerMark},
     watch::{Changed, EventCursor, MAX_IDS_PER_REQUEST},
 };
 
@@ -30,8 +30,6 @@ const DEFAULT_DEPLOY_TIMEOUT: Duration = Duration::from_secs(3600);
 const MAX_POLL_DELAY: Duration = Duration::from_secs(8);
 /// Maximum age of a cached free machine before it is read again for allocation.
 const MAX_CANDIDATE_AGE: Duration = Duration::from_secs(10);
-/// The annotation that identifies an operation's machines when the caller sets a custom agent name.
-const OPERATION_ANNOTATION: &str = "palette-maas.operation";
 /// Default number of attempts beyond the requested machine count.
 const DEFAULT_EXTRA_ATTEMPTS: u32 = 2;
 
@@ -81,10 +79,11 @@ pub(super) struct Batch<'a> {
     count: usize,
     /// The deploy options for every machine.
     deployment: DeployOptions,
-    /// Identifies the machines of this operation. MAAS clears it whenever a machine is released.
-    agent_name: String,
-    /// The annotation that marks the machines, if other callers may use the same agent name.
-    operation_id: Option<String>,
+    pub(super) mark: OwnerMark,
+    /// The system IDs of all machines that the batch has tried to allocate.
+    pub(super) requested: BTreeSet<String>,
+    /// Ends the batch between two rounds, when no request is in flight.
+    stop: Option<CancellationToken>,
     ready: MachineFilter,
     facts: Option<Facts>,
     position: EventCursor,
@@ -125,17 +124,8 @@ impl<'a> Batch<'a> {
         let client = &machines.client;
         let mut ready = options.machines.clone();
         ready.status = Some(vec![NodeStatus::Ready]);
-        let own = unique_name()?;
-        let (agent_name, operation_id) = match &options.deployment.agent_name {
-            // MAAS before 3.0 has no workload annotations, so only the agent name identifies the machines.
-            Some(name) => {
-                let supports_annotations =
-                    client.known_version().await.is_none_or(|it| it >= (3, 0));
-                (name.clone(), supports_annotations.then_some(own))
-            }
-            None => (own, None),
-        };
-        let mut deployment = options.deployment.clone().agent_name(&agent_name);
+        let mark = OwnerMark::new(machines, options.deployment.agent_name.as_deref()).await?;
+        let mut deployment = options.deployment.clone().agent_name(&mark.agent_name);
         // The batch waits for all deployments together.
         deployment.wait = None;
         // Read the event position before listing machines, so that no change is missed.
@@ -157,8 +147,9 @@ impl<'a> Batch<'a> {
             wait,
             count: count as usize,
             deployment,
-            agent_name,
-            operation_id,
+            mark,
+            requested: BTreeSet::new(),
+            stop: None,
             ready,
             facts,
             position,
@@ -179,6 +170,12 @@ impl<'a> Batch<'a> {
         Ok(batch)
     }
 
+    /// Makes `token` end the batch once its requests have been answered. The caller must then release the machines.
+    pub(super) fn stop_on(mut self, token: CancellationToken) -> Self {
+        self.stop = Some(token);
+        self
+    }
+
     /// Deploys until enough machines are deployed or no candidates remain.
     pub(super) async fn run(self) -> (Self, Result<(), Error>) {
         let mut options = self.wait.clone();
@@ -190,14 +187,26 @@ impl<'a> Batch<'a> {
             count => format!("{count} machines deployed"),
         };
         let client = self.machines.client.clone();
+        let stop = self.stop.clone().unwrap_or_default();
         let batch = Mutex::new(self);
         let poll = || async { batch.lock().await.poll().await };
         let waiter = client.waiter(&options, subject);
-        let ended = waiter.waiting_for("the deployment").wait(poll).await;
+        let waiter = waiter.waiting_for("the deployment");
+        let stopped = async {
+            stop.cancelled().await;
+            // A round holds the lock until all its responses have arrived.
+            drop(batch.lock().await);
+        };
+        let ended = tokio::select! {
+            biased;
+            () = stopped => Err(Error::new(ErrorKind::Cancelled, "the deployment was cancelled")),
+            ended = waiter.wait(poll) => ended,
+        };
         let mut batch = batch.into_inner();
         let ended = match ended {
             Ok(()) if batch.deployed.len() == batch.count => Ok(()),
             Ok(()) => Err(batch.shortage_error().await),
+            Err(error) if batch.stop.is_some() => Err(error),
             Err(error) => Err(match &batch.in_progress()[..] {
                 [] => error,
                 left => error.with_evidence(
@@ -297,9 +306,17 @@ impl<'a> Batch<'a> {
             .map_or(self.count + DEFAULT_EXTRA_ATTEMPTS as usize, |it| {
                 it as usize
             });
-        let concurrency = self.options.concurrency.or(self.options.at_once)
+        let concurrency = self
+            .options
+            .concurrency
+            .or(self.options.at_once)
             .map_or(self.count, |it| it.max(1) as usize);
-        if self.fatal_error.is_some() {
+        if self.fatal_error.is_some()
+            || self
+                .stop
+                .as_ref()
+                .is_some_and(CancellationToken::is_cancelled)
+        {
             return 0;
         }
         self.count
@@ -390,6 +407,8 @@ impl<'a> Batch<'a> {
             if chosen.is_empty() {
                 return Ok(());
             }
+            self.requested
+                .extend(chosen.iter().map(|it| it.system_id.clone()));
             let begun = chosen
                 .into_iter()
                 .map(|machine| self.allocate_and_deploy(machine));
@@ -491,7 +510,7 @@ impl<'a> Batch<'a> {
                 Err(error) => AttemptOutcome::Fatal(error),
             };
         }
-        if let Err(error) = self.annotate(&machine).await {
+        if let Err(error) = self.mark.annotate(&machine).await {
             return self.release_after_fatal_error(machine, error).await;
         }
         let since = client.clock().now();
@@ -503,65 +522,14 @@ impl<'a> Batch<'a> {
         .await
     }
 
-    /// Annotates a machine with its operation, if the agent name does not identify it.
-    async fn annotate(&self, machine: &Machine) -> Result<(), Error> {
-        let Some(operation_id) = &self.operation_id else {
-            return Ok(());
-        };
-        let handle = self.machines.client.machine(&machine.system_id);
-        let annotation = BTreeMap::from([(OPERATION_ANNOTATION.to_owned(), operation_id.clone())]);
-        handle.set_workload_annotations(&annotation).await.map(drop)
-    }
-
-    /// Returns the current state of the machines that this operation still owns, by system ID.
-    ///
-    /// `deploy` and `release` have no preconditions in MAAS, and processes often share a user. Releasing a machine
-    /// clears its agent name and annotation, so its next owner is not mistaken for this operation.
-    async fn owned_machines(
-        &self,
-        system_ids: &[String],
-    ) -> Result<HashMap<String, Machine>, Error> {
-        let mut owned_machines = HashMap::new();
-        for ids in system_ids.chunks(MAX_IDS_PER_REQUEST) {
-            let machines = self.list_by_agent_name(ids).await?.into_iter();
-            let annotated =
-                machines.filter(|it| self.operation_id.is_none() || self.has_own_annotation(it));
-            owned_machines.extend(annotated.map(|machine| (machine.system_id.clone(), machine)));
-        }
-        Ok(owned_machines)
-    }
-
-    /// Returns the current state of the machine, if this operation still owns it.
-    async fn get_if_owned(&self, machine: &Machine) -> Result<Option<Machine>, Error> {
-        let ids = std::slice::from_ref(&machine.system_id);
-        Ok(self.owned_machines(ids).await?.remove(&machine.system_id))
-    }
-
-    async fn list_by_agent_name(&self, system_ids: &[String]) -> Result<Vec<Machine>, Error> {
-        let some = MachineFilter::new()
-            .system_id(system_ids)
-            .agent_name(&self.agent_name);
-        self.machines.list(&some).await?.complete()
-    }
-
-    fn has_own_annotation(&self, machine: &Machine) -> bool {
-        machine.workload_annotations.get(OPERATION_ANNOTATION) == self.operation_id.as_ref()
-    }
-
-    /// Whether another operation with the same agent name has annotated the machine as its own.
-    fn belongs_to_other_operation(&self, machine: &Machine) -> bool {
-        let annotation = machine.workload_annotations.get(OPERATION_ANNOTATION);
-        annotation.is_some() && annotation != self.operation_id.as_ref()
-    }
-
     /// Allocates this machine. Returns `None` if another process allocated it first.
     async fn allocate(&self, system_id: &str) -> Result<Option<Machine>, Error> {
         let mut wanted = AllocateOptions::new()
             .system_id(system_id)
-            .agent_name(&self.agent_name);
+            .agent_name(&self.mark.agent_name);
         if self.options.deployment.agent_name.is_none() {
             // MAAS never returns an agent name. The event lets an adoption tell this one from another tool's.
-            wanted = wanted.comment(format!("{OPERATION_ANNOTATION}={}", self.agent_name));
+            wanted = wanted.comment(format!("{OPERATION_ANNOTATION}={}", self.mark.agent_name));
         }
         for is_last in [false, true] {
             match self.machines.allocate_unchecked(&wanted).await {
@@ -569,12 +537,13 @@ impl<'a> Batch<'a> {
                 Err(error) if error.kind() == ErrorKind::NoMatchingMachine => return Ok(None),
                 Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
                     let found = self
+                        .mark
                         .list_by_agent_name(&[system_id.to_owned()])
                         .await?
                         .pop();
                     if found.is_some() {
                         return Ok(
-                            found.filter(|machine| !self.belongs_to_other_operation(machine))
+                            found.filter(|machine| !self.mark.belongs_to_other_operation(machine))
                         );
                     }
                     if is_last {
@@ -627,9 +596,13 @@ impl<'a> Batch<'a> {
     async fn release_after_fatal_error(&self, machine: Machine, error: Error) -> AttemptOutcome {
         let client = &self.machines.client;
         let ids = std::slice::from_ref(&machine.system_id);
-        let released = match self.list_by_agent_name(ids).await {
+        let released = match self.mark.list_by_agent_name(ids).await {
             // The annotation itself may be what failed.
-            Ok(found) if found.iter().any(|it| !self.belongs_to_other_operation(it)) => {
+            Ok(found)
+                if found
+                    .iter()
+                    .any(|it| !self.mark.belongs_to_other_operation(it)) =>
+            {
                 let handle = client.machine(&machine.system_id);
                 handle.release(&ReleaseOptions::new()).await.map(drop)
             }
@@ -663,7 +636,7 @@ impl<'a> Batch<'a> {
             .chain(deployed)
             .map(|machine| machine.system_id.clone())
             .collect();
-        let mut seen = self.owned_machines(&due).await?;
+        let mut seen = self.mark.owned_machines(&due).await?;
         let (mut lost, mut ended) = (Vec::new(), Vec::new());
         for machine in std::mem::take(&mut self.deployed) {
             // MAAS keeps the agent name while it erases disks during a release.
@@ -739,7 +712,7 @@ impl<'a> Batch<'a> {
         };
         let mut after = Ok(());
         if !matches!(cause, FailureCause::OwnershipLost) {
-            match (self.get_if_owned(&machine).await, &cause) {
+            match (self.mark.get_if_owned(&machine).await, &cause) {
                 (Ok(Some(now)), FailureCause::Rejected(_) | FailureCause::TimedOut)
                     if now.status == NodeStatus::Deployed =>
                 {
@@ -899,19 +872,6 @@ impl<'a> Batch<'a> {
 /// Whether the error may be temporary. Retrying the request could be harmful, but polling again is not.
 pub(super) fn is_transient_error(error: &Error) -> bool {
     error.is_retryable() || error.kind() == ErrorKind::Unavailable
-}
-
-/// Generates a unique operation name. Uses OS randomness, so that a forked process cannot repeat its parent's names.
-fn unique_name() -> Result<String, Error> {
-    let mut bytes = [0; 12];
-    let drawn = SystemRandom::new().fill(&mut bytes);
-    drawn.map_err(|_| {
-        Error::new(
-            ErrorKind::Internal,
-            "the system's random number generator failed",
-        )
-    })?;
-    Ok(format!("palette-maas-{}", URL_SAFE_NO_PAD.encode(bytes)))
 }
 
 /// Formats the fatal problems of a machine as `hostname: problem, problem`.

@@ -1,6 +1,7 @@
 //! Machines.
 
 mod batch;
+mod borrow;
 mod calls;
 mod deploy;
 mod deployable;
@@ -8,10 +9,12 @@ mod diagnosis;
 mod disk_layout;
 mod ensure;
 mod keep_disks;
+mod loan;
 mod many;
 mod model;
 mod no_match;
 mod options;
+mod owner_mark;
 mod parts;
 mod power_address;
 mod power_cycle;

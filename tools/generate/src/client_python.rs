@@ -396,7 +396,10 @@ impl<'a> Package<'a> {
                 ("TypedDict", has("(TypedDict")),
             ],
         );
-        import(".", &[("_by_hand", has("_by_hand."))]);
+        import(
+            ".",
+            &[("_borrow", has("_borrow.")), ("_by_hand", has("_by_hand."))],
+        );
         let text = text.replacen("\nfrom .", "\n\nfrom .", 1);
         // Two blank lines precede the first definition.
         format!("{}\n\n\n{}", text.trim_end(), module.body.trim_start())
@@ -514,6 +517,17 @@ impl<'a> Package<'a> {
                 docstring(&self.translate_doc(field.doc)?.text, "        ")
             );
         }
+        for property in clients::properties(record) {
+            let kind = self.annotation(
+                &self.result_type(&property.kind, false, true),
+                &members,
+                module,
+            );
+            let (name, doc) = (property.name, docstring(property.doc, "        "));
+            module.body += &format!(
+                "\n    @other_name\n    def {name}(self) -> {kind}:\n        {doc}\n        return self._get(\"{name}\")\n"
+            );
+        }
         for (name, place, field) in clients::other_names(record) {
             let kind = &self.result_type(&field.kind, false, true);
             let kind = self.annotation(kind, &members, module);
@@ -556,10 +570,11 @@ impl<'a> Package<'a> {
         is_async: bool,
         module: &mut Module,
     ) -> Result<(), String> {
-        let base = if class.keys.is_empty() {
-            "Calls"
-        } else {
-            "Handle"
+        let base = match (self.client.module, name) {
+            ("maas", "Machines") => "_borrow.Machines",
+            ("maas", "AsyncMachines") => "_borrow.AsyncMachines",
+            _ if class.keys.is_empty() => "Calls",
+            _ => "Handle",
         };
         module.body += &format!(
             "\n\nclass {name}({base}):\n    {}\n\n    __slots__ = ()\n",

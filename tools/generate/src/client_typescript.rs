@@ -29,6 +29,7 @@ const RUNTIME_TYPES: &[&str] = &[
 ];
 const RUNTIME_VALUES: &[&str] = &[
     "AnyClient",
+    "BorrowCalls",
     "Calls",
     "definite",
     "definiteWithin",
@@ -152,6 +153,7 @@ impl<'a> File<'a> {
             let path = match defining_file(self.client, name) {
                 Some(file) if file == this => continue,
                 Some(file) => format!("./{file}.js"),
+                None if name == "BorrowCalls" => "../borrow.js".to_owned(),
                 None if name == "AnyClient" => "../client.js".to_owned(),
                 None => "../calls.js".to_owned(),
             };
@@ -263,6 +265,14 @@ impl<'a> File<'a> {
             };
             self.put(format!("  {}{mark}: {kind}{unset};\n", field.name));
         }
+        for property in clients::properties(record) {
+            let kind = self.expression(&property.kind, Direction::Response);
+            self.doc(
+                &format!("{} This property is not enumerable.", property.doc),
+                "  ",
+            )?;
+            self.put(format!("  readonly {}: {kind};\n", property.name));
+        }
         for (name, place, field) in clients::other_names(record) {
             let kind = self.expression(&field.kind, Direction::Response);
             let doc = format!("Alias of `{place}`. This property is not enumerable.");
@@ -372,7 +382,10 @@ impl<'a> File<'a> {
     fn class(&mut self, name: &str, class: &Class) -> Result<(), String> {
         self.blank();
         self.doc(class.doc, "")?;
-        let base = self.uses("Calls");
+        let base = self.uses(match (self.client.module, name) {
+            ("maas", "Machines") => "BorrowCalls",
+            _ => "Calls",
+        });
         self.put(format!("export class {name} extends {base} {{\n"));
         for key in class.keys {
             let kind = self.expression(&key.kind, Direction::Response);
@@ -759,10 +772,12 @@ fn link_name(client: &Client, target: &str) -> Option<String> {
     Some(format!("`{}`", quoted(value.label)))
 }
 
-
 /// Returns the documentation of a field or method, with the tag that hides a former name from the reference.
 fn member_doc(name: &str, doc: &str) -> String {
-    match is_former_name(name) { true => format!("@hidden {doc}"), false => doc.to_owned() }
+    match is_former_name(name) {
+        true => format!("@hidden {doc}"),
+        false => doc.to_owned(),
+    }
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use palette_client::properties::{PROPERTIES, Property};
 use sdk_transport::definition::{Block, Choices, Definition, Field, Record, Type};
 
 /// The metadata of one client: its classes, and all their argument and result types.
@@ -199,6 +200,13 @@ pub(crate) fn other_names(record: &Record) -> Vec<(&'static str, String, &'stati
     names
         .filter_map(|(name, place)| Some((name, place.replace('/', "."), record.field_at(place)?)))
         .collect()
+}
+
+/// Returns a model's computed properties.
+pub(crate) fn properties(record: &Record) -> impl Iterator<Item = &'static Property> {
+    PROPERTIES
+        .iter()
+        .filter(|it| record.module.starts_with("palette") && it.model == record.name)
 }
 
 #[cfg(test)]

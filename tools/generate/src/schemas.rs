@@ -114,4 +114,14 @@ fn text(schema: &Schema) -> serde_json::Result<String> {
 }
 
 /// The former and current names of types. The bindings keep the former names as aliases.
-pub(crate) const RENAMED_TYPES: &[(&str, &str)] = &[("Agreement", "SavedPlan"),("ConditionSeen", "ObservedCondition"),("Look", "DriverStatus"),("Lost", "AffectedResource"),("MachineSeen", "ObservedMachine"),("NodeSeen", "ObservedNode"),("Place", "Endpoints"),("RepairedServers", "RepairedMachines"),("SilentServer", "UnhealthyMachine"),];
+pub(crate) const RENAMED_TYPES: &[(&str, &str)] = &[
+    ("Agreement", "SavedPlan"),
+    ("ConditionSeen", "ObservedCondition"),
+    ("Look", "DriverStatus"),
+    ("Lost", "AffectedResource"),
+    ("MachineSeen", "ObservedMachine"),
+    ("NodeSeen", "ObservedNode"),
+    ("Place", "Endpoints"),
+    ("RepairedServers", "RepairedMachines"),
+    ("SilentServer", "UnhealthyMachine"),
+];

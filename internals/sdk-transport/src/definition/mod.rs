@@ -24,12 +24,12 @@ pub use answer::{Answer, Answered};
 pub use arguments::{CallArgs, FromArg, IntoMany, Progress, ToArg};
 #[doc(hidden)]
 pub use arguments::{take_field, take_options};
+#[doc(hidden)]
+pub use block::is_former_name;
 pub use block::{
     Api, Block, ByHand, BytesAs, Definition, Entry, Limit, Operation, Right, find, invoke,
     operations,
 };
-#[doc(hidden)]
-pub use block::is_former_name;
 pub use decode::{read_answer, read_element, read_model};
 #[doc(hidden)]
 pub use field_names::FieldNames;

@@ -1,0 +1,194 @@
+//! Flat accessors for the values that Palette nests in `spec` and `status`.
+
+use crate::{
+    AttachedProfile, CloudAccount, CloudAccountSummary, Cluster, ClusterOverview, ClusterProfile,
+    ClusterProfileSpec, ClusterProfileSummary, ClusterProfileTemplate, ClusterState,
+    ClusterSummary, Gateway, Machine, MachineState, Pack, PackLayer, PackVersion, ProfileName,
+    ProfileSummary,
+};
+
+impl Cluster {
+    /// Returns the attached cluster profiles.
+    pub fn profiles(&self) -> &[ClusterProfileTemplate] {
+        &self.spec.profiles
+    }
+
+    /// Returns the packs of all attached profiles.
+    pub fn packs(&self) -> Vec<&Pack> {
+        self.profiles().iter().flat_map(|it| &it.packs).collect()
+    }
+
+    /// Returns the version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
+    pub fn kubernetes_version(&self) -> Option<&str> {
+        kubernetes_version(self.packs())
+    }
+}
+
+impl ClusterSummary {
+    /// Returns the state that Palette reports.
+    pub fn state(&self) -> Option<&ClusterState> {
+        self.status.state.as_ref()
+    }
+
+    /// Returns the health, such as `Healthy`, if Palette reports it.
+    pub fn health(&self) -> Option<&str> {
+        Some(&self.status.health.as_ref()?.state)
+    }
+
+    /// Returns the attached cluster profiles.
+    pub fn profiles(&self) -> &[ProfileSummary] {
+        &self.spec.profiles
+    }
+
+    /// Returns the packs of all attached profiles.
+    pub fn packs(&self) -> Vec<&Pack> {
+        self.profiles().iter().flat_map(|it| &it.packs).collect()
+    }
+
+    /// Returns the version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
+    pub fn kubernetes_version(&self) -> Option<&str> {
+        kubernetes_version(self.packs())
+    }
+}
+
+impl ClusterOverview {
+    /// Returns the state that Palette reports.
+    pub fn state(&self) -> Option<&ClusterState> {
+        self.status.state.as_ref()
+    }
+
+    /// Returns the health, such as `Healthy`, if Palette reports it.
+    pub fn health(&self) -> Option<&str> {
+        Some(&self.status.health.as_ref()?.state)
+    }
+
+    /// Returns the attached cluster profiles.
+    pub fn profiles(&self) -> &[ProfileSummary] {
+        &self.spec.profiles
+    }
+
+    /// Returns the packs of all attached profiles.
+    pub fn packs(&self) -> Vec<&Pack> {
+        self.profiles().iter().flat_map(|it| &it.packs).collect()
+    }
+
+    /// Returns the version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
+    pub fn kubernetes_version(&self) -> Option<&str> {
+        kubernetes_version(self.packs())
+    }
+}
+
+impl ClusterProfile {
+    /// Returns the version, such as `1.0.0`.
+    pub fn version(&self) -> &str {
+        &self.spec.version
+    }
+
+    /// Returns the published packs, or those of the draft if the profile is not published.
+    pub fn packs(&self) -> &[Pack] {
+        profile_packs(&self.spec)
+    }
+
+    /// Returns the version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
+    pub fn kubernetes_version(&self) -> Option<&str> {
+        kubernetes_version(self.packs())
+    }
+}
+
+impl ClusterProfileSummary {
+    /// Returns the version, such as `1.0.0`.
+    pub fn version(&self) -> &str {
+        &self.spec.version
+    }
+
+    /// Returns the published packs, or those of the draft if the profile is not published.
+    pub fn packs(&self) -> &[Pack] {
+        profile_packs(&self.spec)
+    }
+
+    /// Returns the version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
+    pub fn kubernetes_version(&self) -> Option<&str> {
+        kubernetes_version(self.packs())
+    }
+}
+
+impl AttachedProfile {
+    /// Returns the profile's packs, with the cluster's values.
+    pub fn packs(&self) -> Vec<&Pack> {
+        self.spec.packs.iter().map(|it| &it.spec).collect()
+    }
+
+    /// Returns the version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
+    pub fn kubernetes_version(&self) -> Option<&str> {
+        kubernetes_version(self.packs())
+    }
+}
+
+impl ProfileName {
+    /// Returns the version, such as `1.0.0`.
+    pub fn version(&self) -> &str {
+        &self.spec.version
+    }
+}
+
+impl PackVersion {
+    /// Returns the version, such as `1.0.0`.
+    pub fn version(&self) -> &str {
+        &self.spec.version
+    }
+}
+
+impl Gateway {
+    /// Returns the state that Palette reports.
+    pub fn state(&self) -> &str {
+        &self.status.state
+    }
+
+    /// Returns the health, such as `Healthy`, if Palette reports it.
+    pub fn health(&self) -> Option<&str> {
+        Some(&self.status.health.as_ref()?.state)
+    }
+}
+
+impl CloudAccount {
+    /// Returns the state that Palette reports.
+    pub fn state(&self) -> Option<&str> {
+        Some(&self.status.as_ref()?.state)
+    }
+}
+
+impl CloudAccountSummary {
+    /// Returns the state that Palette reports.
+    pub fn state(&self) -> &str {
+        &self.status.state
+    }
+}
+
+impl Machine {
+    /// Returns the state that Palette reports.
+    pub fn state(&self) -> Option<&MachineState> {
+        self.status.instance_state.as_ref()
+    }
+
+    /// Returns the health, such as `Healthy`, if Palette reports it.
+    pub fn health(&self) -> Option<&str> {
+        Some(&self.status.health.as_ref()?.state)
+    }
+}
+
+fn profile_packs(spec: &ClusterProfileSpec) -> &[Pack] {
+    let mut templates = spec.published.iter().chain(&spec.draft);
+    templates
+        .find(|it| !it.packs.is_empty())
+        .map_or(&[], |it| &it.packs)
+}
+
+/// A pack has only a tag, such as `1.33.x`, until Palette has resolved it.
+fn kubernetes_version<'a>(packs: impl IntoIterator<Item = &'a Pack>) -> Option<&'a str> {
+    let pack = packs
+        .into_iter()
+        .find(|it| it.layer == Some(PackLayer::Kubernetes))?;
+    [&*pack.version, &pack.tag]
+        .into_iter()
+        .find(|it| !it.is_empty())
+}
