@@ -12,8 +12,8 @@ use sdk_transport::{Clock, Error, ErrorKind, write_escaped};
 use crate::inventory::is_being_released;
 use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
-use crate::status::{Status, ObservedMachine, count};
-use crate::{SavedPlan, EventKind, Problem, Resource, ResourceKind, WatchOptions};
+use crate::status::{ObservedMachine, Status, count};
+use crate::{EventKind, Problem, Resource, ResourceKind, SavedPlan, WatchOptions};
 
 /// Maximum wait for machines after the cluster is deleted. It does not apply while MAAS is releasing a machine, because
 /// erasing disks can take a day.

@@ -57,7 +57,11 @@ macro_rules! cluster_node_methods {
         ///
         /// # Errors
         /// Errors of [`ServiceTargets::repair`].
-        pub fn repair(&self, cluster: &str, options: &RepairOptions) -> Operation<RepairedMachines> {
+        pub fn repair(
+            &self,
+            cluster: &str,
+            options: &RepairOptions,
+        ) -> Operation<RepairedMachines> {
             self.workers(cluster).repair(options)
         }
 

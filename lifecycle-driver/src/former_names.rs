@@ -26,15 +26,25 @@ agreed!(ClusterApiDriver, Driver, PoolDriver, ServiceTargets);
 
 impl AnyDriver {
     #[doc(hidden)]
-    pub async fn plan_in_words(&self, plan: &Plan) -> Result<Plan, Error> { self.describe_plan(plan).await }
+    pub async fn plan_in_words(&self, plan: &Plan) -> Result<Plan, Error> {
+        self.describe_plan(plan).await
+    }
 }
 
 impl Driver {
     #[doc(hidden)]
-    pub fn plan_in_words<'a>(&'a self, plan: &'a Plan) -> BoxFuture<'a, Result<Plan, Error>> { self.describe_plan(plan) }
+    pub fn plan_in_words<'a>(&'a self, plan: &'a Plan) -> BoxFuture<'a, Result<Plan, Error>> {
+        self.describe_plan(plan)
+    }
 
     #[doc(hidden)]
-    pub async fn guide_gateway<F>(&self, ask: impl FnMut(GatewayQuestion) -> F) -> Result<GatewayDocument, Error>
-    where F: Future<Output = Result<Reply, Error>>,
-    { self.gateway_wizard(ask).await }
+    pub async fn guide_gateway<F>(
+        &self,
+        ask: impl FnMut(GatewayQuestion) -> F,
+    ) -> Result<GatewayDocument, Error>
+    where
+        F: Future<Output = Result<Reply, Error>>,
+    {
+        self.gateway_wizard(ask).await
+    }
 }

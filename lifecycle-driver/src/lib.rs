@@ -49,7 +49,9 @@ pub mod stored_file;
 pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
 pub use any::machine_holders;
 pub use deletion::{DeletedCluster, DeletionPreview, Leftover};
-pub use document::{ClusterFile, ClusterFile as ClusterDocument, DocumentRef};
+pub use document::{
+    ClusterFile, ClusterFile as ClusterDocument, DocumentRef, GatewayFile as GatewayDocument,
+};
 pub use holders::{HeldMachine, HolderKind, MachineHolders};
 pub use inventory::IN_MAINTENANCE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
@@ -66,7 +68,7 @@ pub use plan::preview::{
 #[doc(hidden)]
 pub use plan::render::{Line, LineKind, PlanView, timed_steps};
 pub use plan::safety_limits::TOO_MANY_LOST;
-pub use plan::saved_plan::{SavedPlan, AffectedResource, PLAN_CHANGED, Endpoints, Purpose};
+pub use plan::saved_plan::{AffectedResource, Endpoints, PLAN_CHANGED, Purpose, SavedPlan};
 pub use pools::{PoolDriver, PoolsDocument, PoolsFile};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
 pub use problem::{Evidence, Problem};
@@ -76,8 +78,14 @@ pub use reconcile::event::{Difference, Event, EventKind, Figure};
 pub use reconcile::operation::{Operation, Remainder};
 pub use reconcile::options::WatchOptions;
 pub use status::created_resources::{Created, Holder, Resource, ResourceKind};
-pub use status::{ObservedCondition, Status, ObservedMachine, ObservedNode, RepairStatus, UnreadyPack};
+pub use status::{
+    ObservedCondition, ObservedMachine, ObservedNode, RepairStatus, Status, UnreadyPack,
+};
 
 // Former names, which existing code may still use.
 #[doc(hidden)]
-pub use {SavedPlan as Agreement, Status as Look, ObservedNode as NodeSeen, ObservedMachine as MachineSeen, ObservedCondition as ConditionSeen, AffectedResource as Lost, Endpoints as Place, DocumentRef as Written, Remainder as Left, ffi as plain};
+pub use {
+    AffectedResource as Lost, DocumentRef as Written, Endpoints as Place,
+    ObservedCondition as ConditionSeen, ObservedMachine as MachineSeen, ObservedNode as NodeSeen,
+    Remainder as Left, SavedPlan as Agreement, Status as Look, ffi as plain,
+};

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::{SavedPlan, Event, EventKind, NodeEventState, ResourceKind};
+use crate::{Event, EventKind, NodeEventState, ResourceKind, SavedPlan};
 use sdk_transport::text::into_one_line;
 
 /// Words that mark a condition as a failure. Conditions have no severity, and most are `False` during a normal rollout.
@@ -311,7 +311,7 @@ impl Replacements {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Status, ObservedNode};
+    use crate::{ObservedNode, Status};
     use serde_json::{Value, json};
 
     use super::*;

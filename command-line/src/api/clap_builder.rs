@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use sdk_transport::definition::is_former_name;
 use clap::{Arg, ArgAction, Args, Command, ValueHint};
+use sdk_transport::definition::is_former_name;
 use sdk_transport::definition::{Api, Definition, Field, RecordOf, Type};
 
 use super::help_summary::{
@@ -131,7 +131,8 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
     let doc = help(&first_paragraph(known.call.doc), "");
     let (summary, description) = summarize_api_call(known, resource, &doc);
     let mut command = Command::new(known.call.function.replace('_', "-"))
-        .about(summary).hide(is_former_name(known.call.function))
+        .about(summary)
+        .hide(is_former_name(known.call.function))
         .after_help(help_examples::for_call(client, resource, known));
     if !description.is_empty() {
         command = command
@@ -339,8 +340,10 @@ fn build_clap_arg_from_api_field(field: &'static Field, is_positional: bool) -> 
         (Type::Wait, _) => "timeout".to_owned(),
         (_, name) => name.replace('_', "-"),
     };
-    if is_former_name(field.name) { argument = argument.hide(true); }
-if dashed != field.name {
+    if is_former_name(field.name) {
+        argument = argument.hide(true);
+    }
+    if dashed != field.name {
         argument = argument.alias(field.name);
     }
     argument.long(dashed).allow_hyphen_values(true)

@@ -69,7 +69,7 @@ impl PendingChange {
     ) -> Result<(), ExitReason> {
         match output.format {
             None | Some(Format::Table | Format::Wide) => {
-                output.print_text(&one_line(&self.summary))?;
+                output.print_report(&one_line(&self.summary))?;
                 log!("hint: {}", self.hint);
             }
             Some(Format::Name) => printer.print_value(response)?,

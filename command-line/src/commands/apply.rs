@@ -9,7 +9,7 @@ use lifecycle_core::Pct;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome, AnyPreview};
 use lifecycle_driver::pools::OUTSIDE_WINDOW;
 use lifecycle_driver::progress::count_planned_replacements;
-use lifecycle_driver::{SavedPlan, ApplyOptions, PlanView, Problem, TOO_MANY_LOST};
+use lifecycle_driver::{ApplyOptions, PlanView, Problem, SavedPlan, TOO_MANY_LOST};
 use sdk_transport::Error;
 
 use crate::commands::plan::{

@@ -5,7 +5,7 @@ use clap::builder::NonEmptyStringValueParser;
 use lifecycle_core::Code;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome};
 use lifecycle_driver::pools::PoolDriver;
-use lifecycle_driver::{DeletionPreview, Status, PlanView, ProfileSelector};
+use lifecycle_driver::{DeletionPreview, PlanView, ProfileSelector, Status};
 use sdk_transport::{Error, Report};
 
 use crate::args::DocumentKind;

@@ -6,7 +6,7 @@ use clap::Args;
 use lifecycle_core::Pct;
 use lifecycle_driver::any::offline_preview::OfflinePreview;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview};
-use lifecycle_driver::{Status, PlanView, Preflight, timed_steps};
+use lifecycle_driver::{PlanView, Preflight, Status, timed_steps};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::commands::status::fetch_status;

@@ -8,7 +8,7 @@ use clap::Args;
 use lifecycle_core::MachineSet;
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use lifecycle_driver::pools::{PoolDriver, PoolsSource};
-use lifecycle_driver::{Status, ObservedNode};
+use lifecycle_driver::{ObservedNode, Status};
 use sdk_transport::{Clock, Error};
 use serde::Serialize;
 use serde_json::json;
@@ -209,13 +209,7 @@ async fn list_pools(
     driver: &PoolDriver,
     watch: Option<&Clock>,
 ) -> Result<(), ExitReason> {
-    let all = async || {
-        let all = driver.list().await?;
-        let rows = all
-            .iter()
-            .flat_map(|(name, snapshot)| build_pool_table_rows(name, snapshot));
-        Ok::<Vec<PoolRow>, Error>(rows.collect())
-    };
+    let all = async || read_pool_rows(driver).await;
     if let Some(clock) = watch {
         let lines = async || {
             Ok(all()
@@ -234,6 +228,18 @@ async fn list_pools(
         );
         return Ok(());
     }
+    print_pool_table(invocation, &all)
+}
+
+pub(super) async fn read_pool_rows(driver: &PoolDriver) -> Result<Vec<PoolRow>, Error> {
+    let all = driver.list().await?;
+    Ok(all
+        .iter()
+        .flat_map(|(name, status)| build_pool_table_rows(name, status))
+        .collect())
+}
+
+pub(super) fn print_pool_table(invocation: &Invocation, all: &[PoolRow]) -> Result<(), ExitReason> {
     let columns = "NAME:.name,POOL:.pool,MACHINES:.machines,STATE:.state,+READY:.ready";
     invocation
         .output
@@ -241,7 +247,7 @@ async fn list_pools(
 }
 
 #[derive(Serialize)]
-struct PoolRow {
+pub(super) struct PoolRow {
     name: String,
     pool: String,
     machines: usize,

@@ -4,6 +4,7 @@ use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use jiff::Timestamp;
 use lifecycle_core::ManagedBy;
+use lifecycle_driver::PoolDriver;
 use lifecycle_driver::Status;
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use lifecycle_driver::progress::Detail;
@@ -26,7 +27,7 @@ use crate::output::watch::{
 
 #[derive(Args, Debug)]
 pub(crate) struct StatusArguments {
-    /// Name of a cluster or machine pools, or path of a document [default: list clusters, or machine pools if Palette is not configured]
+    /// Name of a cluster or machine pools, or path of a document [default: list clusters and machine pools]
     #[arg(value_parser = NonEmptyStringValueParser::new())]
     name: Option<String>,
     /// List every allocated or deployed machine with the cluster, gateway or pool that holds it
@@ -81,7 +82,7 @@ pub(crate) async fn run(
     match invocation.output.format {
         None | Some(Format::Table | Format::Wide) => {
             let text = nodes.render(&invocation.output.output_args)?;
-            invocation.output.print_text(&text)
+            invocation.output.print_report(&text)
         }
         Some(format) if format.includes_all_fields() => {
             invocation.output.print_serialized(format, &snapshot)
@@ -104,7 +105,7 @@ pub(crate) async fn fetch_status(
     }
 }
 
-const COLUMNS: &str = "NAME:.name,STATE:.state,HEALTH:.health,NODES:.nodes,HEALTHY:.healthy_nodes,CREATED:.created,+PROJECT:.project,+UID:.uid";
+const COLUMNS: &str = "NAME:.name,STATE:.state,HEALTH:.health,NODES:.nodes,HEALTHY:.healthy_nodes,CREATED:.created,KUBERNETES:.kubernetes_version,+PROJECT:.project,+UID:.uid";
 
 #[derive(Clone, PartialEq, Serialize)]
 struct ClusterRow {
@@ -112,6 +113,7 @@ struct ClusterRow {
     uid: String,
     state: Option<String>,
     health: Option<String>,
+    kubernetes_version: Option<String>,
     nodes: u32,
     healthy_nodes: u32,
     created: Option<Timestamp>,
@@ -156,13 +158,38 @@ async fn list_clusters(
         return watch_list_until_stdout_closes(invocation, palette.clock(), lines).await;
     }
     let rows: Vec<ClusterRow> = clusters().await?;
-    if rows.is_empty() && is_human_readable_format(invocation) {
-        log!("No clusters found.");
-        return Ok(());
+    let output = &invocation.output;
+    let is_for_people = is_human_readable_format(invocation);
+    if !rows.is_empty() || !is_for_people {
+        output.print_table(COLUMNS, rows.iter().map(|row| json!(row)).collect())?;
     }
-    invocation
-        .output
-        .print_table(COLUMNS, rows.iter().map(|row| json!(row)).collect())
+    // Scripts expect one kind of row, and `--sort-by` names a column of the clusters.
+    let mut pools = Vec::new();
+    if is_for_people
+        && !output.output_args.no_headers
+        && output.output_args.sort_by.is_none()
+        && backend.through.is_none()
+        && servers.has_maas_url()
+    {
+        match async { pools::read_pool_rows(&PoolDriver::new(servers.maas_client()?)).await }.await
+        {
+            Ok(rows) => pools = rows,
+            Err(error) => log!("warning: cannot list machine pools: {}", error.message()),
+        }
+    }
+    match (rows.is_empty(), pools.is_empty()) {
+        (true, true) if is_for_people => log!("No clusters found."),
+        (_, true) => {}
+        (is_first, false) => {
+            output.print_text(if is_first {
+                "Machine pools:"
+            } else {
+                "\nMachine pools:"
+            })?;
+            pools::print_pool_table(invocation, &pools)?;
+        }
+    }
+    Ok(())
 }
 
 impl ClusterRow {
@@ -179,7 +206,8 @@ impl ClusterRow {
             name: cluster.metadata.name.clone(),
             uid: cluster.metadata.uid.clone(),
             state: status.state.as_ref().map(|state| state.as_str().to_owned()),
-            health: status.health.as_ref().map(|health| health.state.clone()),
+            health: cluster.health().map(str::to_owned),
+            kubernetes_version: cluster.kubernetes_version().map(str::to_owned),
             nodes,
             healthy_nodes,
             created: cluster.metadata.creation_timestamp,

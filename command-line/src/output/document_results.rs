@@ -134,7 +134,7 @@ fn print_result_list<T: Serialize + Display>(
                 }
             }
             let gap = if is_multiline { "\n\n" } else { "\n" };
-            output.print_text(&texts.join(gap))
+            output.print_report(&texts.join(gap))
         }
         Some(Format::Name) => {
             let done = results.iter().filter(|outcome| outcome.result.is_ok());

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use jiff::{Timestamp, tz::TimeZone};
 use lifecycle_core::{Millis, Plan, Verb, duration_text};
 use lifecycle_driver::progress::{Detail, ProgressLog};
-use lifecycle_driver::{Event, EventKind, Status, NodeEventState};
+use lifecycle_driver::{Event, EventKind, NodeEventState, Status};
 
 /// Minimum time for which a number of ready nodes must last to appear in the graph.
 const MIN_GRAPH_STEP_S: f64 = 2.0;

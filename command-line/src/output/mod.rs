@@ -17,12 +17,14 @@ pub(crate) mod secret_masking;
 pub(crate) mod shell_exports_and_hooks;
 pub(crate) mod table;
 pub(crate) mod watch;
+mod wrapping;
 
 use std::fmt::Display;
 use std::io::{BufRead, ErrorKind, IsTerminal, Read, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use console::Term;
 use jiff::Timestamp;
 use lifecycle_driver::{Event, document};
 use sdk_transport::Error;
@@ -32,6 +34,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use tokio::time::timeout;
 
+use self::wrapping::wrap_for;
 use crate::input::argument_masking;
 use crate::invocation::ExitReason;
 use format::{Format, OutputArgs};
@@ -69,6 +72,14 @@ impl Output {
     pub(crate) fn print_text(&self, text: &str) -> Result<(), ExitReason> {
         let text = format!("{}\n", text.trim_end_matches('\n'));
         self.write(escape_control_chars_on_terminal(&text).as_bytes())
+    }
+
+    /// Prints text that is meant for people. On a terminal, it is wrapped at words.
+    pub(crate) fn print_report(&self, text: &str) -> Result<(), ExitReason> {
+        self.print_text(&wrap_for(
+            &Term::stdout(),
+            escape_control_chars_on_terminal(text),
+        ))
     }
 
     /// Writes each item as exactly one line, with line breaks and control characters escaped.
@@ -115,7 +126,7 @@ impl Output {
     ) -> Result<(), ExitReason> {
         match self.format {
             None | Some(Format::Table | Format::Wide) => {
-                self.print_text(&self.format_as_text(value))
+                self.print_report(&self.format_as_text(value))
             }
             Some(Format::Name) => self.print_text(&one_line(name)),
             Some(format) => self.print_serialized(format, value),
@@ -178,7 +189,7 @@ pub(crate) fn write_log(text: &str) {
     let shown = match are_json_logs_enabled() {
         true if shown.trim().is_empty() => return,
         true => json!({"time": Timestamp::now(), "message": shown.trim()}).to_string(),
-        false => escape_control_chars(shown),
+        false => wrap_for(&Term::stderr(), escape_control_chars(shown)),
     };
     drop(writeln!(std::io::stderr(), "{shown}"));
 }
@@ -247,7 +258,11 @@ pub(crate) async fn prompt_for_plan_approval(
 const MAX_REPLY_BYTES: usize = 1 << 20;
 
 pub(crate) async fn prompt_for_line(prompt: &str) -> Result<String, ExitReason> {
-    let _ = write!(std::io::stderr(), "{}", one_line(prompt));
+    let _ = write!(
+        std::io::stderr(),
+        "{}",
+        wrap_for(&Term::stderr(), into_one_line(prompt.to_owned()))
+    );
     read_stdin_on_background_thread(|| {
         let mut reply = String::new();
         let mut input = std::io::stdin().lock().take(MAX_REPLY_BYTES as u64);

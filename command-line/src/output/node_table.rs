@@ -1,7 +1,7 @@
 //! The table of a cluster's nodes, or of the machines in machine pools.
 
 use lifecycle_driver::any::AnyDriver;
-use lifecycle_driver::{Status, ObservedNode, RepairStatus, UnreadyPack};
+use lifecycle_driver::{ObservedNode, RepairStatus, Status, UnreadyPack};
 use sdk_transport::Error;
 use sdk_transport::definition::Type;
 use sdk_transport::text::into_one_line;
@@ -33,7 +33,10 @@ impl NodeTable {
             .map(|node| node_to_table_row(node, snapshot, is_machine_pools))
             .collect();
         let headline = match is_machine_pools {
-            false => Some(format!("{name}: {}", snapshot.describe())),
+            false => Some(match &snapshot.kubernetes_version {
+                Some(version) => format!("{name}: {}, Kubernetes {version}", snapshot.describe()),
+                None => format!("{name}: {}", snapshot.describe()),
+            }),
             true if snapshot.nodes.is_empty() => Some(format!("{name} has no machines")),
             true if !snapshot.is("Paused") => snapshot
                 .conditions

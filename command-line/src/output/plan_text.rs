@@ -5,11 +5,8 @@ use std::io::Write;
 use console::{Style, Term, measure_text_width};
 use lifecycle_driver::{Line, LineKind, PlanView};
 
+use crate::output::wrapping::{MIN_TEXT_WIDTH, append_wrapped, terminal_width};
 use crate::output::{are_json_logs_enabled, mask_secrets};
-
-/// Wrapped text is indented to its column only if this many characters then fit on a line.
-const MIN_TEXT_WIDTH: usize = 24;
-const MAX_REMARK_BYTES: usize = 32;
 
 /// The capabilities of an output stream. The default is plain text with lines of any length.
 #[derive(Clone, Copy, Default)]
@@ -24,8 +21,7 @@ impl Layout {
     }
 
     fn of(stream: &Term, has_colour: bool) -> Self {
-        let size = stream.size_checked().filter(|_| stream.is_term());
-        let width = size.map(|(_, columns)| columns.into());
+        let width = terminal_width(stream);
         Self { width, has_colour }
     }
 
@@ -38,38 +34,14 @@ impl Layout {
         let style = style_of(line.kind).force_styling(self.has_colour);
         let mut out = format!("{}{}", style.apply_to(&line.label), line.columns);
         let width = self.width.unwrap_or(usize::MAX);
-        let mut column = measure_text_width(&out);
+        let column = measure_text_width(&out);
         let indent = match line.columns.is_empty() && line.kind == LineKind::Heading {
             false if column + MIN_TEXT_WIDTH <= width => column,
             _ => 4,
         };
-        for word in split_at_line_breaks(&line.text) {
-            if column > indent && column + measure_text_width(word.trim_end()) > width {
-                out.truncate(out.trim_end().len());
-                out += &format!("\n{:indent$}", "");
-                column = indent;
-            }
-            out += word;
-            column += measure_text_width(word);
-        }
+        append_wrapped(&mut out, &line.text, indent, width);
         out + "\n"
     }
-}
-
-/// Splits text after each space at which a line may break. A short remark in parentheses stays together.
-fn split_at_line_breaks(mut text: &str) -> impl Iterator<Item = &str> {
-    std::iter::from_fn(move || {
-        let remark = text
-            .find(')')
-            .filter(|end| text.starts_with('(') && *end <= MAX_REMARK_BYTES);
-        let start = remark.unwrap_or(0);
-        let end = text[start..]
-            .find(' ')
-            .map_or(text.len(), |at| start + at + 1);
-        let word;
-        (word, text) = text.split_at(end);
-        (!word.is_empty()).then_some(word)
-    })
 }
 
 fn style_of(kind: LineKind) -> Style {

@@ -81,7 +81,10 @@ pub(crate) async fn run_with_progress_and_event_callback<T>(
                 if invocation.take_duplicate_of_plan_warning(problem) => {}
             (Some(bar), EventKind::Progress { .. }, _) => update_progress_bar(bar, &event),
             (_, _, None) => {}
-            (Some(bar), _, Some(line)) => bar.println(style_line(&event, line)),
+            (Some(bar), _, Some(line)) => bar.println(output::wrapping::wrap_for(
+                &console::Term::stderr(),
+                style_line(&event, line),
+            )),
             // Only the event itself has the remaining time.
             (None, EventKind::Progress { .. }, Some(_)) => log!("{event}"),
             (None, _, Some(line)) => log_lines!("{}", line.with_time(&event)),

@@ -129,7 +129,7 @@ fn print_watched_change(
             invocation.output.print_text(&line)
         }
         None | Some(Format::Table | Format::Wide) => {
-            invocation.output.print_text(&escape_control_chars(text))
+            invocation.output.print_report(&escape_control_chars(text))
         }
         Some(Format::Yaml) => {
             invocation.output.print_text("---")?;

@@ -29,7 +29,7 @@ use crate::plan::render;
 use crate::plan::safety_limits::OperationLimits;
 use crate::pools::{PoolDriver, ServiceTargets};
 use crate::{
-    SavedPlan, ApplyOptions, ClusterFile, DeletionPreview, Driver, Status, Operation, Preflight,
+    ApplyOptions, ClusterFile, DeletionPreview, Driver, Operation, Preflight, SavedPlan, Status,
 };
 
 /// A driver of any kind.
@@ -181,8 +181,6 @@ impl AnyDriver {
     pub fn bounded(self, approved: Option<&SavedPlan>, max_lost: Option<Pct>) -> Self {
         self.with_limits(approved, max_lost)
     }
-
-    
 
     /// Creates or updates the resources in a document, or resumes an interrupted run.
     ///

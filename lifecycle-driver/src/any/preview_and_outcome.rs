@@ -9,8 +9,8 @@ use serde::Serialize;
 use crate::gateway::InstalledGateway;
 use crate::pools::{AppliedPools, PoolsPreview, ReleasedPools};
 use crate::{
-    SavedPlan, AppliedCluster, AppliedProfile, ClusterPreview, DeletedCluster, DeletedProfile,
-    PlanView, ProfilePreview,
+    AppliedCluster, AppliedProfile, ClusterPreview, DeletedCluster, DeletedProfile, PlanView,
+    ProfilePreview, SavedPlan,
 };
 
 macro_rules! define_wrapper_enum {

@@ -17,12 +17,12 @@ use crate::deletion::{
 };
 use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::plan::safety_limits::Permit;
-use crate::plan::saved_plan::{SavedPlan, Endpoints};
+use crate::plan::saved_plan::{Endpoints, SavedPlan};
 use crate::problem::ignore_error_kinds;
 use crate::reconcile::Reporter;
 use crate::status::machine_tracking::AllocationTracker;
 use crate::{
-    DeletedCluster, DeletionPreview, Leftover, Status, Operation, Problem, Resource, ResourceKind,
+    DeletedCluster, DeletionPreview, Leftover, Operation, Problem, Resource, ResourceKind, Status,
 };
 
 /// Field managers of GitOps tools, which would recreate the cluster.

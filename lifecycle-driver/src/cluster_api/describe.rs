@@ -18,7 +18,7 @@ use super::observe::{observe_existing_cluster, read_cluster_status};
 use super::stall_detection::find_rollout_stalls;
 use crate::problem::problems_to_error;
 use crate::status::repairs::add_quarantined_workers;
-use crate::{Status, Problem};
+use crate::{Problem, Status};
 
 pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<ClusterDocument, Error> {
     let (observed, cluster) = observe_existing_cluster(ctx, name).await?;

@@ -39,8 +39,8 @@ use self::context::Context;
 use crate::kubernetes::ApiServer;
 use crate::plan::safety_limits::OperationLimits;
 use crate::{
-    SavedPlan, AppliedCluster, ApplyOptions, ClusterPreview, DeletedCluster, DeletionPreview,
-    DocumentRef, Status, Operation, Preflight, WatchOptions,
+    AppliedCluster, ApplyOptions, ClusterPreview, DeletedCluster, DeletionPreview, DocumentRef,
+    Operation, Preflight, SavedPlan, Status, WatchOptions,
 };
 
 /// The cluster that runs the Cluster API controllers, and the namespace of the managed cluster's objects.

@@ -16,7 +16,7 @@ use crate::inventory::{
     convert_machine_status, is_being_released, is_free, is_in_use, list_machines_by_filter,
 };
 use crate::status::repairs::add_cluster_repairs;
-use crate::status::{ObservedCondition, Status, ObservedMachine, ObservedNode};
+use crate::status::{ObservedCondition, ObservedMachine, ObservedNode, Status};
 
 pub(super) const DEPLOYMENT_LABEL: &str = "cluster.x-k8s.io/deployment-name";
 /// The annotation that names the template from which an object was created.
@@ -347,6 +347,14 @@ impl Snapshot {
             at_ms,
             state: Some(self.state().as_str().to_owned()),
             health: self.health(),
+            kubernetes_version: self
+                .node_pool_objects()
+                .find(|it| is_control_plane(it))
+                .map(|it| {
+                    it.str_at("/spec/version")
+                        .trim_start_matches('v')
+                        .to_owned()
+                }),
             conditions: self.conditions(),
             deletion_started_ms: leaving,
             nodes: self.nodes(),

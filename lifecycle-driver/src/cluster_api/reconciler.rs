@@ -25,7 +25,7 @@ use crate::plan::safety_limits::{ClusterLosses, Permit};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{Status, count};
-use crate::{AppliedCluster, ApplyOptions, DocumentRef, Operation, Endpoints, Resource};
+use crate::{AppliedCluster, ApplyOptions, DocumentRef, Endpoints, Operation, Resource};
 
 /// Consecutive settled polls required after a step. Controllers react late, so one poll proves nothing.
 const SETTLED_POLLS: u32 = 2;
@@ -60,7 +60,12 @@ enum Step {
 }
 
 impl<'a> ApplyReconciler<'a> {
-    fn new(ctx: &'a Context, source: DocumentRef<'a>, staged: StagedChanges, before: Status) -> Self {
+    fn new(
+        ctx: &'a Context,
+        source: DocumentRef<'a>,
+        staged: StagedChanges,
+        before: Status,
+    ) -> Self {
         let mut watch = ClusterWatcher::new(ctx, source.name(), before);
         let version = source.document.kubernetes_version;
         watch.version = version.map_or_else(String::new, |version| format!("v{version}"));

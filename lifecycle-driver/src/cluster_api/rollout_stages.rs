@@ -11,7 +11,7 @@ use super::object::{Object, is_worker_pool};
 use super::observe::{DEPLOYMENT_LABEL, Snapshot, pool_name};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::safety_limits::PoolSize;
-use crate::{SavedPlan, Change, ObservedNode, Endpoints, Problem};
+use crate::{Change, Endpoints, ObservedNode, Problem, SavedPlan};
 
 #[derive(Default)]
 pub(super) struct StagedChanges {

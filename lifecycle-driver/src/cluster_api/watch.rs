@@ -11,7 +11,7 @@ use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, read_c
 use super::stall_detection::{Stall, find_rollout_stalls};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
-use crate::status::{Status, ObservedMachine, cluster_timeout_error};
+use crate::status::{ObservedMachine, Status, cluster_timeout_error};
 use crate::{Operation, Resource};
 
 /// A stall is reported again when its age has doubled and is at least this long.

@@ -4,6 +4,7 @@ use std::str::FromStr;
 
 use sdk_transport::Error;
 
+use super::GatewayFile;
 use crate::any::AnyDocument;
 use crate::{ClusterFile, PoolsFile, ProfileFile};
 
@@ -29,7 +30,13 @@ macro_rules! from_text {
     )*};
 }
 
-from_text!(AnyDocument, ClusterFile, PoolsFile, ProfileFile);
+from_text!(
+    AnyDocument,
+    ClusterFile,
+    GatewayFile,
+    PoolsFile,
+    ProfileFile
+);
 
 #[cfg(test)]
 mod tests {

@@ -12,6 +12,7 @@
 mod error_hints;
 mod file;
 mod from_text;
+mod gateway_file;
 mod size_limits;
 mod yaml;
 
@@ -32,6 +33,7 @@ use crate::problem::problems_to_input_error;
 
 pub use self::error_hints::ForeignFile;
 pub use self::file::{ClusterFile, DocumentRef, decode};
+pub use self::gateway_file::GatewayFile;
 
 pub(crate) use self::file::{ReferencedFiles, looks_like_path, read_file};
 

@@ -13,7 +13,7 @@ use super::documents::{DocumentArg, Target, WatchSource, parse_request};
 use crate::any::AnyDriver;
 use crate::palette::gateway::DEFAULT_MANIFEST;
 use crate::pools::{HookReplies, HookedOperation, PoolsSource, RepairOptions, ServiceOptions};
-use crate::{SavedPlan, ApplyOptions, Operation, UpdateOptions};
+use crate::{ApplyOptions, Operation, SavedPlan, UpdateOptions};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -47,9 +47,9 @@ pub struct Limits {
     /// A saved plan, or a preview that contains one.
     #[serde(deserialize_with = "deserialize_rejecting_null")]
     plan: Option<Value>,
-/// The former name of `plan`.
-#[serde(deserialize_with = "deserialize_rejecting_null")]
-agreed: Option<Value>,
+    /// The former name of `plan`.
+    #[serde(deserialize_with = "deserialize_rejecting_null")]
+    agreed: Option<Value>,
     #[serde(alias = "maxLost", deserialize_with = "deserialize_rejecting_null")]
     max_lost: Option<Pct>,
     #[serde(alias = "ignoreWindows")]
@@ -64,14 +64,17 @@ fn deserialize_rejecting_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
 }
 
 fn parse_saved_plan(name: &str, arguments: &Value) -> Result<SavedPlan, Error> {
-if arguments.get("steps").is_some() && arguments.get("planner").is_some() {
- let error = Error::invalid_input(format!("`{name}` is the engine's plan, not a saved plan"));
- return Err(error.with_hint("pass the whole preview, not its `plan` field"));
-}
+    if arguments.get("steps").is_some() && arguments.get("planner").is_some() {
+        let error =
+            Error::invalid_input(format!("`{name}` is the engine's plan, not a saved plan"));
+        return Err(error.with_hint("pass the whole preview, not its `plan` field"));
+    }
     let nested = arguments.get("agreement").filter(|it| !it.is_null());
     if nested.is_none() && (arguments.is_null() || arguments.get("blockers").is_some()) {
         let hint = "resolve the preview's `blockers`, and preview again";
-        return Err(Error::invalid_input(format!("`{name}` does not contain a saved plan")).with_hint(hint));
+        return Err(
+            Error::invalid_input(format!("`{name}` does not contain a saved plan")).with_hint(hint),
+        );
     }
     let text = nested.unwrap_or(arguments).to_string();
     let read = input::from_json(name, &text, Quoting::Plain);
@@ -80,11 +83,16 @@ if arguments.get("steps").is_some() && arguments.get("planner").is_some() {
 
 pub(super) fn apply_call_limits(driver: AnyDriver, limits: &Limits) -> Result<AnyDriver, Error> {
     let plan = match (&limits.plan, &limits.agreed) {
- (Some(_), Some(_)) => return Err(Error::invalid_input("`agreed` is the former name of `plan`").with_hint("pass only `plan`")),
- (Some(plan), None) => Some(parse_saved_plan("plan", plan)?),
- (None, Some(plan)) => Some(parse_saved_plan("agreed", plan)?),
- (None, None) => None,
-};
+        (Some(_), Some(_)) => {
+            return Err(
+                Error::invalid_input("`agreed` is the former name of `plan`")
+                    .with_hint("pass only `plan`"),
+            );
+        }
+        (Some(plan), None) => Some(parse_saved_plan("plan", plan)?),
+        (None, Some(plan)) => Some(parse_saved_plan("agreed", plan)?),
+        (None, None) => None,
+    };
     let driver = driver
         .with_limits(plan.as_ref(), limits.max_lost)
         .ignore_windows(limits.ignore_windows);

@@ -31,8 +31,8 @@ use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
 use crate::reconcile::{Reporter, retry};
 use crate::{
-    ClusterPreview, Created, DocumentRef, EventKind, Status, Operation, Preflight, Problem, Resource,
-    ResourceKind,
+    ClusterPreview, Created, DocumentRef, EventKind, Operation, Preflight, Problem, Resource,
+    ResourceKind, Status,
 };
 
 /// The label on a cloud account that the driver created. Its value is the cluster name, so deletion can find the

@@ -280,7 +280,11 @@ async fn delete_existing_cluster(
 }
 
 /// Fails if the cluster's machines host other users' virtual machines, unless deletion has already started.
-async fn fail_if_hosts_vms(context: &Context, look: &Status, consequence: &str) -> Result<(), Error> {
+async fn fail_if_hosts_vms(
+    context: &Context,
+    look: &Status,
+    consequence: &str,
+) -> Result<(), Error> {
     if is_deletion_started(look) {
         return Ok(());
     }

@@ -22,7 +22,7 @@ use super::sections::{current_cluster_as_document, fetch_cluster_details};
 use super::stored_cluster::{ClusterState, StoredCluster, fetch_cluster};
 use super::watch::poll_status_once;
 use crate::document::cluster_of;
-use crate::{Status, Problem};
+use crate::{Problem, Status};
 
 pub(crate) async fn export_document(
     context: &Context,

@@ -51,8 +51,8 @@ use crate::pools::{
 };
 use crate::preflight::Preflight;
 use crate::{
-    SavedPlan, AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterPreview, Created,
-    DeletedCluster, DeletionPreview, DocumentRef, Status, ManagementCluster, ObservedNode, Operation,
+    AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterPreview, Created, DeletedCluster,
+    DeletionPreview, DocumentRef, ManagementCluster, ObservedNode, Operation, SavedPlan, Status,
     WatchOptions,
 };
 

@@ -17,7 +17,7 @@ use sdk_transport::Error;
 use super::context::Context;
 use super::diff::ClusterDiff;
 use crate::plan::safety_limits::Permit;
-use crate::{SavedPlan, Status, AffectedResource, Purpose, Resource, ResourceKind};
+use crate::{AffectedResource, Purpose, Resource, ResourceKind, SavedPlan, Status};
 
 macro_rules! requests {
     ($($name:ident = $handle:ident.$call:ident($($options:ident: $kind:ty)?) -> $response:ty;)*) => {
@@ -52,7 +52,8 @@ pub(crate) fn bind_saved_plan_to_cluster(context: &Context, cluster: &ClusterDoc
     let mut scoped = context.clone();
     let approved = scoped.limits.agreement.as_deref().cloned();
     let fingerprint = SavedPlan::for_apply(cluster, context.endpoints()).document;
-    scoped.limits.agreement = approved.map(|approved| Arc::new(approved.with_document_hash(fingerprint)));
+    scoped.limits.agreement =
+        approved.map(|approved| Arc::new(approved.with_document_hash(fingerprint)));
     scoped
 }
 

@@ -24,7 +24,7 @@ use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{reject_machines_in_maintenance, system_ids_in_maintenance};
 use crate::preflight::maas::{machines_matching_sent_constraints, pools_with_paths};
-use crate::{Status, ObservedMachine, ObservedNode, Problem};
+use crate::{ObservedMachine, ObservedNode, Problem, Status};
 
 pub(crate) async fn check_not_in_maintenance(
     context: &Context,

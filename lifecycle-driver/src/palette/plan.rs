@@ -32,7 +32,7 @@ use crate::plan::render::{PlanView, display_as_plan};
 use crate::preflight::maas::ignored_constraint_warnings;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
-use crate::{Change, ClusterPreview, DocumentRef, Status, Problem};
+use crate::{Change, ClusterPreview, DocumentRef, Problem, Status};
 
 /// The maximum number of reads when slow responses make the engine's input stale.
 const MAX_PLANNING_ATTEMPTS: u32 = 3;

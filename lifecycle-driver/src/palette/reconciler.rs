@@ -26,7 +26,7 @@ use crate::plan::planned_vs_actual::FiguresRecorder;
 use crate::plan::safety_limits::{ClusterLosses, Permit};
 use crate::problem::{plan_blocking_problems, problems_from_error};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
-use crate::status::{Status, ObservedNode, count};
+use crate::status::{ObservedNode, Status, count};
 use crate::{Change, DocumentRef, Problem};
 
 /// The interval between routine comparisons with the document. Each comparison takes about a dozen requests.

@@ -256,8 +256,8 @@ pub struct UpdateOptions {
     pub approve_repave: bool,
     /// Start even if the plan has a blocker, such as too few machines. Palette then waits until the blocker is removed.
     #[doc(hidden)]
-#[serde(alias = "ignore_blockers")]
-pub despite_blockers: bool,
+    #[serde(alias = "ignore_blockers")]
+    pub despite_blockers: bool,
     #[serde(skip)]
     pub(crate) unapproved: ApprovalPolicy,
 }
@@ -265,7 +265,9 @@ pub despite_blockers: bool,
 impl UpdateOptions {
     /// Starts although the plan has a blocker, such as too few machines. Palette then waits until it is resolved.
     #[must_use]
-    pub fn ignore_blockers(self, value: bool) -> Self { self.despite_blockers(value) }
+    pub fn ignore_blockers(self, value: bool) -> Self {
+        self.despite_blockers(value)
+    }
 }
 
 impl From<&ApplyOptions> for UpdateOptions {

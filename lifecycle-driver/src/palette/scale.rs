@@ -32,7 +32,9 @@ use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_t
 use crate::reconcile::{Reporter, poll_until, without_timeout};
 use crate::status::count;
 use crate::status::planning_input::EngineInput;
-use crate::{SavedPlan, AppliedCluster, Change, ClusterPreview, Status, Operation, Problem, Purpose};
+use crate::{
+    AppliedCluster, Change, ClusterPreview, Operation, Problem, Purpose, SavedPlan, Status,
+};
 
 /// Selects the worker pool to scale from pairs of a name and whether the pool is autoscaled.
 ///

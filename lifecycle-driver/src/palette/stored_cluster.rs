@@ -15,7 +15,7 @@ use super::context::Context;
 use super::profiles::annotation::{AppliedProfiles, SECRET_LABEL_PREFIX};
 use super::sections::node_pool_spec::pool_from_palette;
 use super::sections::packs::kubernetes_version;
-use crate::{ObservedCondition, Status, Problem, UnreadyPack};
+use crate::{ObservedCondition, Problem, Status, UnreadyPack};
 
 /// The cluster annotation that records an approved node replacement.
 pub(crate) const APPROVAL_ANNOTATION: &str = "palette-maas/approved";
@@ -238,6 +238,7 @@ pub(crate) fn cluster_to_status(cluster: &Cluster, at_ms: i64) -> Status {
     Status {
         at_ms,
         state: format_cluster_state(cluster.state()),
+        kubernetes_version: cluster.kubernetes_version().map(str::to_owned),
         conditions: cluster
             .conditions()
             .iter()

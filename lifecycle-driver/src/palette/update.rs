@@ -29,7 +29,9 @@ use crate::plan::approval::ApprovalPolicy;
 use crate::plan::render::{append_lines, append_reports};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, retry};
-use crate::{AppliedCluster, Change, Comparison, DocumentRef, EventKind, Status, Operation, Problem};
+use crate::{
+    AppliedCluster, Change, Comparison, DocumentRef, EventKind, Operation, Problem, Status,
+};
 
 pub(crate) fn preview_cluster_update<'a>(
     context: &'a Context,

@@ -24,7 +24,7 @@ use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_t
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
 use crate::status::node_machines::{MachineIdentity, match_nodes, system_id_in_provider_id};
 use crate::status::repairs::add_cluster_repairs;
-use crate::status::{Status, ObservedMachine, ObservedNode, cluster_timeout_error};
+use crate::status::{ObservedMachine, ObservedNode, Status, cluster_timeout_error};
 use crate::{EventKind, Holder, Operation, Resource, WatchOptions};
 
 /// Polls a cluster and remembers the last status, so that each poll reports only changes.
@@ -146,7 +146,12 @@ impl<'a> ClusterWatch<'a> {
         Ok(look)
     }
 
-    fn emit_events(&mut self, events: Vec<palette_client::Event>, look: &Status, report: &Reporter) {
+    fn emit_events(
+        &mut self,
+        events: Vec<palette_client::Event>,
+        look: &Status,
+        report: &Reporter,
+    ) {
         for event in events.into_iter().rev() {
             // Conditions are reported separately, and a repeated message is reported once.
             let is_duplicate = look.conditions.iter().any(|it| it.message == event.message)

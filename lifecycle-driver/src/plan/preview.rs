@@ -13,7 +13,7 @@ use super::render::{
     PlanView, PoolTurnover, append_lines, append_reports, describe_actions, display_as_plan,
     format_count, timed_steps,
 };
-use crate::{SavedPlan, Change, Status, ObservedNode, Problem};
+use crate::{Change, ObservedNode, Problem, SavedPlan, Status};
 
 /// The changes that [`Driver::apply`](crate::Driver::apply) would make to a cluster.
 #[data(Default)]
@@ -57,7 +57,11 @@ pub struct ClusterPreview {
 impl ClusterPreview {
     /// Warns that machines in `remove_first` may be allocated again, because the same change also replaces nodes of
     /// their pool.
-    pub(crate) fn warn_if_node_rejoins(&mut self, document: &ClusterDocument, nodes: &[ObservedNode]) {
+    pub(crate) fn warn_if_node_rejoins(
+        &mut self,
+        document: &ClusterDocument,
+        nodes: &[ObservedNode],
+    ) {
         for (index, pool) in document.workers.iter().enumerate() {
             let pool_nodes = nodes.iter().filter(|node| node.pool == pool.name);
             let pool_nodes: Vec<&str> = pool_nodes.map(|node| &*node.name).collect();
@@ -232,14 +236,16 @@ pub struct ApplyOptions {
     /// Start although the plan has a blocker, such as too few machines. Palette then waits until the blocker is
     /// resolved.
     #[doc(hidden)]
-#[serde(alias = "ignore_blockers")]
-pub despite_blockers: bool,
+    #[serde(alias = "ignore_blockers")]
+    pub despite_blockers: bool,
 }
 
 impl ApplyOptions {
     /// Starts although the plan has a blocker, such as too few machines. Palette then waits until it is resolved.
     #[must_use]
-    pub fn ignore_blockers(self, value: bool) -> Self { self.despite_blockers(value) }
+    pub fn ignore_blockers(self, value: bool) -> Self {
+        self.despite_blockers(value)
+    }
 }
 
 /// The result of applying a cluster document.

@@ -13,7 +13,7 @@ use sdk_transport::{Error, Suggestion};
 pub(crate) use super::saved_plan::PoolTurnover;
 pub(crate) use super::{format_count, join_names_truncated};
 use crate::inventory::list_machines_by_filter;
-use crate::{SavedPlan, Problem, Purpose, ResourceKind};
+use crate::{Problem, Purpose, ResourceKind, SavedPlan};
 
 const MAX_LISTED_NAMES: usize = 10;
 const MAX_SIMILAR_PROBLEMS: usize = 3;

@@ -7,7 +7,9 @@ use lifecycle_core::Pct;
 use lifecycle_core::spec::change_rules::check_max_lost;
 use sdk_transport::{Error, Suggestion, message};
 
-use super::saved_plan::{SavedPlan, AffectedResource, describe_excess_removals, plan_changed_error};
+use super::saved_plan::{
+    AffectedResource, SavedPlan, describe_excess_removals, plan_changed_error,
+};
 use crate::Problem;
 
 /// The code of the error for a change that exceeds `max_lost`.

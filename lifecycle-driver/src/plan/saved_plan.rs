@@ -231,7 +231,10 @@ impl SavedPlan {
         }
     }
 
-    pub(crate) fn add_removed_nodes<'a>(&mut self, nodes: impl IntoIterator<Item = &'a ObservedNode>) {
+    pub(crate) fn add_removed_nodes<'a>(
+        &mut self,
+        nodes: impl IntoIterator<Item = &'a ObservedNode>,
+    ) {
         // A node without a name never had a machine.
         for node in nodes.into_iter().filter(|node| !node.name.is_empty()) {
             let mut lost = AffectedResource::new(ResourceKind::Machine, &node.name, &node.uid);

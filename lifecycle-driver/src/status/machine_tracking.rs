@@ -8,7 +8,7 @@ use maas_client::{Client, Diagnosis, EventFilter};
 use sdk_transport::Error;
 use sdk_transport::text::one_line;
 
-use super::{Status, ObservedMachine};
+use super::{ObservedMachine, Status};
 use crate::reconcile::Reporter;
 use crate::reconcile::event::SCRIPT_OUTPUT_LINE;
 use crate::{EventKind, Resource};
@@ -37,7 +37,11 @@ impl MachineFailures {
 
     /// Returns the changes since the previous poll. Events of failed machines include the reason, even if the machine
     /// was released between the polls.
-    pub(crate) async fn explain_failures(&mut self, before: &Status, now: &Status) -> Vec<EventKind> {
+    pub(crate) async fn explain_failures(
+        &mut self,
+        before: &Status,
+        now: &Status,
+    ) -> Vec<EventKind> {
         let mut events = Vec::new();
         for (earlier, machine, since_ms) in machines_released_while_deploying(before, now) {
             if let Some(reason) = self.latest_error_event(&machine.system_id, since_ms).await {

@@ -29,6 +29,9 @@ pub struct Status {
     pub state: Option<String>,
     /// The health as Palette names it.
     pub health: Option<String>,
+    /// The Kubernetes version that the cluster runs or is upgrading to. Absent for machine pools.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kubernetes_version: Option<String>,
     /// The provisioning conditions.
     pub conditions: Vec<ObservedCondition>,
     /// Whether replacing nodes is waiting for approval.

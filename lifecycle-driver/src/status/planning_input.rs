@@ -8,7 +8,7 @@ use lifecycle_core::{
 };
 use palette_client::Gateway;
 
-use super::{Status, ObservedNode};
+use super::{ObservedNode, Status};
 
 /// Returns the cluster's current specification, based on `target` so that the engine sees only real differences.
 ///

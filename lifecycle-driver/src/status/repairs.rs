@@ -6,7 +6,7 @@ use lifecycle_core::repair::{self, Incident, Membership, Retirement, State};
 use maas_client::{Client, Machine, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::Error;
 
-use super::{Status, ObservedNode, RepairStatus};
+use super::{ObservedNode, RepairStatus, Status};
 use crate::inventory::{MachineSummary, list_machines_by_filter, list_resource_pools};
 
 /// The machine's [`Incident`], as JSON.
@@ -149,7 +149,10 @@ fn replaced_worker_status(machine: &MachineSummary, now_ms: Millis) -> Option<Re
 }
 
 /// Adds the replaced workers that Cluster API no longer lists, and that MAAS has not released.
-pub(crate) async fn add_quarantined_workers(status: &mut Status, maas: &Client) -> Result<(), Error> {
+pub(crate) async fn add_quarantined_workers(
+    status: &mut Status,
+    maas: &Client,
+) -> Result<(), Error> {
     let mut pools = list_resource_pools(maas).await?;
     pools.retain(|name| name.starts_with(QUARANTINE_PREFIX));
     let mut machines = list_machines_by_filter(MachineFilter::pool, &pools, maas).await?;

@@ -205,10 +205,12 @@ impl Faults {
     }
 
     #[doc(hidden)]
-pub fn order(&self, fault: Fault) -> u64 { self.inject(fault) }
+    pub fn order(&self, fault: Fault) -> u64 {
+        self.inject(fault)
+    }
 
-/// Injects a fault and returns its ID. If several faults apply to a request, the oldest is used.
-pub fn inject(&self, fault: Fault) -> u64 {
+    /// Injects a fault and returns its ID. If several faults apply to a request, the oldest is used.
+    pub fn inject(&self, fault: Fault) -> u64 {
         let mut orders = self.orders();
         orders.last_id += 1;
         let id = orders.last_id;

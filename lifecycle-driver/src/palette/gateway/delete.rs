@@ -12,7 +12,7 @@ use crate::palette::stored_cluster::fetch_cluster;
 use crate::palette::watch::{ClusterWatch, poll_status_once};
 use crate::problem::none_if_not_found;
 use crate::reconcile::Reporter;
-use crate::{SavedPlan, DeletionPreview, Operation, Problem, Resource, ResourceKind};
+use crate::{DeletionPreview, Operation, Problem, Resource, ResourceKind, SavedPlan};
 
 pub(crate) fn start_gateway_deletion(context: &Context, name: &str) -> Operation<DeletedCluster> {
     let context = context.for_tenant();

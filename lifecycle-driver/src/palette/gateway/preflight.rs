@@ -29,7 +29,7 @@ use crate::palette::sections::node_pool_spec::gib_to_gb;
 use crate::palette::stored_cluster::{build_warning, fetch_cluster, find_gateway};
 use crate::palette::watch::poll_status_once;
 use crate::preflight::{is_ip_address_error_code, maas};
-use crate::{Check, CheckName, ClusterPreview, Status, Preflight, Problem, Unfinished};
+use crate::{Check, CheckName, ClusterPreview, Preflight, Problem, Status, Unfinished};
 
 /// With a larger clock skew, certificates and signed requests start to be rejected.
 const MAX_CLOCK_SKEW: Duration = Duration::from_secs(60);

@@ -9,7 +9,7 @@ use super::stored::{ProfileVersions, StoredProfile};
 use crate::palette::context::Context;
 use crate::palette::guarded_requests::authorize_deletion;
 use crate::problem::{none_if_not_found, problems_to_error};
-use crate::{SavedPlan, DeletionPreview, AffectedResource, Operation, ResourceKind};
+use crate::{AffectedResource, DeletionPreview, Operation, ResourceKind, SavedPlan};
 
 async fn plan_deletion(
     context: &Context,

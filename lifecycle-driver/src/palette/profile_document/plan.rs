@@ -17,7 +17,7 @@ use crate::palette::preflight::failed_palette_login_checks;
 use crate::palette::profiles::versions::parse_version;
 use crate::palette::sections::packs::describe_pack;
 use crate::problem::{locate_findings, problems_to_input_error};
-use crate::{SavedPlan, Check, CheckName, Preflight, Problem, Purpose};
+use crate::{Check, CheckName, Preflight, Problem, Purpose, SavedPlan};
 
 pub(crate) struct ProfilePlan {
     /// Scoped to the project or tenant that owns the profile.

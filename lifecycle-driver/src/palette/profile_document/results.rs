@@ -7,7 +7,7 @@ use lifecycle_core::{PackValueChange, Plan};
 use sdk_transport::write_escaped;
 
 use crate::plan::render::{LineKind, PlanView, display_as_plan};
-use crate::{SavedPlan, Problem};
+use crate::{Problem, SavedPlan};
 
 /// The changes that applying a cluster profile document would make.
 #[data]

@@ -20,7 +20,7 @@ use crate::plan::diff::{diff_fields, unescape_pointer};
 use crate::plan::safety_limits::Permit;
 use crate::problem::none_if_not_found;
 use crate::reconcile::Reporter;
-use crate::{Change, Edit, Status, ObservedNode, Problem};
+use crate::{Change, Edit, ObservedNode, Problem, Status};
 
 /// Describes the current pools. Fields that Palette does not store get their defaults, and new pools are left
 /// unchanged.
