@@ -148,8 +148,6 @@ impl TestbedBuilder {
 
     /// Sets the total number of simulated machines, by adding copies of the free machines in the built-in inventory. By
     /// default, the region has only the built-in machines.
-    ///
-    /// By default, the region has only the recorded machines.
     #[must_use]
     pub fn machines(mut self, machines: usize) -> Self {
         self.machines = machines;

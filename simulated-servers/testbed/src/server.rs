@@ -36,7 +36,7 @@ const BODY_LIMIT: usize = 64 * 1024 * 1024;
 /// Wall time for the peer to receive what was sent before a connection is broken on purpose.
 const FLUSH_DELAY: Duration = Duration::from_millis(20);
 
-/// Everything the servers share.
+/// The state that the MAAS, Palette and control APIs share.
 #[derive(Clone)]
 pub(crate) struct Shared {
     pub(crate) clock: SimClock,

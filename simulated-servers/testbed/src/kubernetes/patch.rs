@@ -32,7 +32,8 @@ pub(crate) fn compose(earlier: &mut Value, patch: &Value) {
     }
 }
 
-/// Updates `managedFields` before a patch is applied: the client becomes the only manager of each value that it changes.
+/// Updates `managedFields` before a patch is applied: the client becomes the only manager of each value that it
+/// changes.
 pub(super) fn record_manager(object: &mut Value, manager: &str, patch: &Value) {
     let (mut released, mut claimed) = (json!({}), json!({}));
     changed_fields(object, patch, &mut released, &mut claimed);

@@ -136,7 +136,7 @@ pub(crate) fn check(
     RegionClient::new(region, &state.origin, endpoint, api_key, nonce).user()
 }
 
-/// `POST /v1/clouds/maas/account/validate`
+/// Handles `POST /v1/clouds/maas/account/validate`.
 pub(crate) fn validate(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     check(
         state,
@@ -147,7 +147,7 @@ pub(crate) fn validate(state: &mut State, region: &Region, call: &Call) -> Handl
     Ok(Reply::no_content())
 }
 
-/// `GET /v1/cloudaccounts/maas`
+/// Handles `GET /v1/cloudaccounts/maas`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     call.page(
         visible_accounts(state, call)
@@ -162,7 +162,7 @@ fn visible_accounts<'s>(state: &'s State, call: &'s Call) -> impl Iterator<Item 
     accounts.filter(|account| account.is_visible(state, call))
 }
 
-/// `GET /v1/cloudaccounts/summary`
+/// Handles `GET /v1/cloudaccounts/summary`.
 pub(crate) fn summary(state: &State, call: &Call) -> HandlerResult {
     let entry = |account: &Account| {
         let json = account.json(state);
@@ -171,7 +171,7 @@ pub(crate) fn summary(state: &State, call: &Call) -> HandlerResult {
     call.page(visible_accounts(state, call).map(entry).collect())
 }
 
-/// `GET /v1/dashboard/cloudaccounts/metadata`
+/// Handles `GET /v1/dashboard/cloudaccounts/metadata`.
 pub(crate) fn metadata(state: &State, call: &Call) -> HandlerResult {
     let is_maas = call
         .query("environment")
@@ -183,7 +183,7 @@ pub(crate) fn metadata(state: &State, call: &Call) -> HandlerResult {
     ))
 }
 
-/// `POST /v1/cloudaccounts/maas`
+/// Handles `POST /v1/cloudaccounts/maas`.
 pub(crate) fn create(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     let account = Account::from_request(state, region, call)?;
     let is_taken =
@@ -197,7 +197,7 @@ pub(crate) fn create(state: &mut State, region: &Region, call: &Call) -> Handler
     Ok(Reply::created(&uid))
 }
 
-/// `GET /v1/cloudaccounts/maas/{uid}`
+/// Handles `GET /v1/cloudaccounts/maas/{uid}`.
 pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(
         account_for(state, call, call.id("uid"))?.json(state),
@@ -217,7 +217,7 @@ pub(crate) fn account_for<'s>(
     }
 }
 
-/// `PUT /v1/cloudaccounts/maas/{uid}`
+/// Handles `PUT /v1/cloudaccounts/maas/{uid}`.
 pub(crate) fn update(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     let uid = state.account(call.id("uid"))?.uid.clone();
     let fresh = Account::from_request(state, region, call)?;
@@ -268,7 +268,7 @@ pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> HandlerR
     update(state, region, &whole)
 }
 
-/// `DELETE /v1/cloudaccounts/maas/{uid}`
+/// Handles `DELETE /v1/cloudaccounts/maas/{uid}`.
 pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     let account = state.account(call.id("uid"))?;
     let (uid, name) = (account.uid.clone(), account.name.clone());

@@ -236,7 +236,7 @@ impl State {
         Ok(true)
     }
 
-    /// MAAS rejects requests with an unknown API key.
+    /// Fails if MAAS does not accept the API key of the cluster's cloud account.
     fn ensure_key_accepted(&mut self, region: &Region, uid: &str) -> Result<(), Failure> {
         let now_ms = self.now_ms;
         let cluster = self.cluster(uid).map_err(|_| Failure::Missing)?;

@@ -41,7 +41,7 @@ pub(crate) fn check(state: &mut State, _: &Call, profile: &mut Object) -> Result
     Ok(())
 }
 
-/// `POST /v1/appProfiles/{uid}/tiers`, `PUT` and `DELETE …/{tierUid}`
+/// Handles `POST /v1/appProfiles/{uid}/tiers`, `PUT` and `DELETE …/{tierUid}`.
 pub(crate) fn change_tiers(state: &mut State, call: &Call) -> HandlerResult {
     let (uid, tier_uid) = (call.id("uid"), call.id("tierUid"));
     let fresh_uid = match tier_uid {
@@ -76,7 +76,7 @@ pub(crate) fn change_tiers(state: &mut State, call: &Call) -> HandlerResult {
     }
 }
 
-/// `GET /v1/appProfiles/{uid}/tiers/{tierUid}/manifests/{manifestUid}`
+/// Handles `GET /v1/appProfiles/{uid}/tiers/{tierUid}/manifests/{manifestUid}`.
 pub(crate) fn manifest(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("manifestUid");
     let profiles = state.objects_of("appprofile");
@@ -91,7 +91,7 @@ pub(crate) fn manifest(state: &State, call: &Call) -> HandlerResult {
     )
 }
 
-/// `POST /v1/dashboard/appProfiles`
+/// Handles `POST /v1/dashboard/appProfiles`.
 pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     let mut page = call.paginate(object::listed(state, "appprofile", call))?;
     page["appProfiles"] = page["items"].take();

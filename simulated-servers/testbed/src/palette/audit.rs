@@ -77,7 +77,7 @@ pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     call.list(state, found.map(|record| json(state, record)).collect())
 }
 
-/// `GET /v1/audits/{uid}` and `…/sysMsg`
+/// Handles `GET /v1/audits/{uid}` and `…/sysMsg`.
 pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let found = state.audits.iter().find(|record| record.uid == uid);

@@ -30,12 +30,12 @@ pub(crate) struct Call {
 const PAGE_SIZE: usize = 50;
 
 impl Call {
-    /// A path parameter.
+    /// Returns the value of a path parameter.
     pub(crate) fn id(&self, name: &str) -> &str {
         self.path.get(name).map_or("", String::as_str)
     }
 
-    /// A query parameter.
+    /// Returns the value of a query parameter.
     pub(crate) fn query(&self, name: &str) -> Option<&str> {
         self.query
             .iter()
@@ -183,7 +183,7 @@ pub(crate) fn numbers(version: &str) -> Vec<u64> {
     parts.filter_map(|part| part.parse().ok()).collect()
 }
 
-/// `orderBy=metadata.name=1,metadata.uid=-1`
+/// Sorts items by an `orderBy` parameter, such as `metadata.name=1,metadata.uid=-1`.
 fn sort(items: &mut [Value], order: &str) -> Result<(), ApiError> {
     let mut keys = Vec::new();
     for key in order.split(',') {

@@ -40,9 +40,9 @@ pub(crate) struct Cluster {
     pub(crate) annotations: Map<String, Value>,
     pub(crate) account_uid: String,
     pub(crate) config_uid: String,
-    /// `v1MaasClusterConfig`
+    /// JSON in Palette's `v1MaasClusterConfig` format.
     pub(crate) cloud_config: Value,
-    /// `v1ClusterConfigEntity`
+    /// JSON in Palette's `v1ClusterConfigEntity` format.
     pub(crate) cluster_config: Value,
     pub(crate) pools: Vec<Pool>,
     /// The attached profiles, with pack value overrides applied.
@@ -57,7 +57,7 @@ pub(crate) struct Cluster {
     pub(crate) api_addresses: Option<Vec<String>>,
     /// `v1ClusterRbac` and `v1ClusterNamespaceResource`, by the names of their lists.
     pub(crate) resources: BTreeMap<&'static str, Vec<Value>>,
-    /// `v1ClusterVirtualMachine`
+    /// Items in Palette's `v1ClusterVirtualMachine` format.
     pub(crate) virtual_machines: Vec<Value>,
     /// The requested backups, restores, scans and log collections.
     pub(crate) jobs: Vec<Job>,
@@ -69,11 +69,11 @@ pub(crate) struct Cluster {
     /// When the agent receives the latest change that replaces all nodes.
     pub(crate) agent_sync_ms: i64,
     pub(crate) api_server: ApiServer,
-    /// `v1ClusterBackupConfig`
+    /// JSON in Palette's `v1ClusterBackupConfig` format.
     pub(crate) backup: Option<Value>,
-    /// `v1ClusterComplianceScheduleConfig`
+    /// JSON in Palette's `v1ClusterComplianceScheduleConfig` format.
     pub(crate) scan: Option<Value>,
-    /// `v1ClusterLocation`
+    /// JSON in Palette's `v1ClusterLocation` format.
     pub(crate) location: Value,
     pub(crate) conditions: Vec<Condition>,
     pub(crate) events: Vec<Event>,
@@ -107,7 +107,7 @@ pub(crate) struct Condition {
     pub(crate) since_ms: i64,
 }
 
-/// How long the status of a new cluster is missing, milliseconds.
+/// Time until a new cluster has a status, in milliseconds.
 const STATUS_AFTER_MS: i64 = 2_000;
 /// A cluster is unhealthy after its agent has been unreachable for this long.
 pub(crate) const AGENT_TIMEOUT_MS: i64 = 600_000;
@@ -143,7 +143,7 @@ impl Cluster {
         self.delete_requested_ms.or(self.abort_requested_ms)
     }
 
-    /// `v1ClusterState`
+    /// Returns the state as a Palette `v1ClusterState`.
     pub(crate) fn state(&self) -> &'static str {
         match self {
             Self {
@@ -273,7 +273,7 @@ impl Cluster {
         metadata
     }
 
-    /// `v1SpectroCluster`
+    /// Builds the JSON for Palette's `v1SpectroCluster` schema.
     pub(crate) fn json(&self, state: &State) -> Value {
         let mut json = json!({
             "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": "SpectroCluster", "metadata": self.metadata(state),

@@ -51,7 +51,7 @@ impl State {
         controllers.decision
     }
 
-    /// How often deployments of a machine have failed.
+    /// Returns the number of failed deployments of a machine.
     fn failures(&self, machine: &MachineSummary) -> usize {
         let known = self.memory.machines.get(&machine.system_id);
         known.map_or(0, |known| known.failures.len())
@@ -114,7 +114,7 @@ impl Pool<'_> {
         self.count(|_| true) == self.spec.size && self.nodes.iter().all(|node| is_settled(node))
     }
 
-    /// `maxSurge` and `maxUnavailable`.
+    /// Returns the `maxSurge` and `maxUnavailable` of the pool's rolling update.
     fn limits(&self) -> (u32, u32) {
         match self.spec.strategy {
             Strategy::ExpandFirst => (1, 0),

@@ -11,7 +11,7 @@ use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text};
 use super::{cluster_profile, cluster_setting};
 
-/// A force delete is possible this long after the deletion began, milliseconds.
+/// Minimum time from the start of a deletion until a force delete is allowed, in milliseconds.
 const FORCE_DELETE_AFTER_MS: i64 = 900_000;
 
 impl Cluster {
@@ -56,7 +56,7 @@ pub(crate) fn check_name(state: &State, call: &Call, name: &str) -> Result<(), A
     Ok(())
 }
 
-/// `GET /v1/spectroclusters/validate/name`
+/// Handles `GET /v1/spectroclusters/validate/name`.
 pub(crate) fn validate_name(state: &State, call: &Call) -> HandlerResult {
     check_name(state, call, call.query("name").unwrap_or_default())?;
     Ok(Reply::no_content())
@@ -88,7 +88,7 @@ pub(crate) fn validate(state: &mut State, call: &Call) -> HandlerResult {
     ))
 }
 
-/// `v1SpectroClusterProfileValidatorResponse` of each profile
+/// Returns a `v1SpectroClusterProfileValidatorResponse` for each profile.
 fn validate_profiles(state: &State, profiles: &Value) -> Vec<Value> {
     let profiles = items(profiles).iter().map(|profile| {
         let api_error = cluster_profile::resolve_profile(state, profile, "profile").err();
@@ -101,7 +101,7 @@ fn validate_profiles(state: &State, profiles: &Value) -> Vec<Value> {
     profiles.collect()
 }
 
-/// `POST /v1/spectroclusters/validate/packs` and `…/{uid}/validate/packs`
+/// Handles `POST /v1/spectroclusters/validate/packs` and `…/{uid}/validate/packs`.
 pub(crate) fn validate_packs(state: &State, call: &Call) -> HandlerResult {
     let profiles = validate_profiles(state, &call.body["profiles"]);
     Ok(Reply::ok(
@@ -109,13 +109,13 @@ pub(crate) fn validate_packs(state: &State, call: &Call) -> HandlerResult {
     ))
 }
 
-/// `v1ConstraintValidatorResult`
+/// Builds the JSON for Palette's `v1ConstraintValidatorResult` schema.
 fn result(name: &str, api_error: &ApiError) -> Value {
     let error = json!({"code": api_error.word(), "message": api_error.message});
     json!({"name": name, "displayName": name, "errors": [error]})
 }
 
-/// `POST /v1/spectroclusters/maas`
+/// Handles `POST /v1/spectroclusters/maas`.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let mut cluster = cluster_from_request(state, call)?;
     let message = format!("cluster '{}' was created", cluster.name);
@@ -225,19 +225,19 @@ fn profiles(state: &State, spec: &Value) -> Result<Vec<Profile>, ApiError> {
     Ok(profiles)
 }
 
-/// `GET /v1/spectroclusters/{uid}`
+/// Handles `GET /v1/spectroclusters/{uid}`.
 pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(state.cluster(call.id("uid"))?.json(state)))
 }
 
-/// `GET /v1/spectroclusters/{uid}/status`
+/// Handles `GET /v1/spectroclusters/{uid}/status`.
 pub(crate) fn status(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(
         json!({"status": {"state": state.cluster(call.id("uid"))?.state()}}),
     ))
 }
 
-/// `GET /v1/spectroclusters/{uid}/status/spcApply`
+/// Handles `GET /v1/spectroclusters/{uid}/status/spcApply`.
 pub(crate) fn spc_apply(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     Ok(Reply::ok(cluster.apply_json(state)))
@@ -254,7 +254,7 @@ pub(crate) fn apply(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::accepted())
 }
 
-/// `PATCH /v1/spectroclusters/{uid}/metadata`
+/// Handles `PATCH /v1/spectroclusters/{uid}/metadata`.
 pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
     let rules = state.rules;
     let (now_ms, renames) = (state.now_ms, state.rules.renames_clusters);
@@ -354,7 +354,7 @@ impl State {
     }
 }
 
-/// `GET /v1/dashboard/spectroclusters/{uid}` and `…/overview`
+/// Handles `GET /v1/dashboard/spectroclusters/{uid}` and `…/overview`.
 pub(crate) fn overview(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let account = state

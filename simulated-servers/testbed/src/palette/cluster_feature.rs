@@ -19,7 +19,7 @@ pub(crate) fn check_backup(state: &State, backup: &Value) -> Result<(), ApiError
     Err(ApiError::not_found("backup location", uid))
 }
 
-/// `GET /v1/spectroclusters/{uid}/features/backup`
+/// Handles `GET /v1/spectroclusters/{uid}/features/backup`.
 pub(crate) fn backup(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let request = call
@@ -42,7 +42,7 @@ pub(crate) fn backup(state: &State, call: &Call) -> HandlerResult {
     })))
 }
 
-/// `POST` and `PUT /v1/spectroclusters/{uid}/features/backup`
+/// Handles `POST` and `PUT /v1/spectroclusters/{uid}/features/backup`.
 pub(crate) fn set_backup(state: &mut State, call: &Call) -> HandlerResult {
     let is_new = call.operation.method == "POST";
     check_backup(state, &call.body)?;
@@ -62,13 +62,13 @@ pub(crate) fn set_backup(state: &mut State, call: &Call) -> HandlerResult {
     })
 }
 
-/// `DELETE /v1/spectroclusters/{uid}/features/backup`
+/// Handles `DELETE /v1/spectroclusters/{uid}/features/backup`.
 pub(crate) fn delete_backup(state: &mut State, call: &Call) -> HandlerResult {
     state.cluster_mut(call.id("uid"))?.backup = None;
     Ok(Reply::no_content())
 }
 
-/// `GET /v1/spectroclusters/{uid}/features/complianceScan`
+/// Handles `GET /v1/spectroclusters/{uid}/features/complianceScan`.
 pub(crate) fn scan(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let drivers: Map<String, Value> = cluster
@@ -89,7 +89,7 @@ pub(crate) fn scan(state: &State, call: &Call) -> HandlerResult {
     ))
 }
 
-/// `POST` and `PUT /v1/spectroclusters/{uid}/features/complianceScan`
+/// Handles `POST` and `PUT /v1/spectroclusters/{uid}/features/complianceScan`.
 pub(crate) fn set_scan(state: &mut State, call: &Call) -> HandlerResult {
     let is_new = call.operation.method == "POST";
     let cluster = state.cluster_mut(call.id("uid"))?;

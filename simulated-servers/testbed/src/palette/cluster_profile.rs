@@ -9,7 +9,7 @@ use super::profile::{self, Profile};
 use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, items, text};
 
-/// A profile with the pack values that the request overrides.
+/// Returns the requested profile, with the request's pack value overrides applied.
 pub(crate) fn resolve_profile(
     state: &State,
     wanted: &Value,
@@ -102,7 +102,7 @@ pub(crate) fn merge_profiles(
     Ok(profiles)
 }
 
-/// The profiles of a template, with the values that a cluster has for their variables: `given` is a list of `{uid, variables}`.
+/// Returns a template's profiles with a cluster's variable values. `given` is a list of `{uid, variables}`.
 pub(crate) fn of_template(
     state: &State,
     template: &Value,
@@ -132,7 +132,7 @@ pub(crate) fn of_template(
     Ok(profiles)
 }
 
-/// `GET /v1/spectroclusters/{uid}/profiles`
+/// Handles `GET /v1/spectroclusters/{uid}/profiles`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let profiles: Vec<Value> = cluster
@@ -149,7 +149,7 @@ pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(json!({"profiles": profiles})))
 }
 
-/// `GET /v1/spectroclusters/{uid}/profiles/{profileUid}/packs/{packName}/config`
+/// Handles `GET /v1/spectroclusters/{uid}/profiles/{profileUid}/packs/{packName}/config`.
 pub(crate) fn pack_config(state: &State, call: &Call) -> HandlerResult {
     let name = call.id("packName");
     let profile = state
@@ -174,7 +174,7 @@ json!({"name": own.name, "uid": own.uid, "parentUid": parent.map_or("", |it| &it
     call.shaped_reply(state, &json!({"items": [{"spec": spec}]}))
 }
 
-/// `GET /v1/spectroclusters/{uid}/variables`
+/// Handles `GET /v1/spectroclusters/{uid}/variables`.
 pub(crate) fn variables(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let profiles: Vec<Value> = cluster
@@ -187,7 +187,7 @@ pub(crate) fn variables(state: &State, call: &Call) -> HandlerResult {
     call.shaped_reply(state, &Value::from(profiles))
 }
 
-/// `PATCH /v1/spectroclusters/{uid}/variables`
+/// Handles `PATCH /v1/spectroclusters/{uid}/variables`.
 pub(crate) fn set_variables(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster = state.cluster(call.id("uid"))?;
@@ -251,7 +251,7 @@ fn change(state: &mut State, call: &Call, profiles: Vec<Profile>) -> HandlerResu
     Ok(Reply::no_content())
 }
 
-/// `PUT` (replace) and `PATCH` (merge) `/v1/spectroclusters/{uid}/profiles`
+/// Handles `PUT` (replace) and `PATCH` (merge) `/v1/spectroclusters/{uid}/profiles`.
 pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     cluster.ensure_updatable()?;
@@ -260,7 +260,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     change(state, call, profiles)
 }
 
-/// `DELETE /v1/spectroclusters/{uid}/profiles`
+/// Handles `DELETE /v1/spectroclusters/{uid}/profiles`.
 pub(crate) fn detach(state: &mut State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     cluster.ensure_updatable()?;
@@ -301,7 +301,7 @@ impl State {
     }
 }
 
-/// `GET /v1/spectroclusters/{uid}/profileUpdates`
+/// Handles `GET /v1/spectroclusters/{uid}/profileUpdates`.
 pub(crate) fn updates(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let updates = match state.rules.lists_profiles_without_updates {
@@ -423,7 +423,7 @@ fn notifications_of(state: &State, cluster: &Cluster) -> Vec<Value> {
     })]
 }
 
-/// `GET /v1/notifications/` and `GET /v1/notifications/{objectKind}/{objectUid}`
+/// Handles `GET /v1/notifications/` and `GET /v1/notifications/{objectKind}/{objectUid}`.
 pub(crate) fn notifications(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("objectUid");
     if !uid.is_empty() && call.id("objectKind") == "spectrocluster" {
@@ -442,7 +442,7 @@ pub(crate) fn notifications(state: &State, call: &Call) -> HandlerResult {
     call.list(state, all)
 }
 
-/// `PATCH /v1/notifications/{uid}/ack` and `…/done`
+/// Handles `PATCH /v1/notifications/{uid}/ack` and `…/done`.
 pub(crate) fn mark_notification(state: &mut State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     if !state

@@ -171,7 +171,7 @@ fn matching_clusters<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Cluste
     Ok(found)
 }
 
-/// `v1SpectroClusterSummary`
+/// Builds the JSON for Palette's `v1SpectroClusterSummary` schema.
 fn summary(state: &State, cluster: &Cluster) -> Value {
     let project = cluster.project.as_deref();
     let account = state
@@ -206,7 +206,7 @@ fn summary(state: &State, cluster: &Cluster) -> Value {
     })
 }
 
-/// `POST /v1/dashboard/spectroclusters/search`
+/// Handles `POST /v1/dashboard/spectroclusters/search`.
 pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     let found: Vec<Value> = matching_clusters(state, call)?
         .into_iter()
@@ -215,7 +215,7 @@ pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(call.paginate(found)?))
 }
 
-/// `GET /v1/dashboard/spectroclusters/repaveStatus`
+/// Handles `GET /v1/dashboard/spectroclusters/repaveStatus`.
 pub(crate) fn by_repave(state: &State, call: &Call) -> HandlerResult {
     let found: Vec<Value> = state
         .clusters
@@ -230,7 +230,7 @@ pub(crate) fn by_repave(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(call.paginate(found)?))
 }
 
-/// `GET /v1/dashboard/spectroclusters/metadata`
+/// Handles `GET /v1/dashboard/spectroclusters/metadata`.
 pub(crate) fn metadata(state: &State, call: &Call) -> HandlerResult {
     let name = &call.body["filter"]["name"];
     let items: Vec<Value> = state
@@ -243,7 +243,7 @@ pub(crate) fn metadata(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(json!({"items": items})))
 }
 
-/// `GET /v1/dashboard/spectroclusters/search/schema`
+/// Handles `GET /v1/dashboard/spectroclusters/search/schema`.
 pub(crate) fn schema(_: &State, _: &Call) -> HandlerResult {
     let properties: Vec<Value> = PROPERTIES
         .iter()
@@ -252,7 +252,7 @@ pub(crate) fn schema(_: &State, _: &Call) -> HandlerResult {
     Ok(Reply::ok(json!({"schema": {"properties": properties}})))
 }
 
-/// `GET /v1/spectroclusters/tags`
+/// Handles `GET /v1/spectroclusters/tags`.
 pub(crate) fn tags(state: &State, call: &Call) -> HandlerResult {
     let clusters = state
         .clusters
@@ -267,7 +267,7 @@ pub(crate) fn tags(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(json!({"tags": tags})))
 }
 
-/// `v1SpectroClusterMetadataSearch`, and `v1SpectroClusterMeta`
+/// Builds JSON that serves as both `v1SpectroClusterMetadataSearch` and `v1SpectroClusterMeta`.
 fn brief(state: &State, cluster: &Cluster) -> Value {
     let project = cluster.project.as_deref();
     let spec = json!({
@@ -282,13 +282,13 @@ fn brief(state: &State, cluster: &Cluster) -> Value {
     })
 }
 
-/// `POST /v1/dashboard/spectroclusters/metadata/search`
+/// Handles `POST /v1/dashboard/spectroclusters/metadata/search`.
 pub(crate) fn search_metadata(state: &State, call: &Call) -> HandlerResult {
     let found = matching_clusters(state, call)?.into_iter();
     call.list(state, found.map(|cluster| brief(state, cluster)).collect())
 }
 
-/// `GET /v1/dashboard/spectroclusters/meta`
+/// Handles `GET /v1/dashboard/spectroclusters/meta`.
 pub(crate) fn meta(state: &State, call: &Call) -> HandlerResult {
     let found = matching_clusters(state, call)?.into_iter();
     call.shaped_reply(state, &found.map(|cluster| brief(state, cluster)).collect())

@@ -81,7 +81,7 @@ fn resource_json(state: &State, cluster: &Cluster, list: &str, resource: &Value)
     json
 }
 
-/// `GET /v1/spectroclusters/{uid}/config/namespaces` and `…/rbacs`
+/// Handles `GET /v1/spectroclusters/{uid}/config/namespaces` and `…/rbacs`.
 pub(crate) fn resources(state: &State, call: &Call) -> HandlerResult {
     let (cluster, list) = (state.cluster(call.id("uid"))?, list_of(call));
     let all = cluster.resources.get(list).into_iter().flatten();
@@ -108,7 +108,7 @@ fn resource_uid(call: &Call) -> &str {
         .unwrap_or_default()
 }
 
-/// `GET /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and `…/rbacs/{rbacUid}`
+/// Handles `GET /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and `…/rbacs/{rbacUid}`.
 pub(crate) fn resource(state: &State, call: &Call) -> HandlerResult {
     let (cluster, list, uid) = (
         state.cluster(call.id("uid"))?,
@@ -121,7 +121,7 @@ pub(crate) fn resource(state: &State, call: &Call) -> HandlerResult {
     call.shaped_reply(state, &resource_json(state, cluster, list, found))
 }
 
-/// `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and `…/rbacs/{rbacUid}`
+/// Handles `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and `…/rbacs/{rbacUid}`.
 pub(crate) fn replace_resource(state: &mut State, call: &Call) -> HandlerResult {
     let (list, uid) = (list_of(call), resource_uid(call));
     let cluster = state.cluster_mut(call.id("uid"))?;
@@ -134,7 +134,7 @@ pub(crate) fn replace_resource(state: &mut State, call: &Call) -> HandlerResult 
     Ok(Reply::no_content())
 }
 
-/// `PUT /v1/spectroclusters/{uid}/location`
+/// Handles `PUT /v1/spectroclusters/{uid}/location`.
 pub(crate) fn locate(state: &mut State, call: &Call) -> HandlerResult {
     state.cluster_mut(call.id("uid"))?.location = call.body["location"].clone();
     Ok(Reply::no_content())
@@ -151,7 +151,7 @@ pub(crate) fn lock_agents(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
-/// `GET /v1/spectroclusters/{uid}/k8certificates`
+/// Handles `GET /v1/spectroclusters/{uid}/k8certificates`.
 pub(crate) fn certificates(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let nodes = state.nodes.iter().filter(|node| {
@@ -177,7 +177,7 @@ pub(crate) fn certificates(state: &State, call: &Call) -> HandlerResult {
     )
 }
 
-/// `PATCH /v1/spectroclusters/{uid}/k8certificates/renew`
+/// Handles `PATCH /v1/spectroclusters/{uid}/k8certificates/renew`.
 pub(crate) fn renew_certificates(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster = state.cluster_mut(call.id("uid"))?;

@@ -178,7 +178,7 @@ const PROPERTIES: [(&str, &str); 5] = [
     ("architecture", "string"),
 ];
 
-/// `POST /v1/dashboard/edgehosts/search`
+/// Handles `POST /v1/dashboard/edgehosts/search`.
 pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     let mut found = Vec::new();
     for host in object::listed(state, "edgehost", call) {

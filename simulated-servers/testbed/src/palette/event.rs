@@ -84,7 +84,7 @@ fn json(cluster: &Cluster, event: &Event) -> Value {
     })
 }
 
-/// `GET /v1/events/components/{objectKind}/{objectUid}`
+/// Handles `GET /v1/events/components/{objectKind}/{objectUid}`.
 pub(crate) fn of_object(state: &State, call: &Call) -> HandlerResult {
     if call.id("objectKind") != "spectrocluster" {
         return Err(ApiError::not_found(
@@ -103,7 +103,7 @@ pub(crate) fn of_object(state: &State, call: &Call) -> HandlerResult {
     )
 }
 
-/// `GET /v1/events/components`
+/// Handles `GET /v1/events/components`.
 pub(crate) fn of_all(state: &State, call: &Call) -> HandlerResult {
     let mut events: Vec<(i64, Value)> = state
         .clusters

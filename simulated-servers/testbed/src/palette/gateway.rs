@@ -125,7 +125,7 @@ pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
     state.clusters.push(cluster);
 }
 
-/// The cluster on which a gateway runs, as `v1OverlordMaasCloudConfig` describes it.
+/// Builds the gateway's own cluster from a `v1OverlordMaasCloudConfig`.
 fn build_gateway_cluster(
     state: &mut State,
     gateway: &str,
@@ -182,7 +182,7 @@ fn pool_of(config: &Value, size: i64) -> Value {
 }
 
 impl State {
-    /// A gateway that has registered.
+    /// Finds a registered gateway by UID.
     pub(crate) fn gateway(&self, uid: &str) -> Result<&Gateway, ApiError> {
         let found = self.gateways.iter().find(|gateway| gateway.uid == uid);
         found
@@ -336,7 +336,7 @@ impl State {
     }
 }
 
-/// `GET /v1/overlords`
+/// Handles `GET /v1/overlords`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let mut all = state.gateways_json();
     let name = call.query("name").filter(|name| !name.is_empty());
@@ -344,19 +344,19 @@ pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(json!({"items": all})))
 }
 
-/// `POST /v1/dashboard/pcgs/search`
+/// Handles `POST /v1/dashboard/pcgs/search`.
 pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(call.paginate(state.gateways_json())?))
 }
 
-/// `GET /v1/overlords/{uid}`
+/// Handles `GET /v1/overlords/{uid}`.
 pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(
         state.gateway_json(state.gateway(call.id("uid"))?),
     ))
 }
 
-/// `GET /v1/overlords/pairing/code`
+/// Handles `GET /v1/overlords/pairing/code`.
 pub(crate) fn pairing_code(state: &mut State, call: &Call) -> HandlerResult {
     let cloud = call.query("cloudType").unwrap_or("maas");
     if cloud != "maas" {
@@ -375,7 +375,7 @@ pub(crate) fn pairing_code(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(json!({"pairingCode": code})))
 }
 
-/// `GET /v1/overlords/maas/manifest`
+/// Handles `GET /v1/overlords/maas/manifest`.
 pub(crate) fn manifest(state: &mut State, call: &Call) -> HandlerResult {
     let code = call.query("pairingCode").unwrap_or_default();
     let (origin, now_ms) = (state.origin.clone(), state.now_ms);
@@ -396,7 +396,7 @@ pub(crate) fn manifest(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(json!({"manifest": manifest})))
 }
 
-/// `POST /v1/overlords/maas/{uid}/account/validate`
+/// Handles `POST /v1/overlords/maas/{uid}/account/validate`.
 pub(crate) fn validate_account(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let gateway = state.gateway(uid)?;
@@ -416,7 +416,8 @@ fn check_account(state: &mut State, region: &Region, account: &Value) -> Result<
     account::check(state, region, endpoint, key)
 }
 
-/// `POST` and `PUT /v1/overlords/maas/{uid}/account`: the gateway's own account, which every project sees if it is shared.
+/// `POST` and `PUT /v1/overlords/maas/{uid}/account`: sets the gateway's own account. A shared account is visible in
+/// every project.
 pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
     let gateway = state.gateway(call.id("uid"))?.clone();
     let user = check_account(state, region, &call.body["account"])?;
@@ -460,7 +461,7 @@ pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> Ha
     })
 }
 
-/// `GET /v1/overlords/maas/{uid}/clusterprofile`
+/// Handles `GET /v1/overlords/maas/{uid}/clusterprofile`.
 pub(crate) fn cluster_profile(state: &State, call: &Call) -> HandlerResult {
     state.gateway(call.id("uid"))?;
     Ok(Reply::ok(state.gateway_profile()?.json(state)))
@@ -543,7 +544,7 @@ pub(crate) fn check_resize(rules: &Rules, cluster: &Cluster, fresh: &Pool) -> Re
     Ok(())
 }
 
-/// `PUT /v1/overlords/{uid}/metadata`
+/// Handles `PUT /v1/overlords/{uid}/metadata`.
 pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
     let given = &call.body["metadata"];
     let name = text(given, "name");
@@ -593,7 +594,7 @@ pub(crate) fn reset(state: &mut State, call: &Call) -> HandlerResult {
     ))
 }
 
-/// `DELETE /v1/overlords/{uid}`: the machines of its cluster stay as they are in MAAS.
+/// `DELETE /v1/overlords/{uid}`: deletes the gateway without releasing its machines in MAAS.
 pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     let gateway = state.gateway(call.id("uid"))?.clone();
     ensure_unused(state, &gateway)?;
@@ -615,7 +616,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(json!({"msg": message})))
 }
 
-/// `POST /v1/overlords/migrate`
+/// Handles `POST /v1/overlords/migrate`.
 pub(crate) fn migrate(state: &mut State, call: &Call) -> HandlerResult {
     let (source, target) = (text(&call.body, "sourceUid"), text(&call.body, "targetUid"));
     if source == target {

@@ -22,7 +22,7 @@ impl HealthCheck {
         most: Pct::Percent(100),
     };
 
-    /// `v1MachineHealthCheckConfig`
+    /// Builds the JSON for Palette's `v1MachineHealthCheckConfig` schema.
     pub(crate) fn json() -> Value {
         let Self { silent_ms, most } = Self::CLUSTER_DEFAULT;
         let time = format!("{}m", silent_ms / 60_000);

@@ -25,7 +25,7 @@ impl Import {
         self.manifest_ms.map(|at| at + FIRST_REPORT_MS)
     }
 
-    /// `v1ClusterImport`
+    /// Builds the JSON for Palette's `v1ClusterImport` schema.
     pub(crate) fn json(&self, cluster: &Cluster, state: &State) -> Value {
         json!({
             "importLink": format!("kubectl apply -f {}/v1/spectroclusters/{}/import/manifest", state.origin, cluster.uid),
@@ -34,7 +34,7 @@ impl Import {
     }
 }
 
-/// `POST /v1/spectroclusters/maas/import` and `…/generic/import`
+/// Handles `POST /v1/spectroclusters/maas/import` and `…/generic/import`.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let metadata = &call.body["metadata"];
     cluster_call::check_name(state, call, text(metadata, "name"))?;
@@ -54,7 +54,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::created(&uid))
 }
 
-/// `GET /v1/spectroclusters/{uid}/import/manifest`
+/// Handles `GET /v1/spectroclusters/{uid}/import/manifest`.
 pub(crate) fn manifest(state: &mut State, call: &Call) -> HandlerResult {
     let (origin, now_ms) = (state.origin.clone(), state.now_ms);
     let cluster = state.cluster_mut(call.id("uid"))?;

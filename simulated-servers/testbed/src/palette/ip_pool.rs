@@ -82,7 +82,7 @@ pub(crate) fn users(state: &State, pool: &Object) -> Vec<String> {
         .collect()
 }
 
-/// `v1IpPoolStatus`
+/// Builds the JSON for Palette's `v1IpPoolStatus` schema.
 pub(crate) fn status(state: &State, pool: &Object) -> Value {
     let users = users(state, pool);
     let free: Vec<String> = addresses(&pool.spec["pool"])
@@ -93,7 +93,7 @@ pub(crate) fn status(state: &State, pool: &Object) -> Value {
     json!({"inUse": !users.is_empty(), "associatedClusters": users, "allottedIps": [], "availableIps": free})
 }
 
-/// `v1IpPoolEntity`
+/// Builds the JSON for Palette's `v1IpPoolEntity` schema.
 pub(crate) fn json(state: &State, pool: &Object) -> Value {
     let created_ms = pool.created_ms.max(state.started_ms);
     json!({

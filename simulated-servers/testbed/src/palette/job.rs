@@ -106,13 +106,13 @@ fn begin(
     Ok(Reply::created(&request_uid))
 }
 
-/// `POST /v1/spectroclusters/{uid}/features/backup/onDemand`
+/// Handles `POST /v1/spectroclusters/{uid}/features/backup/onDemand`.
 pub(crate) fn back_up(state: &mut State, call: &Call) -> HandlerResult {
     super::cluster_feature::check_backup(state, &call.body)?;
     begin(state, call, [(Task::Backup, call.body.clone())])
 }
 
-/// The name of a backup.
+/// Returns the name of the backup that a job creates.
 fn backup_name(job: &Job) -> String {
     let prefix = match text(&job.config, "backupName") {
         "" => text(&job.config, "backupPrefix"),
@@ -158,7 +158,7 @@ pub(crate) fn backups(state: &State, cluster: &Cluster, request: Option<&str>) -
         .collect()
 }
 
-/// `DELETE /v1/spectroclusters/{uid}/features/backup/{backupName}/request/{requestUid}`
+/// Handles `DELETE /v1/spectroclusters/{uid}/features/backup/{backupName}/request/{requestUid}`.
 pub(crate) fn delete_backup(state: &mut State, call: &Call) -> HandlerResult {
     let (name, request) = (call.id("backupName"), call.id("requestUid"));
     let cluster = state.cluster_mut(call.id("uid"))?;
@@ -227,7 +227,7 @@ pub(crate) fn restores(state: &State, call: &Call) -> HandlerResult {
     )
 }
 
-/// `POST /v1/spectroclusters/{uid}/features/complianceScan/onDemand`
+/// Handles `POST /v1/spectroclusters/{uid}/features/complianceScan/onDemand`.
 pub(crate) fn scan(state: &mut State, call: &Call) -> HandlerResult {
     let wanted: Vec<(Task, Value)> = SCANS
         .into_iter()
@@ -314,7 +314,7 @@ fn report(state: &State, cluster: &Cluster, job: &Job) -> Value {
     }
 }
 
-/// `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/drivers`
+/// Handles `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/drivers`.
 pub(crate) fn scans(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let all = SCANS.iter().map(|(task, name)| {
@@ -335,7 +335,7 @@ fn scan_of<'s>(state: &'s State, call: &Call) -> Result<(&'s Cluster, &'s Job), 
     ))
 }
 
-/// `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/…`
+/// Handles `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/…`.
 pub(crate) fn read_scan(state: &State, call: &Call) -> HandlerResult {
     let (cluster, job) = scan_of(state, call)?;
     call.shaped_reply(state, &scan_json(state, cluster, job))
@@ -351,7 +351,7 @@ pub(crate) fn download_scan(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::file(&format!("{}-report", cluster.name), report))
 }
 
-/// `DELETE /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}`
+/// Handles `DELETE /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}`.
 pub(crate) fn delete_scan(state: &mut State, call: &Call) -> HandlerResult {
     scan_of(state, call)?;
     let cluster = state.cluster_mut(call.id("uid"))?;
@@ -359,7 +359,7 @@ pub(crate) fn delete_scan(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
-/// `POST /v1/spectroclusters/{uid}/features/logFetcher`
+/// Handles `POST /v1/spectroclusters/{uid}/features/logFetcher`.
 pub(crate) fn fetch_logs(state: &mut State, call: &Call) -> HandlerResult {
     begin(state, call, [(Task::Logs, call.body.clone())])
 }
@@ -387,7 +387,7 @@ pub(crate) fn logs(state: &State, call: &Call) -> HandlerResult {
     )
 }
 
-/// `GET /v1/spectroclusters/features/logFetcher/{uid}/download`
+/// Handles `GET /v1/spectroclusters/features/logFetcher/{uid}/download`.
 pub(crate) fn download_logs(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let mut all = state.clusters.iter().flat_map(|cluster| {

@@ -7,7 +7,7 @@ use super::call::Call;
 use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::State;
 
-/// `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`, `…/kubeconfig`, `…/kubeconfigclient`
+/// Handles `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`, `…/kubeconfig`, `…/kubeconfigclient`.
 pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     let user = if call.url.ends_with("client") {
         "client"

@@ -10,7 +10,7 @@ use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, time};
 
 impl Node {
-    /// `instanceState`
+    /// Returns the `instanceState` that Palette reports for the node's machine.
     pub(crate) fn instance_state(&self) -> &'static str {
         if self.drain_started_ms.is_some() {
             return "Deleting";
@@ -31,7 +31,7 @@ impl Node {
         self.maintenance.is_some_and(|(is_on, _)| is_on)
     }
 
-    /// `v1MachineMaintenanceStatus`
+    /// Builds the JSON for Palette's `v1MachineMaintenanceStatus` schema.
     fn maintenance_json(&self, now_ms: i64) -> Value {
         let Some((is_on, since_ms)) = self.maintenance else {
             return json!({"action": "", "message": "", "state": ""});
@@ -44,7 +44,7 @@ impl Node {
         json!({"action": action, "message": "", "state": progress(since_ms, duration_ms, now_ms)})
     }
 
-    /// `v1MaasMachine` and `v1EdgeNativeMachine`
+    /// Builds the JSON for Palette's `v1MaasMachine` and `v1EdgeNativeMachine` schemas.
     fn json(&self, state: &State) -> Value {
         let health = match (self.has_object, self.is_ready()) {
             (_, true) => "Healthy",
@@ -99,13 +99,13 @@ fn of_pool<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, ApiError>
     Ok(state.nodes.iter().filter(is_of_pool).collect())
 }
 
-/// `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`
+/// Handles `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let nodes = of_pool(state, call)?.into_iter();
     call.list(state, nodes.map(|node| node.json(state)).collect())
 }
 
-/// `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`
+/// Handles `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
 pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("machineUid");
     let found = of_pool(state, call)?
@@ -115,7 +115,7 @@ pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     call.shaped_reply(state, &node.json(state))
 }
 
-/// `GET /v1/cloudconfigs/{configUid}/machinePools/machineUids`
+/// Handles `GET /v1/cloudconfigs/{configUid}/machinePools/machineUids`.
 pub(crate) fn uids(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster_of_config(call.id("configUid"))?;
     let mut pools = serde_json::Map::new();
@@ -145,7 +145,8 @@ fn node_index(state: &State, call: &Call) -> Result<usize, ApiError> {
     found.ok_or_else(|| ApiError::not_found("machine", uid))
 }
 
-/// `PUT /v1/cloudconfigs/{cloudType}/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}/maintenance`
+/// Handles
+/// `PUT /v1/cloudconfigs/{cloudType}/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}/maintenance`.
 pub(crate) fn maintain(state: &mut State, call: &Call) -> HandlerResult {
     let cluster = state.cluster_of_config(call.id("configUid"))?;
     if call.id("cloudType") != cluster.environment() {

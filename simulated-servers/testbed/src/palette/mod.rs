@@ -197,7 +197,7 @@ impl Palette {
         palette
     }
 
-    /// Steps whenever something is due, a machine changed, or a request changed something.
+    /// Reconciles whenever a timer is due, a machine changes, or a request changes the state.
     async fn run(&self) {
         let inner = &self.inner;
         inner.region.tell_of_changes(Arc::clone(&inner.changed));
@@ -608,7 +608,7 @@ pub(crate) struct Settings {
     rate_limits: Option<bool>,
     /// Offers an upgrade of the gateways.
     gateway_upgrade: Option<bool>,
-    /// How long a session lasts, seconds.
+    /// The session lifetime, in seconds.
     session_seconds: Option<u64>,
     rules: Option<Rules>,
     /// The available versions, by pack or chart name.

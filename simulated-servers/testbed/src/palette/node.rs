@@ -301,7 +301,7 @@ pub(crate) fn etcd_view(nodes: &[Node], cluster: &str, now_ms: i64) -> EtcdView 
     }
 }
 
-/// Moves the leadership between two nodes of a cluster.
+/// Transfers the etcd leadership of a cluster to the node `to`.
 pub(crate) fn move_leader(nodes: &mut [Node], cluster: &str, to: &str) {
     for node in nodes.iter_mut().filter(|node| node.cluster == cluster) {
         let is_match = node.id == to;

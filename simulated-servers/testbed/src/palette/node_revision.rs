@@ -22,7 +22,8 @@ pub(crate) struct NodeRevision {
     pub(crate) workers: String,
 }
 
-/// A cache key: whether the pack is the Kubernetes layer, whether only node values count, its `name:tag`, and its values.
+/// A cache key: whether the pack is the Kubernetes layer, whether only node values count, its `name:tag`, and its
+/// values.
 type CacheKey = (bool, bool, String, String);
 
 const MAX_CACHE_ENTRIES: usize = 100;

@@ -176,14 +176,14 @@ impl Object {
     }
 }
 
-/// Puts the fields of one object into another.
+/// Copies the fields of `from` into the JSON object `into`.
 pub(crate) fn merge(into: &mut Value, from: &Value) {
     for (name, value) in from.as_object().into_iter().flatten() {
         into[name] = value.clone();
     }
 }
 
-/// Puts the fields of a value into a map.
+/// Copies the fields of `from` into the map `into`.
 pub(crate) fn merge_fields(into: &mut Map<String, Value>, from: &Value) {
     for (name, value) in from.as_object().into_iter().flatten() {
         into.insert(name.clone(), value.clone());

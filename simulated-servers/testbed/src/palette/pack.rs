@@ -113,7 +113,8 @@ impl State {
         offers
     }
 
-    /// Adds the unknown packs of an exported profile to the built-in registry, with the exported values as their defaults.
+    /// Adds the unknown packs of an exported profile to the built-in registry, with the exported values as their
+    /// defaults.
     pub(crate) fn import_packs(&mut self, export: &mut Value) {
         let packs = export
             .pointer_mut("/spec/template/packs")
@@ -158,7 +159,7 @@ impl State {
     }
 }
 
-/// A version of a pack or chart in a registry that a request has added.
+/// Builds one version of a pack or chart for a registry that a client has added.
 fn custom_pack(registry: &Object, name: &str, tag: &str) -> Pack {
     let kind = match registry.subtype {
         "helm" => "helm",
@@ -202,7 +203,7 @@ impl RegistryPack<'_> {
         json
     }
 
-    /// `v1RegistryPackMetadata`
+    /// Builds the JSON for Palette's `v1RegistryPackMetadata` schema.
     fn registry_json(&self) -> Value {
         let latest = self.versions.last();
         json!({
@@ -211,7 +212,7 @@ impl RegistryPack<'_> {
         })
     }
 
-    /// `v1PackTagEntity`
+    /// Builds the JSON for Palette's `v1PackTagEntity` schema.
     fn tags_json(&self, versions: &[Pack]) -> Value {
         let tags = versions.iter().map(|pack| {
             json!({"packUid": pack.uid, "tag": pack.tag, "version": pack.tag, "group": "", "parentTags": []})
@@ -327,7 +328,7 @@ impl Pack {
             .collect()
     }
 
-    /// `v1PackRef`
+    /// Builds the JSON for Palette's `v1PackRef` schema.
     pub(crate) fn reference(&self) -> Value {
         json!({
             "name": self.name, "layer": self.layer, "tag": self.tag, "version": self.tag, "type": self.kind, "values": self.masked_values(),
@@ -336,7 +337,7 @@ impl Pack {
         })
     }
 
-    /// `v1ClusterProfilePacksEntity`
+    /// Builds the JSON for Palette's `v1ClusterProfilePacksEntity` schema.
     pub(crate) fn entity(&self, state: &State) -> Value {
         let started_ms = state.started_ms;
         json!({
@@ -350,7 +351,7 @@ impl Pack {
         })
     }
 
-    /// `v1PackRefSummary`
+    /// Builds the JSON for Palette's `v1PackRefSummary` schema.
     pub(crate) fn summary(&self) -> Value {
         json!({
             "name": self.name, "displayName": self.name, "layer": self.layer, "tag": self.tag, "version": self.tag, "type": self.kind,
@@ -360,7 +361,7 @@ impl Pack {
 }
 
 impl Manifest {
-    /// `v1ManifestEntity`
+    /// Builds the JSON for Palette's `v1ManifestEntity` schema.
     pub(crate) fn json(&self, state: &State) -> Value {
         let content = json!({"content": self.content, "digest": digest(&self.content)});
         json!({
@@ -371,7 +372,7 @@ impl Manifest {
     }
 }
 
-/// `GET /v1/packs`
+/// Handles `GET /v1/packs`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let offers = state.offers();
     let all = offers.iter().flat_map(|offer| {
@@ -422,7 +423,7 @@ pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     call.list(state, found)
 }
 
-/// `GET /v1/packs/{packName}/registries/{registryUid}`
+/// Handles `GET /v1/packs/{packName}/registries/{registryUid}`.
 pub(crate) fn of_registry(state: &State, call: &Call) -> HandlerResult {
     let (name, registry) = (call.id("packName"), call.id("registryUid"));
     let mut offers = state.offers().into_iter();
@@ -469,12 +470,12 @@ fn version(state: &State, uid: &str) -> Result<Value, ApiError> {
     found.ok_or_else(|| ApiError::not_found("pack", uid))
 }
 
-/// `GET /v1/packs/{uid}`
+/// Handles `GET /v1/packs/{uid}`.
 pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     call.shaped_reply(state, &version(state, call.id("uid"))?)
 }
 
-/// `GET /v1/packs/{uid}/readme`
+/// Handles `GET /v1/packs/{uid}/readme`.
 pub(crate) fn readme(state: &State, call: &Call) -> HandlerResult {
     let version = version(state, call.id("uid"))?;
     Ok(Reply::ok(

@@ -15,7 +15,7 @@ use super::reply::{ApiError, HandlerResult, Reply};
 use super::rules::GatewayResize;
 use super::state::{State, digest, items, text};
 
-/// A pool as it was written: `v1MachinePoolConfigEntity` and `v1MaasMachinePoolCloudConfigEntity`.
+/// A machine pool as the client sent it: `v1MachinePoolConfigEntity` and `v1MaasMachinePoolCloudConfigEntity`.
 #[derive(Clone, Debug)]
 pub(crate) struct Pool {
     pub(crate) name: String,
@@ -163,13 +163,13 @@ impl Pool {
         }
     }
 
-    /// Labels that its nodes get.
+    /// Returns the labels for the pool's nodes.
     pub(crate) fn node_labels(&self) -> Map<String, Value> {
         let labels = self.config["additionalLabels"].as_object();
         labels.cloned().unwrap_or_default()
     }
 
-    /// Taints that its nodes get.
+    /// Returns the taints for the pool's nodes.
     pub(crate) fn taints(&self) -> &[Value] {
         items(&self.config["taints"])
     }
@@ -296,7 +296,7 @@ impl Pool {
         spec
     }
 
-    /// `v1MaasMachinePoolConfig` and `v1EdgeNativeMachinePoolConfig`: the flat form in which a pool is read.
+    /// Builds the flat form that responses use: `v1MaasMachinePoolConfig` or `v1EdgeNativeMachinePoolConfig`.
     fn json(&self, state: &State) -> Value {
         let mut json = json!({
             "name": self.name, "size": self.size, "isControlPlane": self.is_control_plane,
@@ -330,7 +330,7 @@ impl Pool {
         json
     }
 
-    /// `v1MachinePoolMeta`
+    /// Builds the JSON for Palette's `v1MachinePoolMeta` schema.
     pub(crate) fn meta(&self, cluster: &Cluster, state: &State) -> Value {
         let healthy = state
             .nodes
@@ -388,7 +388,7 @@ pub(crate) fn cloud_config(state: &State, call: &Call) -> HandlerResult {
     call.shaped_reply(state, &config)
 }
 
-/// `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`
+/// Handles `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
 pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     let (now_ms, rules) = (state.now_ms, state.rules);
     let cluster = state.cluster_of_config(call.id("configUid"))?;
@@ -450,7 +450,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
-/// `POST /v1/cloudconfigs/maas/{configUid}/machinePools`
+/// Handles `POST /v1/cloudconfigs/maas/{configUid}/machinePools`.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster = state.cluster_of_config(call.id("configUid"))?;

@@ -35,7 +35,7 @@ pub(crate) struct Profile {
     pub(super) draft: Option<Vec<Pack>>,
     /// The number of times that the profile was published.
     pub(crate) revision: u32,
-    /// `v1Variable`
+    /// Items in Palette's `v1Variable` format.
     pub(super) definitions: Vec<Value>,
     /// `v1SpectroClusterVariable`: the values that a cluster gave to variables.
     pub(crate) variables: Vec<Value>,
@@ -45,7 +45,7 @@ pub(crate) struct Profile {
     pub(crate) is_builtin: bool,
     /// In a cluster's copy: the packs before the cluster's overrides.
     pub(super) inherited: Vec<Pack>,
-    /// In a cluster's copy: the rule of the same name.
+    /// In a cluster's copy: the value of `Rules::repaves_only_for_node_values`.
     pub(super) repaves_only_for_node_values: bool,
 }
 
@@ -121,7 +121,7 @@ impl Profile {
         })
     }
 
-    /// `v1ClusterProfileTemplateMeta`
+    /// Builds the JSON for Palette's `v1ClusterProfileTemplateMeta` schema.
     pub(crate) fn template_meta(&self) -> Value {
         json!({
             "cloudType": self.cloud, "name": self.name, "packs": self.packs.iter().map(Pack::reference).collect::<Vec<_>>(),
@@ -176,7 +176,7 @@ impl Profile {
         })
     }
 
-    /// `v1ClusterProfileSummary`
+    /// Builds the JSON for Palette's `v1ClusterProfileSummary` schema.
     pub(super) fn summary(&self, state: &State) -> Value {
         let mut json = self.json(state);
         let packs = |packs: &[Pack]| {
@@ -304,7 +304,7 @@ pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), ApiError> {
     Ok(())
 }
 
-/// The variables of a profile with the values that a cluster gave them.
+/// Returns a profile's variables, with the values that the cluster has set.
 pub(crate) fn with_values(state: &State, profile: &Profile) -> Vec<Value> {
     let definitions = state
         .profile(&profile.uid)

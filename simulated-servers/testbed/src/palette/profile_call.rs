@@ -92,7 +92,7 @@ fn add(state: &mut State, call: &Call, wanted: &Value) -> HandlerResult {
     Ok(Reply::created(&uid))
 }
 
-/// `POST /v1/clusterprofiles` and `…/import`
+/// Handles `POST /v1/clusterprofiles` and `…/import`.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     add(state, call, &call.body)
 }
@@ -115,7 +115,7 @@ pub(crate) fn validate_import(state: &mut State, call: &Call) -> HandlerResult {
     call.shaped_reply(state, &call.body)
 }
 
-/// `GET /v1/clusterprofiles/validate/name` and `POST …/{uid}/clone/validate`
+/// Handles `GET /v1/clusterprofiles/validate/name` and `POST …/{uid}/clone/validate`.
 pub(crate) fn validate_name(state: &State, call: &Call) -> HandlerResult {
     let given = |name: &str| call.query(name).unwrap_or_else(|| text(&call.body, name));
     let version = match given("version") {
@@ -126,7 +126,7 @@ pub(crate) fn validate_name(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
-/// `POST /v1/clusterprofiles/validate/packs` and `…/{uid}/validate/packs`
+/// Handles `POST /v1/clusterprofiles/validate/packs` and `…/{uid}/validate/packs`.
 pub(crate) fn validate_packs(state: &State, call: &Call) -> HandlerResult {
     let mut results = Vec::new();
     let mut add = |name: &str, api_error: &ApiError| {
@@ -172,7 +172,7 @@ impl State {
     }
 }
 
-/// `GET /v1/dashboard/clusterprofiles/metadata`
+/// Handles `GET /v1/dashboard/clusterprofiles/metadata`.
 pub(crate) fn metadata(state: &State, call: &Call) -> HandlerResult {
     let brief = |profile: &Profile| {
         json!({
@@ -184,7 +184,7 @@ pub(crate) fn metadata(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(json!({"items": all})))
 }
 
-/// `POST /v1/dashboard/clusterprofiles`
+/// Handles `POST /v1/dashboard/clusterprofiles`.
 pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     let filter = &call.body["filter"];
     let kinds = items(&filter["profileType"]);
@@ -199,12 +199,12 @@ pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     call.list(state, found)
 }
 
-/// `GET /v1/dashboard/clusterprofiles/{uid}`
+/// Handles `GET /v1/dashboard/clusterprofiles/{uid}`.
 pub(crate) fn summary(state: &State, call: &Call) -> HandlerResult {
     call.shaped_reply(state, &state.profile(call.id("uid"))?.summary(state))
 }
 
-/// `GET /v1/clusterprofiles/{uid}`
+/// Handles `GET /v1/clusterprofiles/{uid}`.
 pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(state.profile(call.id("uid"))?.json(state)))
 }
@@ -229,7 +229,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
-/// `PATCH /v1/clusterprofiles/{uid}/metadata`
+/// Handles `PATCH /v1/clusterprofiles/{uid}/metadata`.
 pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
     let (metadata, version) = (&call.body["metadata"], text(&call.body["spec"], "version"));
     let known = state.profile(call.id("uid"))?;
@@ -251,13 +251,13 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
-/// `PATCH /v1/clusterprofiles/{uid}/publish`
+/// Handles `PATCH /v1/clusterprofiles/{uid}/publish`.
 pub(crate) fn publish(state: &mut State, call: &Call) -> HandlerResult {
     state.profile_mut(call.id("uid"))?.publish();
     Ok(Reply::no_content())
 }
 
-/// `DELETE /v1/clusterprofiles/{uid}`
+/// Handles `DELETE /v1/clusterprofiles/{uid}`.
 pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     remove(state, call.id("uid"))?;
     Ok(Reply::no_content())
@@ -277,7 +277,7 @@ fn remove(state: &mut State, uid: &str) -> Result<(), ApiError> {
     Ok(())
 }
 
-/// `DELETE /v1/clusterprofiles/bulk`
+/// Handles `DELETE /v1/clusterprofiles/bulk`.
 pub(crate) fn delete_all(state: &mut State, call: &Call) -> HandlerResult {
     let (mut deleted, mut failures) = (0, Vec::new());
     for uid in items(&call.body["uids"]).iter().filter_map(Value::as_str) {
@@ -295,7 +295,7 @@ pub(crate) fn delete_all(state: &mut State, call: &Call) -> HandlerResult {
     })))
 }
 
-/// `POST /v1/clusterprofiles/{uid}/clone`
+/// Handles `POST /v1/clusterprofiles/{uid}/clone`.
 pub(crate) fn clone(state: &mut State, call: &Call) -> HandlerResult {
     let wanted = &call.body["metadata"];
     let source = state.profile(call.id("uid"))?.clone();
@@ -325,7 +325,7 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::created(&uid))
 }
 
-/// `GET /v1/clusterprofiles/{uid}/export`: JSON, which is YAML too.
+/// `GET /v1/clusterprofiles/{uid}/export`: responds with JSON, which is also valid YAML.
 pub(crate) fn export(state: &State, call: &Call) -> HandlerResult {
     let profile = state.profile(call.id("uid"))?;
     if !call.accepts_files {
@@ -336,7 +336,7 @@ pub(crate) fn export(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::file(&format!("{}.{format}", profile.name), text))
 }
 
-/// `GET /v1/clusterprofiles/{uid}/spc/download` and `POST /v1/spectroclusters/spc/download`
+/// Handles `GET /v1/clusterprofiles/{uid}/spc/download` and `POST /v1/spectroclusters/spc/download`.
 pub(crate) fn download(state: &State, call: &Call) -> HandlerResult {
     let uid = match call.id("uid") {
         "" => text(&call.body["spec"]["profiles"][0], "uid"),
@@ -348,7 +348,7 @@ pub(crate) fn download(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::file(&format!("{}.tgz", profile.name), archive))
 }
 
-/// `GET /v1/clusterprofiles/{uid}/packs`
+/// Handles `GET /v1/clusterprofiles/{uid}/packs`.
 pub(crate) fn packs(state: &State, call: &Call) -> HandlerResult {
     let profile = state.profile(call.id("uid"))?;
     let packs: Vec<Value> = profile
@@ -367,14 +367,14 @@ fn pack<'s>(state: &'s State, call: &Call) -> Result<&'s Pack, ApiError> {
         .ok_or_else(|| ApiError::not_found("pack", name))
 }
 
-/// `GET /v1/clusterprofiles/{uid}/packs/{packName}/manifests`
+/// Handles `GET /v1/clusterprofiles/{uid}/packs/{packName}/manifests`.
 pub(crate) fn manifests(state: &State, call: &Call) -> HandlerResult {
     let manifests = pack(state, call)?.manifests.iter();
     let manifests: Vec<Value> = manifests.map(|manifest| manifest.json(state)).collect();
     call.shaped_reply(state, &json!({"items": manifests}))
 }
 
-/// `GET /v1/clusterprofiles/{uid}/packs/{packName}`
+/// Handles `GET /v1/clusterprofiles/{uid}/packs/{packName}`.
 pub(crate) fn read_pack(state: &State, call: &Call) -> HandlerResult {
     let pack = pack(state, call)?;
     let entity = pack.entity(state);
@@ -389,7 +389,7 @@ pub(crate) fn read_pack(state: &State, call: &Call) -> HandlerResult {
     )
 }
 
-/// `GET`, `PUT`, `PATCH` and `DELETE /v1/clusterprofiles/{uid}/variables`
+/// Handles `GET`, `PUT`, `PATCH` and `DELETE /v1/clusterprofiles/{uid}/variables`.
 pub(crate) fn variables(state: &mut State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let given = items(&call.body["variables"]);

@@ -28,7 +28,7 @@ fn find_pack<'p>(packs: &'p mut [Pack], call: &Call) -> Result<&'p mut Pack, Api
     found.ok_or_else(|| ApiError::not_found("pack", name))
 }
 
-/// `POST /v1/clusterprofiles/{uid}/packs`
+/// Handles `POST /v1/clusterprofiles/{uid}/packs`.
 pub(crate) fn add(state: &mut State, call: &Call) -> HandlerResult {
     let pack = Pack::read(state, &call.body["pack"], "pack")?;
     let uid = pack.uid.clone();
@@ -39,7 +39,7 @@ pub(crate) fn add(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::created(&uid))
 }
 
-/// `PUT /v1/clusterprofiles/{uid}/packs/{packName}`
+/// Handles `PUT /v1/clusterprofiles/{uid}/packs/{packName}`.
 pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     let wanted = Pack::read(state, &call.body["pack"], "pack")?;
     change(state, call, |packs| {
@@ -54,7 +54,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
-/// `DELETE /v1/clusterprofiles/{uid}/packs/{packName}`
+/// Handles `DELETE /v1/clusterprofiles/{uid}/packs/{packName}`.
 pub(crate) fn remove(state: &mut State, call: &Call) -> HandlerResult {
     change(state, call, |packs| {
         let name = find_pack(packs, call)?.name.clone();
@@ -64,7 +64,7 @@ pub(crate) fn remove(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
-/// `POST /v1/clusterprofiles/{uid}/packs/{packName}/manifests`
+/// Handles `POST /v1/clusterprofiles/{uid}/packs/{packName}/manifests`.
 pub(crate) fn add_manifest(state: &mut State, call: &Call) -> HandlerResult {
     let uid = state.uids.next();
     let manifest = Manifest {
@@ -88,7 +88,7 @@ fn manifest<'p>(pack: &'p mut Pack, call: &Call) -> Result<&'p mut Manifest, Api
     found.ok_or_else(|| ApiError::not_found("manifest", uid))
 }
 
-/// `GET`, `PUT` and `DELETE /v1/clusterprofiles/{uid}/packs/{packName}/manifests/{manifestUid}`
+/// Handles `GET`, `PUT` and `DELETE /v1/clusterprofiles/{uid}/packs/{packName}/manifests/{manifestUid}`.
 pub(crate) fn one_manifest(state: &mut State, call: &Call) -> HandlerResult {
     if call.operation.method == "GET" {
         let mut packs = state.profile(call.id("uid"))?.current_packs().to_vec();
@@ -122,20 +122,20 @@ fn with_manifests(state: &State, profile: &Profile) -> Value {
     })
 }
 
-/// `GET /v1/clusterprofiles/{uid}/packs/manifests`
+/// Handles `GET /v1/clusterprofiles/{uid}/packs/manifests`.
 pub(crate) fn manifests(state: &State, call: &Call) -> HandlerResult {
     let profile = state.profile(call.id("uid"))?;
     call.shaped_reply(state, &with_manifests(state, profile))
 }
 
-/// `GET /v1/spectroclusters/{uid}/profiles/packs/manifests`
+/// Handles `GET /v1/spectroclusters/{uid}/profiles/packs/manifests`.
 pub(crate) fn manifests_of_cluster(state: &State, call: &Call) -> HandlerResult {
     let profiles = state.cluster(call.id("uid"))?.profiles.iter();
     let profiles: Vec<Value> = profiles.map(|it| with_manifests(state, it)).collect();
     call.shaped_reply(state, &json!({"profiles": profiles}))
 }
 
-/// `GET /v1/spectroclusters/{uid}/manifests`, and one of them by its uid
+/// `GET /v1/spectroclusters/{uid}/manifests`: lists the manifests, or returns one manifest by its UID.
 pub(crate) fn attached_manifests(state: &State, call: &Call) -> HandlerResult {
     let packs = state
         .cluster(call.id("uid"))?

@@ -18,7 +18,7 @@ pub(crate) struct RegionClient<'r> {
 }
 
 impl<'r> RegionClient<'r> {
-    /// `origin` is where the testbed serves; `nonce` must never have been used before.
+    /// Creates a client. `origin` is the testbed's base URL, and `nonce` must be an unused OAuth nonce.
     pub(crate) fn new(
         region: &'r Region,
         origin: &str,
@@ -35,7 +35,7 @@ impl<'r> RegionClient<'r> {
         }
     }
 
-    /// `GET` of a resource such as `zones/`.
+    /// Sends a GET request for a resource such as `zones/`.
     ///
     /// # Errors
     /// Fails if the endpoint is unreachable, the API key is rejected, or MAAS responds with an error.
@@ -75,7 +75,7 @@ impl<'r> RegionClient<'r> {
         }
     }
 
-    /// The name of the user whose key this is.
+    /// Returns the name of the MAAS user who owns the API key.
     ///
     /// # Errors
     /// As [`get`](Self::get).

@@ -44,7 +44,7 @@ fn registry<'s>(state: &'s State, call: &Call) -> Result<&'s Object, ApiError> {
     found.ok_or_else(|| ApiError::not_found("registry", uid))
 }
 
-/// `POST /v1/registries/…/{uid}/sync`
+/// Handles `POST /v1/registries/…/{uid}/sync`.
 pub(crate) fn synchronise(state: &mut State, call: &Call) -> HandlerResult {
     let (uid, now_ms) = (registry(state, call)?.uid.clone(), state.now_ms);
     for registry in state
@@ -57,13 +57,13 @@ pub(crate) fn synchronise(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::accepted())
 }
 
-/// `GET /v1/registries/…/{uid}/sync/status`
+/// Handles `GET /v1/registries/…/{uid}/sync/status`.
 pub(crate) fn status(state: &State, call: &Call) -> HandlerResult {
     let registry = registry(state, call)?;
     call.shaped_reply(state, &sync_status(state, registry))
 }
 
-/// `GET /v1/registries/{registryName}/config`
+/// Handles `GET /v1/registries/{registryName}/config`.
 pub(crate) fn config(state: &State, call: &Call) -> HandlerResult {
     let name = call.id("registryName");
     let found = state

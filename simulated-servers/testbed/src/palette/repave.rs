@@ -48,7 +48,7 @@ impl Repave {
         self.approved.as_ref()
     }
 
-    /// `v1SpectroClusterRepaveReason`
+    /// Builds the JSON for Palette's `v1SpectroClusterRepaveReason` schema.
     fn reasons(&self) -> Vec<Value> {
         reasons(&self.changes)
     }
@@ -218,7 +218,7 @@ pub(crate) fn status(state: &State, call: &Call) -> HandlerResult {
     })))
 }
 
-/// `PATCH /v1/spectroclusters/{uid}/repave/approve`
+/// Handles `PATCH /v1/spectroclusters/{uid}/repave/approve`.
 pub(crate) fn approve(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster = state.cluster_mut(call.id("uid"))?;
@@ -232,7 +232,7 @@ pub(crate) fn approve(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
-/// `POST /v1/spectroclusters/{uid}/validate/repave`
+/// Handles `POST /v1/spectroclusters/{uid}/validate/repave`.
 pub(crate) fn validate(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.id("uid"))?;
     let wanted = cluster_profile::merge_profiles(state, cluster, &call.body["profiles"], false)?;

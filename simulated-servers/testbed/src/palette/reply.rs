@@ -30,7 +30,7 @@ impl Reply {
         }
     }
 
-    /// 201 with the uid of what was created.
+    /// 201 Created, with the UID of the new resource.
     pub(crate) fn created(uid: &str) -> Self {
         Self {
             status: 201,
@@ -149,7 +149,7 @@ impl ApiError {
         }
     }
 
-    /// Whether it has this code.
+    /// Whether the error has this string code.
     pub(crate) fn is(&self, word: &str) -> bool {
         self.word() == word
     }

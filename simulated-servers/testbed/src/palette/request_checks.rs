@@ -248,7 +248,7 @@ fn check_scope(state: &State, call: &Call) -> Result<(), ApiError> {
 }
 
 impl Reply {
-    /// The uid of what was created.
+    /// Returns the UID of the created resource.
     fn uid(&self) -> Option<&str> {
         self.json()?["uid"].as_str()
     }

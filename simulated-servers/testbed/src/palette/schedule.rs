@@ -7,7 +7,7 @@ use super::cluster::Cluster;
 use super::job::{Job, SCANS, Task};
 use super::state::{State, text};
 
-/// The greatest value and the names of each field: minute, hour, day, month, weekday.
+/// The maximum value and the symbolic names of each cron field: minute, hour, day, month, weekday.
 const FIELDS: [(i8, &str); 5] = [
     (59, ""),
     (23, ""),

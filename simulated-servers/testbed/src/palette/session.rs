@@ -41,7 +41,7 @@ fn unauthorized(why: &str) -> ApiError {
 }
 
 impl State {
-    /// The user whose credentials a request carries.
+    /// Returns the user that a request's credentials authenticate.
     pub(crate) fn caller(&self, headers: &HeaderMap) -> Result<String, ApiError> {
         let header = |name| headers.get(name)?.to_str().ok();
         if let Some(token) = header("Authorization") {
@@ -109,7 +109,7 @@ impl State {
     }
 }
 
-/// `POST /v1/auth/authenticate`
+/// Handles `POST /v1/auth/authenticate`.
 pub(crate) fn log_in(state: &mut State, call: &Call) -> HandlerResult {
     let org = text(&call.body, "org");
     let has_credentials = |user: &&super::object::Object| {
@@ -129,13 +129,13 @@ pub(crate) fn log_in(state: &mut State, call: &Call) -> HandlerResult {
     }
 }
 
-/// `GET /v1/auth/refresh/{token}`
+/// Handles `GET /v1/auth/refresh/{token}`.
 pub(crate) fn refresh(state: &mut State, call: &Call) -> HandlerResult {
     let user = state.session(call.id("token"))?.user.clone();
     Ok(state.begin_session(user))
 }
 
-/// `GET /v1/auth/org`
+/// Handles `GET /v1/auth/org`.
 pub(crate) fn organisation(state: &State, call: &Call) -> HandlerResult {
     let name = call.query("orgName").unwrap_or(ORGANISATION);
     if name != ORGANISATION {
@@ -144,7 +144,7 @@ pub(crate) fn organisation(state: &State, call: &Call) -> HandlerResult {
     call.shaped_reply(state, &json!({"authType": "password", "orgName": name}))
 }
 
-/// `GET /v1/auth/orgs`
+/// Handles `GET /v1/auth/orgs`.
 pub(crate) fn organisations(state: &State, call: &Call) -> HandlerResult {
     let ours = json!({"authType": "password", "name": ORGANISATION});
     call.shaped_reply(state, &json!({"organizations": [ours]}))

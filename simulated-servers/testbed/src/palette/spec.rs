@@ -78,7 +78,7 @@ pub(crate) enum Route<'s> {
 }
 
 impl Spec {
-    /// The specification that is embedded.
+    /// Returns the specification that is compiled into the crate.
     pub(crate) fn published() -> &'static Self {
         &PUBLISHED
     }
@@ -126,7 +126,7 @@ impl Spec {
         })
     }
 
-    /// The operation for a request. Where two templates fit, the one with the earlier literal segment wins.
+    /// Finds the operation for a request. If two templates match, the template with the earlier literal segment wins.
     pub(crate) fn route(&self, method: &str, path: &str) -> Route<'_> {
         let mut best: Option<(Vec<bool>, &Operation, BTreeMap<String, String>)> = None;
         let mut others = Vec::new();

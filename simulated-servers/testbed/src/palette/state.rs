@@ -27,7 +27,7 @@ pub(crate) struct State {
     /// The simulated time of the current request or step.
     pub(crate) now_ms: i64,
     pub(crate) started_ms: i64,
-    /// `http://127.0.0.1:PORT`
+    /// The testbed's base URL, `http://127.0.0.1:PORT`.
     pub(crate) origin: Arc<str>,
     /// The CA certificate for `origin`, in PEM format.
     pub(crate) authority: Option<Arc<str>>,
@@ -107,7 +107,7 @@ impl State {
         time(self.now_ms)
     }
 
-    /// `metadata` of a resource of a project, or of the tenant.
+    /// Builds the `metadata` of a project or tenant resource.
     pub(crate) fn metadata(
         &self,
         project: Option<&str>,
@@ -194,7 +194,7 @@ impl State {
     }
 }
 
-/// An instant as Palette writes it: UTC with milliseconds.
+/// Formats a Unix time in milliseconds as Palette does: UTC with millisecond precision.
 pub(crate) fn time(ms: i64) -> String {
     let at = jiff::Timestamp::from_millisecond(ms).unwrap_or(jiff::Timestamp::MAX);
     format!("{at:.3}")

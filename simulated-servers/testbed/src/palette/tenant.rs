@@ -25,7 +25,7 @@ pub(crate) struct Tenant {
     pub(crate) api_key: String,
 }
 
-/// Uids: 24 hexadecimal digits, the same in every run with the same seed.
+/// Generates UIDs of 24 hexadecimal digits. The same seed gives the same sequence.
 #[derive(Clone, Debug)]
 pub(crate) struct Uids(fastrand::Rng);
 
@@ -106,14 +106,14 @@ pub(crate) fn add_builtins(state: &mut State) {
     registry::add_builtins(state);
 }
 
-/// `GET /v1/users/info`
+/// Handles `GET /v1/users/info`.
 pub(crate) fn who_am_i(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(
         json!({"orgName": ORGANISATION, "tenantUid": state.tenant.uid, "userUid": call.user}),
     ))
 }
 
-/// `GET /v1/health/ping`, `GET /v1/health/ready`
+/// Handles `GET /v1/health/ping`, `GET /v1/health/ready`.
 pub(crate) fn health(_: &State, _: &Call) -> HandlerResult {
     Ok(Reply::ok(json!({"msg": "ok"})))
 }

@@ -320,7 +320,7 @@ impl State {
             .collect()
     }
 
-    /// Whether a user has one of the permissions in a project, or in the tenant.
+    /// Whether a user has the permission in a project, or in the tenant.
     fn has_permission(&self, user: &str, project: Option<&str>, permission: &str) -> bool {
         let roles = self.roles_of(user, project);
         self.objects_of("role")
@@ -395,7 +395,7 @@ fn display_name(resource: &str) -> String {
     title
 }
 
-/// `GET /v1/permissions`
+/// Handles `GET /v1/permissions`.
 pub(crate) fn list_permissions(state: &State, call: &Call) -> HandlerResult {
     let scope = call.query("scope");
     let all: Vec<Value> = ["tenant", "project"]

@@ -20,7 +20,7 @@ impl State {
     }
 }
 
-/// `POST /v1/spectroclusters/virtual`
+/// Handles `POST /v1/spectroclusters/virtual`.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let spec = &call.body["spec"];
     cluster_call::check_name(state, call, text(&call.body["metadata"], "name"))?;
@@ -46,7 +46,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::created(&uid))
 }
 
-/// `GET /v1/cloudconfigs/virtual/{configUid}`
+/// Handles `GET /v1/cloudconfigs/virtual/{configUid}`.
 pub(crate) fn cloud_config(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster_of_config(call.id("configUid"))?;
     let mut spec = cluster.cloud_config.clone();
@@ -58,7 +58,7 @@ pub(crate) fn cloud_config(state: &State, call: &Call) -> HandlerResult {
     )
 }
 
-/// `PUT /v1/cloudconfigs/virtual/{configUid}/resize`
+/// Handles `PUT /v1/cloudconfigs/virtual/{configUid}/resize`.
 pub(crate) fn resize(state: &mut State, call: &Call) -> HandlerResult {
     let uid = state.cluster_of_config(call.id("configUid"))?.uid.clone();
     let cluster = state.cluster_mut(&uid)?;

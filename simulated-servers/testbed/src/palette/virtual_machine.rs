@@ -64,7 +64,7 @@ fn add(state: &mut State, call: &Call, mut machine: Value) -> HandlerResult {
     call.shaped_reply(state, &machine)
 }
 
-/// `GET /v1/spectroclusters/{uid}/vms`
+/// Handles `GET /v1/spectroclusters/{uid}/vms`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let machines = state.cluster(call.id("uid"))?.virtual_machines.iter();
     let namespace = call.query("namespace").filter(|it| !it.is_empty());
@@ -73,18 +73,18 @@ pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     call.list(state, machines.filter(is_there).cloned().collect())
 }
 
-/// `POST /v1/spectroclusters/{uid}/vms`
+/// Handles `POST /v1/spectroclusters/{uid}/vms`.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     add(state, call, call.body.clone())
 }
 
-/// `GET /v1/spectroclusters/{uid}/vms/{vmName}`
+/// Handles `GET /v1/spectroclusters/{uid}/vms/{vmName}`.
 pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
     let machines = &state.cluster(call.id("uid"))?.virtual_machines;
     call.shaped_reply(state, &machines[vm_index(machines, call)?])
 }
 
-/// `POST /v1/spectroclusters/{uid}/vms/{vmName}/clone`
+/// Handles `POST /v1/spectroclusters/{uid}/vms/{vmName}/clone`.
 pub(crate) fn clone(state: &mut State, call: &Call) -> HandlerResult {
     let machines = &state.cluster(call.id("uid"))?.virtual_machines;
     let mut machine = machines[vm_index(machines, call)?].clone();

@@ -41,7 +41,7 @@ impl State {
     }
 }
 
-/// `POST /v1/workspaces/{uid}/clusterRbacs`, `PUT` and `DELETE …/{clusterRbacUid}`
+/// Handles `POST /v1/workspaces/{uid}/clusterRbacs`, `PUT` and `DELETE …/{clusterRbacUid}`.
 pub(crate) fn set_rbac(state: &mut State, call: &Call) -> HandlerResult {
     let is_new = call.operation.method == "POST";
     let uid = match is_new {
@@ -72,7 +72,7 @@ fn no_backup(workspace: &str) -> ApiError {
     ApiError::new(404, "BackupNotConfigured", message)
 }
 
-/// `GET /v1/workspaces/{uid}/backup`
+/// Handles `GET /v1/workspaces/{uid}/backup`.
 pub(crate) fn backup(state: &State, call: &Call) -> HandlerResult {
     let uid = call.id("uid");
     let mut workspaces = state.objects_of("workspace");
@@ -89,7 +89,7 @@ pub(crate) fn backup(state: &State, call: &Call) -> HandlerResult {
     )
 }
 
-/// `POST` and `PUT /v1/workspaces/{uid}/backup`
+/// Handles `POST` and `PUT /v1/workspaces/{uid}/backup`.
 pub(crate) fn set_backup(state: &mut State, call: &Call) -> HandlerResult {
     let workspace = state.workspace(call.id("uid"))?;
     let is_new = call.operation.method == "POST";

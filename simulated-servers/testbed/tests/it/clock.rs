@@ -60,7 +60,7 @@ async fn a_paused_clock_moves_only_by_advance_and_fires_timers_in_order() {
 }
 
 #[tokio::test]
-async fn an_unpolled_timer_does_not_hold_up_advance() {
+async fn unpolled_timer_does_not_block_advance() {
     let clock = clock(1.0);
     clock.pause();
     let sleep = clock.sleep(Duration::from_secs(1));

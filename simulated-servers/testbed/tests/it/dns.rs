@@ -88,7 +88,8 @@ async fn srv_fqdn_needs_three_labels_before_the_domain() {
     assert_eq!(create("name=_ldap._tcp&domain=example.com").await.0, 200);
 }
 
-/// `_generate_synthetic_rrdata` in `src/maasserver/api/dnsresources.py` lists the addresses of names once more.
+/// MAAS also lists the addresses of each DNS name as synthetic records. See `_generate_synthetic_rrdata` in
+/// `src/maasserver/api/dnsresources.py`.
 #[tokio::test]
 async fn listing_all_dns_resources_includes_synthetic_address_records() {
     let testbed = start().await;

@@ -7,7 +7,7 @@ use crate::common::{Maas, start};
 use crate::hardware::machine::Machine;
 
 #[tokio::test]
-async fn a_storage_constraint_is_a_list_of_disks() {
+async fn storage_constraint_is_parsed_as_a_list_of_disks() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let allocate = "machines/?op=allocate";
@@ -58,7 +58,7 @@ async fn mac_address_formats_are_normalized() {
 }
 
 #[tokio::test]
-async fn sizes_are_read_and_written_as_maas_does() {
+async fn sizes_are_parsed_and_formatted_like_maas() {
     let testbed = start().await;
     let machine = Machine::new(&testbed, "node03");
     for (name, size) in [
@@ -214,7 +214,7 @@ async fn script_output_downloads_as_tar_xz() {
     let answer = request.send().await.expect("answer");
     assert_eq!(answer.status(), 200);
     let archive = answer.bytes().await.expect("bytes");
-    // The last four bytes are the check sum of the two before them.
+    // The xz header ends with two flag bytes and their four-byte checksum.
     assert!(archive.starts_with(b"\xfd7zXZ\0\0\0\xff\x12\xd9\x41"));
     assert!(archive.ends_with(b"YZ") && archive.len().is_multiple_of(4));
 }

@@ -100,7 +100,7 @@ async fn stored_power_state_lags_until_the_next_query() {
 
 /// See `src/maasserver/compose_preseed.py`, and `release_auto_ips` in `src/maasserver/models/signals/nodes.py`.
 #[tokio::test]
-async fn test_system_powers_off_after_it_has_reported() {
+async fn machine_powers_off_after_reporting_test_results() {
     for (fails, status) in [(false, "Deployed"), (true, "Failed testing")] {
         let (testbed, maas, path) = deployed().await;
         let (region, clock) = (testbed.region(), testbed.clock());

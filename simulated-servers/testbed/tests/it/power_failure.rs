@@ -119,7 +119,7 @@ async fn erase_that_cannot_start_responds_with_409_and_leaves_failed_disk_erasin
     }
 }
 
-/// `failed_status` in `Node.start_releasing`.
+/// Follows MAAS's `failed_status` in `Node.start_releasing`.
 #[tokio::test]
 async fn release_scripts_that_cannot_start_leave_releasing_failed() {
     let machine = deployed_with(Fault::Unreachable).await;
@@ -154,9 +154,9 @@ async fn power_actions_and_tests_fail_and_leave_the_deployment_running() {
     }
 }
 
-/// `Node.power_query`.
+/// Follows MAAS's `Node.power_query`.
 #[tokio::test]
-async fn power_query_fails() {
+async fn power_query_fails_while_the_bmc_is_faulty() {
     for (fault, status, power_state) in FAULTS {
         let machine = deployed_with(fault).await;
         assert_eq!(machine.query_power_status().await, status);
@@ -166,7 +166,7 @@ async fn power_query_fails() {
     }
 }
 
-/// `power_query_failure` in `src/provisioningserver/rpc/power.py`.
+/// Follows MAAS's `power_query_failure` in `src/provisioningserver/rpc/power.py`.
 #[tokio::test]
 async fn periodic_query_stores_error_until_the_bmc_responds_again() {
     let machine = deployed_with(Fault::Unresponsive).await;

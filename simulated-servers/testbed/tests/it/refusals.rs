@@ -32,7 +32,7 @@ async fn invalid_forms_return_specific_errors() {
             "architecture=amd64&mac_addresses=52:54:00:aa:00:01&power_type=manual&is_dpu=true",
             "Only 'arm64' architecture is supported",
         ),
-        // `node_constraint_filter_forms.py` opens the quotation and does not close it.
+        // The message in `node_constraint_filter_forms.py` lacks its closing quotation mark.
         (
             "machines/?op=allocate",
             "interfaces=eth:colour=red",
@@ -56,7 +56,7 @@ async fn unusual_values_fail_with_the_maas_error_messages() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     for (path, form, status, words) in [
-        // `node_constraint_filter_forms.py`, `utils/constraints.py`, `models/interface.py`
+        // Follows MAAS's `node_constraint_filter_forms.py`, `utils/constraints.py`, `models/interface.py`.
         (
             ALLOCATE,
             "interfaces=space=dmz",
@@ -114,7 +114,7 @@ async fn unusual_values_fail_with_the_maas_error_messages() {
             500,
             "failed to detect",
         ),
-        // `models/staticroute.py`
+        // Follows MAAS's `models/staticroute.py`.
         (
             "static-routes/",
             "source=2&destination=2&gateway_ip=10.20.0.1",
@@ -133,7 +133,7 @@ async fn unusual_values_fail_with_the_maas_error_messages() {
             400,
             "None found with id=99.",
         ),
-        // `forms/settings.py`
+        // Follows MAAS's `forms/settings.py`.
         (
             SETTING,
             "name=http_proxy&value=http://proxy:3128/",
@@ -170,7 +170,7 @@ async fn unusual_values_fail_with_the_maas_error_messages() {
             400,
             "greater than or equal to 10.",
         ),
-        // `fields.py`
+        // Follows MAAS's `fields.py`.
         (
             "package-repositories/",
             "name=own&url=x",
@@ -183,21 +183,21 @@ async fn unusual_values_fail_with_the_maas_error_messages() {
             400,
             "Enter a valid URL.",
         ),
-        // `models/notification.py`
+        // Follows MAAS's `models/notification.py`.
         (
             "notifications/",
             "message={name}",
             400,
             "Notification cannot be rendered.",
         ),
-        // `forms/script.py`
+        // Follows MAAS's `forms/script.py`.
         (
             "scripts/",
             "name=own&script=%23!/bin/sh&for_hardware=usb:x",
             400,
             "Hardware identifier 'usb:x'",
         ),
-        // `api/machines.py`, `forms/__init__.py`
+        // Follows MAAS's `api/machines.py`, `forms/__init__.py`.
         (
             "machines/",
             "architecture=amd64&mac_addresses=52:54:00:aa:00:09&power_type=manual&min_hwe_kernel=x",

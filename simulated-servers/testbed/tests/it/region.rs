@@ -409,7 +409,7 @@ async fn addresses_are_allocated_once_and_released() {
 }
 
 #[tokio::test]
-async fn a_renamed_zone_is_renamed_in_its_machines() {
+async fn machines_show_the_new_name_of_a_renamed_zone() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let put = maas

@@ -7,7 +7,7 @@ use serde_json::json;
 use crate::common::Maas;
 use crate::machine_fixture::{HOSTNAME, Machine};
 
-/// `Node._release` and `Node._finalize_release`.
+/// Follows MAAS's `Node._release` and `Node._finalize_release`.
 #[tokio::test]
 async fn release_keeps_owner_and_annotations_until_the_power_is_off() {
     let machine = Machine::deployed().await;
@@ -30,7 +30,7 @@ async fn release_keeps_owner_and_annotations_until_the_power_is_off() {
 
 /// `Node.start_releasing` makes no exception for a machine that was never deployed.
 #[tokio::test]
-async fn erasing_region_erases_an_allocated_machine() {
+async fn erase_on_release_setting_applies_to_an_undeployed_machine() {
     let machine = Machine::allocated().await;
     machine.enable_erasing_on_release().await;
     assert_eq!(
@@ -46,7 +46,7 @@ async fn erasing_region_erases_an_allocated_machine() {
 
 /// `MachinesHandler.release` calls `Node.start_releasing`.
 #[tokio::test]
-async fn erasing_region_erases_on_bulk_release() {
+async fn erase_on_release_setting_applies_to_bulk_release() {
     let machine = Machine::deployed().await;
     machine.enable_erasing_on_release().await;
     let form = format!("machines={}", machine.id);
@@ -57,7 +57,7 @@ async fn erasing_region_erases_on_bulk_release() {
 
 /// `ReleaseForm.clean` and `Node.start_releasing` each add `wipe-disks`, so the list has two entries.
 #[tokio::test]
-async fn erase_request_in_an_erasing_region_shows_releasing_while_it_erases() {
+async fn explicit_erase_with_erase_on_release_enabled_shows_status_releasing() {
     let machine = Machine::deployed().await;
     machine.enable_erasing_on_release().await;
     machine.run("release", "quick_erase=true").await;
@@ -146,7 +146,7 @@ async fn powered_off_deployed_machine_is_deployed_without_owner_after_mark_fixed
         .await;
 }
 
-/// `Node.mark_fixed`.
+/// Follows MAAS's `Node.mark_fixed`.
 #[tokio::test]
 async fn machine_that_was_released_before_mark_broken_is_ready_after_mark_fixed() {
     let machine = Machine::deployed().await;
@@ -204,7 +204,7 @@ async fn machine_that_failed_its_tests_is_ready_with_old_annotations_after_mark_
     machine.assert_fields(ready).await;
 }
 
-/// `MachineHandler.mark_broken`.
+/// Follows MAAS's `MachineHandler.mark_broken`.
 #[tokio::test]
 async fn only_the_owner_may_mark_a_machine_broken() {
     let machine = Machine::allocated().await;

@@ -63,7 +63,7 @@ async fn changing_hardware_type_replaces_the_script_tag() {
 }
 
 #[tokio::test]
-async fn the_rack_controller_of_a_healthy_region_runs() {
+async fn healthy_region_has_a_running_rack_controller() {
     let builder = Testbed::builder().healthy(true).seed(1).paused(true);
     let testbed = builder.start().await.expect("testbed");
     let racks = Maas::new(&testbed).get("rackcontrollers/").await;

@@ -18,7 +18,7 @@ async fn whoami(testbed: &Testbed, header: &str) -> (u16, String) {
     (answer.status().as_u16(), answer.text().await.expect("text"))
 }
 
-/// A header of the administrator, with `%26` or `&` before the secret.
+/// Builds the admin's PLAINTEXT OAuth header, with `%26` or `&` before the secret.
 fn header(ampersand: &str, timestamp: i64, nonce: &str) -> String {
     let key: Vec<&str> = testbed::maas::ADMIN_KEY.split(':').collect();
     format!(
@@ -38,7 +38,7 @@ fn now() -> i64 {
 }
 
 #[tokio::test]
-async fn both_spellings_of_the_ampersand_are_accepted() {
+async fn signature_accepts_a_literal_or_percent_encoded_ampersand() {
     let testbed = start().await;
     for ampersand in ["%26", "&"] {
         let (status, text) = whoami(&testbed, &header(ampersand, now(), &new_nonce())).await;

@@ -1,6 +1,6 @@
-//! Many clusters at once, with faults: afterwards Palette and MAAS agree, and nothing is left over.
+//! Runs many clusters concurrently with injected faults. Afterwards, Palette and MAAS must agree, with no leftovers.
 //!
-//! A few clusters by default; `PROVE=1` takes a hundred, for which a release build is wanted.
+//! The test runs a few clusters by default. `PROVE=1` runs a hundred, so use a release build with it.
 #![allow(clippy::expect_used)] // Clippy does not treat test helpers as test code.
 
 use std::time::{Duration, Instant};

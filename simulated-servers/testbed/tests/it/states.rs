@@ -15,7 +15,7 @@ fn id_of(testbed: &Testbed, name: &str) -> String {
     machine.expect("the machine exists").system_id
 }
 
-/// Status and owner.
+/// Returns a machine's status and owner.
 async fn state(maas: &Maas, id: &str) -> (Value, Value) {
     let machine = maas.get(&format!("machines/{id}/")).await;
     (machine["status_name"].clone(), machine["owner"].clone())
@@ -70,7 +70,8 @@ async fn aborted_deployment_keeps_owner_and_distro_series() {
     );
 }
 
-/// `_start_deployment` and `clean` of the machine's form (`src/maasserver/forms/__init__.py`) look for a kernel only if the machine has none.
+/// `_start_deployment` and `clean` of the machine's form (`src/maasserver/forms/__init__.py`) look for a kernel only if
+/// the machine has none.
 #[tokio::test]
 async fn kernel_of_an_aborted_deployment_is_reused() {
     let testbed = start().await;
@@ -115,7 +116,7 @@ async fn an_administrator_deploys_a_machine_for_its_owner() {
     );
 }
 
-/// `end_deployment` in `src/maasserver/models/node.py` sets the time of the first report.
+/// `end_deployment` in `src/maasserver/models/node.py` sets the time of the first hardware sync.
 #[tokio::test]
 async fn hardware_sync_updates_last_sync() {
     let testbed = start().await;
@@ -145,7 +146,7 @@ async fn default_gateway_falls_back_to_the_next_interface() {
     assert_eq!(gateway().await, "10.20.0.1");
 }
 
-/// `get_status_from_qs` in `src/maasserver/models/scriptset.py` leaves aborted runs out.
+/// `get_status_from_qs` in `src/maasserver/models/scriptset.py` ignores aborted runs.
 #[tokio::test]
 async fn aborted_tests_leave_testing_status_unknown() {
     let testbed = start().await;
@@ -173,7 +174,8 @@ async fn aborted_commissioning_sets_status_new() {
     assert_eq!(state(&maas, &id).await, (json!("New"), Value::Null));
 }
 
-/// `_process_testing` in `src/metadataserver/api.py`, and `Node.mark_fixed` in `src/maasserver/models/node.py`.
+/// Follows MAAS's `_process_testing` in `src/metadataserver/api.py`, and `Node.mark_fixed` in
+/// `src/maasserver/models/node.py`.
 #[tokio::test]
 async fn broken_machine_is_ready_after_tests_and_deployed_after_mark_fixed() {
     let testbed = start().await;
@@ -230,9 +232,9 @@ async fn rescue_mode_transfers_ownership_to_the_caller() {
     );
 }
 
-/// `Node.mark_failed` by way of `src/maasserver/api/scriptresults.py`: tests that cannot begin any more are aborted.
+/// `Node.mark_failed` aborts the tests that can no longer start. See also `src/maasserver/api/scriptresults.py`.
 #[tokio::test]
-async fn a_failed_commissioning_has_no_owner_and_no_tests() {
+async fn failed_commissioning_clears_the_owner_and_aborts_pending_tests() {
     let testbed = start().await;
     let maas = Maas::new(&testbed);
     let id = id_of(&testbed, "node22");
@@ -256,7 +258,7 @@ async fn a_failed_commissioning_has_no_owner_and_no_tests() {
     assert!(at("Failed commissioning|").is_some(), "{found:#?}");
 }
 
-/// `src/maasserver/api/scriptresults.py`
+/// Follows MAAS's `src/maasserver/api/scriptresults.py`.
 #[tokio::test]
 async fn script_results_can_be_filtered_and_downloaded() {
     let testbed = start().await;
@@ -322,7 +324,7 @@ async fn script_results_can_be_filtered_and_downloaded() {
     );
 }
 
-/// `src/maasserver/api/events.py`
+/// Follows MAAS's `src/maasserver/api/events.py`.
 #[tokio::test]
 async fn event_pages_link_to_the_next_page_and_handle_deleted_machines() {
     let testbed = start().await;
@@ -377,7 +379,7 @@ async fn cache_set_changes_create_audit_events() {
     assert_eq!(events(&maas, &id, 5).await, Vec::<String>::new());
 }
 
-/// `Node.lock` and `Node.unlock`
+/// Follows MAAS's `Node.lock` and `Node.unlock`.
 #[tokio::test]
 async fn lock_and_unlock_create_events() {
     let testbed = start().await;
@@ -396,7 +398,7 @@ async fn lock_and_unlock_create_events() {
     );
 }
 
-/// `get_temporal_task_queue_for_bmc` in `src/maastemporalworker/workflow/power.py`
+/// Follows MAAS's `get_temporal_task_queue_for_bmc` in `src/maastemporalworker/workflow/power.py`.
 #[tokio::test]
 async fn a_machine_without_a_power_type_is_not_deployed() {
     let testbed = start().await;
@@ -485,7 +487,7 @@ async fn rack_controller_reports_hardware_but_no_status() {
     );
 }
 
-/// `test_POST_returns_limited_fields` in `src/maasserver/api/tests/test_enlistment.py`
+/// Follows MAAS's `test_POST_returns_limited_fields` in `src/maasserver/api/tests/test_enlistment.py`.
 #[tokio::test]
 async fn anonymous_enlistment_returns_limited_fields() {
     let testbed = start().await;
@@ -525,7 +527,8 @@ async fn anonymous_enlistment_returns_limited_fields() {
     assert_eq!(machine["zone"].get("resource_uri"), None);
 }
 
-/// `describe` in `src/maasserver/api/doc_handler.py` and `api_version` in `src/maasserver/urls.py` are views of their own, not handlers.
+/// `describe` in `src/maasserver/api/doc_handler.py` and `api_version` in `src/maasserver/urls.py` are views of their
+/// own, not handlers.
 #[tokio::test]
 async fn describe_and_version_views_omit_api_headers() {
     let testbed = start().await;
@@ -588,7 +591,7 @@ async fn passing_retest_frees_a_deployed_machine_unless_the_failure_was_overridd
     assert_eq!(test().await, ("Ready".into(), Value::Null));
 }
 
-/// `TestForm.is_valid` in `src/maasserver/forms/ephemeral.py`.
+/// Follows MAAS's `TestForm.is_valid` in `src/maasserver/forms/ephemeral.py`.
 #[tokio::test]
 async fn destructive_tests_are_rejected_on_deployed_machines() {
     let testbed = start().await;
@@ -612,8 +615,8 @@ async fn destructive_tests_are_rejected_on_deployed_machines() {
     assert_eq!(state(&maas, &id).await.0, "Deployed");
 }
 
-/// `Node._start` in `src/maasserver/models/node.py` releases the addresses that it claimed for scripts if the power call
-/// fails, even if a running system was using them.
+/// `Node._start` in `src/maasserver/models/node.py` releases the addresses that it claimed for scripts if the power
+/// call fails, even if a running system was using them.
 #[tokio::test]
 async fn test_that_cannot_start_releases_the_ips_of_a_deployed_machine() {
     let testbed = start().await;
@@ -671,7 +674,8 @@ async fn image_import_adds_selected_images_and_removes_the_rest() {
     }
 }
 
-/// `ensure_boot_source_definition` in MAAS's `maasserver/bootsources.py`. `maas_boot_source` of the Terraform provider changes this one source.
+/// `ensure_boot_source_definition` in MAAS's `maasserver/bootsources.py`. `maas_boot_source` of the Terraform provider
+/// changes this one source.
 #[tokio::test]
 async fn healthy_region_has_the_default_boot_source() {
     let testbed = Testbed::builder().healthy(true).paused(true);

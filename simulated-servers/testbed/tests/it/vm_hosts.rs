@@ -214,7 +214,7 @@ async fn allocation_composes_a_vm_if_no_free_machine_matches() {
     maas.post_json(allocate, large).await;
 }
 
-/// `Node._release` deletes the devices whose parent the machine is.
+/// `Node._release` deletes the machine's child devices.
 #[tokio::test]
 async fn release_deletes_child_devices() {
     let testbed = start().await;

@@ -20,7 +20,7 @@ fn uid_of(what: &str) -> String {
     )
 }
 
-/// `Node`
+/// Builds the Kubernetes `Node` object for a Palette node.
 pub(super) fn object(node: &Node, cluster: &Cluster, region: &Region, now_ms: i64) -> Value {
     let machine = region.machine(&node.system_id);
     let architecture = machine.as_ref().map_or("amd64", |machine| {

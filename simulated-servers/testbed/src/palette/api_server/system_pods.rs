@@ -7,7 +7,7 @@ use crate::kubernetes::{Cluster, is_ready};
 
 const NAMESPACE: &str = "kube-system";
 const DAEMON_SETS: [&str; 2] = ["cilium", "kube-proxy"];
-/// These run on each control plane node.
+/// The static pods that run on each control plane node.
 const STATIC_PODS: [&str; 4] = [
     "etcd",
     "kube-apiserver",
@@ -20,7 +20,7 @@ const DNS_REPLICAS: usize = 2;
 /// Does the work of the controllers, the scheduler and the kubelets.
 pub(super) fn reconcile(cluster: &mut Cluster) {
     let nodes = cluster.nodes.clone();
-    // A pod ends with its node, even if a new node has the same name.
+    // A pod is deleted with its node, even if a new node has the same name.
     cluster.pods.retain(|_, pod| {
         let created = |object: &Value| text(&object["metadata"], "creationTimestamp").to_owned();
         let started = pod["status"]["startTime"].as_str();

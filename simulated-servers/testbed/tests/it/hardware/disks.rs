@@ -139,7 +139,7 @@ async fn ephemeral_deployments_and_failed_boots_wipe_no_disks() {
     assert!(disks.iter().all(|disk| disk.survived));
 }
 
-/// MAAS, `testing_scripts/fio.py`: marked as destructive, it writes on the disk.
+/// MAAS, `testing_scripts/fio.py`: the script is marked as destructive, and writes to the disk.
 #[tokio::test]
 async fn a_destructive_test_clears_the_disk_it_tests() {
     let testbed = start().await;

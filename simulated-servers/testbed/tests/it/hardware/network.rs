@@ -8,7 +8,7 @@ use crate::common::start;
 
 const POST: Method = Method::POST;
 const PUT: Method = Method::PUT;
-/// The VLANs of the sample region: the untagged one of eth0, and the one with tag 10 of eth1.
+/// VLAN IDs in the sample region: eth0 is on the untagged VLAN, and eth1 is on the VLAN with tag 10.
 const UNTAGGED: u64 = 5001;
 const TAGGED: u64 = 5002;
 
@@ -17,7 +17,7 @@ async fn id(machine: &Machine, name: &str) -> u64 {
     shown["id"].as_u64().expect("id")
 }
 
-/// VLAN and modes of the links of an interface.
+/// Returns an interface's VLAN and the modes of its links.
 async fn vlan_and_link_modes(machine: &Machine, name: &str) -> (Value, Value) {
     let shown = machine.get(&format!("interfaces/{name}/")).await;
     (
@@ -26,7 +26,7 @@ async fn vlan_and_link_modes(machine: &Machine, name: &str) -> (Value, Value) {
     )
 }
 
-/// `forms/interface.py` `BondInterfaceForm`, `models/interface.py` `BondInterface`.
+/// Follows MAAS's `forms/interface.py` `BondInterfaceForm`, `models/interface.py` `BondInterface`.
 #[tokio::test]
 async fn bond_requires_unused_nics_on_one_vlan() {
     let testbed = start().await;
@@ -158,7 +158,7 @@ async fn bond_requires_unused_nics_on_one_vlan() {
     );
 }
 
-/// `forms/interface.py` `VLANInterfaceForm` and `BridgeInterfaceForm`, `api/interfaces.py`.
+/// Follows MAAS's `forms/interface.py` `VLANInterfaceForm` and `BridgeInterfaceForm`, `api/interfaces.py`.
 #[tokio::test]
 async fn vlan_interfaces_and_bridges_have_one_parent() {
     let testbed = start().await;
@@ -287,7 +287,7 @@ async fn changing_vlan_or_disabling_a_nic_removes_its_links() {
     );
 }
 
-/// `models/signals/interfaces.py` `interface_mtu_params_update`.
+/// Follows MAAS's `models/signals/interfaces.py` `interface_mtu_params_update`.
 #[tokio::test]
 async fn mtu_changes_propagate_to_parents_and_children() {
     let testbed = start().await;
@@ -317,7 +317,7 @@ async fn mtu_changes_propagate_to_parents_and_children() {
     assert_eq!(mtu("eth0").await, Value::Null);
 }
 
-/// `forms/interface_link.py`, `models/interface.py` `link_subnet`.
+/// Follows MAAS's `forms/interface_link.py`, `models/interface.py` `link_subnet`.
 #[tokio::test]
 async fn links_are_validated_against_interface_and_subnet() {
     let testbed = start().await;

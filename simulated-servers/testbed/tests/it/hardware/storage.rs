@@ -11,7 +11,7 @@ const DELETE: Method = Method::DELETE;
 const POST: Method = Method::POST;
 const PUT: Method = Method::PUT;
 
-/// `models/partition.py`, `models/partitiontable.py` and `models/signals/partitions.py`.
+/// Follows MAAS's `models/partition.py`, `models/partitiontable.py` and `models/signals/partitions.py`.
 #[tokio::test]
 async fn deleting_partitions_renumbers_the_rest_and_removes_an_empty_table() {
     let testbed = start().await;
@@ -63,7 +63,7 @@ async fn deleting_partitions_renumbers_the_rest_and_removes_an_empty_table() {
         .await;
 }
 
-/// `forms/__init__.py` `AddPartitionForm`, `models/partition.py`.
+/// Follows MAAS's `forms/__init__.py` `AddPartitionForm`, `models/partition.py`.
 #[tokio::test]
 async fn partitions_require_free_space_and_a_suitable_table_type() {
     let testbed = start().await;
@@ -140,7 +140,7 @@ async fn partitions_require_free_space_and_a_suitable_table_type() {
         .await;
 }
 
-/// `models/filesystem.py` `clean`, `forms/filesystem.py`, `api/blockdevices.py`.
+/// Follows MAAS's `models/filesystem.py` `clean`, `forms/filesystem.py`, `api/blockdevices.py`.
 #[tokio::test]
 async fn format_and_mount_requests_are_validated() {
     let testbed = start().await;
@@ -254,7 +254,8 @@ async fn file_system_directly_on_the_boot_disk_blocks_allocation() {
     region.allocate(&id, "admin", "").expect("allocated");
 }
 
-/// `forms/__init__.py` `CreateRaidForm` and `UpdateRaidForm`, `models/filesystemgroup.py` `_validate_raid`.
+/// Follows MAAS's `forms/__init__.py` `CreateRaidForm` and `UpdateRaidForm`, `models/filesystemgroup.py`
+/// `_validate_raid`.
 #[tokio::test]
 async fn raid_must_stay_valid_after_each_change() {
     let testbed = start().await;
@@ -347,7 +348,8 @@ async fn raid_must_stay_valid_after_each_change() {
     assert_eq!(machine.get("blockdevices/sdc/").await["used_for"], "Unused");
 }
 
-/// `forms/__init__.py` `CreateVolumeGroupForm` and `CreateLogicalVolumeForm`, `models/filesystemgroup.py`, `models/virtualblockdevice.py`.
+/// Follows MAAS's `forms/__init__.py` `CreateVolumeGroupForm` and `CreateLogicalVolumeForm`,
+/// `models/filesystemgroup.py`, `models/virtualblockdevice.py`.
 #[tokio::test]
 async fn volume_group_must_have_room_for_its_logical_volumes() {
     let testbed = start().await;
@@ -454,7 +456,8 @@ async fn deleting_a_disk_deletes_the_volume_group_on_its_partition() {
     );
 }
 
-/// `forms/__init__.py` `CreateCacheSetForm` and `CreateBcacheForm`, `models/filesystemgroup.py` `_validate_bcache`.
+/// Follows MAAS's `forms/__init__.py` `CreateCacheSetForm` and `CreateBcacheForm`, `models/filesystemgroup.py`
+/// `_validate_bcache`.
 #[tokio::test]
 async fn bcache_requires_one_backing_device_and_one_cache_device() {
     let testbed = start().await;

@@ -106,7 +106,7 @@ impl Console {
         body
     }
 
-    /// A request that must succeed.
+    /// Sends a request, asserts success, and returns the response body.
     pub(crate) async fn send_ok(&self, method: Method, path: &str, body: Option<Value>) -> Value {
         let (status, answer) = self.send(method.clone(), path, body).await;
         assert!(status < 300, "{method} {path}: {status} {answer}");

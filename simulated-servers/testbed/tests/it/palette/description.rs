@@ -72,7 +72,7 @@ fn malformed_line_is_reported_with_its_number() {
     }
 }
 
-/// The parser takes a misspelled built-in type for a reference.
+/// The parser treats a misspelled built-in type as a reference, so this test also catches typos.
 #[test]
 fn every_referenced_palette_type_is_defined() {
     let specification = Palette::specification();

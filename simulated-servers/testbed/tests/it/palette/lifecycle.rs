@@ -231,7 +231,7 @@ async fn cluster_is_created_repaved_and_deleted_without_leftovers() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_cluster_that_is_still_being_provisioned_is_aborted() {
+async fn deleting_a_provisioning_cluster_aborts_it() {
     let console = Console::start(SPEED).await;
     let account = console.account().await;
     let body = console.cluster_body("demo", &account, 3, 2);
@@ -322,7 +322,7 @@ async fn clusters_wait_while_their_gateway_is_unavailable() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_worker_pool_is_rolled_contract_first_and_scaled_by_either_planner() {
+async fn both_planners_repave_contract_first_and_scale_a_worker_pool() {
     for planner in [Planner::ClusterApi, Planner::Engine] {
         let console = Console::start(SPEED).await;
         console.testbed.palette().set_planner(planner);

@@ -8,7 +8,7 @@ use serde_json::json;
 use testbed::palette::{GatewayState, Palette, Rules};
 
 #[tokio::test]
-async fn keys_and_scopes_are_checked() {
+async fn api_key_and_project_scope_are_validated() {
     let mut console = Console::start(1.0).await;
     let who = console.get("/v1/users/info").await;
     assert_eq!(who["tenantUid"].as_str().map(str::len), Some(24));
@@ -46,7 +46,7 @@ async fn keys_and_scopes_are_checked() {
 }
 
 #[tokio::test]
-async fn the_specification_is_enforced() {
+async fn requests_that_violate_the_specification_are_rejected() {
     let console = Console::start(1.0).await;
     let (status, code, _) = console
         .send_expecting_error(Method::GET, "/v1/nothing", None)
@@ -98,7 +98,7 @@ async fn the_specification_is_enforced() {
 }
 
 #[tokio::test]
-async fn an_account_is_checked_against_the_region() {
+async fn cloud_account_credentials_are_validated_against_maas() {
     let console = Console::start(1.0).await;
     let gateway = console.testbed.palette_gateway_uid();
     let path = format!("/v1/overlords/maas/{gateway}/account/validate");
@@ -363,7 +363,7 @@ async fn every_published_operation_is_served() {
 }
 
 #[tokio::test]
-async fn a_misspelt_field_is_named_and_no_value_is_printed() {
+async fn validation_error_names_a_misspelled_field_but_omits_values() {
     let console = Console::start(1.0).await;
     let body = json!({"metadata": {"name": "a"}, "spec": {"apiEndpoint": "x", "apiKey": "k:e:y", "apikey": "k:e:y"}});
     let (_, _, message) = console

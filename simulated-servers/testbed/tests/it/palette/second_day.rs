@@ -322,7 +322,7 @@ async fn profile_is_created_published_attached_updated_and_removed() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_file_with_a_profile_is_imported() {
+async fn profile_is_imported_from_a_file() {
     let console = Console::start(1.0).await;
     let yaml = "metadata:\n  name: from-file\nspec:\n  version: 2.1.0\n  template:\n    type: add-on\n    cloudType: all\n    packs:\n      - name: nginx\n        tag: \"1.13.1\"\n";
     let body = format!(

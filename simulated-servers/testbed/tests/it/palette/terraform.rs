@@ -428,8 +428,8 @@ async fn terraform_looks_up_a_gateway_and_manages_its_addresses() {
         .await;
 }
 
-/// What data sources and imports of the vendor's provider rely on: `GetCommonRegistryOci`, `toRegistryEcr`, the example of `spectrocloud_pack`, and the
-/// names of `spectrocloud_role`.
+/// Covers the lookups of the provider's data sources and imports: `GetCommonRegistryOci`, `toRegistryEcr`, the
+/// `spectrocloud_pack` example, and the `spectrocloud_role` names.
 #[tokio::test]
 async fn terraform_finds_registries_packs_and_roles() {
     let mut console = Console::start(1.0).await;
@@ -636,7 +636,8 @@ async fn terraform_sets_up_single_sign_on() {
     }
 }
 
-/// `spectrocloud_registration_token` (`resource_registration_token.go`): the token is read from the list right after its creation, and then switched on.
+/// `spectrocloud_registration_token` (`resource_registration_token.go`) creates a token, immediately reads it from the
+/// list, and then activates it.
 #[tokio::test]
 async fn terraform_creates_edge_registration_tokens() {
     let mut console = Console::start(1.0).await;
@@ -667,8 +668,8 @@ async fn terraform_creates_edge_registration_tokens() {
     console.send_ok(Method::DELETE, &one, None).await;
 }
 
-/// `spectrocloud_appliance` (`resource_appliance.go`) and `spectrocloud_cluster_edge_native` (`resource_cluster_edge_native.go`): hosts are registered under uids
-/// of their own, and a cluster names them.
+/// `spectrocloud_appliance` (`resource_appliance.go`) registers hosts under client-chosen UIDs.
+/// `spectrocloud_cluster_edge_native` (`resource_cluster_edge_native.go`) lists those UIDs in a cluster.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn terraform_creates_an_edge_cluster() {
     let mut console = Console::start(SPEED).await;
@@ -888,7 +889,8 @@ async fn terraform_runs_virtual_machines_in_a_cluster() {
     );
 }
 
-/// `spectrocloud_application_profile` (`resource_application_profile.go`) reads the profile, its tiers, and the content of each manifest.
+/// `spectrocloud_application_profile` (`resource_application_profile.go`) reads the profile, its tiers, and the content
+/// of each manifest.
 #[tokio::test]
 async fn terraform_manages_application_profiles() {
     let console = Console::start(1.0).await;
@@ -931,8 +933,8 @@ async fn terraform_manages_application_profiles() {
     console.send_ok(Method::DELETE, &path, None).await;
 }
 
-/// `spectrocloud_virtual_cluster` (`resource_cluster_virtual.go`) and `spectrocloud_application` (`resource_application.go`), which waits until all tiers are
-/// ready.
+/// `spectrocloud_virtual_cluster` (`resource_cluster_virtual.go`) and `spectrocloud_application`
+/// (`resource_application.go`), which waits until all tiers are ready.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn terraform_deploys_an_application_in_a_virtual_cluster() {
     let console = Console::start(SPEED).await;
@@ -985,7 +987,8 @@ async fn terraform_deploys_an_application_in_a_virtual_cluster() {
         .await;
 }
 
-/// `spectrocloud_privatecloudgateway_dns_map` (`resource_pcg_dns_map.go`) and its data source, which asks for the maps of one gateway.
+/// `spectrocloud_privatecloudgateway_dns_map` (`resource_pcg_dns_map.go`) and its data source, which asks for the maps
+/// of one gateway.
 #[tokio::test]
 async fn terraform_maps_a_search_domain_to_a_network_of_a_gateway() {
     let mut console = Console::start(SPEED).await;

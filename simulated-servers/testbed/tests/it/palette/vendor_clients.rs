@@ -135,7 +135,7 @@ async fn a_profile_that_was_only_downloaded_can_be_applied() {
 }
 
 #[tokio::test]
-async fn a_search_needs_no_filter() {
+async fn search_without_a_filter_succeeds() {
     let console = Console::start(1.0).await;
     for path in [
         "/v1/dashboard/spcPolicies?limit=0",

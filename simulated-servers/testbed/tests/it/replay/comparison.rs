@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::ids::Ids;
 use super::recording::Recording;
 
-/// Headers that a client may look at.
+/// The response headers that are compared, because clients may read them.
 const HEADERS: [&str; 8] = [
     "content-type",
     "vary",
@@ -107,7 +107,7 @@ pub(crate) fn without_times(text: &str) -> String {
     out
 }
 
-/// Where two JSON values differ.
+/// Appends the differences between two JSON values to `out`.
 pub(crate) fn differences(path: &str, expected: &Value, found: &Value, out: &mut Vec<String>) {
     match (expected, found) {
         (Value::Object(expected), Value::Object(found)) => {

@@ -116,11 +116,11 @@ impl Ids {
         }
     }
 
-    /// Replaces the ids of this region by the recorded ones.
+    /// Replaces simulated IDs with recorded IDs.
     pub(crate) fn to_recorded(&self, text: &str) -> String {
         let mut text = text.to_owned();
         if text.contains("is not a valid id.") {
-            // Recorded numbers are higher, so that none is replaced twice.
+            // Recorded link IDs are higher than simulated link IDs, so no ID is replaced twice.
             for (own, recorded) in &self.links {
                 text = text.replace(&format!("'{own}'"), &format!("'{recorded}'"));
             }
@@ -129,7 +129,7 @@ impl Ids {
         pairs.fold(text, |text, (own, recorded)| text.replace(own, recorded))
     }
 
-    /// Replaces the recorded number of a link in a form.
+    /// Replaces a recorded link ID in a form with the simulated link ID.
     pub(crate) fn to_simulated_link(&self, form: &str) -> String {
         let name = if form.starts_with("link_id=") {
             "link_id"
@@ -148,7 +148,7 @@ impl Ids {
         known.map_or_else(|| form.to_owned(), |(own, _)| format!("{name}={own}"))
     }
 
-    /// Replaces recorded ids by those of this region.
+    /// Replaces recorded IDs with simulated IDs.
     pub(crate) fn to_simulated(&self, text: &str) -> String {
         let pairs = self.pairs.iter();
         let text = pairs.fold(text.to_owned(), |text, (own, recorded)| {

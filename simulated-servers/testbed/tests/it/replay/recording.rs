@@ -64,7 +64,7 @@ pub(crate) fn sign(key: &str, nonce: &str, age: i64) -> String {
     )
 }
 
-/// The `Authorization` header of a recording. The recordings about signatures are described by their names.
+/// Builds a recording's `Authorization` header. For signature recordings, the recording's name selects the header.
 pub(crate) fn authorization(recording: &Recording, testbed: &Testbed) -> Option<String> {
     let admin = testbed.maas_api_key();
     let nonce = format!("nonce-{}", recording.number);
@@ -159,7 +159,7 @@ pub(crate) fn hashes() -> Vec<(String, String)> {
     pairs
 }
 
-/// The body, from the recorded fields and the content type.
+/// Builds the request body from the recorded fields and content type.
 pub(crate) fn body(recording: &Recording) -> Vec<u8> {
     let content_type = recording.text("content_type");
     let fields: Vec<(&str, String)> = recording.request["fields"]
