@@ -21,18 +21,18 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Task {
-    /// Shows machines
+    /// List machines
     List {
-        /// Only those of this resource pool
+        /// List only the machines in this resource pool
         #[arg(long)]
         pool: Option<String>,
     },
-    /// Installs a machine and waits until it runs
+    /// Deploy a machine and wait until it is Deployed
     Deploy {
         hostname: String,
         #[arg(long, default_value = "jammy")]
         release: String,
-        /// The longest wait
+        /// Maximum time to wait, in minutes
         #[arg(long, default_value_t = 40)]
         minutes: u64,
     },

@@ -2,7 +2,7 @@
 
 use lifecycle_driver::doctor::{Calls, Made};
 
-/// Calls that are printed as they end: the name, how long it took, and why it failed if it did.
+/// Creates a table that prints each call when it finishes: its name, its duration and any error.
 #[must_use]
 pub fn table() -> Calls {
     Calls::new(
@@ -18,7 +18,7 @@ pub fn table() -> Calls {
     )
 }
 
-/// Prints how many calls there were, and whether all succeeded.
+/// Prints the total and failed call counts. Returns whether all calls succeeded.
 #[must_use]
 pub fn end(calls: &Calls) -> bool {
     println!("{} calls, {} failed", calls.made.len(), calls.failed());

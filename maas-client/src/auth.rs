@@ -17,7 +17,7 @@ use crate::{ApiKey, address, failure, request::Anonymous};
 pub(crate) struct Maas {
     key: Option<ApiKey>,
     clock: Clock,
-    /// By how many seconds the server's clock is ahead.
+    /// The number of seconds by which the MAAS clock is ahead of the local clock.
     skew: AtomicI64,
 }
 
@@ -102,7 +102,7 @@ impl Service for Maas {
 /// Builds the `Authorization` header with a new nonce. MAAS API keys have no consumer secret.
 fn authorization(key: &ApiKey, timestamp: i64) -> String {
     let [consumer, token, secret] = [&key.consumer, &key.token, &key.secret].map(Secret::expose);
-    // The crate has no clock of its own, and would panic without a timestamp.
+    // The signing crate has no clock of its own, and would panic without a timestamp.
     let timestamp = u64::try_from(timestamp).ok().and_then(NonZeroU64::new);
     oauth::Builder::with_token(
         oauth::Token::from_parts(consumer, "", token, secret),

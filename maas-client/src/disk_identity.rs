@@ -60,7 +60,7 @@ impl DiskIdentity {
     /// Returns the disk's World Wide Name (WWN) in hexadecimal, if the path contains one.
     pub fn wwn(&self) -> Option<&str> {
         let path = self.id_path.as_deref()?.strip_prefix(BY_ID)?;
-        // udev names one disk in several ways; which of them a tool finds first may change.
+        // udev gives one disk several names, and the name that a tool finds first may change.
         ["wwn-0x", "scsi-3", "nvme-eui."]
             .iter()
             .find_map(|beginning| path.strip_prefix(beginning))

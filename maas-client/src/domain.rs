@@ -52,7 +52,7 @@ pub struct UpdateDomain {
     pub forward_dns_servers: Patch<CommaList>,
 }
 
-/// `DomainForm` in MAAS's source fails on an empty list, and only ever adds servers.
+/// Rejects an empty forwarder list. MAAS's `DomainForm` fails on it, and can only add DNS servers.
 fn reject_clearing_forwarders(
     _: &Map<String, Value>,
     body: &mut Map<String, Value>,

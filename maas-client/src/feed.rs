@@ -87,7 +87,7 @@ impl Client {
         Ok(self.feed().latest(self, choose).await?.unwrap_or_default())
     }
 
-    /// The newest event, and the nodes whose status changed after `event`.
+    /// Returns the newest event ID, and the system IDs of the nodes whose status changed after `event`.
     pub(crate) async fn changed_since(&self, event: i64) -> Result<(i64, Vec<String>), Error> {
         let choose = |newest, changes: &HashMap<String, i64>| {
             let changed = changes.iter().filter(|(_, at)| **at > event);

@@ -46,7 +46,7 @@ pub(crate) fn looks_like_system_id(name: &str) -> bool {
             .all(|letter| SYSTEM_ID_ALPHABET.contains(letter))
 }
 
-/// Also accepts `node-UUID`, the system ID of a machine that was added before MAAS 2.0.
+/// Like `looks_like_system_id`, but also accepts `node-UUID`, the ID format of machines added before MAAS 2.0.
 fn may_be_system_id(name: &str) -> bool {
     looks_like_system_id(name)
         || name

@@ -17,7 +17,7 @@ use crate::form::Fields;
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Anonymous;
 
-/// The call that sends this request to the server whose API base is `base`.
+/// Builds the HTTP call that sends this request to the API base URL `base`.
 pub(crate) fn call(
     base: &Url,
     definition: &Definition,

@@ -85,7 +85,7 @@ pub(crate) fn hexadecimal(hash: &Digest) -> String {
     })
 }
 
-/// The unfinished file of an image with this content.
+/// Returns the image's partly uploaded file that has this SHA-256, if any.
 fn incomplete_file<'a>(image: &'a BootResource, sha256: &str) -> Option<&'a BootResourceFile> {
     let files = image.sets.values().flat_map(|set| set.files.values());
     files
@@ -93,7 +93,7 @@ fn incomplete_file<'a>(image: &'a BootResource, sha256: &str) -> Option<&'a Boot
         .find(|file| !file.complete && file.sha256 == sha256)
 }
 
-/// Whether MAAS's `BootResourceFileUploadHandler` found other data in the file than this upload sent.
+/// Whether MAAS's `BootResourceFileUploadHandler` reported that the stored file differs from the uploaded data.
 fn is_content_mismatch(error: &Error) -> bool {
     let words = ["Too much data received", "does not match given SHA256"];
     error.kind() == ErrorKind::BadRequest && words.iter().any(|it| error.message().contains(it))
@@ -247,7 +247,7 @@ impl BootResources {
                     .await
                 {
                     Ok(()) => {}
-                    // Parts have no offset, so ask MAAS how much it has received before sending more.
+                    // Chunks have no offset, so read how much MAAS has received before sending more.
                     Err(error) if error.kind() == ErrorKind::OutcomeUnknown => break,
                     // Since MAAS 3.8, images with the same content share a file. MAAS appends the duplicate and then
                     // deletes the file, which empties all of them until the content is sent again.

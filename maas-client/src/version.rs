@@ -41,7 +41,7 @@ const SINGLE_VALUE_FILTERS: &[&str] = &["architecture", "pool", "status", "zone"
 /// The first MAAS version that accepts several values for these filters.
 const MULTI_VALUE_MIN_VERSION: &str = "3.3";
 
-/// Returns the first such filter that has several values.
+/// Returns the first of the `SINGLE_VALUE_FILTERS` to which the call passes several values.
 pub(crate) fn several_values(
     call: &Definition,
     given: &Map<String, Value>,

@@ -140,7 +140,7 @@ impl ClusterProfileTemplate {
             registry_uid: Some(pack.registry_uid.clone()),
             layer: pack.layer.as_ref().map(ToString::to_string),
             kind: pack.kind.clone(),
-            // Sending a mask would overwrite the password. Without values, the pack takes the profile's.
+            // Omit masked values, which would overwrite the real password. The pack then uses the profile's values.
             values: Some(pack.values.clone()).filter(|values| !crate::has_masked_value(values)),
             ..PackUpdateOptions::default()
         });

@@ -172,7 +172,7 @@ mod tests {
     proptest! {
         /// No time window contains more requests than the burst and the sustained rate allow.
         #[test]
-        fn no_window_exceeds_the_limit(
+        fn no_time_window_exceeds_the_rate_limit(
             pauses in prop::collection::vec(0_i128..400_000_000, 1..300),
             per_second in 1_u32..60,
             burst in 1_u32..30,

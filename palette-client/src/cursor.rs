@@ -11,12 +11,12 @@ pub(crate) struct Cursor {
     /// Palette's `continue` token for the page to request.
     pub(crate) token: Option<String>,
     pub(crate) size: ListSize,
-    /// An earlier token, renewed at every power of two. It detects cycles of any length (Brent's algorithm).
+    /// An earlier token, replaced when the page count is a power of two, to detect any cycle (Brent's algorithm).
     checkpoint: Option<String>,
 }
 
 impl Cursor {
-    /// Reads a page token. Text that is not a cursor is Palette's own token.
+    /// Parses a page token. Text that is not a serialized cursor is treated as Palette's `continue` token.
     pub(crate) fn parse(token: Option<String>) -> Self {
         let cursor = token.as_deref().map(serde_json::from_str);
         cursor.and_then(Result::ok).unwrap_or_else(|| Self {

@@ -10,7 +10,7 @@ use sdk_transport::{
 use crate::{Client, ClusterFilter, ClusterProfileFilter, ClusterState, ClusterSummary};
 
 impl Client {
-    /// If a deletion did not find its object by name, names the projects that have such an object.
+    /// Adds to a deletion's not-found error the projects that do have an object with this name.
     ///
     /// The error stays [`NotFound`](ErrorKind::NotFound) only if a project is selected, because objects in different
     /// projects can share a name. The future is boxed because listing the projects is itself a call.

@@ -114,7 +114,7 @@ impl Client {
                     .find_pack(&pack.name, tag, pack.registry_uid.as_deref(), cloud)
                     .await
                 {
-                    // Palette does not list the contents of private registries, so only it can reject a pack.
+                    // Palette does not list packs in private registries, so let Palette validate an unlisted pack.
                     Err(error)
                         if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::Forbidden) =>
                     {

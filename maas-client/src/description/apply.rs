@@ -16,7 +16,7 @@ use super::{
 };
 use crate::MachineHandle;
 
-/// Maximum number of apply rounds. If more are needed, MAAS accepts a step without applying it.
+/// Maximum number of apply rounds. Needing more means that MAAS accepts a step without applying it.
 const MAX_ROUNDS: usize = 3;
 
 /// Maximum number of times that the steps are replanned because another process changed the machine.
@@ -145,7 +145,7 @@ impl MachineHandle {
         self.get().await.is_ok_and(|now| seen.compare(&now))
     }
 
-    /// Attributes to this call whatever a step with an unknown outcome may have changed.
+    /// Treats anything that a step with an unknown outcome may have changed as changed by this call.
     async fn claim_possible_changes(
         &self,
         snapshot: &Snapshot,

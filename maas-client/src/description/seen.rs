@@ -50,7 +50,7 @@ pub(super) fn filesystem_fingerprint(filesystem: Option<&Filesystem>) -> String 
 
 /// A fingerprint of an interface's configuration.
 pub(super) fn interface_fingerprint(interface: &Interface) -> String {
-    // MAAS lists links in no order, and brings interfaces without an address up by itself.
+    // MAAS lists links in no particular order, and automatically brings up interfaces that have no address.
     let chosen = interface.links.iter();
     let chosen = chosen.filter(|link| link.mode != LinkMode::LinkUp);
     let links: BTreeSet<i64> = chosen.map(|link| link.id).collect();
@@ -190,7 +190,7 @@ pub(super) struct Dependent {
     pub(super) changed_externally: bool,
 }
 
-/// The disks or NICs that other processes have changed. Those that back the same device count as one.
+/// Returns the disks or NICs that other processes changed, and all others that back the same device or interface.
 pub(super) fn externally_changed_hardware(dependents: &[Dependent]) -> BTreeSet<String> {
     let mut external_changes = BTreeSet::new();
     loop {

@@ -74,7 +74,7 @@ impl Snapshot {
         description
     }
 
-    /// Like `description`, but portable: with names and VLAN tags instead of IDs.
+    /// Converts the snapshot to a portable description, with names and VLAN tags instead of IDs.
     pub(super) fn named_description(&self) -> MachineDescription {
         let mut description = self.description();
         if let Some(network) = &self.network {
@@ -83,7 +83,7 @@ impl Snapshot {
         description
     }
 
-    /// Like `description`, but with power parameters and explicitly empty text and kernel options, for a rollback.
+    /// Builds a description for a rollback, with power parameters and explicitly empty text and kernel options.
     pub(super) fn rollback_description(&self) -> MachineDescription {
         let mut description = self.description();
         description.power_parameters = self.region.power().cloned();
@@ -96,7 +96,7 @@ impl Snapshot {
         description
     }
 
-    /// Like `rollback_description`, but keeps the parts that other processes changed, and everything on the same disks and NICs.
+    /// Like `rollback_description`, but keeps external changes and everything on the same disks and NICs.
     pub(super) fn rollback_description_preserving(
         &self,
         now: &Self,
@@ -149,7 +149,7 @@ impl Snapshot {
         }
     }
 
-    /// Records what these steps delete. After some have run, replanning may no longer be able to tell.
+    /// Records the devices that these steps delete, because replanning after a partial apply may not find them all.
     pub(super) fn record_deletions(&mut self, steps: &[Step]) {
         let Some(storage) = &mut self.storage else {
             return;

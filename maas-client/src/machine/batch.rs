@@ -93,7 +93,7 @@ pub(super) struct Batch<'a> {
     listed_at: Timestamp,
     /// Machines that may have become free since the last search. `None` means that all free machines must be listed.
     freed: Option<HashSet<String>>,
-    /// The names of the machines that were tried, by system id. None is tried twice.
+    /// The names of the machines that were tried, by system ID. No machine is tried twice.
     tried: HashMap<String, String>,
     active: Vec<ActiveDeployment>,
     pub(super) deployed: Vec<Machine>,
@@ -102,7 +102,7 @@ pub(super) struct Batch<'a> {
     fatal_error: Option<Error>,
     /// When the batch started waiting for a free machine.
     searching_since: Option<Timestamp>,
-    /// Whether no untried machine can become free. `None` until checked.
+    /// Whether every matching machine has been tried, so waiting is pointless. `None` until checked.
     candidates_exhausted: Option<bool>,
     /// The time of the last response.
     last_response_at: Timestamp,
@@ -130,13 +130,13 @@ impl<'a> Batch<'a> {
         deployment.wait = None;
         // Read the event position before listing machines, so that no change is missed.
         let position = match EventCursor::now(client).await {
-            // Not every user may read events.
+            // Some users lack permission to read events.
             Err(error) if error.kind() == ErrorKind::Forbidden => EventCursor::default(),
             position => position?,
         };
         let listed_at = client.clock().now();
         let candidates = machines.list(&ready).await?.into_items();
-        // Without these facts, MAAS reports the same problems later.
+        // The pre-deployment checks are optional: without them, MAAS reports the same problems later.
         let facts = match &candidates[..] {
             [] => None,
             some => Facts::gather(client, some).await.ok(),
@@ -850,7 +850,7 @@ impl<'a> Batch<'a> {
             .with_hint("relax the constraints, or add a matching machine")
     }
 
-    /// A problem that affects every machine is an error in the arguments.
+    /// Chooses the error kind for skipped machines. A problem that affects every machine means invalid arguments.
     fn error_kind_for_skipped(&self) -> ErrorKind {
         let all = |codes: &[&str]| {
             let mut skipped = self.skipped.iter();

@@ -706,7 +706,7 @@ impl MachineHandle {
             .call(Method::POST, &path, &op, Some(Body::Form(fields.clone())))
             .await;
         let answer = match written {
-            // Nothing happened: read-only operations require GET.
+            // The POST had no effect. Retry with GET, which read-only operations require.
             Err(error) if error.message().starts_with("Unrecognised signature") => {
                 let query = op.and(fields);
                 self.client.call(Method::GET, &path, &query, None).await?

@@ -121,7 +121,7 @@ impl MachineHandle {
 }
 
 impl MachineHandle {
-    /// Omits whatever cannot be read, so that diagnosing a failure cannot cause a second one.
+    /// Builds a diagnosis. Omits data that cannot be read, so that diagnosing a failure cannot itself fail.
     pub(crate) async fn diagnosis(&self, machine: &Machine) -> Diagnosis {
         let latest = EventFilter::new().system_id(&self.system_id).limit(5);
         let events = self.client.events();
@@ -206,7 +206,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_diagnosis_is_one_line() {
+    fn diagnosis_is_formatted_as_one_line() {
         let script = FailedScript {
             name: "smartctl-validate".into(),
             exit_status: Some(1),

@@ -147,7 +147,7 @@ fn needs_commissioning(machine: &Machine) -> bool {
         )
 }
 
-/// MAAS forgets the operating system when a machine is released.
+/// Whether the machine is in use, based on its operating system, which MAAS clears on release.
 fn is_in_use(machine: &Machine) -> bool {
     !machine.osystem.is_empty()
 }

@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn names_the_machines_that_match_without_each_constraint() {
+    fn explanation_lists_machines_that_match_if_one_constraint_is_dropped() {
         let constraints = per_constraint(&[
             ("tags", &["n1"]),
             ("zone", &["n2", "n3"]),

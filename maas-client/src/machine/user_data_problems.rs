@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cloud_config_is_found_in_templates_archives_messages_and_compressed_data() {
+    fn cloud_config_is_checked_inside_templates_archives_mime_and_gzip() {
         let config = "#cloud-config\npackages:[jq]\nruncmd: [ls]\n";
         let message = format!(
             "Content-Type: multipart/mixed; boundary=x\nMIME-Version: 1.0\n\n--x\n\n#!/bin/sh\n--x\n\

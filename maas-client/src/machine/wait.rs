@@ -209,7 +209,7 @@ impl MachineHandle {
         let system_id = seen
             .as_ref()
             .map_or(&self.system_id, |seen| &seen.machine.system_id);
-        // Not every user may read events.
+        // Some users lack permission to read events.
         let change = self.client.last_change(system_id).await.ok();
         if let (Some(seen), Some(change)) = (&*seen, change)
             && seen.change == change
@@ -241,7 +241,7 @@ async fn with_wait_operation<T>(wait: impl Future<Output = Result<T, Error>>) ->
         .map_err(|error| error.with_operation("machine.wait"))
 }
 
-/// Allocated means pending before the deployment starts, and aborted afterwards.
+/// Evaluates a status during a deployment. Allocated means pending before it starts, and aborted afterwards.
 fn deploy_verdict(status: NodeStatus, began: &AtomicBool) -> Verdict {
     match status {
         NodeStatus::Deployed => Verdict::Reached,
@@ -255,7 +255,7 @@ fn deploy_verdict(status: NodeStatus, began: &AtomicBool) -> Verdict {
     }
 }
 
-/// A machine that was never commissioned returns to New instead of Ready.
+/// Evaluates a status during a release. A machine that was never commissioned returns to New instead of Ready.
 fn release_verdict(status: NodeStatus) -> Verdict {
     match status {
         NodeStatus::Ready | NodeStatus::New => Verdict::Reached,

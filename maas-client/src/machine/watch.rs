@@ -176,7 +176,7 @@ impl Machines {
 }
 
 impl Machines {
-    /// The next changes of the watch that `page` names.
+    /// Returns the next page of changes for the watch that the `page` token identifies.
     async fn changes(
         &self,
         filter: &MachineFilter,

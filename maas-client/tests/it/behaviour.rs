@@ -127,7 +127,7 @@ async fn a_failed_deployment_ends_the_wait_with_a_reason() {
 }
 
 #[tokio::test]
-async fn an_aborted_deployment_ends_the_wait() {
+async fn wait_fails_when_deployment_is_aborted() {
     let (testbed, maas) = testbed().await;
     let machine = maas
         .machines()

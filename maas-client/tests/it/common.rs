@@ -30,7 +30,7 @@ impl Request {
         Some((path.strip_prefix("/MAAS/api/2.0/")?, op))
     }
 
-    /// The client's call that sends such a request.
+    /// Finds the client call whose method, path and operation match this request.
     pub(crate) fn call(&self) -> Option<(&'static Definition, &'static Operation)> {
         let (path, op) = self.target()?;
         operations(maas_client::CALLS)

@@ -38,7 +38,7 @@ struct Parameter {
     place: Option<String>,
 }
 
-/// Calls without a method, and why.
+/// MAAS endpoints that have no client method, each with the reason.
 const UNSUPPORTED_ENDPOINTS: &[(&str, &str)] = &[
     ("pods/", "another name of `vm-hosts/`"),
     (
@@ -105,7 +105,7 @@ fn client_calls() -> BTreeMap<Key, (&'static Definition, &'static Operation)> {
 }
 
 #[test]
-fn every_maas_endpoint_has_a_method() {
+fn every_maas_endpoint_has_a_client_method() {
     let (endpoints, known) = (endpoints(), client_calls());
     assert_eq!(endpoints.len(), 385);
     let missing: Vec<_> = endpoints
@@ -144,7 +144,7 @@ fn sent_parameters(call: &Definition, operation: &Operation) -> BTreeSet<&'stati
 }
 
 #[test]
-fn every_maas_parameter_has_a_field() {
+fn client_can_send_every_maas_parameter() {
     let known = client_calls();
     let mut missing = Vec::new();
     for described in read::<Parameters>("parameters-3.7.3.json").calls {

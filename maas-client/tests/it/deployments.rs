@@ -378,7 +378,7 @@ async fn deployed_machine_reallocated_during_batch_is_replaced() {
         while region.machine(&first).unwrap().status != "Deployed" {
             testbed.clock().sleep(Duration::from_secs(5)).await;
         }
-        // The operation has seen that it is Deployed.
+        // Give the batch time to observe that the first machine is Deployed.
         testbed.clock().sleep(Duration::from_secs(60)).await;
         region.release(&first, false).unwrap();
         while region.allocate(&first, "admin", "other").is_err() {

@@ -138,7 +138,7 @@ fn storage() -> impl Strategy<Value = MachineDescription> {
         })
 }
 
-/// Links to the subnets of the simulated region: two of one VLAN, one of another.
+/// Generates links to the simulated region's subnets. Two subnets share a VLAN, and the third is on another VLAN.
 fn links() -> impl Strategy<Value = Option<Vec<LinkDescription>>> {
     let subnet = select(vec!["10.10.0.0/24", "10.20.0.0/24", "2001:db8::/64"]);
     let address = select(vec![

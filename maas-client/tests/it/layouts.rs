@@ -123,7 +123,7 @@ async fn unpartitioned_disk_returns_empty_partition_list() {
     testbed.stop().await;
 }
 
-/// With DHCP MAAS shows the subnet where commissioning found an address.
+/// For a DHCP link, MAAS reports the subnet in which commissioning discovered an address.
 #[tokio::test]
 async fn dhcp_link_with_subnet_discovered_on_another_vlan_is_up_to_date() {
     let all = exchanges();

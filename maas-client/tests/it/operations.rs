@@ -535,8 +535,8 @@ async fn image_upload_is_chunked_and_idempotent() {
     assert_eq!(again.id, image.id);
     assert!(images.delete(image.id).await.unwrap());
 
-    // MAAS 3.8 appends to the file of another image with this content, and removes it: `BootResourceFileUploadHandler`, and `append_chunk` of
-    // `utils/image_local_files.py`.
+    // MAAS 3.8 appends to the file of another image with the same content, then deletes that file. See
+    // `BootResourceFileUploadHandler`, and `append_chunk` in `utils/image_local_files.py`.
     let removed = FaultKind::Status {
         status: 400,
         retry_after: None,
@@ -764,7 +764,7 @@ async fn destructive_apply_each_requires_a_filter() {
 }
 
 #[tokio::test]
-async fn waiting_for_tests_reports_which_failed_and_why() {
+async fn wait_for_hardware_tests_reports_failed_scripts_with_reason() {
     let (testbed, maas) = testbed().await;
     let region = testbed.region();
     region.fail_test("node01", "memtester", "bit 3 is stuck\n", None);

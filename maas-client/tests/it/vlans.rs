@@ -44,7 +44,7 @@ async fn one_vlan_update_clears_both_rack_controllers() {
 
 /// Enables DHCP in the same way as the Terraform provider's `maas_vlan_dhcp` resource.
 #[tokio::test]
-async fn a_healthy_region_can_serve_dhcp() {
+async fn dhcp_can_be_enabled_on_a_vlan_of_a_healthy_region() {
     let testbed = Testbed::builder().healthy(true).start().await.unwrap();
     let maas = client(&testbed, testbed.maas_api_key());
     let racks = maas.rack_controllers().list(&MachineFilter::new()).await;

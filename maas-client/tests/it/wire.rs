@@ -490,7 +490,7 @@ async fn truncated_allocate_or_release_response_has_unknown_outcome() {
 }
 
 #[tokio::test]
-async fn a_closed_port_is_reported() {
+async fn closed_port_fails_with_connection_error() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/MAAS", listener.local_addr().unwrap());
     drop(listener);

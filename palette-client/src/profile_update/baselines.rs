@@ -1,4 +1,4 @@
-//! The cluster annotation that tells a cluster's overrides from the values that it copied from a profile.
+//! The cluster annotation that distinguishes a cluster's overrides from the values that it copied from a profile.
 //!
 //! Palette keeps only the latest revision of a profile. The annotation records, as hashes, where the revision that a
 //! cluster copied differs from the registry's defaults. A profile with only default values needs no record.
@@ -13,10 +13,10 @@ use crate::pack_lookup::if_available;
 use crate::{Client, ClusterHandle, ClusterProfileTemplate};
 
 const ANNOTATION: &str = "palette-maas/baselines";
-/// Palette documents no limit. Kubernetes allows 256 KiB for all annotations of an object.
+/// Maximum annotation size. Palette documents no limit, and Kubernetes allows 256 KiB for all annotations of an object.
 const MAX_BYTES: usize = 128 << 10;
 
-/// The deviations of each pack, keyed by `UID@REVISION` of its profile and then by its name.
+/// Each pack's differences from the registry defaults, keyed by the profile's `UID@REVISION` and then by pack name.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Baselines(BTreeMap<String, BTreeMap<String, String>>);
 
@@ -32,7 +32,7 @@ impl Baselines {
             .unwrap_or_default()
     }
 
-    /// Returns `None` if the profile has no record.
+    /// Returns how a pack differs from the registry defaults, or `None` if this profile revision has no baseline.
     pub(super) fn deviations(
         &self,
         profile: &ClusterProfileTemplate,
@@ -108,7 +108,7 @@ impl ClusterHandle {
             }
         }
         if let Some(text) = baselines.to_text().filter(|_| baselines != stored) {
-            // Updates also work without the record, so a rejected annotation stops nothing.
+            // Updates also work without a baseline, so continue if Palette rejects the annotation.
             if_available(self.set_own_annotation(ANNOTATION, Some(&text)).await)?;
         }
         Ok(())

@@ -1,4 +1,4 @@
-//! Reads the manifests of a pack in the form in which requests repeat them.
+//! Reads the manifests of a pack as options that an update request can send back.
 
 use http::Method;
 use sdk_transport::Error;

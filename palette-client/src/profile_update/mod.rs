@@ -1,6 +1,6 @@
 //! Accepts the updates of a cluster's profiles. Every call that does so goes through [`PendingUpdates::accept`].
 //!
-//! Palette offers the profile's own values as the update, so the client must carry the cluster's overrides across.
+//! Palette's update contains only the profile's values, so the client must merge the cluster's overrides into it.
 
 mod baselines;
 mod manifests;

@@ -67,7 +67,7 @@ fn pack_versions(profile: &ClusterProfileTemplate) -> BTreeSet<(&String, &String
         .collect()
 }
 
-/// The keys or values of a notification's events contain the UID of each edited profile.
+/// Whether a notification concerns this profile. Its events have each edited profile's UID in their keys or values.
 fn mentions(notification: &Notification, profile_uid: &str) -> bool {
     let events = notification
         .action

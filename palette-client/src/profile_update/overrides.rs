@@ -13,9 +13,9 @@ use crate::{
     ClusterHandle, ClusterProfileTemplate, ManifestOptions, Pack, ProfileType, has_masked_value,
 };
 
-/// The ranges of a running cluster cannot change.
+/// Pack values that an update preserves, because the pod and service CIDRs of a running cluster cannot change.
 const CLUSTER_KEYS: &[&str] = &["podCIDR", "serviceClusterIpRange"];
-/// A gateway also needs its proxy to reach Palette.
+/// Pack values that an update preserves on a gateway, which also needs its proxy settings to reach Palette.
 const GATEWAY_KEYS: &[&str] = &[
     "podCIDR",
     "serviceClusterIpRange",
@@ -27,15 +27,15 @@ const GATEWAY_KEYS: &[&str] = &[
 pub(super) struct PackUpdate<'a> {
     pub(super) cluster: &'a ClusterHandle,
     pub(super) profile: &'a ClusterProfileTemplate,
-    /// The cluster's copy.
+    /// The cluster's current copy of the pack.
     pub(super) current: &'a Pack,
     pub(super) offered: &'a Pack,
-    /// `None` if the cluster has no record of the profile.
+    /// How the copied pack differed from the registry defaults. `None` if the cluster has no baseline for the profile.
     pub(super) deviations: Option<Deviations>,
 }
 
 impl PackUpdate<'_> {
-    /// Returns the values to send, or `None` to use the profile's. A mask is never sent.
+    /// Returns the pack values to send, or `None` to use the profile's values. Masked secrets are never sent.
     pub(super) async fn values(&self) -> Result<Option<String>, Error> {
         let (current, offered) = (&self.current.values, &self.offered.values);
         if current == offered && !has_masked_value(current) {
@@ -92,7 +92,7 @@ impl PackUpdate<'_> {
         )
     }
 
-    /// Returns the update's manifests and the cluster's own. The list is empty if the cluster has none of its own.
+    /// Merges the update's manifests with the cluster-specific manifests. Empty if the cluster has no such manifests.
     pub(super) async fn manifests(&self) -> Result<Vec<ManifestOptions>, Error> {
         let current = self.cluster.pack_manifests(self.current).await?;
         if current.is_empty() {
@@ -168,7 +168,7 @@ impl PackUpdate<'_> {
     }
 }
 
-/// Returns `None` if no object has the flag.
+/// Returns whether the flag is true in any object, or `None` if no object has the flag.
 fn any_is_set<'a>(objects: impl Iterator<Item = &'a Value>, flag: &str) -> Option<bool> {
     objects.filter_map(|it| it[flag].as_bool()).max()
 }

@@ -431,7 +431,7 @@ impl Reporter {
     }
 }
 
-/// Whether an event reports finished work. The progress bar stands for the work that has only started.
+/// Whether an event reports finished work. Work that has only started appears in the progress bar instead.
 fn is_result(kind: &EventKind) -> bool {
     match kind {
         EventKind::Step { .. } => false,

@@ -494,7 +494,7 @@ impl Demo<'_> {
                         }
                     }
                 }
-                // The wait for the next poll uses this clock.
+                // Resume the simulated clock, because the operation waits on it for its next poll.
                 EventKind::Progress { .. } | EventKind::LookFailed { .. } => held = None,
                 _ => {}
             }

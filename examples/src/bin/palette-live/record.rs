@@ -271,7 +271,7 @@ impl Recorder {
         let mut machines = Vec::new();
         for pool in &pools {
             let listed = config.node_pool(&pool.name);
-            // A pool can vanish between two calls.
+            // A pool can be deleted between listing the pools and listing its machines.
             let listed = ignore_not_found(all(listed.machines(&MachineFilter::default())).await)?;
             let mut listed = listed.unwrap_or_default();
             listed.retain(|it| it.status.instance_state != Some(MachineState::Deleted));

@@ -17,7 +17,7 @@ use crate::{
     },
 };
 
-/// The MTU of an interface on no VLAN.
+/// The MTU of an interface that has no VLAN.
 const DEFAULT_MTU: i64 = 1500;
 
 /// Plans the steps that make a machine's interfaces match a description.
@@ -285,7 +285,7 @@ impl Network {
             })
     }
 
-    /// The MTU of an interface cannot exceed that of its parent.
+    /// Rejects an interface whose MTU exceeds the MTU of its parent.
     fn check_mtus(&self, wanted: &BTreeMap<&str, &DesiredInterface>) -> Result<(), Error> {
         for interface in wanted.values() {
             for parent in interface.kind.parent_names() {

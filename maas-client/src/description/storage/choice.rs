@@ -11,7 +11,7 @@ use crate::{
     disk_identity::is_same_text,
 };
 
-/// How specific a disk selector is. The most specific match first, so that a broad one cannot claim their disk.
+/// How specific a disk selector is. Specific selectors are matched first, so a broad selector cannot claim their disk.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Selector {
     /// By the `identity` that `describe` outputs.

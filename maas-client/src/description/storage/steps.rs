@@ -15,7 +15,7 @@ use crate::description::{
     step::{self, Difference, Step},
 };
 
-/// The use of a device. Uses are mutually exclusive.
+/// What a device is used for. A device can have only one use.
 #[derive(PartialEq)]
 enum Use<'a> {
     Filesystem,
@@ -24,7 +24,7 @@ enum Use<'a> {
 }
 
 impl Use<'_> {
-    /// Whether this child device represents this use.
+    /// Whether this use accounts for the child device: any partition, or the device that `PartOf` names.
     fn is(&self, name: &str, device: &Device) -> bool {
         match self {
             Self::Filesystem => false,
@@ -411,7 +411,7 @@ impl<'a> Planner<'a> {
                 filesystem.mount_options.clone_from(&is.mount_options);
             }
         }
-        // An empty string requests no value.
+        // An empty string in the description clears the value.
         for text in [
             &mut filesystem.label,
             &mut filesystem.mount_point,

@@ -94,7 +94,7 @@ async fn pack_registry_sync_completes() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn new_version_needs_only_the_pack_that_changes() {
+async fn new_profile_version_requires_only_the_changed_pack() {
     let (testbed, palette) = testbed().await;
     let copy = palette
         .cluster_profile("maas-infra@1.1.0")
