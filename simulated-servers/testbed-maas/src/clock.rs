@@ -63,7 +63,7 @@ impl State {
         self.origin = Instant::now();
     }
 
-    /// Writes how wall time maps to simulated time. A reader finds the old file or the new one, never a part.
+    /// Writes the mapping from real to simulated time. The file is replaced atomically, so reads are never partial.
     fn write_to(&self, file: &Path) -> std::io::Result<()> {
         let speed = if self.paused { 0.0 } else { self.speed };
         let reading = serde_json::json!({
@@ -261,7 +261,7 @@ impl SimClock {
     }
 
     async fn wait_for_owner(&self, timer: (i64, u64)) {
-        // Tokio's paused clock would stand still during this loop.
+        // Measure real time, because a paused Tokio clock would not advance during this loop.
         let started = std::time::Instant::now();
         loop {
             let is_awaited = self.state().sleepers.get(&timer).copied();
@@ -293,7 +293,7 @@ impl SimClock {
         }
     }
 
-    /// Whether `deadline` has come, and if not, the wall time until then (`None` while the clock stands still).
+    /// Returns whether `deadline` has passed, and the real time that remains (`None` while the clock is paused).
     fn wait_for(&self, deadline: i64) -> (bool, Option<Duration>) {
         let state = self.state();
         let left = deadline.saturating_sub(state.now());

@@ -31,7 +31,7 @@ fn names(scripts: &str) -> impl Iterator<Item = &str> {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tests {
     scripts: Vec<Arc<Script>>,
-    /// The disks to test, if not all.
+    /// The disks to test. `None` means all disks.
     disks: Option<Vec<u64>>,
 }
 
@@ -213,7 +213,8 @@ impl State {
         }
     }
 
-    /// Powers a machine off after its tests. A deployed machine stays on for a moment, and MAAS learns later that it is off.
+    /// Powers a machine off after its tests. A deployed machine stays on for a moment, and MAAS learns later that it is
+    /// off.
     fn shut_down_after_tests(&mut self, at: usize) {
         let node = &self.nodes[at];
         if node.previous == Status::Deployed && !node.skipped.power {
@@ -340,7 +341,7 @@ impl State {
         Ok(())
     }
 
-    /// The machine is powered off first. It keeps its requested settings, such as its operating system and addresses.
+    /// Finishes an abort by powering the machine off first. Requested settings, such as the OS and addresses, are kept.
     pub(crate) fn abort_ends(&mut self, at: usize) {
         self.fire(at, Action::PowerOff);
         let (scripts, next): (&[u64], Status) = match self.nodes[at].status() {

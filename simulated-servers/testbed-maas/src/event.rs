@@ -151,7 +151,7 @@ pub(crate) fn query(state: &State, call: &Call) -> HandlerResult {
             "There is undetermined behaviour when both `after` and `before` are specified.",
         ));
     }
-    // AUDIT is a log of its own, not the lowest level.
+    // AUDIT selects a separate log. It is not the lowest severity level.
     let is_wanted_level = |event: &Event| match level {
         "AUDIT" => event.level == "AUDIT",
         _ => LEVELS

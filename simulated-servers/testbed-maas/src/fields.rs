@@ -88,7 +88,7 @@ impl<'a> Fields<'a> {
         Some(text)
     }
 
-    /// A UUID of version 4, with dashes or without, if one is given.
+    /// Reads an optional version 4 UUID, with or without dashes.
     pub(crate) fn uuid(&mut self, field: &str) -> Option<String> {
         let text = self.text(field)?;
         let length = text.chars().count();
@@ -110,7 +110,7 @@ impl<'a> Fields<'a> {
         is_uuid.then(|| text.to_owned())
     }
 
-    /// A size in bytes between two bounds, if one is given.
+    /// Reads an optional size in bytes, and checks that it is between `least` and `most`.
     pub(crate) fn bytes(&mut self, field: &str, least: u64, most: u64) -> Option<u64> {
         let text = self.text(field)?;
         let is_negative = text

@@ -28,7 +28,7 @@ pub(crate) enum FormKind {
     None,
     /// A URL-encoded or multipart form.
     Form,
-    /// JSON: seen by plain create and update calls, not by operations.
+    /// A JSON body. Create and update requests read it, but `op=` operations ignore it.
     Json,
     /// A content type that is not read as fields.
     Other,
@@ -151,7 +151,7 @@ impl Form {
     }
 }
 
-/// Some clients write every field of a multipart form in base64, as mail does, and Django reads it.
+/// Whether a multipart field is base64-encoded. Some clients encode every field, and Django decodes them.
 fn is_base64(headers: &http::HeaderMap) -> bool {
     headers
         .get("content-transfer-encoding")

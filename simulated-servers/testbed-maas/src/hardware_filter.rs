@@ -26,7 +26,7 @@ pub(crate) struct InterfaceConstraint {
     pub(crate) conditions: Vec<Condition>,
 }
 
-/// One condition; several values are alternatives.
+/// One `key=value` condition of an interface constraint. Any of its values may match.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Condition {
     key: String,
@@ -98,7 +98,7 @@ impl Condition {
         self.key == "mode" && self.values.iter().any(|mode| mode == "unconfigured")
     }
 
-    /// Whether a new machine with this condition can be plugged into an interface of its host.
+    /// Whether this condition allows a new VM's NIC to attach to the given interface of the VM host.
     pub(crate) fn can_attach_to(&self, state: &State, host: &Node, interface: &Interface) -> bool {
         match self.key.as_str() {
             "ip" => {
@@ -145,7 +145,7 @@ impl Condition {
     }
 }
 
-/// `label:50(ssd,sata),400`
+/// Parses a storage constraint, such as `label:50(ssd,sata),400`.
 pub(crate) fn parse_storage(text: &str) -> Option<Vec<DiskConstraint>> {
     let mut disks = Vec::new();
     let mut rest = text;
@@ -184,7 +184,7 @@ pub(crate) fn parse_storage(text: &str) -> Option<Vec<DiskConstraint>> {
     }
 }
 
-/// `label:key=value,key=value;label:…`
+/// Parses an interfaces constraint of the form `label:key=value,key=value;label:…`.
 pub(crate) fn parse_interfaces(
     state: &State,
     text: &str,

@@ -67,7 +67,7 @@ impl State {
         })
     }
 
-    /// The image that a form names by its series, its full name, its version or its system alone.
+    /// Resolves a series, full name, version or OS name to an image name.
     fn named_image(&self, wanted: &str) -> Option<String> {
         if wanted.is_empty() {
             return Some(format!(

@@ -141,7 +141,7 @@ impl From<Reply> for RegionError {
     }
 }
 
-/// Where status transitions of machines are reported.
+/// Publishes machine status transitions to subscribers and background tasks.
 #[derive(Clone)]
 pub(crate) struct Changes {
     sender: broadcast::Sender<MachineChange>,
@@ -541,7 +541,8 @@ impl Region {
         })
     }
 
-    /// Powers a machine on or off, and updates the power state that MAAS stores at once. See also [`Region::press_power_button`].
+    /// Powers a machine on or off, and updates the power state that MAAS stores at once. See also
+    /// [`Region::press_power_button`].
     ///
     /// # Errors
     /// [`RegionError`] if there is no such machine.

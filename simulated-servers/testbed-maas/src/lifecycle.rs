@@ -21,7 +21,7 @@ use super::storage::issues::Installation;
 /// The options of a deployment.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Deployment {
-    /// `jammy`, `ubuntu/jammy`, `22.04`, `custom/golden`; empty for the region's default.
+    /// The image, such as `jammy`, `ubuntu/jammy`, `22.04` or `custom/golden`. Empty selects the region's default.
     pub(crate) series: String,
     pub(crate) hwe_kernel: String,
     pub(crate) ephemeral: bool,
@@ -132,7 +132,7 @@ impl State {
         Ok(())
     }
 
-    /// Begins to deploy; a Ready machine is allocated to the user first.
+    /// Starts a deployment. A Ready machine is allocated to the user first.
     pub(crate) fn deploy(
         &mut self,
         at: usize,
@@ -224,7 +224,7 @@ impl State {
         Err(Reply::model_field_errors("storage", &issues))
     }
 
-    /// The machine must have a power type, so that it can be powered on.
+    /// Checks that the machine has a power type and that a rack controller can reach its BMC.
     pub(crate) fn check_reachable(&mut self, at: usize, ephemeral: bool) -> Result<(), Reply> {
         let node = &self.nodes[at];
         if node.hardware_fault != HardwareFault::NoRack && !node.text("power_type").is_empty() {

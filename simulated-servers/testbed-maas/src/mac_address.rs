@@ -1,6 +1,6 @@
 //! Normalizes MAC addresses to the format that MAAS uses.
 
-/// The address as MAAS writes it: lower case, six parts, colons.
+/// Normalizes a MAC address to six lowercase, colon-separated octets.
 pub(crate) fn normalised(text: &str) -> Option<String> {
     let text = text.trim().to_ascii_lowercase();
     let separator = [':', '-', '.']

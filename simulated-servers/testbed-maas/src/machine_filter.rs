@@ -19,7 +19,7 @@ use super::state::State;
 use super::status::Status;
 use super::storage::{BlockDevice, FileSystemSlots, Volume};
 
-/// Where constraints come from: a list of machines or an allocation. They differ in a few names.
+/// Whether constraints filter a machine list or an allocation. A few parameter names differ between the two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Purpose {
     List,

@@ -46,7 +46,7 @@ fn bridge_all(call: &Call) -> Result<Option<Map<String, Value>>, Reply> {
     Ok(params.as_object().filter(|_| wanted || is_host).cloned())
 }
 
-/// `op=allocate`: the cheapest free machine that meets the constraints.
+/// Handles `op=allocate`: allocates the free machine with the lowest cost that meets the constraints.
 pub(crate) fn allocate(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?.clone();
     let constraints = Constraints::parse(state, &call.form.fields, Purpose::Allocate)?;
@@ -250,7 +250,7 @@ fn check_permission(
     Err(Reply::error(403, &message))
 }
 
-/// `machines/?op=release`: all or none.
+/// Handles `machines/?op=release`, which releases either all of the given machines or none.
 pub(crate) fn release_many(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?.clone();
     let mut chosen = selected_machines(state, call)?;
@@ -478,7 +478,7 @@ pub(crate) fn exit_rescue_mode(state: &mut State, call: &Call, at: usize) -> Han
     rendered(state, at)
 }
 
-/// The credentials of the machine's agent: null until it was deployed.
+/// Responds with the credentials of the machine's agent, or null if the machine was never deployed.
 pub(crate) fn get_token(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     let token = state.nodes[at].token.as_ref().map(|(consumer, token, secret)| {
         json!({ "consumer_key": consumer, "token_key": token, "token_secret": secret })
@@ -502,7 +502,7 @@ pub(crate) fn get_curtin_config(state: &mut State, _call: &Call, at: usize) -> H
     Ok(Reply::content("text/plain", config.into()))
 }
 
-/// `op=accept` of machines that were enlisted: they are commissioned.
+/// Handles `op=accept`, which commissions enlisted machines.
 pub(crate) fn accept(state: &mut State, call: &Call) -> HandlerResult {
     let Some(user) = call.user.clone() else {
         let message = "You must be logged in to accept machines.";

@@ -19,7 +19,7 @@ const DISKS: [(&str, u64, &[&str]); 2] = [
 /// The number of NICs in a machine that was added without MAC addresses.
 const DEFAULT_NIC_COUNT: usize = 2;
 
-/// A disk that MAAS has no entry for yet.
+/// Creates a physical disk that MAAS has not discovered yet.
 pub(crate) fn disk(name: &str, size: u64, tags: &[&str]) -> HardwareDisk {
     HardwareDisk::new(&BlockDevice {
         id: 0,
@@ -40,7 +40,7 @@ pub(crate) fn disk(name: &str, size: u64, tags: &[&str]) -> HardwareDisk {
 }
 
 impl State {
-    /// A machine that is deleted from MAAS stays in its rack, so it has the same hardware when it is added again.
+    /// Saves a deleted machine, so that it has the same hardware if it is added to MAAS again.
     pub(crate) fn remember_hardware(&mut self, node: Node) {
         if node.is_machine() && !node.disks.is_empty() && !node.is_virtual() {
             self.removed.push(node);

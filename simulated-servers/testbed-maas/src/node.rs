@@ -120,13 +120,13 @@ pub(crate) struct Node {
     pub(crate) is_dynamic: bool,
     /// The VM host types to register when the deployment finishes.
     pub(crate) vm_hosts: Vec<&'static str>,
-    /// The status and owner it had at the start; `None` for a node that was added.
+    /// The node's initial status and owner. `None` for a node that was added later.
     pub(crate) initial_state: Option<(Status, Option<String>)>,
     /// The number of times the node was powered on.
     pub(crate) starts: u32,
     /// When the latest boot finishes, in simulated microseconds.
     pub(crate) started: i64,
-    /// The credentials its agent got: consumer, token, secret.
+    /// The credentials of the node's agent: consumer key, token key and token secret.
     pub(crate) token: Option<(String, String, String)>,
     /// The cached JSON, with the change count for which it is valid.
     pub(crate) rendered: RefCell<Option<(u64, Box<[u8]>)>>,
@@ -226,7 +226,7 @@ impl Node {
         self.text("power_state") == "on"
     }
 
-    /// Whether the hardware is on, whatever MAAS stores.
+    /// Whether the hardware is powered on, regardless of the power state that MAAS stores.
     pub(crate) fn has_power(&self) -> bool {
         self.bmc.unreported.unwrap_or_else(|| self.is_on())
     }

@@ -22,7 +22,7 @@ enum Permission {
     User,
     /// Like `User`, but only admins while the machine is Ready.
     Formatter,
-    /// Administrators; for a device, its owner too.
+    /// Admins, and also the owner if the node is a device.
     Administrator,
 }
 use Permission::{Administrator, Formatter, User, Viewer};
@@ -337,7 +337,7 @@ pub(crate) fn dispatch(
     let Some(below) = rest.strip_prefix("{system_id}/") else {
         return node_list::dispatch(state, call, family, method, op);
     };
-    // The paths of partitions and volume groups are also known in the plural.
+    // MAAS also accepts the plural form in the paths of partitions and volume groups.
     let below = below
         .replace("partitions/{id}", "partition/{id}")
         .replace("volume-groups/{id}", "volume-group/{id}");

@@ -273,7 +273,7 @@ fn mac_addresses(state: &State, fields: &mut Fields<'_>, needed: bool) -> Vec<St
     Vec::new()
 }
 
-/// `POST machines/` and `POST devices/`: an administrator's machine is commissioned at once unless told otherwise.
+/// Handles `POST machines/` and `POST devices/`. By default, a machine that an admin adds is commissioned at once.
 pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResult {
     let mut fields = Fields::new(&call.form)?;
     let is_machine = kind == Kind::Machine;

@@ -62,7 +62,7 @@ fn list(state: &State, call: &Call, kind: Option<Kind>) -> HandlerResult {
     }))
 }
 
-/// `op=list_allocated`: the caller's own machines, of the given ids if there are any.
+/// Handles `op=list_allocated`: lists the caller's machines, optionally filtered by system ID.
 fn list_allocated(state: &State, call: &Call) -> HandlerResult {
     let user = call.user()?;
     let ids = all(&call.query, "id");
@@ -97,7 +97,7 @@ fn is_action_in_progress(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::json(&with_mac(state, call)?.iter().any(works)))
 }
 
-/// `op=power_parameters`: secrets, for administrators only.
+/// Handles `op=power_parameters`. Only admins may call it, because the response contains secrets.
 fn power_parameters(state: &State, call: &Call, kind: Option<Kind>) -> HandlerResult {
     call.admin()?;
     let ids = all(&call.query, "id");
@@ -138,7 +138,7 @@ fn set_zone(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::json(&Value::Null))
 }
 
-/// `op=add_chassis`, for which a rack controller must be connected, and none is.
+/// Handles `op=add_chassis`, which fails because no rack controller is connected.
 fn add_chassis(state: &State, call: &Call) -> HandlerResult {
     const TYPES: [&str; 11] = [
         "recs_box",

@@ -87,7 +87,7 @@ impl Serialize for NodeView<'_> {
         let Self { state, node } = *self;
         let mut map = serializer.serialize_map(None)?;
         for (name, value) in &node.own {
-            // Every node has a status and may have an owner, but not all show them.
+            // All nodes store a status and an optional owner, but some node types omit them from responses.
             let is_hidden = match name.as_str() {
                 "status" => !node.is_machine(),
                 "owner" | "status_message" => node.is_controller(),

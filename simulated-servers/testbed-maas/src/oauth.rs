@@ -9,7 +9,7 @@ use ring::hmac;
 
 use super::reply::Reply;
 
-/// How old a timestamp may be, in seconds; any time in the future is accepted.
+/// Maximum age of a request's timestamp, in seconds. Any future timestamp is accepted.
 const THRESHOLD: i64 = 300;
 
 /// A user who can sign requests.
@@ -19,7 +19,7 @@ pub(crate) struct User {
     pub(crate) admin: bool,
 }
 
-/// A key: consumer, token and the token's secret. The consumer's secret is always empty.
+/// A MAAS API key: consumer key, token key and token secret. The consumer secret is always empty.
 #[derive(Clone, Debug)]
 pub(crate) struct Key {
     pub(crate) user: String,
@@ -40,7 +40,7 @@ impl Key {
 pub(crate) struct Nonces(HashMap<(String, String, String), i64>);
 
 impl Nonces {
-    /// Whether the nonce is new for this consumer and token; remembers it for as long as its timestamp could be accepted.
+    /// Returns whether the nonce is new for this consumer and token, and stores it until its timestamp expires.
     fn is_new(&mut self, consumer: &str, token: &str, nonce: &str, now: i64) -> bool {
         if self.0.len() > 10_000 {
             self.0.retain(|_, seen| now - *seen <= 2 * THRESHOLD);
@@ -60,7 +60,7 @@ pub(crate) struct SignedRequest<'r> {
     /// The URL as the client sent it, without the query.
     pub(crate) url: String,
     pub(crate) query: &'r [(String, String)],
-    /// The fields of a POST; those of other methods are not signed.
+    /// The form fields of a POST request. With other methods, form fields are not signed.
     pub(crate) form: &'r [(String, String)],
 }
 
@@ -204,7 +204,7 @@ fn is_complete(parameters: &HashMap<String, String>) -> bool {
         .all(|name| parameters.contains_key(*name))
 }
 
-/// `OAuth a="b", c="d"` as names and unquoted values; `realm` is not among them.
+/// Parses an `OAuth a="b", c="d"` header into names and unquoted values, omitting `realm`.
 fn header_parameters(header: &str) -> HashMap<String, String> {
     let parameters = header
         .split_once(' ')

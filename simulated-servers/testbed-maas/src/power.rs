@@ -1,6 +1,7 @@
 //! Machine power, as MAAS 3.7.3 handles it (`models/node.py`, `rpc/nodes.py` and `drivers/power` in its source).
 //!
-//! MAAS stores a power state for each machine. The stored state is stale after a change that MAAS did not make, until it queries the BMC again.
+//! MAAS stores a power state for each machine. The stored state is stale after a change that MAAS did not make, until
+//! it queries the BMC again.
 
 use std::time::Duration;
 
@@ -20,12 +21,12 @@ const POWER_CYCLING_TYPES: [&str; 11] = [
     "amt", "apc", "dli", "eaton", "hmc", "ipmi", "msftocs", "mscm", "openbmc", "raritan", "redfish",
 ];
 
-/// What the BMC of a machine would report, where that can differ from the state that MAAS stores.
+/// The actual state of a machine's BMC, which can differ from the state that MAAS stores.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Bmc {
     /// The actual power state, if it has changed since MAAS last queried it.
     pub(crate) unreported: Option<bool>,
-    /// When MAAS last queried it, in simulated microseconds.
+    /// When MAAS last queried the BMC, in simulated microseconds.
     queried: i64,
     /// Whether the ephemeral test system has finished and is about to power off.
     is_shutting_down: bool,
@@ -93,8 +94,8 @@ impl State {
         }
     }
 
-    /// Stores a power state. MAAS releases the automatic addresses of a machine that goes off in a status that does not need them
-    /// (`release_auto_ips` in `models/signals/nodes.py`).
+    /// Stores a power state. MAAS releases the automatic addresses of a machine that goes off in a status that does not
+    /// need them (`release_auto_ips` in `models/signals/nodes.py`).
     fn store_power(&mut self, at: usize, is_on: bool) {
         let node = &mut self.nodes[at];
         let was_off = node.text("power_state") == "off";
@@ -110,7 +111,7 @@ impl State {
         }
     }
 
-    /// Has the ephemeral test system power itself off shortly after it has reported its results (`compose_preseed.py`).
+    /// Schedules the ephemeral test system to power off shortly after it reports its results (`compose_preseed.py`).
     pub(crate) fn end_test_system(&mut self, at: usize) {
         self.nodes[at].bmc.is_shutting_down = true;
         self.schedule(at, self.timings.test_shutdown, Action::TestSystemOff);
@@ -142,7 +143,8 @@ impl State {
 impl Region {
     /// Shuts a machine down from inside, as `ssh … poweroff` does. This does not count as a power cut.
     ///
-    /// MAAS shows the machine as on until it queries the BMC: within five minutes, or when a client calls `query_power_state`.
+    /// MAAS shows the machine as on until it queries the BMC: within five minutes, or when a client calls
+    /// `query_power_state`.
     ///
     /// # Errors
     /// [`RegionError`] if no machine has this hostname.

@@ -11,7 +11,7 @@ use super::reply::Reply;
 use super::state::items;
 use super::storage::layout::invalid_choice;
 
-/// `op=describe_power_types`
+/// The response to `op=describe_power_types`.
 pub(crate) static DESCRIPTION: LazyLock<Value> = LazyLock::new(|| {
     serde_json::from_str(include_str!("../inventory/power_types.json")).unwrap_or_default()
 });
@@ -33,7 +33,7 @@ pub(crate) fn is_queryable(name: &str) -> bool {
     find_description(name).is_some_and(|power_type| power_type["queryable"] == true)
 }
 
-/// The parameters that a form gives: as one JSON object, or each in a field of its own.
+/// Reads the power parameters, submitted either as one JSON object or as separate fields.
 fn submitted_parameters(call: &Call) -> Result<Map<String, Value>, Reply> {
     let mut given = match call
         .form

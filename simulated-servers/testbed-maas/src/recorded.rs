@@ -201,7 +201,7 @@ fn interface(json: &Value) -> Interface {
     }
 }
 
-/// The interfaces of a node, which show their parents by name.
+/// Parses a node's interfaces, and resolves their parents' names to IDs.
 fn interfaces(rendered: &[Value]) -> Vec<Interface> {
     let mut interfaces: Vec<Interface> = rendered.iter().map(interface).collect();
     for (place, json) in rendered.iter().enumerate() {

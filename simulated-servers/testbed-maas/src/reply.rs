@@ -140,7 +140,7 @@ impl Reply {
         Self::error(403, "This method is reserved for admin users.")
     }
 
-    /// No rack controller is connected: the client may try again in ten seconds.
+    /// The error when no rack controller is connected. It tells the client to retry in ten seconds.
     pub(crate) fn rack_unavailable(text: &str) -> Self {
         let mut reply = Self::error(503, text);
         reply
@@ -225,7 +225,7 @@ impl Reply {
         reply
     }
 
-    /// The page shown when the database kept refusing a change; the only 409 with `Retry-After`.
+    /// 409 for a database transaction that failed after repeated retries. No other 409 has `Retry-After`.
     pub(crate) fn conflict() -> Self {
         let page = "<html><head><title>Error: Conflict Error</title></head><body><h2>Conflict error. Try your request again, as it will most likely succeed.</h2></body></html>";
         let body = Bytes::from_static(page.as_bytes());

@@ -69,7 +69,7 @@ pub(crate) fn printed(node: &Node) -> String {
     ])
 }
 
-/// Processors, memory, NICs and disks.
+/// Formats the machine's CPUs, memory, NICs and disks as JSON.
 fn parts(node: &Node, architecture: &str, cards: usize) -> String {
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
     let whole = |field: &str| node.number(field) as u64;

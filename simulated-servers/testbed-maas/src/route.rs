@@ -20,7 +20,7 @@ const BASE: &str = "/MAAS/api/2.0/";
 const LINE_LIMIT: usize = 8 * 1024;
 const BODY_LIMIT: usize = 10 * 1024 * 1024;
 
-/// One endpoint of the API as the server describes itself.
+/// An endpoint from MAAS's API description.
 #[derive(Clone, Debug, Deserialize)]
 pub(crate) struct Endpoint {
     pub(crate) resource: String,
@@ -291,7 +291,7 @@ pub(crate) fn not_simulated(path: &str, method: &str, op: Option<&str>) -> Reply
     Reply::not_simulated(method, &format!("{BASE}{path}"), op)
 }
 
-/// `machines/op-allocate` is `machines/` with the operation `allocate`.
+/// Splits a path such as `machines/op-allocate` into `machines/` and the operation `allocate`.
 fn split_op(path: &str) -> (String, Option<String>) {
     if let Some((base, last)) = path.rsplit_once('/')
         && let Some(op) = last.strip_prefix("op-")
@@ -323,7 +323,7 @@ fn find(path: &str) -> Option<(&'static str, Vec<String>)> {
         .filter(|(beginning, _)| path.starts_with(beginning));
     let fitting =
         near.filter_map(|(_, template)| Some((*template, match_template(template, path)?)));
-    // A template without placeholders is the better fit: `scripts/` is not a script without a name.
+    // Prefer a template without placeholders, so that `scripts/` does not match a script with an empty name.
     fitting.min_by_key(|(_, arguments)| arguments.len())
 }
 

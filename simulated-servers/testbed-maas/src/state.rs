@@ -90,14 +90,14 @@ pub(crate) struct FailingTest {
     pub(crate) times: Option<u32>,
 }
 
-/// Everything in the region.
+/// The complete state of the simulated region.
 pub(crate) struct State {
     /// The time of the current request or timer, in simulated microseconds.
     pub(crate) now: i64,
     pub(crate) nodes: Nodes,
     /// Deleted machines, kept so that they have the same hardware if they are added again.
     pub(crate) removed: Vec<Node>,
-    /// Everything but nodes.
+    /// All MAAS objects other than nodes.
     pub(crate) store: Store,
     /// Parsed scripts, cached with the store's change count, because thousands of nodes share them.
     pub(crate) scripts: RefCell<Option<(u64, Vec<Arc<Script>>)>>,
@@ -128,7 +128,7 @@ pub(crate) struct State {
     pub(crate) rescheduled: Arc<Notice>,
 }
 
-/// The key of `admin` and that of `user1` and `user2`: consumer, token, secret.
+/// The API keys of `admin`, `user1` and `user2`, in the format `consumer:token:secret`.
 const KEYS: [(&str, &str); 3] = [
     ("admin", super::ADMIN_KEY),
     ("user1", super::USER1_KEY),
@@ -405,7 +405,7 @@ impl State {
         self.timers.first_key_value().map(|((due, _), _)| *due)
     }
 
-    /// Fires, each at its own instant, every timer that is due at `now`.
+    /// Fires every timer that is due by `now`, each at its scheduled time.
     pub(crate) fn fire_due_timers(&mut self, now: i64) {
         while let Some(entry) = self.timers.first_entry() {
             let due = entry.key().0;

@@ -288,7 +288,7 @@ impl Status {
         self.successors().contains(&next)
     }
 
-    /// Whether a user has the machine, or an administrator works on it beyond commissioning.
+    /// Whether the machine is in use, either by a user or for an admin action other than commissioning.
     pub(crate) fn is_in_use(self) -> bool {
         !matches!(
             self,

@@ -39,7 +39,8 @@ pub struct Timings {
     pub shutdown: Duration,
     /// Time from the end of a deployed machine's tests until the test system powers it off.
     pub test_shutdown: Duration,
-    /// Interval at which MAAS queries each BMC. The stored power state lags by up to this time after a change that MAAS did not make.
+    /// Interval at which MAAS queries each BMC. The stored power state lags by up to this time after a change that MAAS
+    /// did not make.
     pub power_query: Duration,
     /// Maximum deviation from each median, as a fraction from 0 (no variation) to 1.
     pub spread: f64,

@@ -23,7 +23,8 @@ pub(crate) fn read(state: &State, _call: &Call) -> HandlerResult {
     Ok(Reply::public_json(&version))
 }
 
-/// Rejects what MAAS removes after 3.8 (`api/gone.py` and `api/machines.py` on its main branch). `path` is relative to the API root.
+/// Rejects requests for features that MAAS removes after 3.8 (`api/gone.py` and `api/machines.py` on its main branch).
+/// `path` is relative to the API root.
 pub(crate) fn check_removed(state: &State, call: &Call, path: &str) -> Result<(), Reply> {
     const REMOVED: [&str; 3] = ["pods/", "vm-hosts/", "vm-clusters/"];
     if !state.is_maas_4 {
@@ -45,13 +46,14 @@ pub(crate) fn check_removed(state: &State, call: &Call, path: &str) -> Result<()
 }
 
 impl Region {
-    /// Makes the region behave like MAAS after 3.8 until it is reset: it reports version 4.0.0 and responds with 410 to requests for VM hosts.
+    /// Makes the region behave like MAAS after 3.8 until it is reset: it reports version 4.0.0 and responds with 410 to
+    /// requests for VM hosts.
     pub fn upgrade_to_maas_4(&self) {
         self.state().is_maas_4 = true;
     }
 }
 
-/// `GET describe/`: every handler with its path and actions, without prose.
+/// Handles `GET describe/`: lists every handler with its path and actions, without documentation text.
 pub(crate) fn describe(origin: &str) -> Reply {
     let mut resources: Vec<Value> = Vec::new();
     for endpoint in ENDPOINTS.iter() {
@@ -95,7 +97,7 @@ pub(crate) fn describe(origin: &str) -> Reply {
         }
     }
     resources.sort_by_key(name_of);
-    // Older clients read the handlers from a list of their own.
+    // Older clients read the handlers from a separate list.
     let handlers: Vec<&Value> = ["anon", "auth"]
         .iter()
         .flat_map(|side| resources.iter().map(move |resource| &resource[*side]))

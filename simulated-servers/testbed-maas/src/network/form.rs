@@ -66,7 +66,7 @@ pub(super) fn parse_nullable_bool(text: &str) -> Option<bool> {
     }
 }
 
-/// The parameters that a form sets on an interface, and the defaults of a new one.
+/// Reads an interface's parameters from the form, and applies the defaults if the interface is new.
 pub(super) fn read_params(
     fields: &mut Fields<'_>,
     kind: Kind,

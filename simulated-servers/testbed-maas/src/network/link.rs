@@ -28,7 +28,7 @@ fn label(subnet: &Value) -> String {
     )
 }
 
-/// The subnet that a form names, which must be on the interface's VLAN unless it is forced.
+/// Returns the requested subnet. Unless `force` is set, the subnet must be on the interface's VLAN.
 fn wanted_subnet(
     state: &State,
     fields: &mut Fields<'_>,

@@ -387,7 +387,7 @@ impl Network {
         }
     }
 
-    /// Adds a bridge, until release, on every interface that gets an address.
+    /// Adds a bridge on every interface that gets an address. Releasing the machine removes these bridges.
     pub(crate) fn bridge_all(&mut self, params: &Map<String, Value>, sequences: &mut Sequences) {
         let mut bridges = Vec::new();
         for interface in &mut self.interfaces {

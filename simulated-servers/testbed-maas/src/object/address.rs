@@ -53,7 +53,7 @@ const OBSERVED: (u8, &str) = (6, "Observed");
 const RESERVED: (u8, &str) = (4, "User reserved");
 
 impl State {
-    /// Every address of a machine.
+    /// Returns the IP addresses of all nodes.
     pub(crate) fn addresses(&self) -> Vec<NodeAddress<'_>> {
         let mut addresses = Vec::new();
         for node in &self.nodes {
@@ -230,7 +230,7 @@ pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::json(&addresses))
 }
 
-/// `op=reserve`
+/// Handles `op=reserve`, which reserves an IP address for the caller.
 fn reserve(state: &mut State, call: &Call) -> HandlerResult {
     let form = &call.form;
     let user = call.user()?.name.clone();
@@ -360,7 +360,7 @@ fn unknown_interface(state: &mut State, mac: &str, subnet: &Value) -> Result<Val
     }))
 }
 
-/// `op=release`
+/// Handles `op=release`, which frees an IP address.
 pub(crate) fn release(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?;
     let ip = call.form.needed("ip")?;

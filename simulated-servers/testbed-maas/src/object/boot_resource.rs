@@ -293,7 +293,7 @@ fn render(_state: &State, resource: &mut Value, render_context: RenderContext) {
     }
 }
 
-/// Takes the next chunk of a file.
+/// Receives the next chunk of an uploaded image file.
 fn upload(state: &mut State, call: &Call) -> HandlerResult {
     let at = state.resolve_path(&BOOT_RESOURCE, &call.arguments[..1])?;
     let refused = |text: &str| Err(Reply::error(400, text));

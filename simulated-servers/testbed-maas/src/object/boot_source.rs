@@ -9,7 +9,7 @@ use super::field::{Field, url_errors};
 use super::kind::{Guard, Kind};
 use crate::state::{State, items};
 
-/// A source names its images in `_images`, such as `ubuntu/noble/amd64`.
+/// Boot sources. The internal `_images` field lists a source's images, such as `ubuntu/noble/amd64`.
 pub(crate) static BOOT_SOURCE: Kind = Kind {
     create: Guard::Restricted,
     change: Guard::Restricted,

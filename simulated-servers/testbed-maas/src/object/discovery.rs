@@ -107,7 +107,7 @@ fn clear_one(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::deleted())
 }
 
-/// `op=scan`: no rack controller is connected.
+/// Handles `op=scan`. Nothing is scanned, because no rack controller is connected.
 fn scan(state: &mut State, call: &Call) -> HandlerResult {
     if call.form.get("cidr").is_none() && !call.flag("force")? {
         let text = "Bad request: scanning all subnets is not allowed unless force=True is specified.\n\n\

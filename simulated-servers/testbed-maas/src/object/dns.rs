@@ -64,7 +64,7 @@ pub(crate) static DNS_RECORD: Kind = Kind {
     )
 };
 
-/// Types of records, in the order of MAAS's message.
+/// DNS record types, in the order that MAAS's error message lists them.
 const TYPES: [&str; 6] = ["SSHFP", "CNAME", "MX", "TXT", "NS", "SRV"];
 
 /// Splits an FQDN into name and domain. The name of the domain itself is `@`. For SRV records, MAAS takes three labels
@@ -232,7 +232,7 @@ pub(crate) fn name_address(state: &mut State, hostname: &str, ip: &str) -> Resul
     Ok(())
 }
 
-/// The resource with this name in a domain, made if there is none.
+/// Returns the index of the DNS resource with this name and domain, creating the resource if needed.
 fn find_or_create_resource(state: &mut State, name: &str, domain: usize) -> usize {
     let domain = state.all(&DOMAIN)[domain].clone();
     let found = state

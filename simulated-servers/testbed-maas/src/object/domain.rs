@@ -118,7 +118,7 @@ fn set_default(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     Ok(answer(state, &DOMAIN, at, RenderContext::Saved))
 }
 
-/// `op=set_serial`: the serial number is never shown.
+/// Handles `op=set_serial`. The serial number is not stored, because no response includes it.
 fn set_serial(_state: &mut State, call: &Call) -> HandlerResult {
     const HIGHEST: i64 = (1 << 32) - 1;
     let message = match call.form.get("serial").map(str::parse::<i64>) {

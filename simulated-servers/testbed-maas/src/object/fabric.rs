@@ -40,7 +40,7 @@ pub(crate) fn check(_state: &State, draft: &mut Draft) {
     given_name::check(draft, "fabric");
 }
 
-/// A new fabric has an untagged VLAN; VLANs show the name of their fabric.
+/// Creates the untagged VLAN of a new fabric, and keeps the fabric name on its VLANs up to date.
 pub(crate) fn saved(state: &mut State, old: Option<&Value>, new: &Value) {
     if old.is_none() {
         given_name::give(state, &FABRIC, "fabric", new);

@@ -48,7 +48,7 @@ pub(crate) enum Form {
     Code(&'static [&'static str]),
     Address,
     Mac,
-    /// Texts, repeated or separated by commas.
+    /// A list of strings, given as repeated fields or separated by commas.
     List,
     Json,
     /// An embedded object, looked up by the given field. An empty field name tries all of the object's keys.
@@ -303,7 +303,8 @@ pub(crate) fn mac(text: &str) -> Option<String> {
     Some(pairs.join(":"))
 }
 
-/// Names of zones, pools and the like: letters of any script, digits, spaces, dashes and underscores, no space or dash first.
+/// Validates the name of a zone, pool or similar object. Allows Unicode letters, digits, spaces, dashes and
+/// underscores, but no leading space or dash.
 pub(crate) fn model_name(text: &str) -> Vec<String> {
     let is_word = |c: char| c.is_alphanumeric() || c == '_';
     let is_valid =

@@ -29,7 +29,7 @@ pub(crate) fn numbered(
     fields
 }
 
-/// Puts a new version before the others.
+/// Adds a revision at the start of the history.
 pub(crate) fn add(state: &State, object: &mut Value, number: &str, mut version: Value) {
     version["id"] = json!(number.parse::<u64>().unwrap_or_default());
     version["created"] = stamp(state.now).into();

@@ -204,7 +204,7 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
     }
 }
 
-/// A route leads from one subnet to another one by a gateway in the first.
+/// Checks that a static route connects two different subnets, and that its gateway is in the source subnet.
 fn check_route(state: &State, draft: &mut Draft) {
     if draft.is_invalid("source") || draft.is_invalid("destination") {
         return;

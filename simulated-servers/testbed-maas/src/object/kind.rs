@@ -57,7 +57,7 @@ pub(crate) struct Kind {
     pub(crate) saved: fn(&mut State, Option<&Value>, &Value),
     /// Runs before a deletion, to reject it or to clean up related objects.
     pub(crate) delete: fn(&mut State, &Value) -> Result<(), Reply>,
-    /// Changes how an object is shown.
+    /// Adjusts an object for an API response.
     pub(crate) render: fn(&State, &mut Value, RenderContext),
 }
 
@@ -71,7 +71,7 @@ pub(crate) enum Guard {
     AdminNoMessage,
     /// Admins only. Other users get an empty 403 after the object lookup.
     AdminAfterLookup,
-    /// Administrators, for reading as well.
+    /// Admins only, including for reads.
     Restricted,
 }
 
@@ -91,7 +91,7 @@ pub(crate) enum RenderContext {
     Detail,
     /// In a create or update response.
     Saved,
-    /// Within another object.
+    /// Embedded in another object.
     Embedded,
 }
 
@@ -154,7 +154,7 @@ pub(crate) const fn named(
 }
 
 impl Kind {
-    /// A kind with an `id`, which only administrators may change.
+    /// Creates an object type that has a numeric `id` and that only admins may modify.
     pub(crate) const fn new(
         path: &'static str,
         items: &'static [&'static str],

@@ -41,7 +41,7 @@ fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
     Ok(())
 }
 
-/// Five groups of five characters.
+/// Whether the text has the license key format: five groups of five characters.
 fn is_key(text: &str) -> bool {
     let groups: Vec<&str> = text.split('-').collect();
     let is_group = |group: &&str| group.len() == 5 && group.chars().all(char::is_alphanumeric);

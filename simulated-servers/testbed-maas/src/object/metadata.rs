@@ -5,7 +5,7 @@
 
 use serde_json::{Map, Value, json};
 
-/// One line without its comment sign: how far it is indented, and its text.
+/// The indentation and text of a line, without its comment marker.
 type Line<'t> = (usize, &'t str);
 
 /// Whether a line begins or ends the metadata.
@@ -79,7 +79,7 @@ fn block(rest: &mut &[Line<'_>], indent: usize) -> Value {
     }
 }
 
-/// A value on one line.
+/// Parses a single-line YAML value.
 fn scalar(text: &str) -> Value {
     let inner = |open: char, close: char| text.strip_prefix(open)?.strip_suffix(close);
     if let Some(items) = inner('[', ']') {

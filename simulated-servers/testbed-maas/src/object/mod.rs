@@ -72,10 +72,10 @@ pub(crate) struct Draft<'c> {
     pub(crate) call: &'c Call,
     /// The submitted fields, including any that the handler added.
     pub(crate) fields: Vec<(String, String)>,
-    /// The object as it was, unless it is new.
+    /// The object before the update. `None` for a new object.
     pub(crate) old: Option<Value>,
     pub(crate) object: Value,
-    /// Messages by field.
+    /// Validation errors, keyed by field name.
     errors: Map<String, Value>,
     /// An error that MAAS detects only when it saves the object.
     deferred_error: Option<Reply>,
@@ -257,7 +257,7 @@ pub(crate) fn rendered(
     object
 }
 
-/// An object as it is shown within another one.
+/// Renders an object for embedding in another object.
 pub(crate) fn embedded(state: &State, kind: &Kind, object: &Value) -> Value {
     rendered(state, kind, object, RenderContext::Embedded)
 }

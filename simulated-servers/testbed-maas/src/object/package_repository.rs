@@ -49,7 +49,7 @@ fn location_errors(text: &str) -> Vec<String> {
     fault(is_valid, "Enter a valid repository URL or PPA location.")
 }
 
-/// Whether a repository came with the region.
+/// Whether a repository is one of MAAS's built-in repositories.
 fn is_default(repository: &Value) -> bool {
     ["main_archive", "ports_archive"]
         .iter()

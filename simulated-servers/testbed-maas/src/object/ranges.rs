@@ -59,7 +59,7 @@ pub(crate) fn network(subnet: &Value) -> Option<IpNet> {
     subnet["cidr"].as_str()?.parse().ok()
 }
 
-/// How the database sorts networks: by family, address and length.
+/// Returns the key by which MAAS's database sorts networks: IP version, address and prefix length.
 pub(crate) fn order(cidr: &str) -> Option<(bool, u128, u8)> {
     let network: IpNet = cidr.parse().ok()?;
     let is_v6 = matches!(network, IpNet::V6(_));
@@ -187,7 +187,7 @@ pub(crate) fn free(network: &IpNet, taken: &[Range]) -> Vec<Range> {
     free
 }
 
-/// The address that is given next: the first one of the smallest gap, so that large gaps stay.
+/// Returns the next address to assign: the first in the smallest free range, which keeps large ranges intact.
 pub(crate) fn next_free(state: &State, subnet: &Value) -> Option<IpAddr> {
     let network = network(subnet)?;
     let taken = taken(state, subnet, UsageScope::All, &Value::Null);

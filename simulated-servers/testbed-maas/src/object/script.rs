@@ -52,7 +52,7 @@ pub(crate) static SCRIPT: Kind = Kind {
     ..Kind::new("scripts/", &["scripts/{name}"], "Script", "Script")
 };
 
-/// A field whose values are numbers with names.
+/// An enumerated field, in which each numeric code has a name.
 struct Code {
     field: &'static str,
     /// The field that holds the display name.
@@ -208,7 +208,7 @@ fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
         let field = if name == "script_type" { "type" } else { name };
         match name.as_str() {
             "results" | "parameters" => draft.object[name] = value.clone(),
-            // Users keep their own tags and timeouts when a script is renewed.
+            // On update, embedded metadata does not overwrite the script's tags or timeout.
             "tags" | "timeout" if !draft.is_new() => {}
             _ if draft.submitted_value(field).is_none() => draft.set_submitted(field, &value_text),
             "tags" | "timeout" | "packages" | "for_hardware" => {}
@@ -336,7 +336,7 @@ fn check(state: &State, draft: &mut Draft) {
     }
 }
 
-/// Whether a text names hardware in one of the ways that MAAS knows.
+/// Whether the text is a hardware identifier that MAAS accepts, such as `pci:8086:1918`.
 fn is_hardware(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
     let (kind, value) = text.split_once(':').unwrap_or_default();
@@ -376,7 +376,7 @@ fn duration(text: &str) -> Option<String> {
     })
 }
 
-/// A script as the API shows it; with its texts if the query asks for them.
+/// Renders a script, including the source of its revisions if the query requests it.
 fn rendered(state: &State, call: &Call, script: &Value) -> Result<Value, Reply> {
     let with_texts = call.query_flag("include_script")?;
     let mut script = script.clone();

@@ -206,7 +206,7 @@ impl State {
         find(name).map(Field::default_value).unwrap_or_default()
     }
 
-    /// A setting that is a text.
+    /// Returns the value of a string setting.
     pub(crate) fn setting_text(&self, name: &str) -> String {
         self.setting(name).as_str().unwrap_or_default().to_owned()
     }

@@ -44,7 +44,7 @@ pub(crate) fn check(_state: &State, draft: &mut Draft) {
     given_name::check(draft, "space");
 }
 
-/// VLANs show the name of their space.
+/// Keeps the space name on its VLANs up to date.
 pub(crate) fn saved(state: &mut State, old: Option<&Value>, new: &Value) {
     match old {
         None => given_name::give(state, &SPACE, "space", new),

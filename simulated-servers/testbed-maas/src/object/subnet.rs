@@ -97,7 +97,7 @@ pub(crate) fn specified<'s>(state: &'s State, specifier: &str) -> Vec<&'s Value>
             _ => is_number(&subnet["id"], wanted) || subnet["name"] == wanted,
         })
         .collect();
-    // The narrowest network that holds an address is the one it belongs to.
+    // An address belongs to the subnet with the longest matching prefix.
     found.sort_by_key(|subnet| Reverse(network(subnet).map(|network| network.prefix_len())));
     if kind == "ip" {
         found.truncate(1);
@@ -179,7 +179,7 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
     }
 }
 
-/// DNS servers may be separated by spaces too; they must be addresses.
+/// Checks that the DNS servers are IP addresses. Accepts spaces as well as commas between them.
 fn check_servers(draft: &mut Draft) -> bool {
     let servers: Vec<String> = items(&draft.object["dns_servers"])
         .iter()
@@ -233,7 +233,7 @@ fn check_architectures(draft: &mut Draft) {
     draft.object["disabled_boot_architectures"] = names.into();
 }
 
-/// Finds the VLAN of a new subnet by its fabric or VID, if it isn't named itself.
+/// Selects a new subnet's VLAN by fabric or VID, if the request does not specify a VLAN.
 fn choose_vlan(state: &State, draft: &mut Draft) {
     let submitted_value =
         |field: &str| draft.submitted_value(field).filter(|text| !text.is_empty());
@@ -387,7 +387,7 @@ fn statistics(state: &mut State, call: &Call, place: usize) -> HandlerResult {
     Ok(Reply::json(&statistics))
 }
 
-/// Which gateway and which dynamic range MAAS would choose for a subnet that has none.
+/// Returns the gateway and dynamic range that MAAS suggests for a subnet that lacks them.
 fn suggestions(
     network: &IpNet,
     taken: &[ranges::Range],

@@ -54,7 +54,7 @@ fn definition_errors(definition: &str) -> Vec<String> {
     fault(is_valid, "Invalid xpath expression: Invalid expression")
 }
 
-/// A renamed tag is renamed on its machines.
+/// Updates the tag's name on its machines after a rename.
 pub(crate) fn saved(state: &mut State, old: Option<&Value>, new: &Value) {
     let name = |tag: &Value| tag["name"].as_str().unwrap_or_default().to_owned();
     let Some(old) = old.map(name).filter(|old| *old != name(new)) else {
@@ -75,7 +75,7 @@ pub(crate) fn delete(state: &mut State, tag: &Value) -> Result<(), Reply> {
     Ok(())
 }
 
-/// Takes a tag off a machine and puts another one there instead, if given.
+/// Removes a tag from a machine, and adds the tag `by` if it is given.
 fn replace(machine: &mut Node, tag: &str, by: Option<&str>) {
     let tags: Vec<Value> = machine
         .list("tag_names")
@@ -87,7 +87,7 @@ fn replace(machine: &mut Node, tag: &str, by: Option<&str>) {
     machine.set("tag_names", tags);
 }
 
-/// The nodes with a tag, of one kind or of all.
+/// Lists the nodes that have the tag, optionally filtered by node type.
 fn tagged(state: &State, call: &Call, kind: Option<NodeKind>) -> HandlerResult {
     let user = call.user()?;
     let found = state.nodes.iter().filter(|node| {

@@ -60,7 +60,7 @@ fn list(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::json(&files))
 }
 
-/// A file of the same name is replaced.
+/// Stores an uploaded file, replacing the caller's file of the same name.
 fn create(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?.name.clone();
     let refused = |text: &str| Err(Reply::error(400, text));

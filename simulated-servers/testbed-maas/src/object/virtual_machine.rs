@@ -50,7 +50,7 @@ struct VmSpec {
     pool: Option<u64>,
 }
 
-/// A whole number between two bounds.
+/// Reads an integer field, and checks that it is between `least` and `most`.
 fn number(fields: &mut Fields<'_>, field: &str, least: u64, most: u64) -> Option<u64> {
     let message = match fields.text(field)?.parse::<u64>() {
         Err(_) => "Enter a whole number.".to_owned(),
@@ -202,7 +202,7 @@ fn requested_nics(state: &State, form: &Form, host: &Value) -> Result<Vec<Nic>, 
     Ok(nics)
 }
 
-/// `op=compose`: the machine is commissioned at once unless told otherwise.
+/// Handles `op=compose`. By default, the new VM is commissioned at once.
 pub(crate) fn compose(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let (at, skip) = create_vm(state, &call.form, at)?;
     let skips_commissioning = call.form.get("skip_commissioning");

@@ -155,7 +155,7 @@ fn promote_rack(draft: &mut Draft) {
     }
 }
 
-/// Subnets are in the space of their VLAN.
+/// Copies the VLAN's space to its subnets.
 pub(crate) fn saved(state: &mut State, _old: Option<&Value>, vlan: &Value) {
     for at in 0..state.all(&SUBNET).len() {
         let mut subnet = state.all(&SUBNET)[at].clone();

@@ -142,7 +142,7 @@ fn check(state: &State, draft: &mut Draft) {
     }
 }
 
-/// Parameters without those that are kept secret.
+/// Returns the parameters with their secrets removed.
 fn without_secrets(parameters: &Value) -> Value {
     let mut public = parameters.clone();
     if let Some(fields) = public.as_object_mut() {
@@ -451,7 +451,7 @@ fn certificate(name: &str) -> (String, String) {
         .unwrap_or_default()
 }
 
-/// A cluster names its hosts in `_hosts`, by their IDs.
+/// VM clusters. The internal `_hosts` field lists the IDs of a cluster's VM hosts.
 pub(crate) static VM_CLUSTER: Kind = Kind {
     missing: Some("Not Found"),
     fields: &[
@@ -479,7 +479,7 @@ fn hosts(state: &State, cluster: &Value) -> Vec<usize> {
         .collect()
 }
 
-/// The hosts are in the zone and the pool of their cluster.
+/// Moves a cluster's VM hosts to the cluster's zone and resource pool.
 fn cluster_saved(state: &mut State, _old: Option<&Value>, cluster: &Value) {
     for at in hosts(state, cluster) {
         let mut host = state.all(&VM_HOST)[at].clone();
@@ -499,7 +499,7 @@ fn delete_cluster(state: &mut State, cluster: &Value) -> Result<(), Reply> {
     Ok(())
 }
 
-/// What a cluster has is what its hosts have; of memory, the bytes.
+/// Sums the resources of a cluster's VM hosts. A cluster reports memory in bytes, not MiB.
 fn render_cluster(state: &State, cluster: &mut Value, _render_context: RenderContext) {
     let hosts: Vec<Value> = hosts(state, cluster)
         .into_iter()

@@ -21,7 +21,7 @@ pub(crate) fn device_id(node: &Node, call: &Call) -> Result<u64, Reply> {
     }
 }
 
-/// The device that the path names, or the partition if it names one. That may be on any device of the machine.
+/// Returns the block device or partition in the request path. The partition may be on any device of the machine.
 pub(crate) fn volume(node: &Node, call: &Call) -> Result<Volume, Reply> {
     let id = device_id(node, call)?;
     if call.arguments.len() < 3 {
@@ -73,7 +73,7 @@ pub(crate) fn list_partitions(state: &mut State, call: &Call, at: usize) -> Hand
     Ok(Reply::json(&node.storage_view().partitions(device)))
 }
 
-/// Every machine here has one NUMA node.
+/// Validates the NUMA node field. Every simulated machine has exactly one NUMA node.
 fn check_numa_node(fields: &mut Fields<'_>) {
     match fields.text("numa_node").map(str::parse::<u64>) {
         None | Some(Ok(0)) => {}
@@ -234,7 +234,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
     fields.finish()?;
     storage.check_name(&changed.name, Some(id))?;
     if let Some(group) = group.filter(|group| group.kind != GroupKind::VolumeGroup) {
-        // A RAID and its device have one name.
+        // A RAID and its virtual block device share the same name.
         let name = changed.name.clone();
         let mut groups = storage.groups.iter_mut();
         if let Some(own) = groups.find(|own| own.id == group.id) {
@@ -428,7 +428,7 @@ pub(crate) fn remove_tag(state: &mut State, call: &Call, at: usize) -> HandlerRe
     change_tags(state, call, at, |tags, tag| tags.retain(|own| own != tag))
 }
 
-/// Adds a tag, once.
+/// Adds a tag unless it is already present.
 pub(crate) fn add_unique_tag(tags: &mut Vec<String>, tag: &str) {
     if !tags.iter().any(|own| own == tag) {
         tags.push(tag.to_owned());

@@ -109,7 +109,7 @@ pub(super) fn whole_device_partition(
     }
 }
 
-/// Free disks and partitions that two fields name.
+/// Resolves the two form fields in `names` to unused disks and partitions.
 pub(super) fn members(
     fields: &mut Fields<'_>,
     view: &StorageView<'_>,
@@ -367,7 +367,7 @@ pub(crate) fn create_volume_group(state: &mut State, call: &Call, at: usize) -> 
     rendered(node, id)
 }
 
-/// The name, the UUID and the members of a new group that must have a name and members.
+/// Reads a new group's name, UUID and members. The name and members are required.
 fn named_group(
     node: &Node,
     call: &Call,

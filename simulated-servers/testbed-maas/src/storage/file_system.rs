@@ -96,7 +96,7 @@ pub(crate) fn unformat(state: &mut State, call: &Call, at: usize) -> HandlerResu
     rendered(node, volume)
 }
 
-/// The file system of a volume, which must have one.
+/// Returns a volume's file system, or an error if the volume is not formatted.
 pub(super) fn current(node: &mut Node, volume: Volume) -> Result<FileSystem, Reply> {
     let in_use = node.is_in_use();
     let formatted = node.storage.formatted_mut(volume);

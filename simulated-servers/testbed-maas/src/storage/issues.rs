@@ -4,7 +4,7 @@ use super::{Backing, BlockDevice, FileSystem, Firmware, GroupKind, PartOf, Stora
 
 /// The OS and machine properties that storage validation depends on.
 pub(crate) struct Installation<'a> {
-    /// `ubuntu`, `centos`, `esxi`, `custom`, …
+    /// The operating system, such as `ubuntu`, `centos`, `esxi` or `custom`.
     pub(crate) system: &'a str,
     pub(crate) series: &'a str,
     pub(crate) is_arm64: bool,

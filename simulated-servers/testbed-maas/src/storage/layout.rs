@@ -23,7 +23,7 @@ const LAYOUTS: [&str; 7] = ["vmfs7", "lvm", "bcache", "flat", "vmfs6", "custom",
 /// The partition layout of a VMware ESXi image.
 struct EsxiImage {
     layout: &'static str,
-    /// Numbers and sizes of its partitions; 0 is the datastore, which takes the rest.
+    /// The number and size of each partition. Size 0 marks the datastore, which uses the remaining space.
     partitions: &'static [(u64, u64)],
     last_fixed: u64,
     smallest_disk: (u64, &'static str),
@@ -395,7 +395,7 @@ impl Storage {
         }
     }
 
-    /// A datastore of VMware ESXi, which mounts it under its name.
+    /// Adds a VMFS datastore, which VMware ESXi mounts under the datastore's name.
     pub(crate) fn add_datastore(
         &mut self,
         name: &str,
@@ -459,7 +459,7 @@ impl Storage {
             .find(|partition| partition.id == id)
     }
 
-    /// A logical volume in a volume group.
+    /// Adds a logical volume to a volume group.
     pub(crate) fn add_logical_volume(
         &mut self,
         group: u64,

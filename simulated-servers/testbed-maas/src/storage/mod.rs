@@ -186,7 +186,7 @@ pub(crate) struct Group {
 /// The kinds of groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum GroupKind {
-    /// With its level, such as `raid-1`.
+    /// A RAID with its level, such as `raid-1`.
     Raid(String),
     VolumeGroup,
     Bcache {
@@ -244,7 +244,7 @@ pub(crate) struct Esxi {
     pub(crate) disk: u64,
     /// The image's partition count. A disk with fewer partitions no longer has the ESXi layout.
     pub(crate) partitions: usize,
-    /// The number of the last partition that must stay as it is.
+    /// The number of the last partition that is reserved for ESXi and cannot be modified.
     pub(crate) last_fixed: u64,
 }
 
@@ -256,7 +256,7 @@ impl Storage {
         self.devices.iter().filter(|device| device.is_disk())
     }
 
-    /// The disk it boots from: the chosen one, or else the first that is large enough.
+    /// Returns the configured boot disk, or else the first disk that is large enough.
     pub(crate) fn boot_disk(&self) -> Option<&BlockDevice> {
         self.disks()
             .find(|disk| Some(disk.id) == self.chosen_boot_disk)
@@ -330,7 +330,7 @@ impl Storage {
         self.parts(of).next().map(|(volume, ..)| volume)
     }
 
-    /// Forgets the cache sets whose device is gone or was unformatted.
+    /// Removes the cache sets whose device was deleted or unformatted.
     pub(crate) fn prune_cache_sets(&mut self) {
         let sets = std::mem::take(&mut self.cache_sets);
         let has_device = |set: &CacheSet| self.member(PartOf::CacheSet(set.id)).is_some();
@@ -526,7 +526,7 @@ impl Storage {
         device.map_or(512, |device| device.block_size)
     }
 
-    /// The device that a volume is, or is on.
+    /// Returns a volume's block device. For a partition, returns the device that contains it.
     pub(crate) fn device_of(&self, volume: Volume) -> Option<&BlockDevice> {
         self.devices.iter().find(|device| match volume {
             Volume::Device(id) => device.id == id,

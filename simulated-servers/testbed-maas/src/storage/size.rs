@@ -32,7 +32,7 @@ fn used_by_partitions(device: &BlockDevice, firmware: Firmware) -> u64 {
     table_overhead(firmware) + partitions.map(|partition| partition.size).sum::<u64>()
 }
 
-/// The room that is left for partitions.
+/// The space available for new partitions, in bytes.
 pub(crate) fn free_for_partitions(device: &BlockDevice, firmware: Firmware) -> u64 {
     aligned(
         device
@@ -41,7 +41,7 @@ pub(crate) fn free_for_partitions(device: &BlockDevice, firmware: Firmware) -> u
     )
 }
 
-/// The size of a partition that takes all the room that it can.
+/// Maximum size of a new partition on the device, in bytes.
 pub(crate) fn largest_partition(device: &BlockDevice, firmware: Firmware) -> u64 {
     let free = free_for_partitions(device, firmware);
     match &device.table {
@@ -86,7 +86,7 @@ pub(crate) fn human(bytes: u64) -> String {
     format!("{number:.1} {}", unit.copied().unwrap_or_default())
 }
 
-/// A size as a form gives it: bytes, or a number with a unit.
+/// Parses a size from a form, given in bytes or as a number with a unit.
 pub(crate) fn parse(text: &str) -> Option<u64> {
     let (digits, factor) = match text.chars().last()?.to_ascii_uppercase() {
         'K' => (&text[..text.len() - 1], 1_000),
@@ -132,7 +132,7 @@ impl Storage {
         let count = sizes.len() as u64;
         let active = sizes.iter().filter(|(_, active)| *active).count() as u64;
         match &group.kind {
-            // Each physical volume keeps one extent for itself.
+            // Each physical volume reserves one extent for LVM metadata.
             GroupKind::VolumeGroup => (total / ALIGNMENT).saturating_sub(count) * ALIGNMENT,
             GroupKind::Bcache { .. } | GroupKind::Vmfs => total,
             GroupKind::Raid(level) => match level.as_str() {
