@@ -1,4 +1,4 @@
-//! The simulated servers.
+//! Node.js bindings for the testbed, which runs simulated MAAS and Palette servers.
 
 use std::{sync::Arc, time::Duration};
 

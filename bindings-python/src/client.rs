@@ -183,7 +183,7 @@ impl Client {
     }
 }
 
-/// Whether the call consists of a single request. Paginated lists, which have no name here, do not.
+/// Whether the call sends exactly one request. A paginated list, for which `name` is empty, may send several.
 fn is_one_request<A: Api>(name: &str) -> bool {
     match find::<A>(name) {
         Ok((_, entry)) => entry.by_hand.is_none(),

@@ -200,7 +200,7 @@ pub(crate) fn argument(value: &Bound<'_, PyAny>, name: &str) -> PyResult<Value> 
     convert_to_json(value, name, 0, Model::reference)
 }
 
-/// Converts all keyword arguments to JSON, as `argument` does.
+/// Converts all keyword arguments to JSON, replacing models with references to them.
 pub(crate) fn arguments(arguments: &Bound<'_, PyAny>) -> PyResult<Map<String, Value>> {
     match argument(arguments, "")? {
         Value::Object(arguments) => Ok(arguments),

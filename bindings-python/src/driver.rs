@@ -218,7 +218,7 @@ impl Driver {
 
 type SharedRun = Arc<Mutex<Run>>;
 
-/// An operation, and then its outcome. Several threads or tasks may wait for the outcome.
+/// A running operation, or its outcome once it has finished. Several threads or tasks may wait for the outcome.
 struct Run {
     operation: Option<HookedOperation>,
     outcome: Option<Outcome>,

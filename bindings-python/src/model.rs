@@ -60,7 +60,7 @@ impl JsonSlice {
         self.text.get(self.range.clone()).unwrap_or_default()
     }
 
-    /// Returns the part for a value nested in this part.
+    /// Returns the slice for a value that is nested in this slice.
     fn subslice(&self, inner: &RawValue) -> Self {
         let inner = inner.get();
         let start = inner.as_ptr() as usize - self.text.as_ptr() as usize;
@@ -74,7 +74,7 @@ impl JsonSlice {
         serde_json::from_str(self.text()).map_err(unreadable)
     }
 
-    /// Converts this part to a Python object of the given type.
+    /// Converts this slice to a Python object of the given type.
     pub(crate) fn read<'py>(&self, py: Python<'py>, kind: &Type) -> PyResult<Bound<'py, PyAny>> {
         let text = self.text();
         if text == "null" {
@@ -201,7 +201,7 @@ fn package<'py>(py: Python<'py>, module: &str) -> PyResult<&'py Bound<'py, PyMod
     Ok(package.bind(py))
 }
 
-/// `Class[item]`, for annotations.
+/// Builds the generic alias `Class[item]`, for use in Python type annotations.
 pub(crate) fn generic(class: &Bound<'_, PyType>, item: &Bound<'_, PyAny>) -> PyResult<Py<PyAny>> {
     let alias = class.py().import("types")?.getattr("GenericAlias")?;
     Ok(alias.call1((class, item))?.unbind())

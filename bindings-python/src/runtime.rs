@@ -81,7 +81,7 @@ pub(crate) fn enter_python(act: impl FnOnce(Python<'_>)) {
 /// Blocks runtime threads from entering Python, and waits for running ones to leave. Python calls this at exit.
 #[pyfunction]
 pub(crate) fn end_visits(py: Python<'_>) {
-    // A process that made no call has no such threads.
+    // A process that has made no call has no runtime threads to wait for.
     let mut process = ROOT_PROCESS.get();
     while let Some(other) = process.filter(|process| process.id != std::process::id()) {
         process = other.child.get();

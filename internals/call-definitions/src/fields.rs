@@ -247,7 +247,7 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         #[non_exhaustive]
         #visibility struct #ident {
             #(#declared,)*
-            /// Fields that this version has no name for, as they came.
+            /// Response fields that this version of the client does not recognize, unchanged.
             pub extra: ::sdk_transport::definition::Extra,
         }
 
@@ -426,7 +426,7 @@ pub(crate) fn options(arguments: TokenStream, item: TokenStream) -> syn::Result<
         .map(|described| setter(&described.field, SetterInput::Converted));
     let new = marks.new.then(|| {
         quote! {
-            /// The defaults: nothing is set.
+            /// Creates the default options, with no field set.
             pub fn new() -> Self {
                 Self::default()
             }
@@ -438,8 +438,10 @@ pub(crate) fn options(arguments: TokenStream, item: TokenStream) -> syn::Result<
         #[non_exhaustive]
         #visibility struct #ident {
             #(#declared,)*
-            /// Values that this version has no field for, by their place in the request: a field's name, a path (`a/b`) in
-            /// a JSON body, `?name` in the query. They win over fields.
+            /// Additional request values that this version has no field for. They override the other fields.
+            ///
+            /// Each key is a location in the request: a field name, a path in a JSON body (`a/b`), or a query parameter
+            /// (`?name`).
             pub extra: ::std::collections::BTreeMap<String, ::sdk_transport::definition::Value>,
         }
 
@@ -448,7 +450,7 @@ pub(crate) fn options(arguments: TokenStream, item: TokenStream) -> syn::Result<
 
             #(#setters)*
 
-            /// Sends a value that this version has no field for; see the field `extra`.
+            /// Adds a request value that this version has no field for. See the `extra` field for the key syntax.
             #[must_use]
             pub fn extra(
                 mut self,
@@ -511,7 +513,7 @@ pub(crate) fn setters(item: TokenStream) -> syn::Result<TokenStream> {
     let setters = public.map(|field| setter(field, SetterInput::Converted));
     Ok(quote! {
         impl #ident {
-            /// The defaults.
+            /// Creates a value in which every field has its default.
             #[must_use]
             pub fn new() -> Self {
                 Self::default()
@@ -572,7 +574,7 @@ pub(crate) fn setter(field: &Field, values: SetterInput) -> TokenStream {
             return quote! {
                 #(#docs)*
                 ///
-                /// One value or several; each call adds to the list.
+                /// Accepts one value or several. Each call appends to the list.
                 #[must_use]
                 pub fn #ident(mut self, values: impl ::sdk_transport::definition::IntoMany<#element>) -> Self {
                     self.#ident.get_or_insert_default().extend(values.into_many());

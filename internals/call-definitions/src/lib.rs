@@ -1,13 +1,13 @@
-//! The grammar in which the clients of palette-maas are written: four attributes on plain Rust items.
+//! Procedural macros for palette-maas. The API clients are defined with four attributes on plain Rust items:
 //!
-//! * [`macro@model`]: what a server sends;
-//! * [`macro@options`]: what a call takes;
-//! * [`macro@open_enum`]: a value with names, in both;
-//! * [`macro@calls`]: the calls themselves.
+//! * [`macro@model`] defines a response type.
+//! * [`macro@options`] defines the options of a call.
+//! * [`macro@open_enum`] defines an enum for responses and options.
+//! * [`macro@calls`] defines the API calls.
 //!
-//! Each makes the item usable from Rust and describes it as a value (`sdk_transport::definition`), from which everything
-//! else follows: requests, the other languages, tables, checks. The macros refer to `sdk_transport` by name, and the calls
-//! to `crate::Client`.
+//! Each attribute generates the item's Rust API and its metadata (`sdk_transport::definition`). Requests, language
+//! bindings, tables and checks are all derived from the metadata. The generated code refers to `sdk_transport` by name,
+//! and generated calls refer to `crate::Client`.
 
 mod calls;
 mod data;
@@ -19,14 +19,18 @@ mod read;
 
 use proc_macro::TokenStream;
 
-/// Describes what a server sends: a struct with public, documented fields.
+/// Defines a response type, from a struct with public, documented fields.
 ///
-/// Every field may be absent or `null`; numbers may come as text or as `42.0`; a field is found under its own name, in
-/// camel case, or under `#[wire("…")]`. What the struct has no field for is kept in `extra`. `key = "…"` names the field
-/// by which others refer to the object (a path such as `metadata/uid`). `names(Cluster)` says that such an object can also be given
-/// where a `Cluster` is wanted, because it names one: a summary, for instance. `names_any` is for mere references. `text = "…"` names
-/// the field that is meant where a server sends text in the object's place. `also(state = "status/state")` gives a field another name in Python and
-/// JavaScript, under which people look for it.
+/// Decoding is lenient. Any field may be absent or `null`, and an integer may arrive as a string or as `42.0`. A field
+/// matches its own name, its name in camel case, or the name in `#[wire("…")]`. Unknown fields are kept in `extra`.
+///
+/// | Argument | Meaning |
+/// |---|---|
+/// | `key = "…"` | The path of the field that identifies the object, such as `metadata/uid`. |
+/// | `names(Cluster)` | The object, such as a summary, identifies a `Cluster` and can be passed in its place. |
+/// | `names_any` | The object is a generic reference, which can identify any type of object. |
+/// | `text = "…"` | The field to fill if the server sends a string instead of the object. |
+/// | `also(state = "status/state")` | An alias that makes a field easier to find in Python and JavaScript. |
 #[proc_macro_attribute]
 pub fn model(arguments: TokenStream, item: TokenStream) -> TokenStream {
     fields::model(arguments.into(), item.into())
@@ -34,25 +38,32 @@ pub fn model(arguments: TokenStream, item: TokenStream) -> TokenStream {
         .into()
 }
 
-/// Describes what a call takes beside its arguments: a struct whose fields say by their type what may be left out.
+/// Defines the options of a call, from a struct. A field's type determines what happens if the caller omits the field.
 ///
-/// | type | when nothing is said | |
+/// | Type | If omitted | Notes |
 /// |---|---|---|
-/// | `Option<T>` | nothing is sent | |
-/// | `Option<Vec<T>>` | nothing is sent | an empty list matches nothing |
-/// | `Patch<T>` | the stored value is kept | `null` clears it |
-/// | `Option` of a map | nothing is sent | an empty map clears the stored value |
-/// | `Vec<T>`, maps | nothing is sent | |
-/// | `bool` | `false` is sent | |
-/// | marked `#[omissible]` | the type's default is used | only for calls with a body |
-/// | anything else | is an error | |
+/// | `Option<T>` | Not sent. | |
+/// | `Option<Vec<T>>` | Not sent. | An empty list matches nothing. |
+/// | `Patch<T>` | The stored value is kept. | `null` clears the stored value. |
+/// | `Option` of a map | Not sent. | An empty map clears the stored value. |
+/// | `Vec<T>`, maps | Not sent. | |
+/// | `bool` | `false` is sent. | |
+/// | Marked `#[omissible]` | The type's default is used. | Only for calls with a function body. |
+/// | Any other type | The call fails. | |
 ///
-/// `#[wire("…")]` is the field's place in the request if it is not its name: a path (`a/b`) in a JSON body, `?name` in the
-/// query; `*` lets the names of a map be fields themselves. `#[of(Zone)]` takes the object where its key is wanted, `#[of(Machine, Device)]` one of several kinds; `#[written(function)]` makes text of a value in
-/// the server's own grammar; `#[since("3.5")]` and `#[until("3.7")]` name the versions
-/// that know it. Arguments: `filter` (it selects objects, so that empty
-/// text and `null` are refused), `finish = function` (completes or checks the request), `new = false` (the constructor is
-/// written by hand).
+/// Field attributes:
+///
+/// - `#[wire("…")]` sets the field's location in the request: a path in a JSON body (`a/b`), or a query parameter
+///   (`?name`). `*` sends each entry of a map as a separate field. Default: the field's name.
+/// - `#[of(Zone)]` accepts a `Zone` object in place of its key. `#[of(Machine, Device)]` accepts either type.
+/// - `#[written(function)]` formats the value in the server's own syntax.
+/// - `#[since("3.5")]` and `#[until("3.7")]` give the server versions that support the field.
+///
+/// Arguments:
+///
+/// - `filter` marks options that select objects. Empty strings and `null` are then rejected.
+/// - `finish = function` completes or validates the request.
+/// - `new = false` omits the generated constructor, so that you can write your own.
 #[proc_macro_attribute]
 pub fn options(arguments: TokenStream, item: TokenStream) -> TokenStream {
     fields::options(arguments.into(), item.into())
@@ -60,8 +71,10 @@ pub fn options(arguments: TokenStream, item: TokenStream) -> TokenStream {
         .into()
 }
 
-/// Describes a value with names, to which newer servers may add: `On = "on"`, or with a number on the wire
-/// `Ready = (4, "ready", "Ready")`, whose last text is what people see. `#[default]` marks what `null` means.
+/// Defines an enum that also accepts unknown values, which a newer server may return.
+///
+/// Write a variant as `On = "on"`. If the API uses numbers, give the number, the name and the display label:
+/// `Ready = (4, "ready", "Ready")`. `#[default]` marks the variant that `null` decodes to.
 #[proc_macro_attribute]
 pub fn open_enum(arguments: TokenStream, item: TokenStream) -> TokenStream {
     open_enum::open_enum(arguments.into(), item.into())
@@ -69,39 +82,44 @@ pub fn open_enum(arguments: TokenStream, item: TokenStream) -> TokenStream {
         .into()
 }
 
-/// Describes calls: an `impl` block whose functions have no body, but say what is sent.
+/// Defines API calls, from an `impl` block whose functions have a request attribute instead of a body.
 ///
 /// ```text
 /// /// Availability zones.
 /// #[calls(zones, noun = "zone")]
 /// impl Zones {
-///     /// Changes a zone.
+///     /// Updates a zone.
 ///     #[put("zones/{zone}/", administrator)]
 ///     pub async fn update(&self, #[of(Zone)] zone: &str, options: &UpdateZone) -> Result<Zone, Error>;
 /// }
 /// ```
-/// It makes the struct and `Client::zones`. `machine(system_id)` makes an object with calls of its own; without a name the
-/// block adds calls to a struct that another block has made; `part = "…"` tells several such blocks apart.
 ///
-/// An argument that the path does not name goes into the query of a GET or DELETE, else into the body. After the path may
-/// stand:
+/// This example generates the struct `Zones` and its accessor, `Client::zones`. An accessor with keys, such as
+/// `machine(system_id)`, generates a handle for one object. A block without an accessor adds calls to the struct of
+/// another block. Use `part = "…"` to distinguish several such blocks.
 ///
-/// | mark | meaning |
+/// An argument that is not in the path is sent in the query of a GET or DELETE, and in the body of any other request.
+/// These options can follow the path:
+///
+/// | Option | Meaning |
 /// |---|---|
-/// | `op = "…"` | the operation's name in the query |
-/// | `idempotent`, `reading` | a POST that can be repeated without harm, or changes nothing |
-/// | `once` | a PUT that must not be repeated |
-/// | `files`, `octets` | bytes are sent as files of a form, or are the whole body; else they go in base64 |
-/// | `anonymous`, `owner`, `administrator` | who may call it, if it is not every user |
-/// | `tenant` | it belongs to the tenant rather than to a project |
-/// | `since = "3.5"`, `until = "3.7"` | the versions that know it; fields and arguments may have them too |
-/// | `already = "locked=true"` | where it is refused in a state that is the wanted one, that is a success |
-/// | `body = "…"`, `answer = "…"` | where the arguments stand in the body (`""` gives a DELETE one); which part of the answer is meant |
-/// | `called = "…"` | the name in errors |
+/// | `op = "…"` | The operation name to send in the query. |
+/// | `idempotent` | The POST is safe to retry. |
+/// | `reading` | The POST changes nothing. |
+/// | `once` | The PUT must not be repeated. |
+/// | `files`, `octets` | Send bytes as files in a form, or as the whole body. Default: base64. |
+/// | `anonymous`, `owner`, `administrator` | The required permission. Default: any authenticated user. |
+/// | `tenant` | The call applies to the tenant rather than to a project. |
+/// | `since = "3.5"`, `until = "3.7"` | The supported server versions. Also available for fields and arguments. |
+/// | `already = "locked=true"` | A rejected call succeeds if the object is already in this state. |
+/// | `body = "…"` | The location of the arguments in the body. Use `""` to give a DELETE a body. |
+/// | `answer = "…"` | The part of the response to return. |
+/// | `called = "…"` | The call's name in errors. |
 ///
-/// A list without end is a function that answers a `Pager`, with `#[paged_by(function)]` naming the one that gives a page.
+/// For a paginated list, return a `Pager`, and name the function that fetches one page in `#[paged_by(function)]`.
 ///
-/// A handle's list with `#[parts(Interfaces, system_id)]` also has the calls of that collection in Rust, for the object with this key.
+/// With `#[parts(Interfaces, system_id)]`, a handle's list method also gives access to the calls of that collection,
+/// for the object with this key. This applies only to Rust.
 ///
 /// Documentation that says nothing of errors gets those of its kind. Functions with a body are left as they are and listed like the others; private ones and those marked `#[rust_only]` are
 /// not.
@@ -114,10 +132,12 @@ pub fn calls(arguments: TokenStream, item: TokenStream) -> TokenStream {
         .into()
 }
 
-/// Derives how the lifecycle engine reads a type of its documents, so that every mistake is found in one go.
+/// Derives the lifecycle engine's parser for a document type. The parser reports all errors in one pass.
 ///
-/// What may be left out and what it is then, serde's attributes say: `Option`, `default`, `default = "…"`. `#[read(with = function)]` reads a value in place
-/// of its type; `#[read(check = function)]` on the struct looks at the fields as a whole.
+/// A field is optional if it is an `Option`, or has serde's `default` or `default = "…"` attribute.
+///
+/// - `#[read(with = function)]` on a field replaces the parser of the field's type.
+/// - `#[read(check = function)]` on the struct validates the fields together.
 #[proc_macro_derive(Read, attributes(read))]
 pub fn read(item: TokenStream) -> TokenStream {
     read::read(item.into())
@@ -125,8 +145,10 @@ pub fn read(item: TokenStream) -> TokenStream {
         .into()
 }
 
-/// Derives `new`, which takes the fields that must be there and gives all others their defaults, and a method for each field, which sets it and has its
-/// documentation. `#[read(new = value)]` is for a field that must be written, and is the same in every new document: it has no such method.
+/// Derives a `new` constructor that takes the required fields, and a setter for each field.
+///
+/// Optional fields get their defaults, and each setter copies its field's doc comment. Use `#[read(new = value)]` for a
+/// required field that has the same value in every new document. Such a field has no setter.
 #[proc_macro_derive(New, attributes(read))]
 pub fn new(item: TokenStream) -> TokenStream {
     read::new(item.into())
@@ -134,7 +156,9 @@ pub fn new(item: TokenStream) -> TokenStream {
         .into()
 }
 
-/// Derives `new` for options that all have defaults, and a method for each public field, which sets it and has its documentation.
+/// Derives `new` and a setter for each public field, for a struct that implements `Default`.
+///
+/// Each setter copies its field's doc comment.
 #[proc_macro_derive(Setters)]
 pub fn setters(item: TokenStream) -> TokenStream {
     fields::setters(item.into())

@@ -158,38 +158,38 @@ pub(crate) fn open_enum(arguments: TokenStream, item: TokenStream) -> syn::Resul
             #[non_exhaustive]
             #visibility enum #ident {
                 #(#variants,)*
-                /// A number that this version does not know.
+                /// A numeric value that this version of the client does not recognize.
                 Other(i64),
             }
 
             impl #ident {
-                /// The number on the wire.
+                /// Returns the number that the API uses for this value.
                 pub const fn number(self) -> i64 {
                     match self { #(Self::#idents => #numbers,)* Self::Other(number) => number }
                 }
 
-                /// The name that filters take.
+                /// Returns the name that list filters accept for this value.
                 pub const fn name(self) -> &'static str {
                     match self { #(Self::#idents => #names,)* Self::Other(_) => "unknown" }
                 }
 
-                /// What the server shows to people.
+                /// Returns the label that the server displays for this value.
                 pub const fn label(self) -> &'static str {
                     match self { #(Self::#idents => #labels,)* Self::Other(_) => "Unknown" }
                 }
 
-                /// The value of this number.
+                /// Converts a number from the API. An unknown number becomes `Other`.
                 pub const fn from_number(number: i64) -> Self {
                     match number { #(#numbers => Self::#idents,)* other => Self::Other(other) }
                 }
 
-                /// The value of this name or label, in any spelling: `failed_testing`, `Failed testing`, `FAILED_TESTING`.
+                /// Parses a name or label in any spelling: `failed_testing`, `Failed testing` or `FAILED_TESTING`.
                 pub fn from_name(name: &str) -> Option<Self> {
                     Self::choices().find(name).and_then(|choice| choice.number).map(Self::from_number)
                 }
             }
 
-            /// What people see, e.g. `Failed testing`.
+            /// Writes the display label, such as `Failed testing`.
             impl ::std::fmt::Display for #ident {
                 fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
                     match self {
@@ -221,12 +221,12 @@ pub(crate) fn open_enum(arguments: TokenStream, item: TokenStream) -> syn::Resul
             #[non_exhaustive]
             #visibility enum #ident {
                 #(#variants,)*
-                /// A value that this version does not know.
+                /// A value that this version of the client does not recognize.
                 Other(String),
             }
 
             impl #ident {
-                /// The name on the wire.
+                /// Returns the string that the API uses for this value.
                 pub fn as_str(&self) -> &str {
                     match self { #(Self::#idents => #names,)* Self::Other(name) => name }
                 }
@@ -269,10 +269,10 @@ pub(crate) fn open_enum(arguments: TokenStream, item: TokenStream) -> syn::Resul
         #body
 
         impl #ident {
-            /// All values that this version knows.
+            /// All values that this version of the client recognizes.
             pub const ALL: &'static [Self] = &[#(Self::#idents),*];
 
-            /// The values as they are described to other languages.
+            /// Returns the enum's metadata for the language bindings.
             pub fn choices() -> &'static ::sdk_transport::definition::Choices #choices
         }
 

@@ -1,7 +1,7 @@
 //! Three-way merge of a cluster's values with an update of its profile.
 //!
 //! Palette does not keep the values that a profile had before an update. They are reconstructed from the pack's
-//! defaults in its registry, and from a record of where the profile deviated from those.
+//! defaults in its registry, and from a record of where the profile deviated from those defaults.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;

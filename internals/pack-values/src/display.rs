@@ -1,4 +1,4 @@
-//! Values as plans show them. Plans are posted in reviews, so a value that may be secret is hidden.
+//! Formats pack values for plans. Plans are posted in reviews, so a value that may be secret is hidden.
 
 use crate::value::Value;
 
@@ -52,7 +52,7 @@ pub(crate) fn display(keys: &[String], value: &Value) -> String {
     let is_secret = match value {
         Value::Null => false,
         Value::Literal(text) if text == "true" || text == "false" => false,
-        // The number of replicas of a chart such as `external-secrets` is no secret.
+        // For a short literal, check only its own key: the replica count of `external-secrets` is not a secret.
         Value::Literal(text) if text.len() < 4 => {
             keys.last().is_some_and(|key| names_a_secret(key))
         }

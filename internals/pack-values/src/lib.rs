@@ -31,10 +31,10 @@ pub enum Error {
     Unreadable {
         /// The line number, starting at 1.
         line: usize,
-        /// What is wrong there.
+        /// The reason why the line cannot be parsed.
         reason: String,
     },
-    /// The text cannot be edited at this path alone.
+    /// Editing the value at this path would also change other values.
     #[error(
         "`{0}` cannot be edited without changing other values, for example because of an anchor or a duplicate key"
     )]

@@ -26,7 +26,7 @@ pub(crate) fn hide(text: &str) -> String {
     hidden.replace(MASK, &placeholder(MASK))
 }
 
-/// In `{a: {b: "{{"}}`, the braces belong to a string and to two maps.
+/// Whether text between double braces is a macro. In `{a: {b: "{{"}}`, the braces belong to a string and two maps.
 fn is_macro(content: &str) -> bool {
     let is_paired = |quote: &char| content.matches(*quote).count().is_multiple_of(2);
     !content.contains("{{") && ['"', '\''].iter().all(is_paired)
@@ -41,7 +41,7 @@ fn placeholder(original: &str) -> String {
     word + "_"
 }
 
-/// Reverses [`hide`]. `unescape` converts each original text.
+/// Replaces each placeholder with its original text, after passing that text through `unescape`.
 pub(crate) fn restore(text: &str, unescape: impl Fn(String) -> String) -> String {
     let mut parts = text.split(PREFIX);
     let mut restored = parts.next().unwrap_or_default().to_owned();

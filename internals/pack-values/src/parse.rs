@@ -1,4 +1,4 @@
-//! Parses values as Helm does: aliases and merge keys are resolved, and the last of two equal keys counts.
+//! Parses values as Helm does: aliases and merge keys are resolved, and the last duplicate key wins.
 
 use std::collections::BTreeMap;
 
@@ -32,7 +32,7 @@ pub(crate) fn parse(text: &str) -> Result<Map, Error> {
 
 struct Reader<'a> {
     parser: Parser<'a, StrInput<'a>>,
-    /// Each with its size.
+    /// The value of each YAML anchor and its size in bytes, by anchor ID.
     anchors: BTreeMap<usize, (Value, usize)>,
     line: usize,
     bytes: usize,

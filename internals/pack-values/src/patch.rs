@@ -58,7 +58,7 @@ pub(crate) fn unknown_paths(root: &Map, patch: &Patch) -> Vec<UnknownPath> {
 }
 
 fn unknown_below(root: &Map, parent: &Path, map: &Map, patch: &Patch) -> Vec<UnknownPath> {
-    // Charts declare a map with free keys, such as labels, as an empty map.
+    // An empty map has no unknown keys: charts use it for maps that accept any key, such as labels.
     let entries = patch.iter().filter(|_| !map.is_empty());
     let unknown = entries.flat_map(|(key, patch)| match (map.get(key), patch) {
         (Some(Value::Map(child)), Json::Object(patch)) => {

@@ -1,4 +1,4 @@
-//! Edits the text of values so that it has a given tree, and leaves every other byte as it is.
+//! Edits YAML text so that it parses to the target values, and preserves all unaffected text.
 
 use std::collections::BTreeSet;
 use std::convert::identity;
@@ -13,7 +13,7 @@ use crate::{Error, Values, macros};
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Style {
     Block,
-    /// Less readable, but independent of the surrounding indentation.
+    /// Inline YAML, such as `{a: 1}`. It is less readable, but independent of the surrounding indentation.
     Flow,
 }
 
@@ -22,7 +22,7 @@ pub(crate) fn rewrite(values: &Values<'_>, target: &Map) -> Result<String, Error
         return Ok(values.text.to_owned());
     }
     let changes = subtrees(&values.root, target);
-    // One pass is faster for long values. Only separate edits can name the path that fails.
+    // Try all changes in one pass first, which is faster. Only separate edits can report which path fails.
     if changes.iter().all(|it| it.new.is_some())
         && let Some(text) = try_rewrite(values.text, &values.root, target, Style::Block)
     {
@@ -62,7 +62,7 @@ fn is_comment(line: &str) -> bool {
     line.trim_start().starts_with('#')
 }
 
-/// The editor outdents a comment that would otherwise become part of a new block scalar.
+/// Whether a comment's indentation changed. `yaml-edit` outdents a comment that would join a new block scalar.
 fn has_shifted_comment(before: &str, after: &str) -> bool {
     let comments = BTreeSet::from_iter(before.lines().filter(|it| is_comment(it)));
     let mut new = after
@@ -88,7 +88,7 @@ fn restore_adjacent_lines(before: &str, after: String) -> String {
     };
     lines.drain(*first..=*last);
     let restored = lines.concat();
-    // Such lines can also be the end of a block scalar.
+    // The restored lines could be part of a block scalar, so keep them only if the values stay the same.
     if parse(&restored) == parse(&after) {
         restored
     } else {

@@ -69,7 +69,7 @@ impl Value {
         }
     }
 
-    /// Whether the values are equal, if a mask equals anything.
+    /// Whether the values are equal, treating Palette's password mask as equal to any value.
     pub(crate) fn may_equal(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Text(text), _) | (_, Self::Text(text)) if text == MASK => true,
@@ -102,7 +102,7 @@ impl Value {
         }
     }
 
-    /// Returns the YAML that follows a key's colon, without a final line break. `indent` is that of nested lines.
+    /// Returns the YAML that follows a key's colon, without a final line break. Nested lines start with `indent`.
     pub(crate) fn to_block(&self, indent: &str) -> String {
         let deeper = format!("{indent}  ");
         let lines: Vec<String> = match self {

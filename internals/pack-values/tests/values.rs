@@ -174,7 +174,7 @@ fn patch_that_would_change_an_alias_is_refused_with_its_path() {
 }
 
 #[test]
-fn conditional_templates_and_alias_bombs_are_unreadable() {
+fn conditional_templates_and_alias_bombs_fail_to_parse() {
     let levels = (1..40).map(|it| format!("a{it}: &a{it} [*a{0}, *a{0}]\n", it - 1));
     let bomb = format!(
         "a0: &a0 {}\n{}",
@@ -192,7 +192,7 @@ fn conditional_templates_and_alias_bombs_are_unreadable() {
 }
 
 #[test]
-fn unknown_path_gets_the_nearest_match() {
+fn unknown_patch_path_suggests_the_nearest_existing_path() {
     let pack = values("charts:\n  cilium:\n    hubble: {enabled: false}\n    labels: {}\n");
     let nearest = |patch: Value| {
         Vec::from_iter(
@@ -212,7 +212,7 @@ fn unknown_path_gets_the_nearest_match() {
 }
 
 #[test]
-fn patch_is_derived_only_if_it_gives_the_same_values() {
+fn patch_to_returns_none_if_no_patch_reproduces_the_target() {
     let base = values("a: {b: 1, c: 2}\n");
     assert_eq!(
         base.patch_to(&values("a: {b: 3}\n")).map(Value::from),
@@ -224,7 +224,7 @@ fn patch_is_derived_only_if_it_gives_the_same_values() {
 }
 
 #[test]
-fn changes_hide_what_may_be_secret() {
+fn displayed_changes_hide_possible_secrets() {
     let shown = |text: &str| Values::default().changes_to(&values(text))[0].to_string();
     let secrets = [
         "adminPassword: hunter2",

@@ -463,7 +463,7 @@ impl fmt::Display for Error {
 
 impl fmt::Debug for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // `main` prints an error this way, and so does `unwrap`.
+        // Use the readable form, because `unwrap` and a failing `main` print errors with `Debug`.
         write!(f, "{self:#}")
     }
 }
@@ -522,7 +522,7 @@ mod tests {
     }
 
     #[test]
-    fn quoted_text_cannot_add_a_line() {
+    fn line_breaks_in_untrusted_text_are_escaped() {
         let error = Error::decode("a\nb").with_hint("c\u{1b}[2K\rd");
         assert_eq!(error.to_string(), r"DECODE: a\nb; c\u{1b}[2K\rd");
         let error = Error::decode("").with_lines(["a\nb", "c"]);

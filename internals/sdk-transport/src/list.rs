@@ -19,7 +19,7 @@ impl<T> List<T> {
         Self { items, unreadable }
     }
 
-    /// Adds an element, or the error of one that could not be read.
+    /// Adds a decoded element, or records the error for an element that could not be decoded.
     fn push(&mut self, element: Result<T, Error>) {
         match element {
             Ok(item) => self.items.push(item),

@@ -134,7 +134,8 @@ impl<T: Send + 'static> Stream for Pager<T> {
     }
 }
 
-/// As [`Pager::collect_all`]; [`InvalidInput`](crate::ErrorKind::InvalidInput) for a list without an end, such as a watch.
+/// Awaiting a pager is the same as [`Pager::collect_all`]. An endless list, such as a watch, fails with
+/// [`InvalidInput`](crate::ErrorKind::InvalidInput).
 impl<T: Send + 'static> IntoFuture for Pager<T> {
     type Output = Result<List<T>, Error>;
     type IntoFuture = Call<List<T>>;

@@ -19,7 +19,7 @@ use tracing_subscriber::{
 
 use crate::text::{OneLine, into_one_line};
 
-/// The targets of our own spans and events. Those of dependencies can contain headers and addresses.
+/// The `tracing` targets to forward. Traces from dependencies are dropped: they can contain headers and addresses.
 const SDK_TARGETS: [&str; 4] = [
     "sdk_transport",
     "maas_client",

@@ -108,7 +108,7 @@ impl RecordedTransport {
     }
 }
 
-/// The requests are counted, not shown: they hold what was sent.
+/// Shows only the number of requests, because their contents may include secrets.
 impl fmt::Debug for RecordedTransport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("RecordedTransport")

@@ -386,7 +386,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_form_of_a_known_secret_survives(secret in "[ -~]{4,20}", before in "[ -~]{0,9}", after in "[ -~]{0,9}") {
+        fn known_secret_is_always_redacted(secret in "[ -~]{4,20}", before in "[ -~]{0,9}", after in "[ -~]{0,9}") {
             let redactor = Redactor::new();
             redactor.learn(&secret);
             let json = serde_json::to_string(&secret).unwrap();

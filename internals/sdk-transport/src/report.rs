@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn quoted_text_cannot_add_a_line() {
+    fn line_breaks_in_untrusted_text_are_escaped() {
         let report = Report::error("E", "a\nb").with_evidence("name", "c\n  hint: d");
         assert_eq!(
             report.at("e\rf").to_string(),

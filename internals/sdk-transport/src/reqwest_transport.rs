@@ -48,7 +48,7 @@ impl ReqwestTransport {
             _ => None,
         };
         let tls = options.tls;
-        // A proxy needs the real host.
+        // Do not override the URL's host behind a proxy, because the proxy must connect to the real host.
         let server_name = tls.server_name.as_ref().filter(|_| proxy.is_none());
         builder =
             builder.tls_backend_preconfigured(tls.client_config(options.origin, proxy.is_some())?);

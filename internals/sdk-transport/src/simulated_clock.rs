@@ -22,7 +22,7 @@ pub const SIMULATED_CLOCK: &str = "PALETTE_MAAS_SIMULATED_CLOCK";
 /// Maximum delay before a sleeping task notices that the clock was moved, paused or changed speed.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// Simulated time as of an instant of wall time, both in microseconds since the Unix epoch. The speed is 0 while the clock stands still.
+/// A wall time and the matching simulated time, in microseconds since the Unix epoch. `speed` is 0 while paused.
 #[derive(Clone, Copy, Debug, Deserialize)]
 struct Reading {
     wall_us: i64,

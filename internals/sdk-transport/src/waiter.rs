@@ -269,7 +269,7 @@ impl<'a> Waiter<'a> {
                 (delay + delay / 2).min(self.options.max_delay)
             };
             last = Some(state);
-            // Jitter spreads waiters that began together; the last poll falls on the deadline itself.
+            // Jitter keeps concurrent waiters from polling in step. The last poll happens exactly at the deadline.
             let jittered = delay.mul_f64(0.9 + 0.2 * fastrand::f64());
             let left = timeout.saturating_sub(elapsed);
             self.or_cancelled(self.clock.sleep(jittered.min(left)))

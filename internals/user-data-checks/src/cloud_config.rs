@@ -71,7 +71,7 @@ const ERRORS_PYYAML_ACCEPTS: [&str; 5] = [
 ];
 /// The parser's error for a quoted string with outdented continuation lines, which PyYAML also accepts.
 const OUTDENTED_QUOTE: &str = "invalid indentation in quoted scalar";
-/// Maximum number of such strings to tolerate.
+/// Maximum number of quoted strings with outdented continuation lines to tolerate.
 const MAX_OUTDENTED_QUOTES: usize = 50;
 /// The YAML type tags that PyYAML supports.
 const KNOWN_TAGS: [&str; 12] = [

@@ -284,7 +284,7 @@ pub fn error<P: Platform>(data: &str) -> Option<String> {
 ///
 /// The data is sent as Base64 in a URL-encoded form, where `+`, `/` and `=` take three bytes each.
 pub fn size_error(data: &[u8]) -> Option<String> {
-    // Even the worst case fits.
+    // Data this short fits the limit even with the worst-case encoding overhead.
     if data.len() < MAX_ENCODED / 4 - 3 {
         return None;
     }

@@ -107,7 +107,7 @@ fn api_page(root: &Command, api: &str) -> String {
          subcommand accepts the following options, unless it lists its own option with the same name:",
         name(root)
     ));
-    // A few calls have an argument of their own with the name of a shared option, so an option counts as shared if most calls have it.
+    // An option counts as shared if most calls have it, because a few calls define their own option of the same name.
     let calls: Vec<Vec<String>> = calls(root).into_iter().map(arguments).collect();
     let mut common = calls.first().cloned().unwrap_or_default();
     common.retain(|option| {
@@ -183,7 +183,7 @@ fn argument(argument: &Arg) -> String {
         .filter(|_| argument.get_long().is_some());
     let short = short.map(|short| format!("-{short}, ")).unwrap_or_default();
     let help = text(argument.get_long_help().or(argument.get_help()));
-    // Some defaults are written into the help, in the style of clap's own.
+    // Some help texts state the default themselves, in the format that clap uses.
     let (help, default) = match help
         .strip_suffix(']')
         .and_then(|it| it.rsplit_once("[default: "))

@@ -295,7 +295,7 @@ impl<'a> Package<'a> {
         Ok(files)
     }
 
-    /// A type as an annotation, within a class with these members.
+    /// Formats a type as a Python annotation, for use inside a class that defines `members`.
     ///
     /// Qualifies names from other files with the package, which imports each file on first use. Annotations can then be
     /// resolved at run time without importing everything up front.

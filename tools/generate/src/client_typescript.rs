@@ -14,7 +14,7 @@ use crate::{
     prose::tsdoc,
 };
 
-/// Fields that calls may omit. Their interfaces still require them, because programs may read them.
+/// Optional fields that stay required in the TypeScript interfaces, because existing user code may read them.
 const RELEASED_AS_REQUIRED: &[(&str, &str)] = &[("CopyProfileOptions", "scope")];
 
 /// The types that the package's non-generated code exports. `RUNTIME_VALUES` lists its classes and functions.
@@ -84,7 +84,7 @@ pub(crate) fn files() -> Result<Vec<Output>, String> {
     Ok(all)
 }
 
-/// The settings that all clients share. Times are milliseconds, as everywhere in JavaScript.
+/// Generates the `Settings` interface that all clients share. Durations are in milliseconds, as usual in JavaScript.
 fn settings() -> Result<String, String> {
     let record = Settings::record();
     let mut text =

@@ -191,7 +191,7 @@ impl<'a> Writer<'a> {
         }
     }
 
-    /// Returns the name of the definition that a schema refers to, also if the schema is optional.
+    /// Returns the name of the definition that a schema's `$ref` points to, even if the schema is optional.
     fn reference(schema: &Value) -> Option<&str> {
         let reference = schema["$ref"]
             .as_str()
@@ -203,7 +203,7 @@ impl<'a> Writer<'a> {
         Self::reference(schema).map_or(schema, |name| &self.root["$defs"][name])
     }
 
-    /// Returns the object that a field holds, alone or in a list, and what its fields add to the JSON pointer.
+    /// Returns the schema of a field's object or list element, and the JSON pointer suffix: `/*` for a list.
     fn nested(&self, schema: &'a Value) -> Option<(&'a Value, &'static str)> {
         let schema = self.resolved(schema);
         let candidates = [(schema, ""), (self.resolved(&schema["items"]), "/*")];

@@ -1,7 +1,7 @@
-//! Which back ends support each field of a document, and whose nodes a change replaces.
+//! Describes which back ends support each document field, and which nodes are replaced if the field changes.
 //!
-//! `lifecycle-core/src/spec/fields.rs` says what a change replaces and how Palette handles it. The tables here add what that file does
-//! not say. A field that they do not cover fails generation.
+//! `lifecycle-core/src/spec/fields.rs` defines what a change replaces and how Palette handles it. The tables here add
+//! the remaining details. Generation fails for a field that the tables do not cover.
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::{CLUSTER_FIELDS, Edit, Field, POOLS_FIELDS, Replaces};
@@ -37,7 +37,7 @@ const NEW_POOL: Support = Other(
 );
 const CUSTOM_CONTROL_PLANE: &str = "/control_plane/rolling_update/custom/max_surge /control_plane/rolling_update/custom/max_unavailable";
 
-/// Every field that an update through Palette does not apply, and limitations of the others.
+/// The cluster fields that a Palette update does not apply, or applies with a limitation.
 const PALETTE: Table = &[
     ("/schema_version", FORMAT),
     ("/name", IDENTITY),
@@ -133,7 +133,7 @@ const SKIP_UPDATE: Support = Other(
     "Supported. Changing this field to `false` replaces the pool's nodes if they have skipped an update.",
 );
 
-/// Every field of a cluster. `cluster-api/src/unsupported.rs` reports the fields that are ignored or limited.
+/// Cluster API support for each cluster field. `cluster-api/src/unsupported.rs` reports ignored or limited fields.
 const CLUSTER_API: Table = &[
     ("/schema_version", FORMAT),
     ("/name", IDENTITY),
@@ -224,8 +224,8 @@ const CLUSTER_API: Table = &[
     ),
 ];
 
-/// Gateway fields that Palette handles like cluster fields, with the prefix that they have in a cluster. `as_cluster` in
-/// `lifecycle-driver/src/palette/gateway` converts them.
+/// Gateway fields that Palette handles like cluster fields, each with its path prefix in a cluster document.
+/// `lifecycle-driver/src/palette/gateway` converts the fields.
 const GATEWAY_AS_CLUSTER: Table<&str> = &[
     (
         "/schema_version /managed_by /domain /ssh_keys /ntp_servers /network/machine_subnet /network/pod_cidr /network/service_cidr \
@@ -243,7 +243,7 @@ const GATEWAY_AS_CLUSTER: Table<&str> = &[
     ),
 ];
 
-/// All other fields of a gateway.
+/// Descriptions of the gateway fields that are not in `GATEWAY_AS_CLUSTER`.
 const GATEWAY: Table<&str> = &[
     (
         "/name",

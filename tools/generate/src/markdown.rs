@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn wrapping_keeps_code_spans_whole_and_starts_no_list() {
+    fn wrapping_never_splits_a_code_span_or_starts_a_line_with_a_list_marker() {
         let long = "x".repeat(WIDTH - 6);
         assert_eq!(
             wrap(&format!("{long} `a b c`"), "- ", "  "),

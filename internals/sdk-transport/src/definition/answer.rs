@@ -131,7 +131,7 @@ impl Answered for Secret {
     }
 }
 
-/// In base64.
+/// Serializes the bytes as a base64 string.
 impl Answered for bytes::Bytes {
     fn answer(self) -> Result<Answer, Error> {
         Answer::of(&STANDARD.encode(self))

@@ -30,7 +30,7 @@ impl FieldNames {
         Some(*index)
     }
 
-    /// The position of the name, or where it would be inserted.
+    /// Returns the index of the hash table bucket that holds the name, or of the empty bucket to insert it in.
     fn position(&self, name: &str) -> usize {
         let letter = |at: usize| name.as_bytes().get(at).copied().map_or(0, usize::from);
         let (length, last) = (name.len(), self.0.len() - 1);

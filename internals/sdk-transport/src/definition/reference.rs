@@ -85,7 +85,7 @@ pub(super) fn kind_of(object: &Map<String, Value>) -> Option<&str> {
 /// Replaces objects by the keys that a field of this type takes, also within lists.
 ///
 /// # Errors
-/// [`InvalidInput`](ErrorKind::InvalidInput) for an object of another kind, and for one without such a key.
+/// [`InvalidInput`](ErrorKind::InvalidInput) if an object has the wrong type or lacks the required key.
 pub(super) fn keys(
     expected: &[RecordOf],
     kind: &Type,
@@ -151,7 +151,7 @@ fn with_article(name: &str) -> String {
 /// Replaces objects with their keys in all key fields, at any depth.
 ///
 /// # Errors
-/// Same as [`keys`].
+/// [`InvalidInput`](ErrorKind::InvalidInput) if an object has the wrong type or lacks the required key.
 pub(super) fn refer(
     fields: impl Iterator<Item = &'static Field>,
     given: &mut Map<String, Value>,

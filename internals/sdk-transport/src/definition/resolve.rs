@@ -217,7 +217,7 @@ async fn replace_names<A: Api>(
         for (name_field, names) in wanted {
             let found = match find_keys(client, name_field, &names, args.values()).await {
                 Ok(found) => found,
-                // Without the lookup, a deletion would report an object as gone that may exist.
+                // A deletion must fail if the lookup fails. Otherwise it could report an existing object as deleted.
                 Err(error)
                     if is_deletion(definition) && matches!(phase, Phase::AfterNotFound(_)) =>
                 {
@@ -280,7 +280,7 @@ fn id_to_check_as_name<A: Api>(
 ) -> Option<String> {
     let text = key_text(value).filter(|_| value.is_string() || client.numbers_may_be_names())?;
     let is_list = matches!(field.kind.required().0, Type::List(_));
-    // Every call looks up a key that reads like a name, if the error is about that key.
+    // Skip a key that resembles a name: every call already looks such a key up if the server does not find it.
     let is_checked = is_deletion(definition) && !is_list && !A::reads_like_name(&text);
     (is_checked && looks_like_id::<A>(field, &text)).then(|| text.into_owned())
 }
@@ -458,7 +458,7 @@ impl Unknown {
         let mut names = BTreeSet::new();
         let similar = |record: &&RecordOf| client.names_similar(record());
         for record in self.field.of.iter().filter(similar) {
-            // A large region takes minutes to list its machines.
+            // Use a timeout, because a large MAAS region takes minutes to list its machines.
             let list_objects = list_objects(client, record(), &self.keys, Pages::All);
             let objects = tokio::time::timeout(SUGGESTION_TIMEOUT, list_objects).await;
             let objects = objects.ok().and_then(Result::ok).unwrap_or_default();
@@ -581,7 +581,7 @@ fn is_key<A: Api>(field: &Field, text: &str) -> bool {
             let key = field.of.first().and_then(|record| record().key);
             key.is_none_or(|key| A::is_key(key.rsplit('/').next().unwrap_or(key), text))
         }
-        // The server takes names, too.
+        // For other field types, the server accepts a name as the key.
         _ => true,
     }
 }

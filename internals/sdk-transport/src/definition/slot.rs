@@ -206,7 +206,7 @@ impl<T: Readable> Readable for Vec<T> {
     }
 }
 
-/// Thousands of machines hold many short lists, most of one element; what growing sets aside would be a third of their memory.
+/// Keeps no spare capacity. Machines hold many short lists, so spare capacity would be a third of their memory.
 impl<T: Readable> Elements for Vec<T> {
     fn add(&mut self) -> Slot<'_> {
         let at = self.len();

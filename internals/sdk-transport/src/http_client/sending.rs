@@ -138,7 +138,7 @@ impl Receiver for Elements<'_> {
     }
 
     fn take(&mut self, piece: &[u8]) -> Result<(), Error> {
-        // Indentation is about half of a list from MAAS.
+        // Allow twice the limit, because about half of a MAAS list response is indentation.
         let max_received = self.limits.max_list_bytes.saturating_mul(2);
         self.received = self.received.saturating_add(piece.len());
         if self.received > max_received {

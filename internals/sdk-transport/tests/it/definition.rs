@@ -15,10 +15,10 @@ use serde_json::{Map, Value, json};
 
 #[open_enum]
 pub enum Mood {
-    /// All is well.
+    /// The default variant.
     #[default]
     Calm = (1, "calm", "Calm"),
-    /// Nothing is.
+    /// A variant whose display label differs from its name.
     VeryWild = (2, "very_wild", "Wild, very"),
 }
 

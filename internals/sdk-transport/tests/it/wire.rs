@@ -414,7 +414,7 @@ async fn retried_list_discards_elements_from_the_failed_attempt() {
 }
 
 #[tokio::test]
-async fn a_corrected_request_is_retried_exactly_once() {
+async fn request_is_retried_once_after_the_service_corrects_a_401() {
     let server = MockServer::start().await;
     Mock::given(any())
         .respond_with(ResponseTemplate::new(401))
@@ -461,7 +461,7 @@ async fn secrets_are_redacted_from_errors_logs_and_debug_output() {
 }
 
 #[tokio::test]
-async fn credentials_stay_at_the_configured_origin() {
+async fn credentials_are_never_sent_to_another_origin() {
     let server = MockServer::start().await;
     let other = MockServer::start().await;
     Mock::given(any())
@@ -551,7 +551,7 @@ fn plain_http_works_without_ca_certificates() {
 }
 
 #[tokio::test]
-async fn another_host_is_sent_through_the_proxy() {
+async fn request_to_a_non_loopback_host_uses_the_proxy() {
     let proxy = MockServer::start().await;
     Mock::given(any())
         .respond_with(ResponseTemplate::new(200).set_body_string("by proxy"))
