@@ -179,7 +179,7 @@ fn big_fleet() -> bool {
     ours <= MEMORY_MIB
 }
 
-/// One row in a process of its own.
+/// Runs one benchmark in its own process.
 fn run_in_own_process(name: &str) -> bool {
     let mut row = Command::new(std::env::current_exe().unwrap());
     if name.starts_with("growth") {

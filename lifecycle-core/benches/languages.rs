@@ -16,7 +16,7 @@ use lifecycle_core::{World, canonical_json, decide};
 const RATIO: f64 = 1.5;
 const ROUNDS: usize = 5;
 
-/// Seconds of one run, as the command measures them.
+/// Runs the command, and returns the duration of one run that it reports, in seconds.
 fn measure_command(command: &str, world: &str) -> f64 {
     let mut words = command.split_whitespace();
     let program = words.next().expect("a command");

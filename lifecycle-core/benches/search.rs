@@ -25,6 +25,6 @@ fn main() {
     );
     assert_eq!(
         found.states, STATES,
-        "B12: the search reaches other states than at the last commit; if that is meant, STATES is the place to say so"
+        "B12: the number of states has changed; if that is intended, update EXPECTED_STATE_COUNT"
     );
 }

@@ -32,7 +32,7 @@ fn verbs(plan: &Plan) -> Vec<String> {
 }
 
 #[test]
-fn g1_expand_takes_70_minutes_and_never_loses_tolerance() {
+fn g1_expand_first_takes_70_minutes_and_keeps_etcd_fault_tolerance() {
     let (w, plan) = rolled(1, quick(Strategy::ExpandFirst, 3));
     assert!(plan.feasible, "{plan}\n{:#?}", verbs(&plan));
     assert_eq!(plan.duration_p50_s, 4200, "{plan}");
@@ -48,7 +48,7 @@ fn g1_expand_takes_70_minutes_and_never_loses_tolerance() {
 }
 
 #[test]
-fn g2_contract_takes_73_minutes_with_64_at_risk() {
+fn g2_contract_first_takes_73_minutes_of_which_64_lack_fault_tolerance() {
     let (_, plan) = rolled(0, quick(Strategy::ContractFirst, 3));
     assert!(plan.feasible, "{plan}");
     assert_eq!(plan.duration_p50_s, 4380, "{plan}");
@@ -508,7 +508,7 @@ fn machine_counts_as_reused_only_after_release() {
 }
 
 #[test]
-fn a_plan_of_exactly_the_steps_allowed_is_feasible() {
+fn plan_exactly_at_the_step_limit_is_feasible() {
     let mut w = world(1);
     add_running(
         &mut w,

@@ -26,7 +26,7 @@ pub fn round(least: Duration, run: &mut impl FnMut()) -> f64 {
     }
 }
 
-/// Seconds of one run: the best of some rounds.
+/// Returns the seconds per run in the fastest of `rounds` rounds.
 pub fn best(rounds: u32, least: Duration, mut run: impl FnMut()) -> f64 {
     let times = (0..rounds).map(|_| round(least, &mut run));
     times.fold(f64::MAX, f64::min)

@@ -24,7 +24,8 @@ pub fn converged(clusters: usize) -> World {
     w
 }
 
-/// Every cluster half-way to a new revision: expanding, contracting, creating, draining, releasing.
+/// Returns a fleet in which every cluster is halfway through a rollout. It covers Expand First and Contract First, with
+/// nodes being created, drained and released.
 pub fn rolling(clusters: usize) -> World {
     let mut w = converged(clusters);
     for (i, c) in w.desired.clusters.iter_mut().enumerate() {
@@ -45,7 +46,7 @@ pub fn rolling(clusters: usize) -> World {
     w
 }
 
-/// Like [`rolling`], but without free machines, so every cluster waits with an explanation.
+/// Like [`updating_fleet`], but without free machines, so every cluster waits with an explanation.
 pub fn short(clusters: usize) -> World {
     let mut w = rolling(clusters);
     w.observed
@@ -54,7 +55,7 @@ pub fn short(clusters: usize) -> World {
     w
 }
 
-/// One pool of `nodes` workers, ten at a time to a new revision, with ten spares.
+/// Returns one pool of `nodes` workers that are updated ten at a time, with ten spare machines.
 pub fn huge_pool(nodes: u32) -> World {
     let mut w = World::new(T0);
     let mut workers = PoolSpec::worker("w", nodes);
@@ -116,7 +117,7 @@ pub fn deleting(clusters: usize) -> World {
     w
 }
 
-/// Clusters that wait for their start, in a fleet with machines for a few of them.
+/// Returns queued clusters, with enough free machines to start only a few of them.
 pub fn queued(clusters: usize) -> World {
     let mut w = World::new(T0);
     for i in 0..clusters {

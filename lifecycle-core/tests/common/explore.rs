@@ -244,7 +244,7 @@ impl Scope {
         }
     }
 
-    /// Everything that can happen next. `decide` is part of [`Event::Step`].
+    /// Returns every event that can occur next. `decide` is part of [`Event::Step`].
     pub fn events(&self, s: &State) -> Vec<Event> {
         let outside = self.external_events(s);
         let mut out = Vec::with_capacity(2 * outside.len() + 2);
@@ -265,7 +265,7 @@ impl Scope {
         self.after(s, event, d.as_ref())
     }
 
-    /// Like `next`, but takes the precomputed decision that `Step` and `Late` need.
+    /// Like `successor_state`, but takes the precomputed decision that `Step` and `Late` need.
     fn after(&self, s: &State, event: &Event, d: Option<&Decision>) -> Option<State> {
         let mut sim = s.sim.clone();
         let mut left = s.left;

@@ -61,7 +61,7 @@ fn one_action_per_node(d: &Decision) {
     }
 }
 
-/// 3.3: each action carries its guard.
+/// 3.3: checks that the action has the guard that its verb requires.
 fn guarded(w: &World, a: &Action) {
     let none = Guard::default();
     let g = a.guard.as_deref().unwrap_or(&none);
@@ -157,7 +157,7 @@ pub fn fits(m: &Machine, p: &PoolSpec) -> bool {
         && p.tags.iter().all(|t| m.tags.contains(t))
 }
 
-/// Machines that a pending Allocate has taken.
+/// Returns the machines that have a pending Allocate action.
 pub fn being_allocated(w: &World) -> Vec<&str> {
     w.observed
         .pending
@@ -412,7 +412,7 @@ fn gateways(w: &World, d: &Decision) {
     }
 }
 
-/// 3.4: Installing, Upgrading, Resizing, Deleting, or not healthy.
+/// 3.4: returns whether the gateway blocks its clusters: it is Installing, Upgrading, Resizing, Deleting or unhealthy.
 fn is_blocking(w: &World, g: &lifecycle_core::PcgSpec) -> bool {
     let Some((c, _)) = clusters(w).into_iter().find(|(c, _)| c.id == g.id) else {
         return false;

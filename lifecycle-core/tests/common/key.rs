@@ -6,7 +6,8 @@
 //!
 //! The key can safely omit:
 //! * **Timestamps** that are no longer read, and the part of an age beyond its highest threshold ("active clocks").
-//!   Each [`Walk::age`] call names its threshold. No scope reaches the 24 hours after which a failure expires.
+//!   Each [`KeyBuilder::capped_age`] call names its threshold. No scope reaches the 24 hours after which a failure
+//!   expires.
 //! * **Creation times** of joined nodes. Only their order is read, for removal, leader transfer and reclaiming.
 //! * **Node names**. They only break ties in string order, and are never reused. A node is identified by the rank of
 //!   its name in its cluster.
@@ -490,7 +491,7 @@ impl<'w> Walk<'w> {
         rebuilding.hash(to);
         (id, state, message, initialized, provisioned_ms.is_some()).hash(to);
         (deletion_started_ms.is_some(), abort_started_ms.is_some()).hash(to);
-        // Written again if a rollout began later.
+        // The update's start time is recorded again if a rollout began after it, so only their order matters.
         update_started_ms.is_some().hash(to);
         for (key, k) in &self.w.memory.pools {
             if key.split('/').next() == Some(id) {
@@ -554,7 +555,7 @@ impl<'w> Walk<'w> {
             if let Some(r) = rollout {
                 let RolloutMemory {
                     revision,
-                    // Compared with `update_started_ms` alone.
+                    // This time is only compared with `update_started_ms`.
                     started_ms: _,
                     last_progress_ms,
                     failures,

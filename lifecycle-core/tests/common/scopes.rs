@@ -82,7 +82,7 @@ pub fn rolling_pools(pools: u32, spares: u32) -> Scope {
     scope
 }
 
-/// A control plane whose size is changed, with a new revision if it is also to be replaced.
+/// A control plane that is resized. With `replaced`, it also gets a new revision.
 pub fn resizing(from: u32, to: u32, strategy: Strategy, spares: u32, replaced: bool) -> Scope {
     let mut scope = rolling(from, 0, strategy, spares);
     let p = pool(&mut scope.world, "c", "cp");
@@ -110,7 +110,7 @@ pub fn sharing_a_spare(strategy: Strategy) -> Scope {
     Scope::new(format!("CP3 and CP3 {} share a spare", named(strategy)), w)
 }
 
-/// Two clusters that are to be created on fewer machines than both need.
+/// Two new clusters, with too few machines to create both.
 pub fn creating_two(sizes: [(u32, u32); 2], free: u32) -> Scope {
     let mut w = world(free);
     for (i, (id, (cp, workers))) in ["b", "c"].into_iter().zip(sizes).enumerate() {
@@ -164,7 +164,7 @@ pub fn upgrading(cp: u32, workers: u32, strategy: Strategy) -> Scope {
     scope
 }
 
-/// A subnet with `free` addresses left.
+/// Adds a subnet with `free` free addresses to the scope.
 pub fn short_of_addresses(mut scope: Scope, free: u32) -> Scope {
     scope.world.observed.subnets.push(Subnet {
         id: "s".into(),

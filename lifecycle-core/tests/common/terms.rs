@@ -113,7 +113,7 @@ impl NodeState<'_> {
     }
 }
 
-/// Etcd of one cluster as it is observed.
+/// The observed etcd members of one cluster.
 #[derive(Clone, Debug)]
 pub struct Members<'w> {
     pub kind: Etcd,
@@ -190,7 +190,7 @@ impl<'w> Members<'w> {
         self.has_quorum() && left >= 1 && self.healthy() - v > left / 2
     }
 
-    /// Every other member is a healthy voter.
+    /// Returns whether every member except this node's is a healthy voter.
     pub fn are_others_healthy(&self, node: &str) -> bool {
         self.all
             .iter()
@@ -199,7 +199,7 @@ impl<'w> Members<'w> {
     }
 }
 
-/// A healthy voter that maps to no node.
+/// Returns whether the member is a healthy voter that belongs to no node.
 fn is_unknown_voter(w: &World, c: &ClusterSpec, m: &EtcdMember) -> bool {
     let is_node = |n: &Node| n.cluster == c.id && m.node.as_ref() == Some(&n.id);
     !m.learner && m.healthy.is_true() && !w.observed.nodes.iter().any(is_node)

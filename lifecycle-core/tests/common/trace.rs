@@ -94,7 +94,7 @@ pub fn place(
     w.observed.nodes.push(n);
 }
 
-/// Like [`place`], but the node has joined and is Ready.
+/// Like [`add_unjoined_node`], but the node has joined and is Ready.
 pub fn place_joined(w: &mut World, cluster: &str, pool: &str, node: &str, machine: &str) {
     place(w, cluster, pool, node, machine, MachineStatus::Deployed);
     let n = node_of(w, cluster, node);
@@ -166,7 +166,7 @@ pub fn down(w: &mut World, cluster: &str, node: &str, seconds: i64) {
     }
 }
 
-/// A running gateway.
+/// Adds a running gateway.
 pub fn add_gateway(w: &mut World, id: &str, size: u32) {
     let pool = PoolSpec::control_plane("cp", size);
     add_running(w, ClusterSpec::new(id).control_plane(pool.clone()));

@@ -13,16 +13,17 @@ use lifecycle_core::{
 };
 use proptest::prelude::{ProptestConfig, any, prop_assert, proptest};
 
-/// One of Cluster API's rolling cases: the figures of `Test_RollingUpdateSequences` and its golden files in
-/// `internal/controllers/machinedeployment/testdata/rollingupdate` of kubernetes-sigs/cluster-api, default order of the controllers.
+/// A rolling update case from kubernetes-sigs/cluster-api, with the controllers in their default order. The numbers
+/// come from `Test_RollingUpdateSequences` and its golden files in
+/// `internal/controllers/machinedeployment/testdata/rollingupdate`.
 struct Case {
     in_place: bool,
     size: u32,
     surge: u32,
     unavailable: u32,
-    /// Machines of each set at the beginning, oldest set first, the new one last.
+    /// Initial machine count of each MachineSet, from oldest to newest.
     start: &'static [u32],
-    /// "machines/wanted" of each set after every pass of the planner.
+    /// "current/desired" replicas of each MachineSet after every pass of the planner.
     passes: &'static [&'static str],
 }
 
@@ -95,7 +96,7 @@ impl Case {
         format!("{kind}, {start:?} to {size}, surge {surge}, unavailable {unavailable}")
     }
 
-    /// Whether it changes the size half-way, which Cluster API's bounds do not cover.
+    /// Returns whether the case resizes during the rollout, which Cluster API's limits do not cover.
     fn resizes(&self) -> bool {
         self.start.iter().sum::<u32>() != self.size
     }
@@ -197,7 +198,7 @@ impl Controllers {
 }
 
 #[test]
-fn the_published_cases_run_as_published() {
+fn model_reproduces_published_cluster_api_rollouts() {
     for case in &CASES {
         let mut c = Controllers::new(case);
         for (i, expected) in case.passes.iter().enumerate() {
@@ -259,10 +260,10 @@ fn unavailable_old_machines_go_first_and_never_block() {
     };
     // The rollout is deadlocked, so one machine is removed, even though it might be an available machine.
     assert_eq!(rolling_update(&d).old, [2]);
-    // While the new machine is not available, nothing of the old set is touched.
+    // The old MachineSet does not shrink until the new machine is available.
     d.new.available = 0;
     assert_eq!(rolling_update(&d).old, [3]);
-    // 0/0 is taken as 0/1.
+    // If surge and unavailable are both 0, one machine may be unavailable.
     (d.max_surge, d.new, d.old[0].available) = (0, MachineSet::default(), 3);
     assert_eq!(
         (rolling_update(&d).old, rolling_update(&d).new),
@@ -438,7 +439,7 @@ fn oldest_set_shrinks_first_starting_with_unavailable_machines() {
     let pool = PoolSpec::worker("w", 4).strategy(Strategy::ContractFirst);
     add_running(&mut w, ClusterSpec::new("c").worker(pool));
     common::pool(&mut w, "c", "w").revision = "r3".into();
-    // The older template has the later name.
+    // The older template's name sorts last.
     for (k, revision) in [(1, "r1"), (2, "r1"), (3, "r0"), (4, "r0")] {
         let n = node_of(&mut w, "c", &format!("w-{k}"));
         n.revision = Some(revision.into());

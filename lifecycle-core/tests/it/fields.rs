@@ -25,7 +25,7 @@ fn read(document: &Value) -> ClusterDocument {
     serde_json::from_value(document.clone()).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// Another value for a field.
+/// Returns a value for the field that differs from `value`.
 fn other(field: &str, value: &Value) -> Value {
     let name = field.rsplit('/').next().unwrap();
     match (name, value) {
@@ -85,7 +85,7 @@ fn edited(document: &Value, field: &str) -> ClusterDocument {
         None => panic!("{field}: the document has no {parent}"),
     }
     let edited = serde_json::from_value(document);
-    edited.unwrap_or_else(|error| panic!("{field}: {error}; tell `other` a value for it"))
+    edited.unwrap_or_else(|error| panic!("{field}: {error}; add a value to `different_value`"))
 }
 
 #[test]

@@ -205,7 +205,8 @@ fn play(shape: &Shape, script: &[(u8, Event)]) {
     }
 }
 
-/// A lock delays the release of an old control-plane node that has left etcd. It is cordoned after the workers were upgraded.
+/// A lock delays the release of an old control-plane node that has left etcd. The node is cordoned after the workers
+/// were upgraded.
 #[test]
 fn upgrade_finishes_after_a_removed_control_plane_node_is_cordoned() {
     let pool = |size, strategy, zones, wide| PoolShape {

@@ -1,9 +1,10 @@
 //! Golden scenarios: `tests/golden/Gxx.json` = `{about, world, events, expected, must, steps}`.
 //!
-//! `expected` is the sequence that the specification writes (`+x` created, `x✓` joined, `-x` draining, `x✗` given up, `↺x` drain cancelled,
-//! `x_discarded`, `⏳R`, `⏳CapacityShort`, `on_x`, `cycle_x`, `accepted`, `⛔CODE`, `⚠CODE`, `c1=steady/peak` addresses); `steps` is every decision with its explanations, written by
-//! `make generate` and read by people. Each is replayed as it stands, with its lists reversed and
-//! rotated, and with memory wiped once at each step in turn.
+//! `expected` is the sequence of tokens from the specification: `+x` created, `x✓` joined, `-x` draining, `x✗` removed,
+//! `↺x` drain cancelled, `x_discarded`, `⏳R`, `⏳CapacityShort`, `on_x`, `cycle_x`, `accepted`, `⛔CODE`, `⚠CODE` and
+//! `c1=steady/peak` addresses. `make generate` writes `steps`, which shows readers every decision with its
+//! explanations. Each scenario is replayed unchanged, with its lists reversed and rotated, and once per step with
+//! memory cleared at that step.
 #![allow(clippy::unwrap_used)]
 
 mod replay;

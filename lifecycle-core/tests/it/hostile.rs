@@ -505,7 +505,7 @@ proptest! {
     }
 
     #[test]
-    fn every_world_is_validated_planned_and_counted(world in world(), cluster in cluster()) {
+    fn arbitrary_worlds_do_not_panic_in_validation_or_planning(world in world(), cluster in cluster()) {
         for finding in validate(&world.desired) {
             prop_assert!(!finding.message.is_empty() && !finding.hint.is_empty(), "{finding:?}");
         }

@@ -179,7 +179,7 @@ proptest! {
     }
 }
 
-/// Sizes of four billion, in every pool and under both planners.
+/// Sets every pool's size to four billion, and runs both planners.
 #[test]
 fn maximum_sizes_finish_quickly() {
     for size in [u32::MAX, u32::MAX - 1] {

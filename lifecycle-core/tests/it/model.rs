@@ -54,7 +54,7 @@ fn defaults_are_omitted_and_restored() {
 }
 
 #[test]
-fn a_world_survives_the_round_trip() {
+fn world_round_trips_through_json() {
     let mut world = World::new(1_770_000_000_000);
     world.desired.clusters.push(ClusterSpec::new("c1"));
     world
@@ -82,7 +82,7 @@ fn every_maas_status_has_its_own_name() {
 }
 
 #[test]
-fn master_is_read_and_never_written() {
+fn legacy_master_role_is_parsed_but_never_serialized() {
     let pool: PoolSpec = serde_json::from_str(
         r#"{"id":"cp","role":"master","size":1,"revision":"r","resource_pool":"default"}"#,
     )

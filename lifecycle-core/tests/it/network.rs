@@ -87,7 +87,7 @@ fn address_plan_for_eight_nodes_on_nine_free_addresses() {
 }
 
 #[test]
-fn peaks_follow_strategy_and_policy() {
+fn peak_address_count_depends_on_strategy_and_policy() {
     let peak = |change: &dyn Fn(&mut ClusterSpec), policy: Policy| {
         let mut spec = cluster("c1", 3, &[4, 10]);
         change(&mut spec);
@@ -139,7 +139,7 @@ fn peaks_follow_strategy_and_policy() {
 }
 
 #[test]
-fn gateways_and_machines_without_kubernetes() {
+fn address_plan_covers_gateways_and_machines_without_kubernetes() {
     let gateway = |id: &str, size| PcgSpec::new(id, PoolSpec::control_plane("gw", size));
     let desired = Desired {
         pcgs: vec![gateway("g1", 1), gateway("g3", 3)],
@@ -199,7 +199,7 @@ fn pools_may_live_in_subnets_of_their_own() {
 }
 
 #[test]
-fn an_overlap_names_both_ranges_and_what_they_share() {
+fn overlap_finding_names_both_ranges_and_their_intersection() {
     let mut spec = cluster("c1", 3, &[]);
     spec.network.pod_cidr = Some(net("192.168.0.0/16"));
     let plan = plan(

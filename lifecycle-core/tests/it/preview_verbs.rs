@@ -70,11 +70,11 @@ fn abort_releases_allocated_machines() {
         match planner {
             Planner::Engine => {
                 assert!(matches!(last, Verb::FinishDeleted { forced: false, .. }));
-                // The leader follows as soon as the others are being released.
+                // The etcd leader is released as soon as the other nodes are being released.
                 assert_eq!(plan.duration_p50_s, 60, "{plan}");
             }
             Planner::ClusterApi => {
-                // As recorded: first the workers, then the control plane.
+                // As in the Cluster API recordings, the workers are removed before the control plane.
                 assert_eq!((plan.steps.len(), plan.duration_p50_s), (2, 120), "{plan}");
             }
         }
@@ -142,7 +142,7 @@ fn capacity_refusal_offers_feasible_alternatives() {
             "{plan}"
         );
     }
-    // Two are missing, and one more is not enough.
+    // Two machines are missing, so one extra machine is not enough.
     let plan = planned(&w, &asked(&|p| p.size = 4), Planner::Engine);
     assert!(plan.alternatives.iter().all(|a| !a.feasible), "{plan}");
     // The suggested spare matches the pool with the shortage, not the control plane.
@@ -256,7 +256,7 @@ fn single_node_gateway_surges_to_two_during_upgrade() {
         assert_eq!(plan.min_etcd_tolerance["g"], 0);
         // Two voters tolerate no failure, from the new member's promotion until the old member's removal.
         assert_eq!(codes(&plan.risks), [Code::ToleranceZero], "{plan}");
-        // A single node is never taken out first.
+        // A single node is never removed before its replacement exists.
         let changes: Vec<Change> = plan.alternatives.iter().map(|a| a.change).collect();
         assert_eq!(changes, [Change::OneMoreSpare]);
         if planner == Planner::Engine {
@@ -307,7 +307,8 @@ fn a_gateway_of_three_keeps_its_quorum_while_it_is_upgraded() {
     }
 }
 
-/// In bad cases the disks of a released machine are erased for hours. Only a pool that needs the machine again waits for that.
+/// In the worst case, erasing a released machine's disks takes hours. A pool waits for the erase only if it needs that
+/// machine again.
 #[test]
 fn a_pool_without_a_spare_may_wait_for_disks_to_be_erased() {
     let p90_s = |free| {
@@ -323,6 +324,6 @@ fn a_pool_without_a_spare_may_wait_for_disks_to_be_erased() {
         plan.duration_p90_s
     };
     let (with_spares, without) = (p90_s(2), p90_s(0));
-    // Both machines have 500 GB, and 100 MB/s are written.
+    // Both machines have 500 GB disks, which are erased at 100 MB/s.
     assert_eq!(without - with_spares, 2 * 5000);
 }

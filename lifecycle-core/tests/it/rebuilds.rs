@@ -1,4 +1,4 @@
-//! When a changed document replaces nodes.
+//! Tests which document changes replace nodes.
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::{ClusterDocument, rebuilds};
 use serde_json::json;

@@ -41,7 +41,7 @@ fn workers(size: u32, free: u32) -> World {
     w
 }
 
-/// All nodes of the pool become outdated.
+/// Starts a rollout by making all nodes of the pool outdated.
 fn start_rollout(w: &mut World, id: &str, strategy: Strategy) {
     let p = pool(w, "c", id);
     (p.revision, p.strategy) = ("r2".into(), strategy);

@@ -46,7 +46,7 @@ pub(crate) fn cluster(cp: u32, workers: u32, free: u32) -> World {
     w
 }
 
-/// All nodes of the pool become outdated.
+/// Starts a rollout by making all nodes of the pool outdated.
 pub(crate) fn start_rollout(w: &mut World, id: &str, strategy: Strategy) {
     let p = pool(w, "c", id);
     (p.revision, p.strategy) = ("r2".into(), strategy);

@@ -136,7 +136,7 @@ fn other_scopes() -> Vec<Scope> {
     out
 }
 
-/// Delete, abort, memory loss and views one step old, in every state.
+/// Returns scopes in which a delete, an abort, memory loss or a one-step-old observation can occur in any state.
 fn interruptions() -> Vec<Scope> {
     let mut out = Vec::new();
     for strategy in [EXPAND, CONTRACT] {

@@ -1,5 +1,5 @@
-//! Situations that operators reported: what the engine must do in each, and what it must not. Each `*.json` here is one; its `why` says what
-//! the operator met.
+//! Situations that operators reported, with what the engine must and must not do. Each `*.json` file is one situation,
+//! and its `why` field describes the operator's problem.
 //!
 //! | Field | Meaning |
 //! |---|---|
@@ -7,7 +7,8 @@
 //! | `must` | patterns, each of which is found in some answer: an object matches if its fields do, a list if its elements do, `*` in a text stands for any text |
 //! | `must_not` | patterns that are found in none |
 //!
-//! `SITUATION=name SHOW=1 cargo test -p lifecycle-core --test it situations -- --nocapture` prints what the engine answers to one.
+//! To print the engine's responses for one situation, run
+//! `SITUATION=name SHOW=1 cargo test -p lifecycle-core --test it situations -- --nocapture`.
 #![allow(clippy::unwrap_used)]
 
 mod judge;

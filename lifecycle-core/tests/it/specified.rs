@@ -55,7 +55,7 @@ fn has(d: &Decision, code: ConditionCode) -> bool {
 }
 
 #[test]
-fn r3_1_a_size_above_every_limit_stops_its_cluster_and_no_other() {
+fn r3_1_oversized_pool_blocks_only_its_own_cluster() {
     let mut w = world(2);
     let mut huge = workers(2);
     huge.id = "huge".into();
@@ -121,7 +121,7 @@ fn r3_4_stuck_machines_without_nodes_are_released_again_and_not_held() {
 }
 
 #[test]
-fn r3_5_0_opaque_etcd_gets_no_surge_that_could_never_end() {
+fn r3_5_0_unreported_etcd_prevents_a_surge_that_could_not_finish() {
     let mut w = world(2);
     let mut spec = cp(3);
     spec.etcd = Etcd::Opaque;
@@ -167,7 +167,7 @@ fn r3_5_2_repair_step_dropped_by_a_guard_is_not_recorded() {
 }
 
 #[test]
-fn r3_5_2_one_power_cycle_at_a_time_does_not_wait_for_a_power_on() {
+fn r3_5_2_power_on_does_not_count_toward_the_power_cycle_limit() {
     let mut w = world(0);
     add_running(&mut w, cp(3));
     fails(&mut w, "cp-1", 400);
@@ -204,7 +204,7 @@ fn r3_5_2b_resume_does_not_cover_a_later_mass_failure() {
 }
 
 #[test]
-fn r3_5_4_started_pool_finishes_during_the_turn_of_another_pool() {
+fn r3_5_4_started_pool_rollout_finishes_even_if_another_pool_is_next() {
     let mut w = world(0);
     let spec = ClusterSpec::new("c")
         .worker(PoolSpec::worker("w1", 2))
@@ -303,7 +303,7 @@ fn r3_5_7_wait_without_a_wake_up_needs_an_operator() {
 }
 
 #[test]
-fn r3_5_6_a_suggestion_comes_before_the_release() {
+fn r3_5_6_mark_broken_suggestion_precedes_the_release() {
     let mut w = world(0);
     add_running(&mut w, workers(2));
     pool(&mut w, "c", "w").size = 3;
@@ -342,7 +342,7 @@ fn nodes_of_a_removed_pool_are_reported() {
 }
 
 #[test]
-fn duplicates_do_not_make_the_order_matter() {
+fn decision_ignores_input_order_even_with_duplicates() {
     let mut w = world(0);
     add_running(&mut w, workers(3));
     pool(&mut w, "c", "w").size = 4;
@@ -359,7 +359,7 @@ fn duplicates_do_not_make_the_order_matter() {
 }
 
 #[test]
-fn an_external_control_plane_without_another_active_node_is_not_cycled_silently() {
+fn skipped_power_cycle_with_external_etcd_and_no_other_active_node_is_explained() {
     let mut w = world(0);
     let mut spec = cp(1);
     spec.etcd = Etcd::External;

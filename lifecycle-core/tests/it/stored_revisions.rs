@@ -38,7 +38,7 @@ fn documents_of_clusters_and_gateways_keep_their_revisions() {
     }
 }
 
-/// The revisions are those that 06eedec computes.
+/// The expected revisions were computed at commit 06eedec.
 #[test]
 fn values_of_packs_in_rare_notations_keep_their_revisions() {
     let mut stored = stored("clusters").into_iter();
@@ -58,7 +58,8 @@ fn values_of_packs_in_rare_notations_keep_their_revisions() {
     }
 }
 
-/// If this test fails, an upgrade would replace every machine of such pools. The stored revisions depend on the spelling, those of today do not.
+/// If this test fails, an upgrade would replace every machine of such pools. The stored revisions depend on how the
+/// user data is formatted, but current revisions do not.
 #[test]
 fn machines_of_pools_keep_their_revisions() {
     for stored in stored("pools") {

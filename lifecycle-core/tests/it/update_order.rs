@@ -27,7 +27,7 @@ fn rolled(cluster: ClusterSpec, update_order: &[&str]) -> Plan {
 }
 
 #[test]
-fn pools_are_rolled_in_the_order_that_was_asked_for() {
+fn pools_are_updated_in_the_requested_order() {
     for cluster in [
         ClusterSpec::new("c1"),
         ClusterSpec::new("c1").managed_by_palette(),

@@ -64,7 +64,7 @@ fn valid_cluster_and_gateway_have_no_findings() {
 }
 
 #[test]
-fn control_plane_sizes() {
+fn control_plane_size_is_validated() {
     for (size, code) in [
         (0, Code::CpSizeZero),
         (2, Code::CpSizeEven),

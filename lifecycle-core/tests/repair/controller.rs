@@ -54,9 +54,9 @@ pub(crate) enum Request {
     Compare,
     Write,
     Execute,
-    /// As the rollout rules: store the intent to mark the machine Broken.
+    /// Store the intent to mark the machine Broken, as the rollout rules would.
     MarkRetiring,
-    /// As the rollout rules: release the machine.
+    /// Release the machine, as the rollout rules would.
     Release,
 }
 

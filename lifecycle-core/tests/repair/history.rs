@@ -57,10 +57,10 @@ pub(crate) struct History {
     pub(crate) powered_on_ms: Option<Millis>,
     /// The number of power-on decisions since that power-off, up to two.
     pub(crate) power_on_count: u8,
-    /// For each of [`STEPS`], whether one of its actions was executed or has failed.
+    /// For each of [`ESCALATION_STEPS`], whether one of its actions was executed or has failed.
     pub(crate) attempted: [bool; 5],
-    /// For each of [`STEPS`], when it last powered off, tested or released the machine. Labels and rolling restarts
-    /// are exempt.
+    /// For each of [`ESCALATION_STEPS`], when it last powered off, tested or released the machine. Labels and rolling
+    /// restarts are exempt.
     pub(crate) took_effect_ms: [Option<Millis>; 5],
 }
 
@@ -117,7 +117,7 @@ impl History {
         }
     }
 
-    /// Records that a node reports an earlier boot only now, which cannot be told from the effect of the current step.
+    /// Records a node's late report of an earlier boot, which is indistinguishable from the current step's effect.
     pub(crate) fn record_late_boot_report(&mut self) {
         if let Some((step, _)) = self.current_step.filter(|(step, _)| *step < Step::Test) {
             self.attempted[step as usize] = true;
@@ -127,7 +127,7 @@ impl History {
     /// Records that a user starts tests on a machine in this state.
     pub(crate) fn record_user_test(&mut self, server: &Server) {
         self.was_tested_by_user = true;
-        // The test cannot be told from the test or the power-on that a step was about to request.
+        // The user's test is indistinguishable from the test or power-on that a step was about to request.
         let is_mistakable = match self.current_step {
             Some((Step::Test, _)) => true,
             _ => server.system == System::Off && self.last_step < Some(Step::Test),

@@ -13,7 +13,7 @@ fn policy() -> Policy {
 }
 
 #[test]
-fn check_that_steps_suspend_preempts_the_first_step_that_is_not_due_before_it() {
+fn suspendable_health_check_preempts_the_first_step_not_due_before_its_timeout() {
     let preempted = |timeout_s| first_preempted_step(&policy(), false, timeout_s, true);
     assert_eq!(preempted(300), Some(Step::Restart));
     assert_eq!(preempted(301), Some(Step::PowerCycle));
@@ -22,7 +22,7 @@ fn check_that_steps_suspend_preempts_the_first_step_that_is_not_due_before_it() 
 }
 
 #[test]
-fn check_that_keeps_running_preempts_a_step_during_its_shutdown_and_boot() {
+fn unsuspended_health_check_preempts_a_step_during_shutdown_and_boot() {
     let preempted = |timeout_s| first_preempted_step(&policy(), false, timeout_s, false);
     assert_eq!(preempted(600), Some(Step::Restart));
     assert_eq!(preempted(300 + 40 * 60), Some(Step::Restart));

@@ -198,7 +198,7 @@ fn network_outage_does_not_count_towards_the_waits() {
 }
 
 #[test]
-fn work_of_a_user_suspends_automatic_steps() {
+fn user_activity_on_a_machine_suspends_automatic_repair() {
     let faults = on_first_machine(&[Cordon, Maintenance, Lock, UserTest]);
     Scope::new(
         ALL_STEPS,
@@ -336,7 +336,7 @@ fn redeployment_by_the_cluster_ends_the_incident() {
 }
 
 #[test]
-fn two_controllers_escalate_like_one() {
+fn two_controllers_escalate_repairs_like_a_single_controller() {
     let faults = [Begin(0, Cordon), Gap { minutes: 20 }];
     let steps = [Step::Restart, Step::Test, Step::Redeploy, Step::Replace];
     let scope = Scope::new(
@@ -403,7 +403,7 @@ fn ready_node_is_drained_although_its_machine_is_unhealthy() {
 }
 
 #[test]
-fn pause_stops_new_steps_and_no_power_on() {
+fn pause_blocks_new_steps_but_allows_power_on() {
     let faults = [
         Pause,
         Begin(0, SlowHook),
@@ -581,7 +581,7 @@ fn two_controllers_finish_each_others_fence() {
 }
 
 #[test]
-fn closed_window_stops_planned_drains_and_no_repair_or_power_on() {
+fn closed_window_blocks_planned_drains_but_allows_repair_and_power_on() {
     let faults = [
         Fault::CloseWindow,
         Begin(0, SlowHook),

@@ -99,7 +99,7 @@ pub fn plan(start: &Start, change: Option<&Change>, free: u32) -> Plan {
     plan_with_planner(None, ManagedBy::Palette, start, change, free)
 }
 
-/// Like `plan`, with an explicit planner and cluster manager.
+/// Like `preview_change`, with an explicit planner and cluster manager.
 pub fn plan_with_planner(
     planner: Option<Planner>,
     managed_by: ManagedBy,

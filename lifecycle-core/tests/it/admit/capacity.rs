@@ -1,4 +1,4 @@
-//! Creating clusters: machines counted once, the queue, names, addresses.
+//! Admission of new clusters: machine capacity, queueing, unique names and IP addresses.
 
 use lifecycle_core::{
     ClusterSpec, Code, Constraint, Machine, MachineMemory, MachineStatus, NetSpec, PoolSpec,
@@ -169,7 +169,7 @@ fn duplicate_endpoint_address_is_rejected() {
 }
 
 #[test]
-fn machines_are_counted_once_and_the_queue_goes_first() {
+fn capacity_excludes_machines_reserved_for_queued_clusters() {
     let mut world = empty(4);
     world
         .desired
@@ -323,7 +323,7 @@ fn address_shortage_fails_at_steady_state_and_warns_at_peak() {
         [Code::IpHeadroom]
     );
     assert_eq!(warned(&accepted(&with(11), &create(wanted.clone()))), []);
-    // An overlap with the machines is refused, with its exact range.
+    // A range that overlaps the machine subnet is rejected, and the error gives the exact overlap.
     wanted.network.pod_cidr = Some("10.10.0.128/25".parse().unwrap());
     wanted.network.node_mask = 29;
     let refusal = refused(&with(11), &create(wanted));

@@ -45,7 +45,7 @@ fn without_spare(mut world: World) -> World {
 
 #[test]
 fn address_is_in_use_from_node_creation_until_release() {
-    // Six are in use: five nodes and the endpoint. The new cluster needs one.
+    // Six addresses are in use: five for nodes and one for the endpoint. The new cluster needs one address.
     let judged = |free_ips: u32, change: &dyn Fn(&mut World)| {
         let mut world = running();
         world.desired.clusters[0].network.subnet = Some("s1".into());
@@ -192,7 +192,7 @@ fn a_degraded_gateway_may_be_upgraded_as_long_as_etcd_has_its_majority() {
 }
 
 #[test]
-fn a_gateway_of_palette_is_upgraded_only_while_palette_calls_it_healthy() {
+fn palette_gateway_upgrades_only_while_reported_healthy() {
     let mut world = World::new(NOW);
     free(&mut world, 3, 16);
     world.desired.pcgs.push(PcgSpec {
@@ -216,7 +216,7 @@ fn a_gateway_of_palette_is_upgraded_only_while_palette_calls_it_healthy() {
 }
 
 #[test]
-fn an_upgrade_of_a_gateway_that_names_no_version_keeps_the_one_it_has() {
+fn gateway_upgrade_without_a_version_keeps_the_current_version() {
     let mut world = World::new(NOW);
     gateway(&mut world, 1);
     free(&mut world, 3, 16);
@@ -262,7 +262,7 @@ fn replacement_in_progress_needs_no_spare() {
 #[test]
 fn node_in_a_removed_zone_needs_a_spare() {
     let mut world = without_spare(running());
-    // A machine of the zone is there, but not free.
+    // The zone has a machine, but that machine is not free.
     let mut other = lifecycle_core::Machine::ready("x1", "z2", 16, 32_768, 500);
     other.locked = true;
     world.observed.machines.push(other);
@@ -273,7 +273,7 @@ fn node_in_a_removed_zone_needs_a_spare() {
     };
     assert_eq!(to(&world, &["z1", "z2"]), []);
     assert_eq!(to(&world, &["z2"]), [Code::NoSpare]);
-    // Palette names a node's zone, and perhaps no machine.
+    // Palette may report a node's zone without reporting its machine.
     world.desired.clusters[0].managed_by = ManagedBy::Palette;
     let seen = world.observed.clusters.get_mut("c1").unwrap();
     seen.state = Some("Running".into());
@@ -297,7 +297,7 @@ fn pending_cluster_accepts_any_change_without_free_machines() {
 }
 
 #[test]
-fn a_member_of_unknown_health_keeps_the_control_plane_from_shrinking() {
+fn unknown_etcd_member_health_blocks_control_plane_scale_down() {
     let mut world = running();
     let spec = changed(&world, |c| c.control_plane.as_mut().unwrap().size = 1);
     accepted(&world, &update(spec.clone()));
@@ -308,7 +308,7 @@ fn a_member_of_unknown_health_keeps_the_control_plane_from_shrinking() {
 
 #[test]
 fn scale_up_needs_capacity_only_for_added_nodes() {
-    // One of two workers is lost; a third is asked for, and one machine is free.
+    // One of two workers is lost. The request scales the pool to three, and one machine is free.
     let mut world = without_spare(running());
     free(&mut world, 1, 16);
     world.observed.nodes.retain(|n| n.id != "w-1");

@@ -1,4 +1,4 @@
-//! Gateways, and clusters behind them.
+//! Admission of requests for gateways, and for clusters that use a gateway.
 
 use lifecycle_core::{
     ClusterObs, ClusterSpec, Code, Machine, MachineStatus, ManagedBy, NetSpec, OnNoSpare, PcgObs,
@@ -77,7 +77,7 @@ fn growing_a_gateway_needs_machines_and_addresses() {
 }
 
 #[test]
-fn one_change_of_a_gateway_at_a_time() {
+fn gateway_rejects_concurrent_changes() {
     let refusal = refused(&upgrading(1), &resize(3));
     assert_eq!(refusal.code, Code::PcgResizeBusy);
     assert_eq!(refusal.retry_after_ms, Some(1_280_000));
@@ -325,7 +325,7 @@ fn palette_gateway_needs_machines_for_added_nodes() {
 }
 
 #[test]
-fn a_request_of_the_wrong_kind_names_the_right_one() {
+fn request_of_the_wrong_kind_suggests_the_correct_request() {
     let mut world = only_gateway(1, 0);
     let (id, role) = ("g1".to_owned(), Role::TenantAdmin);
     let refusal = refused(

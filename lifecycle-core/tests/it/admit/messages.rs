@@ -422,7 +422,7 @@ fn addresses() -> Vec<(Code, &'static str, Reported)> {
     ]
 }
 
-/// The codes after "Also" in 3.8.
+/// Returns the cases for the additional codes that section 3.8 lists under "Also".
 fn others() -> Vec<(Code, &'static str, Reported)> {
     vec![
         (
@@ -650,7 +650,7 @@ const DRIVER_CODES: [Code; 14] = [
 ];
 
 #[test]
-fn every_code_says_what_the_specification_words() {
+fn every_message_matches_its_specified_template() {
     let table = table();
     let mut printed = String::new();
     for (code, template, said) in &table {

@@ -1,4 +1,4 @@
-//! Delete, abort and force delete: the messages, and the clock.
+//! Admission of delete, abort and force delete: error messages and waiting periods.
 
 use lifecycle_core::{ClusterMemory, ClusterObs, Code, ManagedBy, Millis, Request, Role, World};
 
@@ -44,7 +44,7 @@ fn deleting_for(later: Millis) -> World {
 }
 
 #[test]
-fn a_cluster_is_aborted_before_it_is_complete_and_deleted_after() {
+fn abort_is_accepted_during_provisioning_and_delete_afterwards() {
     let refusal = refused(&provisioning(), &delete());
     assert_eq!(
         refusal.message,
@@ -95,7 +95,7 @@ fn a_force_delete_is_refused_until_fifteen_minutes_have_passed() {
 }
 
 #[test]
-fn the_clock_of_a_force_delete_does_not_run_backwards() {
+fn setting_the_clock_back_does_not_extend_the_force_delete_wait() {
     // The clock had reached 14:00 and now reads 24 minutes earlier.
     let mut world = deleting_for(-600_000);
     world.memory.clock_hwm_ms = Some(NOW + 840_000);
@@ -120,7 +120,7 @@ fn clock_jump_must_be_confirmed_by_server_time() {
 }
 
 #[test]
-fn a_start_in_the_future_counts_as_now() {
+fn deletion_start_in_the_future_counts_as_now() {
     let mut world = deleting_for(0);
     world
         .memory
@@ -132,7 +132,7 @@ fn a_start_in_the_future_counts_as_now() {
 }
 
 #[test]
-fn only_administrators_may_force() {
+fn only_administrators_may_force_delete() {
     let request = Request::ForceDelete {
         id: "c1".into(),
         actor_role: Role::Other,
@@ -225,7 +225,7 @@ fn delete_takes_effect_after_the_clock_is_set_back() {
 }
 
 #[test]
-fn a_force_delete_that_was_written_too_early_is_replaced() {
+fn premature_force_delete_is_replaced_by_a_new_request() {
     let mut world = deleting_for(900_000);
     let early = lifecycle_core::ForceDelete {
         requested_ms: NOW + 1,

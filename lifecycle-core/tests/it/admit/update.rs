@@ -33,7 +33,7 @@ fn revert() -> Request {
 }
 
 #[test]
-fn expand_first_without_a_spare_warns_or_is_refused_as_the_pool_says() {
+fn expand_first_without_a_spare_warns_or_fails_depending_on_pool_setting() {
     let world = running();
     assert_eq!(warned(&accepted(&world, &new_revision(&world))), []);
 
@@ -128,7 +128,7 @@ fn a_single_control_plane_node_needs_a_spare() {
         ),
         (Code::NoSpare, &"E_NO_SPARE_SINGLE_NODE".into())
     );
-    // The same cluster cannot be turned to Contract First.
+    // Switching the same cluster to Contract First is rejected.
     let request = update(changed(&world, |c| {
         c.control_plane.as_mut().unwrap().strategy = Strategy::ContractFirst;
     }));
@@ -234,7 +234,7 @@ fn mismatch_reports_required_and_actual_values() {
 }
 
 #[test]
-fn more_nodes_need_more_machines() {
+fn scale_up_needs_free_machines() {
     let world = running();
     let size = |n| update(changed(&world, |c| c.workers[0].size = n));
     accepted(&world, &size(5));
@@ -252,7 +252,7 @@ fn more_nodes_need_more_machines() {
 }
 
 #[test]
-fn a_free_address_counts_like_a_free_machine() {
+fn update_needs_free_addresses_as_well_as_free_machines() {
     let mut world = running();
     world.desired.clusters[0].network = NetSpec {
         subnet: Some("s1".into()),
@@ -345,7 +345,7 @@ fn control_plane_to(world: &World, version: (u32, u32, u32)) -> Request {
 }
 
 #[test]
-fn versions_go_one_minor_forward_and_never_back() {
+fn kubernetes_minor_version_cannot_be_skipped_or_downgraded() {
     let mut world = versioned();
     accepted(&world, &control_plane_to(&world, (1, 33, 0)));
     assert_eq!(
@@ -407,7 +407,7 @@ fn workers_stay_within_three_minors_of_the_control_plane() {
 }
 
 #[test]
-fn a_change_that_needs_approval_keeps_what_was_approved() {
+fn unapproved_change_keeps_the_approved_revision() {
     let world = versioned();
     let asked = update(changed(&world, |c| {
         c.repave = Repave::Pending;
@@ -458,7 +458,7 @@ fn a_change_that_needs_approval_keeps_what_was_approved() {
 }
 
 #[test]
-fn a_change_after_a_revert_asks_for_an_approval_of_its_own() {
+fn change_after_a_revert_needs_a_new_approval() {
     let world = running();
     let asked = update(changed(&world, |c| {
         (c.repave, c.workers[0].revision) = (Repave::Pending, "r2".into());

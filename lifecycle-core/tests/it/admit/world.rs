@@ -66,7 +66,7 @@ pub(crate) fn node(world: &mut World, cluster: &str, pool: &str, k: u32) {
     world.observed.nodes.push(node);
 }
 
-/// Healthy voters on these nodes.
+/// Gives each of these nodes a healthy etcd voter.
 pub(crate) fn etcd(world: &mut World, cluster: &str, nodes: &[&str]) {
     let members = nodes.iter().enumerate().map(|(i, node)| EtcdMember {
         member_id: format!("e{i}"),

@@ -73,7 +73,7 @@ impl Fleet {
             .map(|g| g.id.clone())
     }
 
-    /// One of the nodes that satisfy a predicate.
+    /// Selects one of the nodes that satisfy the predicate.
     fn node(&self, pick: u16, p: impl Fn(&World, &Node) -> bool) -> Option<(String, String)> {
         let w = &self.sim.world;
         let list: Vec<_> = w.observed.nodes.iter().filter(|n| p(w, n)).collect();

@@ -1,4 +1,4 @@
-//! Fleets to start from.
+//! Parameters from which the initial random fleets are built.
 use lifecycle_core::{
     ClusterSpec, OnNoSpare, Pct, PoolSpec, Severity, Strategy, Version, World, validate,
 };
@@ -33,7 +33,7 @@ pub struct ClusterShape {
     pub behind: Option<usize>,
     /// Whether the cluster starts as running instead of pending.
     pub running: bool,
-    /// Outdated from the start.
+    /// Whether the cluster starts with outdated nodes.
     pub rolls: bool,
 }
 

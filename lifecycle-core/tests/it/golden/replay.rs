@@ -74,20 +74,20 @@ pub struct Must {
     pub wakeup: Option<bool>,
     /// The wake-up of the first decision, in seconds from the start.
     pub first_wakeup_s: Option<i64>,
-    /// Diagnostics seen at some time, with their arguments.
+    /// Diagnostics that must appear during the replay, with their arguments.
     pub diagnostics: Vec<String>,
-    /// Rules that some explanation names.
+    /// Rules that at least one explanation must cite.
     pub rules: Vec<String>,
     /// Whether the outcome depends on memory. After a memory loss, I-A4 counts only new failures.
     pub memory_matters: bool,
     pub conditions: Vec<String>,
-    /// Conditions and places in the queue seen at some time: `c1 QueuedBehindPcg{"position":1}`, `c1 queue 1`.
+    /// Conditions and queue positions that must appear: `c1 QueuedBehindPcg{"position":1}`, `c1 queue 1`.
     pub seen: Vec<String>,
     /// Prefixes of conditions and queue positions that must never appear.
     pub never_seen: Vec<String>,
     /// Action verbs that must never appear.
     pub never: Vec<String>,
-    /// Texts that some explanation contains.
+    /// Texts that at least one explanation must contain.
     pub explains: Vec<String>,
     /// Final states of individual clusters.
     pub states: BTreeMap<String, State>,
@@ -126,7 +126,7 @@ pub struct Replay {
     pub available_min: BTreeMap<String, u32>,
 }
 
-/// `waits`: what each pool was last seen waiting for, so that a wait is written once.
+/// Converts a decision to tokens. `waits` holds each pool's last wait reason, so that each wait yields only one token.
 fn tokens(w: &World, d: &Decision, waits: &mut BTreeMap<String, &'static str>) -> Vec<String> {
     let joined = |id: &str| {
         w.observed

@@ -76,14 +76,14 @@ fn draining(state: DrainState) -> World {
     w
 }
 
-/// Like [`draining`], but cp-2 has just failed.
+/// Like [`world_with_drain`], but cp-2 has just failed.
 fn failure_during_a_drain(state: DrainState) -> World {
     let mut w = draining(state);
     down(&mut w, "c", "cp-2", 0);
     w
 }
 
-/// I-Q1: a drained voter stays when another one has failed.
+/// I-Q1: a drained voter stays in etcd if another voter has failed.
 #[test]
 fn drained_voter_stays_if_another_voter_fails() {
     let taken = first(failure_during_a_drain(DrainState::Done));
@@ -181,7 +181,7 @@ fn members_without_a_node_are_removed() {
     let members =
         |trace: &[TraceStep]| trace.last().unwrap().world.observed.etcd["c"].members.len();
     assert_eq!(members(&run(w, 40, |_| {})), 3, "CP-6 a ghost stays");
-    // A node that never became more than a learner.
+    // A node whose etcd learner was never promoted.
     let mut w = control_plane(3, 1);
     place(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
     node_of(&mut w, "c", "cp-4").created_ms = T0 - 9_000_000;

@@ -9,7 +9,7 @@ use crate::common::scopes::{self, CONTRACT, EXPAND};
 use crate::common::trace::{TraceStep, add_gateway, first, lose, place, run};
 use crate::common::{T0, add_running, machine_for, pool, world};
 
-/// 3.5.5: the control plane gets the machine that a surge holds.
+/// 3.5.5: a control plane that needs a machine reclaims it from a surge node.
 #[test]
 fn control_plane_reclaims_a_surge_machine() {
     let mut w = scopes::rolling(3, 2, EXPAND, 1).world;
@@ -259,17 +259,17 @@ fn untouched_until_the_gateway_is_done(w: World) {
 
 /// I-L6: no cluster starts while its gateway is busy.
 #[test]
-fn gateway_blocks_create() {
+fn busy_gateway_blocks_cluster_creation() {
     untouched_until_the_gateway_is_done(behind_a_busy_gateway(false));
 }
 
 /// 3.4: no cluster is deleted while its gateway is busy.
 #[test]
-fn gateway_blocks_delete() {
+fn busy_gateway_blocks_cluster_deletion() {
     untouched_until_the_gateway_is_done(behind_a_busy_gateway(true));
 }
 
-/// 3.5.5: a cluster starts as a whole or not at all.
+/// 3.5.5: a cluster starts provisioning only if all its machines are available.
 #[test]
 fn cluster_starts_only_with_all_its_machines() {
     let trace = run(scopes::creating(3, 2, 4).world, 5, |_| {});
@@ -277,7 +277,7 @@ fn cluster_starts_only_with_all_its_machines() {
     never(&trace, &[control], "3.5.5 Start", creates);
 }
 
-/// I-M4: no node without an address.
+/// I-M4: a node is created only if an IP address is free.
 #[test]
 fn node_creation_needs_a_free_address() {
     let subnet = |w: &mut World, free_ips| {

@@ -23,7 +23,7 @@ fn never(
     never_while(trace, control, law, is_forbidden, |_, _| true);
 }
 
-/// Like [`never`], for an action that is forbidden only in worlds for which `applies` is true.
+/// Like [`assert_never`], for an action that is forbidden only in worlds for which `applies` is true.
 #[track_caller]
 fn never_while(
     trace: &[TraceStep],
@@ -54,7 +54,7 @@ fn never_while(
 
 #[test]
 #[should_panic(expected = "does not occur in the control case")]
-fn never_fails_if_the_control_case_lacks_the_action() {
+fn assert_never_fails_if_the_control_case_lacks_the_action() {
     let idle = [first(workers(1, 0))];
     never(&idle, &idle, "no drain", is_drain);
 }
@@ -87,7 +87,7 @@ fn workers(size: u32, free: u32) -> World {
     w
 }
 
-/// All nodes of the pool become outdated.
+/// Starts a rollout by making all nodes of the pool outdated.
 fn start_rollout(w: &mut World, id: &str, strategy: Strategy) {
     let p = pool(w, "c", id);
     (p.revision, p.strategy) = ("r2".into(), strategy);

@@ -11,7 +11,7 @@ use crate::common::trace::{
 };
 use crate::common::{T0, add_running, machine_for, pool, world};
 
-/// 3.5.1: nothing is drained that cannot be replaced.
+/// 3.5.1: a node is drained only if it can be replaced.
 #[test]
 fn irreplaceable_node_is_not_drained() {
     for of_workers in [false, true] {
@@ -103,7 +103,7 @@ fn two_failures_suspend_a_rollout() {
 
 /// 3.5.1: Expand First drains no node without a spare.
 #[test]
-fn fallback_only_if_asked() {
+fn expand_first_falls_back_only_if_configured() {
     for mut w in [control_plane(3, 0), workers(3, 0)] {
         let id = if w.desired.clusters[0].control_plane.is_some() {
             "cp"
@@ -189,7 +189,7 @@ fn repave_needs_approval() {
     }
 }
 
-/// I-A3: nothing locked is touched.
+/// I-A3: the engine never changes a locked machine.
 #[test]
 fn locked_machine_is_untouched() {
     let mut w = workers(3, 1);
@@ -229,14 +229,14 @@ fn mass_failure_stops_replacements() {
     });
 }
 
-/// 3.5.2a: nothing is done on an old observation.
+/// 3.5.2a: the engine does not act on a stale observation.
 #[test]
 fn stale_observation_blocks_actions() {
     let mut w = workers(3, 1);
     start_rollout(&mut w, "w", EXPAND);
     w.observed.as_of_ms = T0 - 600_001;
     let trace = [first(w.clone())];
-    // Ten minutes are not too old.
+    // An observation that is ten minutes old is not yet stale.
     w.observed.as_of_ms = T0 - 600_000;
     never(&trace, &[first(w)], "3.5.2a", |_| true);
 }

@@ -6,7 +6,8 @@ use super::{creates, start_rollout};
 use crate::common::trace::{TraceStep, first, place};
 use crate::common::{add_running, pool, world};
 
-/// Three control-plane nodes and two workers. The workers' surge is under way when the control plane gets a new revision too.
+/// Decides for three control-plane nodes and two workers. The control plane gets a new revision while the workers'
+/// surge is in progress.
 fn both_roll(free_ips: u32) -> TraceStep {
     let mut w = world(2);
     let c = ClusterSpec::new("c")
@@ -32,7 +33,7 @@ fn second_rollout_may_exceed_planned_peak_but_not_free_addresses() {
         policy: taken.world.policy.clone(),
     });
     assert_eq!((plan.owners["c"].steady, plan.owners["c"].peak), (6, 7));
-    // Five nodes and the endpoint, w-3, and now cp-4: eight.
+    // Eight addresses are in use: five nodes, the endpoint, w-3 and now cp-4.
     let created: Vec<_> = taken.actions().filter(|(_, a)| creates(a)).collect();
     assert_eq!(created.len(), 1);
     assert_eq!(created[0].1.id, "c/cp/cp-4/allocate");

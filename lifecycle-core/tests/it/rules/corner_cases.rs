@@ -41,7 +41,7 @@ fn failed_twice() -> World {
 }
 
 #[test]
-fn a_new_cluster_whose_first_nodes_failed_begins_again_after_the_back_off() {
+fn new_cluster_retries_failed_first_nodes_after_back_off() {
     let mut w = failed_twice();
     let taken = first(w.clone());
     assert!(ids(&taken).is_empty(), "{:?}", ids(&taken));
@@ -131,7 +131,7 @@ fn unmet_machine_constraint_is_reported() {
 }
 
 #[test]
-fn a_rollout_that_waits_for_the_end_of_a_quarantine_is_woken_by_it() {
+fn waiting_rollout_wakes_when_the_quarantine_ends() {
     let mut w = workers(1, 0);
     start_rollout(&mut w, "w", CONTRACT);
     let until = T0 + 900_000;
@@ -352,7 +352,7 @@ fn locking_a_node_cancels_its_drain() {
 }
 
 #[test]
-fn a_member_that_is_down_does_not_shorten_the_grace_of_its_kubelet() {
+fn failed_etcd_member_does_not_shorten_the_kubelet_grace_period() {
     let mut w = control_plane(3, 0);
     down(&mut w, "c", "cp-1", 1);
     let mem = w.memory.nodes.entry("c/cp-1".into()).or_default();

@@ -67,7 +67,7 @@ fn scale_down_removes_outdated_nodes_first() {
 }
 
 #[test]
-fn the_leader_goes_last_and_hands_over_to_the_newest_that_is_up_to_date() {
+fn etcd_leader_is_replaced_last_and_hands_over_to_the_newest_updated_node() {
     let mut w = control_plane(3, 1);
     start_rollout(&mut w, "cp", CONTRACT);
     node_of(&mut w, "c", "cp-3").created_ms = 0;
@@ -99,7 +99,7 @@ fn removal_steps_run_in_order_from_endpoint_to_node_object() {
     for n in &mut w.observed.nodes {
         n.endpoint_attached = Some(true);
     }
-    // The leader is the only one outdated.
+    // Only the etcd leader is outdated.
     for id in ["cp-1", "cp-2"] {
         node_of(&mut w, "c", id).revision = Some("r2".into());
     }
@@ -209,7 +209,7 @@ fn new_node_uses_the_zone_with_fewest_updated_nodes() {
     assert_eq!(taken(w), ["f1", "f0"], "z2 is empty, then by name");
 }
 
-/// Two clusters, each short of one worker, and one machine.
+/// Two clusters each lack a worker, and one machine is free. Returns the clusters that allocate a machine.
 fn competing_clusters(change: impl FnOnce(&mut ClusterSpec)) -> Vec<String> {
     let mut w = world(1);
     for id in ["a", "b"] {
@@ -248,7 +248,7 @@ fn demands_are_served_by_priority_then_age_then_name() {
 
 #[test]
 fn refill_has_priority_over_added_nodes() {
-    // A control plane below its size, a worker below its size, a surge, and a new cluster, each wanting the only machine.
+    // Four demands compete for the only machine: a control-plane refill, a worker refill, a surge and a new cluster.
     let world = |missing: &[&str]| {
         let mut w = world(1);
         let cp = || PoolSpec::control_plane("cp", 3);
@@ -339,7 +339,7 @@ fn node_names_are_never_reused() {
 }
 
 #[test]
-fn a_deletion_takes_workers_first_and_the_leader_last() {
+fn deletion_releases_workers_first_and_the_etcd_leader_last() {
     let mut w = world(0);
     let spec = ClusterSpec::new("c")
         .control_plane(PoolSpec::control_plane("cp", 3))
@@ -447,7 +447,7 @@ fn creations_do_not_exceed_nodes_missing_at_the_target_revision() {
 }
 
 #[test]
-fn a_healthy_member_that_belongs_to_no_node_makes_the_view_unknown() {
+fn healthy_member_without_a_node_makes_etcd_state_unknown() {
     let mut w = control_plane(3, 1);
     start_rollout(&mut w, "cp", EXPAND);
     crate::common::trace::member(&mut w, "c", "stranger", false, Tri::True);

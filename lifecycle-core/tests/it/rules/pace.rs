@@ -83,7 +83,7 @@ fn following_the_blocked_drain_hint_releases_the_machine() {
 }
 
 #[test]
-fn a_drain_ends_at_its_deadline_unless_the_pool_says_wait() {
+fn drain_times_out_unless_the_pool_is_set_to_wait() {
     for (policy, s, ends) in [
         (OnDrainDeadline::Force, 899, false),
         (OnDrainDeadline::Force, 900, true),
@@ -440,7 +440,7 @@ fn mass_failure_is_over_a_third_of_nodes_or_a_whole_zone() {
 }
 
 #[test]
-fn a_mass_failure_ends_with_two_quiet_observations_or_by_an_operator() {
+fn mass_failure_ends_after_two_healthy_observations_or_operator_resume() {
     let mut w = workers(6, 0);
     for k in 1..=3 {
         down(&mut w, "c", &format!("w-{k}"), 10);
@@ -505,7 +505,7 @@ fn clock_high_water_mark_rises_at_most_a_day_and_resets_if_ahead() {
 }
 
 #[test]
-fn a_rollout_of_three_workers_takes_one_at_a_time() {
+fn rollout_replaces_three_workers_one_at_a_time() {
     let mut w = workers(3, 3);
     start_rollout(&mut w, "w", EXPAND);
     let trace = run(w, 200, |_| {});

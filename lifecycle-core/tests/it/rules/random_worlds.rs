@@ -61,7 +61,7 @@ fn node_object_is_deleted_after_its_machine_is_reused() {
 }
 
 #[test]
-fn a_failed_release_is_tried_again_though_maas_has_forgotten_the_owner() {
+fn failed_release_is_retried_after_maas_clears_the_owner() {
     let mut w = workers(1, 1);
     place_joined(&mut w, "c", "w", "w-2", "f1");
     node_of(&mut w, "c", "w-2").object = false;
@@ -214,7 +214,7 @@ fn stuck_machine_is_not_expected_back_during_a_release_retry() {
 }
 
 #[test]
-fn a_cluster_whose_gateway_is_gone_says_that_only_force_delete_is_left() {
+fn cluster_without_its_gateway_reports_that_force_delete_is_required() {
     let mut w = workers(1, 0);
     add_gateway(&mut w, "g", 1);
     let obs = w.observed.clusters.get_mut("g").unwrap();

@@ -112,7 +112,7 @@ fn node_held_by_an_operator_is_not_repaired() {
 }
 
 #[test]
-fn a_control_plane_node_is_cycled_only_when_its_member_is_known_to_be_down() {
+fn control_plane_node_is_power_cycled_only_if_its_etcd_member_is_known_down() {
     let world = |healthy: Tri| {
         let mut w = control_plane(3, 0);
         down(&mut w, "c", "cp-1", 400);
@@ -137,7 +137,7 @@ fn a_control_plane_node_is_cycled_only_when_its_member_is_known_to_be_down() {
 }
 
 #[test]
-fn one_control_plane_node_is_cycled_at_a_time() {
+fn control_plane_nodes_are_power_cycled_one_at_a_time() {
     let mut w = control_plane(5, 0);
     down(&mut w, "c", "cp-1", 400);
     down(&mut w, "c", "cp-2", 400);
@@ -151,7 +151,7 @@ fn one_control_plane_node_is_cycled_at_a_time() {
 }
 
 #[test]
-fn with_external_etcd_another_node_must_be_active() {
+fn repair_with_external_etcd_needs_another_active_node() {
     let mut w = control_plane(3, 0);
     w.desired.clusters[0].etcd = Etcd::External;
     w.observed.etcd.clear();

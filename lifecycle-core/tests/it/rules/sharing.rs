@@ -98,7 +98,7 @@ fn growth_beyond_the_reached_size_is_not_a_refill() {
 }
 
 #[test]
-fn reclaim_takes_the_newest_of_the_lowest_class_and_spares_clusters_in_creation() {
+fn reclaim_picks_the_newest_lowest_priority_node_and_skips_provisioning_clusters() {
     let mut w = control_plane(3, 3);
     start_rollout(&mut w, "cp", EXPAND);
     let workers = PoolSpec::worker("w", 2);
@@ -129,7 +129,7 @@ fn reclaim_takes_the_newest_of_the_lowest_class_and_spares_clusters_in_creation(
 }
 
 #[test]
-fn reclaim_adds_no_drain_to_one_that_the_rollout_starts_in_the_same_decision() {
+fn reclaim_starts_no_drain_if_the_rollout_drains_in_the_same_decision() {
     let mut w = world(2);
     let mut workers = PoolSpec::worker("w", 4);
     (workers.azs, workers.max_parallel) = (vec!["z1".into(), "z2".into()], 2);
@@ -140,7 +140,7 @@ fn reclaim_adds_no_drain_to_one_that_the_rollout_starts_in_the_same_decision() {
         crate::common::trace::place_joined(&mut w, "c", "w", node, machine);
         node_of(&mut w, "c", node).revision = Some("r2".into());
     }
-    // The rollout is working through z2, and one more available node may go.
+    // The rollout is replacing the nodes in z2, and may drain one more available node.
     let draining = node_of(&mut w, "c", "w-4");
     draining.cordoned = true;
     (draining.drain.by, draining.drain.started_ms) = (DrainBy::Engine, Some(T0 - 60_000));

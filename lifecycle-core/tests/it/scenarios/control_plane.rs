@@ -101,7 +101,7 @@ fn only_unhealthy_nodes_get_a_short_drain() {
 }
 
 #[test]
-fn no_voter_leaves_while_a_learner_is_there() {
+fn no_etcd_voter_is_removed_while_a_learner_exists() {
     let mut w = rolling(3, 0);
     drains(&mut w, "c", "cp-1", DrainState::Done);
     assert!(
@@ -241,7 +241,7 @@ fn suspect_node_blocks_voluntary_disruption() {
 }
 
 #[test]
-fn a_single_node_without_a_spare_names_the_reason() {
+fn single_node_control_plane_reports_its_missing_spare() {
     let mut w = rolling(1, 0);
     let d = first_decision(&w);
     assert_eq!(
@@ -279,7 +279,7 @@ fn fallback_waits_for_a_releasing_machine_even_if_it_no_longer_matches() {
 }
 
 #[test]
-fn an_unhealthy_node_keeps_its_drain_while_etcd_can_spare_it() {
+fn unhealthy_node_keeps_draining_while_quorum_does_not_need_it() {
     // cp-1's kubelet is dead, and cp-2's member has just failed. Four of five members are healthy, or three of four
     // without cp-1.
     let mut w = cluster(5, 0, 1);
@@ -306,7 +306,7 @@ fn locked_nodes_are_skipped_and_reported_last() {
 }
 
 #[test]
-fn a_voter_that_never_became_a_node_is_removed_before_its_machine() {
+fn voter_of_a_failed_deployment_leaves_etcd_before_machine_release() {
     // The node became a voter, and then its deployment timed out.
     let mut w = rolling(3, 1);
     place(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
@@ -366,7 +366,7 @@ fn member_with_an_owned_machine_is_not_stale() {
 }
 
 #[test]
-fn one_member_at_a_time_even_if_two_nodes_are_drained() {
+fn etcd_members_are_removed_one_at_a_time_even_if_two_nodes_are_drained() {
     for n in [3, 5, 7] {
         let mut w = cluster(n, 0, 2);
         start_rollout(&mut w, "cp", CONTRACT);
@@ -382,7 +382,7 @@ fn one_member_at_a_time_even_if_two_nodes_are_drained() {
 }
 
 #[test]
-fn a_dead_member_waits_for_a_learner_that_joins() {
+fn dead_member_removal_waits_for_a_joining_learner() {
     let mut w = cluster(3, 0, 1);
     forget(&mut w, "cp-3");
     member(&mut w, "c", "cp-3", false, Tri::False);
@@ -417,7 +417,7 @@ fn stale_etcd_view_is_not_acted_on() {
         (n.ready, n.ready_since_ms) = (Tri::True, Some(T0 - 100_000));
         member(&mut w, "c", "cp-4", false, Tri::True);
         assert_eq!(joined(&w), seen);
-        // A drained node whose member is gone: its machine stays.
+        // The machine of a drained node is not released, although its etcd member is gone.
         let mut w = world(seen);
         start_rollout(&mut w, "cp", CONTRACT);
         drains(&mut w, "c", "cp-1", DrainState::Done);
@@ -483,7 +483,7 @@ fn nothing_is_replaced_while_a_node_recovers() {
 }
 
 #[test]
-fn a_member_that_is_down_under_a_ready_node_has_the_grace_period() {
+fn ready_node_with_a_failed_etcd_member_gets_the_grace_period() {
     for (ms, expected) in [(299_999, &[][..]), (300_000, &["c/cp/cp-1/drain"][..])] {
         let mut w = cluster(3, 0, 0);
         w.observed.etcd.get_mut("c").unwrap().members[0].healthy = Tri::False;

@@ -77,7 +77,7 @@ fn quorum_loss_cancels_a_finished_drain() {
 
 #[test]
 fn failed_creation_leaves_etcd_before_other_changes() {
-    // A voter whose removal is under way: no other node is created.
+    // No other node is created while a voter is being removed.
     let mut w = cluster(3, 0, 2);
     pool(&mut w, "c", "cp").size = 5;
     discarded(&mut w, "cp-4", "f1", false);
@@ -88,7 +88,7 @@ fn failed_creation_leaves_etcd_before_other_changes() {
         issued_ms: T0,
     });
     assert_eq!(first_action_ids(&w), [""; 0]);
-    // Nor is a voter removed while a learner joins.
+    // No voter is removed while a learner joins.
     let mut w = cluster(3, 0, 2);
     pool(&mut w, "c", "cp").size = 5;
     discarded(&mut w, "cp-4", "f1", false);
@@ -260,7 +260,7 @@ fn control_plane_scale_down_waits_until_stable() {
     memory.last_cancel_ms = Some(T0 - 100_000);
     assert_eq!(first_action_ids(&w), [""; 0]);
     assert_eq!(first_decision(&w).next_wakeup_ms, Some(T0 + 500_000));
-    // All are locked.
+    // All control-plane machines are locked.
     let mut w = surplus();
     for k in 1..=5 {
         machine_for(&mut w, &format!("c-cp-{k}")).locked = true;
@@ -331,7 +331,7 @@ fn member_removal_distinguishes_learners_from_voters() {
 }
 
 #[test]
-fn an_opaque_control_plane_is_not_power_cycled() {
+fn control_plane_with_unreported_etcd_is_not_power_cycled() {
     for (etcd, cycled) in [(Etcd::Opaque, false), (Etcd::External, true)] {
         let mut w = cluster(3, 0, 0);
         w.desired.clusters[0].etcd = etcd;
@@ -361,7 +361,7 @@ fn successful_power_cycle_does_not_delay_the_next() {
 }
 
 #[test]
-fn a_mass_failure_cycles_no_control_plane_node_unless_the_majority_is_lost() {
+fn mass_failure_blocks_control_plane_power_cycles_unless_quorum_is_lost() {
     let mut w = cluster(3, 4, 0);
     down(&mut w, "c", "cp-1", 400);
     for k in 1..=3 {

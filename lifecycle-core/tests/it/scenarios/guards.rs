@@ -114,7 +114,7 @@ fn mass_failure_blocks_removals() {
 }
 
 #[test]
-fn empty_and_foreign_worlds() {
+fn empty_worlds_and_unmanaged_clusters_cause_no_actions() {
     let w = World::new(T0);
     let d = decide(&w);
     assert!(d.actions.is_empty() && d.explain.is_empty() && d.diagnostics.is_empty());
@@ -332,7 +332,7 @@ fn rollout_eta_matches_step_durations() {
 
 #[test]
 fn wait_for_a_releasing_machine_has_an_eta() {
-    // Another cluster's machine: due 60 s after its release began.
+    // Another cluster's machine is expected to be free 60 s after its release began.
     let world = |status| {
         let mut w = cluster(0, 3, 1);
         start_rollout(&mut w, "w", EXPAND);
@@ -475,7 +475,7 @@ fn node_with_a_pending_action_gets_no_new_action() {
 
 #[test]
 fn scale_up_eta_excludes_drains() {
-    // 1090 s per node, one round after the other.
+    // Each node takes 1090 s, and the batches run sequentially.
     for (size, parallel, rounds) in [(4, 1, 2), (5, 1, 3), (5, 2, 2), (6, 4, 1)] {
         let mut w = cluster(0, 2, 9);
         let p = pool(&mut w, "c", "w");

@@ -154,7 +154,7 @@ fn existing_record_is_not_overwritten() {
     );
 }
 
-/// The leader of five is drained, another member is dead.
+/// Returns a five-node control plane whose etcd leader is drained, and in which another member is dead.
 fn leaving() -> World {
     let mut w = cluster(5, 0, 1);
     unhealthy(&mut w, "cp-5");

@@ -25,7 +25,7 @@ fn rollout(w: &mut World) -> &mut RolloutMemory {
     })
 }
 
-/// The rollout as it is remembered after a decision.
+/// Returns the rollout memory after one decision.
 fn remembered(w: &World) -> RolloutMemory {
     first_decision(w).memory.pools["c/w"]
         .rollout
@@ -103,7 +103,7 @@ fn repair_step_expires_after_an_hour() {
 }
 
 #[test]
-fn a_size_is_reached_when_all_its_nodes_are_active() {
+fn pool_size_counts_as_reached_once_all_nodes_are_active() {
     let reached = |joined: bool| {
         let mut w = worker_world(3, 2);
         pool(&mut w, "c", "w").size = 4;
@@ -309,7 +309,7 @@ fn labels_of_a_locked_node_are_not_updated() {
 }
 
 #[test]
-fn a_release_that_failed_is_not_tried_while_the_machine_is_locked() {
+fn failed_release_is_not_retried_while_the_machine_is_locked() {
     let mut w = worker_world(2, 1);
     place(
         &mut w,
@@ -391,7 +391,7 @@ fn forecast_counts_only_reusable_machines() {
     let waits = (Verdict::Waiting, 0.into(), Some(T0 + 60_000));
     assert_eq!(short(&quarantine), waits);
     assert_eq!(short(&locked), (Verdict::Blocked, 0.into(), None));
-    // Another cluster's machine, whose release is decided.
+    // The engine decides to release another cluster's machine.
     let leaving = |w: &mut World, locked: bool| {
         let m = machine_for(w, "f1");
         (m.status, m.locked) = (MachineStatus::Deployed, locked);
@@ -492,7 +492,7 @@ fn machine_owner_determines_node_phase() {
 }
 
 #[test]
-fn a_node_that_never_joined_is_left_to_finish() {
+fn outdated_node_is_not_replaced_until_it_has_joined() {
     let mut w = worker_world(3, 2);
     let p = pool(&mut w, "c", "w");
     (p.revision, p.max_parallel) = ("r2".into(), 2);
@@ -503,7 +503,7 @@ fn a_node_that_never_joined_is_left_to_finish() {
     place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
     node_of(&mut w, "c", "w-4").revision = Some("r1".into());
     assert_eq!(first_action_ids(&w), [""; 0]);
-    // Once it has joined it is outdated like any other.
+    // Once the node has joined, it is treated like any other outdated node.
     w.observed.nodes.retain(|n| n.id != "w-4");
     place_joined(&mut w, "c", "w", "w-4", "f1");
     node_of(&mut w, "c", "w-4").revision = Some("r1".into());
@@ -553,7 +553,7 @@ fn operator_holds_are_explained() {
 }
 
 #[test]
-fn a_node_that_is_locked_and_outdated_says_so() {
+fn locked_outdated_node_is_reported() {
     let mut w = worker_world(3, 1);
     start_rollout(&mut w, "w", EXPAND);
     node_of(&mut w, "c", "w-2").maintenance = lifecycle_core::Maintenance::Locked;

@@ -85,7 +85,7 @@ fn surplus_drain_does_not_start_if_it_would_be_cancelled() {
 }
 
 #[test]
-fn a_node_that_settles_late_is_kept() {
+fn node_that_becomes_ready_late_is_not_discarded() {
     let mut w = cluster(0, 2, 1);
     pool(&mut w, "c", "w").size = 3;
     place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deployed);

@@ -41,7 +41,7 @@ fn frozen() -> RolloutMemory {
     }
 }
 
-/// Three outdated workers, two at a time, without a spare; they may fall back.
+/// Returns three outdated workers that update two at a time, have no spare, and may fall back to Contract First.
 fn falls_back() -> World {
     let mut w = worker_world(3, 1);
     w.observed.machines.remove(0);
@@ -109,7 +109,7 @@ fn newest_unfinished_surplus_node_is_removed() {
 }
 
 #[test]
-fn a_paused_pool_keeps_its_surplus() {
+fn paused_pool_keeps_its_surplus_nodes() {
     let mut w = worker_world(4, 1);
     pool(&mut w, "c", "w").size = 3;
     place(&mut w, "c", "w", "w-5", "f1", MachineStatus::Deploying);
@@ -317,7 +317,7 @@ fn replacement_needs_a_free_address() {
 }
 
 #[test]
-fn versions_of_workers_stay_within_three_of_every_control_plane_node() {
+fn workers_stay_within_three_minor_versions_of_every_control_plane_node() {
     let version = |minor| Some(Version::new(1, minor, 0));
     let starts = |lowest: u32, highest: u32, target: u32| {
         let mut w = cluster(3, 2, 1);

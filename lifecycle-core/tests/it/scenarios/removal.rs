@@ -110,7 +110,7 @@ fn deletion_skips_machines_it_may_not_release() {
     ] {
         machine_for(&mut w, id).status = status;
     }
-    // The workers count as gone, so the control plane's turn has come.
+    // The workers count as removed, so the control plane is released next.
     assert_eq!(
         first_action_ids(&w),
         ["c/cp/cp-1/release", "c/cp/cp-2/release"]

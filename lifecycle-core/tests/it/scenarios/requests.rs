@@ -30,7 +30,7 @@ fn admission_codes(w: &World, request: &Request) -> Result<Vec<Code>, Code> {
 }
 
 #[test]
-fn control_planes_change_between_sizes_that_are_allowed() {
+fn control_plane_resizes_only_to_allowed_sizes() {
     let resize = |from, to, free| {
         let w = cluster(from, 0, free);
         admission_codes(&w, &updated(&w, |c| cp(c).size = to))
@@ -302,7 +302,7 @@ fn preview_starts_with_the_next_decision_and_does_not_change_the_world() {
                 !plan.feasible && plan.steps.iter().all(|s| s.actions.is_empty()),
                 "{plan}"
             );
-            // One more machine would do.
+            // One more machine would make the plan feasible.
             assert!(plan.alternatives.iter().any(|a| a.feasible), "{plan}");
             continue;
         }
@@ -400,7 +400,7 @@ fn only_node_replacement_needs_a_spare() {
 }
 
 #[test]
-fn a_single_node_cannot_fall_back() {
+fn single_node_control_plane_cannot_fall_back_to_contract_first() {
     let rolled = |n| {
         let w = cluster(n, 0, 0);
         let wanted = |c: &mut ClusterSpec| {

@@ -26,7 +26,7 @@ fn subnet(w: &mut World, free_ips: u32) {
     });
 }
 
-/// Workers only.
+/// Returns a cluster spec that has only worker pools.
 fn workers(id: &str, asked: i64, pools: &[(&str, u32)]) -> ClusterSpec {
     let spec = ClusterSpec::new(id).requested_ms(T0 - 100_000 + asked);
     pools
@@ -128,13 +128,13 @@ fn cluster_queued_behind_a_gateway_has_an_eta() {
         .filter(|k| k.code == ConditionCode::QueuedBehindPcg)
         .map(|k| (k.args["position"].clone(), k.args["eta_ms"].as_i64()))
         .collect::<Vec<_>>();
-    // One node, created and then drained and removed.
+    // The estimate covers one node replacement: creation, drain and removal.
     let eta = T0 + 1000 * (10 + 900 + 120 + 60 + 180 + 10);
     assert_eq!(queued, [(1.into(), Some(eta))]);
 }
 
 #[test]
-fn every_machine_that_is_not_deployed_yet_takes_a_slot() {
+fn undeployed_machines_count_toward_the_concurrent_deployment_limit() {
     let created = |status: Option<MachineStatus>| {
         let mut w = world(5);
         add_running(&mut w, workers("c", 0, &[("w", 2)]));
@@ -177,7 +177,7 @@ fn zone_tie_is_broken_by_total_node_count() {
     let mut p = PoolSpec::worker("w", 3);
     p.azs = vec!["z1".into(), "z2".into()];
     add_running(&mut w, ClusterSpec::new("c").worker(p));
-    // w-1 and w-3 are in z1, w-2 in z2; one in each is new already.
+    // w-1 and w-3 are in z1, and w-2 is in z2. Each zone already has one updated node.
     start_rollout(&mut w, "w", EXPAND);
     for id in ["w-1", "w-2"] {
         node_of(&mut w, "c", id).revision = Some("r2".into());
@@ -373,7 +373,7 @@ fn each_missing_worker_gets_a_machine_of_its_own() {
 
 #[test]
 fn worker_refill_does_not_reclaim_from_control_planes_or_refills() {
-    // The surge of a control plane.
+    // A control plane's surge node is not reclaimed.
     let mut w = missing_workers(1);
     let cp = PoolSpec::control_plane("cp", 3);
     add_running(&mut w, ClusterSpec::new("d").control_plane(cp));
@@ -459,7 +459,7 @@ fn reclaim_counts_releasing_machines_unless_stuck() {
 
 #[test]
 fn reclaim_counts_surplus_already_being_removed() {
-    // d has one worker too many and an unfinished one in another pool.
+    // Cluster d has one surplus worker, and an unfinished worker in another pool.
     let world = || {
         let mut w = control_plane_missing_a_node();
         add_running(&mut w, workers("d", 0, &[("u", 2), ("w", 3)]));
@@ -477,7 +477,7 @@ fn reclaim_counts_surplus_already_being_removed() {
 
 #[test]
 fn reclaim_order_is_unfinished_then_surplus_then_provisioning() {
-    // d's worker of a growing pool, and its surge node that has joined.
+    // Cluster d has two candidates: a worker in a growing pool, and a surge node that has joined.
     let world = || {
         let mut w = control_plane_missing_a_node();
         add_running(&mut w, workers("d", 0, &[("u", 2), ("w", 2)]));

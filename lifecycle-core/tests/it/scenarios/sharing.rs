@@ -66,7 +66,7 @@ fn freed_machine_serves_the_most_urgent_demand() {
         .members
         .retain(|m| m.name != "cp-1");
     assert_eq!(first_action_ids(&w), ["b/cp/cp-4/allocate"]);
-    // A worker that is missing comes before the surge of a control plane.
+    // Replacing a missing worker has priority over a control plane's surge.
     let mut w = world(1);
     for id in ["a", "b"] {
         add_running(&mut w, new(id, 3, 2, 0));
@@ -77,7 +77,7 @@ fn freed_machine_serves_the_most_urgent_demand() {
 }
 
 #[test]
-fn a_gateway_below_its_size_comes_after_a_control_plane_and_before_workers() {
+fn gateway_refill_ranks_between_control_plane_and_worker_refills() {
     let world = |cp_short: bool| {
         let mut w = world(1);
         add_gateway(&mut w, "g", 3);
@@ -129,7 +129,7 @@ fn reached_size_separates_refill_from_growth() {
 }
 
 #[test]
-fn a_new_cluster_starts_with_all_it_needs_or_not_at_all() {
+fn new_cluster_starts_only_if_all_its_machines_are_available() {
     for (machines, starts) in [(4, false), (5, true)] {
         let mut w = world(machines);
         w.desired.clusters.push(new("c", 3, 2, 0));
@@ -229,7 +229,7 @@ fn zones_without_machines_are_skipped_and_reported() {
 }
 
 #[test]
-fn reclaim_takes_the_newest_of_the_lowest_class_one_at_a_time() {
+fn reclaim_picks_the_newest_lowest_priority_node_one_at_a_time() {
     // The control plane of c lacks a node; the workers of d have two surges under way.
     let mut w = world(2);
     add_running(&mut w, new("c", 3, 0, 0));
@@ -252,7 +252,7 @@ fn reclaim_takes_the_newest_of_the_lowest_class_one_at_a_time() {
     assert_eq!(first_action_ids(&w), ["d/w/w-6/release"]);
     machine_for(&mut w, "f2").status = MachineStatus::Releasing;
     assert_eq!(first_action_ids(&w), [""; 0], "one is on its way");
-    // A joined surplus is drained.
+    // A surplus node that has joined is drained.
     let mut w = world(1);
     add_running(&mut w, new("c", 3, 0, 0));
     add_running(
@@ -349,7 +349,7 @@ fn busy_gateway_blocks_neither_queued_aborts_nor_running_clusters() {
 }
 
 #[test]
-fn resizing_blocks_only_if_the_policy_says_so() {
+fn gateway_resize_blocks_clusters_only_if_the_policy_requires_it() {
     for (queue, starts) in [(true, false), (false, true)] {
         let mut w = with_gateway(3);
         w.desired.pcgs[0].pool.size = 3;
@@ -368,7 +368,7 @@ fn resizing_blocks_only_if_the_policy_says_so() {
 }
 
 #[test]
-fn a_gateway_upgrades_one_by_one() {
+fn gateway_upgrades_one_node_at_a_time() {
     let mut w = with_gateway(2);
     w.desired.pcgs[0].pool.revision = "r2".into();
     assert_eq!(first_decision(&w).status.pcgs["g"].state, State::Upgrading);
@@ -556,7 +556,7 @@ fn invalid_cluster_does_not_start() {
 }
 
 #[test]
-fn a_surge_that_gets_a_machine_back_does_not_fall_back() {
+fn surge_waits_for_a_releasing_machine_instead_of_falling_back() {
     let mut w = super::cluster(3, 2, 1);
     for id in ["cp", "w"] {
         super::start_rollout(&mut w, id, EXPAND);
@@ -617,7 +617,7 @@ fn zone_with_its_share_of_nodes_is_not_reported() {
 }
 
 #[test]
-fn reclaim_takes_from_a_surge_before_it_takes_from_growth() {
+fn reclaim_prefers_surge_nodes_to_scale_up_nodes() {
     let mut w = world(2);
     add_running(&mut w, new("c", 3, 0, 0));
     grows(&mut w, "d", 2, 2, 2);

@@ -66,7 +66,7 @@ fn control_planes_of_every_size_roll_one_node_at_a_time() {
 }
 
 #[test]
-fn a_rollout_takes_the_sum_of_its_steps() {
+fn rollout_duration_is_the_sum_of_its_step_durations() {
     // Each node takes 1280 s, plus the release between two nodes. Contract First takes 1340 s without an erase.
     for (n, strategy, free, seconds) in [
         (5, EXPAND, 1, 5 * 1280 + 4 * 60),
@@ -91,7 +91,7 @@ fn a_secure_erase_is_not_waited_for_while_another_machine_is_free() {
         "+cp-4 cp-4✓ -cp-1 cp-1✗ +cp-5 cp-5✓ -cp-2 cp-2✗ +cp-6 cp-6✓ -cp-3 cp-3✗",
     );
     assert_eq!(s.seconds, 3 * 1280);
-    // With one spare the erase of 500 GB at 150 MB/s is waited for: 3333 s.
+    // With only one spare, the rollout waits 3333 s for 500 GB to be erased at 150 MB/s.
     let mut w = cp(3, EXPAND, 1);
     pool(&mut w, "c", "cp").erase = Erase::Secure;
     let took = story(w, &[]).seconds;
@@ -323,7 +323,7 @@ fn only_eligible_pools_fall_back_without_a_spare() {
 
 #[test]
 fn peer_failure_cancels_the_drain() {
-    // Expand First: cp-2 dies while cp-1 drains; two spares, since its machine is in quarantine.
+    // Expand First: cp-2 fails while cp-1 drains. Two spares are needed, because cp-2's machine is quarantined.
     let s = story(
         cp(3, EXPAND, 2),
         &[("-cp-1", &|s| s.fail_node("c", "cp-2"))],

@@ -84,7 +84,7 @@ fn repair_steps_precede_replacement() {
         (On, 900, None, Some(600), "drain"),
         (On, 3899, None, Some(3599), "drain"),
         (On, 3900, None, Some(3600), "power_cycle"),
-        // A power-on first, then the cycle once its time is up.
+        // The machine is powered on first, and power-cycled after that step times out.
         (On, 599, Some(599), None, ""),
         (On, 600, Some(600), None, "power_cycle"),
         // A machine with an unreachable BMC gets the time of one repair step instead.
@@ -319,7 +319,7 @@ fn contract_first_needs_a_machine_for_the_replacement_now() {
         change(&mut w);
         let expected: &[&str] = if drained { &["c/w/w-1/drain"] } else { &[] };
         assert_eq!(first_action_ids(&w), expected, "{name}");
-        // A free machine that fits will do.
+        // A free machine that meets the constraints is enough.
         let p = pool(&mut w, "c", "w").clone();
         let mut m = Machine::ready("big", "z1", 64, 262_144, 4000);
         m.resource_pool = p.resource_pool;
@@ -682,7 +682,7 @@ fn each_free_machine_allows_one_drain() {
 }
 
 #[test]
-fn the_address_of_a_planned_node_is_taken() {
+fn address_of_a_planned_node_counts_as_used() {
     for (free_ips, more) in [(1, 0), (2, 1)] {
         let mut w = worker_world(2, 3);
         pool(&mut w, "c", "w").size = 4;
@@ -701,7 +701,7 @@ fn the_address_of_a_planned_node_is_taken() {
 
 #[test]
 fn drain_limit_applies_to_all_drain_reasons() {
-    // w-2 drains, and has just stopped being ready: neither remediation nor fallback begins another one.
+    // w-2 is draining and has just become NotReady. Neither remediation nor fallback starts a second drain.
     let mut w = worker_world(5, 0);
     start_rollout(&mut w, "w", CONTRACT);
     drains(&mut w, "c", "w-2", DrainState::Running);
