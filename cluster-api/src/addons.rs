@@ -195,7 +195,7 @@ pub(crate) fn read(objects: &[&Value], cluster: &Value) -> Vec<String> {
             }
         }
     }
-    // A document treats a single line as a file name.
+    // A cluster document treats an addon without a line break as a file name.
     let several_lines = |text: String| match text.trim_end().contains('\n') {
         true => text,
         false => format!("---\n{text}"),

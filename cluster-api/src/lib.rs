@@ -153,7 +153,7 @@ pub fn manifests(document: &ClusterDocument, options: &Options) -> Result<Manife
     }
     let adopted = adopted::objects(document, options);
     let mut objects = adopted.unwrap_or_else(|| generate_objects(document, options));
-    // The Cluster stays last.
+    // Keep the Cluster object at the end of the list.
     let index = objects.len().saturating_sub(1);
     objects.splice(index..index, addons);
     let objects = objects

@@ -50,7 +50,7 @@ impl Others {
 pub(crate) struct Budget {
     pub(crate) is_paused: bool,
     pub(crate) window: Window,
-    /// Zero counts as one.
+    /// A limit of 0 is treated as 1.
     pub(crate) max_parallel: u32,
     pub(crate) reserve: Reserve,
 }
@@ -62,7 +62,7 @@ pub(crate) enum Window {
     Open,
     /// The window has closed during the machine's drain, which may continue but must not be forced.
     Overrun,
-    /// Holds the next opening.
+    /// No maintenance window is open. The value is the start of the next window.
     Closed(Option<Millis>),
 }
 
@@ -123,7 +123,7 @@ pub(crate) enum Reserve {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Denial {
     Paused,
-    /// Holds the next opening.
+    /// No maintenance window is open. The value is the start of the next window.
     OutsideWindow(Option<Millis>),
     MaxParallel {
         unavailable: u32,

@@ -31,7 +31,7 @@ fn retain_described_fields(vendor: &mut Value, ours: &Value) {
 
 fn normalize_schema(schema: &mut Value) {
     edit_schemas(schema, &|schema| {
-        // These files of the vendors have no defaults. The comparison of the CRDs covers them.
+        // The vendors' schema files have no default values. The test that compares the CRDs checks the defaults.
         schema.remove("default");
         if let Some(Value::Array(required)) = schema.get_mut("required") {
             required.sort_by_key(Value::to_string);

@@ -42,7 +42,7 @@ impl AdmissionContext<'_> {
             let (surge, _) = pool.surge_and_unavailable();
             let free = supply.fitting(pool);
             if surge > 0 {
-                // A surge that is under way has its machine already.
+                // A pool that has already started a surge node needs no further spare machine.
                 if now.live <= pool.size {
                     let back = free > 0
                         || self

@@ -12,7 +12,7 @@ use crate::{
 /// Sort key for the removal order. The smallest value goes first.
 pub(crate) type RemovalKey = (bool, u32);
 
-/// Extended sort key: the turn, whether the node is healthy, and whether it is up to date.
+/// Extended sort key: the [`RemovalKey`], whether the node is healthy, and whether it is up to date.
 pub(crate) type Class = (RemovalKey, bool, bool);
 
 /// A pool with its nodes, counts and limits.

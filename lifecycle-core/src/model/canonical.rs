@@ -11,6 +11,6 @@ use crate::prelude::*;
 /// # Errors
 /// Fails only if the value's `Serialize` implementation fails, which never happens for the types of this crate.
 pub fn canonical_json<T: Serialize + ?Sized>(value: &T) -> Result<String, serde_json::Error> {
-    // serde_json's map is a BTreeMap here (the workspace keeps `preserve_order` off), hence the detour sorts the keys.
+    // Converting to a `Value` sorts the keys: its map is a BTreeMap, because the workspace keeps `preserve_order` off.
     serde_json::to_string(&serde_json::to_value(value)?)
 }

@@ -320,7 +320,7 @@ impl PoolSpec {
         let erase = self.erase as u8;
         let places = (&self.azs, &self.spread_by);
         let whose = (&self.resource_pool, &self.reservation);
-        // The reasons do not affect which machines fit.
+        // Compare only the IDs of unusable machines, because the reason texts do not affect which machines fit.
         let unusable: Vec<&String> = self.unusable_machines.keys().collect();
         (
             whose, limits, places, &self.arch, &self.tags, erase, unusable,

@@ -16,9 +16,9 @@ use crate::planner::{Context, Demand, Draft, Rule, actions};
 enum SkipFilter {
     /// Machines allocated in this decision.
     Taken,
-    /// Also machines reserved for a cluster.
+    /// Machines allocated in this decision, or reserved for a cluster.
     Reserved,
-    /// Also machines that an earlier queued cluster could use.
+    /// Allocated and reserved machines, and machines that an earlier queued cluster could use.
     Wanted,
 }
 
@@ -170,7 +170,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             let known = out.memory.machines.get(&m.system_id);
             known.map_or(0, |k| k.failures.len())
         };
-        // They are already sorted by system ID.
+        // The machines are already sorted by system ID, so the stable sort breaks ties by ID.
         free.sort_by_cached_key(|m| (preference(m), failures(m)));
         let is_busy = |node: &&NodeView<'_>| {
             let phases = [Phase::Planned, Phase::Allocated, Phase::Deploying];

@@ -196,7 +196,7 @@ fn machine_deployment(at: &Context<'_, '_>, out: &mut Draft<'_>) {
     for node in first(pool.victims(|node| !node.outdated), surplus) {
         new.drain(node, Reason::Surplus, out);
     }
-    // A control plane that is still rolling holds a rollout back.
+    // A worker rollout waits until the control plane has finished its rolling update.
     if cluster.provisioned_ms.is_some() && !is_control_plane_settled(cluster) {
         return;
     }

@@ -305,7 +305,7 @@ fn remediate(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
         ),
         // Cluster API's MAAS provider powers a machine on, but does not cycle it.
         Step::Cycle if fleet.index.planner == Planner::ClusterApi => return,
-        // One control-plane machine at a time.
+        // Power-cycle only one control-plane machine at a time.
         Step::Cycle if pool.is_cp && out.own_actions().iter().any(is_cycle) => return,
         Step::Cycle => (
             actions::power_cycle(at, node),

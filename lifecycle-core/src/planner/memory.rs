@@ -49,7 +49,7 @@ pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     for m in &index.in_input_order {
         remember_exclusion(fleet, m, out);
     }
-    // Other machines need no memory.
+    // Only machines that are being released or already have a memory entry need an update.
     let returning = index.returning.iter().map(|m| &m.system_id);
     let known = old.machines.keys().chain(out.memory.machines.keys());
     let remembered: BTreeSet<String> = returning.chain(known).cloned().collect();

@@ -40,7 +40,8 @@ pub fn reserve_own_machines(
         }
         let missing;
         (added, missing) = choose_free_machines(world, pool, &machines);
-        // With too few free machines, none can displace an own machine. A reservation would only obscure the shortage.
+        // With too few free machines, none can displace a machine that the pool already has. A reservation would only
+        // obscure the shortage.
         if added.len() < missing && machines.iter().all(|it| it.fits(spec)) {
             return staying;
         }
@@ -77,7 +78,8 @@ fn choose_free_machines(world: &World, pool: &str, own: &[&Machine]) -> (Vec<Str
     let Some(pool) = find_pool(&fleet, pool) else {
         return (Vec::new(), 0);
     };
-    // A member that must leave but is skipped keeps its place, so its replacement would displace an own machine.
+    // A member that must leave but is skipped still counts, because its replacement would displace another machine of
+    // the pool.
     let skipped = pick(&pool.nodes, |node| {
         node.left_alone.is_some()
             && node.phase.is_staying()

@@ -62,7 +62,7 @@ fn flip_strategies(desired: &mut Desired, request: Option<&mut Request>) -> bool
             let is_meant = |id: &str| subject.as_deref().is_none_or(|s| s == id);
             let clusters = desired.clusters.iter_mut().filter(|c| is_meant(&c.id));
             let clusters = clusters.map(flip_cluster).filter(|flipped| *flipped);
-            // Counting flips them all, where `any` would stop at the first.
+            // Use `count` to flip every pool, because `any` would stop after the first.
             let flipped = clusters.count();
             let pcgs = desired.pcgs.iter_mut().filter(|p| is_meant(&p.id));
             let pcgs = pcgs.map(|p| flip(&mut p.pool, true));

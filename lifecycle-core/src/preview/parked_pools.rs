@@ -34,7 +34,7 @@ pub(super) struct ParkedPools {
     nodes: u32,
     /// The parked pools that are outdated.
     waiting: BTreeMap<Rank, Class>,
-    /// The pools that have returned, and have not acted since.
+    /// The pools that were unparked, and have had no action since.
     returned: BTreeMap<Rank, Class>,
 }
 
@@ -187,7 +187,7 @@ impl ParkedPools {
         turns: &[String],
         max_turns: u32,
     ) -> Vec<String> {
-        // These depend on the whole cluster.
+        // The conditions below depend on every pool of the cluster, including parked pools.
         let mut conditions = decision
             .status
             .clusters
@@ -217,7 +217,7 @@ impl ParkedPools {
                 its_class == *class && other < *rank && !turns.contains(&other.1)
             })
         });
-        // Doubling the number bounds the repeats of a decision.
+        // Double the number of unparked pools each time, which limits how often a decision is recomputed.
         missed
             .take(self.returned.len().max(1))
             .map(|((_, name), _)| name.clone())

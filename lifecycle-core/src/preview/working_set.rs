@@ -34,7 +34,7 @@ struct MachineGroup {
 /// Numbers the kinds of pool and the groups of machines. Neither changes during a simulation.
 #[derive(Default)]
 struct Groups {
-    /// By pool key.
+    /// Keyed by `cluster/pool`.
     kinds: BTreeMap<String, usize>,
     /// Indexes into `machines`, by system ID.
     of_machine: BTreeMap<String, usize>,
@@ -103,7 +103,7 @@ pub(super) struct WorkingSet {
     planner: Planner,
     is_enabled: bool,
     groups: Groups,
-    /// By pool key.
+    /// Keyed by `cluster/pool`.
     nodes: BTreeMap<String, BTreeMap<NodeGroup, IdleNodes>>,
     free: BTreeMap<usize, MachinesByRank>,
     parked: ParkedPools,
@@ -213,7 +213,7 @@ impl WorkingSet {
             let mut survey = self.take_idle(world);
             self.parked
                 .park(world, core::mem::take(&mut survey.idle_pools));
-            // A window that was barely used shrinks again.
+            // Shrink a group's window (the nodes that stay in the world) if few of its nodes were used.
             self.put_back(world, &survey, |group| {
                 let used = group.total.saturating_sub(group.by_age.len());
                 group.window.min((2 * used).max(group.window.div_ceil(2)))

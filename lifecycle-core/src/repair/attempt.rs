@@ -198,7 +198,7 @@ impl Progress<'_, '_> {
         }
     }
 
-    /// Records the obligation to power the machine on again.
+    /// Records the shutdown in the incident, so that a controller powers the machine on again later.
     fn begin_power_off(&mut self) -> Transition {
         self.decision.incident.shutdown = Some(Shutdown {
             step: self.attempt.step,
@@ -227,7 +227,7 @@ impl Progress<'_, '_> {
             _ if machine.power == Power::Off => Enter(Phase::ShuttingDown),
             // A test needs the machine off, even if it has rebooted.
             _ if self.has_rebooted() && !is_test => Enter(Phase::ShuttingDown),
-            // Only the test system can be running.
+            // If the machine is on, it is running the MAAS test environment, not its installed OS.
             _ if is_test && self.is_service() && machine.tests == Tests::Failed => {
                 Enter(Phase::StartingTests)
             }
@@ -296,13 +296,13 @@ impl Progress<'_, '_> {
                 Some(next_check_ms.min(since_ms.saturating_add(FENCE_TIMEOUT_MS)));
             return Stay(None);
         }
-        // A controller that takes the step over gets the whole time.
+        // A controller that takes over the step gets the full timeout again.
         let since_ms = self.attempt.phase_ms.max(self.attempt.claimed_ms);
         let failure = match self.outcome(Action::Fence) {
             _ if !self.may_fence() => return self.continue_after_fence(),
             Some(Outcome::Done) => "another client has removed the taint".into(),
             Some(Outcome::Failed(reason)) => shorten_reason(&reason),
-            // The first try is never too late, however slow the controller's polls are.
+            // The timeout does not apply to the first fencing attempt, however slowly the controller polls.
             outcome
                 if machine.is_confirmed_off
                     && (outcome.is_none() || is_within(since_ms, FENCE_START_MS, now_ms)) =>
@@ -415,7 +415,7 @@ impl Progress<'_, '_> {
 
     fn begin_boot(&mut self) -> Transition {
         let incident = &mut self.decision.incident;
-        // The obligation ends only when the machine has been observed running.
+        // Keep the shutdown record, which requires a power-on, until the machine has been observed running.
         if self.machine.power == Power::On {
             incident.shutdown = None;
         }
@@ -547,7 +547,7 @@ impl Progress<'_, '_> {
                 Some("`repair` is no longer configured for the machine")
             }
             Trigger::Policy if self.limits.has_too_many_unhealthy() => Some(TOO_MANY_UNHEALTHY),
-            // Only a step that has not powered the machine off yet depends on the counted time.
+            // The accumulated unhealthy time matters only until the step has powered the machine off.
             Trigger::Policy
                 if self.has_outlived_incident() && self.attempt.phase != Phase::StartingTests =>
             {

@@ -183,7 +183,7 @@ fn classify(pool: &Pool, machine: &Machine) -> Availability {
         FailedToJoin if is_locked && has_attempt => Availability::Held,
         Releasing | Joining if is_being_redeployed(machine) => Availability::InProgress,
         Leaving | FailedToJoin if is_drain_overdue => Availability::Held,
-        // Only another rolling restart resumes this step, which may never come.
+        // Only another rolling restart can resume this step, and the user may never start one.
         InService if service.is_some_and(|it| !pool.is_leased(it)) => Availability::Held,
         InService if machine.protection == Some(Blocker::BeingServiced) => Availability::InProgress,
         InService | FailedToJoin if has_attempt => Availability::InProgress,

@@ -34,7 +34,7 @@ pub(super) fn decide(pool: &Pool, machine: &Machine, stage: Retirement) -> Machi
         Retirement::Reserved => Some(Action::MarkBroken),
         Retirement::TakenByOther | Retirement::Finished => Some(Action::Forget),
     };
-    // An action that is needed again has not worked, whatever its outcome was.
+    // If the same action is still needed, its last attempt has failed, even if it reported success.
     let repeated = machine
         .last_action
         .as_ref()

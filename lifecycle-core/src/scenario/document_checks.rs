@@ -31,7 +31,7 @@ pub(super) fn rejected_edits(before: &WorldSource, after: &WorldSource) -> Vec<F
                             .map_or(new.is_boolean(), |old| old != new)
                     }) =>
                 {
-                    // The driver finds that the version contradicts the profile.
+                    // Use the driver's error code: it rejects a version that contradicts the profile as invalid.
                     let code = if field.path == "/kubernetes_version" {
                         Code::Invalid
                     } else {
@@ -80,7 +80,8 @@ pub(super) fn rejected_edits(before: &WorldSource, after: &WorldSource) -> Vec<F
     }
 }
 
-/// Adds what follows from the documents and the plan's steps. `before` is `None` for a new document.
+/// Adds the findings and details derived from the documents and the plan's steps. `before` is `None` for a new
+/// document.
 pub(super) fn complete_plan(
     plan: &mut Plan,
     world: &World,
@@ -99,7 +100,7 @@ pub(super) fn complete_plan(
             .count(),
     );
     let in_use = to_u32(world.observed.nodes.len());
-    // It is only a warning, because the call that applies the change can raise the limit.
+    // Exceeding `max_lost` is only a warning, because the call that applies the change can raise the limit.
     let excess = max_lost.and_then(|limit| check_max_lost(name, limit, lost.min(in_use), in_use));
     plan.risks.extend(excess.map(Finding::warning));
     if let WorldSource::Pools(after) = after {
@@ -133,7 +134,7 @@ fn check_user_data(plan: &mut Plan, document: &PoolsDocument) {
             .filter_map(|it| it.pool()),
     );
     for (index, pool) in document.pools.iter().enumerate() {
-        // Without a line break, it is the path of a file that has not been read.
+        // `user_data` without a line break is the path of a file that has not been read.
         let Some(text) = pool
             .user_data
             .as_deref()

@@ -135,7 +135,7 @@ fn align_cluster_specs(
         if let Some(current) = old.pool(&pool.id) {
             let suffix = if rebuild.replaced { "-new" } else { "" };
             pool.revision = format!("{}{suffix}", current.revision);
-            // `rebuilds` has accounted for it.
+            // `rebuilds` has already taken `skip_update` into account.
             pool.skip_update &= !rebuild.replaced;
         }
     }

@@ -1,4 +1,4 @@
-//! The rules for a change that need no server. Offline plans and the drivers both call them.
+//! Checks of a document change that need no API requests. Offline plans and the drivers both call them.
 use super::MachinePool;
 use crate::model::counted;
 use crate::prelude::*;
@@ -76,7 +76,8 @@ pub fn replacement_causes(
         causes.push("image, user_data or in_memory");
         return causes;
     }
-    // MAAS reports everything but the user data. That has changed if the other settings do not explain the hash.
+    // MAAS reports every setting except the user data. If the other settings do not explain the new hash, the user data
+    // has changed.
     let as_deployed = MachinePool {
         image: deployed.image.clone(),
         in_memory: deployed.in_memory,

@@ -129,7 +129,7 @@ impl GatewayDocument {
         let least = [
             ("min_cpu", machines.min_cpu, 4, 4),
             ("min_memory_mib", machines.min_memory_mib, 8192, 8192),
-            // 60 to 64 are accepted, but with the warning of `short_of_gib`.
+            // 60 to 64 GB is accepted, but `disk_unit_warning` warns about it.
             ("min_disk_gb", machines.min_disk_gb, 60, 65),
         ];
         let by_palette = self.managed_by == ManagedBy::Palette;

@@ -461,7 +461,8 @@ impl MachinePool {
     /// Returns the revision for the given image name and user data.
     fn revision_of(&self, image: &str, text: Option<&String>) -> Rev {
         let mut parts = vec![Some(image), text.map(String::as_str)];
-        // Later fields are hashed only if they are set. Otherwise every deployed machine would become outdated.
+        // Fields added in later releases are hashed only if set. Otherwise every deployed machine would become
+        // outdated.
         if self.in_memory {
             parts.push(Some("in_memory"));
         }

@@ -135,7 +135,7 @@ pub fn document_path(pointer: &str) -> String {
     }
     let mut rest: Vec<&str> = tokens.collect();
     if kind == Some("pcgs") && rest.first() == Some(&"pool") {
-        // A gateway's one pool has no level of its own in the document.
+        // A gateway document has the fields of its only pool at the top level.
         rest.splice(..1, ["control_plane"]);
         return document_path(&format!("/clusters/0/{}", rest.join("/"))).replacen(
             "/control_plane",
