@@ -47,7 +47,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let (mut tests, mut names) = (String::new(), Vec::new());
     for page in pages {
         let name = page.file_stem().unwrap_or_default().to_string_lossy();
-        let program = program(&fs::read_to_string(&page)?);
+        let program = join_page_examples(&fs::read_to_string(&page)?);
         if program.is_empty() || FRAGMENT_PAGES.contains(&&*name) {
             continue;
         }
@@ -76,7 +76,7 @@ fn find_pages(folder: &Path, pages: &mut Vec<PathBuf>) -> io::Result<()> {
 }
 
 /// Joins the examples of a page in reading order, and drops repeated imports.
-fn program(page: &str) -> String {
+fn join_page_examples(page: &str) -> String {
     let (mut program, mut imported) = (String::new(), HashSet::new());
     let mut lines = page.lines();
     while let Some(line) = lines.next() {

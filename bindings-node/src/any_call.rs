@@ -6,7 +6,7 @@ use sdk_transport::{Error, ResponseLog};
 use serde::{Deserialize, de::DeserializeOwned};
 use serde_json::{Map, Value, json};
 
-use crate::call::{Answer, read, to_json_result};
+use crate::call::{JsonResult, parse_json, to_json_result};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -23,19 +23,19 @@ fn parse_raw_request<T: DeserializeOwned + Default>(
         method,
         path,
         content,
-    } = read(&Value::Object(arguments).to_string())?;
+    } = parse_json(&Value::Object(arguments).to_string())?;
     let method = Method::from_bytes(method.to_uppercase().as_bytes())
         .map_err(|_| Error::invalid_input("`method` must be an HTTP method, such as GET"))?;
-    let content = content.map(|content| read(&content.to_string()));
+    let content = content.map(|content| parse_json(&content.to_string()));
     Ok((method, path, content.transpose()?.unwrap_or_default()))
 }
 
 /// Sends a raw MAAS request, and returns the response's status, headers and body.
-pub(crate) async fn maas(
+pub(crate) async fn send_maas_request(
     client: &maas_client::Client,
     arguments: Map<String, Value>,
     log: &ResponseLog,
-) -> Answer {
+) -> JsonResult {
     let (method, path, content) = parse_raw_request::<AnyCall>(arguments)?;
     let (query, body) = content.into_parts()?;
     let response = client.call(method, &path, &query, body).await?;
@@ -57,10 +57,10 @@ struct Content {
 }
 
 /// Sends a raw Palette request, and returns the JSON response.
-pub(crate) async fn palette(
+pub(crate) async fn send_palette_request(
     client: &palette_client::Client,
     arguments: Map<String, Value>,
-) -> Answer {
+) -> JsonResult {
     let (method, path, Content { query, body }) = parse_raw_request(arguments)?;
     let query: Vec<_> = query
         .pairs()

@@ -51,11 +51,11 @@ pub struct CallHandle {
     wanted: Wanted,
     messages: Shared<Vec<String>>,
     elements: Shared<VecDeque<Box<str>>>,
-    interrupt: OnceLock<Interrupt>,
+    interrupt: OnceLock<InterruptFn>,
 }
 
 /// Interrupts a call, and returns an error that describes the changes it has made, if any.
-type Interrupt = Box<dyn Fn() -> Option<Error> + Send + Sync>;
+type InterruptFn = Box<dyn Fn() -> Option<Error> + Send + Sync>;
 
 #[napi]
 impl CallHandle {
@@ -144,7 +144,7 @@ pub(crate) struct MessageSender {
 }
 
 impl MessageSender {
-    pub(crate) fn tell<T: Serialize>(&self, kind: &str, value: &T) {
+    pub(crate) fn send_message<T: Serialize>(&self, kind: &str, value: &T) {
         if let Ok(value) = serde_json::to_string(value) {
             self.messages.lock().push(format!("{{\"{kind}\":{value}}}"));
             self.listener
@@ -154,7 +154,7 @@ impl MessageSender {
 }
 
 /// The result of a call, as JSON text.
-pub(crate) type Answer = Result<String, Error>;
+pub(crate) type JsonResult = Result<String, Error>;
 
 /// The arguments and options of one call, as the native module receives them.
 pub(crate) struct CallContext {
@@ -169,8 +169,8 @@ pub(crate) struct CallContext {
 
 impl CallContext {
     /// Reads the arguments.
-    pub(crate) fn read<T: DeserializeOwned>(&self) -> Result<T, Error> {
-        read(&self.arguments)
+    pub(crate) fn parse_arguments<T: DeserializeOwned>(&self) -> Result<T, Error> {
+        parse_json(&self.arguments)
     }
 
     /// Passes the items of a list to JavaScript, separately from the rest of the result.
@@ -180,13 +180,13 @@ impl CallContext {
 }
 
 /// Deserializes JSON text that the TypeScript layer built from the caller's objects.
-pub(crate) fn read<T: DeserializeOwned>(json: &str) -> Result<T, Error> {
+pub(crate) fn parse_json<T: DeserializeOwned>(json: &str) -> Result<T, Error> {
     from_json("", json, Quoting::Never)
 }
 
 /// Parses the caller's environment variables from a JSON object. Errors never include the values.
-pub(crate) fn environment(json: &str) -> Result<Environment, Error> {
-    let variables: BTreeMap<String, Value> = read(json)?;
+pub(crate) fn parse_environment(json: &str) -> Result<Environment, Error> {
+    let variables: BTreeMap<String, Value> = parse_json(json)?;
     // If `process.env` was replaced, its values may not be strings.
     let texts = variables.into_iter().filter_map(|(name, value)| {
         let text = match value {
@@ -200,14 +200,14 @@ pub(crate) fn environment(json: &str) -> Result<Environment, Error> {
 }
 
 /// Serializes a value as the result of a call.
-pub(crate) fn to_json_result<T: Serialize>(value: &T) -> Answer {
+pub(crate) fn to_json_result<T: Serialize>(value: &T) -> JsonResult {
     serde_json::to_string(value).map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
 }
 
 /// Returns the token that is cancelled when this Node.js environment ends, such as a terminated worker thread.
 ///
 /// All environments of a process share one runtime, so their futures would otherwise outlive them.
-fn environment_token(env: &Env) -> napi::Result<CancellationToken> {
+fn shutdown_token(env: &Env) -> napi::Result<CancellationToken> {
     if let Some(token) = env.get_instance_data::<CancellationToken>()? {
         return Ok(token.clone());
     }
@@ -220,7 +220,7 @@ fn environment_token(env: &Env) -> napi::Result<CancellationToken> {
 /// Starts an operation and returns the promise of its envelope: `{"value": …}` or `{"error": …}`.
 ///
 /// All asynchronous work starts here, so that it ends with its handle or its environment.
-pub(crate) fn start<'env, F, R>(
+pub(crate) fn spawn_call<'env, F, R>(
     env: &'env Env,
     arguments: String,
     options: String,
@@ -230,9 +230,9 @@ pub(crate) fn start<'env, F, R>(
 ) -> napi::Result<PromiseRaw<'env, String>>
 where
     F: FnOnce(CallContext) -> R + Send + 'static,
-    R: Future<Output = Answer> + Send + 'static,
+    R: Future<Output = JsonResult> + Send + 'static,
 {
-    let (token, environment) = (handle.token.clone(), environment_token(env)?);
+    let (token, environment) = (handle.token.clone(), shutdown_token(env)?);
     let tell = MessageSender {
         messages: handle.messages.clone(),
         listener,
@@ -255,21 +255,21 @@ where
                 answer = operation(context) => answer,
             }
         };
-        let call = warning::heard(move |message| warnings.tell("warning", &message), call);
+        let call = warning::heard(move |message| warnings.send_message("warning", &message), call);
         let call = suggestion::scope(render_suggestion, call);
         let answer = match records {
             Some(tell) => {
-                let dispatch = record::tell(move |record| tell.tell("record", &record));
+                let dispatch = record::tell(move |record| tell.send_message("record", &record));
                 call.with_subscriber(dispatch).await
             }
             None => call.await,
         };
-        Ok(envelope(answer))
+        Ok(to_json_envelope(answer))
     })
 }
 
 /// Wraps a result in its JSON envelope.
-pub(crate) fn envelope(answer: Answer) -> String {
+pub(crate) fn to_json_envelope(answer: JsonResult) -> String {
     match answer {
         Ok(value) => format!("{{\"value\":{value}}}"),
         Err(error) => json!({ "error": error_json(&error) }).to_string(),

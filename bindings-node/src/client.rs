@@ -16,8 +16,8 @@ use serde_json::{Map, Value, json};
 use crate::{
     any_call,
     call::{
-        self, Answer, CallContext, CallHandle, Listener, envelope, error_json, read, start,
-        to_json_result,
+        self, CallContext, CallHandle, JsonResult, Listener, error_json, parse_json, spawn_call,
+        to_json_envelope, to_json_result,
     },
     settings,
     testbed::NativeTestbed,
@@ -74,11 +74,11 @@ impl NativeClient {
         authorities: Option<String>,
     ) -> String {
         let open = || {
-            let options = read(&options)?;
-            let configure = || configure(&api, options, testbed, authorities.as_deref());
-            call::environment(&environment)?.within(configure)
+            let options = parse_json(&options)?;
+            let configure = || build_client(&api, options, testbed, authorities.as_deref());
+            call::parse_environment(&environment)?.within(configure)
         };
-        envelope(open().and_then(|client| {
+        to_json_envelope(open().and_then(|client| {
             let url = match &client {
                 Client::Maas(client) => client.base_url(),
                 Client::Palette(client) => client.base_url(),
@@ -137,7 +137,7 @@ impl NativeClient {
         handle: &CallHandle,
         #[napi(ts_arg_type = "(nothing: string) => void")] listener: Listener,
     ) -> napi::Result<PromiseRaw<'env, String>> {
-        let client = self.client().map(|client| {
+        let client = self.require_open_client().map(|client| {
             let called = name.clone();
             match client {
                 Client::Maas(client) => {
@@ -154,13 +154,13 @@ impl NativeClient {
             }
         });
         let operate = move |context| async move { run_call(client?, &name, &context).await };
-        start(env, arguments, options, handle, listener, operate)
+        spawn_call(env, arguments, options, handle, listener, operate)
     }
 }
 
 impl NativeClient {
     /// The client, if it is open.
-    pub(crate) fn client(&self) -> Result<Client, Error> {
+    pub(crate) fn require_open_client(&self) -> Result<Client, Error> {
         let client = self
             .lock()
             .clone()
@@ -176,7 +176,7 @@ impl NativeClient {
 }
 
 /// Builds a client from the options. Without a URL and API key, reads both from the environment.
-fn configure(
+fn build_client(
     api: &str,
     options: Map<String, Value>,
     testbed: Option<&NativeTestbed>,
@@ -199,7 +199,7 @@ fn configure(
     macro_rules! build {
         ($builder:expr) => {{
             let builder = $builder.language("node");
-            let settings = settings::client(options.values().clone(), &known)?;
+            let settings = settings::parse_client_settings(options.values().clone(), &known)?;
             let builder = builder.settings(settings)?;
             let builder = match authorities {
                 Some(file) => builder.ca_file(file)?,
@@ -251,12 +251,12 @@ fn take_string_option(options: &mut CallArgs, name: &str) -> Result<Option<Strin
 }
 
 /// Runs one call with its per-call options.
-async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Answer {
-    let mut arguments: Map<String, Value> = context.read()?;
+async fn run_call(mut client: Client, name: &str, context: &CallContext) -> JsonResult {
+    let mut arguments: Map<String, Value> = context.parse_arguments()?;
     let looks = context.wanted.looks.is_some();
     if looks {
-        arguments.extend(settings::wait(&context.options)?);
-    } else if let Some(timeout) = settings::timeout(&context.options)? {
+        arguments.extend(settings::parse_wait_options(&context.options)?);
+    } else if let Some(timeout) = settings::parse_call_timeout(&context.options)? {
         client = map_client!(client, client => client.with_timeout(timeout));
     }
     let log = ResponseLog::default();
@@ -270,8 +270,8 @@ async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Answ
             .map(|(name, value)| (name, unmarked(value)))
             .collect();
         match client {
-            Client::Maas(client) => any_call::maas(&client, arguments, &log).await,
-            Client::Palette(client) => any_call::palette(&client, arguments).await,
+            Client::Maas(client) => any_call::send_maas_request(&client, arguments, &log).await,
+            Client::Palette(client) => any_call::send_palette_request(&client, arguments).await,
         }
     } else {
         let definition = match &client {
@@ -282,12 +282,12 @@ async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Answ
                     .definition
             }
         };
-        settings::durations(definition, &mut arguments)?;
+        settings::convert_durations_to_seconds(definition, &mut arguments)?;
         let mut given = CallArgs::from(arguments);
         given.page.clone_from(&context.wanted.page);
         if looks {
             let tell = context.tell.clone();
-            given.progress = Some(Arc::new(move |look| tell.tell("progress", look)));
+            given.progress = Some(Arc::new(move |look| tell.send_message("progress", look)));
         }
         let response = match client {
             Client::Maas(client) => definition::invoke(client, name, given).await,
@@ -297,7 +297,7 @@ async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Answ
     };
     let heads = context.wanted.heads.map(|_| log.all());
     for head in heads.into_iter().flatten() {
-        context.tell.tell(
+        context.tell.send_message(
             "head",
             &json!({
                 "operation": head.operation,
@@ -312,7 +312,7 @@ async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Answ
 }
 
 /// Converts a response to JSON text. List items are passed separately.
-fn response_to_json(response: definition::Answer, context: &CallContext) -> Answer {
+fn response_to_json(response: definition::Answer, context: &CallContext) -> JsonResult {
     match response {
         definition::Answer::Value(text) => Ok(text),
         definition::Answer::Elements {

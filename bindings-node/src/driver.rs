@@ -17,7 +17,10 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::{
-    call::{self, CallContext, CallHandle, Listener, envelope, read, start, to_json_result},
+    call::{
+        self, CallContext, CallHandle, Listener, parse_json, spawn_call, to_json_envelope,
+        to_json_result,
+    },
     client::{Client, NativeClient},
 };
 
@@ -32,15 +35,15 @@ struct Options {
 }
 
 impl Options {
-    fn watch(&self) -> WatchOptions {
+    fn watch_options(&self) -> WatchOptions {
         let mut watch = WatchOptions::default();
         watch.interval_ms = self.interval_ms.unwrap_or(watch.interval_ms);
         watch.timeout_ms = self.timeout_ms.unwrap_or(watch.timeout_ms);
         watch
     }
 
-    fn driver(self, maas: maas_client::Client, palette: palette_client::Client) -> Driver {
-        let driver = Driver::new(maas, palette).watch(self.watch());
+    fn build_driver(self, maas: maas_client::Client, palette: palette_client::Client) -> Driver {
+        let driver = Driver::new(maas, palette).watch(self.watch_options());
         match (self.maas_endpoint, self.maas_api_key) {
             (Some(endpoint), Some(key)) => driver.account_credentials(endpoint, key),
             (None, Some(key)) => driver.account_api_key(key),
@@ -78,15 +81,15 @@ impl NativeDriver {
         options: String,
     ) -> String {
         let opened = || {
-            let options = read::<Options>(&options)?;
-            let palette = palette.map(NativeClient::client).transpose()?;
-            match (maas.client()?, palette) {
+            let options = parse_json::<Options>(&options)?;
+            let palette = palette.map(NativeClient::require_open_client).transpose()?;
+            match (maas.require_open_client()?, palette) {
                 (Client::Maas(maas), Some(Client::Palette(palette))) => {
-                    let driver = options.driver(maas, palette);
+                    let driver = options.build_driver(maas, palette);
                     Ok(AnyDriver::Clusters(Box::new(driver)))
                 }
                 (Client::Maas(maas), None) => {
-                    let driver = PoolDriver::new(maas).watch(options.watch());
+                    let driver = PoolDriver::new(maas).watch(options.watch_options());
                     Ok(AnyDriver::Pools(Box::new(driver)))
                 }
                 _ => Err(Error::invalid_input(
@@ -94,7 +97,7 @@ impl NativeDriver {
                 )),
             }
         };
-        envelope(opened().map(|driver| {
+        to_json_envelope(opened().map(|driver| {
             *lock(&self.driver) = Some(driver);
             "null".to_owned()
         }))
@@ -114,17 +117,17 @@ impl NativeDriver {
         environment: String,
     ) -> String {
         let opened = || {
-            let options = read::<Options>(&options)?;
-            let management = read::<ManagementCluster>(&management)?;
-            let Client::Maas(maas) = maas.client()? else {
+            let options = parse_json::<Options>(&options)?;
+            let management = parse_json::<ManagementCluster>(&management)?;
+            let Client::Maas(maas) = maas.require_open_client()? else {
                 return Err(Error::invalid_input("`maas` must be a MAAS client"));
             };
-            let environment = call::environment(&environment)?;
+            let environment = call::parse_environment(&environment)?;
             let driver = environment.within(|| Driver::cluster_api(management, maas))?;
-            let driver = driver.watch(options.watch());
+            let driver = driver.watch(options.watch_options());
             Ok(AnyDriver::ClusterApi(Box::new(driver)))
         };
-        envelope(opened().map(|driver| {
+        to_json_envelope(opened().map(|driver| {
             *lock(&self.driver) = Some(driver);
             "null".to_owned()
         }))
@@ -146,18 +149,18 @@ impl NativeDriver {
         handle: &CallHandle,
         #[napi(ts_arg_type = "(nothing: string) => void")] listener: Listener,
     ) -> napi::Result<PromiseRaw<'env, String>> {
-        let driver = self.driver();
+        let driver = self.require_driver();
         let ask = move |context: CallContext| async move {
-            let (driver, arguments) = (driver?, context.read()?);
-            let environment = call::environment(&environment)?;
+            let (driver, arguments) = (driver?, context.parse_arguments()?);
+            let environment = call::parse_environment(&environment)?;
             environment.during(driver.ask(&name, arguments)).await
         };
-        start(env, arguments, options, handle, listener, ask)
+        spawn_call(env, arguments, options, handle, listener, ask)
     }
 }
 
 impl NativeDriver {
-    fn driver(&self) -> Result<AnyDriver, Error> {
+    fn require_driver(&self) -> Result<AnyDriver, Error> {
         let driver = lock(&self.driver).clone();
         driver.ok_or_else(|| Error::invalid_input("the driver has no clients"))
     }
@@ -201,13 +204,16 @@ impl NativeOperation {
         environment: String,
     ) -> String {
         let begin = || {
-            let mut driver = driver.driver()?;
-            driver = driver.limited(&read::<Limits>(&limits)?)?;
-            let (arguments, environment) = (read(&arguments)?, call::environment(&environment)?);
+            let mut driver = driver.require_driver()?;
+            driver = driver.limited(&parse_json::<Limits>(&limits)?)?;
+            let (arguments, environment) = (
+                parse_json(&arguments)?,
+                call::parse_environment(&environment)?,
+            );
             let start = || driver.start(&name, arguments, &hooks);
             Ok((environment.clone().within(start)?, environment))
         };
-        envelope(begin().map(|(operation, environment)| {
+        to_json_envelope(begin().map(|(operation, environment)| {
             *lock(&self.left) = Some(Box::new(operation.operation().remainder_handle()));
             *lock(&self.answers) = operation.answers();
             *lock(&self.prepared) = Some((operation, environment));
@@ -231,7 +237,7 @@ impl NativeOperation {
         #[napi(ts_arg_type = "(nothing: string) => void")] listener: Listener,
     ) -> napi::Result<PromiseRaw<'env, String>> {
         let prepared = lock(&self.prepared).take();
-        start(
+        spawn_call(
             env,
             String::new(),
             options,
@@ -244,12 +250,13 @@ impl NativeOperation {
                     while let Some(item) = operation.next().await {
                         match item {
                             OperationItem::Event(event) => {
-                                context
-                                    .tell
-                                    .tell("event", &(&event, operation.progress_line(&event)));
+                                context.tell.send_message(
+                                    "event",
+                                    &(&event, operation.progress_line(&event)),
+                                );
                             }
                             OperationItem::Question(question) => {
-                                context.tell.tell("question", &question);
+                                context.tell.send_message("question", &question);
                             }
                         }
                     }
@@ -277,7 +284,7 @@ impl NativeOperation {
     reason = "napi passes strings by value"
 )]
 pub fn read_document(kind: String, text: String, file: String) -> String {
-    envelope(ffi::read_document(&kind, &text, &file))
+    to_json_envelope(ffi::read_document(&kind, &text, &file))
 }
 
 /// Decodes the bytes of a document file, detecting common text encodings. Returns the text in a JSON envelope.
@@ -287,7 +294,7 @@ pub fn read_document(kind: String, text: String, file: String) -> String {
     reason = "napi passes buffers by value"
 )]
 pub fn document_text(bytes: Buffer, file: String) -> String {
-    envelope(document::decode(&bytes, &file).map(|text| Value::String(text).to_string()))
+    to_json_envelope(document::decode(&bytes, &file).map(|text| Value::String(text).to_string()))
 }
 
 /// Serializes a document's fields from JSON to YAML. Returns the YAML in a JSON envelope.
@@ -297,8 +304,8 @@ pub fn document_text(bytes: Buffer, file: String) -> String {
     reason = "napi passes strings by value"
 )]
 pub fn write_document(kind: String, fields: String) -> String {
-    let text = read::<Value>(&fields).and_then(|fields| ffi::write_document(&kind, &fields));
-    envelope(text.map(|text| Value::String(text).to_string()))
+    let text = parse_json::<Value>(&fields).and_then(|fields| ffi::write_document(&kind, &fields));
+    to_json_envelope(text.map(|text| Value::String(text).to_string()))
 }
 
 /// Converts a document to Cluster API manifests, or the reverse. Returns a JSON envelope. See [`ffi::cluster_api`].
@@ -308,7 +315,9 @@ pub fn write_document(kind: String, fields: String) -> String {
     reason = "napi passes strings by value"
 )]
 pub fn cluster_api(name: String, arguments: String) -> String {
-    envelope(read::<Value>(&arguments).and_then(|given| ffi::cluster_api(&name, given)))
+    to_json_envelope(
+        parse_json::<Value>(&arguments).and_then(|given| ffi::cluster_api(&name, given)),
+    )
 }
 
 /// Formats a JSON value of the named type for display, as Rust does. Returns the text in a JSON envelope.
@@ -318,6 +327,6 @@ pub fn cluster_api(name: String, arguments: String) -> String {
     reason = "napi passes strings by value"
 )]
 pub fn in_words(kind: String, value: String) -> String {
-    let words = read::<Value>(&value).and_then(|value| ffi::format_value(&kind, value));
-    envelope(words.and_then(|words| to_json_result(&words)))
+    let words = parse_json::<Value>(&value).and_then(|value| ffi::format_value(&kind, value));
+    to_json_envelope(words.and_then(|words| to_json_result(&words)))
 }

@@ -12,7 +12,7 @@ use sdk_transport::{
 };
 use serde::{Serialize, de::DeserializeOwned};
 
-use crate::call::{Answer, CallHandle, Listener, envelope, start};
+use crate::call::{CallHandle, JsonResult, Listener, spawn_call, to_json_envelope};
 
 /// Calls an engine function by name, and returns its result in a JSON envelope.
 #[napi]
@@ -21,7 +21,7 @@ use crate::call::{Answer, CallHandle, Listener, envelope, start};
     reason = "napi passes strings by value"
 )]
 pub fn lifecycle(function: String, arguments: Vec<String>) -> String {
-    envelope(call(&function, &arguments, &|| false))
+    to_json_envelope(call_engine_function(&function, &arguments, &|| false))
 }
 
 /// Like [`lifecycle`], but on another thread. `arguments` is a JSON array of JSON texts.
@@ -34,46 +34,59 @@ pub fn lifecycle_async<'env>(
     handle: &CallHandle,
     listener: Listener,
 ) -> napi::Result<PromiseRaw<'env, String>> {
-    start(
+    spawn_call(
         env,
         arguments,
         options,
         handle,
         listener,
         |context| async move {
-            let arguments: Vec<String> = context.read()?;
-            run_cancellable(move |is_cancelled| call(&function, &arguments, is_cancelled)).await?
+            let arguments: Vec<String> = context.parse_arguments()?;
+            run_cancellable(move |is_cancelled| {
+                call_engine_function(&function, &arguments, is_cancelled)
+            })
+            .await?
         },
     )
 }
 
-fn call(function: &str, arguments: &[String], is_cancelled: IsCancelled<'_>) -> Answer {
+fn call_engine_function(
+    function: &str,
+    arguments: &[String],
+    is_cancelled: IsCancelled<'_>,
+) -> JsonResult {
     match (function, arguments) {
-        ("validate", [desired]) => canonical(&lifecycle_core::validate(&read("desired", desired)?)),
-        ("plan_network", [input]) => {
-            canonical(&lifecycle_core::plan_network(&read("input", input)?))
-        }
-        ("rebuilds", [before, after]) => canonical(&lifecycle_core::spec::rebuilds(
-            &read("before", before)?,
-            &read("after", after)?,
+        ("validate", [desired]) => to_canonical_json(&lifecycle_core::validate(&parse_argument(
+            "desired", desired,
+        )?)),
+        ("plan_network", [input]) => to_canonical_json(&lifecycle_core::plan_network(
+            &parse_argument("input", input)?,
+        )),
+        ("rebuilds", [before, after]) => to_canonical_json(&lifecycle_core::spec::rebuilds(
+            &parse_argument("before", before)?,
+            &parse_argument("after", after)?,
         )),
         ("admit", [request, world]) => {
-            let admitted =
-                lifecycle_core::admit(&read("request", request)?, &read("world", world)?);
-            canonical(&admitted.map_err(refusal_to_error)?)
+            let admitted = lifecycle_core::admit(
+                &parse_argument("request", request)?,
+                &parse_argument("world", world)?,
+            );
+            to_canonical_json(&admitted.map_err(refusal_to_error)?)
         }
-        ("decide", [world]) => canonical(&lifecycle_core::decide(&read("world", world)?)),
+        ("decide", [world]) => {
+            to_canonical_json(&lifecycle_core::decide(&parse_argument("world", world)?))
+        }
         ("preview", [world, request, options]) => {
-            let request: Option<Request> = read("request", request)?;
-            canonical(&lifecycle_core::preview_cancellable(
-                &read("world", world)?,
+            let request: Option<Request> = parse_argument("request", request)?;
+            to_canonical_json(&lifecycle_core::preview_cancellable(
+                &parse_argument("world", world)?,
                 request.as_ref(),
-                &read("options", options)?,
+                &parse_argument("options", options)?,
                 is_cancelled,
             ))
         }
         (name, [arguments]) => {
-            lifecycle_driver::ffi::call_engine(name, read("", arguments)?, is_cancelled)
+            lifecycle_driver::ffi::call_engine(name, parse_argument("", arguments)?, is_cancelled)
         }
         _ => Err(Error::new(
             ErrorKind::Internal,
@@ -96,7 +109,7 @@ fn refusal_to_error(refusal: Refusal) -> Error {
     }
 }
 
-fn read<T: DeserializeOwned>(name: &str, json: &str) -> Result<T, Error> {
+fn parse_argument<T: DeserializeOwned>(name: &str, json: &str) -> Result<T, Error> {
     from_json(name, json, Quoting::Plain).map_err(|error| {
         let value = serde_json::from_str(json).ok();
         value
@@ -105,6 +118,6 @@ fn read<T: DeserializeOwned>(name: &str, json: &str) -> Result<T, Error> {
     })
 }
 
-fn canonical<T: Serialize + ?Sized>(value: &T) -> Answer {
+fn to_canonical_json<T: Serialize + ?Sized>(value: &T) -> JsonResult {
     canonical_json(value).map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
 }

@@ -4,7 +4,7 @@ use napi_derive::napi;
 use palette_client::properties::{PROPERTIES, Property};
 use sdk_transport::definition;
 
-use crate::call::{envelope, read, to_json_result};
+use crate::call::{parse_json, to_json_envelope, to_json_result};
 
 /// Extracts a handle's key from an argument, which is either the key or an object. Returns a JSON envelope.
 #[napi]
@@ -13,14 +13,14 @@ use crate::call::{envelope, read, to_json_result};
     reason = "napi passes strings by value"
 )]
 pub fn key_of(api: String, class: String, name: String, given: String) -> String {
-    let key = read(&given).and_then(|given| {
+    let key = parse_json(&given).and_then(|given| {
         if api == "maas" {
             definition::key_of::<maas_client::Client>(&class, &name, given)
         } else {
             definition::key_of::<palette_client::Client>(&class, &name, given)
         }
     });
-    envelope(key.and_then(|key| to_json_result(&key)))
+    to_json_envelope(key.and_then(|key| to_json_result(&key)))
 }
 
 /// Returns the response type of each API call and the types of its fields, as JSON text.
@@ -53,7 +53,7 @@ pub fn kinds(api: String) -> String {
     reason = "napi passes strings by value"
 )]
 pub fn read_property(model: String, name: String, object: String) -> String {
-    envelope(
+    to_json_envelope(
         Property::find(&model, &name).map_or_else(|| to_json_result(&()), |it| it.read(&object)),
     )
 }

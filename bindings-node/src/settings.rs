@@ -13,10 +13,10 @@ use serde::{
 };
 use serde_json::{Map, Value, json};
 
-use crate::call::read;
+use crate::call::parse_json;
 
 /// The name of a client's setting in JavaScript: `connect_timeout` is `connectTimeoutMs`.
-fn name(field: &Field) -> String {
+fn javascript_name(field: &Field) -> String {
     let mut name = String::new();
     let mut parts = field.name.split('_');
     name.extend(parts.next());
@@ -32,15 +32,18 @@ fn name(field: &Field) -> String {
 }
 
 /// Parses the client settings. `others` lists additional option names that the caller handles.
-pub(crate) fn client(given: Map<String, Value>, others: &[&str]) -> Result<Settings, Error> {
+pub(crate) fn parse_client_settings(
+    given: Map<String, Value>,
+    others: &[&str],
+) -> Result<Settings, Error> {
     let mut settings = Settings::default();
     let fields = Settings::record().fields;
     for (given, value) in given {
         if value.is_null() {
             continue;
         }
-        let Some(field) = fields.iter().find(|field| name(field) == given) else {
-            let names: Vec<_> = fields.iter().map(name).collect();
+        let Some(field) = fields.iter().find(|field| javascript_name(field) == given) else {
+            let names: Vec<_> = fields.iter().map(javascript_name).collect();
             let known = names
                 .iter()
                 .map(String::as_str)
@@ -80,8 +83,8 @@ struct CallOptions {
 }
 
 /// Returns the per-attempt timeout from the call options.
-pub(crate) fn timeout(options: &str) -> Result<Option<Duration>, Error> {
-    let options: Option<CallOptions> = read(options)?;
+pub(crate) fn parse_call_timeout(options: &str) -> Result<Option<Duration>, Error> {
+    let options: Option<CallOptions> = parse_json(options)?;
     Ok(options
         .and_then(|options| options.timeout_ms)
         .map(|Milliseconds(time)| time))
@@ -101,8 +104,10 @@ struct WaitOptions {
 }
 
 /// Returns the wait timeout and polling delays, under the argument names that the call definition uses.
-pub(crate) fn wait(options: &str) -> Result<impl Iterator<Item = (String, Value)>, Error> {
-    let options: WaitOptions = read::<Option<_>>(options)?.unwrap_or_default();
+pub(crate) fn parse_wait_options(
+    options: &str,
+) -> Result<impl Iterator<Item = (String, Value)>, Error> {
+    let options: WaitOptions = parse_json::<Option<_>>(options)?.unwrap_or_default();
     let times = [
         ("timeout", options.timeout_ms),
         ("min_delay", options.min_delay_ms),
@@ -119,12 +124,12 @@ fn normalize_name(name: &str) -> String {
 }
 
 /// A number of seconds above this threshold (over two hours) was probably meant as milliseconds.
-const SUSPICIOUS_SECONDS: f64 = 10_000.0;
+const MAX_PLAUSIBLE_SECONDS: f64 = 10_000.0;
 
 /// Converts the durations in a call's options to seconds, which the call definition uses.
 ///
 /// `free_timeout_ms` is in milliseconds. `free_timeout` is in seconds, as in earlier releases.
-pub(crate) fn durations(
+pub(crate) fn convert_durations_to_seconds(
     definition: &Definition,
     given: &mut Map<String, Value>,
 ) -> Result<(), Error> {
@@ -157,7 +162,7 @@ pub(crate) fn durations(
                 )));
             };
             given.insert((*name).to_owned(), json!(time / 1000.0));
-        } else if let Some(seconds) = seconds.filter(|seconds| *seconds >= SUSPICIOUS_SECONDS) {
+        } else if let Some(seconds) = seconds.filter(|seconds| *seconds >= MAX_PLAUSIBLE_SECONDS) {
             let what = format!(
                 "`{name}` is in seconds, so {seconds} means {:.1} hours",
                 seconds / 3600.0

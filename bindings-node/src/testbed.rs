@@ -11,7 +11,7 @@ use testbed::{Fault, Testbed, TestbedBuilder};
 use tokio::sync::Mutex;
 
 use crate::{
-    call::{CallContext, CallHandle, Listener, start, to_json_result},
+    call::{CallContext, CallHandle, Listener, spawn_call, to_json_result},
     settings,
 };
 
@@ -31,7 +31,7 @@ struct StartOptions {
 }
 
 impl StartOptions {
-    fn builder(self) -> Result<TestbedBuilder, Error> {
+    fn into_builder(self) -> Result<TestbedBuilder, Error> {
         let mut builder = Testbed::builder()
             .speed(self.speed.unwrap_or(1.0))
             .seed(self.seed.unwrap_or_default())
@@ -136,12 +136,12 @@ impl NativeTestbed {
     ) -> napi::Result<PromiseRaw<'env, String>> {
         let running = Arc::clone(&self.running);
         let operate = move |context: CallContext| async move {
-            settings::timeout(&context.options)?;
+            settings::parse_call_timeout(&context.options)?;
             let mut running = running.lock().await;
             if operation == "start" {
-                let options: StartOptions = context.read()?;
+                let options: StartOptions = context.parse_arguments()?;
                 let testbed =
-                    options.builder()?.start().await.map_err(|error| {
+                    options.into_builder()?.start().await.map_err(|error| {
                         Error::invalid_input(error.to_string()).with_source(error)
                     })?;
                 let urls = serde_json::json!({
@@ -167,7 +167,10 @@ impl NativeTestbed {
             let testbed = running.as_ref().ok_or_else(not_running_error)?;
             match operation.as_str() {
                 "clock.advance" => {
-                    testbed.clock().advance(milliseconds(&context)?).await;
+                    testbed
+                        .clock()
+                        .advance(parse_duration_argument(&context)?)
+                        .await;
                     to_json_result(&())
                 }
                 "environment" => {
@@ -178,11 +181,11 @@ impl NativeTestbed {
                 }
                 "leftovers" => to_json_result(&testbed.leftovers()),
                 "machine.disks" => {
-                    let Hostname { hostname } = context.read()?;
+                    let Hostname { hostname } = context.parse_arguments()?;
                     to_json_result(&testbed.region().disks(&hostname).map_err(region_error)?)
                 }
                 "machine.fill_disks" => {
-                    let Hostname { hostname } = context.read()?;
+                    let Hostname { hostname } = context.parse_arguments()?;
                     to_json_result(
                         &testbed
                             .region()
@@ -191,7 +194,7 @@ impl NativeTestbed {
                     )
                 }
                 "machine.set_serial" => {
-                    let Serial { hostname, serial } = context.read()?;
+                    let Serial { hostname, serial } = context.parse_arguments()?;
                     to_json_result(
                         &testbed
                             .region()
@@ -204,7 +207,7 @@ impl NativeTestbed {
                 "fault.order" => to_json_result(&testbed.faults().inject(parse_fault(&context)?)),
                 "fault.clear" => to_json_result(&testbed.faults().clear()),
                 "machine.fail_next_deploy" => {
-                    let FailNextDeploy { hostname, reason } = context.read()?;
+                    let FailNextDeploy { hostname, reason } = context.parse_arguments()?;
                     to_json_result(&testbed.region().fail_next_deploy(&hostname, &reason))
                 }
                 "machine.fail_test" => {
@@ -213,12 +216,12 @@ impl NativeTestbed {
                         script,
                         output,
                         times,
-                    } = context.read()?;
+                    } = context.parse_arguments()?;
                     let region = testbed.region();
                     to_json_result(&region.fail_test(&hostname, &script, &output, times))
                 }
                 "machine.pass_tests" => {
-                    let Hostname { hostname } = context.read()?;
+                    let Hostname { hostname } = context.parse_arguments()?;
                     to_json_result(&testbed.region().pass_tests(&hostname))
                 }
                 "gateway.offer_upgrade" => {
@@ -228,7 +231,7 @@ impl NativeTestbed {
                     let Slow {
                         hostname,
                         milliseconds,
-                    } = context.read()?;
+                    } = context.parse_arguments()?;
                     let lasts = Duration::from_millis(milliseconds);
                     to_json_result(&testbed.region().slow_deploy(&hostname, lasts))
                 }
@@ -236,12 +239,12 @@ impl NativeTestbed {
                     let Slow {
                         hostname,
                         milliseconds,
-                    } = context.read()?;
+                    } = context.parse_arguments()?;
                     let lasts = Duration::from_millis(milliseconds);
                     to_json_result(&testbed.region().slow_start(&hostname, lasts))
                 }
                 "machine.shut_down" => {
-                    let Hostname { hostname } = context.read()?;
+                    let Hostname { hostname } = context.parse_arguments()?;
                     to_json_result(
                         &testbed
                             .region()
@@ -249,10 +252,10 @@ impl NativeTestbed {
                             .map_err(region_error)?,
                     )
                 }
-                _ => Err(unknown(&operation)),
+                _ => Err(unknown_operation_error(&operation)),
             }
         };
-        start(env, arguments, options, handle, listener, operate)
+        spawn_call(env, arguments, options, handle, listener, operate)
     }
 
     /// The simulated time, in milliseconds since the epoch.
@@ -307,7 +310,7 @@ fn region_error(error: testbed::maas::RegionError) -> Error {
     Error::invalid_input(error.message)
 }
 
-fn unknown(operation: &str) -> Error {
+fn unknown_operation_error(operation: &str) -> Error {
     Error::new(
         sdk_transport::ErrorKind::Internal,
         format!("unknown operation {operation}"),
@@ -315,23 +318,23 @@ fn unknown(operation: &str) -> Error {
 }
 
 fn parse_fault(context: &CallContext) -> Result<Fault, Error> {
-    let given: serde_json::Map<String, serde_json::Value> = context.read()?;
+    let given: serde_json::Map<String, serde_json::Value> = context.parse_arguments()?;
     match given
         .keys()
         .find(|name| !FAULT_FIELDS.contains(&name.as_str()))
     {
         Some(name) => Err(input::unknown(name, &FAULT_FIELDS)),
-        None => context.read(),
+        None => context.parse_arguments(),
     }
 }
 
-fn milliseconds(context: &CallContext) -> Result<Duration, Error> {
+fn parse_duration_argument(context: &CallContext) -> Result<Duration, Error> {
     #[derive(Deserialize)]
     #[serde(deny_unknown_fields)]
     struct Milliseconds {
         ms: u64,
     }
     context
-        .read::<Milliseconds>()
+        .parse_arguments::<Milliseconds>()
         .map(|Milliseconds { ms }| Duration::from_millis(ms))
 }

@@ -20,24 +20,28 @@ use tokio::task::AbortHandle;
 
 use crate::{
     data::IntoPython,
-    error::raise,
+    error::to_py_err,
     logging,
     runtime::{enter_python, runtime},
 };
 
 /// How often a blocking call checks for Ctrl-C.
-const SIGNAL_INTERVAL: Duration = Duration::from_millis(50);
+const SIGNAL_CHECK_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Work to run on the caller's thread or event loop. If it returns an awaitable, that is awaited before the next job.
-type Job = Box<dyn FnOnce(Python<'_>) -> PyResult<Option<Py<PyAny>>> + Send>;
-type Post = dyn Fn(Job) + Send + Sync;
+type CallerJob = Box<dyn FnOnce(Python<'_>) -> PyResult<Option<Py<PyAny>>> + Send>;
+type PostJobFn = dyn Fn(CallerJob) + Send + Sync;
 
 /// The channel through which a call reports progress. It is inactive until the call starts.
 #[derive(Clone, Default)]
-pub(crate) struct Progress(Arc<Mutex<Option<Arc<Post>>>>);
+pub(crate) struct ProgressChannel(Arc<Mutex<Option<Arc<PostJobFn>>>>);
 
-impl Progress {
-    pub(crate) fn tell(&self, callback: &Arc<Py<PyAny>>, report: &sdk_transport::WaitProgress) {
+impl ProgressChannel {
+    pub(crate) fn report_wait_progress(
+        &self,
+        callback: &Arc<Py<PyAny>>,
+        report: &sdk_transport::WaitProgress,
+    ) {
         let (callback, report) = (Arc::clone(callback), report.clone());
         self.post_job(Box::new(move |py| {
             let answer = callback.call1(py, (WaitProgress::from(report),))?;
@@ -47,11 +51,14 @@ impl Progress {
     }
 
     /// Runs the job on the caller's thread or event loop. An exception from the job ends the call.
-    pub(crate) fn post(&self, job: impl FnOnce(Python<'_>) -> PyResult<()> + Send + 'static) {
+    pub(crate) fn run_on_caller(
+        &self,
+        job: impl FnOnce(Python<'_>) -> PyResult<()> + Send + 'static,
+    ) {
         self.post_job(Box::new(move |py| job(py).map(|()| None)));
     }
 
-    fn post_job(&self, job: Job) {
+    fn post_job(&self, job: CallerJob) {
         let post = self
             .0
             .lock()
@@ -62,7 +69,7 @@ impl Progress {
         }
     }
 
-    fn connect(&self, post: Arc<Post>) {
+    fn set_job_sender(&self, post: Arc<PostJobFn>) {
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(post);
     }
 }
@@ -109,27 +116,27 @@ impl WaitProgress {
 pub(crate) type DeferredResult = Box<dyn FnOnce(Python<'_>) -> PyResult<Py<PyAny>> + Send>;
 
 /// Interrupts a call, and returns an error that describes the changes it has made, if any.
-type Interrupt = Box<dyn Fn() -> Option<Error> + Send + Sync>;
+type InterruptFn = Box<dyn Fn() -> Option<Error> + Send + Sync>;
 
 /// A message to a blocking caller. Jobs and the result share one channel, so the result always arrives last.
-enum Message {
-    Job(Job),
+enum CallerMessage {
+    Job(CallerJob),
     Ended(Result<DeferredResult, Error>),
 }
 
 /// A call that is ready to run but has not started.
-pub(crate) struct Prepared {
+pub(crate) struct PreparedCall {
     future: BoxFuture<'static, Result<DeferredResult, Error>>,
-    progress: Progress,
-    interrupt: Interrupt,
+    progress: ProgressChannel,
+    interrupt: InterruptFn,
 }
 
-impl Prepared {
+impl PreparedCall {
     /// Prepares a call that forwards its traces to the named Python logger and its warnings to `warnings`.
-    pub(crate) fn logged<T, F>(
+    pub(crate) fn with_logging<T, F>(
         py: Python<'_>,
         logger: &str,
-        progress: Progress,
+        progress: ProgressChannel,
         future: F,
     ) -> PyResult<Self>
     where
@@ -166,7 +173,7 @@ impl Prepared {
         }
     }
 
-    pub(crate) fn new<T, F>(progress: Progress, future: F) -> Self
+    pub(crate) fn new<T, F>(progress: ProgressChannel, future: F) -> Self
     where
         T: IntoPython + Send + 'static,
         F: Future<Output = Result<T, Error>> + Send + 'static,
@@ -186,27 +193,27 @@ impl Prepared {
     }
 
     /// Runs the call and blocks until it finishes, with the GIL released.
-    pub(crate) fn block(self, py: Python<'_>) -> PyResult<Py<PyAny>> {
+    pub(crate) fn run_blocking(self, py: Python<'_>) -> PyResult<Py<PyAny>> {
         let (sender, messages) = channel();
         let messages = Mutex::new(messages);
         let to_caller = sender.clone();
         // Sending fails only if the caller is gone.
-        let post = move |job| drop(to_caller.send(Message::Job(job)));
-        self.progress.connect(Arc::new(post));
+        let post = move |job| drop(to_caller.send(CallerMessage::Job(job)));
+        self.progress.set_job_sender(Arc::new(post));
         let (future, interrupt) = (self.future, self.interrupt);
-        let run = |job: Job| match job(py)? {
+        let run = |job: CallerJob| match job(py)? {
             None => Ok(()),
             Some(awaitable) => Err(awaitable_callback_error(py, &awaitable)),
         };
         let interrupted = |error: PyErr| {
             let left = interrupt().map(|left| left.to_string());
-            left.map_or(Ok(()), |left| explain(py, &error, &left))
+            left.map_or(Ok(()), |left| add_interruption_note(py, &error, &left))
                 .err()
                 .unwrap_or(error)
         };
         let task = runtime()?.spawn(async move {
             let ended = catch_panic(future).await;
-            drop(sender.send(Message::Ended(ended)));
+            drop(sender.send(CallerMessage::Ended(ended)));
         });
         let _task = AbortOnDrop(task.abort_handle());
         loop {
@@ -214,11 +221,11 @@ impl Prepared {
                 messages
                     .lock()
                     .unwrap_or_else(PoisonError::into_inner)
-                    .recv_timeout(SIGNAL_INTERVAL)
+                    .recv_timeout(SIGNAL_CHECK_INTERVAL)
             });
             match message {
-                Ok(Message::Job(job)) => run(job).map_err(interrupted)?,
-                Ok(Message::Ended(ended)) => return answer(py, ended),
+                Ok(CallerMessage::Job(job)) => run(job).map_err(interrupted)?,
+                Ok(CallerMessage::Ended(ended)) => return result_to_python(py, ended),
                 Err(RecvTimeoutError::Timeout) => py.check_signals().map_err(interrupted)?,
                 Err(RecvTimeoutError::Disconnected) => return Err(missing_result_error()),
             }
@@ -229,7 +236,7 @@ impl Prepared {
     ///
     /// `pyo3-async-runtimes` is not used for three reasons. `create_task` rejects its futures, they start before they
     /// are awaited, and a forked child cannot replace its runtime.
-    pub(crate) fn coroutine(self, py: Python<'_>) -> PyResult<Py<PyAny>> {
+    pub(crate) fn into_coroutine(self, py: Python<'_>) -> PyResult<Py<PyAny>> {
         static DRIVE: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
         let drive = DRIVE.import(py, "palette_maas._coroutine", "drive")?;
         let call = AwaitedCall {
@@ -242,7 +249,7 @@ impl Prepared {
 }
 
 /// A coroutine that returns `value` immediately.
-pub(crate) fn done(py: Python<'_>, value: Py<PyAny>) -> PyResult<Py<PyAny>> {
+pub(crate) fn ready_coroutine(py: Python<'_>, value: Py<PyAny>) -> PyResult<Py<PyAny>> {
     static DONE: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
     let done = DONE.import(py, "palette_maas._coroutine", "done")?;
     Ok(done.call1((value,))?.unbind())
@@ -252,7 +259,7 @@ pub(crate) fn done(py: Python<'_>, value: Py<PyAny>) -> PyResult<Py<PyAny>> {
 fn awaitable_callback_error(py: Python<'_>, awaitable: &Py<PyAny>) -> PyErr {
     // Otherwise Python would also warn that it was never awaited.
     let _ = awaitable.call_method0(py, "close");
-    raise(
+    to_py_err(
         &Error::invalid_input(
             "a callback returned a coroutine, which a blocking call cannot await",
         )
@@ -272,22 +279,22 @@ fn missing_result_error() -> PyErr {
     PyRuntimeError::new_err("the call ended without a result")
 }
 
-fn answer(py: Python<'_>, ended: Result<DeferredResult, Error>) -> PyResult<Py<PyAny>> {
+fn result_to_python(py: Python<'_>, ended: Result<DeferredResult, Error>) -> PyResult<Py<PyAny>> {
     match ended {
         Ok(answer) => answer(py),
-        Err(error) => Err(raise(&error)),
+        Err(error) => Err(to_py_err(&error)),
     }
 }
 
 /// Forwards the call's warnings to Python on the caller's thread. If warnings are configured as errors, the call ends.
 fn forward_warnings<T: Send + 'static>(
-    progress: &Progress,
+    progress: &ProgressChannel,
     call: BoxFuture<'static, T>,
 ) -> BoxFuture<'static, T> {
     let progress = progress.clone();
     let tell = move |message: &str| {
         let message = message.to_owned();
-        progress.post(move |py| {
+        progress.run_on_caller(move |py| {
             static WARN: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
             let warn = WARN.import(py, "palette_maas._warning", "warn")?;
             warn.call1((message,))?;
@@ -298,7 +305,7 @@ fn forward_warnings<T: Send + 'static>(
 }
 
 /// Adds a note about an interrupted call's possible side effects to the exception that interrupted it.
-fn explain(py: Python<'_>, error: &PyErr, left: &str) -> PyResult<()> {
+fn add_interruption_note(py: Python<'_>, error: &PyErr, left: &str) -> PyResult<()> {
     static EXPLAIN: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
     let explain = EXPLAIN.import(py, "palette_maas._interrupted", "explain")?;
     explain.call1((error.value(py), left, false))?;
@@ -316,14 +323,14 @@ impl Drop for AbortOnDrop {
 /// Connects a Python coroutine to a call on the Rust runtime. `palette_maas/_coroutine.py` drives it.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct AwaitedCall {
-    prepared: Mutex<Option<Prepared>>,
+    prepared: Mutex<Option<PreparedCall>>,
     task: Mutex<Option<AbortHandle>>,
-    interrupt: OnceLock<Interrupt>,
+    interrupt: OnceLock<InterruptFn>,
 }
 
 /// A job to run in the caller's event loop.
 #[pyclass(frozen, module = "palette_maas._native")]
-pub(crate) struct AwaitedJob(Mutex<Option<Job>>);
+pub(crate) struct AwaitedJob(Mutex<Option<CallerJob>>);
 
 #[pymethods]
 impl AwaitedJob {
@@ -345,20 +352,20 @@ impl AwaitedCall {
         else {
             return Err(PyRuntimeError::new_err("the call has already started"));
         };
-        let post: Arc<Post> = Arc::new(move |job| {
+        let post: Arc<PostJobFn> = Arc::new(move |job| {
             enter_python(|py| {
                 // The event loop may be closed.
                 let _ = Py::new(py, AwaitedJob(Mutex::new(Some(job))))
                     .and_then(|job| post.call1(py, (job,)));
             });
         });
-        prepared.progress.connect(Arc::clone(&post));
+        prepared.progress.set_job_sender(Arc::clone(&post));
         let future = prepared.future;
         let _ = self.interrupt.set(prepared.interrupt);
         let task = runtime()?.spawn(async move {
             let ended = catch_panic(future).await;
             post(Box::new(move |py| {
-                let value = answer(py, ended)?;
+                let value = result_to_python(py, ended)?;
                 settle.call1(py, (value,))?;
                 Ok(None)
             }));

@@ -19,10 +19,13 @@ use serde_json::Value;
 use tokio::sync::watch;
 
 use crate::{
-    call::{Prepared, Progress},
-    data::{IntoPython, argument, arguments, from_value, python_to_json, seconds, text, type_name},
+    call::{PreparedCall, ProgressChannel},
+    data::{
+        IntoPython, argument_to_json, extract_duration, extract_string, from_value, kwargs_to_json,
+        python_to_json, type_name,
+    },
     elsewhere,
-    error::raise,
+    error::to_py_err,
     list::new_list,
     model::JsonSlice,
     pages::Pages,
@@ -33,7 +36,7 @@ use crate::{
 };
 
 #[derive(Clone)]
-pub(crate) enum Server {
+pub(crate) enum ApiClient {
     Maas(maas_client::Client),
     Palette(palette_client::Client),
 }
@@ -42,8 +45,8 @@ pub(crate) enum Server {
 macro_rules! with_client {
     ($server:expr, $client:ident => $done:expr) => {
         match $server {
-            Server::Maas($client) => $done,
-            Server::Palette($client) => $done,
+            ApiClient::Maas($client) => $done,
+            ApiClient::Palette($client) => $done,
         }
     };
 }
@@ -52,8 +55,8 @@ macro_rules! with_client {
 macro_rules! map_client {
     ($server:expr, $client:ident => $done:expr) => {
         match $server {
-            Server::Maas($client) => Server::Maas($done),
-            Server::Palette($client) => Server::Palette($done),
+            ApiClient::Maas($client) => ApiClient::Maas($done),
+            ApiClient::Palette($client) => ApiClient::Palette($done),
         }
     };
 }
@@ -61,7 +64,7 @@ macro_rules! map_client {
 /// A connection to a MAAS or Palette server. Calls block, or return coroutines if `awaited` is set.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Client {
-    server: ProcessLocal<Server>,
+    server: ProcessLocal<ApiClient>,
     is_maas: bool,
     awaited: bool,
     /// Whether the client is closed. Shared with all clients derived from this client.
@@ -69,9 +72,9 @@ pub(crate) struct Client {
 }
 
 impl Client {
-    fn open(server: Server, awaited: bool) -> Self {
+    fn open(server: ApiClient, awaited: bool) -> Self {
         Self {
-            is_maas: matches!(server, Server::Maas(_)),
+            is_maas: matches!(server, ApiClient::Maas(_)),
             server: ProcessLocal::new("client", server),
             awaited,
             closed: Arc::default(),
@@ -79,28 +82,30 @@ impl Client {
     }
 
     /// Creates a derived client for the same server. Closing either client closes both.
-    fn derive_client(&self, server: Server) -> Self {
+    fn derive_client(&self, server: ApiClient) -> Self {
         Self {
             closed: Arc::clone(&self.closed),
             ..Self::open(server, self.awaited)
         }
     }
 
-    pub(crate) fn server(&self) -> PyResult<Server> {
+    pub(crate) fn api_client(&self) -> PyResult<ApiClient> {
         if *self.closed.borrow() {
             self.server.take();
         }
-        let server = self.server.lock().map_err(|error| raise(&error))?;
+        let server = self.server.lock().map_err(|error| to_py_err(&error))?;
         server.clone().ok_or_else(|| {
-            raise(&Error::invalid_input("the client is closed").with_hint("create a new client"))
+            to_py_err(
+                &Error::invalid_input("the client is closed").with_hint("create a new client"),
+            )
         })
     }
 
-    fn server_with_timeout(&self, timeout: Option<&Bound<'_, PyAny>>) -> PyResult<Server> {
-        let server = self.server()?;
+    fn api_client_with_timeout(&self, timeout: Option<&Bound<'_, PyAny>>) -> PyResult<ApiClient> {
+        let server = self.api_client()?;
         Ok(match timeout {
             Some(timeout) => {
-                let timeout = seconds("timeout", timeout)?;
+                let timeout = extract_duration("timeout", timeout)?;
                 map_client!(server, client => client.with_timeout(timeout))
             }
             None => server,
@@ -113,8 +118,8 @@ impl Client {
         &self,
         py: Python<'_>,
         name: &str,
-        server: &Server,
-        progress: Progress,
+        server: &ApiClient,
+        progress: ProgressChannel,
         call: impl FnOnce(ChangeLog) -> F,
     ) -> PyResult<Py<PyAny>>
     where
@@ -122,7 +127,7 @@ impl Client {
         F: Future<Output = Result<T, Error>> + Send + 'static,
     {
         let changes = ChangeLog::default();
-        let is_maas = matches!(server, Server::Maas(_));
+        let is_maas = matches!(server, ApiClient::Maas(_));
         let called: Arc<str> = name.into();
         let interrupted = move |changes: &ChangeLog| {
             if is_maas {
@@ -132,19 +137,19 @@ impl Client {
             }
         };
         let logger = match server {
-            Server::Maas(_) => "palette_maas.maas",
-            Server::Palette(_) => "palette_maas.palette",
+            ApiClient::Maas(_) => "palette_maas.maas",
+            ApiClient::Palette(_) => "palette_maas.palette",
         };
-        let call = self.until_closed(name, call(changes.clone()), {
+        let call = self.cancel_on_close(name, call(changes.clone()), {
             let (interrupted, changes) = (interrupted.clone(), changes.clone());
             move || interrupted(&changes)
         });
-        let call = Prepared::logged(py, logger, progress, call)?
+        let call = PreparedCall::with_logging(py, logger, progress, call)?
             .with_change_tracking(changes, interrupted);
         if self.awaited {
-            call.coroutine(py)
+            call.into_coroutine(py)
         } else {
-            call.block(py)
+            call.run_blocking(py)
         }
     }
 }
@@ -152,7 +157,7 @@ impl Client {
 impl Client {
     /// Cancels the call when the client is closed. A single request still completes; waits, watches and multi-request
     /// calls stop.
-    fn until_closed<T, C, I>(
+    fn cancel_on_close<T, C, I>(
         &self,
         name: &str,
         call: C,
@@ -198,7 +203,7 @@ impl IntoPython for TypedResponse {
     fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
         match self.1 {
             Answer::Value(text) => {
-                let value = JsonSlice::from(text.into_boxed_str()).read(py, &self.0)?;
+                let value = JsonSlice::from(text.into_boxed_str()).to_python_object(py, &self.0)?;
                 match self.0.required().0 {
                     Type::Secret | Type::Secrets if !value.is_none() => {
                         Ok(Bound::new(py, Secret::new(value.unbind()))?.into_any())
@@ -214,7 +219,7 @@ impl IntoPython for TypedResponse {
                 items, unreadable, ..
             } => {
                 let (Type::Elements(kind) | Type::Pages(kind) | Type::List(kind)) = self.0 else {
-                    return Err(raise(&Error::new(
+                    return Err(to_py_err(&Error::new(
                         ErrorKind::Internal,
                         "expected a single value, but the response is a list",
                     )));
@@ -225,37 +230,39 @@ impl IntoPython for TypedResponse {
     }
 }
 
-fn settings(
+fn parse_settings(
     settings: &Bound<'_, PyDict>,
     clock: Option<&Bound<'_, PyAny>>,
     from_environment: bool,
 ) -> PyResult<(Settings, Option<sdk_transport::Clock>)> {
-    let mut given = arguments(settings)?;
+    let mut given = kwargs_to_json(settings)?;
     given.retain(|_, value| !value.is_null());
     let clock = match clock.map(|clock| (clock, clock.cast::<TestbedClock>())) {
         None => from_environment.then(testbed::environment_clock).flatten(),
-        Some((_, Ok(clock))) => Some(clock.get().clock()),
+        Some((_, Ok(clock))) => Some(clock.get().client_clock()),
         Some((clock, Err(_))) => {
-            return Err(raise(&Error::invalid_input(format!(
+            return Err(to_py_err(&Error::invalid_input(format!(
                 "`clock`: expected `testbed.clock`, not {}",
                 type_name(clock)
             ))));
         }
     };
-    let settings = Settings::taken(CallArgs::from(given)).map_err(|error| raise(&error))?;
+    let settings = Settings::taken(CallArgs::from(given)).map_err(|error| to_py_err(&error))?;
     Ok((settings, clock))
 }
 
 /// Reads the URL and API key arguments. A client without a key must log in first.
-fn url_and_key(
+fn extract_url_and_key(
     url: &Bound<'_, PyAny>,
     key: &Bound<'_, PyAny>,
 ) -> PyResult<(String, Option<String>)> {
     let key = key
         .cast::<Secret>()
         .map_or(key, |secret| secret.get().value(key.py()));
-    let key = (!key.is_none()).then(|| text("api_key", key)).transpose()?;
-    Ok((text("url", url)?, key))
+    let key = (!key.is_none())
+        .then(|| extract_string("api_key", key))
+        .transpose()?;
+    Ok((extract_string("url", url)?, key))
 }
 
 /// The CA bundle variables that Python's `requests` reads. The standard `SSL_CERT_FILE` is always honored too.
@@ -287,9 +294,9 @@ impl Client {
         awaited: bool,
     ) -> PyResult<Self> {
         let server = server
-            .map(|(url, key)| url_and_key(&url, &key))
+            .map(|(url, key)| extract_url_and_key(&url, &key))
             .transpose()?;
-        let (settings, clock) = self::settings(settings, clock, server.is_none())?;
+        let (settings, clock) = self::parse_settings(settings, clock, server.is_none())?;
         let client = || {
             let builder = match server {
                 Some((url, Some(key))) => maas_client::Client::builder(url).api_key(key.parse()?),
@@ -298,8 +305,8 @@ impl Client {
             };
             build!(builder, settings, clock)
         };
-        let client = client().map_err(|error| raise(&error))?;
-        Ok(Self::open(Server::Maas(client), awaited))
+        let client = client().map_err(|error| to_py_err(&error))?;
+        Ok(Self::open(ApiClient::Maas(client), awaited))
     }
 
     /// Creates a Palette client. Without a URL and API key, reads them from the environment.
@@ -313,10 +320,12 @@ impl Client {
         project: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Self> {
         let server = server
-            .map(|(url, key)| url_and_key(&url, &key))
+            .map(|(url, key)| extract_url_and_key(&url, &key))
             .transpose()?;
-        let project = project.map(|name| text("project", name)).transpose()?;
-        let (settings, clock) = self::settings(settings, clock, server.is_none())?;
+        let project = project
+            .map(|name| extract_string("project", name))
+            .transpose()?;
+        let (settings, clock) = self::parse_settings(settings, clock, server.is_none())?;
         let client = || {
             let mut builder = match server {
                 Some((url, Some(key))) => palette_client::Client::builder(url).api_key(key),
@@ -332,14 +341,14 @@ impl Client {
             }
             build!(builder, settings, clock)
         };
-        let client = client().map_err(|error| raise(&error))?;
-        Ok(Self::open(Server::Palette(client), awaited))
+        let client = client().map_err(|error| to_py_err(&error))?;
+        Ok(Self::open(ApiClient::Palette(client), awaited))
     }
 
     /// The base URL of the API.
     #[getter]
     fn base_url(&self) -> PyResult<String> {
-        Ok(with_client!(self.server()?, client => client.base_url().to_string()))
+        Ok(with_client!(self.api_client()?, client => client.base_url().to_string()))
     }
 
     /// Calls an API method by name, such as `MachineHandle.deploy`.
@@ -352,27 +361,29 @@ impl Client {
         timeout: Option<&Bound<'_, PyAny>>,
         on_progress: Option<Bound<'_, PyAny>>,
     ) -> PyResult<Py<PyAny>> {
-        let mut given = CallArgs::from(self::arguments(arguments)?);
-        let progress = Progress::default();
+        let mut given = CallArgs::from(self::kwargs_to_json(arguments)?);
+        let progress = ProgressChannel::default();
         if let Some(callback) = on_progress {
             if !callback.is_callable() {
-                return Err(raise(&Error::invalid_input(
+                return Err(to_py_err(&Error::invalid_input(
                     "`on_progress` must be callable",
                 )));
             }
             let inspect = py.import("inspect")?;
             let is_coroutine = inspect.call_method1("iscoroutinefunction", (&callback,))?;
             if !self.awaited && is_coroutine.is_truthy()? {
-                return Err(raise(&Error::invalid_input(
+                return Err(to_py_err(&Error::invalid_input(
                     "`on_progress` is a coroutine function, which requires an `AsyncClient`",
                 )));
             }
             let (progress, callback) = (progress.clone(), Arc::new(callback.unbind()));
-            given.progress = Some(Arc::new(move |look| progress.tell(&callback, look)));
+            given.progress = Some(Arc::new(move |look| {
+                progress.report_wait_progress(&callback, look)
+            }));
         }
-        let server = self.server_with_timeout(timeout)?;
+        let server = self.api_client_with_timeout(timeout)?;
         let kind = with_client!(&server, client => response_type(client, &name))
-            .map_err(|error| raise(&error))?;
+            .map_err(|error| to_py_err(&error))?;
         let (called, caller) = (name.clone(), server.clone());
         self.run_call(py, &called, &server, progress, |changes| async move {
             let answer = with_client!(caller, client => invoke(client.with_change_log(changes), &name, given).await)?;
@@ -382,18 +393,18 @@ impl Client {
 
     /// Returns a copy of the client for one handle, which resolves the handle's name only once.
     fn for_handle(&self) -> PyResult<Self> {
-        let server = map_client!(self.server()?, client => client.for_handle());
+        let server = map_client!(self.api_client()?, client => client.for_handle());
         Ok(self.derive_client(server))
     }
 
     /// Extracts a handle's key from an argument, which is either the key itself or the object that has the key.
     fn key(&self, definition: &str, name: &str, value: &Bound<'_, PyAny>) -> PyResult<String> {
-        let given = argument(value, name)?;
+        let given = argument_to_json(value, name)?;
         if !matches!(
             given,
             Value::String(_) | Value::Number(_) | Value::Object(_)
         ) {
-            return Err(raise(&Error::invalid_input(format!(
+            return Err(to_py_err(&Error::invalid_input(format!(
                 "`{name}`: expected an ID, a name or an object from a response, not {}",
                 type_name(value)
             ))));
@@ -402,7 +413,7 @@ impl Client {
             true => key_of::<maas_client::Client>(definition, name, given),
             false => key_of::<palette_client::Client>(definition, name, given),
         };
-        match key.map_err(|error| raise(&error))? {
+        match key.map_err(|error| to_py_err(&error))? {
             Value::String(key) => Ok(key),
             key => Ok(key.to_string()),
         }
@@ -424,10 +435,10 @@ impl Client {
         arguments: &Bound<'_, PyAny>,
         timeout: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Pages> {
-        let given = CallArgs::from(self::arguments(arguments)?);
-        let server = slf.get().server_with_timeout(timeout)?;
+        let given = CallArgs::from(self::kwargs_to_json(arguments)?);
+        let server = slf.get().api_client_with_timeout(timeout)?;
         let kind = with_client!(&server, client => response_type(client, &name))
-            .map_err(|error| raise(&error))?;
+            .map_err(|error| to_py_err(&error))?;
         let pager_server = server.clone();
         let pager = move |page| {
             let (server, name, mut given) = (pager_server.clone(), name.clone(), given.clone());
@@ -470,23 +481,26 @@ impl Client {
         content: &Bound<'_, PyAny>,
         timeout: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Py<PyAny>> {
-        let (method, path) = (text("method", method)?, text("path", path)?);
+        let (method, path) = (
+            extract_string("method", method)?,
+            extract_string("path", path)?,
+        );
         let Value::Object(mut content) = python_to_json(content, "")? else {
-            return Err(raise(&Error::invalid_input(
+            return Err(to_py_err(&Error::invalid_input(
                 "arguments must be passed by keyword",
             )));
         };
         content.retain(|_, value| !value.is_null());
-        let server = self.server_with_timeout(timeout)?;
+        let server = self.api_client_with_timeout(timeout)?;
         let method = Method::from_bytes(method.as_bytes()).map_err(|_| {
-            raise(
+            to_py_err(
                 &Error::invalid_input("`method` must be an HTTP method, such as GET")
                     .with_operation("call"),
             )
         })?;
         let named = |error: Error| error.with_operation("call");
         match server.clone() {
-            Server::Maas(client) => {
+            ApiClient::Maas(client) => {
                 let call = |changes| async move {
                     let content: AnyCall = from_value("", content.into(), Quoting::Never)?;
                     let (query, body) = content.into_parts()?;
@@ -498,9 +512,9 @@ impl Client {
                     Ok(Response::new(answer, &log))
                 };
                 let call = |changes| async move { call(changes).await.map_err(named) };
-                self.run_call(py, "Client.call", &server, Progress::default(), call)
+                self.run_call(py, "Client.call", &server, ProgressChannel::default(), call)
             }
-            Server::Palette(client) => {
+            ApiClient::Palette(client) => {
                 let call = |changes| async move {
                     let content: JsonCall = from_value("", content.into(), Quoting::Never)?;
                     let query = content.query.pairs();
@@ -511,7 +525,7 @@ impl Client {
                     let client = client.with_change_log(changes);
                     client.call(method, &path, &query, content.body).await
                 };
-                self.run_call(py, "Client.call", &server, Progress::default(), call)
+                self.run_call(py, "Client.call", &server, ProgressChannel::default(), call)
             }
         }
     }
@@ -519,16 +533,21 @@ impl Client {
     /// Returns a client that records the status and headers of each response in `log`.
     fn with_response_log(&self, log: &Bound<'_, ResponseLog>) -> PyResult<Self> {
         let log = &log.get().0;
-        let server = map_client!(self.server()?, client => client.with_response_log(log.clone()));
+        let server =
+            map_client!(self.api_client()?, client => client.with_response_log(log.clone()));
         Ok(self.derive_client(server))
     }
 
     /// Returns a Palette client scoped to a project, or to the tenant if no project is given.
     fn scoped(&self, project: Option<&Bound<'_, PyAny>>) -> PyResult<Self> {
-        let project = project.map(|name| text("project", name)).transpose()?;
-        let server = match (self.server()?, project) {
-            (Server::Palette(client), Some(project)) => Server::Palette(client.project(project)),
-            (Server::Palette(client), None) => Server::Palette(client.tenant()),
+        let project = project
+            .map(|name| extract_string("project", name))
+            .transpose()?;
+        let server = match (self.api_client()?, project) {
+            (ApiClient::Palette(client), Some(project)) => {
+                ApiClient::Palette(client.project(project))
+            }
+            (ApiClient::Palette(client), None) => ApiClient::Palette(client.tenant()),
             (maas, _) => maas,
         };
         Ok(self.derive_client(server))

@@ -16,7 +16,7 @@ use sdk_transport::{
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Map, Value, json};
 
-use crate::{error::raise, model::Model, secret::Secret};
+use crate::{error::to_py_err, model::Model, secret::Secret};
 
 /// A value that can be converted to a Python object.
 pub(crate) trait IntoPython {
@@ -45,7 +45,7 @@ pub(crate) fn to_python<'py, T: Serialize>(
 }
 
 /// Converts a timestamp to a UTC `datetime`.
-pub(crate) fn datetime(py: Python<'_>, time: Timestamp) -> PyResult<Bound<'_, PyAny>> {
+pub(crate) fn to_datetime(py: Python<'_>, time: Timestamp) -> PyResult<Bound<'_, PyAny>> {
     time.into_bound_py_any(py)
 }
 
@@ -72,7 +72,7 @@ const MAX_DEPTH: usize = 100;
 ///
 /// Bytes become `{"base64": …}`, timestamps become strings, and durations become seconds.
 pub(crate) fn python_to_json(value: &Bound<'_, PyAny>, place: &str) -> PyResult<Value> {
-    convert_to_json(value, place, 0, Model::whole)
+    convert_to_json(value, place, 0, Model::to_json_value)
 }
 
 /// Like `python_to_json`, but converts models with the `model` function.
@@ -88,7 +88,7 @@ fn convert_to_json(
         } else {
             format!("`{place}`: ")
         };
-        raise(&Error::invalid_input(format!("{place}{what}")))
+        to_py_err(&Error::invalid_input(format!("{place}{what}")))
     };
     if depth > MAX_DEPTH {
         return Err(refuse("the value is nested too deeply or contains itself"));
@@ -108,10 +108,10 @@ fn convert_to_json(
         };
     }
     if let Ok(bytes) = value.cast::<PyBytes>() {
-        return Ok(base64(bytes.as_bytes()));
+        return Ok(bytes_to_base64_json(bytes.as_bytes()));
     }
     if let Ok(bytes) = value.cast::<PyByteArray>() {
-        return Ok(base64(&bytes.to_vec()));
+        return Ok(bytes_to_base64_json(&bytes.to_vec()));
     }
     if let Ok(found) = value.cast::<Model>() {
         return model(found.get());
@@ -183,7 +183,7 @@ fn convert_to_json(
     }
 }
 
-fn base64(bytes: &[u8]) -> Value {
+fn bytes_to_base64_json(bytes: &[u8]) -> Value {
     json!({"base64": STANDARD.encode(bytes)})
 }
 
@@ -196,15 +196,15 @@ pub(crate) fn type_name(value: &Bound<'_, PyAny>) -> String {
 }
 
 /// Converts one call argument to JSON, replacing models with references to them.
-pub(crate) fn argument(value: &Bound<'_, PyAny>, name: &str) -> PyResult<Value> {
-    convert_to_json(value, name, 0, Model::reference)
+pub(crate) fn argument_to_json(value: &Bound<'_, PyAny>, name: &str) -> PyResult<Value> {
+    convert_to_json(value, name, 0, Model::to_reference_json)
 }
 
 /// Converts all keyword arguments to JSON, replacing models with references to them.
-pub(crate) fn arguments(arguments: &Bound<'_, PyAny>) -> PyResult<Map<String, Value>> {
-    match argument(arguments, "")? {
+pub(crate) fn kwargs_to_json(arguments: &Bound<'_, PyAny>) -> PyResult<Map<String, Value>> {
+    match argument_to_json(arguments, "")? {
         Value::Object(arguments) => Ok(arguments),
-        _ => Err(raise(&Error::invalid_input(
+        _ => Err(to_py_err(&Error::invalid_input(
             "arguments must be passed by keyword",
         ))),
     }
@@ -216,7 +216,7 @@ pub(crate) fn from_python<T: DeserializeOwned>(
     value: &Bound<'_, PyAny>,
     quoting: Quoting,
 ) -> PyResult<T> {
-    from_value(root, python_to_json(value, root)?, quoting).map_err(|error| raise(&error))
+    from_value(root, python_to_json(value, root)?, quoting).map_err(|error| to_py_err(&error))
 }
 
 /// Like `from_python`, for a value that is already JSON.
@@ -232,9 +232,9 @@ pub(crate) fn from_value<T: DeserializeOwned>(
 }
 
 /// Extracts a string argument.
-pub(crate) fn text(name: &str, value: &Bound<'_, PyAny>) -> PyResult<String> {
+pub(crate) fn extract_string(name: &str, value: &Bound<'_, PyAny>) -> PyResult<String> {
     value.extract().map_err(|_| {
-        raise(&Error::invalid_input(format!(
+        to_py_err(&Error::invalid_input(format!(
             "`{name}`: expected a str, not {}",
             type_name(value)
         )))
@@ -242,18 +242,18 @@ pub(crate) fn text(name: &str, value: &Bound<'_, PyAny>) -> PyResult<String> {
 }
 
 /// Extracts a duration argument, given in seconds or as a timedelta.
-pub(crate) fn seconds(name: &str, value: &Bound<'_, PyAny>) -> PyResult<Duration> {
+pub(crate) fn extract_duration(name: &str, value: &Bound<'_, PyAny>) -> PyResult<Duration> {
     let seconds: f64 = if value.is_instance_of::<PyDelta>() {
         value.call_method0("total_seconds")?.extract()?
     } else {
         value.extract().map_err(|_| {
-            raise(&Error::invalid_input(format!(
+            to_py_err(&Error::invalid_input(format!(
                 "`{name}` must be a number of seconds or a timedelta"
             )))
         })?
     };
     Duration::try_from_secs_f64(seconds).map_err(|_| {
-        raise(&Error::invalid_input(format!(
+        to_py_err(&Error::invalid_input(format!(
             "`{name}` must be 0 seconds or more, not {seconds}"
         )))
     })

@@ -14,10 +14,10 @@ use serde_json::{Value, json};
 use tokio::sync::{Mutex, watch};
 
 use crate::{
-    call::{Prepared, Progress},
-    client::{Client, Server},
-    data::{IntoPython, from_python, python_to_json, text, to_python},
-    error::raise,
+    call::{PreparedCall, ProgressChannel},
+    client::{ApiClient, Client},
+    data::{IntoPython, extract_string, from_python, python_to_json, to_python},
+    error::to_py_err,
     runtime::ProcessLocal,
     secret::Secret,
 };
@@ -26,12 +26,12 @@ use crate::{
 const LOGGER: &str = "palette_maas.driver";
 
 /// A result in JSON text.
-struct Json(String);
+struct JsonText(String);
 
-impl IntoPython for Json {
+impl IntoPython for JsonText {
     fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
         let value: Value = serde_json::from_str(&self.0)
-            .map_err(|error| raise(&Error::decode(error.to_string())))?;
+            .map_err(|error| to_py_err(&Error::decode(error.to_string())))?;
         to_python(py, &value)
     }
 }
@@ -73,11 +73,11 @@ fn run_call<T: IntoPython + Send + 'static>(
     awaited: bool,
     call: impl Future<Output = Result<T, Error>> + Send + 'static,
 ) -> PyResult<Py<PyAny>> {
-    let call = Prepared::logged(py, LOGGER, Progress::default(), call)?;
+    let call = PreparedCall::with_logging(py, LOGGER, ProgressChannel::default(), call)?;
     if awaited {
-        call.coroutine(py)
+        call.into_coroutine(py)
     } else {
-        call.block(py)
+        call.run_blocking(py)
     }
 }
 
@@ -89,11 +89,11 @@ pub(crate) struct Driver {
 }
 
 impl Driver {
-    fn driver(&self) -> PyResult<AnyDriver> {
-        let driver = self.driver.lock().map_err(|error| raise(&error))?;
+    fn require_driver(&self) -> PyResult<AnyDriver> {
+        let driver = self.driver.lock().map_err(|error| to_py_err(&error))?;
         driver
             .clone()
-            .ok_or_else(|| raise(&Error::invalid_input("the driver is closed")))
+            .ok_or_else(|| to_py_err(&Error::invalid_input("the driver is closed")))
     }
 }
 
@@ -110,9 +110,9 @@ impl Driver {
         key: Option<String>,
     ) -> PyResult<Self> {
         let watch: WatchOptions = from_python("", watch, Quoting::Plain)?;
-        let palette = palette.map(Client::server).transpose()?;
-        let (maas, palette) = match (maas.server()?, palette) {
-            (Server::Maas(maas), None) => {
+        let palette = palette.map(Client::api_client).transpose()?;
+        let (maas, palette) = match (maas.api_client()?, palette) {
+            (ApiClient::Maas(maas), None) => {
                 let driver = AnyDriver::Pools(Box::new(PoolDriver::new(maas).watch(watch)));
                 return Ok(Self {
                     driver: ProcessLocal::new("driver", driver),
@@ -120,14 +120,14 @@ impl Driver {
                 });
             }
             (maas, Some(palette)) => (maas, palette),
-            (Server::Palette(_), None) => {
-                return Err(raise(&Error::invalid_input(
+            (ApiClient::Palette(_), None) => {
+                return Err(to_py_err(&Error::invalid_input(
                     "`PoolDriver` requires a MAAS client",
                 )));
             }
         };
-        let (Server::Maas(maas), Server::Palette(palette)) = (maas, palette) else {
-            return Err(raise(&Error::invalid_input(
+        let (ApiClient::Maas(maas), ApiClient::Palette(palette)) = (maas, palette) else {
+            return Err(to_py_err(&Error::invalid_input(
                 "expected a MAAS client and a Palette client, in this order",
             )));
         };
@@ -153,12 +153,12 @@ impl Driver {
     ) -> PyResult<Self> {
         let watch: WatchOptions = from_python("", watch, Quoting::Plain)?;
         let management: ManagementCluster = from_python("", management, Quoting::Plain)?;
-        let Server::Maas(maas) = maas.server()? else {
+        let ApiClient::Maas(maas) = maas.api_client()? else {
             let error = Error::invalid_input("`maas`: expected a MAAS client");
-            return Err(raise(&error));
+            return Err(to_py_err(&error));
         };
         let driver = lifecycle_driver::Driver::cluster_api(management, maas);
-        let driver = driver.map_err(|error| raise(&error))?.watch(watch);
+        let driver = driver.map_err(|error| to_py_err(&error))?.watch(watch);
         Ok(Self {
             driver: ProcessLocal::new("driver", AnyDriver::ClusterApi(Box::new(driver))),
             awaited,
@@ -167,15 +167,15 @@ impl Driver {
 
     /// Calls a driver method that returns a single result, such as `check` or `preview`, by name.
     fn ask(&self, py: Python<'_>, name: String, given: &Bound<'_, PyAny>) -> PyResult<Py<PyAny>> {
-        let (driver, given) = (self.driver()?, python_to_json(given, "")?);
+        let (driver, given) = (self.require_driver()?, python_to_json(given, "")?);
         run_call(py, self.awaited, async move {
-            driver.ask(&name, given).await.map(Json)
+            driver.ask(&name, given).await.map(JsonText)
         })
     }
 
     /// Returns the kubeconfig of the named cluster.
     fn kubeconfig(&self, py: Python<'_>, cluster: String) -> PyResult<Py<PyAny>> {
-        let driver = self.driver()?;
+        let driver = self.require_driver()?;
         run_call(py, self.awaited, async move {
             driver.kubeconfig(&cluster).await
         })
@@ -193,17 +193,17 @@ impl Driver {
         hooks: Vec<String>,
         limits: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Operation> {
-        let mut driver = self.driver()?;
+        let mut driver = self.require_driver()?;
         if let Some(limits) = limits {
             let limits: Limits = from_python("", limits, Quoting::Plain)?;
-            driver = driver.limited(&limits).map_err(|error| raise(&error))?;
+            driver = driver.limited(&limits).map_err(|error| to_py_err(&error))?;
         }
         let operation = driver
             .start(name, python_to_json(given, "")?, &hooks)
-            .map_err(|error| raise(&error))?;
+            .map_err(|error| to_py_err(&error))?;
         let left = Box::new(operation.operation().remainder_handle());
         let answers = operation.answers();
-        let run = Run {
+        let run = OperationState {
             operation: Some(operation),
             outcome: None,
         };
@@ -216,10 +216,10 @@ impl Driver {
     }
 }
 
-type SharedRun = Arc<Mutex<Run>>;
+type SharedOperationState = Arc<Mutex<OperationState>>;
 
 /// A running operation, or its outcome once it has finished. Several threads or tasks may wait for the outcome.
-struct Run {
+struct OperationState {
     operation: Option<HookedOperation>,
     outcome: Option<Outcome>,
 }
@@ -230,8 +230,8 @@ struct Outcome(Arc<Result<String, Error>>);
 
 impl IntoPython for Outcome {
     fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
-        let text = self.0.as_ref().as_ref().map_err(raise)?;
-        Json(text.clone()).into_python(py)
+        let text = self.0.as_ref().as_ref().map_err(to_py_err)?;
+        JsonText(text.clone()).into_python(py)
     }
 }
 
@@ -239,7 +239,7 @@ impl IntoPython for Outcome {
 /// result.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Operation {
-    work: ProcessLocal<SharedRun>,
+    work: ProcessLocal<SharedOperationState>,
     answers: HookReplies,
     left: Box<dyn Fn() -> Remainder + Send + Sync>,
     /// Signals to a caller waiting for the next event that the operation was stopped.
@@ -247,10 +247,10 @@ pub(crate) struct Operation {
 }
 
 impl Operation {
-    fn work(&self) -> PyResult<SharedRun> {
-        let work = self.work.lock().map_err(|error| raise(&error))?;
+    fn shared_state(&self) -> PyResult<SharedOperationState> {
+        let work = self.work.lock().map_err(|error| to_py_err(&error))?;
         work.clone()
-            .ok_or_else(|| raise(&Error::invalid_input("the operation was stopped")))
+            .ok_or_else(|| to_py_err(&Error::invalid_input("the operation was stopped")))
     }
 }
 
@@ -264,7 +264,7 @@ impl Operation {
 
     /// Returns the next event, a hook request (`{"question": …}`), or `None` when the operation has finished.
     fn next(&self, py: Python<'_>, awaited: bool) -> PyResult<Py<PyAny>> {
-        let work = self.work()?;
+        let work = self.shared_state()?;
         let mut stopped = self.stopped.subscribe();
         run_call(py, awaited, async move {
             let next = async {
@@ -289,7 +289,7 @@ impl Operation {
 
     /// Runs the operation to completion and returns its result. Later calls return the same result.
     fn finish(&self, py: Python<'_>, awaited: bool) -> PyResult<Py<PyAny>> {
-        let work = self.work()?;
+        let work = self.shared_state()?;
         run_call(py, awaited, async move {
             let mut work = work.lock().await;
             // If this call is cancelled, the operation remains available for the next call.
@@ -327,7 +327,7 @@ impl Operation {
 /// Decodes the bytes of a document file, detecting the text encodings that editors commonly use.
 #[pyfunction]
 pub(crate) fn document_text(bytes: &[u8], file: &str) -> PyResult<String> {
-    document::decode(bytes, file).map_err(|error| raise(&error))
+    document::decode(bytes, file).map_err(|error| to_py_err(&error))
 }
 
 /// Parses a document of the given kind from YAML, and returns its fields and warnings.
@@ -338,17 +338,17 @@ pub(crate) fn read_document<'py>(
     source: &Bound<'_, PyAny>,
     file: &str,
 ) -> PyResult<Bound<'py, PyAny>> {
-    let source = text("text", source)?;
+    let source = extract_string("text", source)?;
     let read = py
         .detach(|| ffi::read_document(kind, &source, file))
-        .map_err(|error| raise(&error))?;
-    Json(read).into_python(py)
+        .map_err(|error| to_py_err(&error))?;
+    JsonText(read).into_python(py)
 }
 
 /// Serializes the fields of a document to YAML.
 #[pyfunction]
 pub(crate) fn write_document(kind: &str, fields: &Bound<'_, PyAny>) -> PyResult<String> {
-    ffi::write_document(kind, &python_to_json(fields, "")?).map_err(|error| raise(&error))
+    ffi::write_document(kind, &python_to_json(fields, "")?).map_err(|error| to_py_err(&error))
 }
 
 /// Converts a document to Cluster API manifests, or manifests to a document. The result includes warnings.
@@ -361,12 +361,12 @@ pub(crate) fn cluster_api<'py>(
     let given = python_to_json(given, "")?;
     let answer = py
         .detach(|| ffi::cluster_api(name, given))
-        .map_err(|error| raise(&error))?;
-    Json(answer).into_python(py)
+        .map_err(|error| to_py_err(&error))?;
+    JsonText(answer).into_python(py)
 }
 
 /// Formats a value of the named type for display, as Rust does. Returns `None` if the type has no text form.
 #[pyfunction]
 pub(crate) fn in_words(kind: &str, value: &Bound<'_, PyAny>) -> PyResult<Option<String>> {
-    ffi::format_value(kind, python_to_json(value, "")?).map_err(|error| raise(&error))
+    ffi::format_value(kind, python_to_json(value, "")?).map_err(|error| to_py_err(&error))
 }

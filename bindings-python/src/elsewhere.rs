@@ -9,7 +9,7 @@ pub(crate) fn suggest_for_class<A: Api>(class: &str, function: &str) -> Option<S
     let noun = A::BLOCKS.iter().find(|block| block.class == class)?.noun;
     let others = || A::BLOCKS.iter().filter(|block| block.class != class);
     let accessors = others().filter(|block| block.noun == noun && block.accessor.is_some());
-    format_call::<A>(accessors, function, |block| keys(block).join(", "))
+    format_call::<A>(accessors, function, |block| key_names(block).join(", "))
 }
 
 /// Returns the syntax for calling this method on the handle of a model.
@@ -45,7 +45,7 @@ fn format_call<'b, A: Api>(
     })
 }
 
-fn keys<A>(block: &Block<A>) -> Vec<&'static str> {
+fn key_names<A>(block: &Block<A>) -> Vec<&'static str> {
     block.keys.iter().map(|key| key.name).collect()
 }
 

@@ -6,7 +6,7 @@ use pyo3::{exceptions::PyOSError, prelude::*};
 use sdk_transport::{Error, ErrorKind, definition::find, input};
 
 /// Returns the exception class for an error kind, from `palette_maas/errors.py`.
-fn class(py: Python<'_>, kind: ErrorKind) -> PyResult<Bound<'_, PyAny>> {
+fn exception_class(py: Python<'_>, kind: ErrorKind) -> PyResult<Bound<'_, PyAny>> {
     let name = format!("{kind:?}");
     let ending = if name.ends_with("Error") { "" } else { "Error" };
     py.import("palette_maas.errors")?
@@ -14,8 +14,8 @@ fn class(py: Python<'_>, kind: ErrorKind) -> PyResult<Bound<'_, PyAny>> {
 }
 
 /// The exception for an error.
-pub(crate) fn exception<'py>(py: Python<'py>, error: &Error) -> PyResult<Bound<'py, PyAny>> {
-    let exception = class(py, error.kind())?.call1((format!("{error:#}"),))?;
+pub(crate) fn build_exception<'py>(py: Python<'py>, error: &Error) -> PyResult<Bound<'py, PyAny>> {
+    let exception = exception_class(py, error.kind())?.call1((format!("{error:#}"),))?;
     exception.setattr("code", error.code())?;
     exception.setattr("message", error.message())?;
     exception.setattr("hint", error.hint())?;
@@ -44,8 +44,8 @@ pub(crate) fn exception<'py>(py: Python<'py>, error: &Error) -> PyResult<Bound<'
 }
 
 /// The exception for an error, ready to be raised.
-pub(crate) fn raise(error: &Error) -> PyErr {
-    Python::attach(|py| match exception(py, error) {
+pub(crate) fn to_py_err(error: &Error) -> PyErr {
+    Python::attach(|py| match build_exception(py, error) {
         Ok(exception) => PyErr::from_value(exception),
         Err(error) => error,
     })
@@ -67,5 +67,5 @@ pub(crate) fn unknown(name: &str, known: &Bound<'_, PyAny>, method: &str) -> PyR
         .flatten()
         .chain(palette.into_iter().flatten());
     let others: Vec<_> = fields.map(|field| (field.wire, field.name)).collect();
-    Err(raise(&input::unknown_among(name, &known, &others)))
+    Err(to_py_err(&input::unknown_among(name, &known, &others)))
 }

@@ -16,8 +16,8 @@ use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
 
 use crate::{
-    data::{from_python, python_to_json, text, to_python},
-    error::raise,
+    data::{extract_string, from_python, python_to_json, to_python},
+    error::to_py_err,
 };
 
 /// The format of an engine function's arguments and results.
@@ -27,9 +27,9 @@ trait DataFormat {
 }
 
 /// Python dicts, lists, strings and integers.
-struct Values;
+struct PythonValueFormat;
 
-impl DataFormat for Values {
+impl DataFormat for PythonValueFormat {
     fn read<T: DeserializeOwned>(name: &str, value: &Bound<'_, PyAny>) -> PyResult<T> {
         from_python(name, value, Quoting::Plain).map_err(|error| {
             let value = python_to_json(value, name).ok();
@@ -43,14 +43,14 @@ impl DataFormat for Values {
 }
 
 /// JSON text. Output is canonical JSON.
-struct Json;
+struct JsonTextFormat;
 
-impl DataFormat for Json {
+impl DataFormat for JsonTextFormat {
     fn read<T: DeserializeOwned>(name: &str, value: &Bound<'_, PyAny>) -> PyResult<T> {
-        let text = text(name, value)?;
+        let text = extract_string(name, value)?;
         input::from_json(name, &text, Quoting::Plain).map_err(|error| {
             let value = serde_json::from_str(&text).ok();
-            unknown_field_error::<T>(value).unwrap_or_else(|| raise(&error))
+            unknown_field_error::<T>(value).unwrap_or_else(|| to_py_err(&error))
         })
     }
 
@@ -65,7 +65,7 @@ impl DataFormat for Json {
 /// `InvalidInputError`.
 fn unknown_field_error<T: DeserializeOwned>(value: Option<Value>) -> Option<PyErr> {
     let refusal = unknown_field::<T>(&value?)?;
-    Some(raise(&refusal_to_error(&refusal)))
+    Some(to_py_err(&refusal_to_error(&refusal)))
 }
 
 /// Converts an engine refusal to an error, in the same way as the other language bindings.
@@ -111,7 +111,7 @@ fn call_engine(py: Python<'_>, name: &str, arguments: &Bound<'_, PyAny>) -> PyRe
     run_interruptible(py, |is_cancelled| {
         lifecycle_driver::ffi::call_engine(name, arguments, is_cancelled)
     })?
-    .map_err(|error| raise(&error))
+    .map_err(|error| to_py_err(&error))
 }
 
 /// Defines two Python functions for each engine function: one for values and one for JSON text.
@@ -120,8 +120,8 @@ macro_rules! functions {
         $(#[doc = $doc:literal])*
         fn $name:ident, $json:ident($($arg:ident: $arg_type:ty),* $(; $($option:ident: $option_type:ty),*)?) = $body:expr;
     )*) => {
-        $(functions!(@one Values, $name, $(#[doc = $doc])* ($($arg: $arg_type),*) ($($($option: $option_type),*)?) $body);)*
-        $(functions!(@one Json, $json, $(#[doc = $doc])* ($($arg: $arg_type),*) ($($($option: $option_type),*)?) $body);)*
+        $(functions!(@one PythonValueFormat, $name, $(#[doc = $doc])* ($($arg: $arg_type),*) ($($($option: $option_type),*)?) $body);)*
+        $(functions!(@one JsonTextFormat, $json, $(#[doc = $doc])* ($($arg: $arg_type),*) ($($($option: $option_type),*)?) $body);)*
 
         /// Adds the functions to the Python module.
         pub(crate) fn register(module: &Bound<'_, PyModule>) -> PyResult<()> {
@@ -145,7 +145,7 @@ macro_rules! functions {
             $(let $option: Option<$option_type> =
                 $option.map(|value| $form::read(stringify!($option), value)).transpose()?;)*
             let answer: Result<_, Error> = run_interruptible(py, $body)?;
-            $form::write(py, &answer.map_err(|error| raise(&error))?)
+            $form::write(py, &answer.map_err(|error| to_py_err(&error))?)
         }
     };
 }

@@ -3,7 +3,7 @@
 use pyo3::{prelude::*, types::PyList};
 use sdk_transport::{Error, definition::Type};
 
-use crate::{error::exception, model::JsonSlice};
+use crate::{error::build_exception, model::JsonSlice};
 
 /// Creates a list from items of one type, given as normalized JSON text. A model decodes its fields on access.
 pub(crate) fn new_list<'py>(
@@ -14,10 +14,10 @@ pub(crate) fn new_list<'py>(
 ) -> PyResult<Bound<'py, PyAny>> {
     let (models, errors) = (PyList::empty(py), PyList::empty(py));
     for item in items {
-        models.append(JsonSlice::from(item).read(py, &kind)?)?;
+        models.append(JsonSlice::from(item).to_python_object(py, &kind)?)?;
     }
     for error in unreadable {
-        errors.append(exception(py, error)?)?;
+        errors.append(build_exception(py, error)?)?;
     }
     py.import("palette_maas._list")?
         .call_method1("List", (models, errors))

@@ -11,7 +11,7 @@ use pyo3::{
 use sdk_transport::record::{self, Record};
 use tracing::instrument::WithSubscriber;
 
-use crate::call::Progress;
+use crate::call::ProgressChannel;
 
 /// The value of Python's `logging.DEBUG`.
 const DEBUG: u8 = 10;
@@ -31,7 +31,7 @@ fn python_level(level: &str) -> u8 {
 pub(crate) fn forward_traces<T: Send + 'static>(
     py: Python<'_>,
     logger: &str,
-    progress: &Progress,
+    progress: &ProgressChannel,
     call: BoxFuture<'static, T>,
 ) -> PyResult<BoxFuture<'static, T>> {
     let logger = py.import("logging")?.call_method1("getLogger", (logger,))?;
@@ -45,8 +45,8 @@ pub(crate) fn forward_traces<T: Send + 'static>(
     let progress = progress.clone();
     let dispatch = record::tell(move |record| {
         let logger = Arc::clone(&logger);
-        progress.post(move |py| {
-            match log(logger.bind(py), &record) {
+        progress.run_on_caller(move |py| {
+            match log_record(logger.bind(py), &record) {
                 // A logger that fails must not fail a call that may have changed something.
                 Err(error) if error.is_instance_of::<PyException>(py) => {
                     error.write_unraisable(py, None);
@@ -59,7 +59,7 @@ pub(crate) fn forward_traces<T: Send + 'static>(
     Ok(Box::pin(call.with_subscriber(dispatch)))
 }
 
-fn log(logger: &Bound<'_, PyAny>, record: &Record) -> PyResult<()> {
+fn log_record(logger: &Bound<'_, PyAny>, record: &Record) -> PyResult<()> {
     let py = logger.py();
     let keywords = PyDict::new(py);
     keywords.set_item("extra", pythonize::pythonize(py, &record.fields)?)?;

@@ -30,9 +30,9 @@ use serde::{
 use serde_json::{Map, Value, value::RawValue};
 
 use crate::{
-    data::{datetime, python_to_json, to_python},
+    data::{python_to_json, to_datetime, to_python},
     elsewhere,
-    error::raise,
+    error::to_py_err,
     places::FieldRanges,
 };
 
@@ -70,67 +70,71 @@ impl JsonSlice {
         }
     }
 
-    fn value(&self) -> PyResult<Value> {
-        serde_json::from_str(self.text()).map_err(unreadable)
+    fn parse_value(&self) -> PyResult<Value> {
+        serde_json::from_str(self.text()).map_err(decode_error)
     }
 
     /// Converts this slice to a Python object of the given type.
-    pub(crate) fn read<'py>(&self, py: Python<'py>, kind: &Type) -> PyResult<Bound<'py, PyAny>> {
+    pub(crate) fn to_python_object<'py>(
+        &self,
+        py: Python<'py>,
+        kind: &Type,
+    ) -> PyResult<Bound<'py, PyAny>> {
         let text = self.text();
         if text == "null" {
             return Ok(py.None().into_bound(py));
         }
         match kind {
-            Type::Optional(inner) | Type::Patch(inner) => self.read(py, inner),
+            Type::Optional(inner) | Type::Patch(inner) => self.to_python_object(py, inner),
             Type::Integer | Type::Count => match text.parse::<i64>() {
                 Ok(number) => number.into_bound_py_any(py),
-                Err(_) => to_python(py, &self.value()?),
+                Err(_) => to_python(py, &self.parse_value()?),
             },
             Type::Time => {
-                let time: Timestamp = serde_json::from_str(text).map_err(unreadable)?;
-                datetime(py, time)
+                let time: Timestamp = serde_json::from_str(text).map_err(decode_error)?;
+                to_datetime(py, time)
             }
             Type::List(inner) | Type::Elements(inner) | Type::Pages(inner) => {
                 let list = PyList::empty(py);
-                let elements: Vec<&RawValue> = serde_json::from_str(text).map_err(unreadable)?;
+                let elements: Vec<&RawValue> = serde_json::from_str(text).map_err(decode_error)?;
                 for element in elements {
-                    list.append(self.subslice(element).read(py, inner)?)?;
+                    list.append(self.subslice(element).to_python_object(py, inner)?)?;
                 }
                 Ok(list.into_any())
             }
             Type::Map(inner) => {
                 let dict = PyDict::new(py);
                 self.for_each_field(|name, value| {
-                    dict.set_item(name, self.subslice(value).read(py, inner)?)
+                    dict.set_item(name, self.subslice(value).to_python_object(py, inner)?)
                 })?;
                 Ok(dict.into_any())
             }
-            Type::Record(record) => self.clone().model(py, *record),
+            Type::Record(record) => self.clone().into_model(py, *record),
             Type::OneOf(records) => {
-                let kind = part(text.as_bytes(), "type").map_err(|error| raise(&error))?;
+                let kind = part(text.as_bytes(), "type").map_err(|error| to_py_err(&error))?;
                 let kind = kind.and_then(|kind| serde_json::from_slice::<String>(kind).ok());
                 let found = records
                     .iter()
                     .find(|(name, _)| kind.as_deref() == Some(*name))
                     .or(records.last());
                 match found {
-                    Some((_, record)) => self.clone().model(py, *record),
-                    None => to_python(py, &self.value()?),
+                    Some((_, record)) => self.clone().into_model(py, *record),
+                    None => to_python(py, &self.parse_value()?),
                 }
             }
-            _ => to_python(py, &self.value()?),
+            _ => to_python(py, &self.parse_value()?),
         }
     }
 
-    fn model<'py>(self, py: Python<'py>, record: RecordFn) -> PyResult<Bound<'py, PyAny>> {
-        let class = package(py, record().module)?.getattr(record().name)?;
+    fn into_model<'py>(self, py: Python<'py>, record: RecordFn) -> PyResult<Bound<'py, PyAny>> {
+        let class = import_client_package(py, record().module)?.getattr(record().name)?;
         class.call1((Model::new(record, self),))
     }
 
     /// Calls `visit` for each field of a JSON object.
     fn for_each_field(&self, visit: impl FnMut(&str, &RawValue) -> PyResult<()>) -> PyResult<()> {
-        struct Fields<F>(F);
-        impl<'de, F: FnMut(&str, &RawValue) -> PyResult<()>> Visitor<'de> for Fields<F> {
+        struct FieldVisitor<F>(F);
+        impl<'de, F: FnMut(&str, &RawValue) -> PyResult<()>> Visitor<'de> for FieldVisitor<F> {
             type Value = PyResult<()>;
 
             fn expecting(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -141,7 +145,7 @@ impl JsonSlice {
                 mut self,
                 mut map: A,
             ) -> Result<PyResult<()>, A::Error> {
-                while let Some(name) = map.next_key_seed(Name)? {
+                while let Some(name) = map.next_key_seed(FieldNameSeed)? {
                     let value: &RawValue = map.next_value()?;
                     if let Err(error) = self.0(&name, value) {
                         return Ok(Err(error));
@@ -151,15 +155,15 @@ impl JsonSlice {
             }
         }
         serde_json::Deserializer::from_str(self.text())
-            .deserialize_map(Fields(visit))
-            .map_err(unreadable)?
+            .deserialize_map(FieldVisitor(visit))
+            .map_err(decode_error)?
     }
 }
 
 /// Deserializes a field name, borrowing from the JSON text when possible.
-struct Name;
+struct FieldNameSeed;
 
-impl<'de> DeserializeSeed<'de> for Name {
+impl<'de> DeserializeSeed<'de> for FieldNameSeed {
     type Value = std::borrow::Cow<'de, str>;
 
     fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<Self::Value, D::Error> {
@@ -184,12 +188,15 @@ impl<'de> DeserializeSeed<'de> for Name {
 }
 
 /// Builds the error for unparsable JSON. Responses are normalized on arrival, so this indicates a bug in the package.
-pub(crate) fn unreadable(error: serde_json::Error) -> PyErr {
-    raise(&Error::decode("could not decode the response").with_source(error))
+pub(crate) fn decode_error(error: serde_json::Error) -> PyErr {
+    to_py_err(&Error::decode("could not decode the response").with_source(error))
 }
 
 /// Returns the Python package that corresponds to a Rust client module.
-fn package<'py>(py: Python<'py>, module: &str) -> PyResult<&'py Bound<'py, PyModule>> {
+fn import_client_package<'py>(
+    py: Python<'py>,
+    module: &str,
+) -> PyResult<&'py Bound<'py, PyModule>> {
     static MAAS: PyOnceLock<Py<PyModule>> = PyOnceLock::new();
     static PALETTE: PyOnceLock<Py<PyModule>> = PyOnceLock::new();
     let (cell, name) = if module.starts_with("maas") {
@@ -202,7 +209,10 @@ fn package<'py>(py: Python<'py>, module: &str) -> PyResult<&'py Bound<'py, PyMod
 }
 
 /// Builds the generic alias `Class[item]`, for use in Python type annotations.
-pub(crate) fn generic(class: &Bound<'_, PyType>, item: &Bound<'_, PyAny>) -> PyResult<Py<PyAny>> {
+pub(crate) fn generic_alias(
+    class: &Bound<'_, PyType>,
+    item: &Bound<'_, PyAny>,
+) -> PyResult<Py<PyAny>> {
     let alias = class.py().import("types")?.getattr("GenericAlias")?;
     Ok(alias.call1((class, item))?.unbind())
 }
@@ -228,9 +238,9 @@ impl Model {
     }
 
     /// Returns the JSON text of the field at this index.
-    fn field(&self, index: usize) -> PyResult<JsonSlice> {
+    fn field_json(&self, index: usize) -> PyResult<JsonSlice> {
         let mut places = self.places.lock().unwrap_or_else(PoisonError::into_inner);
-        let found = places.find(self.part.text(), (self.record)(), index)?;
+        let found = places.find_field_range(self.part.text(), (self.record)(), index)?;
         let start = self.part.range.start;
         Ok(JsonSlice {
             text: Arc::clone(&self.part.text),
@@ -238,7 +248,7 @@ impl Model {
         })
     }
 
-    fn cached<'py>(&self, py: Python<'py>, index: usize) -> Option<Bound<'py, PyAny>> {
+    fn cached_field<'py>(&self, py: Python<'py>, index: usize) -> Option<Bound<'py, PyAny>> {
         let all = self.read.lock().unwrap_or_else(PoisonError::into_inner);
         let (_, cached) = all.iter().find(|(place, _)| *place == index)?;
         Some(cached.bind(py).clone())
@@ -251,42 +261,44 @@ impl Model {
         let (this, other) = (this.get(), other.get());
         let (own, theirs) = (&this.part, &other.part);
         Ok(own.text() == theirs.text()
-            || this.key()? == other.key()? && own.value()? == theirs.value()?)
+            || this.key_json()? == other.key_json()?
+                && own.parse_value()? == theirs.parse_value()?)
     }
 
     /// Returns the JSON text of the field that uniquely identifies the object, if the model has such a field.
-    fn key(&self) -> PyResult<Option<String>> {
+    fn key_json(&self) -> PyResult<Option<String>> {
         let record = (self.record)();
         let mut fields = record.fields.iter();
         let index = fields.position(|field| record.key == Some(field.name));
-        let key = index.map(|index| self.field(index)).transpose()?;
+        let key = index.map(|index| self.field_json(index)).transpose()?;
         Ok(key.map(|key| key.text().to_owned()))
     }
 
     /// Returns all fields as JSON.
-    pub(crate) fn whole(&self) -> PyResult<Value> {
-        self.part.value()
+    pub(crate) fn to_json_value(&self) -> PyResult<Value> {
+        self.part.parse_value()
     }
 
     /// Returns a reference to this object for use as an argument: its kinds, key and numeric fields. An object without
     /// a key is returned whole.
-    pub(crate) fn reference(&self) -> PyResult<Value> {
+    pub(crate) fn to_reference_json(&self) -> PyResult<Value> {
         let record = (self.record)();
         let mut reference = Map::from_iter([(KIND.to_owned(), record.kinds().into())]);
         let Some(key) = record.key else {
-            if let Value::Object(mut whole) = self.whole()? {
+            if let Value::Object(mut whole) = self.to_json_value()? {
                 reference.append(&mut whole);
             }
             return Ok(reference.into());
         };
         let number = record.tag.map(|(_, number)| number);
         for path in ["id", key].into_iter().chain(number) {
-            let found = part(self.part.text().as_bytes(), path).map_err(|error| raise(&error))?;
+            let found =
+                part(self.part.text().as_bytes(), path).map_err(|error| to_py_err(&error))?;
             if let Some(found) = found {
                 put(
                     &mut reference,
                     path,
-                    serde_json::from_slice(found).map_err(unreadable)?,
+                    serde_json::from_slice(found).map_err(decode_error)?,
                 );
             }
         }
@@ -325,14 +337,17 @@ impl Model {
                 .ok_or_else(|| PyAttributeError::new_err(format!("unknown field {name}")))?;
             let value = property
                 .read(self.part.text())
-                .map_err(|error| raise(&error))?;
-            return JsonSlice::from(value.into_boxed_str()).read(py, &property.kind);
+                .map_err(|error| to_py_err(&error))?;
+            return JsonSlice::from(value.into_boxed_str()).to_python_object(py, &property.kind);
         };
-        let read = || self.field(index)?.read(py, &known[index].kind);
+        let read = || {
+            self.field_json(index)?
+                .to_python_object(py, &known[index].kind)
+        };
         if !should_cache(&known[index].kind) {
             return read();
         }
-        let value = match self.cached(py, index) {
+        let value = match self.cached_field(py, index) {
             Some(cached) => cached,
             None => {
                 let value = read()?;
@@ -353,8 +368,8 @@ impl Model {
         if (self.record)().key != Some("name") {
             return Ok(None);
         }
-        let name = part(self.part.text().as_bytes(), "name").map_err(|error| raise(&error))?;
-        name.map(|name| serde_json::from_slice(name).map_err(unreadable))
+        let name = part(self.part.text().as_bytes(), "name").map_err(|error| to_py_err(&error))?;
+        name.map(|name| serde_json::from_slice(name).map_err(decode_error))
             .transpose()
     }
 
@@ -384,7 +399,10 @@ impl Model {
         let extra = PyDict::new(py);
         self.part.for_each_field(|name, value| {
             if known.iter().all(|field| field.name != name) {
-                extra.set_item(name, to_python(py, &self.part.subslice(value).value()?)?)?;
+                extra.set_item(
+                    name,
+                    to_python(py, &self.part.subslice(value).parse_value()?)?,
+                )?;
             }
             Ok(())
         })?;
@@ -393,7 +411,7 @@ impl Model {
 
     /// Returns all fields as a JSON-serializable dict. Timestamps become strings and nested models become dicts.
     fn to_dict<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        to_python(py, &self.part.value()?)
+        to_python(py, &self.part.parse_value()?)
     }
 
     /// Returns all fields as JSON text.
@@ -419,7 +437,8 @@ impl Model {
                 cls.name()?
             )));
         };
-        let text = normal(&Type::Record(record), text.as_bytes()).map_err(|error| raise(&error))?;
+        let text =
+            normal(&Type::Record(record), text.as_bytes()).map_err(|error| to_py_err(&error))?;
         cls.call1((Self::new(record, text.into_boxed_str().into()),))
     }
 
@@ -460,7 +479,7 @@ impl Model {
                 slf.get_type().name()?
             )));
         }
-        let reference = slf.get().reference()?.to_string();
+        let reference = slf.get().to_reference_json()?.to_string();
         reference.into_bound_py_any(slf.py())?.hash()
     }
 
@@ -523,7 +542,7 @@ pub(crate) fn node_pool_options<'py>(
     pool: &Bound<'py, Model>,
 ) -> PyResult<Bound<'py, PyAny>> {
     let pool: palette_client::NodePool =
-        serde_json::from_str(pool.get().part.text()).map_err(unreadable)?;
+        serde_json::from_str(pool.get().part.text()).map_err(decode_error)?;
     let mut options = CallArgs::new();
     options.put("options", &pool.to_options());
     to_python(py, options.values())

@@ -8,8 +8,8 @@ use sdk_transport::{Error, ErrorKind, Pager, definition::Type};
 use tokio::sync::Mutex;
 
 use crate::{
-    call::Progress,
-    client::{Client, Server},
+    call::ProgressChannel,
+    client::{ApiClient, Client},
     data::IntoPython,
     list::new_list,
     runtime::ProcessLocal,
@@ -28,7 +28,7 @@ struct Cursor {
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Pages {
     client: Py<Client>,
-    server: Server,
+    server: ApiClient,
     kind: Type,
     cursor: ProcessLocal<Arc<Mutex<Cursor>>>,
 }
@@ -36,7 +36,7 @@ pub(crate) struct Pages {
 impl Pages {
     pub(crate) fn new(
         client: Py<Client>,
-        server: Server,
+        server: ApiClient,
         kind: Type,
         pager: Pager<Box<str>>,
     ) -> Self {
@@ -54,11 +54,11 @@ impl Pages {
 }
 
 /// A batch of fetched items, including errors for items that could not be decoded.
-struct Chunk(Type, Vec<Result<Box<str>, Error>>);
+struct ItemBatch(Type, Vec<Result<Box<str>, Error>>);
 
-impl IntoPython for Option<Chunk> {
+impl IntoPython for Option<ItemBatch> {
     fn into_python(self, py: Python<'_>) -> PyResult<Bound<'_, PyAny>> {
-        let Some(Chunk(kind, found)) = self else {
+        let Some(ItemBatch(kind, found)) = self else {
             return Ok(py.None().into_bound(py));
         };
         let (mut items, mut unreadable) = (Vec::new(), Vec::new());
@@ -73,7 +73,7 @@ impl IntoPython for Option<Chunk> {
 }
 
 impl Cursor {
-    async fn next(&mut self) -> Result<Option<Vec<Result<Box<str>, Error>>>, Error> {
+    async fn next_batch(&mut self) -> Result<Option<Vec<Result<Box<str>, Error>>>, Error> {
         if let Some(error) = self.pending_error.take() {
             return Err(error);
         }
@@ -98,7 +98,7 @@ impl Pages {
         let cursor = self
             .cursor
             .lock()
-            .map_err(|error| crate::error::raise(&error))?
+            .map_err(|error| crate::error::to_py_err(&error))?
             .clone();
         let (Type::Pages(kind) | Type::Elements(kind)) = self.kind else {
             return Ok(py.None());
@@ -108,13 +108,13 @@ impl Pages {
                 Some(cursor) => Ok(cursor
                     .lock()
                     .await
-                    .next()
+                    .next_batch()
                     .await?
-                    .map(|found| Chunk(*kind, found))),
+                    .map(|found| ItemBatch(*kind, found))),
                 None => Ok(None),
             }
         };
         let client = self.client.get();
-        client.run_call(py, "", &self.server, Progress::default(), |_| next)
+        client.run_call(py, "", &self.server, ProgressChannel::default(), |_| next)
     }
 }

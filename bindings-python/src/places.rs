@@ -6,7 +6,7 @@ use pyo3::PyResult;
 use sdk_transport::definition::Record;
 use serde_json::value::RawValue;
 
-use crate::model::unreadable;
+use crate::model::decode_error;
 
 /// The byte ranges of a model's fields, found lazily.
 ///
@@ -22,7 +22,7 @@ pub(crate) struct FieldRanges {
 
 impl FieldRanges {
     /// Returns the byte range of a field's value. The model's text contains every field of the record.
-    pub(crate) fn find(
+    pub(crate) fn find_field_range(
         &mut self,
         text: &str,
         record: &Record,
@@ -33,8 +33,8 @@ impl FieldRanges {
         }
         while self.ranges[wanted] == (0, 0) {
             // Skip the brace or comma before the name, and the colon after it.
-            let name = value(text, self.next + 1)?;
-            let field = value(text, name.end + 1)?;
+            let name = json_value_range(text, self.next + 1)?;
+            let field = json_value_range(text, name.end + 1)?;
             self.next = field.end;
             // The name of a field needs no escaping.
             if let Some(place) = record.place(&text[name.start + 1..name.end - 1]) {
@@ -48,12 +48,12 @@ impl FieldRanges {
 }
 
 /// Returns the byte range of the JSON value that begins at `start`.
-fn value(text: &str, start: usize) -> PyResult<Range<usize>> {
+fn json_value_range(text: &str, start: usize) -> PyResult<Range<usize>> {
     let rest = text.get(start..).unwrap_or_default();
     let mut values = serde_json::Deserializer::from_str(rest).into_iter::<&RawValue>();
     match values.next() {
         Some(Ok(_)) => Ok(start..start + values.byte_offset()),
-        Some(Err(error)) => Err(unreadable(error)),
-        None => Err(unreadable(serde::de::Error::custom("a field is missing"))),
+        Some(Err(error)) => Err(decode_error(error)),
+        None => Err(decode_error(serde::de::Error::custom("a field is missing"))),
     }
 }

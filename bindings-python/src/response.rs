@@ -7,7 +7,7 @@ use pyo3::{prelude::*, types::PyBytes};
 
 use crate::{
     data::{IntoPython, to_python},
-    error::raise,
+    error::to_py_err,
 };
 
 /// The status, headers and timing of an HTTP response, with secrets redacted.
@@ -126,9 +126,9 @@ impl Response {
         }
     }
 
-    fn decoded(&self) -> PyResult<&str> {
+    fn body_as_utf8(&self) -> PyResult<&str> {
         std::str::from_utf8(&self.body).map_err(|error| {
-            raise(&sdk_transport::Error::decode(format!(
+            to_py_err(&sdk_transport::Error::decode(format!(
                 "the response body is not valid UTF-8: {error}"
             )))
         })
@@ -163,16 +163,17 @@ impl Response {
 
     /// Returns the response body as text.
     fn text(&self) -> PyResult<&str> {
-        self.decoded()
+        self.body_as_utf8()
     }
 
     /// Parses the response body as JSON.
     fn json<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        let value: serde_json::Value = serde_json::from_str(self.decoded()?).map_err(|error| {
-            raise(&sdk_transport::Error::decode(format!(
-                "the response body is not valid JSON: {error}"
-            )))
-        })?;
+        let value: serde_json::Value =
+            serde_json::from_str(self.body_as_utf8()?).map_err(|error| {
+                to_py_err(&sdk_transport::Error::decode(format!(
+                    "the response body is not valid JSON: {error}"
+                )))
+            })?;
         to_python(py, &value)
     }
 

@@ -17,11 +17,11 @@ use tokio::runtime::{Builder, Runtime};
 ///
 /// A forked child has none of its parent's threads, so it appends its own entry to a linked list. A lock is not used,
 /// because a lock held by another thread during the fork would never be released.
-struct Process {
+struct ProcessRuntime {
     id: u32,
     runtime: Result<Runtime, String>,
     python_threads: PythonThreads,
-    child: OnceLock<Box<Process>>,
+    child: OnceLock<Box<ProcessRuntime>>,
 }
 
 /// Counts the runtime threads that are running Python code. Such a thread would crash the process during interpreter
@@ -41,9 +41,9 @@ impl Drop for PythonThreadGuard<'_> {
     }
 }
 
-static ROOT_PROCESS: OnceLock<Box<Process>> = OnceLock::new();
+static ROOT_PROCESS: OnceLock<Box<ProcessRuntime>> = OnceLock::new();
 
-impl Process {
+impl ProcessRuntime {
     fn start() -> Box<Self> {
         let runtime = Builder::new_multi_thread()
             .worker_threads(2)
@@ -70,7 +70,7 @@ impl Process {
 
 /// Runs Python code from a runtime thread, unless the interpreter is shutting down.
 pub(crate) fn enter_python(act: impl FnOnce(Python<'_>)) {
-    let python_threads = &Process::current().python_threads;
+    let python_threads = &ProcessRuntime::current().python_threads;
     python_threads.active.fetch_add(1, Ordering::SeqCst);
     let _guard = PythonThreadGuard(python_threads);
     if !python_threads.is_shutting_down.load(Ordering::SeqCst) {
@@ -103,7 +103,7 @@ pub(crate) fn end_visits(py: Python<'_>) {
 
 /// The runtime of this process.
 pub(crate) fn runtime() -> PyResult<&'static Runtime> {
-    Process::current()
+    ProcessRuntime::current()
         .runtime
         .as_ref()
         .map_err(|error| PyRuntimeError::new_err(format!("cannot start threads: {error}")))

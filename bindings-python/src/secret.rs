@@ -45,6 +45,6 @@ impl Secret {
     #[classmethod]
     #[pyo3(signature = (item, /))]
     fn __class_getitem__(cls: &Bound<'_, PyType>, item: &Bound<'_, PyAny>) -> PyResult<Py<PyAny>> {
-        crate::model::generic(cls, item)
+        crate::model::generic_alias(cls, item)
     }
 }

@@ -15,9 +15,9 @@ use serde::Deserialize;
 use testbed::{Fault, SimClock};
 
 use crate::{
-    call::{Prepared, Progress, done},
-    data::{datetime, from_python, seconds, text, to_python, type_name},
-    error::raise,
+    call::{PreparedCall, ProgressChannel, ready_coroutine},
+    data::{extract_duration, extract_string, from_python, to_datetime, to_python, type_name},
+    error::to_py_err,
     runtime::{ProcessLocal, runtime},
 };
 
@@ -77,7 +77,9 @@ fn start(py: Python<'_>, options: Option<&Bound<'_, PyDict>>) -> PyResult<Testbe
     let start_time = match options.get_item("start_time")? {
         Some(time) => {
             options.del_item("start_time")?;
-            (!time.is_none()).then(|| timestamp(&time)).transpose()?
+            (!time.is_none())
+                .then(|| parse_start_time(&time))
+                .transpose()?
         }
         None => None,
     };
@@ -98,22 +100,22 @@ fn start(py: Python<'_>, options: Option<&Bound<'_, PyDict>>) -> PyResult<Testbe
     let runtime = runtime()?;
     let running = py
         .detach(|| runtime.block_on(builder.start()))
-        .map_err(|error| raise(&Error::invalid_input(error.to_string())))?;
+        .map_err(|error| to_py_err(&Error::invalid_input(error.to_string())))?;
     Ok(Testbed {
         running: ProcessLocal::new("testbed", running),
     })
 }
 
-fn timestamp(time: &Bound<'_, PyAny>) -> PyResult<Timestamp> {
+fn parse_start_time(time: &Bound<'_, PyAny>) -> PyResult<Timestamp> {
     let Ok(time) = time.cast::<PyDateTime>() else {
-        return Err(raise(&Error::invalid_input(format!(
+        return Err(to_py_err(&Error::invalid_input(format!(
             "`start_time`: expected a datetime with a time zone, not {}",
             type_name(time)
         ))));
     };
     let text: String = time.call_method0("isoformat")?.extract()?;
     text.parse().map_err(|_| {
-        raise(&Error::invalid_input(format!(
+        to_py_err(&Error::invalid_input(format!(
             "`start_time` must have a time zone, but is {text}"
         )))
     })
@@ -121,7 +123,7 @@ fn timestamp(time: &Bound<'_, PyAny>) -> PyResult<Timestamp> {
 
 /// Converts a simulator error, such as an unknown hostname, to an invalid input error.
 fn region_error(error: testbed::maas::RegionError) -> PyErr {
-    raise(&Error::invalid_input(error.message))
+    to_py_err(&Error::invalid_input(error.message))
 }
 
 /// Simulated MAAS and Palette servers for tests, running on loopback.
@@ -147,17 +149,17 @@ pub(crate) struct Testbed {
 
 impl Testbed {
     fn with_running<T>(&self, action: impl FnOnce(&testbed::Testbed) -> T) -> PyResult<T> {
-        match &*self.running.lock().map_err(|error| raise(&error))? {
+        match &*self.running.lock().map_err(|error| to_py_err(&error))? {
             Some(running) => Ok(action(running)),
-            None => Err(raise(
+            None => Err(to_py_err(
                 &Error::invalid_input("the testbed is stopped").with_hint("start a new testbed"),
             )),
         }
     }
 
-    fn prepare_stop(&self) -> Prepared {
+    fn prepare_stop(&self) -> PreparedCall {
         let running = self.running.take();
-        Prepared::new::<(), _>(Progress::default(), async move {
+        PreparedCall::new::<(), _>(ProgressChannel::default(), async move {
             if let Some(running) = running {
                 running.stop().await;
             }
@@ -220,7 +222,7 @@ impl Testbed {
     fn _environment<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyDict>> {
         let variables = self.with_running(testbed::Testbed::environment)?;
         variables
-            .map_err(|error| raise(&Error::invalid_input(error.to_string())))?
+            .map_err(|error| to_py_err(&Error::invalid_input(error.to_string())))?
             .into_py_dict(py)
     }
 
@@ -256,9 +258,9 @@ impl Testbed {
         let empty = PyDict::new(py);
         let fault = fault.unwrap_or(&empty);
         for name in fault.keys() {
-            let name = text("fault", &name)?;
+            let name = extract_string("fault", &name)?;
             if !FAULT_FIELDS.contains(&name.as_str()) {
-                return Err(raise(&input::unknown(&name, &FAULT_FIELDS)));
+                return Err(to_py_err(&input::unknown(&name, &FAULT_FIELDS)));
             }
         }
         let fault: Fault = from_python("", fault, Quoting::Never)?;
@@ -293,8 +295,8 @@ impl Testbed {
         hostname: &Bound<'_, PyAny>,
         reason: &Bound<'_, PyAny>,
     ) -> PyResult<()> {
-        let hostname = text("hostname", hostname)?;
-        let reason = text("reason", reason)?;
+        let hostname = extract_string("hostname", hostname)?;
+        let reason = extract_string("reason", reason)?;
         self.with_running(|running| running.region().fail_next_deploy(&hostname, &reason))
     }
 
@@ -309,9 +311,9 @@ impl Testbed {
         output: Option<&Bound<'_, PyAny>>,
         times: Option<u32>,
     ) -> PyResult<()> {
-        let hostname = text("hostname", hostname)?;
-        let script = text("script", script)?;
-        let output = output.map(|it| text("output", it)).transpose()?;
+        let hostname = extract_string("hostname", hostname)?;
+        let script = extract_string("script", script)?;
+        let output = output.map(|it| extract_string("output", it)).transpose()?;
         let output = output.unwrap_or_default();
         self.with_running(|running| {
             running
@@ -322,27 +324,27 @@ impl Testbed {
 
     /// Makes all testing scripts pass again on the machine.
     fn pass_tests(&self, hostname: &Bound<'_, PyAny>) -> PyResult<()> {
-        let hostname = text("hostname", hostname)?;
+        let hostname = extract_string("hostname", hostname)?;
         self.with_running(|running| running.region().pass_tests(&hostname))
     }
 
     /// Sets the duration of the machine's future deployments, in simulated seconds or as a timedelta.
     fn slow_deploy(&self, hostname: &Bound<'_, PyAny>, lasts: &Bound<'_, PyAny>) -> PyResult<()> {
-        let hostname = text("hostname", hostname)?;
-        let lasts = seconds("lasts", lasts)?;
+        let hostname = extract_string("hostname", hostname)?;
+        let lasts = extract_duration("lasts", lasts)?;
         self.with_running(|running| running.region().slow_deploy(&hostname, lasts))
     }
 
     /// Sets how long the machine takes to boot after each power-on, in simulated seconds or as a timedelta.
     fn slow_start(&self, hostname: &Bound<'_, PyAny>, lasts: &Bound<'_, PyAny>) -> PyResult<()> {
-        let hostname = text("hostname", hostname)?;
-        let lasts = seconds("lasts", lasts)?;
+        let hostname = extract_string("hostname", hostname)?;
+        let lasts = extract_duration("lasts", lasts)?;
         self.with_running(|running| running.region().slow_start(&hostname, lasts))
     }
 
     /// Shuts the machine down from its operating system, as `ssh … poweroff` would.
     fn shut_down(&self, hostname: &Bound<'_, PyAny>) -> PyResult<()> {
-        let hostname = text("hostname", hostname)?;
+        let hostname = extract_string("hostname", hostname)?;
         let outcome = self.with_running(|running| running.region().shut_down(&hostname))?;
         outcome.map_err(region_error)
     }
@@ -363,21 +365,24 @@ impl Testbed {
         py: Python<'py>,
         hostname: &Bound<'_, PyAny>,
     ) -> PyResult<Bound<'py, PyAny>> {
-        let hostname = text("hostname", hostname)?;
+        let hostname = extract_string("hostname", hostname)?;
         let disks = self.with_running(|running| running.region().disks(&hostname))?;
         to_python(py, &disks.map_err(region_error)?)
     }
 
     /// Writes new data to all of the machine's disks. `disks()` then reports whether this data survives.
     fn fill_disks(&self, hostname: &Bound<'_, PyAny>) -> PyResult<()> {
-        let hostname = text("hostname", hostname)?;
+        let hostname = extract_string("hostname", hostname)?;
         let disks = self.with_running(|running| running.region().fill_disks(&hostname))?;
         disks.map(drop).map_err(region_error)
     }
 
     /// Sets the machine's serial number. Each of its disks gets one too: `serial`, a dash and the disk's name.
     fn set_serial(&self, hostname: &Bound<'_, PyAny>, serial: &Bound<'_, PyAny>) -> PyResult<()> {
-        let (hostname, serial) = (text("hostname", hostname)?, text("serial", serial)?);
+        let (hostname, serial) = (
+            extract_string("hostname", hostname)?,
+            extract_string("serial", serial)?,
+        );
         let disks = self.with_running(|running| running.region().set_serial(&hostname, &serial))?;
         disks.map(drop).map_err(region_error)
     }
@@ -394,7 +399,7 @@ impl Testbed {
 
     /// Stops the servers. Has no effect if they are already stopped.
     fn stop(&self, py: Python<'_>) -> PyResult<()> {
-        self.prepare_stop().block(py).map(drop)
+        self.prepare_stop().run_blocking(py).map(drop)
     }
 
     /// Raises `AttributeError` with a suggestion, such as `fail_next_deploy` for `fail_deployment`.
@@ -415,12 +420,12 @@ impl Testbed {
     }
 
     fn __aenter__(slf: Py<Self>, py: Python<'_>) -> PyResult<Py<PyAny>> {
-        done(py, slf.into_any())
+        ready_coroutine(py, slf.into_any())
     }
 
     #[pyo3(signature = (*_error))]
     fn __aexit__(&self, py: Python<'_>, _error: &Bound<'_, PyTuple>) -> PyResult<Py<PyAny>> {
-        self.prepare_stop().coroutine(py)
+        self.prepare_stop().into_coroutine(py)
     }
 
     fn __repr__(&self) -> String {
@@ -438,7 +443,7 @@ pub(crate) struct TestbedClock(SimClock);
 
 impl TestbedClock {
     /// Returns the simulated clock in the form that clients use for waiting.
-    pub(crate) fn clock(&self) -> Clock {
+    pub(crate) fn client_clock(&self) -> Clock {
         let (now, sleep) = (self.0.clone(), self.0.clone());
         Clock::new(
             move || now.now(),
@@ -454,17 +459,17 @@ impl TestbedClock {
 impl TestbedClock {
     /// Returns the current simulated time, in UTC.
     fn now<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        datetime(py, self.0.now())
+        to_datetime(py, self.0.now())
     }
 
     /// Advances the clock by `duration` (seconds or a timedelta), and runs all events that become due.
     fn advance(&self, py: Python<'_>, duration: &Bound<'_, PyAny>) -> PyResult<()> {
-        let (clock, duration) = (self.0.clone(), seconds("duration", duration)?);
-        let advance = Prepared::new::<(), _>(Progress::default(), async move {
+        let (clock, duration) = (self.0.clone(), extract_duration("duration", duration)?);
+        let advance = PreparedCall::new::<(), _>(ProgressChannel::default(), async move {
             clock.advance(duration).await;
             Ok(())
         });
-        advance.block(py).map(drop)
+        advance.run_blocking(py).map(drop)
     }
 
     /// Pauses the clock. While it is paused, only `advance()` moves it.
@@ -505,7 +510,9 @@ pub(crate) fn environment_clock() -> Option<Clock> {
     let clock = ENVIRONMENT_CLOCK
         .lock()
         .unwrap_or_else(PoisonError::into_inner);
-    clock.clone().map(|clock| TestbedClock(clock).clock())
+    clock
+        .clone()
+        .map(|clock| TestbedClock(clock).client_clock())
 }
 
 /// Adds the classes and functions to the Python module.

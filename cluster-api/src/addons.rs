@@ -7,8 +7,8 @@ use saphyr::{LoadableYamlNode, Yaml};
 use serde_json::{Value, json};
 
 use crate::Options;
-use crate::names::{ADDONS, CLUSTER_LABEL, name, object};
-use crate::objects::{find, kind_of, text};
+use crate::names::{ADDONS_API_VERSION, CLUSTER_LABEL, build_object, build_object_name};
+use crate::objects::{find_object, kind_of, string_at};
 
 /// The only Secret type that a ClusterResourceSet accepts.
 pub(crate) const SECRET_TYPE: &str = "addons.cluster.x-k8s.io/resource-set";
@@ -22,7 +22,10 @@ const MAX_PART_BYTES: usize = 1_000_000;
 const MAX_PARTS: usize = 100;
 
 /// Returns the objects that hold the addons, and any findings about them.
-pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> (Vec<Value>, Vec<Finding>) {
+pub(crate) fn build_addon_objects(
+    document: &ClusterDocument,
+    options: &Options,
+) -> (Vec<Value>, Vec<Finding>) {
     let (mut objects, mut references, mut findings) = (Vec::new(), Vec::new(), Vec::new());
     if document.addons.is_empty() {
         let message =
@@ -62,11 +65,12 @@ pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> (Vec<Val
                         .hint("apply the manifests with `kubectl apply --server-side`"),
                 );
             }
-            let part_name = name(&[&document.name, "addons", &(objects.len() + 1).to_string()]);
-            let data = json!({ key(index): part });
+            let part_name =
+                build_object_name(&[&document.name, "addons", &(objects.len() + 1).to_string()]);
+            let data = json!({ addon_data_key(index): part });
             let is_secret = holds_secret(part);
             let kind = if is_secret { "Secret" } else { "ConfigMap" };
-            let mut holder = object("v1", kind, &part_name, options, &Value::Null);
+            let mut holder = build_object("v1", kind, &part_name, options, &Value::Null);
             if let Some(fields) = holder.as_object_mut() {
                 fields.remove("spec");
                 if is_secret {
@@ -96,14 +100,20 @@ pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> (Vec<Val
             // Reapply the addons to the cluster whenever they change.
             "strategy": "Reconcile",
         });
-        let set = name(&[&document.name, "addons"]);
-        objects.push(object(ADDONS, "ClusterResourceSet", &set, options, &spec));
+        let set = build_object_name(&[&document.name, "addons"]);
+        objects.push(build_object(
+            ADDONS_API_VERSION,
+            "ClusterResourceSet",
+            &set,
+            options,
+            &spec,
+        ));
     }
     (objects, findings)
 }
 
 /// Returns the data key that all parts of an addon share.
-fn key(index: usize) -> String {
+fn addon_data_key(index: usize) -> String {
     format!("addon-{}.yaml", index + 1)
 }
 
@@ -154,7 +164,7 @@ fn split_into_parts(text: &str) -> Vec<&str> {
 }
 
 /// Returns the ClusterResourceSets that select the cluster, and their ConfigMaps and Secrets.
-pub(crate) fn read_objects<'v>(objects: &[&'v Value], cluster: &Value) -> Vec<&'v Value> {
+pub(crate) fn find_addon_objects<'v>(objects: &[&'v Value], cluster: &Value) -> Vec<&'v Value> {
     let labels = cluster.pointer("/metadata/labels");
     let selects_cluster = |set: &&&Value| {
         let selected = set.pointer("/spec/clusterSelector/matchLabels");
@@ -166,8 +176,8 @@ pub(crate) fn read_objects<'v>(objects: &[&'v Value], cluster: &Value) -> Vec<&'
     sets.flat_map(|set| {
         let resources = set.pointer("/spec/resources").and_then(Value::as_array);
         let resources = resources.into_iter().flatten().filter_map(|resource| {
-            let (kind, name) = (text(resource, "/kind")?, text(resource, "/name")?);
-            find(objects, kind, name)
+            let (kind, name) = (string_at(resource, "/kind")?, string_at(resource, "/name")?);
+            find_object(objects, kind, name)
         });
         core::iter::once(*set).chain(resources).collect::<Vec<_>>()
     })
@@ -175,13 +185,13 @@ pub(crate) fn read_objects<'v>(objects: &[&'v Value], cluster: &Value) -> Vec<&'
 }
 
 /// Returns the YAML text of each of the cluster's addons.
-pub(crate) fn read(objects: &[&Value], cluster: &Value) -> Vec<String> {
+pub(crate) fn read_addon_manifests(objects: &[&Value], cluster: &Value) -> Vec<String> {
     let mut texts: Vec<(String, String)> = Vec::new();
-    for holder in read_objects(objects, cluster) {
+    for holder in find_addon_objects(objects, cluster) {
         let is_secret = kind_of(holder) == "Secret";
         let fields = |name: &str| holder.get(name).and_then(Value::as_object);
         let data = fields("data").into_iter().flatten();
-        let data = data.map(|(key, value)| (key, decoded(value, is_secret)));
+        let data = data.map(|(key, value)| (key, decode_data_value(value, is_secret)));
         let plain = fields("stringData").into_iter().flatten();
         let plain = plain.map(|(key, value)| (key, value.as_str().map(str::to_owned)));
         for (key, text) in data.chain(plain) {
@@ -207,7 +217,7 @@ pub(crate) fn read(objects: &[&Value], cluster: &Value) -> Vec<String> {
 }
 
 /// Returns a value of `data`, decoding it from base64 for a Secret.
-fn decoded(value: &Value, is_secret: bool) -> Option<String> {
+fn decode_data_value(value: &Value, is_secret: bool) -> Option<String> {
     let text = value.as_str()?;
     if !is_secret {
         return Some(text.to_owned());

@@ -6,13 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use lifecycle_core::spec::ClusterDocument;
 use serde_json::{Map, Value};
 
-use crate::names::{POOL_LABEL, hash};
-use crate::objects::{kind_of, name_of, text};
+use crate::names::{POOL_LABEL, short_content_hash};
+use crate::objects::{kind_of, name_of, string_at};
 use crate::read::adopted_objects;
 use crate::{Options, generate_objects};
 
 /// Annotation in which `kubectl` stores the last applied configuration.
-const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+const LAST_APPLIED_ANNOTATION: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// An existing object of the cluster.
 pub(crate) struct AdoptedObject {
@@ -25,7 +25,7 @@ pub(crate) struct AdoptedObject {
 }
 
 /// Returns an object's matching key: the owning pool for a template, and the name for any other object.
-pub(crate) fn role(object: &Value, all: &[Value]) -> String {
+pub(crate) fn matching_key(object: &Value, all: &[Value]) -> String {
     let name = name_of(object);
     let is_template = kind_of(object).ends_with("Template");
     let mut owners = all.iter().filter(|_| is_template).filter(|owner| {
@@ -33,7 +33,7 @@ pub(crate) fn role(object: &Value, all: &[Value]) -> String {
         is_owner && has_reference(&owner["spec"], kind_of(object), name)
     });
     let owner = owners.next().map(|owner| {
-        let pool = text(
+        let pool = string_at(
             owner,
             &format!("/metadata/labels/{}", POOL_LABEL.replace('/', "~1")),
         );
@@ -45,7 +45,7 @@ pub(crate) fn role(object: &Value, all: &[Value]) -> String {
 fn has_reference(spec: &Value, kind: &str, name: &str) -> bool {
     match spec {
         Value::Object(fields) => {
-            (text(spec, "/kind") == Some(kind) && text(spec, "/name") == Some(name))
+            (string_at(spec, "/kind") == Some(kind) && string_at(spec, "/name") == Some(name))
                 || fields
                     .values()
                     .any(|value| has_reference(value, kind, name))
@@ -56,7 +56,10 @@ fn has_reference(spec: &Value, kind: &str, name: &str) -> bool {
 
 /// Applies the document to existing objects that this crate did not generate. Returns `None` if there are no such
 /// objects.
-pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> Option<Vec<Value>> {
+pub(crate) fn update_adopted_objects(
+    document: &ClusterDocument,
+    options: &Options,
+) -> Option<Vec<Value>> {
     let plain = Options {
         namespace: options.namespace.clone(),
         ..Options::default()
@@ -66,7 +69,7 @@ pub(crate) fn objects(document: &ClusterDocument, options: &Options) -> Option<V
     let mut names = BTreeMap::new();
     let mut objects = Vec::with_capacity(desired.len());
     for object in &desired {
-        let role = role(object, &desired);
+        let role = matching_key(object, &desired);
         let Some(same) = current.iter().find(|it| it.role == role) else {
             objects.push(object.clone());
             continue;
@@ -88,14 +91,14 @@ impl AdoptedObject {
         let part = |object: &Value, at: &str| object.pointer(at).cloned().unwrap_or_default();
         let merged = |at: &str| {
             let parts = [&self.generated, &self.existing, desired].map(|object| part(object, at));
-            merge(&parts[0], &parts[1], &parts[2])
+            three_way_merge(&parts[0], &parts[1], &parts[2])
         };
         let mut object = desired.clone();
         object["spec"] = merged("/spec");
         for field in ["labels", "annotations"] {
             let mut own = merged(&format!("/metadata/{field}"));
             if let Some(own) = own.as_object_mut() {
-                own.remove(LAST_APPLIED);
+                own.remove(LAST_APPLIED_ANNOTATION);
             }
             match own.as_object().is_some_and(|own| !own.is_empty()) {
                 true => object["metadata"][field] = own,
@@ -113,7 +116,9 @@ impl AdoptedObject {
         let is_new =
             kind_of(desired).ends_with("Template") && object["spec"] != self.existing["spec"];
         object["metadata"]["name"] = match (is_new, name_of(desired).rsplit_once('-')) {
-            (true, Some((start, _))) => format!("{start}-{}", hash(&object["spec"])).into(),
+            (true, Some((start, _))) => {
+                format!("{start}-{}", short_content_hash(&object["spec"])).into()
+            }
             _ => self.existing["metadata"]["name"].clone(),
         };
         object
@@ -121,7 +126,7 @@ impl AdoptedObject {
 }
 
 /// Three-way merge: applies the changes from `base` to `desired` onto `current`.
-fn merge(base: &Value, current: &Value, desired: &Value) -> Value {
+fn three_way_merge(base: &Value, current: &Value, desired: &Value) -> Value {
     if base == desired {
         return current.clone();
     }
@@ -135,7 +140,7 @@ fn merge(base: &Value, current: &Value, desired: &Value) -> Value {
                     (None, Some(value)) => (base != Some(value)).then(|| value.clone()),
                     (Some(other), None) => base.is_none().then(|| other.clone()),
                     (Some(other), Some(value)) => {
-                        Some(merge(base.unwrap_or(&Value::Null), other, value))
+                        Some(three_way_merge(base.unwrap_or(&Value::Null), other, value))
                     }
                     (None, None) => None,
                 };
@@ -144,14 +149,14 @@ fn merge(base: &Value, current: &Value, desired: &Value) -> Value {
             Value::Object(merged.collect::<Map<_, _>>())
         }
         (Value::Array(others), Value::Array(items)) => {
-            merge_named(base, others, items).unwrap_or_else(|| desired.clone())
+            merge_lists_by_name(base, others, items).unwrap_or_else(|| desired.clone())
         }
         _ => desired.clone(),
     }
 }
 
 /// Merges lists whose items have a `name`, such as command-line arguments.
-fn merge_named(base: &Value, others: &[Value], items: &[Value]) -> Option<Value> {
+fn merge_lists_by_name(base: &Value, others: &[Value], items: &[Value]) -> Option<Value> {
     let name = |item: &Value| item.get("name").and_then(Value::as_str).map(str::to_owned);
     let by_name = |items: &[Value]| -> Option<Vec<(String, Value)>> {
         items

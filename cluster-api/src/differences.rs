@@ -33,9 +33,9 @@ const DEFAULTS: [(&str, &str); 9] = [
 ];
 
 /// Reports each field of `given` that is missing or different in `generated`.
-pub(crate) fn unsupported_fields(given: &Value, generated: &Value) -> Vec<Finding> {
+pub(crate) fn report_unsupported_fields(given: &Value, generated: &Value) -> Vec<Finding> {
     let mut paths = Vec::new();
-    compare(given, Some(generated), "", &mut paths);
+    collect_differing_paths(given, Some(generated), "", &mut paths);
     let finding = |path: String| {
         let field = path
             .trim_start_matches('/')
@@ -54,7 +54,7 @@ pub(crate) fn unsupported_fields(given: &Value, generated: &Value) -> Vec<Findin
 }
 
 /// Reports an object that a document cannot express at all.
-pub(crate) fn unsupported_object(object: &Value) -> Finding {
+pub(crate) fn unsupported_object_finding(object: &Value) -> Finding {
     let message = format!(
         "ignoring {}: cluster documents do not support this object",
         display_name(object)
@@ -64,7 +64,12 @@ pub(crate) fn unsupported_object(object: &Value) -> Finding {
         .arg("object", display_name(object))
 }
 
-fn compare(given: &Value, generated: Option<&Value>, path: &str, paths: &mut Vec<String>) {
+fn collect_differing_paths(
+    given: &Value,
+    generated: Option<&Value>,
+    path: &str,
+    paths: &mut Vec<String>,
+) {
     if is_unset(given) || IGNORED_FIELDS.contains(&path) || generated == Some(given) {
         return;
     }
@@ -87,7 +92,7 @@ fn compare(given: &Value, generated: Option<&Value>, path: &str, paths: &mut Vec
                 if is_system_metadata(&path, name) || is_object_reference(name, value) {
                     continue;
                 }
-                compare(
+                collect_differing_paths(
                     value,
                     generated.and_then(|generated| generated.get(name)),
                     &path,
@@ -98,7 +103,7 @@ fn compare(given: &Value, generated: Option<&Value>, path: &str, paths: &mut Vec
         _ if path.ends_with("/preKubeadmCommands") => {
             let commands = given.as_array().into_iter().flatten();
             let mut commands = commands.filter_map(Value::as_str);
-            if !commands.all(prepares_kubeadm) {
+            if !commands.all(is_standard_pre_kubeadm_command) {
                 paths.push(path.to_owned());
             }
         }
@@ -138,7 +143,7 @@ fn is_object_reference(name: &str, value: &Value) -> bool {
 }
 
 /// Returns whether a command waits for containerd or disables swap. Generated manifests always include such commands.
-fn prepares_kubeadm(command: &str) -> bool {
+fn is_standard_pre_kubeadm_command(command: &str) -> bool {
     let known = ["containerd.sock", "swapoff", "/etc/fstab"];
     known.iter().any(|known| command.contains(known))
 }

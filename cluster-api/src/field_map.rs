@@ -7,10 +7,10 @@ use serde_json::{Value, json};
 use crate::pools::LXD_KEY;
 
 /// A document field and its slash-separated path in a Kubernetes object.
-type Row = (&'static str, &'static str);
+type FieldMapping = (&'static str, &'static str);
 
 /// Fields of a pool's `machines`, with paths relative to `spec.template.spec` of the MaasMachineTemplate.
-pub(crate) const MACHINE_FIELDS: &[Row] = &[
+pub(crate) const MACHINE_FIELDS: &[FieldMapping] = &[
     ("resource_pool", "resourcePool"),
     ("min_cpu", "minCPU"),
     ("min_memory_mib", "minMemory"),
@@ -18,16 +18,16 @@ pub(crate) const MACHINE_FIELDS: &[Row] = &[
 ];
 
 /// Fields of a pool, with paths relative to `spec.template.spec` of the MaasMachineTemplate.
-pub(crate) const POOL_FIELDS: &[Row] = &[("in_memory", "deployInMemory")];
+pub(crate) const POOL_FIELDS: &[FieldMapping] = &[("in_memory", "deployInMemory")];
 
 /// Fields of a worker pool, with paths from the root of its MachineDeployments.
-pub(crate) const WORKER_FIELDS: &[Row] = &[(
+pub(crate) const WORKER_FIELDS: &[FieldMapping] = &[(
     "node_repave_interval_s",
     "spec/template/spec/minReadySeconds",
 )];
 
 /// Copies fields from a document section to an object. Defaults are omitted in both.
-pub(crate) fn write(section: &impl Serialize, rows: &[Row], object: &mut Value) {
+pub(crate) fn copy_to_object(section: &impl Serialize, rows: &[FieldMapping], object: &mut Value) {
     let section = json!(section);
     for (field, path) in rows {
         if let Some(value) = section.get(field).filter(|value| **value != "") {
@@ -38,7 +38,7 @@ pub(crate) fn write(section: &impl Serialize, rows: &[Row], object: &mut Value) 
 }
 
 /// Copies fields from an object to a document section.
-pub(crate) fn read(object: &Value, rows: &[Row], section: &mut Value) {
+pub(crate) fn copy_to_section(object: &Value, rows: &[FieldMapping], section: &mut Value) {
     for (field, path) in rows {
         let value = object.pointer(&format!("/{path}"));
         if let Some(value) = value.filter(|value| !value.is_null()) {
@@ -71,9 +71,9 @@ mod tests {
     fn nested_field_is_written_without_overwriting_its_siblings() {
         let rows = [("timeout_s", "deletion/timeout")];
         let (mut object, mut section) = (json!({"deletion": {"drain": 1}}), json!({}));
-        write(&json!({"timeout_s": 5}), &rows, &mut object);
+        copy_to_object(&json!({"timeout_s": 5}), &rows, &mut object);
         assert_eq!(object, json!({"deletion": {"drain": 1, "timeout": 5}}));
-        read(&object, &rows, &mut section);
+        copy_to_section(&object, &rows, &mut section);
         assert_eq!(section, json!({"timeout_s": 5}));
         assert_eq!(name_in_document("tags/0"), Some("tags"));
         assert_eq!(name_in_document("tagsOfOthers"), None);

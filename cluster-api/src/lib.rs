@@ -142,8 +142,8 @@ impl std::error::Error for Refused {}
 /// Returns all errors together: those of [`ClusterDocument::check`], missing required fields, and constraints that the
 /// MAAS provider cannot enforce.
 pub fn manifests(document: &ClusterDocument, options: &Options) -> Result<Manifests, Refused> {
-    let mut findings = unsupported::check(document, options);
-    let (addons, addon_findings) = addons::objects(document, options);
+    let mut findings = unsupported::check_document_support(document, options);
+    let (addons, addon_findings) = addons::build_addon_objects(document, options);
     findings.extend(addon_findings);
     let (errors, warnings): (Vec<Finding>, Vec<Finding>) = findings
         .into_iter()
@@ -151,7 +151,7 @@ pub fn manifests(document: &ClusterDocument, options: &Options) -> Result<Manife
     if !errors.is_empty() {
         return Err(Refused { findings: errors });
     }
-    let adopted = adopted::objects(document, options);
+    let adopted = adopted::update_adopted_objects(document, options);
     let mut objects = adopted.unwrap_or_else(|| generate_objects(document, options));
     // Keep the Cluster object at the end of the list.
     let index = objects.len().saturating_sub(1);
@@ -165,16 +165,16 @@ pub fn manifests(document: &ClusterDocument, options: &Options) -> Result<Manife
 
 /// Generates the cluster's objects without addons and without validating the document.
 fn generate_objects(document: &ClusterDocument, options: &Options) -> Vec<Value> {
-    let mut objects = vec![cluster::infrastructure(document, options)];
-    objects.extend(pools::control_plane(document, options));
+    let mut objects = vec![cluster::build_maas_cluster(document, options)];
+    objects.extend(pools::build_control_plane_objects(document, options));
     for pool in &document.workers {
-        objects.extend(pools::workers(document, pool, options));
+        objects.extend(pools::build_worker_pool_objects(document, pool, options));
     }
-    objects.push(cluster::cluster(document, options));
+    objects.push(cluster::build_cluster_object(document, options));
     // A worker pool with the control plane's name and the same requirements shares its machine template.
     let mut unique: Vec<Value> = Vec::with_capacity(objects.len());
     for object in objects {
-        let object = stable_names::object(object, options);
+        let object = stable_names::reuse_equivalent_spec(object, options);
         if !unique.contains(&object) {
             unique.push(object);
         }

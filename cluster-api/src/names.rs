@@ -16,19 +16,19 @@ pub const TAGS_ANNOTATION: &str = "palette-maas/tags";
 pub const APPROVED_ANNOTATION: &str = "palette-maas/approved";
 
 /// API version of Cluster API's core kinds.
-pub(crate) const CLUSTER: &str = "cluster.x-k8s.io/v1beta2";
-pub(crate) const CONTROL_PLANE: &str = "controlplane.cluster.x-k8s.io/v1beta2";
-pub(crate) const BOOTSTRAP: &str = "bootstrap.cluster.x-k8s.io/v1beta2";
-pub(crate) const ADDONS: &str = "addons.cluster.x-k8s.io/v1beta2";
+pub(crate) const CORE_API_VERSION: &str = "cluster.x-k8s.io/v1beta2";
+pub(crate) const CONTROL_PLANE_API_VERSION: &str = "controlplane.cluster.x-k8s.io/v1beta2";
+pub(crate) const BOOTSTRAP_API_VERSION: &str = "bootstrap.cluster.x-k8s.io/v1beta2";
+pub(crate) const ADDONS_API_VERSION: &str = "addons.cluster.x-k8s.io/v1beta2";
 /// API version of the MAAS provider's kinds.
-pub(crate) const INFRASTRUCTURE: &str = "infrastructure.cluster.x-k8s.io/v1beta1";
+pub(crate) const INFRASTRUCTURE_API_VERSION: &str = "infrastructure.cluster.x-k8s.io/v1beta1";
 
 /// Maximum length of a label value. Object names become labels on their machines, so it also limits names.
 const MAX_NAME_LENGTH: usize = 63;
 
 /// Joins the parts into an object name. A name that is too long or has invalid characters is shortened and gets a hash
 /// suffix.
-pub(crate) fn name(parts: &[&str]) -> String {
+pub(crate) fn build_object_name(parts: &[&str]) -> String {
     let whole = parts.join("-");
     let plain: String = whole
         .to_lowercase()
@@ -38,7 +38,7 @@ pub(crate) fn name(parts: &[&str]) -> String {
     if plain == whole && plain.len() <= MAX_NAME_LENGTH {
         return plain;
     }
-    let hash = hash(&json!(parts));
+    let hash = short_content_hash(&json!(parts));
     let room = MAX_NAME_LENGTH - hash.len() - 1;
     let start = &plain[..plain.len().min(room)];
     format!("{}-{hash}", start.trim_end_matches('-'))
@@ -46,7 +46,11 @@ pub(crate) fn name(parts: &[&str]) -> String {
 
 /// Returns a template's name: the cluster and pool names, followed by a hash of its spec.
 pub(crate) fn template_name(cluster: &str, pool: &str, spec: &Value) -> String {
-    format!("{}-{}", name(&[cluster, pool]), hash(spec))
+    format!(
+        "{}-{}",
+        build_object_name(&[cluster, pool]),
+        short_content_hash(spec)
+    )
 }
 
 /// Returns an eight-character hash: the 64-bit FNV-1a of the canonical JSON, folded to 32 bits.
@@ -54,7 +58,7 @@ pub(crate) fn template_name(cluster: &str, pool: &str, spec: &Value) -> String {
 /// Template names end with this hash. If it changed for the same document, upgrading this crate would replace every
 /// machine of every cluster. Neither this function nor the template content may change, which
 /// `tests/it/template_names.rs` checks.
-pub(crate) fn hash(value: &Value) -> String {
+pub(crate) fn short_content_hash(value: &Value) -> String {
     let text = canonical_json(value).unwrap_or_default();
     let hash = text.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
@@ -63,7 +67,7 @@ pub(crate) fn hash(value: &Value) -> String {
 }
 
 /// Builds a Kubernetes object with the given kind, name and spec.
-pub(crate) fn object(
+pub(crate) fn build_object(
     api_version: &str,
     kind: &str,
     name: &str,
@@ -78,13 +82,15 @@ pub(crate) fn object(
 }
 
 /// Builds a reference to an object in the same namespace.
-pub(crate) fn reference(api_version: &str, kind: &str, name: &str) -> Value {
+pub(crate) fn build_object_reference(api_version: &str, kind: &str, name: &str) -> Value {
     let group = api_version.split('/').next().unwrap_or_default();
     json!({"apiGroup": group, "kind": kind, "name": name})
 }
 
 /// Builds a JSON object that omits missing values and empty objects, which the CRDs reject.
-pub(crate) fn fields<const N: usize>(fields: [(&str, Option<Value>); N]) -> Value {
+pub(crate) fn object_without_empty_fields<const N: usize>(
+    fields: [(&str, Option<Value>); N],
+) -> Value {
     let present = fields.into_iter().filter_map(|(name, value)| {
         let value = value?;
         let is_empty = value.as_object().is_some_and(Map::is_empty);

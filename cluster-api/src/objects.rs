@@ -8,21 +8,21 @@ use serde_json::Value;
 use crate::flux::is_substitution_disabled;
 
 /// Returns the string at a JSON pointer in an object.
-pub(crate) fn text<'v>(object: &'v Value, pointer: &str) -> Option<&'v str> {
+pub(crate) fn string_at<'v>(object: &'v Value, pointer: &str) -> Option<&'v str> {
     object.pointer(pointer)?.as_str()
 }
 
 pub(crate) fn name_of(object: &Value) -> &str {
-    text(object, "/metadata/name").unwrap_or_default()
+    string_at(object, "/metadata/name").unwrap_or_default()
 }
 
 pub(crate) fn kind_of(object: &Value) -> &str {
-    text(object, "/kind").unwrap_or_default()
+    string_at(object, "/kind").unwrap_or_default()
 }
 
 /// Returns an object's API group, without the version.
-fn group_of(object: &Value) -> &str {
-    let version = text(object, "/apiVersion").unwrap_or_default();
+fn api_group_of(object: &Value) -> &str {
+    let version = string_at(object, "/apiVersion").unwrap_or_default();
     version.split_once('/').map_or("", |(group, _)| group)
 }
 
@@ -38,7 +38,7 @@ pub(crate) fn flatten_lists(objects: &[Value]) -> Vec<&Value> {
 }
 
 /// Finds an object by kind and name.
-pub(crate) fn find<'v>(objects: &[&'v Value], kind: &str, name: &str) -> Option<&'v Value> {
+pub(crate) fn find_object<'v>(objects: &[&'v Value], kind: &str, name: &str) -> Option<&'v Value> {
     let mut objects = objects.iter().copied();
     objects.find(|object| kind_of(object) == kind && name_of(object) == name)
 }
@@ -46,15 +46,16 @@ pub(crate) fn find<'v>(objects: &[&'v Value], kind: &str, name: &str) -> Option<
 /// Reports Cluster API objects with an unsupported API version. Convert `v1beta1` objects before calling this.
 pub(crate) fn check_api_versions(objects: &[&Value]) -> Vec<Finding> {
     let is_old = |object: &&&Value| {
-        let group = group_of(object);
+        let group = api_group_of(object);
         group.ends_with("cluster.x-k8s.io")
             && group != "infrastructure.cluster.x-k8s.io"
-            && text(object, "/apiVersion").is_some_and(|version| !version.ends_with("/v1beta2"))
+            && string_at(object, "/apiVersion")
+                .is_some_and(|version| !version.ends_with("/v1beta2"))
     };
     let outdated = objects.iter().filter(is_old);
     outdated
         .map(|object| {
-            let version = text(object, "/apiVersion").unwrap_or_default();
+            let version = string_at(object, "/apiVersion").unwrap_or_default();
             let message = format!(
                 "{} uses {version}, but only v1beta1 and v1beta2 are supported",
                 display_name(object)
@@ -77,7 +78,7 @@ pub(crate) fn check_unsubstituted_variables(objects: &[&Value]) -> Option<Findin
         .iter()
         .filter(|object| !is_substitution_disabled(object))
     {
-        collect(object, &mut names);
+        collect_variable_names(object, &mut names);
     }
     if names.is_empty() {
         return None;
@@ -92,9 +93,9 @@ pub(crate) fn check_unsubstituted_variables(objects: &[&Value]) -> Option<Findin
     Some(finding.arg("variables", names))
 }
 
-fn collect(value: &Value, names: &mut BTreeSet<String>) {
+fn collect_variable_names(value: &Value, names: &mut BTreeSet<String>) {
     // In these fields, `${…}` is a shell variable or literal data.
-    const SCRIPTS: [&str; 7] = [
+    const SCRIPT_AND_DATA_FIELDS: [&str; 7] = [
         "preKubeadmCommands",
         "postKubeadmCommands",
         "bootCommands",
@@ -105,12 +106,14 @@ fn collect(value: &Value, names: &mut BTreeSet<String>) {
     ];
     match value {
         Value::String(text) => names.extend(variable_names(text)),
-        Value::Array(items) => items.iter().for_each(|item| collect(item, names)),
+        Value::Array(items) => items
+            .iter()
+            .for_each(|item| collect_variable_names(item, names)),
         Value::Object(fields) => {
             let fields = fields
                 .iter()
-                .filter(|(name, _)| !SCRIPTS.contains(&name.as_str()));
-            fields.for_each(|(_, value)| collect(value, names));
+                .filter(|(name, _)| !SCRIPT_AND_DATA_FIELDS.contains(&name.as_str()));
+            fields.for_each(|(_, value)| collect_variable_names(value, names));
         }
         _ => {}
     }

@@ -11,15 +11,19 @@ use serde_json::{Map, Value, json};
 
 use crate::kubeadm::{control_plane_config, worker_config};
 use crate::names::{
-    BOOTSTRAP, CLUSTER, CONTROL_PLANE, INFRASTRUCTURE, POOL_LABEL, fields, name, object, reference,
+    BOOTSTRAP_API_VERSION, CONTROL_PLANE_API_VERSION, CORE_API_VERSION, INFRASTRUCTURE_API_VERSION,
+    POOL_LABEL, build_object, build_object_name, build_object_reference,
+    object_without_empty_fields,
 };
-use crate::objects::{find, flatten_lists};
+use crate::objects::{find_object, flatten_lists};
 use crate::zones::zone_sizes;
 use crate::{Options, field_map, stable_names};
 
 /// Cluster autoscaler annotations for the minimum and maximum size.
-pub(crate) const MIN_SIZE: &str = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size";
-pub(crate) const MAX_SIZE: &str = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size";
+pub(crate) const MIN_SIZE_ANNOTATION: &str =
+    "cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size";
+pub(crate) const MAX_SIZE_ANNOTATION: &str =
+    "cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size";
 
 /// Health check timeout for node startup and recovery: one hour. Bare metal boots slowly, and replacing a machine loses
 /// the data on its disks.
@@ -33,13 +37,16 @@ pub(crate) const LXD_KEY: &str = "lxd";
 pub(crate) const CONTROL_PLANE_POOL: &str = "control-plane";
 
 pub(crate) fn control_plane_name(cluster: &str) -> String {
-    name(&[cluster, CONTROL_PLANE_POOL])
+    build_object_name(&[cluster, CONTROL_PLANE_POOL])
 }
 
-pub(crate) fn control_plane(document: &ClusterDocument, options: &Options) -> Vec<Value> {
+pub(crate) fn build_control_plane_objects(
+    document: &ClusterDocument,
+    options: &Options,
+) -> Vec<Value> {
     let pool = &document.control_plane;
     let own_name = control_plane_name(&document.name);
-    let machines = machine_template(
+    let machines = build_machine_template(
         document,
         CONTROL_PLANE_POOL,
         pool,
@@ -48,23 +55,23 @@ pub(crate) fn control_plane(document: &ClusterDocument, options: &Options) -> Ve
         options,
     );
     let surge = i32::from(pool.rolling_update != Strategy::ContractFirst);
-    let machine = fields([
+    let machine = object_without_empty_fields([
         (
             "infrastructureRef",
-            Some(reference_to(&machines, INFRASTRUCTURE)),
+            Some(reference_to(&machines, INFRASTRUCTURE_API_VERSION)),
         ),
         (
             "deletion",
-            deletion(pool.on_drain_deadline, pool.drain_deadline_s),
+            build_deletion_timeouts(pool.on_drain_deadline, pool.drain_deadline_s),
         ),
     ]);
-    let spec = fields([
+    let spec = object_without_empty_fields([
         ("replicas", Some(json!(pool.size))),
-        ("version", version(document)),
+        ("version", kubernetes_version_json(document)),
         (
             "machineTemplate",
             Some(
-                json!({"metadata": {"labels": labels(&pool.name, &pool.labels)}, "spec": machine}),
+                json!({"metadata": {"labels": build_machine_labels(&pool.name, &pool.labels)}, "spec": machine}),
             ),
         ),
         (
@@ -76,27 +83,27 @@ pub(crate) fn control_plane(document: &ClusterDocument, options: &Options) -> Ve
             Some(rolling_update_strategy(&json!({ "maxSurge": surge }))),
         ),
     ]);
-    let mut control_plane = object(
-        CONTROL_PLANE,
+    let mut control_plane = build_object(
+        CONTROL_PLANE_API_VERSION,
         "KubeadmControlPlane",
         &own_name,
         options,
         &spec,
     );
     control_plane["metadata"]["labels"] = json!({ POOL_LABEL: pool.name });
-    let health = health_check(document, &pool.name, pool.max_unhealthy, options);
+    let health = build_health_check(document, &pool.name, pool.max_unhealthy, options);
     [machines, control_plane]
         .into_iter()
         .chain(health)
         .collect()
 }
 
-pub(crate) fn workers(
+pub(crate) fn build_worker_pool_objects(
     document: &ClusterDocument,
     pool: &WorkerPoolDocument,
     options: &Options,
 ) -> Vec<Value> {
-    let machines = machine_template(
+    let machines = build_machine_template(
         document,
         &pool.name,
         pool,
@@ -107,52 +114,58 @@ pub(crate) fn workers(
     let kind = "KubeadmConfigTemplate";
     let spec = json!({"template": {"spec": worker_config(document, pool)}});
     let (kubeadm_name, spec) =
-        stable_names::template(kind, &document.name, &pool.name, spec, options);
-    let kubeadm = object(BOOTSTRAP, kind, &kubeadm_name, options, &spec);
+        stable_names::reuse_or_name_template(kind, &document.name, &pool.name, spec, options);
+    let kubeadm = build_object(BOOTSTRAP_API_VERSION, kind, &kubeadm_name, options, &spec);
     let zones = &pool.machines.availability_zones;
     let group = |zone: Option<&str>, size: u32, bounds: Option<(u32, u32)>| {
         let mut parts = vec![document.name.as_str(), &pool.name];
         parts.extend(zone);
-        let machine = fields([
+        let machine = object_without_empty_fields([
             ("clusterName", Some(json!(document.name))),
-            ("version", version(document)),
+            ("version", kubernetes_version_json(document)),
             ("failureDomain", zone.map(|zone| json!(zone))),
             (
                 "bootstrap",
-                Some(json!({"configRef": reference_to(&kubeadm, BOOTSTRAP)})),
+                Some(json!({"configRef": reference_to(&kubeadm, BOOTSTRAP_API_VERSION)})),
             ),
             (
                 "infrastructureRef",
-                Some(reference_to(&machines, INFRASTRUCTURE)),
+                Some(reference_to(&machines, INFRASTRUCTURE_API_VERSION)),
             ),
             (
                 "deletion",
-                deletion(pool.on_drain_deadline, pool.drain_deadline_s),
+                build_deletion_timeouts(pool.on_drain_deadline, pool.drain_deadline_s),
             ),
         ]);
-        let spec = fields([
+        let spec = object_without_empty_fields([
             ("clusterName", Some(json!(document.name))),
             // Omit `replicas` for an autoscaled pool, so that `kubectl apply` does not reset it.
             ("replicas", bounds.is_none().then(|| json!(size))),
-            ("rollout", Some(rollout(pool))),
+            ("rollout", Some(build_rollout_spec(pool))),
             (
                 "template",
                 Some(
-                    json!({"metadata": {"labels": labels(&pool.name, &pool.labels)}, "spec": machine}),
+                    json!({"metadata": {"labels": build_machine_labels(&pool.name, &pool.labels)}, "spec": machine}),
                 ),
             ),
         ]);
-        let mut group = object(CLUSTER, "MachineDeployment", &name(&parts), options, &spec);
+        let mut group = build_object(
+            CORE_API_VERSION,
+            "MachineDeployment",
+            &build_object_name(&parts),
+            options,
+            &spec,
+        );
         // The Cluster API webhook fills in the selector.
         group["spec"]["selector"] = json!({});
         group["metadata"]["labels"] = json!({ POOL_LABEL: pool.name });
         if let Some((min, max)) = bounds {
             let mut annotations = capacity_annotations(pool);
-            annotations.insert(MIN_SIZE.to_owned(), json!(min.to_string()));
-            annotations.insert(MAX_SIZE.to_owned(), json!(max.to_string()));
+            annotations.insert(MIN_SIZE_ANNOTATION.to_owned(), json!(min.to_string()));
+            annotations.insert(MAX_SIZE_ANNOTATION.to_owned(), json!(max.to_string()));
             group["metadata"]["annotations"] = annotations.into();
         }
-        field_map::write(pool, field_map::WORKER_FIELDS, &mut group);
+        field_map::copy_to_object(pool, field_map::WORKER_FIELDS, &mut group);
         group
     };
     // Equal bounds mean a fixed size.
@@ -172,7 +185,7 @@ pub(crate) fn workers(
         })
         .collect()
     };
-    let health = health_check(document, &pool.name, pool.max_unhealthy, options);
+    let health = build_health_check(document, &pool.name, pool.max_unhealthy, options);
     let objects = [machines, kubeadm].into_iter().chain(groups);
     objects.chain(health).collect()
 }
@@ -210,7 +223,7 @@ fn capacity_annotations(pool: &WorkerPoolDocument) -> Map<String, Value> {
         .collect()
 }
 
-fn machine_template(
+fn build_machine_template(
     document: &ClusterDocument,
     pool: &str,
     settings: &impl Serialize,
@@ -219,9 +232,9 @@ fn machine_template(
     options: &Options,
 ) -> Value {
     let image = document.image.as_ref();
-    let mut machine = fields([("image", image.map(|image| json!(image)))]);
-    field_map::write(machines, field_map::MACHINE_FIELDS, &mut machine);
-    field_map::write(settings, field_map::POOL_FIELDS, &mut machine);
+    let mut machine = object_without_empty_fields([("image", image.map(|image| json!(image)))]);
+    field_map::copy_to_object(machines, field_map::MACHINE_FIELDS, &mut machine);
+    field_map::copy_to_object(settings, field_map::POOL_FIELDS, &mut machine);
     if on_vm_hosts {
         let disk = machines.of_nodes(on_vm_hosts).min_disk_gb;
         // Set `autoStart` explicitly: the API server would default it, and templates are immutable.
@@ -230,27 +243,28 @@ fn machine_template(
     }
     let spec = json!({"template": {"spec": machine}});
     let kind = "MaasMachineTemplate";
-    let (name, spec) = stable_names::template(kind, &document.name, pool, spec, options);
-    object(INFRASTRUCTURE, kind, &name, options, &spec)
+    let (name, spec) =
+        stable_names::reuse_or_name_template(kind, &document.name, pool, spec, options);
+    build_object(INFRASTRUCTURE_API_VERSION, kind, &name, options, &spec)
 }
 
 fn reference_to(object: &Value, api_version: &str) -> Value {
     let text = |pointer: &str| object.pointer(pointer).and_then(Value::as_str);
     let (kind, name) = (text("/kind"), text("/metadata/name"));
-    reference(
+    build_object_reference(
         api_version,
         kind.unwrap_or_default(),
         name.unwrap_or_default(),
     )
 }
 
-fn version(document: &ClusterDocument) -> Option<Value> {
+fn kubernetes_version_json(document: &ClusterDocument) -> Option<Value> {
     let version = document.kubernetes_version?;
     Some(json!(format!("v{version}")))
 }
 
 /// Returns the Machine labels: the pool's name, and the labels that Cluster API syncs to nodes.
-fn labels(pool: &str, node_labels: &BTreeMap<String, String>) -> Map<String, Value> {
+fn build_machine_labels(pool: &str, node_labels: &BTreeMap<String, String>) -> Map<String, Value> {
     let synchronised = node_labels.iter().filter(|(key, _)| is_synchronised(key));
     let synchronised = synchronised.map(|(key, value)| (key.clone(), json!(value)));
     core::iter::once((POOL_LABEL.to_owned(), json!(pool)))
@@ -260,7 +274,7 @@ fn labels(pool: &str, node_labels: &BTreeMap<String, String>) -> Map<String, Val
 
 /// Returns the drain and volume detach timeouts, or `None` to wait indefinitely. Both are set, because volumes of
 /// unevicted pods would also block the deletion.
-fn deletion(then: OnDrainDeadline, deadline_s: u32) -> Option<Value> {
+fn build_deletion_timeouts(then: OnDrainDeadline, deadline_s: u32) -> Option<Value> {
     // Cluster API treats 0 as no timeout.
     let seconds = deadline_s.max(1);
     (then == OnDrainDeadline::Force).then(
@@ -272,7 +286,7 @@ fn rolling_update_strategy(numbers: &Value) -> Value {
     json!({"strategy": {"type": "RollingUpdate", "rollingUpdate": numbers}})
 }
 
-fn rollout(pool: &WorkerPoolDocument) -> Value {
+fn build_rollout_spec(pool: &WorkerPoolDocument) -> Value {
     if pool.skip_update {
         return json!({"strategy": {"type": "OnDelete"}});
     }
@@ -301,16 +315,16 @@ fn count_or_percent(pct: Pct) -> Value {
 
 /// Returns the pool's MachineHealthCheck. If `max_unhealthy` is 0, none is created, but an existing check is kept and
 /// has no effect.
-fn health_check(
+fn build_health_check(
     document: &ClusterDocument,
     pool: &str,
     max_unhealthy: Pct,
     options: &Options,
 ) -> Option<Value> {
     let kind = "MachineHealthCheck";
-    let own_name = name(&[&document.name, pool]);
+    let own_name = build_object_name(&[&document.name, pool]);
     let is_never = matches!(max_unhealthy, Pct::Count(0) | Pct::Percent(0));
-    if is_never && find(&flatten_lists(&options.earlier), kind, &own_name).is_none() {
+    if is_never && find_object(&flatten_lists(&options.earlier), kind, &own_name).is_none() {
         return None;
     }
     let unhealthy_conditions = ["False", "Unknown"].map(
@@ -322,5 +336,11 @@ fn health_check(
         "checks": {"nodeStartupTimeoutSeconds": HEALTH_TIMEOUT_S, "unhealthyNodeConditions": unhealthy_conditions},
         "remediation": {"triggerIf": {"unhealthyLessThanOrEqualTo": count_or_percent(max_unhealthy)}},
     });
-    Some(object(CLUSTER, kind, &own_name, options, &spec))
+    Some(build_object(
+        CORE_API_VERSION,
+        kind,
+        &own_name,
+        options,
+        &spec,
+    ))
 }

@@ -7,16 +7,16 @@ use lifecycle_core::spec::{ClusterDocument, is_synchronised};
 use lifecycle_core::{Code, Finding, Pct};
 use serde_json::{Map, Value, json};
 
-use crate::adopted::{AdoptedObject, role};
-use crate::cluster::DESCRIPTION;
-use crate::differences::{unsupported_fields, unsupported_object};
-use crate::kubeadm::{CONTROL_PLANE_TAINT, DEFAULT_USER, NODE_LABELS, NODE_MASK};
+use crate::adopted::{AdoptedObject, matching_key};
+use crate::cluster::DESCRIPTION_ANNOTATION;
+use crate::differences::{report_unsupported_fields, unsupported_object_finding};
+use crate::kubeadm::{CONTROL_PLANE_TAINT, DEFAULT_USER, NODE_CIDR_MASK_ARG, NODE_LABELS_ARG};
 use crate::names::{POOL_LABEL, TAGS_ANNOTATION};
 use crate::objects::{
-    check_api_versions, check_unsubstituted_variables, display_name, find, flatten_lists, kind_of,
-    name_of, text,
+    check_api_versions, check_unsubstituted_variables, display_name, find_object, flatten_lists,
+    kind_of, name_of, string_at,
 };
-use crate::pools::{MAX_SIZE, MIN_SIZE};
+use crate::pools::{MAX_SIZE_ANNOTATION, MIN_SIZE_ANNOTATION};
 use crate::{Options, Refused, addons, field_map, generate_objects, v1beta1};
 
 /// A cluster document that was imported from Cluster API manifests, with any warnings.
@@ -50,12 +50,12 @@ pub fn document(objects: &[Value]) -> Result<Described, Refused> {
     if !findings.is_empty() {
         return Err(Refused { findings });
     }
-    let read = ClusterObjects::of(&objects)?;
-    let fields = read.fields();
+    let read = ClusterObjects::from_objects(&objects)?;
+    let fields = read.to_document_json();
     let document = ClusterDocument::read(&Node::from_json(&fields)).map_err(|located| Refused {
         findings: located.into_iter().map(|located| located.item).collect(),
     })?;
-    let warnings = read.warnings(&document);
+    let warnings = read.import_warnings(&document);
     Ok(Described { document, warnings })
 }
 
@@ -66,11 +66,11 @@ struct ClusterObjects<'v> {
     infrastructure: &'v Value,
     control_plane: &'v Value,
     machines: &'v Value,
-    pools: Vec<Pool<'v>>,
+    pools: Vec<PoolDeployments<'v>>,
 }
 
 /// The MachineDeployments of one pool.
-struct Pool<'v> {
+struct PoolDeployments<'v> {
     name: String,
     groups: Vec<DeploymentObjects<'v>>,
 }
@@ -82,16 +82,21 @@ struct DeploymentObjects<'v> {
 }
 
 /// Resolves object references, and records those that are missing.
-struct Lookup<'v> {
+struct ReferenceResolver<'v> {
     objects: &'v [&'v Value],
     missing: Vec<Finding>,
 }
 
-impl<'v> Lookup<'v> {
-    fn get(&mut self, from: &'v Value, reference: &str, kind: &str) -> Option<&'v Value> {
+impl<'v> ReferenceResolver<'v> {
+    fn resolve_reference(
+        &mut self,
+        from: &'v Value,
+        reference: &str,
+        kind: &str,
+    ) -> Option<&'v Value> {
         let reference = from.pointer(reference);
-        let referenced_kind = reference.and_then(|reference| text(reference, "/kind"));
-        let name = reference.and_then(|reference| text(reference, "/name"));
+        let referenced_kind = reference.and_then(|reference| string_at(reference, "/kind"));
+        let name = reference.and_then(|reference| string_at(reference, "/name"));
         if let Some(other) = referenced_kind.filter(|referenced_kind| *referenced_kind != kind) {
             let message = format!(
                 "{} refers to a {other}, but only {kind} is supported",
@@ -102,7 +107,7 @@ impl<'v> Lookup<'v> {
             return None;
         }
         let name = name.unwrap_or_default();
-        let found = find(self.objects, kind, name);
+        let found = find_object(self.objects, kind, name);
         if found.is_none() {
             let message = match name {
                 "" => format!("{} has no reference to a {kind}", display_name(from)),
@@ -120,7 +125,7 @@ impl<'v> Lookup<'v> {
 }
 
 impl<'v> ClusterObjects<'v> {
-    fn of(objects: &'v [&'v Value]) -> Result<Self, Refused> {
+    fn from_objects(objects: &'v [&'v Value]) -> Result<Self, Refused> {
         let refused = |findings| Refused { findings };
         let clusters: Vec<&Value> = objects
             .iter()
@@ -151,7 +156,7 @@ impl<'v> ClusterObjects<'v> {
             cluster.pointer("/spec/topology"),
             cluster.pointer("/spec/infrastructureRef"),
         ) {
-            let class = text(topology, "/classRef/name").or(text(topology, "/class"));
+            let class = string_at(topology, "/classRef/name").or(string_at(topology, "/class"));
             let message = format!(
                 "{} uses ClusterClass {} (`spec.topology`), which cluster documents do not support",
                 display_name(cluster),
@@ -161,29 +166,31 @@ impl<'v> ClusterObjects<'v> {
             let finding = Finding::new(Code::Unsupported, "", message).hint(hint);
             return Err(refused(vec![finding]));
         }
-        let mut lookup = Lookup {
+        let mut lookup = ReferenceResolver {
             objects,
             missing: Vec::new(),
         };
-        let infrastructure = lookup.get(cluster, "/spec/infrastructureRef", "MaasCluster");
-        let control_plane = lookup.get(cluster, "/spec/controlPlaneRef", "KubeadmControlPlane");
+        let infrastructure =
+            lookup.resolve_reference(cluster, "/spec/infrastructureRef", "MaasCluster");
+        let control_plane =
+            lookup.resolve_reference(cluster, "/spec/controlPlaneRef", "KubeadmControlPlane");
         let machines = control_plane.and_then(|control_plane| {
             let reference = "/spec/machineTemplate/spec/infrastructureRef";
-            lookup.get(control_plane, reference, "MaasMachineTemplate")
+            lookup.resolve_reference(control_plane, reference, "MaasMachineTemplate")
         });
-        let mut pools: Vec<Pool<'v>> = Vec::new();
+        let mut pools: Vec<PoolDeployments<'v>> = Vec::new();
         let deployments = objects.iter().copied().filter(|object| {
             kind_of(object) == "MachineDeployment"
-                && text(object, "/spec/clusterName") == Some(name_of(cluster))
+                && string_at(object, "/spec/clusterName") == Some(name_of(cluster))
         });
         for deployment in deployments {
             let template = "/spec/template/spec";
-            let machines = lookup.get(
+            let machines = lookup.resolve_reference(
                 deployment,
                 &format!("{template}/infrastructureRef"),
                 "MaasMachineTemplate",
             );
-            let kubeadm = lookup.get(
+            let kubeadm = lookup.resolve_reference(
                 deployment,
                 &format!("{template}/bootstrap/configRef"),
                 "KubeadmConfigTemplate",
@@ -198,14 +205,14 @@ impl<'v> ClusterObjects<'v> {
             };
             let own = name_of(deployment);
             let prefix = format!("{}-", name_of(cluster));
-            let marked = label(deployment, POOL_LABEL);
+            let marked = label_value(deployment, POOL_LABEL);
             let name = marked.unwrap_or_else(|| own.strip_prefix(&prefix).unwrap_or(own));
             match pools
                 .iter_mut()
                 .find(|pool| marked.is_some() && pool.name == name)
             {
                 Some(pool) => pool.groups.push(group),
-                None => pools.push(Pool {
+                None => pools.push(PoolDeployments {
                     name: name.to_owned(),
                     groups: vec![group],
                 }),
@@ -229,7 +236,7 @@ impl<'v> ClusterObjects<'v> {
     }
 
     /// Returns the document's fields as JSON. They are validated later, when the document is parsed.
-    fn fields(&self) -> Value {
+    fn to_document_json(&self) -> Value {
         let settings = self.control_plane.pointer("/spec/kubeadmConfigSpec");
         let settings = settings.unwrap_or(&Value::Null);
         let network = |of: &str| {
@@ -238,14 +245,15 @@ impl<'v> ClusterObjects<'v> {
         };
         let mask = settings
             .pointer("/clusterConfiguration/controllerManager/extraArgs")
-            .and_then(|arguments| argument(arguments, NODE_MASK))
+            .and_then(|arguments| find_argument_value(arguments, NODE_CIDR_MASK_ARG))
             .and_then(|mask| mask.parse::<u8>().ok());
-        let version = text(self.control_plane, "/spec/version");
+        let version = string_at(self.control_plane, "/spec/version");
         let users = settings.pointer("/users").and_then(Value::as_array);
         let user = users.into_iter().flatten().find(|user| {
-            text(user, "/name") == Some(DEFAULT_USER) || user.get("sshAuthorizedKeys").is_some()
+            string_at(user, "/name") == Some(DEFAULT_USER)
+                || user.get("sshAuthorizedKeys").is_some()
         });
-        let tags = text(self.cluster, &annotation(TAGS_ANNOTATION));
+        let tags = string_at(self.cluster, &annotation_pointer(TAGS_ANNOTATION));
         let tags = tags.and_then(|tags| serde_json::from_str::<Value>(tags).ok());
         object_without_nulls([
             ("schema_version", Some(json!(1))),
@@ -253,7 +261,9 @@ impl<'v> ClusterObjects<'v> {
             ("managed_by", Some(json!("cluster_api"))),
             (
                 "description",
-                self.cluster.pointer(&annotation(DESCRIPTION)).cloned(),
+                self.cluster
+                    .pointer(&annotation_pointer(DESCRIPTION_ANNOTATION))
+                    .cloned(),
             ),
             ("tags", tags),
             (
@@ -299,7 +309,10 @@ impl<'v> ClusterObjects<'v> {
             ),
             (
                 "addons",
-                Some(json!(addons::read(self.objects, self.cluster))),
+                Some(json!(addons::read_addon_manifests(
+                    self.objects,
+                    self.cluster
+                ))),
             ),
         ])
     }
@@ -308,18 +321,21 @@ impl<'v> ClusterObjects<'v> {
         let object = self.control_plane;
         let registration = settings.pointer("/initConfiguration/nodeRegistration");
         let registration = registration.unwrap_or(&Value::Null);
-        let is_own = |taint: &&Value| text(taint, "/key") == Some(CONTROL_PLANE_TAINT);
+        let is_own = |taint: &&Value| string_at(taint, "/key") == Some(CONTROL_PLANE_TAINT);
         let taints = registration.get("taints").and_then(Value::as_array);
         let allows = taints.is_some_and(|taints| !taints.iter().any(|taint| is_own(&taint)));
         let others = taints.into_iter().flatten().filter(|taint| !is_own(taint));
         let surge = object.pointer("/spec/rollout/strategy/rollingUpdate/maxSurge");
-        let is_contracting = surge.is_some_and(|surge| count(surge) == Some(0));
+        let is_contracting = surge.is_some_and(|surge| parse_count(surge) == Some(0));
         let zones = self.infrastructure.pointer("/spec/failureDomains");
         let zones = zones
             .and_then(Value::as_array)
-            .map(|zones| deduplicated(zones));
+            .map(|zones| deduplicate_to_array(zones));
         let mut fields = object_without_nulls([
-            ("name", label(object, POOL_LABEL).map(|name| json!(name))),
+            (
+                "name",
+                label_value(object, POOL_LABEL).map(|name| json!(name)),
+            ),
             (
                 "size",
                 Some(
@@ -336,7 +352,7 @@ impl<'v> ClusterObjects<'v> {
             ),
             (
                 "labels",
-                Some(labels(
+                Some(read_node_labels(
                     registration,
                     object.pointer("/spec/machineTemplate/metadata/labels"),
                 )),
@@ -345,7 +361,9 @@ impl<'v> ClusterObjects<'v> {
             ("allow_workloads", allows.then_some(json!(true))),
             (
                 "max_unhealthy",
-                Some(self.max_unhealthy(label(object, POOL_LABEL).unwrap_or("control-plane"))),
+                Some(
+                    self.max_unhealthy(label_value(object, POOL_LABEL).unwrap_or("control-plane")),
+                ),
             ),
         ]);
         read_template_settings(self.machines, &mut fields);
@@ -356,7 +374,7 @@ impl<'v> ClusterObjects<'v> {
         fields
     }
 
-    fn worker_fields(&self, pool: &Pool<'_>) -> Value {
+    fn worker_fields(&self, pool: &PoolDeployments<'_>) -> Value {
         let Some(first) = pool.groups.first() else {
             return Value::Null;
         };
@@ -371,8 +389,8 @@ impl<'v> ClusterObjects<'v> {
         let sum = |of: &dyn Fn(&DeploymentObjects<'_>) -> Option<u64>| {
             pool.groups.iter().map(of).sum::<Option<u64>>()
         };
-        let min = sum(&|group| group.bound(MIN_SIZE));
-        let max = sum(&|group| group.bound(MAX_SIZE));
+        let min = sum(&|group| group.autoscaler_bound(MIN_SIZE_ANNOTATION));
+        let max = sum(&|group| group.autoscaler_bound(MAX_SIZE_ANNOTATION));
         let size = min.or_else(|| sum(&|group| Some(group.replicas())));
         let registration = first
             .kubeadm
@@ -387,14 +405,14 @@ impl<'v> ClusterObjects<'v> {
             ("max_unhealthy", Some(self.max_unhealthy(&pool.name))),
             (
                 "labels",
-                Some(labels(
+                Some(read_node_labels(
                     registration,
                     first.deployment.pointer("/spec/template/metadata/labels"),
                 )),
             ),
             ("taints", registration.get("taints").cloned()),
         ]);
-        field_map::read(first.deployment, field_map::WORKER_FIELDS, &mut fields);
+        field_map::copy_to_section(first.deployment, field_map::WORKER_FIELDS, &mut fields);
         read_template_settings(first.machines, &mut fields);
         read_rollout_settings(
             &mut fields,
@@ -405,43 +423,46 @@ impl<'v> ClusterObjects<'v> {
     }
 
     /// Returns the MachineHealthCheck that selects the pool's machines by label.
-    fn health_check(&self, pool: &str) -> Option<&'v Value> {
-        let selected = format!("/spec/selector/matchLabels/{}", escaped(POOL_LABEL));
+    fn find_health_check(&self, pool: &str) -> Option<&'v Value> {
+        let selected = format!(
+            "/spec/selector/matchLabels/{}",
+            escape_pointer_token(POOL_LABEL)
+        );
         let mut objects = self.objects.iter().copied();
         objects.find(|object| {
             kind_of(object) == "MachineHealthCheck"
-                && text(object, "/spec/clusterName") == Some(name_of(self.cluster))
-                && text(object, &selected) == Some(pool)
+                && string_at(object, "/spec/clusterName") == Some(name_of(self.cluster))
+                && string_at(object, &selected) == Some(pool)
         })
     }
 
     /// Returns the pool's `max_unhealthy`, which is 0 if it has no MachineHealthCheck.
     fn max_unhealthy(&self, pool: &str) -> Value {
         let limit = "/spec/remediation/triggerIf/unhealthyLessThanOrEqualTo";
-        match self.health_check(pool) {
+        match self.find_health_check(pool) {
             Some(check) => check.pointer(limit).cloned().unwrap_or(json!("100%")),
             None => json!(0),
         }
     }
 
     /// Reports differences between the input and the manifests that the imported document would generate.
-    fn warnings(&self, document: &ClusterDocument) -> Vec<Finding> {
+    fn import_warnings(&self, document: &ClusterDocument) -> Vec<Finding> {
         let generated = generate_objects(document, &Options::default());
-        let pairs = self.pairs(document, &generated);
+        let pairs = self.pair_with_generated(document, &generated);
         let differing = pairs.iter().flat_map(|(existing, generated)| {
-            unsupported_fields(existing, generated.unwrap_or(&Value::Null))
+            report_unsupported_fields(existing, generated.unwrap_or(&Value::Null))
         });
         let mut findings: Vec<Finding> = differing.collect();
-        let read = addons::read_objects(self.objects, self.cluster);
+        let read = addons::find_addon_objects(self.objects, self.cluster);
         let is_read = |object: &Value| pairs.iter().any(|(existing, _)| *existing == object);
         let others = self.objects.iter().copied();
         let others = others.filter(|object| !is_read(object) && !read.contains(object));
-        findings.extend(others.map(unsupported_object));
+        findings.extend(others.map(unsupported_object_finding));
         findings
     }
 
     /// Pairs each input object with the object that the document would generate for it.
-    fn pairs<'o>(
+    fn pair_with_generated<'o>(
         &self,
         document: &ClusterDocument,
         generated: &'o [Value],
@@ -460,8 +481,8 @@ impl<'v> ClusterObjects<'v> {
                 .find(|object| kind_of(object) == kind)
         };
         let template = |from: Option<&Value>, reference: &str, kind: &str| {
-            let name = text(from?, &format!("{reference}/name"))?.to_owned();
-            find(&generated, kind, &name)
+            let name = string_at(from?, &format!("{reference}/name"))?.to_owned();
+            find_object(&generated, kind, &name)
         };
         pair(self.cluster, first("Cluster"));
         pair(self.infrastructure, first("MaasCluster"));
@@ -479,7 +500,7 @@ impl<'v> ClusterObjects<'v> {
                 let zone = "/spec/template/spec/failureDomain";
                 let same = generated.iter().copied().find(|object| {
                     kind_of(object) == "MachineDeployment"
-                        && label(object, POOL_LABEL) == Some(&pool.name)
+                        && label_value(object, POOL_LABEL) == Some(&pool.name)
                         && object.pointer(zone) == group.zone()
                 });
                 pair(group.deployment, same);
@@ -496,10 +517,14 @@ impl<'v> ClusterObjects<'v> {
             }
         }
         for pool in pools {
-            if let Some(existing) = self.health_check(pool) {
-                let selected = format!("/spec/selector/matchLabels/{}", escaped(POOL_LABEL));
+            if let Some(existing) = self.find_health_check(pool) {
+                let selected = format!(
+                    "/spec/selector/matchLabels/{}",
+                    escape_pointer_token(POOL_LABEL)
+                );
                 let same = generated.iter().copied().find(|object| {
-                    kind_of(object) == "MachineHealthCheck" && text(object, &selected) == Some(pool)
+                    kind_of(object) == "MachineHealthCheck"
+                        && string_at(object, &selected) == Some(pool)
                 });
                 pair(existing, same);
             }
@@ -515,19 +540,21 @@ pub(crate) fn adopted_objects(objects: &[Value], options: &Options) -> Option<Ve
         .map(v1beta1::to_v1beta2)
         .collect();
     let objects: Vec<&Value> = objects.iter().collect();
-    let read = ClusterObjects::of(&objects).ok()?;
-    if label(read.control_plane, POOL_LABEL).is_some() {
+    let read = ClusterObjects::from_objects(&objects).ok()?;
+    if label_value(read.control_plane, POOL_LABEL).is_some() {
         return None;
     }
-    let document = ClusterDocument::read(&Node::from_json(&read.fields())).ok()?;
+    let document = ClusterDocument::read(&Node::from_json(&read.to_document_json())).ok()?;
     let all_generated = generate_objects(&document, options);
-    let pairs = read.pairs(&document, &all_generated).into_iter();
+    let pairs = read
+        .pair_with_generated(&document, &all_generated)
+        .into_iter();
     let in_use = pairs.filter_map(|(existing, generated)| {
         let generated = generated?;
         Some(AdoptedObject {
             existing: existing.clone(),
             generated: generated.clone(),
-            role: role(generated, &all_generated),
+            role: matching_key(generated, &all_generated),
         })
     });
     Some(in_use.collect())
@@ -541,8 +568,10 @@ impl<'v> DeploymentObjects<'v> {
         template_zone.or(from_machines)
     }
 
-    fn bound(&self, name: &str) -> Option<u64> {
-        text(self.deployment, &annotation(name))?.parse().ok()
+    fn autoscaler_bound(&self, name: &str) -> Option<u64> {
+        string_at(self.deployment, &annotation_pointer(name))?
+            .parse()
+            .ok()
     }
 
     fn replicas(&self) -> u64 {
@@ -551,16 +580,19 @@ impl<'v> DeploymentObjects<'v> {
     }
 }
 
-fn escaped(name: &str) -> String {
+fn escape_pointer_token(name: &str) -> String {
     name.replace('~', "~0").replace('/', "~1")
 }
 
-fn annotation(name: &str) -> String {
-    format!("/metadata/annotations/{}", escaped(name))
+fn annotation_pointer(name: &str) -> String {
+    format!("/metadata/annotations/{}", escape_pointer_token(name))
 }
 
-fn label<'v>(object: &'v Value, name: &str) -> Option<&'v str> {
-    text(object, &format!("/metadata/labels/{}", escaped(name)))
+fn label_value<'v>(object: &'v Value, name: &str) -> Option<&'v str> {
+    string_at(
+        object,
+        &format!("/metadata/labels/{}", escape_pointer_token(name)),
+    )
 }
 
 /// Builds a JSON object that omits missing and null values.
@@ -571,7 +603,7 @@ fn object_without_nulls<const N: usize>(fields: [(&str, Option<Value>); N]) -> V
     Value::Object(fields.filter(|(_, value)| !value.is_null()).collect())
 }
 
-fn deduplicated(items: &[Value]) -> Value {
+fn deduplicate_to_array(items: &[Value]) -> Value {
     let mut unique: Vec<&Value> = Vec::new();
     for item in items {
         if !unique.contains(&item) {
@@ -582,24 +614,24 @@ fn deduplicated(items: &[Value]) -> Value {
 }
 
 /// Parses a number that may be written as a string.
-fn count(value: &Value) -> Option<u64> {
+fn parse_count(value: &Value) -> Option<u64> {
     value.as_u64().or_else(|| value.as_str()?.parse().ok())
 }
 
-fn argument<'v>(arguments: &'v Value, name: &str) -> Option<&'v str> {
+fn find_argument_value<'v>(arguments: &'v Value, name: &str) -> Option<&'v str> {
     let mut arguments = arguments.as_array()?.iter();
-    let argument = arguments.find(|argument| text(argument, "/name") == Some(name))?;
-    text(argument, "/value")
+    let argument = arguments.find(|argument| string_at(argument, "/name") == Some(name))?;
+    string_at(argument, "/value")
 }
 
 /// Copies pool-level settings from a MaasMachineTemplate to the pool.
 fn read_template_settings(template: &Value, pool: &mut Value) {
     if let Some(machine) = template.pointer("/spec/template/spec") {
-        field_map::read(machine, field_map::POOL_FIELDS, pool);
+        field_map::copy_to_section(machine, field_map::POOL_FIELDS, pool);
         if machine.pointer("/lxd/enabled") == Some(&Value::Bool(true)) {
             // The provider uses the larger of the two sizes.
             let sizes = ["/minDiskSize", "/lxd/vmConfig/diskSize"];
-            let sizes = sizes.map(|at| machine.pointer(at).and_then(count));
+            let sizes = sizes.map(|at| machine.pointer(at).and_then(parse_count));
             pool["on_vm_hosts"] = json!(true);
             if let Some(size) = sizes.into_iter().flatten().max() {
                 pool["machines"]["min_disk_gb"] = json!(size);
@@ -615,15 +647,15 @@ fn machine_fields(template: &Value, zones: Option<Value>) -> Value {
         ("availability_zones", zones),
     ]);
     if let Some(machine) = template.pointer("/spec/template/spec") {
-        field_map::read(machine, field_map::MACHINE_FIELDS, &mut fields);
+        field_map::copy_to_section(machine, field_map::MACHINE_FIELDS, &mut fields);
     }
     fields
 }
 
 /// Returns the node labels: those in the kubelet arguments, and those that Cluster API syncs from the Machine.
-fn labels(registration: &Value, from_machines: Option<&Value>) -> Value {
+fn read_node_labels(registration: &Value, from_machines: Option<&Value>) -> Value {
     let arguments = registration.get("kubeletExtraArgs");
-    let own = arguments.and_then(|arguments| argument(arguments, NODE_LABELS));
+    let own = arguments.and_then(|arguments| find_argument_value(arguments, NODE_LABELS_ARG));
     let own = own.unwrap_or_default().split(',');
     let own = own.filter_map(|label| label.split_once('='));
     let own = own.map(|(key, value)| (key.to_owned(), json!(value)));
@@ -650,7 +682,7 @@ fn read_drain_settings(fields: &mut Value, deletion: Option<&Value>) {
 
 /// Returns the `max_parallel` that a custom surge and unavailable limit require.
 fn required_max_parallel(surge: &Value, unavailable: &Value, size: u32) -> u32 {
-    let share = |value: &Value| match count(value) {
+    let share = |value: &Value| match parse_count(value) {
         Some(count) => Some(Pct::Count(u32::try_from(count).unwrap_or(u32::MAX))),
         None => value.as_str().and_then(|text| text.parse::<Pct>().ok()),
     };
@@ -662,7 +694,7 @@ fn required_max_parallel(surge: &Value, unavailable: &Value, size: u32) -> u32 {
 
 fn read_rollout_settings(fields: &mut Value, strategy: Option<&Value>) {
     let Some(strategy) = strategy else { return };
-    if text(strategy, "/type") == Some("OnDelete") {
+    if string_at(strategy, "/type") == Some("OnDelete") {
         fields["skip_update"] = json!(true);
         return;
     }
@@ -671,7 +703,7 @@ fn read_rollout_settings(fields: &mut Value, strategy: Option<&Value>) {
         number.cloned().unwrap_or(json!(default))
     };
     let (surge, unavailable) = (number("maxSurge", 1), number("maxUnavailable", 0));
-    let (rule, parallel) = match (count(&surge), count(&unavailable)) {
+    let (rule, parallel) = match (parse_count(&surge), parse_count(&unavailable)) {
         (Some(parallel @ 1..), Some(0)) => (json!("expand_first"), parallel),
         (Some(0), Some(parallel @ 1..)) => (json!("contract_first"), parallel),
         _ => {

@@ -9,17 +9,17 @@ use serde_json::Value;
 
 use crate::Options;
 use crate::names::{POOL_LABEL, template_name};
-use crate::objects::{find, flatten_lists, kind_of, name_of, text};
+use crate::objects::{find_object, flatten_lists, kind_of, name_of, string_at};
 
 /// Paths at which pools refer to their templates.
-const REFERENCES: [&str; 3] = [
+const TEMPLATE_REFERENCE_PATHS: [&str; 3] = [
     "/spec/machineTemplate/spec/infrastructureRef",
     "/spec/template/spec/infrastructureRef",
     "/spec/template/spec/bootstrap/configRef",
 ];
 
 /// Returns the name and spec for a pool's template, reusing an equivalent existing template if there is one.
-pub(crate) fn template(
+pub(crate) fn reuse_or_name_template(
     kind: &str,
     cluster: &str,
     pool: &str,
@@ -31,7 +31,8 @@ pub(crate) fn template(
     // Prefer a template that is in use to the templates of earlier changes.
     let others = objects.iter().copied().filter(|it| kind_of(it) == kind);
     for template in used.iter().copied().chain(others) {
-        let merged = keep_existing_form(&spec, template.pointer("/spec").unwrap_or(&Value::Null));
+        let merged =
+            reuse_equivalent_lists(&spec, template.pointer("/spec").unwrap_or(&Value::Null));
         let name = template_name(cluster, pool, &merged);
         let is_used = used.iter().any(|it| name_of(it) == name_of(template));
         let matches_template = || is_equivalent(&merged, &template["spec"]);
@@ -53,32 +54,37 @@ fn templates_in_use<'v>(
     let is_of_pool = |object: &&&Value| match kind_of(object) {
         "KubeadmControlPlane" => pool == crate::pools::CONTROL_PLANE_POOL,
         "MachineDeployment" => {
-            text(object, "/spec/clusterName") == Some(cluster) && text(object, &label) == Some(pool)
+            string_at(object, "/spec/clusterName") == Some(cluster)
+                && string_at(object, &label) == Some(pool)
         }
         _ => false,
     };
     let owners = objects.iter().filter(is_of_pool);
-    let references = owners.flat_map(|owner| REFERENCES.iter().filter_map(|at| owner.pointer(at)));
-    let references = references.filter(|reference| text(reference, "/kind") == Some(kind));
-    let names: BTreeSet<&str> = references.filter_map(|it| text(it, "/name")).collect();
+    let references = owners.flat_map(|owner| {
+        TEMPLATE_REFERENCE_PATHS
+            .iter()
+            .filter_map(|at| owner.pointer(at))
+    });
+    let references = references.filter(|reference| string_at(reference, "/kind") == Some(kind));
+    let names: BTreeSet<&str> = references.filter_map(|it| string_at(it, "/name")).collect();
     let found = names
         .into_iter()
-        .filter_map(|name| find(objects, kind, name));
+        .filter_map(|name| find_object(objects, kind, name));
     found.collect()
 }
 
 /// Rewrites an object's spec to match the text of the existing object wherever both are equivalent.
-pub(crate) fn object(mut object: Value, options: &Options) -> Value {
+pub(crate) fn reuse_equivalent_spec(mut object: Value, options: &Options) -> Value {
     let objects = flatten_lists(&options.earlier);
-    let earlier = find(&objects, kind_of(&object), name_of(&object));
+    let earlier = find_object(&objects, kind_of(&object), name_of(&object));
     if let Some(earlier) = earlier.and_then(|it| it.get("spec")) {
-        object["spec"] = keep_existing_form(&object["spec"], earlier);
+        object["spec"] = reuse_equivalent_lists(&object["spec"], earlier);
     }
     object
 }
 
 /// Returns `wanted`, with equivalent lists taken from `earlier`.
-fn keep_existing_form(wanted: &Value, earlier: &Value) -> Value {
+fn reuse_equivalent_lists(wanted: &Value, earlier: &Value) -> Value {
     match (wanted, earlier) {
         (Value::Object(fields), Value::Object(others)) => {
             let fields = fields.iter().map(|(name, value)| {
@@ -86,7 +92,7 @@ fn keep_existing_form(wanted: &Value, earlier: &Value) -> Value {
                     (Value::Array(items), Value::Array(others)) => {
                         keep_existing_list(name, items, others)
                     }
-                    _ => keep_existing_form(value, other),
+                    _ => reuse_equivalent_lists(value, other),
                 });
                 (name.clone(), merged.unwrap_or_else(|| value.clone()))
             });
@@ -124,7 +130,7 @@ fn keep_existing_list(name: &str, items: &[Value], others: &[Value]) -> Value {
         _ if items.len() == others.len() => {
             let pairs = items.iter().zip(others);
             pairs
-                .map(|(item, other)| keep_existing_form(item, other))
+                .map(|(item, other)| reuse_equivalent_lists(item, other))
                 .collect()
         }
         _ => Value::from(items),
@@ -136,7 +142,7 @@ fn comparison_key(list: &str, item: &Value) -> String {
     match list {
         "sshAuthorizedKeys" => ssh_key(item.as_str().unwrap_or_default()),
         "taints" => {
-            let parts = ["/key", "/value", "/effect"].map(|part| text(item, part));
+            let parts = ["/key", "/value", "/effect"].map(|part| string_at(item, part));
             format!("{:?}", parts.map(Option::unwrap_or_default))
         }
         _ => item.to_string(),

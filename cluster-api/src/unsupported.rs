@@ -13,12 +13,19 @@ use crate::{Options, kubeadm};
 /// Maximum length of a kubeadm argument value in the CRDs.
 const MAX_ARGUMENT_LENGTH: usize = 1024;
 
-fn ignored_field(path: impl Into<String>, message: impl Into<String>, hint: &str) -> Finding {
+fn ignored_field_warning(
+    path: impl Into<String>,
+    message: impl Into<String>,
+    hint: &str,
+) -> Finding {
     Finding::new(Code::LeftOut, path, message).hint(hint)
 }
 
 /// Runs all checks, and returns the findings in document order.
-pub(crate) fn check(document: &ClusterDocument, options: &Options) -> Vec<Finding> {
+pub(crate) fn check_document_support(
+    document: &ClusterDocument,
+    options: &Options,
+) -> Vec<Finding> {
     // Validate against Cluster API's rules, even if the document is also used with Palette.
     let mut own = document.clone();
     own.managed_by = ManagedBy::ClusterApi;
@@ -26,7 +33,7 @@ pub(crate) fn check(document: &ClusterDocument, options: &Options) -> Vec<Findin
     findings.retain(|finding| finding.severity == Severity::Error);
     check_names(document, options, &mut findings);
     check_palette_fields(document, &mut findings);
-    check_software(document, &mut findings);
+    check_image_and_version(document, &mut findings);
     check_network(document, &mut findings);
     check_pools(document, &mut findings);
     check_features(document, &mut findings);
@@ -70,7 +77,7 @@ fn check_names(document: &ClusterDocument, options: &Options, findings: &mut Vec
 
 fn check_palette_fields(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     if document.cluster_profile.is_some() {
-        findings.push(ignored_field(
+        findings.push(ignored_field_warning(
             "/cluster_profile",
             "`cluster_profile` is ignored: Cluster API does not install Palette packs",
             "list the manifests of your CNI and storage plugins in `addons`",
@@ -84,21 +91,21 @@ fn check_palette_fields(document: &ClusterDocument, findings: &mut Vec<Finding>)
         findings.push(Finding::new(Code::Unsupported, "/addon_profiles", message).hint(hint));
     }
     if document.cloud_account.is_some() {
-        findings.push(ignored_field(
+        findings.push(ignored_field_warning(
             "/cloud_account",
             "`cloud_account` is ignored: the MAAS provider uses the same credentials for all clusters",
             "set the MAAS URL and API key in the management cluster's Secret `capmaas-manager-bootstrap-credentials`",
         ));
     }
     if document.max_lost.is_some() {
-        findings.push(ignored_field(
+        findings.push(ignored_field_warning(
             "/max_lost",
             "`max_lost` is ignored: manifests cannot limit how many machines are replaced",
             "use `palette-maas apply`, which enforces the limit",
         ));
     }
     if !document.update_order.is_empty() {
-        findings.push(ignored_field(
+        findings.push(ignored_field_warning(
             "/update_order",
             "`update_order` is ignored: Cluster API updates all worker pools at the same time",
             "set `skip_update: true` on the pools that should be updated later",
@@ -108,7 +115,7 @@ fn check_palette_fields(document: &ClusterDocument, findings: &mut Vec<Finding>)
 
 /// Checks the image and Kubernetes version. With wrong values, machines never become nodes, or the provider allocates
 /// and releases them endlessly.
-fn check_software(document: &ClusterDocument, findings: &mut Vec<Finding>) {
+fn check_image_and_version(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     let image = document.image.as_deref().unwrap_or_default();
     if image.is_empty() {
         let message = "`image` is required for Cluster API";
@@ -122,7 +129,7 @@ fn check_software(document: &ClusterDocument, findings: &mut Vec<Finding>) {
         return;
     };
     if is_plain_ubuntu(image) {
-        findings.push(ignored_field(
+        findings.push(ignored_field_warning(
             "/image",
             format!("image \"{image}\" does not include Kubernetes, so machines will never join the cluster"),
             "use a MAAS image that contains containerd, kubelet and kubeadm, such as `image: custom/u-2204-0-k-1335-0`",
@@ -147,21 +154,21 @@ fn check_software(document: &ClusterDocument, findings: &mut Vec<Finding>) {
 fn check_network(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     let network = &document.network;
     if network.vip.is_some() {
-        findings.push(ignored_field(
+        findings.push(ignored_field_warning(
             "/network/vip",
             "`network.vip` is ignored: the API server endpoint is a DNS name for all control plane nodes",
             "make sure that clients can resolve names through the MAAS DNS server",
         ));
     }
     if network.machine_subnet.is_some() {
-        findings.push(ignored_field(
+        findings.push(ignored_field_warning(
             "/network/machine_subnet",
             "`network.machine_subnet` is ignored: each node uses its machine's first IP address",
             "tag the machines of that subnet in MAAS, and add the tag to `machines.tags`",
         ));
     }
     if network.pod_cidr.is_none() {
-        findings.push(ignored_field(
+        findings.push(ignored_field_warning(
             "/network/pod_cidr",
             "`network.pod_cidr` is not set: Flannel requires it, but Calico and Cilium do not",
             "set it to the range that your CNI plugin uses, such as `pod_cidr: 10.244.0.0/16`",
@@ -170,7 +177,7 @@ fn check_network(document: &ClusterDocument, findings: &mut Vec<Finding>) {
 }
 
 /// The fields that control-plane and worker pools share.
-struct Pool<'a> {
+struct CommonPoolFields<'a> {
     path: String,
     name: &'a str,
     machines: &'a MachineRequirements,
@@ -183,7 +190,7 @@ struct Pool<'a> {
 
 fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     let pool = &document.control_plane;
-    let control_plane = Pool {
+    let control_plane = CommonPoolFields {
         path: "/control_plane".to_owned(),
         name: &pool.name,
         machines: &pool.machines,
@@ -194,7 +201,7 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
         on_vm_hosts: pool.on_vm_hosts,
     };
     let workers = document.workers.iter().enumerate();
-    let workers = workers.map(|(index, pool)| Pool {
+    let workers = workers.map(|(index, pool)| CommonPoolFields {
         path: format!("/workers/{index}"),
         name: &pool.name,
         machines: &pool.machines,
@@ -206,10 +213,10 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     });
     for pool in core::iter::once(control_plane).chain(workers) {
         check_machines(&pool, findings);
-        check_spare(&pool, findings);
+        check_spare_machine_policy(&pool, findings);
         check_labels(&pool, findings);
         if pool.erase != Erase::None {
-            findings.push(ignored_field(
+            findings.push(ignored_field_warning(
                 format!("{}/erase", pool.path),
                 format!(
                     "`erase` of pool \"{}\" is ignored: only the global MAAS setting controls disk erasure",
@@ -222,14 +229,14 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     for (index, pool) in document.workers.iter().enumerate() {
         let path = format!("/workers/{index}");
         if !pool.remove_first.is_empty() {
-            findings.push(ignored_field(
+            findings.push(ignored_field_warning(
                 format!("{path}/remove_first"),
                 format!("`remove_first` of pool \"{}\" is ignored: Cluster API chooses which machines to remove", pool.name),
                 "annotate those Machines with `cluster.x-k8s.io/delete-machine` before you scale down",
             ));
         }
         if pool.bounds().is_some_and(|(min, _)| min != pool.size) {
-            findings.push(ignored_field(
+            findings.push(ignored_field_warning(
                 format!("{path}/size"),
                 format!(
                     "`size` of pool \"{}\" is ignored: an autoscaled pool starts at `min_size`",
@@ -241,8 +248,8 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     }
 }
 
-fn check_machines(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
-    let Pool { name, machines, .. } = pool;
+fn check_machines(pool: &CommonPoolFields<'_>, findings: &mut Vec<Finding>) {
+    let CommonPoolFields { name, machines, .. } = pool;
     let path = format!("{}/machines", pool.path);
     const TAG_HINT: &str = "tag the suitable machines in MAAS, and add the tag to `machines.tags`";
     // For VM hosts, the provider compares all tags itself.
@@ -278,7 +285,7 @@ fn check_machines(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
         let message = format!(
             "`min_disk_gb` of pool \"{name}\" is ignored: the MAAS provider cannot select by disk size"
         );
-        findings.push(ignored_field(
+        findings.push(ignored_field_warning(
             format!("{path}/min_disk_gb"),
             message,
             TAG_HINT,
@@ -289,11 +296,15 @@ fn check_machines(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
             "`spread_by` of pool \"{name}\" is ignored: Cluster API spreads nodes only across zones"
         );
         let hint = "create a MAAS zone for each failure domain, and list the zones in `availability_zones`";
-        findings.push(ignored_field(format!("{path}/spread_by"), message, hint));
+        findings.push(ignored_field_warning(
+            format!("{path}/spread_by"),
+            message,
+            hint,
+        ));
     }
 }
 
-fn check_spare(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
+fn check_spare_machine_policy(pool: &CommonPoolFields<'_>, findings: &mut Vec<Finding>) {
     let needs_spare = match pool.strategy {
         Strategy::ExpandFirst => true,
         Strategy::ContractFirst => false,
@@ -312,7 +323,7 @@ fn check_spare(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
     }
 }
 
-fn check_labels(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
+fn check_labels(pool: &CommonPoolFields<'_>, findings: &mut Vec<Finding>) {
     let path = format!("{}/labels", pool.path);
     for key in pool.labels.keys().filter(|key| is_refused_by_kubelet(key)) {
         let message =
@@ -328,7 +339,7 @@ fn check_labels(pool: &Pool<'_>, findings: &mut Vec<Finding>) {
         let message = format!(
             "the labels of pool \"{}\" total {length} characters; the kubelet's `--{}` is limited to {MAX_ARGUMENT_LENGTH}",
             pool.name,
-            kubeadm::NODE_LABELS
+            kubeadm::NODE_LABELS_ARG
         );
         let hint = "give some labels the prefix `node.cluster.x-k8s.io/`, which does not count toward the limit";
         findings.push(Finding::new(Code::Limit, path, message).hint(hint));
@@ -359,6 +370,10 @@ fn check_features(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     ];
     for (name, _, reason, hint) in named.into_iter().filter(|(_, is_given, ..)| *is_given) {
         let message = format!("`features.{name}` is ignored: {reason}");
-        findings.push(ignored_field(format!("/features/{name}"), message, hint));
+        findings.push(ignored_field_warning(
+            format!("/features/{name}"),
+            message,
+            hint,
+        ));
     }
 }

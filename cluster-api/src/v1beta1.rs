@@ -4,10 +4,10 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::objects::{kind_of, text};
+use crate::objects::{kind_of, string_at};
 
 /// kubeadm argument fields that are maps in `v1beta1` and lists in `v1beta2`.
-const ARGUMENTS: [&str; 6] = [
+const KUBEADM_ARGUMENT_FIELDS: [&str; 6] = [
     "/clusterConfiguration/apiServer/extraArgs",
     "/clusterConfiguration/controllerManager/extraArgs",
     "/clusterConfiguration/scheduler/extraArgs",
@@ -19,7 +19,7 @@ const ARGUMENTS: [&str; 6] = [
 /// Converts a `v1beta1` Cluster API object to `v1beta2`, and returns any other object unchanged.
 pub(crate) fn to_v1beta2(object: &Value) -> Value {
     let mut object = object.clone();
-    let version = text(&object, "/apiVersion").unwrap_or_default();
+    let version = string_at(&object, "/apiVersion").unwrap_or_default();
     let Some(group) = version.strip_suffix("cluster.x-k8s.io/v1beta1") else {
         return object;
     };
@@ -43,7 +43,7 @@ fn convert_references(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             for (name, field) in fields.iter_mut() {
-                let version = text(field, "/apiVersion").map(str::to_owned);
+                let version = string_at(field, "/apiVersion").map(str::to_owned);
                 if let (true, Some(version), Some(reference)) =
                     (name.ends_with("Ref"), version, field.as_object_mut())
                 {
@@ -106,7 +106,7 @@ fn convert_health_check(object: &mut Value) {
 
 fn convert_kubeadm_args(settings: Option<&mut Value>) {
     let Some(settings) = settings else { return };
-    for target in ARGUMENTS {
+    for target in KUBEADM_ARGUMENT_FIELDS {
         if let Some(arguments) = settings.pointer_mut(target)
             && let Value::Object(map) = arguments
         {
@@ -140,7 +140,7 @@ fn move_field(object: &mut Value, from: &str, to: &str) {
 /// Moves a duration field, and converts a value such as `10m0s` to seconds. A value that cannot be parsed stays in
 /// place.
 fn move_duration(object: &mut Value, from: &str, to: &str) {
-    if let Some(seconds) = text(object, from).and_then(seconds) {
+    if let Some(seconds) = string_at(object, from).and_then(parse_duration_seconds) {
         move_field(object, from, to);
         if let Some(length) = object.pointer_mut(to) {
             *length = seconds.into();
@@ -149,7 +149,7 @@ fn move_duration(object: &mut Value, from: &str, to: &str) {
 }
 
 /// Parses a duration such as `1h30m` into seconds.
-fn seconds(length: &str) -> Option<u64> {
+fn parse_duration_seconds(length: &str) -> Option<u64> {
     let (mut seconds, mut number) = (0, String::new());
     for letter in length.chars() {
         let unit = match letter {

@@ -67,15 +67,15 @@ struct YamlFormatter {
 }
 
 impl YamlFormatter {
-    fn column(&self) -> usize {
+    fn current_indent(&self) -> usize {
         self.open.last().map_or(0, |open| open.column)
     }
 
-    fn begin(&mut self, column_below_name: usize) {
+    fn begin_collection(&mut self, column_below_name: usize) {
         let column = match self.before {
             PrecedingToken::Nothing => 0,
-            PrecedingToken::Dash => self.column() + 2,
-            PrecedingToken::Name => self.column() + column_below_name,
+            PrecedingToken::Dash => self.current_indent() + 2,
+            PrecedingToken::Name => self.current_indent() + column_below_name,
         };
         self.open.push(OpenCollection {
             column,
@@ -83,16 +83,16 @@ impl YamlFormatter {
         });
     }
 
-    fn end<W: ?Sized + Write>(&mut self, to: &mut W, empty: &str) -> Result<()> {
+    fn end_collection<W: ?Sized + Write>(&mut self, to: &mut W, empty: &str) -> Result<()> {
         match self.open.pop() {
-            Some(OpenCollection { is_empty: true, .. }) => self.value(to, empty),
+            Some(OpenCollection { is_empty: true, .. }) => self.write_scalar_line(to, empty),
             _ => Ok(()),
         }
     }
 
     /// Writes the indentation for the next entry of a sequence or mapping.
-    fn entry<W: ?Sized + Write>(&mut self, to: &mut W) -> Result<()> {
-        let column = self.column();
+    fn write_entry_indent<W: ?Sized + Write>(&mut self, to: &mut W) -> Result<()> {
+        let column = self.current_indent();
         let is_first = self
             .open
             .last_mut()
@@ -106,7 +106,7 @@ impl YamlFormatter {
     }
 
     /// Writes a scalar and ends the line.
-    fn value<W: ?Sized + Write>(&mut self, to: &mut W, value: &str) -> Result<()> {
+    fn write_scalar_line<W: ?Sized + Write>(&mut self, to: &mut W, value: &str) -> Result<()> {
         let space = if self.before == PrecedingToken::Name {
             " "
         } else {
@@ -116,11 +116,11 @@ impl YamlFormatter {
     }
 
     /// Writes a number, or appends it to the current key.
-    fn number<W: ?Sized + Write>(&mut self, to: &mut W, digits: &[u8]) -> Result<()> {
+    fn write_number_or_key<W: ?Sized + Write>(&mut self, to: &mut W, digits: &[u8]) -> Result<()> {
         let digits = String::from_utf8_lossy(digits);
         match &mut self.text {
             Some(text) => text.push_str(&digits),
-            None => return self.value(to, &number(&digits)),
+            None => return self.write_scalar_line(to, &format_number(&digits)),
         }
         Ok(())
     }
@@ -131,7 +131,7 @@ macro_rules! numbers {
         $(fn $write<W: ?Sized + Write>(&mut self, to: &mut W, value: $kind) -> Result<()> {
             let mut digits = Vec::new();
             CompactFormatter.$write(&mut digits, value)?;
-            self.number(to, &digits)
+            self.write_number_or_key(to, &digits)
         })*
     };
 }
@@ -144,7 +144,7 @@ impl Formatter for YamlFormatter {
     );
 
     fn write_null<W: ?Sized + Write>(&mut self, to: &mut W) -> Result<()> {
-        self.value(to, "null")
+        self.write_scalar_line(to, "null")
     }
 
     fn begin_string<W: ?Sized + Write>(&mut self, _: &mut W) -> Result<()> {
@@ -175,41 +175,42 @@ impl Formatter for YamlFormatter {
     fn end_string<W: ?Sized + Write>(&mut self, to: &mut W) -> Result<()> {
         let text = self.text.take().unwrap_or_default();
         if self.is_key {
-            let name = scalar(&text);
+            let name = format_inline_string(&text);
             if name.len() < MAX_KEY_LENGTH {
                 return write!(to, "{name}:");
             }
-            return write!(to, "? {name}\n{:1$}:", "", self.column());
+            return write!(to, "? {name}\n{:1$}:", "", self.current_indent());
         }
-        if is_block(&text) {
-            return self.value(to, &block(&text, self.column() + 2));
+        if can_be_literal_block(&text) {
+            return self
+                .write_scalar_line(to, &format_literal_block(&text, self.current_indent() + 2));
         }
-        self.value(to, &scalar(&text))
+        self.write_scalar_line(to, &format_inline_string(&text))
     }
 
     fn begin_array<W: ?Sized + Write>(&mut self, _: &mut W) -> Result<()> {
-        self.begin(0);
+        self.begin_collection(0);
         Ok(())
     }
 
     fn begin_array_value<W: ?Sized + Write>(&mut self, to: &mut W, _: bool) -> Result<()> {
-        self.entry(to)?;
+        self.write_entry_indent(to)?;
         self.before = PrecedingToken::Dash;
         to.write_all(b"- ")
     }
 
     fn end_array<W: ?Sized + Write>(&mut self, to: &mut W) -> Result<()> {
-        self.end(to, "[]")
+        self.end_collection(to, "[]")
     }
 
     fn begin_object<W: ?Sized + Write>(&mut self, _: &mut W) -> Result<()> {
-        self.begin(2);
+        self.begin_collection(2);
         Ok(())
     }
 
     fn begin_object_key<W: ?Sized + Write>(&mut self, to: &mut W, _: bool) -> Result<()> {
         self.is_key = true;
-        self.entry(to)
+        self.write_entry_indent(to)
     }
 
     fn end_object_key<W: ?Sized + Write>(&mut self, _: &mut W) -> Result<()> {
@@ -223,7 +224,7 @@ impl Formatter for YamlFormatter {
     }
 
     fn end_object<W: ?Sized + Write>(&mut self, to: &mut W) -> Result<()> {
-        self.end(to, "{}")
+        self.end_collection(to, "{}")
     }
 }
 
@@ -231,7 +232,7 @@ impl Formatter for YamlFormatter {
 const MAX_KEY_LENGTH: usize = 1000;
 
 /// Formats a number for YAML 1.1, which requires a decimal point and a signed exponent in scientific notation.
-fn number(digits: &str) -> String {
+fn format_number(digits: &str) -> String {
     let Some((value, exponent)) = digits.split_once('e') else {
         return digits.to_owned();
     };
@@ -249,7 +250,7 @@ fn number(digits: &str) -> String {
 }
 
 /// Formats a multi-line string as a literal block (`|`), without the final line break.
-fn block(text: &str, column: usize) -> String {
+fn format_literal_block(text: &str, column: usize) -> String {
     let body = text.trim_end_matches('\n');
     let mut block = String::from(match text.len() - body.len() {
         0 => "|-",
@@ -268,15 +269,15 @@ fn block(text: &str, column: usize) -> String {
 
 /// Returns whether a string can be a literal block: it has several lines, no leading whitespace and no special
 /// characters.
-fn is_block(text: &str) -> bool {
-    let is_plain = |c: char| c == '\n' || c == '\t' || !is_special(c);
+fn can_be_literal_block(text: &str) -> bool {
+    let is_plain = |c: char| c == '\n' || c == '\t' || !needs_escaping(c);
     text.trim_end_matches('\n').contains('\n')
         && !text.starts_with([' ', '\t', '\n'])
         && text.chars().all(is_plain)
 }
 
 /// Returns whether a character must be escaped: control characters, Unicode line separators and noncharacters.
-fn is_special(c: char) -> bool {
+fn needs_escaping(c: char) -> bool {
     c.is_control()
         || matches!(
             c,
@@ -285,7 +286,7 @@ fn is_special(c: char) -> bool {
 }
 
 /// Formats a string on one line, with quotes unless every parser reads it as a string without them.
-fn scalar(text: &str) -> String {
+fn format_inline_string(text: &str) -> String {
     if is_safe_unquoted(text) {
         return text.to_owned();
     }
@@ -297,7 +298,7 @@ fn scalar(text: &str) -> String {
             '\n' => quoted.push_str("\\n"),
             '\t' => quoted.push_str("\\t"),
             '\r' => quoted.push_str("\\r"),
-            c if is_special(c) => drop(write!(quoted, "\\u{:04x}", u32::from(c))),
+            c if needs_escaping(c) => drop(write!(quoted, "\\u{:04x}", u32::from(c))),
             c => quoted.push(c),
         }
     }
@@ -306,7 +307,7 @@ fn scalar(text: &str) -> String {
 
 /// Returns whether a string is safe without quotes: no parser reads it as syntax, a number, a boolean or a timestamp.
 fn is_safe_unquoted(text: &str) -> bool {
-    const WORDS: [&str; 9] = ["y", "n", "yes", "no", "on", "off", "true", "false", "null"];
+    const RESERVED_WORDS: [&str; 9] = ["y", "n", "yes", "no", "on", "off", "true", "false", "null"];
     let is_allowed = |c: char| c.is_alphanumeric() || " .-_/:@+=%()".contains(c);
     // These characters never occur in a YAML number or timestamp.
     let is_non_numeric = |c: char| {
@@ -324,5 +325,5 @@ fn is_safe_unquoted(text: &str) -> bool {
         && text.chars().all(is_allowed)
         && !text.contains(": ")
         && !text.ends_with([' ', ':'])
-        && !WORDS.contains(&text.to_ascii_lowercase().as_str())
+        && !RESERVED_WORDS.contains(&text.to_ascii_lowercase().as_str())
 }

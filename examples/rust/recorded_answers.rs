@@ -10,7 +10,7 @@ async fn free_cores(maas: &Client) -> Result<u32, Error> {
     Ok(machines.iter().map(|machine| machine.cpu_count).sum())
 }
 
-fn client(responses: RecordedTransport) -> Result<Client, Error> {
+fn client_with_responses(responses: RecordedTransport) -> Result<Client, Error> {
     let client = Client::builder("http://maas.example:5240/MAAS");
     let key = "consumer:token:secret".parse()?;
     client.api_key(key).transport(responses).build()
@@ -21,7 +21,7 @@ async fn free_cores_sums_the_cpus_of_ready_machines() -> Result<(), Error> {
     let machines =
         r#"[{"system_id": "abcdef", "cpu_count": 8}, {"system_id": "ghijkl", "cpu_count": 16}]"#;
     let path = "/MAAS/api/2.0/machines/?status=ready";
-    let maas = client(RecordedTransport::new().on("GET", path, 200, machines))?;
+    let maas = client_with_responses(RecordedTransport::new().on("GET", path, 200, machines))?;
     assert_eq!(free_cores(&maas).await?, 24);
     Ok(())
 }
@@ -29,7 +29,8 @@ async fn free_cores_sums_the_cpus_of_ready_machines() -> Result<(), Error> {
 #[tokio::test]
 async fn unauthorized_error_is_returned_to_the_caller() -> Result<(), Error> {
     let path = "/MAAS/api/2.0/machines/?status=ready";
-    let maas = client(RecordedTransport::new().on("GET", path, 401, "\"no such key\""))?;
+    let maas =
+        client_with_responses(RecordedTransport::new().on("GET", path, 401, "\"no such key\""))?;
     let error = free_cores(&maas).await.err();
     assert_eq!(
         error.map(|error| error.code().to_owned()),

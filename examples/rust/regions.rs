@@ -13,7 +13,7 @@ struct Region {
     maas: maas::Client,
 }
 
-fn read(text: &str) -> Result<Vec<Region>, maas::Error> {
+fn parse_regions(text: &str) -> Result<Vec<Region>, maas::Error> {
     let lines = text.lines().filter(|line| !line.trim().is_empty());
     let regions = lines.map(|line| {
         let mut words = line.split_whitespace();
@@ -26,7 +26,7 @@ fn read(text: &str) -> Result<Vec<Region>, maas::Error> {
 }
 
 /// Summarizes one region, fetching its machines and subnets concurrently.
-async fn describe(region: &Region) -> Result<String, maas::Error> {
+async fn summarize_region(region: &Region) -> Result<String, maas::Error> {
     let ready = MachineFilter::new().status(NodeStatus::Ready);
     let (machines, subnets) = tokio::try_join!(
         region.maas.machines().list(&ready),
@@ -39,8 +39,8 @@ async fn describe(region: &Region) -> Result<String, maas::Error> {
     ))
 }
 
-async fn report(regions: &[Region]) -> Vec<String> {
-    let responses = join_all(regions.iter().map(describe)).await;
+async fn summarize_all_regions(regions: &[Region]) -> Vec<String> {
+    let responses = join_all(regions.iter().map(summarize_region)).await;
     let lines = regions
         .iter()
         .zip(responses)
@@ -54,7 +54,7 @@ async fn report(regions: &[Region]) -> Vec<String> {
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn Error>> {
     let file = std::env::args().nth(1).ok_or("usage: regions FILE")?;
-    for line in report(&read(&std::fs::read_to_string(file)?)?).await {
+    for line in summarize_all_regions(&parse_regions(&std::fs::read_to_string(file)?)?).await {
         println!("{line}");
     }
     Ok(())
@@ -75,7 +75,7 @@ mod tests {
         };
         let file = line("lab", &lab) + &line("plant", &plant);
         drop(plant);
-        let lines = report(&read(&file)?).await;
+        let lines = summarize_all_regions(&parse_regions(&file)?).await;
         assert!(lines[0].contains("machines are free"), "{lines:?}");
         assert!(lines[1].starts_with("plant: CONNECT"), "{lines:?}");
         Ok(())

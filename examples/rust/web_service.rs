@@ -55,7 +55,7 @@ async fn deploy(
     Ok((StatusCode::ACCEPTED, Json(body)))
 }
 
-fn service(maas: Client) -> Router {
+fn build_router(maas: Client) -> Router {
     Router::new()
         .route("/machines", get(list_free_machines))
         .route("/machines/{name}/deploy", post(deploy))
@@ -65,7 +65,7 @@ fn service(maas: Client) -> Router {
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
     let listener = tokio::net::TcpListener::bind("127.0.0.1:8080").await?;
-    axum::serve(listener, service(Client::from_env()?)).await?;
+    axum::serve(listener, build_router(Client::from_env()?)).await?;
     Ok(())
 }
 

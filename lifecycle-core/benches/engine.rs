@@ -16,76 +16,93 @@ use lifecycle_core::{
     plan_network, plan_rollout, preview,
 };
 
-const GROWTH: f64 = 2.3;
-const MEMORY_MIB: f64 = 150.0;
+const MAX_GROWTH_FACTOR: f64 = 2.3;
+const MAX_MEMORY_MIB: f64 = 150.0;
 
 /// A benchmark's name and function. The function returns `false` if a limit is exceeded.
-type Row = (&'static str, fn() -> bool);
+type Benchmark = (&'static str, fn() -> bool);
 
-const ROWS: [Row; 18] = [
-    ("B3", big_fleet),
+const BENCHMARKS: [Benchmark; 18] = [
+    ("B3", bench_large_fleet),
     ("B1", || {
-        let w = worlds::converged(1000);
-        decided("B1", "decide, converged, 1,000 × 10", 5.0, &w)
+        let w = worlds::converged_fleet(1000);
+        bench_decide("B1", "decide, converged, 1,000 × 10", 5.0, &w)
     }),
     ("B2", || {
-        let w = worlds::rolling(1000);
+        let w = worlds::updating_fleet(1000);
         let shape = "decide, every cluster rolling, 1,000 × 10";
-        decided("B2", shape, 25.0, &w)
+        bench_decide("B2", shape, 25.0, &w)
     }),
     ("B4", || {
         let w = worlds::huge_pool(10_000);
-        decided("B4", "decide, one pool of 10,000", 10.0, &w)
+        bench_decide("B4", "decide, one pool of 10,000", 10.0, &w)
     }),
     ("B6", || {
-        previewed("B6", "preview, 50 nodes, p50 and p90", 5.0, 50)
+        bench_preview("B6", "preview, 50 nodes, p50 and p90", 5.0, 50)
     }),
     ("B7", || {
         let shape = "preview, 1,000 nodes, ten at a time";
-        previewed("B7", shape, 250.0, 1000)
+        bench_preview("B7", shape, 250.0, 1000)
     }),
     ("B8", || {
-        let ranges = worlds::ranges(100_000);
-        row("B8", "100,000 prefixes", 60.0, || {
+        let ranges = worlds::network_with_ranges(100_000);
+        measure_and_print("B8", "100,000 prefixes", 60.0, || {
             drop(plan_network(&ranges));
         })
     }),
     ("B9", || {
-        let w = worlds::selection(10_000, 500);
-        decided("B9", "10,000 machines, 500 demands", 30.0, &w)
+        let w = worlds::machine_selection_world(10_000, 500);
+        bench_decide("B9", "10,000 machines, 500 demands", 30.0, &w)
     }),
-    ("B10", json),
-    ("growth-plan", || plan_grows(ManagedBy::Engine)),
-    ("growth-plan-palette", || plan_grows(ManagedBy::Palette)),
+    ("B10", bench_json_decide),
+    ("growth-plan", || check_plan_growth(ManagedBy::Engine)),
+    ("growth-plan-palette", || {
+        check_plan_growth(ManagedBy::Palette)
+    }),
     ("growth-converged", || {
-        grows("converged", 5000, worlds::converged, run)
+        check_growth("converged", 5000, worlds::converged_fleet, run_decide)
     }),
     ("growth-rolling", || {
-        grows("every cluster rolling", 5000, worlds::rolling, run)
+        check_growth(
+            "every cluster rolling",
+            5000,
+            worlds::updating_fleet,
+            run_decide,
+        )
     }),
     ("growth-short", || {
-        grows("rolling, no spare", 5000, worlds::short, run)
+        check_growth(
+            "rolling, no spare",
+            5000,
+            worlds::fleet_without_spares,
+            run_decide,
+        )
     }),
     ("growth-pool", || {
         let pool = |n: usize| worlds::huge_pool(u32::try_from(n).unwrap());
-        grows("one huge pool", 60_000, pool, run)
+        check_growth("one huge pool", 60_000, pool, run_decide)
     }),
     ("growth-pool-short", || {
-        let pool = |n: usize| worlds::huge_pool_short(u32::try_from(n).unwrap());
-        grows("one huge pool, short", 60_000, pool, run)
+        let pool = |n: usize| worlds::huge_pool_with_shortage(u32::try_from(n).unwrap());
+        check_growth("one huge pool, short", 60_000, pool, run_decide)
     }),
     ("growth-selection", || {
-        grows("selection", 20_000, |n| worlds::selection(4 * n, n), run)
+        check_growth(
+            "selection",
+            20_000,
+            |n| worlds::machine_selection_world(4 * n, n),
+            run_decide,
+        )
     }),
     ("growth-ranges", || {
-        let ranges = |n: usize| worlds::ranges(u32::try_from(n).unwrap());
+        let ranges = |n: usize| worlds::network_with_ranges(u32::try_from(n).unwrap());
         let sweep = |i: &NetworkInput| drop(plan_network(i));
-        grows("ranges", 50_000, ranges, sweep)
+        check_growth("ranges", 50_000, ranges, sweep)
     }),
 ];
 
-fn row(name: &str, shape: &str, target: f64, run: impl FnMut()) -> bool {
-    let ms = measure::best(4, Duration::from_millis(100), run) * 1000.0;
+fn measure_and_print(name: &str, shape: &str, target: f64, run: impl FnMut()) -> bool {
+    let ms = measure::best_run_seconds(4, Duration::from_millis(100), run) * 1000.0;
     println!(
         "{name:<4} {shape:<45} {ms:>9.1} ms   target {target:>5} ms{}",
         if ms <= target { "" } else { "   missed" }
@@ -93,43 +110,43 @@ fn row(name: &str, shape: &str, target: f64, run: impl FnMut()) -> bool {
     true
 }
 
-fn run(w: &World) {
+fn run_decide(w: &World) {
     drop(decide(w));
 }
 
-fn decided(name: &str, shape: &str, target: f64, w: &World) -> bool {
-    row(name, shape, target, || run(w))
+fn bench_decide(name: &str, shape: &str, target: f64, w: &World) -> bool {
+    measure_and_print(name, shape, target, || run_decide(w))
 }
 
-fn previewed(name: &str, shape: &str, target: f64, nodes: u32) -> bool {
+fn bench_preview(name: &str, shape: &str, target: f64, nodes: u32) -> bool {
     let w = worlds::huge_pool(nodes);
     let options = PreviewOptions {
         alternatives: false,
         ..PreviewOptions::default()
     };
-    row(name, shape, target, || drop(preview(&w, None, &options)))
+    measure_and_print(name, shape, target, || drop(preview(&w, None, &options)))
 }
 
-fn json() -> bool {
-    let text = canonical_json(&worlds::converged(1000)).unwrap();
+fn bench_json_decide() -> bool {
+    let text = canonical_json(&worlds::converged_fleet(1000)).unwrap();
     let shape = format!(
         "JSON in, decide, JSON out, {:.1} MB",
         text.len() as f64 / 1e6
     );
-    row("B10", &shape, 120.0, || {
+    measure_and_print("B10", &shape, 120.0, || {
         let w: World = serde_json::from_str(&text).unwrap();
         drop(canonical_json(&decide(&w)).unwrap());
     })
 }
 
 /// Measures the growth factor. Both sizes exceed the CPU caches, so that cache misses do not look like growth.
-fn grows<T>(shape: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) -> bool {
+fn check_growth<T>(shape: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) -> bool {
     let (small, large) = (make(n), make(2 * n));
     let least = Duration::from_millis(150);
-    let factor = measure::factor(GROWTH, least, || run(&small), || run(&large));
-    let ok = factor <= GROWTH;
+    let factor = measure::run_time_ratio(MAX_GROWTH_FACTOR, least, || run(&small), || run(&large));
+    let ok = factor <= MAX_GROWTH_FACTOR;
     println!(
-        "     {shape:<45} {:>9}      ×{factor:.2}, at most ×{GROWTH}{}",
+        "     {shape:<45} {:>9}      ×{factor:.2}, at most ×{MAX_GROWTH_FACTOR}{}",
         format!("{n} ×2"),
         if ok { "" } else { "   OVER LIMIT" }
     );
@@ -137,11 +154,11 @@ fn grows<T>(shape: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) 
 }
 
 /// Plans a rollout of 500 and of 5,000 nodes, one node at a time.
-fn plan_grows(backend: ManagedBy) -> bool {
-    const LIMIT: f64 = 15.0;
+fn check_plan_growth(backend: ManagedBy) -> bool {
+    const MAX_PLAN_GROWTH_FACTOR: f64 = 15.0;
     let options = RolloutOptions::new().backend(backend);
     let [small, large] = [500, 5000].map(|size| {
-        measure::best(3, Duration::from_millis(150), || {
+        measure::best_run_seconds(3, Duration::from_millis(150), || {
             assert!(plan_rollout(size, &options).unwrap().feasible);
         })
     });
@@ -149,12 +166,12 @@ fn plan_grows(backend: ManagedBy) -> bool {
         format!("rollout plan, {backend:?}: {small:.2} s, {large:.2} s"),
         large / small,
     );
-    println!("     {shape:<45}   500 ×10      ×{factor:.2}, at most ×{LIMIT}");
-    factor <= LIMIT
+    println!("     {shape:<45}   500 ×10      ×{factor:.2}, at most ×{MAX_PLAN_GROWTH_FACTOR}");
+    factor <= MAX_PLAN_GROWTH_FACTOR
 }
 
 /// Returns this process's peak memory use, in MiB.
-fn peak_mib() -> Option<f64> {
+fn peak_memory_mib() -> Option<f64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find(|l| l.starts_with("VmHWM:"))?;
     let kib: f64 = line.split_whitespace().nth(1)?.parse().ok()?;
@@ -162,21 +179,21 @@ fn peak_mib() -> Option<f64> {
 }
 
 /// Runs B3 and B11. Returns `false` if the memory limit is exceeded.
-fn big_fleet() -> bool {
-    let big = worlds::converged(10_000);
-    let world = peak_mib();
+fn bench_large_fleet() -> bool {
+    let big = worlds::converged_fleet(10_000);
+    let world = peak_memory_mib();
     drop(decide(&big));
-    let peak = peak_mib();
-    decided("B3", "decide, 10,000 × 10", 500.0, &big);
+    let peak = peak_memory_mib();
+    bench_decide("B3", "decide, 10,000 × 10", 500.0, &big);
     let (Some(world), Some(peak)) = (world, peak) else {
         return true;
     };
     let ours = peak - world;
     println!(
-        "B11  {:<45} {ours:>9.1} MiB  at most {MEMORY_MIB} MiB, beside the world's {world:.0} MiB",
+        "B11  {:<45} {ours:>9.1} MiB  at most {MAX_MEMORY_MIB} MiB, beside the world's {world:.0} MiB",
         "memory of B3's decision"
     );
-    ours <= MEMORY_MIB
+    ours <= MAX_MEMORY_MIB
 }
 
 /// Runs one benchmark in its own process.
@@ -197,7 +214,7 @@ fn main() -> ExitCode {
         .filter(|a| !a.starts_with('-'))
         .collect();
     let failed: Vec<&str> = if let [one] = named.as_slice() {
-        let mut rows = ROWS.iter().filter(|(name, _)| name == one);
+        let mut rows = BENCHMARKS.iter().filter(|(name, _)| name == one);
         rows.find(|(_, run)| !run())
             .map(|r| r.0)
             .into_iter()
@@ -207,7 +224,10 @@ fn main() -> ExitCode {
             "CPU time in milliseconds, best of four runs; growth factor when the fleet doubles"
         );
         let wanted = |name: &str| named.is_empty() || named.iter().any(|n| n == name);
-        let rows = ROWS.iter().map(|(name, _)| *name).filter(|n| wanted(n));
+        let rows = BENCHMARKS
+            .iter()
+            .map(|(name, _)| *name)
+            .filter(|n| wanted(n));
         rows.filter(|name| !run_in_own_process(name)).collect()
     };
     if failed.is_empty() {

@@ -13,7 +13,7 @@ use std::time::Duration;
 
 use lifecycle_core::{World, canonical_json, decide};
 
-const RATIO: f64 = 1.5;
+const MAX_BINDING_SLOWDOWN: f64 = 1.5;
 const ROUNDS: usize = 5;
 
 /// Runs the command, and returns the duration of one run that it reports, in seconds.
@@ -39,7 +39,7 @@ fn main() {
         !languages.is_empty(),
         "BENCH_PYTHON and BENCH_NODE name the commands: run make bench"
     );
-    let text = canonical_json(&worlds::converged(1000)).unwrap();
+    let text = canonical_json(&worlds::converged_fleet(1000)).unwrap();
     let file = std::env::temp_dir().join(format!("palette-maas-bench-{}.json", std::process::id()));
     std::fs::write(&file, &text).unwrap();
     let world = file.to_str().expect("a path in UTF-8");
@@ -47,10 +47,13 @@ fn main() {
     let mut rust = f64::MAX;
     let mut times = vec![f64::MAX; languages.len()];
     for _ in 0..ROUNDS {
-        rust = rust.min(measure::round(Duration::from_millis(400), &mut || {
-            let w: World = serde_json::from_str(&text).unwrap();
-            drop(canonical_json(&decide(&w)).unwrap());
-        }));
+        rust = rust.min(measure::mean_run_seconds(
+            Duration::from_millis(400),
+            &mut || {
+                let w: World = serde_json::from_str(&text).unwrap();
+                drop(canonical_json(&decide(&w)).unwrap());
+            },
+        ));
         for (least, (_, command)) in times.iter_mut().zip(&languages) {
             *least = least.min(measure_command(command, world));
         }
@@ -61,9 +64,9 @@ fn main() {
     let mut failed = Vec::new();
     for ((name, _), seconds) in languages.iter().zip(&times) {
         let ratio = seconds / rust;
-        let ok = ratio <= RATIO;
+        let ok = ratio <= MAX_BINDING_SLOWDOWN;
         println!(
-            "     {name:<6} {:>7.1} ms   ×{ratio:.2}, at most ×{RATIO}{}",
+            "     {name:<6} {:>7.1} ms   ×{ratio:.2}, at most ×{MAX_BINDING_SLOWDOWN}{}",
             seconds * 1000.0,
             if ok { "" } else { "   OVER LIMIT" }
         );

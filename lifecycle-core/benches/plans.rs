@@ -10,39 +10,39 @@ use lifecycle_core::{
     running_world,
 };
 
-fn pools(count: u32, pool: impl Fn(String) -> PoolSpec) -> ClusterSpec {
+fn cluster_with_pools(count: u32, pool: impl Fn(String) -> PoolSpec) -> ClusterSpec {
     (0..count).fold(ClusterSpec::new("lab"), |cluster, index| {
         cluster.worker(pool(format!("rack{index}")))
     })
 }
 
-fn seconds(run: impl FnMut()) -> f64 {
-    measure::best(3, Duration::from_millis(100), run)
+fn measure_seconds(run: impl FnMut()) -> f64 {
+    measure::best_run_seconds(3, Duration::from_millis(100), run)
 }
 
-fn update(before: &ClusterSpec) -> f64 {
+fn time_update_plan(before: &ClusterSpec) -> f64 {
     let mut after = before.clone();
     for pool in &mut after.workers {
         pool.revision = "new".to_owned();
     }
-    seconds(|| assert!(plan_change(before, &after, None).unwrap().feasible))
+    measure_seconds(|| assert!(plan_change(before, &after, None).unwrap().feasible))
 }
 
-fn deletion(cluster: &ClusterSpec) -> f64 {
+fn time_deletion_plan(cluster: &ClusterSpec) -> f64 {
     let world = running_world(cluster).build().unwrap();
     let request = Request::delete("lab", Role::ProjectAdmin);
     let options = PreviewOptions::sized_for(&world, Some(&request));
-    seconds(|| assert!(preview(&world, Some(&request), &options).feasible))
+    measure_seconds(|| assert!(preview(&world, Some(&request), &options).feasible))
 }
 
-fn compare(shape: &str, [first, second]: [f64; 2], target: f64) {
+fn print_time_ratio(shape: &str, [first, second]: [f64; 2], target: f64) {
     let ratio = second / first;
     let verdict = if ratio <= target { "" } else { "   missed" };
     println!("{shape:<48} {first:>7.3} s {second:>7.3} s   ×{ratio:.1}, target ×{target}{verdict}");
 }
 
-fn grow(shape: &str, machines: u32, measure: impl Fn(u32) -> f64) {
-    compare(
+fn measure_growth(shape: &str, machines: u32, measure: impl Fn(u32) -> f64) {
+    print_time_ratio(
         &format!("{shape}: {machines} and {}", 10 * machines),
         [machines, 10 * machines].map(measure),
         15.0,
@@ -50,14 +50,14 @@ fn grow(shape: &str, machines: u32, measure: impl Fn(u32) -> f64) {
 }
 
 fn main() {
-    let plain = |count, size| pools(count, |name| PoolSpec::worker(name, size));
+    let plain = |count, size| cluster_with_pools(count, |name| PoolSpec::worker(name, size));
     for machines in [40, 400] {
-        grow("pools of ten", machines, |size| {
-            update(&plain(size / 10, 10))
+        measure_growth("pools of ten", machines, |size| {
+            time_update_plan(&plain(size / 10, 10))
         });
     }
-    grow("pools of ten, each in its zone", 100, |size| {
-        update(&pools(size / 10, |name| {
+    measure_growth("pools of ten, each in its zone", 100, |size| {
+        time_update_plan(&cluster_with_pools(size / 10, |name| {
             PoolSpec::worker(&name, 10).azs([name])
         }))
     });
@@ -65,27 +65,30 @@ fn main() {
         max_surge: Pct::Percent(25),
         max_unavailable: Pct::Count(0),
     };
-    grow("25% surge", 100, |size| {
-        update(&pools(1, |name| {
+    measure_growth("25% surge", 100, |size| {
+        time_update_plan(&cluster_with_pools(1, |name| {
             PoolSpec::worker(name, size)
                 .strategy(surge)
                 .max_parallel(size / 4)
         }))
     });
-    grow("30 zones", 100, |size| {
-        update(&pools(1, |name| {
+    measure_growth("30 zones", 100, |size| {
+        time_update_plan(&cluster_with_pools(1, |name| {
             PoolSpec::worker(name, size).azs((0..30).map(|it| format!("z{it}")))
         }))
     });
-    grow("deletion of one pool", 500, |size| {
-        deletion(&plain(1, size))
+    measure_growth("deletion of one pool", 500, |size| {
+        time_deletion_plan(&plain(1, size))
     });
-    grow("deletion of pools of ten", 500, |size| {
-        deletion(&plain(size / 10, 10))
+    measure_growth("deletion of pools of ten", 500, |size| {
+        time_deletion_plan(&plain(size / 10, 10))
     });
-    compare(
+    print_time_ratio(
         "5000 machines: one pool and 100 pools",
-        [update(&plain(1, 5000)), update(&plain(100, 50))],
+        [
+            time_update_plan(&plain(1, 5000)),
+            time_update_plan(&plain(100, 50)),
+        ],
         3.0,
     );
 }

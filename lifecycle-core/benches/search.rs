@@ -9,12 +9,12 @@ mod common;
 use std::time::Instant;
 
 use common::explore::{Fault, search};
-use common::scopes::rolling_pools;
+use common::scopes::multi_pool_rollout;
 
-const STATES: usize = 514_970;
+const EXPECTED_STATE_COUNT: usize = 514_970;
 
 fn main() {
-    let scope = rolling_pools(2, 1).faults(2, &[Fault::Node]);
+    let scope = multi_pool_rollout(2, 1).with_faults(2, &[Fault::Node]);
     let begun = Instant::now();
     let found = search(&scope);
     println!(
@@ -24,7 +24,7 @@ fn main() {
         found.states
     );
     assert_eq!(
-        found.states, STATES,
+        found.states, EXPECTED_STATE_COUNT,
         "B12: the number of states has changed; if that is intended, update EXPECTED_STATE_COUNT"
     );
 }

@@ -1,6 +1,6 @@
 //! The disruption rule: whether a machine may be taken out of service now.
 //!
-//! Rolling updates, scale-downs, repairs and rolling restarts all call [`check`] before they drain a machine. Each
+//! Rolling updates, scale-downs, repairs and rolling restarts all call [`check_allows_disruption`] before they drain a machine. Each
 //! operation passes its own limit, and counts the machines in its own scope. The rule is never applied to a power-on or
 //! to the removal of a cordon or a fence.
 
@@ -25,14 +25,14 @@ pub enum Availability {
 
 /// The numbers of other machines in the operation's scope that are not available.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Others {
+pub(crate) struct UnavailableCounts {
     pub(crate) in_progress: u32,
     pub(crate) held: u32,
     pub(crate) cordoned: u32,
     pub(crate) unhealthy: u32,
 }
 
-impl Others {
+impl UnavailableCounts {
     /// Returns the count for this kind of machine, unless it is available.
     pub(crate) const fn count_mut(&mut self, availability: Availability) -> Option<&mut u32> {
         match availability {
@@ -47,17 +47,17 @@ impl Others {
 
 /// The limits of one operation.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Budget {
+pub(crate) struct DisruptionBudget {
     pub(crate) is_paused: bool,
-    pub(crate) window: Window,
+    pub(crate) window: WindowState,
     /// A limit of 0 is treated as 1.
     pub(crate) max_parallel: u32,
-    pub(crate) reserve: Reserve,
+    pub(crate) reserve: CapacityReserve,
 }
 
 /// The state of the maintenance windows for one machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Window {
+pub(crate) enum WindowState {
     /// A window is open, or no window applies.
     Open,
     /// The window has closed during the machine's drain, which may continue but must not be forced.
@@ -66,9 +66,9 @@ pub(crate) enum Window {
     Closed(Option<Millis>),
 }
 
-impl Window {
+impl WindowState {
     /// Returns the state for a machine whose drain has not begun.
-    pub(crate) fn at(openings: Option<&[Opening]>, now_ms: Millis) -> Self {
+    pub(crate) fn before_drain(openings: Option<&[Opening]>, now_ms: Millis) -> Self {
         match openings.map(|it| first_opening_after(it, now_ms)) {
             Some(next_ms) if next_ms.is_none_or(|at_ms| at_ms > now_ms) => Self::Closed(next_ms),
             _ => Self::Open,
@@ -87,16 +87,19 @@ impl Window {
         let was_open = openings
             .and_then(|it| first_opening_after(it, earliest_ms))
             .is_some_and(|at_ms| at_ms <= now_ms);
-        match Self::at(openings, now_ms) {
+        match Self::before_drain(openings, now_ms) {
             Self::Closed(_) if was_open && since_ms > earliest_ms => Self::Overrun,
             window => window,
         }
     }
 
-    /// Applies the part of [`check`] that depends on the time.
-    pub(crate) const fn check(self, is_working: bool) -> Result<(), Denial> {
+    /// Applies the part of [`check_allows_disruption`] that depends on the time.
+    pub(crate) const fn check_allows_disruption(
+        self,
+        is_working: bool,
+    ) -> Result<(), DisruptionDenial> {
         match self {
-            Self::Closed(next_ms) if is_working => Err(Denial::OutsideWindow(next_ms)),
+            Self::Closed(next_ms) if is_working => Err(DisruptionDenial::OutsideWindow(next_ms)),
             _ => Ok(()),
         }
     }
@@ -110,7 +113,7 @@ fn first_opening_after(openings: &[Opening], at_ms: Millis) -> Option<Millis> {
 
 /// The capacity that must remain when a working machine is taken out of service.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Reserve {
+pub(crate) enum CapacityReserve {
     /// For rolling updates and scale-downs, whose pools can have surplus machines. `available` includes the candidate.
     MinAvailable { available: u32, minimum: u32 },
     /// For repairs: every unavailable machine counts towards `max_parallel`.
@@ -121,7 +124,7 @@ pub(crate) enum Reserve {
 
 /// The reason why a machine must stay in service for now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Denial {
+pub(crate) enum DisruptionDenial {
     Paused,
     /// No maintenance window is open. The value is the start of the next window.
     OutsideWindow(Option<Millis>),
@@ -134,34 +137,42 @@ pub(crate) enum Denial {
 }
 
 /// Checks that the `candidate` may be taken out of service now.
-pub(crate) fn check(candidate: Availability, others: Others, budget: Budget) -> Result<(), Denial> {
+pub(crate) fn check_disruption_allowed(
+    candidate: Availability,
+    others: UnavailableCounts,
+    budget: DisruptionBudget,
+) -> Result<(), DisruptionDenial> {
     if budget.is_paused {
-        return Err(Denial::Paused);
+        return Err(DisruptionDenial::Paused);
     }
     // An unhealthy machine is unavailable already. If idle machines counted, two dead ones would block each other.
     let is_working = candidate != Availability::Unhealthy;
-    budget.window.check(is_working)?;
+    budget.window.check_allows_disruption(is_working)?;
     // The same holds for two cordoned machines, because monitoring tools cordon a node before they request its restart.
     let cordoned = match candidate {
         Availability::Cordoned => 0,
         _ => others.cordoned,
     };
     let idle = match budget.reserve {
-        Reserve::MaxUnavailable if is_working => others.held + cordoned + others.unhealthy,
-        Reserve::AllHealthy if is_working => others.held + cordoned,
+        CapacityReserve::MaxUnavailable if is_working => others.held + cordoned + others.unhealthy,
+        CapacityReserve::AllHealthy if is_working => others.held + cordoned,
         _ => 0,
     };
     let unavailable = others.in_progress.saturating_add(idle);
     let limit = budget.max_parallel.max(1);
     if unavailable >= limit {
-        return Err(Denial::MaxParallel { unavailable, limit });
+        return Err(DisruptionDenial::MaxParallel { unavailable, limit });
     }
     match budget.reserve {
         _ if !is_working => Ok(()),
-        Reserve::MinAvailable { available, minimum } if available.saturating_sub(1) < minimum => {
-            Err(Denial::TooFewAvailable)
+        CapacityReserve::MinAvailable { available, minimum }
+            if available.saturating_sub(1) < minimum =>
+        {
+            Err(DisruptionDenial::TooFewAvailable)
         }
-        Reserve::AllHealthy if others.unhealthy > 0 => Err(Denial::OthersUnhealthy),
+        CapacityReserve::AllHealthy if others.unhealthy > 0 => {
+            Err(DisruptionDenial::OthersUnhealthy)
+        }
         _ => Ok(()),
     }
 }

@@ -4,9 +4,9 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 use serde_path_to_error::Segment;
 
-use crate::model::shown;
+use crate::model::sanitize_for_display;
 use crate::prelude::*;
-use crate::spec::nearest;
+use crate::spec::closest_known_name;
 use crate::{
     ClusterSpec, Code, Desired, NetworkInput, PcgSpec, PreviewOptions, Refusal, Request, World,
     canonical_json,
@@ -61,9 +61,9 @@ pub fn read_json<T: DeserializeOwned>(text: &str) -> Result<T, Refusal> {
             );
             return refusal.hint("correct the syntax at that line and column");
         };
-        let (path, message) =
-            locate::<T>(text, &value).unwrap_or_else(|| (String::new(), reason(&error)));
-        refusal(path, &message)
+        let (path, message) = locate_deserialize_error::<T>(text, &value)
+            .unwrap_or_else(|| (String::new(), message_without_position(&error)));
+        deserialize_error_refusal(path, &message)
     })
 }
 
@@ -73,41 +73,48 @@ pub fn read_json<T: DeserializeOwned>(text: &str) -> Result<T, Refusal> {
 /// deserialize values yourself and report other errors in your own way.
 #[must_use]
 pub fn unknown_field<T: DeserializeOwned>(value: &Value) -> Option<Refusal> {
-    let (path, message) = locate::<T>(&value.to_string(), value)?;
-    unknown(&path, &message)
+    let (path, message) = locate_deserialize_error::<T>(&value.to_string(), value)?;
+    unknown_field_refusal(&path, &message)
 }
 
 /// Returns the JSON pointer and the message of the error that deserializing `text` gives. `value` is the parsed `text`.
-fn locate<T: DeserializeOwned>(text: &str, value: &Value) -> Option<(String, String)> {
-    let whole = first_error::<T>(text)?;
+fn locate_deserialize_error<T: DeserializeOwned>(
+    text: &str,
+    value: &Value,
+) -> Option<(String, String)> {
+    let whole = first_error_with_path::<T>(text)?;
     // A request is a tagged enum, which serde buffers without paths, so its parts are checked separately.
     let in_part = value.get("kind").and_then(|_| {
-        part::<ClusterSpec>(value, "cluster").or_else(|| part::<PcgSpec>(value, "pcg"))
+        locate_error_in_field::<ClusterSpec>(value, "cluster")
+            .or_else(|| locate_error_in_field::<PcgSpec>(value, "pcg"))
     });
     in_part.or(Some(whole))
 }
 
-fn part<T: DeserializeOwned>(value: &Value, name: &str) -> Option<(String, String)> {
-    let (path, message) = first_error::<T>(&value.get(name)?.to_string())?;
+fn locate_error_in_field<T: DeserializeOwned>(
+    value: &Value,
+    name: &str,
+) -> Option<(String, String)> {
+    let (path, message) = first_error_with_path::<T>(&value.get(name)?.to_string())?;
     Some((format!("/{name}{path}"), message))
 }
 
 /// Tracking the path slows deserialization down, so it is done only after a first attempt has failed.
-fn first_error<T: DeserializeOwned>(text: &str) -> Option<(String, String)> {
+fn first_error_with_path<T: DeserializeOwned>(text: &str) -> Option<(String, String)> {
     let mut deserializer = serde_json::Deserializer::from_str(text);
     let error = serde_path_to_error::deserialize::<_, T>(&mut deserializer).err()?;
     let pointer = error.path().iter().filter_map(|segment| match segment {
         Segment::Seq { index } => Some(format!("/{index}")),
         Segment::Map { key } | Segment::Enum { variant: key } => {
-            Some(format!("/{}", pointer_token(key)))
+            Some(format!("/{}", escape_pointer_token(key)))
         }
         Segment::Unknown => None,
     });
-    Some((pointer.collect(), reason(error.inner())))
+    Some((pointer.collect(), message_without_position(error.inner())))
 }
 
 /// The message of an error in valid JSON, without the line and column.
-fn reason(error: &serde_json::Error) -> String {
+fn message_without_position(error: &serde_json::Error) -> String {
     let message = error.to_string();
     let position = format!(" at line {} column {}", error.line(), error.column());
     match message.strip_suffix(&position).unwrap_or(&message) {
@@ -117,8 +124,8 @@ fn reason(error: &serde_json::Error) -> String {
     }
 }
 
-fn refusal(path: String, message: &str) -> Refusal {
-    if let Some(refusal) = unknown(&path, message) {
+fn deserialize_error_refusal(path: String, message: &str) -> Refusal {
+    if let Some(refusal) = unknown_field_refusal(&path, message) {
         return refusal;
     }
     let (code, hint) = if message.starts_with("missing field") {
@@ -136,24 +143,24 @@ fn refusal(path: String, message: &str) -> Refusal {
 }
 
 /// Converts serde's "unknown field" message to `E_UNKNOWN_FIELD` or `E_UNSUPPORTED`.
-fn unknown(path: &str, message: &str) -> Option<Refusal> {
+fn unknown_field_refusal(path: &str, message: &str) -> Option<Refusal> {
     let (_, rest) = message.split_once("unknown field `")?;
     // Search from the end, because the field name can contain any text.
     let (name, known) = rest
         .rsplit_once("`, expected ")
         .or_else(|| rest.rsplit_once("`, there are no "))?;
     let known: Vec<&str> = known.split('`').skip(1).step_by(2).collect();
-    let shown = shown(name);
+    let shown = sanitize_for_display(name);
     // The path inside a tagged value lacks the field name, so append it.
     let path = match path.rsplit('/').next() {
-        Some(last) if last == pointer_token(name) => path.to_owned(),
-        _ => format!("{path}/{}", pointer_token(name)),
+        Some(last) if last == escape_pointer_token(name) => path.to_owned(),
+        _ => format!("{path}/{}", escape_pointer_token(name)),
     };
     let (code, message, hint) = if RESERVED_FIELDS.contains(&name) {
         let message = format!("{path}: field `{shown}` is not supported yet");
         (Code::Unsupported, message, "remove the field".to_owned())
     } else {
-        let hint = match nearest(name, &known) {
+        let hint = match closest_known_name(name, &known) {
             Some(near) => format!("did you mean `{near}`?"),
             None if known.is_empty() => "remove the field".to_owned(),
             None => format!("use one of these fields: {}", known.join(", ")),

@@ -22,7 +22,7 @@ pub(crate) fn to_usize(n: u32) -> usize {
 }
 
 /// Escapes a name for use in a JSON pointer.
-pub(crate) fn pointer_token(name: &str) -> String {
+pub(crate) fn escape_pointer_token(name: &str) -> String {
     name.replace('~', "~0").replace('/', "~1")
 }
 

@@ -1,7 +1,7 @@
 //! I-D1, I-D2, I-D4: for any world, the decision depends only on that world.
 mod common;
 
-use common::{T0, add_running, world};
+use common::{T0, add_running_cluster, world_with_spares};
 use lifecycle_core::{
     ClusterSpec, DrainBy, DrainState, MachineStatus, Maintenance, Planner, PoolSpec, Power,
     Strategy, Tri, World, canonical_json, decide, decide_by,
@@ -9,9 +9,9 @@ use lifecycle_core::{
 use proptest::prelude::{ProptestConfig, Strategy as _, any, prop_assert_eq, prop_oneof, proptest};
 
 /// A mutation: its kind, its target index and its age.
-type Change = (u8, usize, i64);
+type Mutation = (u8, usize, i64);
 
-fn corrupt(w: &mut World, (what, at, ago): Change) {
+fn corrupt_world(w: &mut World, (what, at, ago): Mutation) {
     let (n, m) = (w.observed.nodes.len(), w.observed.machines.len());
     let node = &mut w.observed.nodes[at % n];
     let machine = &mut w.observed.machines[at % m];
@@ -46,7 +46,7 @@ fn corrupt(w: &mut World, (what, at, ago): Change) {
     }
 }
 
-fn worlds() -> impl proptest::strategy::Strategy<Value = World> {
+fn arbitrary_world() -> impl proptest::strategy::Strategy<Value = World> {
     (
         proptest::collection::vec(
             (
@@ -61,14 +61,14 @@ fn worlds() -> impl proptest::strategy::Strategy<Value = World> {
         0..6u32,
     )
         .prop_map(|(changes, free, contract, size)| {
-            let mut w = world(free);
-            add_running(
+            let mut w = world_with_spares(free);
+            add_running_cluster(
                 &mut w,
                 ClusterSpec::new("a")
                     .control_plane(PoolSpec::control_plane("cp", 3))
                     .worker(PoolSpec::worker("w", 3)),
             );
-            add_running(
+            add_running_cluster(
                 &mut w,
                 ClusterSpec::new("b")
                     .control_plane(PoolSpec::control_plane("cp", 1))
@@ -89,13 +89,13 @@ fn worlds() -> impl proptest::strategy::Strategy<Value = World> {
                 }
             }
             for change in changes {
-                corrupt(&mut w, change);
+                corrupt_world(&mut w, change);
             }
             w
         })
 }
 
-fn shuffled(w: &World, seed: usize) -> World {
+fn shuffled_world(w: &World, seed: usize) -> World {
     let mut w = w.clone();
     let (n, m) = (w.observed.nodes.len(), w.observed.machines.len());
     w.observed.nodes.rotate_left(seed % n);
@@ -112,15 +112,15 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(400))]
 
     #[test]
-    fn decision_does_not_depend_on_input_order(w in worlds(), seed in any::<usize>()) {
+    fn decision_does_not_depend_on_input_order(w in arbitrary_world(), seed in any::<usize>()) {
         for planner in [Planner::Engine, Planner::ClusterApi] {
             let answer = canonical_json(&decide_by(planner, &w)).unwrap();
-            prop_assert_eq!(&answer, &canonical_json(&decide_by(planner, &shuffled(&w, seed))).unwrap());
+            prop_assert_eq!(&answer, &canonical_json(&decide_by(planner, &shuffled_world(&w, seed))).unwrap());
         }
     }
 
     #[test]
-    fn worlds_and_decisions_round_trip_through_json(w in worlds()) {
+    fn worlds_and_decisions_round_trip_through_json(w in arbitrary_world()) {
         let text = canonical_json(&w).unwrap();
         let back: World = serde_json::from_str(&text).unwrap();
         prop_assert_eq!(&back, &w);

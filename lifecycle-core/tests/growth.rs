@@ -15,9 +15,9 @@ use lifecycle_core::{PreviewOptions, decide, plan_network, preview};
 /// Quadratic growth gives a factor of 16. Linear code stays below this limit despite sorting, cache misses and noise.
 const MAX_GROWTH_FACTOR: f64 = 12.0;
 
-const ROUND: Duration = Duration::from_millis(60);
+const MIN_ROUND_TIME: Duration = Duration::from_millis(60);
 
-fn grows<T>(name: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) {
+fn assert_subquadratic<T>(name: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) {
     let (small, large) = (make(n), make(4 * n));
     let factor = measure::factor(MAX_GROWTH_FACTOR, ROUND, || run(&small), || run(&large));
     println!("{name:<30} {n:>6} ×4: ×{factor:.2}");
@@ -35,7 +35,7 @@ fn run_time_is_not_quadratic() {
     preview_grows_with_the_pool();
 }
 
-fn decide_grows_with_the_fleet() {
+fn check_decide_growth() {
     let run = |w: &lifecycle_core::World| drop(decide(w));
     let pool = |n: usize| u32::try_from(n).unwrap();
     grows("converged", 400, worlds::converged, run);
@@ -53,12 +53,12 @@ fn decide_grows_with_the_fleet() {
     grows("selection", 500, |n| worlds::selection(4 * n, n), run);
 }
 
-fn the_sweep_over_ranges_grows_with_their_number() {
+fn check_network_plan_growth() {
     let sweep = |n: usize| worlds::ranges(u32::try_from(n).unwrap());
     grows("ranges", 4000, sweep, |input| drop(plan_network(input)));
 }
 
-fn preview_grows_with_the_pool() {
+fn check_preview_growth() {
     let pool = |n: usize| worlds::huge_pool(u32::try_from(n).unwrap());
     let options = PreviewOptions {
         alternatives: false,

@@ -3,28 +3,28 @@
 
 mod common;
 
-use common::{T0, add_running, pool, world};
+use common::{T0, add_running_cluster, pool_mut, world_with_spares};
 use lifecycle_core::{
     ClusterSpec, Code, Erase, ManagedBy, Pace, Plan, Planner, PoolSpec, PreviewOptions, Request,
     Role, Simulation, State, Strategy, Tri, Verb, Verdict, World, admit, decide, guard_holds,
     preview,
 };
 
-fn quick(strategy: Strategy, size: u32) -> PoolSpec {
+fn quick_erase_control_plane(strategy: Strategy, size: u32) -> PoolSpec {
     let mut p = PoolSpec::control_plane("cp", size).strategy(strategy);
     p.erase = Erase::Quick;
     p
 }
 
-fn rolled(free: u32, cp: PoolSpec) -> (World, Plan) {
-    let mut w = world(free);
-    add_running(&mut w, ClusterSpec::new("c1").control_plane(cp));
-    pool(&mut w, "c1", "cp").revision = "r2".into();
+fn preview_rollout(free: u32, cp: PoolSpec) -> (World, Plan) {
+    let mut w = world_with_spares(free);
+    add_running_cluster(&mut w, ClusterSpec::new("c1").control_plane(cp));
+    pool_mut(&mut w, "c1", "cp").revision = "r2".into();
     let plan = preview(&w, None, &PreviewOptions::default());
     (w, plan)
 }
 
-fn verbs(plan: &Plan) -> Vec<String> {
+fn action_ids(plan: &Plan) -> Vec<String> {
     plan.steps
         .iter()
         .flat_map(|s| s.actions.iter().map(|a| a.id.clone()))
@@ -33,8 +33,8 @@ fn verbs(plan: &Plan) -> Vec<String> {
 
 #[test]
 fn g1_expand_first_takes_70_minutes_and_keeps_etcd_fault_tolerance() {
-    let (w, plan) = rolled(1, quick(Strategy::ExpandFirst, 3));
-    assert!(plan.feasible, "{plan}\n{:#?}", verbs(&plan));
+    let (w, plan) = preview_rollout(1, quick_erase_control_plane(Strategy::ExpandFirst, 3));
+    assert!(plan.feasible, "{plan}\n{:#?}", action_ids(&plan));
     assert_eq!(plan.duration_p50_s, 4200, "{plan}");
     assert_eq!(plan.peak_machines["c1/cp"], 4);
     assert_eq!(plan.min_available["c1/cp"], 3);
@@ -49,7 +49,7 @@ fn g1_expand_first_takes_70_minutes_and_keeps_etcd_fault_tolerance() {
 
 #[test]
 fn g2_contract_first_takes_73_minutes_of_which_64_lack_fault_tolerance() {
-    let (_, plan) = rolled(0, quick(Strategy::ContractFirst, 3));
+    let (_, plan) = preview_rollout(0, quick_erase_control_plane(Strategy::ContractFirst, 3));
     assert!(plan.feasible, "{plan}");
     assert_eq!(plan.duration_p50_s, 4380, "{plan}");
     assert_eq!(
@@ -70,17 +70,17 @@ fn g2_contract_first_takes_73_minutes_of_which_64_lack_fault_tolerance() {
 
 #[test]
 fn palette_rollout_has_estimates() {
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     let mut cluster = ClusterSpec::new("c1")
         .control_plane(PoolSpec::control_plane("cp", 3))
         .worker(PoolSpec::worker("w", 2).strategy(Strategy::ContractFirst));
     cluster.managed_by = ManagedBy::Palette;
-    add_running(&mut w, cluster);
+    add_running_cluster(&mut w, cluster);
     w.observed.clusters.get_mut("c1").unwrap().state = Some("Running".into());
     let state = |w: &World| decide(w).status.clusters["c1"].state;
     assert_eq!(state(&w), State::Running);
     for name in ["cp", "w"] {
-        pool(&mut w, "c1", name).revision = "r2".into();
+        pool_mut(&mut w, "c1", name).revision = "r2".into();
     }
     assert_eq!(state(&w), State::Updating);
     let plan = preview(&w, None, &PreviewOptions::default());
@@ -100,14 +100,14 @@ fn palette_rollout_has_estimates() {
 
 #[test]
 fn fifty_workers_one_by_one_take_18_hours() {
-    let mut w = world(2);
-    add_running(
+    let mut w = world_with_spares(2);
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("c1")
             .control_plane(PoolSpec::control_plane("cp", 3))
             .worker(PoolSpec::worker("w", 50)),
     );
-    pool(&mut w, "c1", "w").revision = "r2".into();
+    pool_mut(&mut w, "c1", "w").revision = "r2".into();
     let plan = preview(&w, None, &PreviewOptions::default());
     assert!(plan.feasible, "{plan}");
     assert!(
@@ -128,7 +128,7 @@ fn a_cluster_is_created_rolled_and_deleted() {
             planner: Some(planner),
             ..PreviewOptions::default()
         };
-        let w = world(9);
+        let w = world_with_spares(9);
         let spec = ClusterSpec::new("c1")
             .requested_ms(T0)
             .control_plane(PoolSpec::control_plane("cp", 3))
@@ -141,7 +141,7 @@ fn a_cluster_is_created_rolled_and_deleted() {
             }),
             &options,
         );
-        assert!(created.feasible, "{created}\n{:#?}", verbs(&created));
+        assert!(created.feasible, "{created}\n{:#?}", action_ids(&created));
         assert_eq!(
             (
                 created.peak_machines["c1/cp"],
@@ -150,8 +150,8 @@ fn a_cluster_is_created_rolled_and_deleted() {
             (3, 3)
         );
 
-        let mut w = world(3);
-        add_running(&mut w, spec.clone());
+        let mut w = world_with_spares(3);
+        add_running_cluster(&mut w, spec.clone());
         let mut next = spec;
         next.workers[0].revision = "r2".into();
         let rolled = preview(
@@ -177,12 +177,12 @@ fn a_cluster_is_created_rolled_and_deleted() {
             }),
             &options,
         );
-        assert!(deleted.feasible, "{deleted}\n{:#?}", verbs(&deleted));
+        assert!(deleted.feasible, "{deleted}\n{:#?}", action_ids(&deleted));
         let last = &deleted.steps.last().unwrap().actions[0].verb;
         let is_recorded = matches!(last, Verb::FinishDeleted { forced: false, .. });
         assert_eq!(is_recorded, planner == Planner::Engine, "{deleted}");
         assert_eq!(
-            verbs(&deleted)
+            action_ids(&deleted)
                 .iter()
                 .filter(|id| id.ends_with("/release"))
                 .count(),
@@ -193,7 +193,7 @@ fn a_cluster_is_created_rolled_and_deleted() {
 
 #[test]
 fn without_a_spare_machine_expand_first_waits_and_says_so() {
-    let (_, plan) = rolled(0, PoolSpec::control_plane("cp", 3));
+    let (_, plan) = preview_rollout(0, PoolSpec::control_plane("cp", 3));
     assert!(
         !plan.feasible
             && plan.steps.iter().all(|s| s
@@ -206,22 +206,22 @@ fn without_a_spare_machine_expand_first_waits_and_says_so() {
     assert!(plan.alternatives.iter().all(|a| a.feasible), "{plan}");
 }
 
-fn with_workers(free: u32, workers: PoolSpec) -> World {
-    let mut w = world(free);
+fn world_with_workers(free: u32, workers: PoolSpec) -> World {
+    let mut w = world_with_spares(free);
     let cp = PoolSpec::control_plane("cp", 3);
-    add_running(
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("c1").control_plane(cp).worker(workers),
     );
     w
 }
 
-fn planned(w: &World) -> Plan {
+fn preview_world(w: &World) -> Plan {
     preview(w, None, &PreviewOptions::default())
 }
 
 /// Code, pool or cluster, message and hint of every risk.
-fn risks(plan: &Plan) -> Vec<(Code, &str, &str, &str)> {
+fn risk_summaries(plan: &Plan) -> Vec<(Code, &str, &str, &str)> {
     let all = plan.risks.iter();
     all.map(|r| (r.code, &*r.path, &*r.message, &*r.hint))
         .collect()
@@ -230,22 +230,22 @@ fn risks(plan: &Plan) -> Vec<(Code, &str, &str, &str)> {
 #[test]
 fn scale_up_has_no_risks() {
     for strategy in [Strategy::ExpandFirst, Strategy::ContractFirst] {
-        let mut w = with_workers(3, PoolSpec::worker("w", 2).strategy(strategy));
-        pool(&mut w, "c1", "w").size = 5;
-        let plan = planned(&w);
+        let mut w = world_with_workers(3, PoolSpec::worker("w", 2).strategy(strategy));
+        pool_mut(&mut w, "c1", "w").size = 5;
+        let plan = preview_world(&w);
         assert!(plan.feasible && plan.min_available["c1/w"] == 2, "{plan}");
-        assert_eq!(risks(&plan), []);
+        assert_eq!(risk_summaries(&plan), []);
     }
 }
 
 #[test]
 fn availability_risk_is_relative_to_the_strategy_minimum() {
     let contract = PoolSpec::worker("w", 3).strategy(Strategy::ContractFirst);
-    let mut w = with_workers(0, contract);
-    pool(&mut w, "c1", "w").revision = "r2".into();
-    let plan = planned(&w);
+    let mut w = world_with_workers(0, contract);
+    pool_mut(&mut w, "c1", "w").revision = "r2".into();
+    let plan = preview_world(&w);
     assert_eq!(
-        risks(&plan),
+        risk_summaries(&plan),
         [(
             Code::BelowSize,
             "c1/w",
@@ -254,13 +254,13 @@ fn availability_risk_is_relative_to_the_strategy_minimum() {
         )],
     );
     // One node is NotReady. Expand First removes no capacity, but availability is still below its minimum.
-    let mut w = with_workers(1, PoolSpec::worker("w", 4));
+    let mut w = world_with_workers(1, PoolSpec::worker("w", 4));
     let node = w.observed.nodes.iter_mut().find(|n| n.id == "w-1").unwrap();
     (node.ready, node.ready_since_ms) = (Tri::False, Some(T0 - 3_600_000));
-    pool(&mut w, "c1", "w").revision = "r2".into();
-    let plan = planned(&w);
+    pool_mut(&mut w, "c1", "w").revision = "r2".into();
+    let plan = preview_world(&w);
     assert!(plan.feasible, "{plan}");
-    let [(code, _, message, hint)] = risks(&plan)[..] else {
+    let [(code, _, message, hint)] = risk_summaries(&plan)[..] else {
         panic!("{plan}")
     };
     assert_eq!(code, Code::BelowFloor);
@@ -273,13 +273,13 @@ fn availability_risk_is_relative_to_the_strategy_minimum() {
 
 #[test]
 fn quorum_loss_is_reported() {
-    let (mut w, _) = rolled(1, PoolSpec::control_plane("cp", 3));
+    let (mut w, _) = preview_rollout(1, PoolSpec::control_plane("cp", 3));
     for m in &mut w.observed.etcd.get_mut("c1").unwrap().members[..2] {
         m.healthy = Tri::False;
     }
-    let plan = planned(&w);
+    let plan = preview_world(&w);
     assert_eq!(
-        risks(&plan)[0],
+        risk_summaries(&plan)[0],
         (
             Code::ToleranceZero,
             "c1",
@@ -296,7 +296,7 @@ fn quorum_loss_is_reported() {
 }
 
 /// Returns the code, subject and hint of every blocker.
-fn blockers(plan: &Plan) -> Vec<(Code, &str, &str)> {
+fn blocker_summaries(plan: &Plan) -> Vec<(Code, &str, &str)> {
     assert!(!plan.feasible, "{plan}");
     let all = plan.blockers.iter();
     all.map(|b| (b.code, &*b.path, &*b.hint)).collect()
@@ -305,46 +305,49 @@ fn blockers(plan: &Plan) -> Vec<(Code, &str, &str)> {
 #[test]
 fn halted_plan_reports_each_blocker_and_hint_once() {
     let more = "add a matching machine, or lower the requirements of the pool";
-    let (mut w, plan) = rolled(0, PoolSpec::control_plane("cp", 3));
-    assert_eq!(blockers(&plan), [(Code::Capacity, "c1/cp", more)]);
+    let (mut w, plan) = preview_rollout(0, PoolSpec::control_plane("cp", 3));
+    assert_eq!(blocker_summaries(&plan), [(Code::Capacity, "c1/cp", more)]);
 
     w.desired.clusters[0].paused = true;
     let resume = (Code::Paused, "c1", "resume the cluster");
-    assert_eq!(blockers(&planned(&w)), [resume]);
+    assert_eq!(blocker_summaries(&preview_world(&w)), [resume]);
 
-    let (_, plan) = rolled(0, PoolSpec::control_plane("cp", 1));
+    let (_, plan) = preview_rollout(0, PoolSpec::control_plane("cp", 1));
     let single = (Code::NoSpareSingleNode, "c1/cp", "add a matching machine");
-    assert_eq!(blockers(&plan), [single]);
+    assert_eq!(blocker_summaries(&plan), [single]);
 
     // A machine is free, but no address is.
-    let (mut w, _) = rolled(1, PoolSpec::control_plane("cp", 3));
+    let (mut w, _) = preview_rollout(1, PoolSpec::control_plane("cp", 3));
     w.desired.clusters[0].network.subnet = Some("s1".into());
     w.observed.subnets =
         serde_json::from_str(r#"[{"id": "s1", "cidr": "10.0.0.0/24", "free_ips": 0}]"#).unwrap();
     let address = "free IP addresses in the subnet, or use a larger subnet";
     let short = (Code::IpShort, "c1/cp", address);
-    assert_eq!(blockers(&planned(&w)), [short]);
+    assert_eq!(blocker_summaries(&preview_world(&w)), [short]);
 
     let contract = PoolSpec::worker("w", 3).strategy(Strategy::ContractFirst);
-    let mut w = with_workers(0, contract);
+    let mut w = world_with_workers(0, contract);
     (
-        pool(&mut w, "c1", "w").revision,
-        pool(&mut w, "c1", "w").min_cpu,
+        pool_mut(&mut w, "c1", "w").revision,
+        pool_mut(&mut w, "c1", "w").min_cpu,
     ) = ("r2".into(), 640);
     let minimums = "add a machine that meets the pool's new requirements, or lower them";
-    let plan = planned(&w);
+    let plan = preview_world(&w);
     assert_eq!(
-        blockers(&plan),
+        blocker_summaries(&plan),
         [(Code::ContractWouldLoseCapacity, "c1/w", minimums)]
     );
 
     // The cluster cannot even start.
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     let cp = PoolSpec::control_plane("cp", 3);
     w.desired
         .clusters
         .push(ClusterSpec::new("c1").control_plane(cp));
-    assert_eq!(blockers(&planned(&w)), [(Code::Capacity, "c1", more)]);
+    assert_eq!(
+        blocker_summaries(&preview_world(&w)),
+        [(Code::Capacity, "c1", more)]
+    );
 }
 
 #[test]
@@ -357,7 +360,7 @@ fn engine_refusal_is_a_blocker_but_a_risk_for_cluster_api() {
         cluster: Box::new(spec),
         queue_if_short: false,
     };
-    let w = world(4);
+    let w = world_with_spares(4);
     let engine = preview(&w, Some(&create(spec.clone())), &PreviewOptions::default());
     assert!(!engine.feasible && engine.steps.is_empty());
     assert_eq!(engine.blockers[0].code, Code::Capacity);
@@ -426,14 +429,14 @@ fn replaying_a_plan_gives_exactly_the_plan() {
         .control_plane(PoolSpec::control_plane("cp", 3))
         .worker(PoolSpec::worker("w", 3));
     assert_replay_matches_plan(
-        &world(6),
+        &world_with_spares(6),
         &Request::Create {
             cluster: Box::new(spec.clone()),
             queue_if_short: false,
         },
     );
-    let mut w = world(1);
-    add_running(&mut w, spec.clone());
+    let mut w = world_with_spares(1);
+    add_running_cluster(&mut w, spec.clone());
     for strategy in [Strategy::ExpandFirst, Strategy::ContractFirst] {
         let mut next = spec.clone();
         for p in next.control_plane.iter_mut().chain(&mut next.workers) {
@@ -463,16 +466,16 @@ fn two_etcd_members_are_a_risk_but_one_is_not() {
         risk.map(|r| r.message.clone())
     };
     // Replacing a worker adds no risk, because single-member etcd never tolerates a failure.
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     let cp = PoolSpec::control_plane("cp", 1);
     let spec = ClusterSpec::new("c1").control_plane(cp);
-    add_running(&mut w, spec.worker(PoolSpec::worker("w", 1)));
-    pool(&mut w, "c1", "w").revision = "r2".into();
+    add_running_cluster(&mut w, spec.worker(PoolSpec::worker("w", 1)));
+    pool_mut(&mut w, "c1", "w").revision = "r2".into();
     let plan = preview(&w, None, &PreviewOptions::default());
     assert!(plan.feasible && risky(&plan).is_none(), "{plan}");
     // Replacing the control-plane node is a risk: after the new member's promotion, neither of the two members may
     // fail.
-    let (_, plan) = rolled(1, PoolSpec::control_plane("cp", 1));
+    let (_, plan) = preview_rollout(1, PoolSpec::control_plane("cp", 1));
     let text = risky(&plan).unwrap();
     assert!(
         text.starts_with("etcd of cluster \"c1\" cannot tolerate a member failure for "),
@@ -487,7 +490,11 @@ fn minimum_availability_ignores_provisioning() {
         cluster: Box::new(spec),
         queue_if_short: false,
     };
-    let plan = preview(&world(3), Some(&request), &PreviewOptions::default());
+    let plan = preview(
+        &world_with_spares(3),
+        Some(&request),
+        &PreviewOptions::default(),
+    );
     let least = plan.min_available.get("c1/cp").copied();
     assert!(plan.feasible && least.is_none_or(|n| n == 3), "{least:?}");
     assert!(plan.risks.is_empty(), "{plan}");
@@ -498,7 +505,7 @@ fn machine_counts_as_reused_only_after_release() {
     // With one spare, the machines of cp-1 and cp-2 are reused. Three spares sort first by name, so no machine is
     // reused.
     for (free, reused) in [(1, 2), (3, 0)] {
-        let (mut w, _) = rolled(free, quick(Strategy::ExpandFirst, 3));
+        let (mut w, _) = preview_rollout(free, quick_erase_control_plane(Strategy::ExpandFirst, 3));
         for m in &mut w.observed.machines {
             m.system_id = m.system_id.replace('f', "a");
         }
@@ -509,12 +516,12 @@ fn machine_counts_as_reused_only_after_release() {
 
 #[test]
 fn plan_exactly_at_the_step_limit_is_feasible() {
-    let mut w = world(1);
-    add_running(
+    let mut w = world_with_spares(1);
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("c1").worker(PoolSpec::worker("w", 1)),
     );
-    pool(&mut w, "c1", "w").revision = "r2".into();
+    pool_mut(&mut w, "c1", "w").revision = "r2".into();
     let within = |max_steps| {
         let options = PreviewOptions {
             max_steps,
@@ -532,13 +539,13 @@ fn plan_exactly_at_the_step_limit_is_feasible() {
 #[test]
 fn suggested_spare_copies_the_smallest_matching_machine() {
     // The smallest machine matches no pool, so a copy of it would not help.
-    let mut w = world(0);
+    let mut w = world_with_spares(0);
     let mut w1 = PoolSpec::worker("w", 1);
     w1.min_cpu = 8;
-    add_running(&mut w, ClusterSpec::new("c1").worker(w1));
+    add_running_cluster(&mut w, ClusterSpec::new("c1").worker(w1));
     let small = lifecycle_core::Machine::ready("s1", "z1", 2, 4096, 50);
     w.observed.machines.push(small);
-    pool(&mut w, "c1", "w").revision = "r2".into();
+    pool_mut(&mut w, "c1", "w").revision = "r2".into();
     let plan = preview(&w, None, &PreviewOptions::default());
     assert!(!plan.feasible);
     let more = |a: &&lifecycle_core::Alternative| a.change == lifecycle_core::Change::OneMoreSpare;
@@ -547,9 +554,9 @@ fn suggested_spare_copies_the_smallest_matching_machine() {
 
 #[test]
 fn nodes_older_than_palettes_update_are_still_to_be_replaced() {
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     let spec = ClusterSpec::new("c1").control_plane(PoolSpec::control_plane("cp", 3));
-    add_running(&mut w, spec.managed_by_palette());
+    add_running_cluster(&mut w, spec.managed_by_palette());
     // Palette reports neither revisions nor etcd members. At first all three nodes predate the update, and later cp-3
     // does not.
     w.observed.etcd.clear();
@@ -561,7 +568,7 @@ fn nodes_older_than_palettes_update_are_still_to_be_replaced() {
     let of = |w: &World, verb: &str| -> Vec<String> {
         let plan = preview(w, None, &PreviewOptions::default());
         assert!(plan.feasible, "{plan}");
-        let all = verbs(&plan).into_iter();
+        let all = action_ids(&plan).into_iter();
         all.filter_map(|id| Some(id.strip_suffix(verb)?.to_owned()))
             .collect()
     };
@@ -574,8 +581,8 @@ fn nodes_older_than_palettes_update_are_still_to_be_replaced() {
 
 #[test]
 fn unapproved_change_is_omitted_and_reported_as_a_risk() {
-    let mut w = world(1);
-    add_running(
+    let mut w = world_with_spares(1);
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("c1").worker(PoolSpec::worker("w", 1)),
     );
@@ -597,15 +604,15 @@ fn unapproved_change_is_omitted_and_reported_as_a_risk() {
 /// Regression test: simulating 48 hours of polls at 30-second intervals took 45 seconds.
 #[test]
 fn halted_plan_returns_quickly() {
-    let mut w = world(3);
+    let mut w = world_with_spares(3);
     for i in 0..100 {
         let id = format!("c{i}");
-        add_running(
+        add_running_cluster(
             &mut w,
             ClusterSpec::new(id).control_plane(PoolSpec::control_plane("cp", 3)),
         );
     }
-    pool(&mut w, "c0", "cp").revision = "r2".into();
+    pool_mut(&mut w, "c0", "cp").revision = "r2".into();
     for m in &mut w.observed.etcd.get_mut("c0").unwrap().members[..2] {
         m.healthy = Tri::False;
     }

@@ -9,14 +9,14 @@ use futures_util::future::join_all;
 use maas_client::{Client, Clock, DeployOptions, MachineFilter, NodeStatus, WaitOptions};
 use testbed::{Testbed, maas::Timings};
 
-const MACHINES: usize = 50;
+const MACHINE_COUNT: usize = 50;
 /// The duration of a typical deployment.
-const DEPLOYMENT: Duration = Duration::from_secs(600);
+const DEPLOY_DURATION: Duration = Duration::from_secs(600);
 
 #[tokio::main]
 async fn main() {
     let mut timings = Timings::default();
-    timings.deploy = DEPLOYMENT;
+    timings.deploy = DEPLOY_DURATION;
     timings.spread = 0.0;
     let testbed = Testbed::builder()
         .speed(60.0)
@@ -43,7 +43,7 @@ async fn main() {
     let machines = maas.machines().list(&ready).await.unwrap().into_items();
     let machines: Vec<_> = machines
         .iter()
-        .take(MACHINES)
+        .take(MACHINE_COUNT)
         .map(|machine| maas.machine(machine))
         .collect();
     for machine in &machines {
@@ -63,9 +63,9 @@ async fn main() {
         }
     }
     let cost = f64::from(looks) * 0.1 + f64::from(events) * 0.01;
-    let polled = MACHINES as f64 * (took / 5.0) * 0.1;
+    let polled = MACHINE_COUNT as f64 * (took / 5.0) * 0.1;
     println!(
-        "waiting for {MACHINES} machines: {looks} looks and {events} questions for events cost the region {cost:.1} s; looking at \
+        "waiting for {MACHINE_COUNT} machines: {looks} looks and {events} questions for events cost the region {cost:.1} s; looking at \
          each every 5 s costs {polled:.1} s: 1/{:.0} (target 1/10)",
         polled / cost
     );

@@ -7,7 +7,7 @@ use url::Url;
 ///
 /// `/MAAS`, `/MAAS/`, `/MAAS/api/2.0/` and web UI paths such as `/MAAS/r/machines` are equivalent. A bare host defaults
 /// to `/MAAS`. A proxy's path prefix is preserved.
-pub(crate) fn api_base(text: &str) -> Result<Url, Error> {
+pub(crate) fn parse_api_base_url(text: &str) -> Result<Url, Error> {
     let without_fragment = text.split('#').next().unwrap_or_default();
     let mut url = parse_base(without_fragment)?;
     let mut segments: Vec<String> = url
@@ -97,7 +97,11 @@ mod tests {
             ),
             ("http://[::1]:5240/MAAS", "http://[::1]:5240/MAAS/api/2.0/"),
         ] {
-            assert_eq!(api_base(text).unwrap().as_str(), expected, "{text}");
+            assert_eq!(
+                parse_api_base_url(text).unwrap().as_str(),
+                expected,
+                "{text}"
+            );
         }
     }
 
@@ -110,7 +114,7 @@ mod tests {
             ("http://h/MAAS/api/2.0/machines/", "API endpoint"),
             ("h:5240/MAAS", "http://"),
         ] {
-            let error = api_base(text).unwrap_err();
+            let error = parse_api_base_url(text).unwrap_err();
             assert!(error.to_string().contains(part), "{text}: {error}");
         }
     }

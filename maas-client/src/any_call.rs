@@ -56,15 +56,15 @@ impl AnyCall {
 mod tests {
     use super::*;
 
-    fn parts(json: &str) -> Result<(Fields, Option<Body>), Error> {
+    fn parse_call_parts(json: &str) -> Result<(Fields, Option<Body>), Error> {
         serde_json::from_str::<AnyCall>(json).unwrap().into_parts()
     }
 
     #[test]
     fn raw_call_accepts_either_form_or_body() {
-        assert_eq!(parts("{}").unwrap(), (Fields::new(), None));
+        assert_eq!(parse_call_parts("{}").unwrap(), (Fields::new(), None));
         assert_eq!(
-            parts(r#"{"query": {"op": "x"}, "form": {"a": [1, "b"]}}"#).unwrap(),
+            parse_call_parts(r#"{"query": {"op": "x"}, "form": {"a": [1, "b"]}}"#).unwrap(),
             (
                 Fields::new().with("op", "x"),
                 Some(Body::Form(Fields::new().with("a", "1").with("a", "b")))
@@ -75,11 +75,11 @@ mod tests {
             bytes: "x".into(),
         };
         assert_eq!(
-            parts(r#"{"body": "x"}"#).unwrap().1,
+            parse_call_parts(r#"{"body": "x"}"#).unwrap().1,
             Some(raw("application/octet-stream"))
         );
         assert_eq!(
-            parts(r#"{"body": {"base64": "eA=="}, "content_type": "text/plain"}"#)
+            parse_call_parts(r#"{"body": {"base64": "eA=="}, "content_type": "text/plain"}"#)
                 .unwrap()
                 .1,
             Some(raw("text/plain"))
@@ -89,7 +89,7 @@ mod tests {
             r#"{"form": {}, "content_type": "text/plain"}"#,
             r#"{"content_type": "text/plain"}"#,
         ] {
-            assert!(parts(wrong).is_err(), "{wrong}");
+            assert!(parse_call_parts(wrong).is_err(), "{wrong}");
         }
     }
 }

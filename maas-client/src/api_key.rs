@@ -33,13 +33,15 @@ impl ApiKey {
             ("third part (token secret)", secret),
         ] {
             if part.is_empty() {
-                return Err(malformed(format!("the {name} of the API key is empty")));
+                return Err(malformed_key_error(format!(
+                    "the {name} of the API key is empty"
+                )));
             }
             if let Some(position) = part
                 .bytes()
                 .position(|byte| !byte.is_ascii_alphanumeric() && !b"-._~".contains(&byte))
             {
-                return Err(malformed(format!(
+                return Err(malformed_key_error(format!(
                     "the {name} of the API key has an invalid character at position {}",
                     position + 1
                 )));
@@ -53,7 +55,7 @@ impl ApiKey {
     }
 }
 
-fn malformed(message: String) -> Error {
+fn malformed_key_error(message: String) -> Error {
     Error::invalid_input(message).with_hint(
         "copy the complete key from the MAAS web UI; its format is `consumer:token:secret`",
     )
@@ -66,12 +68,12 @@ impl FromStr for ApiKey {
     fn from_str(text: &str) -> Result<Self, Error> {
         let text = text.trim();
         if text.is_empty() {
-            return Err(malformed("the API key is empty".to_owned()));
+            return Err(malformed_key_error("the API key is empty".to_owned()));
         }
         let parts: Vec<_> = text.split(':').collect();
         match parts[..] {
             [consumer, token, secret] => Self::new(consumer, token, secret),
-            _ => Err(malformed(format!(
+            _ => Err(malformed_key_error(format!(
                 "the API key has {} part{} instead of 3",
                 parts.len(),
                 if parts.len() == 1 { "" } else { "s" }
@@ -121,12 +123,12 @@ impl Client {
         password: &Secret,
         name: Option<&str>,
     ) -> Result<Secret, Error> {
-        self.learn_secret(password);
+        self.register_secret(password);
         let form = Fields::new()
             .with("username", username)
             .with("password", password.expose())
             .with("consumer", name.unwrap_or("palette-maas"));
-        let answer = self.authenticate(form).await;
+        let answer = self.send_login_request(form).await;
         let explained = |error: Error| {
             let error = error.with_operation("api_key.log_in");
             match error.status() {
@@ -144,7 +146,7 @@ impl Client {
             Error::decode("the MAAS response does not contain a complete API key")
                 .with_operation("api_key.log_in")
         })?;
-        self.learn_secret(&key);
+        self.register_secret(&key);
         Ok(key)
     }
 }
@@ -157,7 +159,7 @@ impl ApiKeys {
         let stored = |mut key: BTreeMap<String, String>| {
             let whole = key.remove("token").unwrap_or_default();
             self.client
-                .learn_secret(&Secret::new(whole.rsplit(':').next().unwrap_or_default()));
+                .register_secret(&Secret::new(whole.rsplit(':').next().unwrap_or_default()));
             StoredApiKey {
                 name: key.remove("name").unwrap_or_default(),
                 token_key: whole.split(':').nth(1).unwrap_or_default().to_owned(),

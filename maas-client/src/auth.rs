@@ -14,14 +14,14 @@ use crate::{ApiKey, address, failure, request::Anonymous};
 
 /// MAAS-specific request signing and error classification for the HTTP client.
 #[derive(Debug)]
-pub(crate) struct Maas {
+pub(crate) struct MaasService {
     key: Option<ApiKey>,
     clock: Clock,
     /// The number of seconds by which the MAAS clock is ahead of the local clock.
     skew: AtomicI64,
 }
 
-impl Maas {
+impl MaasService {
     pub(crate) fn new(key: Option<ApiKey>, clock: Clock) -> Self {
         Self {
             key,
@@ -30,22 +30,22 @@ impl Maas {
         }
     }
 
-    fn now(&self) -> i64 {
+    fn now_unix_seconds(&self) -> i64 {
         self.clock.now().as_second()
     }
 
     /// Records and returns the clock skew, based on the server time in the response.
     fn update_skew(&self, response: &Response<Bytes>) -> Option<i64> {
         let text = String::from_utf8_lossy(response.body());
-        let server = server_time(&text).or_else(|| date(response.headers()))?;
-        let skew = server.saturating_sub(self.now());
+        let server = parse_server_time(&text).or_else(|| parse_date_header(response.headers()))?;
+        let skew = server.saturating_sub(self.now_unix_seconds());
         self.skew.store(skew, Ordering::Relaxed);
         Some(skew)
     }
 }
 
 #[async_trait::async_trait]
-impl Service for Maas {
+impl Service for MaasService {
     async fn authorize(&self, request: &mut Request<Bytes>) -> Result<(), Error> {
         if request.extensions().get::<Anonymous>().is_some() {
             return Ok(());
@@ -56,8 +56,10 @@ impl Service for Maas {
                 Suggestion::LogIn
             ])
         })?;
-        let timestamp = self.now().saturating_add(self.skew.load(Ordering::Relaxed));
-        let value = authorization(key, timestamp);
+        let timestamp = self
+            .now_unix_seconds()
+            .saturating_add(self.skew.load(Ordering::Relaxed));
+        let value = authorization_header(key, timestamp);
         let mut value = HeaderValue::try_from(value).map_err(|_| {
             Error::new(
                 ErrorKind::Internal,
@@ -100,7 +102,7 @@ impl Service for Maas {
 }
 
 /// Builds the `Authorization` header with a new nonce. MAAS API keys have no consumer secret.
-fn authorization(key: &ApiKey, timestamp: i64) -> String {
+fn authorization_header(key: &ApiKey, timestamp: i64) -> String {
     let [consumer, token, secret] = [&key.consumer, &key.token, &key.secret].map(Secret::expose);
     // The signing crate has no clock of its own, and would panic without a timestamp.
     let timestamp = u64::try_from(timestamp).ok().and_then(NonZeroU64::new);
@@ -114,13 +116,13 @@ fn authorization(key: &ApiKey, timestamp: i64) -> String {
 }
 
 /// The server's time in `Expired timestamp: given 1795340910 and now 1795341310 has …`.
-fn server_time(text: &str) -> Option<i64> {
+fn parse_server_time(text: &str) -> Option<i64> {
     let (_, after) = text.split_once(" now ")?;
     let digits: String = after.chars().take_while(char::is_ascii_digit).collect();
     digits.parse().ok()
 }
 
-fn date(headers: &HeaderMap) -> Option<i64> {
+fn parse_date_header(headers: &HeaderMap) -> Option<i64> {
     let text = headers.get(header::DATE)?.to_str().ok()?;
     Some(
         jiff::fmt::rfc2822::parse(text)
@@ -164,7 +166,7 @@ mod tests {
             timestamp in 1_i64..4_000_000_000,
         ) {
             let key = ApiKey::new(&consumer, &token, &secret).unwrap();
-            let mut parameters = parse_oauth_header(&authorization(&key, timestamp));
+            let mut parameters = parse_oauth_header(&authorization_header(&key, timestamp));
             let nonce = parameters.remove("oauth_nonce").unwrap();
             prop_assert!(nonce.len() >= 8);
             let expected = [
@@ -182,7 +184,7 @@ mod tests {
     fn nonces_are_unique() {
         let key = ApiKey::new("consumer", "token", "secret").unwrap();
         let nonces: std::collections::BTreeSet<_> = (0..1000)
-            .map(|_| parse_oauth_header(&authorization(&key, 7))["oauth_nonce"].clone())
+            .map(|_| parse_oauth_header(&authorization_header(&key, 7))["oauth_nonce"].clone())
             .collect();
         assert_eq!(nonces.len(), 1000);
     }
@@ -192,7 +194,7 @@ mod tests {
         let key = ApiKey::new("consumer", "token", "secret").unwrap();
         for timestamp in [0, -1, i64::MIN] {
             assert_eq!(
-                parse_oauth_header(&authorization(&key, timestamp))["oauth_timestamp"],
+                parse_oauth_header(&authorization_header(&key, timestamp))["oauth_timestamp"],
                 "1"
             );
         }
@@ -201,12 +203,12 @@ mod tests {
     #[test]
     fn server_time_is_parsed_from_body_and_date_header() {
         let text = "Authorization Error: 'Expired timestamp: given 1795340910 and now 1795341310 has a greater difference than threshold 300'";
-        assert_eq!(server_time(text), Some(1_795_341_310));
+        assert_eq!(parse_server_time(text), Some(1_795_341_310));
         let mut headers = HeaderMap::new();
         headers.insert(
             header::DATE,
             "Sun, 22 Nov 2026 09:55:10 GMT".parse().unwrap(),
         );
-        assert_eq!(date(&headers), Some(1_795_341_310));
+        assert_eq!(parse_date_header(&headers), Some(1_795_341_310));
     }
 }

@@ -122,7 +122,7 @@ impl BootResource {
 
     /// Returns the images that MAAS would deploy for a name, one per architecture and kernel: exact matches, or else
     /// the latest release of that OS, or else (except for Ubuntu) releases with that prefix.
-    pub(crate) fn named<'a>(images: &'a [Self], name: &str) -> Vec<&'a Self> {
+    pub(crate) fn matching_images<'a>(images: &'a [Self], name: &str) -> Vec<&'a Self> {
         let called: Vec<&Self> = images
             .iter()
             .filter(|image| image.is_called(name))

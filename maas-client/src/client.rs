@@ -30,20 +30,20 @@ use url::Url;
 
 use crate::{
     ApiKey,
-    address::api_base,
-    auth::Maas,
+    address::parse_api_base_url,
+    auth::MaasService,
     failure::is_gone,
-    feed::Feed,
+    feed::StatusChangeFeed,
     form::Fields,
     machine::{Machine, NoMatchCache, ReservedTagCache, WatchState},
     missing_nodes,
-    node_names::{self, SYSTEM_ID, looks_like_system_id},
-    request::{self, Anonymous, Body, build},
+    node_names::{self, SYSTEM_ID_FIELD, looks_like_system_id},
+    request::{self, Anonymous, Body, build_http_request},
     version,
 };
 
 /// The operation name for raw requests to a caller-supplied path.
-pub(crate) const ANY_CALL: &str = "call";
+pub(crate) const RAW_CALL_OPERATION: &str = "call";
 
 /// An async client for one MAAS server.
 ///
@@ -72,8 +72,8 @@ pub struct Client {
     base: Arc<Url>,
     /// The MAAS version, fetched on first use.
     version: Arc<OnceLock<Option<(u32, u32)>>>,
-    feed: Arc<Feed>,
-    watches: Arc<Watches>,
+    feed: Arc<StatusChangeFeed>,
+    watches: Arc<WatchStore>,
     no_match_cache: Arc<NoMatchCache>,
     reserved_tags: Arc<ReservedTagCache>,
     remembered: NameCache,
@@ -82,7 +82,7 @@ pub struct Client {
 
 /// The state of each watch between polls, keyed by its next-page token.
 #[derive(Debug, Default)]
-struct Watches {
+struct WatchStore {
     last: AtomicU64,
     by_token: Mutex<HashMap<String, WatchState>>,
 }
@@ -213,9 +213,9 @@ impl Client {
             Some((before, after)) if before.starts_with('/') => after,
             _ => path.trim_start_matches('/'),
         };
-        let request = build(&self.base, &method, path, query, body)?;
+        let request = build_http_request(&self.base, &method, path, query, body)?;
         self.http
-            .execute(&Call::new(ANY_CALL, path.to_owned(), request))
+            .execute(&Call::new(RAW_CALL_OPERATION, path.to_owned(), request))
             .await
     }
 
@@ -238,12 +238,12 @@ impl Client {
     }
 
     /// Sends an unsigned login request. The login endpoint is outside the API base path.
-    pub(crate) async fn authenticate(&self, form: Fields) -> Result<Bytes, Error> {
+    pub(crate) async fn send_login_request(&self, form: Fields) -> Result<Bytes, Error> {
         let outside = self
             .base
             .join("../../accounts/")
             .map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))?;
-        let mut request = build(
+        let mut request = build_http_request(
             &outside,
             &Method::POST,
             "authenticate/",
@@ -257,7 +257,7 @@ impl Client {
 
     /// Builds the request for a call, and a client that redacts its secrets. `None` if the response is known to be
     /// empty.
-    async fn prepare(
+    async fn prepare_call(
         &self,
         definition: &'static Definition,
         given: CallArgs,
@@ -270,15 +270,19 @@ impl Client {
         };
         let limits =
             definition.limits(|name| given.values().get(name).is_some_and(|v| !v.is_null()));
-        let several = version::several_values(definition, given.values());
+        let several = version::find_multi_value_filter(definition, given.values());
         let Some(mut request) = definition.request(operation, given)? else {
             return Ok(None);
         };
         if (!limits.is_empty() || several.is_some())
             && let Some(server) = self.known_version().await
         {
-            version::check(&limits, server)
-                .and_then(|()| several.map_or(Ok(()), |name| version::check_several(name, server)))
+            version::check_version_support(&limits, server)
+                .and_then(|()| {
+                    several.map_or(Ok(()), |name| {
+                        version::check_multi_value_support(name, server)
+                    })
+                })
                 .map_err(|error| error.with_operation(definition.name))?;
             version::warn_of_upcoming_removal(definition.name, &limits, server);
         }
@@ -289,7 +293,7 @@ impl Client {
             Some(secret) => self.http.knowing(secret.expose()),
             None => self.http.clone(),
         };
-        let call = request::call(&self.base, definition, operation, request)?;
+        let call = request::build_call(&self.base, definition, operation, request)?;
         Ok(Some((http, call)))
     }
 
@@ -301,7 +305,7 @@ impl Client {
     ) -> Result<Option<(HttpClient, Call, Result<Response<Bytes>, Error>)>, Error> {
         let mut resolver = NameResolver::new(self, definition, given).await?;
         loop {
-            let Some((http, call)) = self.prepare(definition, resolver.take()).await? else {
+            let Some((http, call)) = self.prepare_call(definition, resolver.take()).await? else {
                 return Ok(None);
             };
             let answer = http.execute(&call).await;
@@ -328,7 +332,7 @@ impl Client {
     ) -> Result<List<T>, Error> {
         let mut resolver = NameResolver::new(self, definition, given).await?;
         loop {
-            let Some((http, call)) = self.prepare(definition, resolver.take()).await? else {
+            let Some((http, call)) = self.prepare_call(definition, resolver.take()).await? else {
                 return Ok(List::default());
             };
             let answer = http.elements_with(&call, &read).await;
@@ -353,12 +357,12 @@ impl Client {
     ) -> Result<T, Error> {
         let mut answer = T::blank();
         let mut read = |text: &[u8]| read_answer(text, answer.slot());
-        self.read(definition, given, &mut read).await?;
+        self.send_and_parse(definition, given, &mut read).await?;
         Ok(answer)
     }
 
     /// Passes the JSON response of a call to `read`.
-    async fn read(
+    async fn send_and_parse(
         &self,
         definition: &'static Definition,
         given: CallArgs,
@@ -395,7 +399,7 @@ impl Client {
         };
         if matches!(definition.answer, Type::Secrets) {
             // Register the secrets for redaction, because a later error may quote them.
-            self.learn_secrets(&serde_json::from_slice(&body).unwrap_or_default());
+            self.register_response_secrets(&serde_json::from_slice(&body).unwrap_or_default());
         }
         let selected = match operation.answer {
             Some(selected) => part(&body, selected).map(|part| part.unwrap_or(b"null")),
@@ -407,24 +411,24 @@ impl Client {
     }
 
     /// Returns the unparsed response.
-    async fn raw(
+    async fn send_for_raw_json(
         &self,
         definition: &'static Definition,
         given: CallArgs,
     ) -> Result<Box<RawValue>, Error> {
         let mut raw = Box::default();
         let mut read = |text: &[u8]| lenient::decode(text).map(|it| raw = it);
-        self.read(definition, given, &mut read).await?;
+        self.send_and_parse(definition, given, &mut read).await?;
         Ok(raw)
     }
 
-    fn learn_secrets(&self, answer: &Value) {
+    fn register_response_secrets(&self, answer: &Value) {
         for (name, value) in answer.as_object().into_iter().flatten() {
             match value {
                 Value::String(secret) if gives_access(name) => {
-                    self.learn_secret(&sdk_transport::Secret::new(secret.as_str()));
+                    self.register_secret(&sdk_transport::Secret::new(secret.as_str()));
                 }
-                inner => self.learn_secrets(inner),
+                inner => self.register_response_secrets(inner),
             }
         }
     }
@@ -441,7 +445,8 @@ impl Client {
         let uri = call.request.uri().to_string();
         let url = uri.split('?').next()?;
         let path = url.strip_prefix(self.base.as_str())?;
-        let get_request = build(&self.base, &Method::GET, path, &Fields::new(), None).ok()?;
+        let get_request =
+            build_http_request(&self.base, &Method::GET, path, &Fields::new(), None).ok()?;
         let get_request =
             Call::new(call.operation.clone(), call.template.clone(), get_request).idempotent(true);
         let answer = http.execute(&get_request).await.ok()?;
@@ -510,11 +515,11 @@ impl Client {
         definition: &'static Definition,
         given: CallArgs,
     ) -> Result<(), Error> {
-        let named = missing_nodes::named(definition, given.values());
+        let named = missing_nodes::system_ids_in_arguments(definition, given.values());
         match self.execute(definition, given).await? {
             Some((_, _, answer)) => match answer {
-                Err(error) if missing_nodes::is_cause_of(&error) => {
-                    Err(Box::pin(missing_nodes::explain(self, &named, error)).await)
+                Err(error) if missing_nodes::is_unknown_nodes_error(&error) => {
+                    Err(Box::pin(missing_nodes::add_missing_nodes_hint(self, &named, error)).await)
                 }
                 answer => answer.map(drop),
             },
@@ -522,7 +527,7 @@ impl Client {
         }
     }
 
-    pub(crate) fn feed(&self) -> &Feed {
+    pub(crate) fn feed(&self) -> &StatusChangeFeed {
         &self.feed
     }
 
@@ -535,12 +540,12 @@ impl Client {
     }
 
     /// Records a machine that is left behind if the call is interrupted.
-    pub(crate) fn track_pending(&self, machine: &Machine) {
+    pub(crate) fn track_pending_cleanup(&self, machine: &Machine) {
         self.http.begins(&machine_label(machine));
     }
 
     /// Records that the machine needs no cleanup if the call is interrupted.
-    pub(crate) fn clear_pending(&self, machine: &Machine) {
+    pub(crate) fn clear_pending_cleanup(&self, machine: &Machine) {
         self.http.ended(&machine_label(machine));
     }
 
@@ -575,7 +580,7 @@ impl Client {
     }
 
     /// Redacts the secret from everything that is stored or printed from now on.
-    pub(crate) fn learn_secret(&self, secret: &sdk_transport::Secret) {
+    pub(crate) fn register_secret(&self, secret: &sdk_transport::Secret) {
         self.http.learn_secret(secret);
     }
 }
@@ -596,7 +601,7 @@ impl Api for Client {
             }
             // Return the secrets unmasked. The caller masks them again.
             Type::Secrets => {
-                let raw = self.raw(call, given).await?;
+                let raw = self.send_for_raw_json(call, given).await?;
                 Ok(Answer::Value(raw.get().to_owned()))
             }
             Type::Bytes => Answered::answer(self.bytes(call, given).await?),
@@ -616,7 +621,7 @@ impl Api for Client {
                 Ok(Answer::elements(list, None))
             }
             _ => {
-                let raw = self.raw(call, given).await?;
+                let raw = self.send_for_raw_json(call, given).await?;
                 normal(&call.answer, raw.get().as_bytes())
                     .map(Answer::Value)
                     .map_err(|error| self.http.unreadable(call.name, &error))
@@ -625,7 +630,7 @@ impl Api for Client {
     }
 
     fn is_key(key: &str, text: &str) -> bool {
-        key != SYSTEM_ID || looks_like_system_id(text)
+        key != SYSTEM_ID_FIELD || looks_like_system_id(text)
     }
 
     const PASSES_OVER_UNKNOWN: bool = true;
@@ -655,8 +660,8 @@ impl Api for Client {
     }
 
     fn look_up<'a>(&'a self, record: &'static Record, names: &'a [String]) -> Option<LookUp<'a>> {
-        (record.key == Some(SYSTEM_ID))
-            .then(|| Box::pin(node_names::look_up(self, names)) as LookUp<'a>)
+        (record.key == Some(SYSTEM_ID_FIELD))
+            .then(|| Box::pin(node_names::look_up_hostnames(self, names)) as LookUp<'a>)
     }
 
     fn numbers_may_be_names(&self) -> bool {
@@ -664,7 +669,7 @@ impl Api for Client {
     }
 
     fn names_similar(&self, record: &'static Record) -> bool {
-        self.for_people || record.key != Some(SYSTEM_ID)
+        self.for_people || record.key != Some(SYSTEM_ID_FIELD)
     }
 
     fn where_to_look(operation: &str) -> Option<Message> {
@@ -755,7 +760,7 @@ impl ClientBuilder {
                 None => renamed,
             }
         };
-        let base = api_base(&url).map_err(|error| named(url_name, error))?;
+        let base = parse_api_base_url(&url).map_err(|error| named(url_name, error))?;
         let key = key.parse().map_err(|error| named(key_name, error))?;
         let builder = Client::builder(url).api_key(key);
         Ok(match sdk_transport::simulated_clock(&base, lookup)? {
@@ -778,14 +783,14 @@ impl ClientBuilder {
     /// # Errors
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the URL is malformed or the options are invalid.
     pub fn build(self) -> Result<Client, Error> {
-        let base = api_base(&self.url)?;
+        let base = parse_api_base_url(&self.url)?;
         let redactor = Redactor::new();
         if let Some(key) = &self.key {
             for part in [&key.secret, &key.token, &key.consumer] {
                 redactor.learn(part.expose());
             }
         }
-        let service = Arc::new(Maas::new(self.key, self.options.wall_clock.clone()));
+        let service = Arc::new(MaasService::new(self.key, self.options.wall_clock.clone()));
         let http = HttpClient::new(service, &base, redactor, self.options)?;
         Ok(Client {
             http,
@@ -815,7 +820,7 @@ impl fmt::Debug for ClientBuilder {
 mod tests {
     use super::*;
 
-    fn from(pairs: &[(&str, &str)]) -> Result<Client, Error> {
+    fn client_from_vars(pairs: &[(&str, &str)]) -> Result<Client, Error> {
         let lookup = |name: &str| {
             pairs
                 .iter()
@@ -828,7 +833,7 @@ mod tests {
     #[test]
     fn url_is_read_from_either_environment_variable() {
         for name in ["MAAS_URL", "MAAS_API_URL"] {
-            let client = from(&[
+            let client = client_from_vars(&[
                 (name, "http://h:5240/MAAS"),
                 ("MAAS_API_KEY", "aaaa:bbbb:cccc\n"),
             ])
@@ -862,7 +867,7 @@ mod tests {
                 "MAAS_API_KEY: the API key has 2 parts",
             ),
         ] {
-            let error = from(pairs).unwrap_err();
+            let error = client_from_vars(pairs).unwrap_err();
             assert!(error.message().contains(part), "{error}");
         }
     }

@@ -21,7 +21,7 @@ use crate::{Fabric, LinkMode, Space, Subnet};
 /// assert_eq!("root:50(ssd)".parse::<DiskConstraint>()?, disk);
 /// # Ok::<(), maas_client::Error>(())
 /// ```
-#[options(finish = conditions)]
+#[options(finish = reject_empty_constraint)]
 pub struct DiskConstraint {
     /// A label that identifies the matching disk in the allocation response.
     pub label: Option<String>,
@@ -42,7 +42,7 @@ pub struct DiskConstraint {
 /// assert_eq!("nic0:space=dmz,link_speed=10000".parse::<InterfaceConstraint>()?, interface);
 /// # Ok::<(), maas_client::Error>(())
 /// ```
-#[options(finish = conditions)]
+#[options(finish = reject_empty_constraint)]
 pub struct InterfaceConstraint {
     /// A label that identifies the matching interface in the allocation response.
     pub label: String,
@@ -75,7 +75,10 @@ pub struct InterfaceConstraint {
 }
 
 /// Rejects empty constraints, as filters do: `{"label": "nic0", "space": null}` does not mean "any space".
-fn conditions(given: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<(), Problem> {
+fn reject_empty_constraint(
+    given: &Map<String, Value>,
+    _: &mut Map<String, Value>,
+) -> Result<(), Problem> {
     for (name, value) in given {
         let what = match value {
             Value::Null => "is null; omit it to match any value",
@@ -174,12 +177,12 @@ fn format_list(
 }
 
 /// Formats disk constraints, such as `root:50(ssd),data:400`.
-pub(crate) fn disks(list: &Value) -> Result<String, String> {
+pub(crate) fn format_disk_constraints(list: &Value) -> Result<String, String> {
     format_list(list, ",", format_disk)
 }
 
 /// Formats interface constraints, such as `nic0:space=dmz;nic1:fabric=lab`.
-pub(crate) fn interfaces(list: &Value) -> Result<String, String> {
+pub(crate) fn format_interface_constraints(list: &Value) -> Result<String, String> {
     format_list(list, ";", format_interface)
 }
 
@@ -206,7 +209,7 @@ impl fmt::Display for InterfaceConstraint {
     }
 }
 
-fn parse_error(text: &str, like: &str) -> Error {
+fn syntax_error(text: &str, like: &str) -> Error {
     Error::invalid_input(format!(
         "invalid constraint `{text}`: expected a value such as `{like}`"
     ))
@@ -217,7 +220,7 @@ impl FromStr for DiskConstraint {
     type Err = Error;
 
     fn from_str(text: &str) -> Result<Self, Error> {
-        let wrong = || parse_error(text, "root:50(ssd)");
+        let wrong = || syntax_error(text, "root:50(ssd)");
         let (label, rest) = match text.split_once(':') {
             Some((label, rest)) => (Some(label), rest),
             None => (None, text),
@@ -242,7 +245,7 @@ impl FromStr for InterfaceConstraint {
     type Err = Error;
 
     fn from_str(text: &str) -> Result<Self, Error> {
-        let wrong = || parse_error(text, "nic0:space=dmz");
+        let wrong = || syntax_error(text, "nic0:space=dmz");
         let (label, rest) = text.split_once(':').ok_or_else(wrong)?;
         let mut pairs = rest
             .split(',')

@@ -7,7 +7,7 @@ use sdk_transport::Error;
 use crate::BlockDevice;
 
 /// The directory where udev names disks by their hardware identifiers.
-const BY_ID: &str = "/dev/disk/by-id/";
+const BY_ID_DIRECTORY: &str = "/dev/disk/by-id/";
 
 /// A stable identifier for a disk, made up of its serial number, model and persistent path.
 ///
@@ -46,20 +46,20 @@ impl DiskIdentity {
     ///
     /// Returns `None` if the values do not identify one disk, such as a model alone or a kernel path like `/dev/sdb`.
     pub fn new(model: Option<&str>, serial: Option<&str>, id_path: Option<&str>) -> Option<Self> {
-        let serial = serial.and_then(normalize);
+        let serial = serial.and_then(normalize_identifier);
         // Some controllers report `0000` or `-` for a disk without a serial number.
         let serial = serial.filter(|text| text.contains(|c: char| c.is_alphanumeric() && c != '0'));
         let id_path = id_path.and_then(persistent_path);
         (serial.is_some() || id_path.is_some()).then(|| Self {
             serial,
-            model: model.and_then(normalize),
+            model: model.and_then(normalize_identifier),
             id_path,
         })
     }
 
     /// Returns the disk's World Wide Name (WWN) in hexadecimal, if the path contains one.
     pub fn wwn(&self) -> Option<&str> {
-        let path = self.id_path.as_deref()?.strip_prefix(BY_ID)?;
+        let path = self.id_path.as_deref()?.strip_prefix(BY_ID_DIRECTORY)?;
         // udev gives one disk several names, and the name that a tool finds first may change.
         ["wwn-0x", "scsi-3", "nvme-eui."]
             .iter()
@@ -110,7 +110,7 @@ fn equal_if_present(one: Option<&str>, other: Option<&str>) -> Option<bool> {
 }
 
 /// Normalizes an identifier across tools: udev replaces spaces with `_`, and some tools pad with leading spaces.
-fn normalize(text: &str) -> Option<String> {
+fn normalize_identifier(text: &str) -> Option<String> {
     let is_space = |c: char| c.is_whitespace() || c == '_';
     let words = text.split(is_space).filter(|word| !word.is_empty());
     let text = words.collect::<Vec<_>>().join("_").to_lowercase();
@@ -118,20 +118,20 @@ fn normalize(text: &str) -> Option<String> {
 }
 
 /// Compares two hardware identifiers, ignoring formatting differences between tools.
-pub(crate) fn is_same_text(one: &str, other: &str) -> bool {
-    normalize(one) == normalize(other)
+pub(crate) fn is_same_identifier(one: &str, other: &str) -> bool {
+    normalize_identifier(one) == normalize_identifier(other)
 }
 
 /// Returns the normalized path if it is persistent. Other paths depend on the kernel device name or the disk contents.
 fn persistent_path(path: &str) -> Option<String> {
-    let path = normalize(path)?;
+    let path = normalize_identifier(path)?;
     let is_name = !path.contains('/') && path.contains('-');
     let path = if is_name {
-        format!("{BY_ID}{path}")
+        format!("{BY_ID_DIRECTORY}{path}")
     } else {
         path
     };
-    let name = [BY_ID, "/dev/disk/by-path/"]
+    let name = [BY_ID_DIRECTORY, "/dev/disk/by-path/"]
         .iter()
         .find_map(|folder| path.strip_prefix(folder));
     name.is_some_and(|name| !name.is_empty()).then_some(path)
@@ -149,8 +149,8 @@ impl BlockDevice {
 
     /// Whether the installer could confuse the two disks. It finds disks by model and serial number if MAAS has both,
     /// and some controllers report the same values for all disks.
-    pub(crate) fn looks_like(&self, other: &Self) -> bool {
-        let text = |text: &Option<String>| text.as_deref().and_then(normalize);
+    pub(crate) fn is_indistinguishable_from(&self, other: &Self) -> bool {
+        let text = |text: &Option<String>| text.as_deref().and_then(normalize_identifier);
         let is_same = |one: &Option<String>, other: &Option<String>| {
             equal_if_present(text(one).as_deref(), text(other).as_deref()) == Some(true)
         };

@@ -59,7 +59,7 @@ impl DnsRecords {
     pub async fn list(&self, filter: &DnsRecordFilter) -> Result<List<DnsRecord>, Error> {
         let mut filter = filter.clone();
         if let Some(fqdn) = &filter.fqdn
-            && let Some((name, domain)) = self.client.name_and_domain(fqdn).await?
+            && let Some((name, domain)) = self.client.split_srv_or_wildcard_fqdn(fqdn).await?
         {
             (filter.fqdn, filter.name, filter.domain) = (None, Some(name), Some(domain));
         }
@@ -85,7 +85,7 @@ impl DnsRecords {
         rrdata: &str,
         ttl: Option<u32>,
     ) -> Result<DnsRecord, Error> {
-        let (name, domain) = self.client.name_and_domain(fqdn).await?.unzip();
+        let (name, domain) = self.client.split_srv_or_wildcard_fqdn(fqdn).await?.unzip();
         let (name, domain) = (name.as_deref(), domain.as_deref());
         self.add(fqdn, name, domain, rrtype, rrdata, ttl).await
     }

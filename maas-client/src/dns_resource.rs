@@ -7,7 +7,7 @@ use sdk_transport::{
 
 use crate::{
     Domain, IpAddress,
-    form::{CommaList, addresses},
+    form::{CommaList, join_addresses},
 };
 
 /// A DNS record that belongs to a DNS resource.
@@ -68,7 +68,7 @@ pub struct DnsResourceFilter {
 #[options]
 pub struct CreateDnsResource {
     /// The IP addresses that the name resolves to.
-    #[written(addresses)]
+    #[written(join_addresses)]
     pub ip_addresses: Option<CommaList>,
     /// The TTL of the address records, in seconds.
     pub address_ttl: Option<u32>,
@@ -80,7 +80,7 @@ pub struct UpdateDnsResource {
     /// The DNS resource's new fully qualified domain name.
     pub fqdn: Option<String>,
     /// The IP addresses that the name resolves to.
-    #[written(addresses)]
+    #[written(join_addresses)]
     pub ip_addresses: Option<CommaList>,
     /// The TTL of the address records, in seconds.
     pub address_ttl: Patch<u32>,
@@ -96,7 +96,7 @@ impl DnsResources {
     pub async fn list(&self, filter: &DnsResourceFilter) -> Result<List<DnsResource>, Error> {
         let mut filter = filter.clone();
         if let Some(fqdn) = &filter.fqdn
-            && let Some((name, domain)) = self.client.name_and_domain(fqdn).await?
+            && let Some((name, domain)) = self.client.split_srv_or_wildcard_fqdn(fqdn).await?
         {
             (filter.fqdn, filter.name, filter.domain) = (None, Some(name), Some(domain));
         }
@@ -121,7 +121,7 @@ impl DnsResources {
         options: &CreateDnsResource,
     ) -> Result<DnsResource, Error> {
         let mut options = options.clone();
-        if let Some((name, domain)) = self.client.name_and_domain(fqdn).await? {
+        if let Some((name, domain)) = self.client.split_srv_or_wildcard_fqdn(fqdn).await? {
             options = options.extra("name", name).extra("domain", domain);
         }
         self.add(fqdn, &options).await

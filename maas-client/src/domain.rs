@@ -68,7 +68,7 @@ fn reject_clearing_forwarders(
 
 impl Client {
     /// Splits an FQDN that starts with `_` or `*` into name and domain. MAAS's `separate_fqdn` mishandles these.
-    pub(crate) async fn name_and_domain(
+    pub(crate) async fn split_srv_or_wildcard_fqdn(
         &self,
         fqdn: &str,
     ) -> Result<Option<(String, String)>, Error> {

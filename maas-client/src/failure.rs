@@ -7,7 +7,7 @@ use http::{HeaderMap, Method, Response, header};
 use sdk_transport::{Call, Error, ErrorKind, Failure, Retryability, Suggestion, web_page};
 use serde_json::Value;
 
-use crate::client::ANY_CALL;
+use crate::client::RAW_CALL_OPERATION;
 
 /// Classifies an error response, based on this behaviour of a real MAAS:
 ///
@@ -15,45 +15,45 @@ use crate::client::ANY_CALL;
 /// * A database conflict is an HTML 409 with `Retry-After`. A machine state conflict is a text 409 without it.
 /// * A 401 body may contain the token secret.
 pub(crate) fn classify(call: &Call, response: &Response<Bytes>) -> Failure {
-    let body = ErrorBody::read(response);
+    let body = ErrorBody::from_response(response);
     let status = response.status();
     let has_retry_after = response.headers().contains_key(header::RETRY_AFTER);
     match status.as_u16() {
-        400 => bad_request(&body),
-        401 => unauthorized(&body),
-        403 => forbidden(call, &body),
-        404 => not_found(call, response.headers(), &body),
-        405 => body.failure(
+        400 => classify_bad_request(&body),
+        401 => classify_unauthorized(&body),
+        403 => classify_forbidden(call, &body),
+        404 => classify_not_found(call, response.headers(), &body),
+        405 => body.to_failure(
             ErrorKind::BadRequest,
             &format!(
                 "this MAAS endpoint does not support {} requests",
                 call.request.method()
             ),
         ),
-        409 => conflict(&body, has_retry_after),
+        409 => classify_conflict(&body, has_retry_after),
         410 => with_hint(
-            body.failure(ErrorKind::Gone, "MAAS no longer provides this endpoint"),
+            body.to_failure(ErrorKind::Gone, "MAAS no longer provides this endpoint"),
             "check the MAAS release notes for a replacement",
         ),
         413 => with_hint(
-            body.failure(ErrorKind::BadRequest, "the request is too large"),
+            body.to_failure(ErrorKind::BadRequest, "the request is too large"),
             "keep the request under 10 MiB",
         ),
         414 => with_hint(
-            body.failure(ErrorKind::BadRequest, "the request URL is too long"),
+            body.to_failure(ErrorKind::BadRequest, "the request URL is too long"),
             "pass fewer values per call; the limit is about 250 system IDs",
         ),
         429 => with_retry(
-            body.failure(ErrorKind::RateLimited, "too many requests"),
+            body.to_failure(ErrorKind::RateLimited, "too many requests"),
             Retryability::NotCarriedOut,
         ),
         503 if has_retry_after => with_retry(
-            body.failure(ErrorKind::Unavailable, "MAAS is temporarily unavailable"),
+            body.to_failure(ErrorKind::Unavailable, "MAAS is temporarily unavailable"),
             Retryability::NotCarriedOut,
         ),
         503 => {
             let mut failure =
-                body.failure(ErrorKind::Unavailable, "MAAS is temporarily unavailable");
+                body.to_failure(ErrorKind::Unavailable, "MAAS is temporarily unavailable");
             // MAAS itself returns 503 only when a rack controller is unavailable. Any other 503 comes from a proxy.
             let is_from_maas = body.text().contains("rack controller");
             if call.idempotent && !is_from_maas {
@@ -62,14 +62,14 @@ pub(crate) fn classify(call: &Call, response: &Response<Bytes>) -> Failure {
             failure
         }
         502 | 504 => with_retry(
-            body.failure(
+            body.to_failure(
                 ErrorKind::Unavailable,
                 "a proxy received no response from MAAS",
             ),
             Retryability::Unknown,
         ),
-        _ if status.is_server_error() => server_error(&body),
-        _ => body.failure(
+        _ if status.is_server_error() => classify_server_error(&body),
+        _ => body.to_failure(
             ErrorKind::BadRequest,
             &format!("MAAS rejected the request with status {status}"),
         ),
@@ -102,7 +102,7 @@ enum ErrorBody {
 }
 
 impl ErrorBody {
-    fn read(response: &Response<Bytes>) -> Self {
+    fn from_response(response: &Response<Bytes>) -> Self {
         let text = String::from_utf8_lossy(response.body());
         let text = text.trim();
         if text.is_empty() {
@@ -114,7 +114,7 @@ impl ErrorBody {
         match serde_json::from_str(text) {
             Ok(Value::Object(form)) => Self::Form(
                 form.into_iter()
-                    .map(|(field, said)| (field, messages(said)))
+                    .map(|(field, said)| (field, flatten_messages(said)))
                     .collect(),
             ),
             Ok(Value::String(text)) => Self::Text(text),
@@ -134,7 +134,7 @@ impl ErrorBody {
     }
 
     /// Builds a failure with the message from MAAS, or with `otherwise` if there is none.
-    fn failure(&self, kind: ErrorKind, otherwise: &str) -> Failure {
+    fn to_failure(&self, kind: ErrorKind, otherwise: &str) -> Failure {
         let message = match self {
             Self::Empty | Self::Html(None) => otherwise.to_owned(),
             Self::Html(Some(title)) => format!("{otherwise}: {title}"),
@@ -166,9 +166,9 @@ impl ErrorBody {
     }
 }
 
-fn messages(said: Value) -> Vec<String> {
+fn flatten_messages(said: Value) -> Vec<String> {
     match said {
-        Value::Array(several) => several.into_iter().flat_map(messages).collect(),
+        Value::Array(several) => several.into_iter().flat_map(flatten_messages).collect(),
         Value::String(text) => vec![text],
         other => vec![other.to_string()],
     }
@@ -185,16 +185,16 @@ fn with_retry(mut failure: Failure, retry: Retryability) -> Failure {
 }
 
 /// Whether the message says that another object already has the name, MAC address or IP address.
-fn is_duplicate(message: &str) -> bool {
+fn is_duplicate_message(message: &str) -> bool {
     ["already exists", "already in use", "already been added"]
         .iter()
         .any(|part| message.contains(part))
 }
 
-fn bad_request(body: &ErrorBody) -> Failure {
+fn classify_bad_request(body: &ErrorBody) -> Failure {
     if let ErrorBody::Form(fields) = body {
         if fields.is_empty() {
-            return body.failure(
+            return body.to_failure(
                 ErrorKind::BadRequest,
                 "MAAS could not parse the request body",
             );
@@ -202,15 +202,15 @@ fn bad_request(body: &ErrorBody) -> Failure {
         if fields
             .values()
             .flatten()
-            .any(|message| is_duplicate(message))
+            .any(|message| is_duplicate_message(message))
         {
-            return body.failure(ErrorKind::AlreadyExists, "the object already exists");
+            return body.to_failure(ErrorKind::AlreadyExists, "the object already exists");
         }
     }
-    if is_duplicate(body.text()) {
-        return body.failure(ErrorKind::AlreadyExists, "the object already exists");
+    if is_duplicate_message(body.text()) {
+        return body.to_failure(ErrorKind::AlreadyExists, "the object already exists");
     }
-    let failure = body.failure(ErrorKind::BadRequest, "MAAS rejected the request");
+    let failure = body.to_failure(ErrorKind::BadRequest, "MAAS rejected the request");
     if body.text().starts_with("Unrecognised signature") {
         return with_hint(
             failure,
@@ -221,7 +221,7 @@ fn bad_request(body: &ErrorBody) -> Failure {
 }
 
 /// Reports only the reason, because the rest of the response may contain the key.
-fn unauthorized(body: &ErrorBody) -> Failure {
+fn classify_unauthorized(body: &ErrorBody) -> Failure {
     let text = body.text();
     let (message, hint) = if text.contains("Nonce already used") {
         let mut failure = Failure::new(
@@ -262,8 +262,8 @@ fn unauthorized(body: &ErrorBody) -> Failure {
     failure
 }
 
-fn forbidden(call: &Call, body: &ErrorBody) -> Failure {
-    let failure = body.failure(ErrorKind::Forbidden, "permission denied");
+fn classify_forbidden(call: &Call, body: &ErrorBody) -> Failure {
+    let failure = body.to_failure(ErrorKind::Forbidden, "permission denied");
     match body {
         ErrorBody::Empty if call.operation.ends_with(".mark_broken") => with_hint(
             failure,
@@ -281,20 +281,20 @@ fn forbidden(call: &Call, body: &ErrorBody) -> Failure {
     }
 }
 
-fn not_found(call: &Call, headers: &HeaderMap, body: &ErrorBody) -> Failure {
+fn classify_not_found(call: &Call, headers: &HeaderMap, body: &ErrorBody) -> Failure {
     // MAAS responds with 404 to an address that another machine uses.
-    if is_duplicate(body.text()) {
-        return body.failure(ErrorKind::AlreadyExists, "the object already exists");
+    if is_duplicate_message(body.text()) {
+        return body.to_failure(ErrorKind::AlreadyExists, "the object already exists");
     }
     let text = body.text();
-    let is_endpoint = text.starts_with(NO_ENDPOINT);
+    let is_endpoint = text.starts_with(UNKNOWN_ENDPOINT_PREFIX);
     // List and version endpoints always exist, unlike a caller-supplied path. MAAS reports a missing object as `No Zone
     // matches the given query.`
     let names_object = ["No ", "File not found"]
         .iter()
         .any(|said| text.starts_with(said));
     let always_there = *call.request.method() == Method::GET
-        && call.operation != ANY_CALL
+        && call.operation != RAW_CALL_OPERATION
         && !call.template.contains('{');
     // A 404 from MAAS has a plain-text body, which may be empty.
     let is_from_maas = match body {
@@ -305,13 +305,13 @@ fn not_found(call: &Call, headers: &HeaderMap, body: &ErrorBody) -> Failure {
     if !is_from_maas || always_there && !is_endpoint && !names_object {
         let url = call.request.uri().to_string();
         let server = url.split("/api/2.0").next().unwrap_or_default();
-        let message = body.failure(ErrorKind::NotFound, "").message;
+        let message = body.to_failure(ErrorKind::NotFound, "").message;
         let said = message.trim_start_matches(": ");
         let separator = if said.is_empty() { "" } else { ": " };
-        let message = format!("{NO_MAAS}{server}{separator}{said}");
+        let message = format!("{NOT_MAAS_MESSAGE_PREFIX}{server}{separator}{said}");
         return with_hint(Failure::new(ErrorKind::NotFound, message), URL_HINT);
     }
-    let failure = body.failure(ErrorKind::NotFound, "object not found");
+    let failure = body.to_failure(ErrorKind::NotFound, "object not found");
     match is_endpoint {
         true if call.request.uri().path().ends_with('/') => with_hint(failure, URL_HINT),
         true => with_hint(failure, "add a trailing slash to the path"),
@@ -320,25 +320,25 @@ fn not_found(call: &Call, headers: &HeaderMap, body: &ErrorBody) -> Failure {
 }
 
 /// The start of the MAAS response for an unknown path.
-const NO_ENDPOINT: &str = "Unknown API endpoint";
+const UNKNOWN_ENDPOINT_PREFIX: &str = "Unknown API endpoint";
 /// The start of the error message when the response does not come from MAAS.
-const NO_MAAS: &str = "no MAAS API found at ";
+const NOT_MAAS_MESSAGE_PREFIX: &str = "no MAAS API found at ";
 
 /// Returns whether the error is a response from MAAS that the object does not exist. Returns `false` for a
 /// [`NotFound`](ErrorKind::NotFound) error that comes from another server at a wrong URL.
 #[must_use]
 pub fn is_gone(error: &Error) -> bool {
-    let is_path = [NO_ENDPOINT, NO_MAAS]
+    let is_path = [UNKNOWN_ENDPOINT_PREFIX, NOT_MAAS_MESSAGE_PREFIX]
         .iter()
         .any(|words| error.message().starts_with(words));
     error.kind() == ErrorKind::NotFound && !is_path
 }
 
-fn conflict(body: &ErrorBody, has_retry_after: bool) -> Failure {
+fn classify_conflict(body: &ErrorBody, has_retry_after: bool) -> Failure {
     // Older MAAS versions send the HTML page without `Retry-After`.
     if has_retry_after || body.is_html() {
         return with_retry(
-            body.failure(
+            body.to_failure(
                 ErrorKind::Unavailable,
                 "the MAAS database is busy with conflicting changes",
             ),
@@ -349,7 +349,7 @@ fn conflict(body: &ErrorBody, has_retry_after: bool) -> Failure {
     let none = text.starts_with("No available machine")
         || text.starts_with("No machine") && text.contains("available");
     if none {
-        let mut failure = body.failure(
+        let mut failure = body.to_failure(
             ErrorKind::NoMatchingMachine,
             "no available machine matches the constraints",
         );
@@ -359,7 +359,7 @@ fn conflict(body: &ErrorBody, has_retry_after: bool) -> Failure {
         }
         return with_hint(failure, "relax the constraints, or add a matching machine");
     }
-    body.failure(
+    body.to_failure(
         ErrorKind::StateConflict,
         "the object's current state does not allow this action",
     )
@@ -367,16 +367,16 @@ fn conflict(body: &ErrorBody, has_retry_after: bool) -> Failure {
 
 /// Classifies a 500, whose body is an exception message. MAAS has rolled back the transaction, and the cause may be
 /// invalid input.
-fn server_error(body: &ErrorBody) -> Failure {
+fn classify_server_error(body: &ErrorBody) -> Failure {
     let text = body.text();
-    let kind = if is_duplicate(text) {
+    let kind = if is_duplicate_message(text) {
         ErrorKind::AlreadyExists
     } else if text.ends_with("matching query does not exist.") {
         ErrorKind::NotFound
     } else {
         ErrorKind::ServerError
     };
-    let failure = body.failure(kind, "MAAS reported an internal error");
+    let failure = body.to_failure(kind, "MAAS reported an internal error");
     for (part, hint) in [
         (
             "Unconfigured power type",

@@ -19,7 +19,7 @@ pub(crate) const FULL_POLL_INTERVAL: Duration = Duration::from_secs(120);
 const MAX_EVENTS_PER_PAGE: u32 = 1000;
 
 #[derive(Debug, Default)]
-pub(crate) struct Feed(Mutex<Option<FeedState>>);
+pub(crate) struct StatusChangeFeed(Mutex<Option<FeedState>>);
 
 #[derive(Debug)]
 struct FeedState {
@@ -29,9 +29,9 @@ struct FeedState {
     changes: HashMap<String, i64>,
 }
 
-impl Feed {
+impl StatusChangeFeed {
     /// Refreshes the feed if it is stale, then calls `choose` with the newest event ID and each node's latest change.
-    async fn latest<T>(
+    async fn with_latest_changes<T>(
         &self,
         client: &Client,
         choose: impl FnOnce(i64, &HashMap<String, i64>) -> T,
@@ -82,17 +82,24 @@ impl Feed {
 
 impl Client {
     /// Returns the ID of a node's latest status change event, or 0 if there was none since the feed started.
-    pub(crate) async fn last_change(&self, system_id: &str) -> Result<i64, Error> {
+    pub(crate) async fn last_status_event_id(&self, system_id: &str) -> Result<i64, Error> {
         let choose = |_, changes: &HashMap<String, i64>| changes.get(system_id).copied();
-        Ok(self.feed().latest(self, choose).await?.unwrap_or_default())
+        Ok(self
+            .feed()
+            .with_latest_changes(self, choose)
+            .await?
+            .unwrap_or_default())
     }
 
     /// Returns the newest event ID, and the system IDs of the nodes whose status changed after `event`.
-    pub(crate) async fn changed_since(&self, event: i64) -> Result<(i64, Vec<String>), Error> {
+    pub(crate) async fn nodes_changed_since(
+        &self,
+        event: i64,
+    ) -> Result<(i64, Vec<String>), Error> {
         let choose = |newest, changes: &HashMap<String, i64>| {
             let changed = changes.iter().filter(|(_, at)| **at > event);
             (newest, changed.map(|(id, _)| id.clone()).collect())
         };
-        self.feed().latest(self, choose).await
+        self.feed().with_latest_changes(self, choose).await
     }
 }

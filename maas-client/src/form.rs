@@ -60,7 +60,7 @@ impl Fields {
     }
 
     /// Appends other fields.
-    pub(crate) fn and(mut self, others: Self) -> Self {
+    pub(crate) fn concat(mut self, others: Self) -> Self {
         self.0.extend(others.0);
         self
     }
@@ -203,7 +203,7 @@ pub(crate) fn join_with_spaces(given: &Value) -> Result<String, String> {
 }
 
 /// Joins addresses with spaces. MAAS would treat a comma-separated list as one address.
-pub(crate) fn addresses(given: &Value) -> Result<String, String> {
+pub(crate) fn join_addresses(given: &Value) -> Result<String, String> {
     Ok(join_with_spaces(given)?.replace(',', " "))
 }
 

@@ -15,14 +15,14 @@ use crate::{
 
 /// Names that are not the system ID of any node.
 #[derive(Debug, Default)]
-pub(crate) struct Missing {
+pub(crate) struct MissingNodes {
     /// Each unknown ID, with the system ID of the node that has it as a hostname.
     names: BTreeMap<String, Option<String>>,
 }
 
-impl Missing {
+impl MissingNodes {
     /// Returns the names that are not the system ID of a node.
-    pub(crate) async fn among(client: &Client, names: &BTreeSet<&str>) -> Result<Self, Error> {
+    pub(crate) async fn find_among(client: &Client, names: &BTreeSet<&str>) -> Result<Self, Error> {
         let by_id = |names| MachineFilter::new().system_id(names);
         let all: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
         let known = list_matching_nodes(client, &all, by_id).await?;
@@ -59,20 +59,20 @@ impl Missing {
     }
 
     /// Builds an error that lists the missing nodes, or returns `None` if there are none.
-    pub(crate) fn error(&self) -> Option<Error> {
+    pub(crate) fn to_error(&self) -> Option<Error> {
         if self.names.is_empty() {
             return None;
         }
         let message = format!("no node has the system ID {}", self.names().join(", "));
         let error = Error::new(ErrorKind::NotFound, message);
-        Some(match self.advice() {
+        Some(match self.system_id_hint() {
             Some(advice) => error.with_hint(advice),
             None => error,
         })
     }
 
     /// Suggests system IDs for nodes that were given by hostname.
-    fn advice(&self) -> Option<String> {
+    fn system_id_hint(&self) -> Option<String> {
         let named = self.names.iter().filter_map(|(name, node)| {
             let node = node.as_ref()?;
             Some(format!(
@@ -85,7 +85,10 @@ impl Missing {
 }
 
 /// Returns the system IDs in the list arguments of a call.
-pub(crate) fn named(definition: &Definition, given: &Map<String, Value>) -> BTreeSet<String> {
+pub(crate) fn system_ids_in_arguments(
+    definition: &Definition,
+    given: &Map<String, Value>,
+) -> BTreeSet<String> {
     let lists = definition.arguments.iter().filter(|argument| {
         let is_node = argument
             .of
@@ -102,18 +105,24 @@ pub(crate) fn named(definition: &Definition, given: &Map<String, Value>) -> BTre
 }
 
 /// Whether MAAS rejected the whole call because of unknown nodes, without naming them.
-pub(crate) fn is_cause_of(error: &Error) -> bool {
+pub(crate) fn is_unknown_nodes_error(error: &Error) -> bool {
     let said = error.fields().get("system_id").into_iter().flatten();
     said.into_iter()
         .any(|said| said.contains("invalid system ids"))
 }
 
 /// Adds a hint that lists the missing nodes to the error.
-pub(crate) async fn explain(client: &Client, named: &BTreeSet<String>, error: Error) -> Error {
+pub(crate) async fn add_missing_nodes_hint(
+    client: &Client,
+    named: &BTreeSet<String>,
+    error: Error,
+) -> Error {
     let names = named.iter().map(String::as_str).collect();
     // If this lookup fails, the error keeps the message from MAAS.
-    let missing = Missing::among(client, &names).await.unwrap_or_default();
-    match missing.error() {
+    let missing = MissingNodes::find_among(client, &names)
+        .await
+        .unwrap_or_default();
+    match missing.to_error() {
         Some(why) => error.with_hint(match why.hint() {
             Some(advice) => format!("{}: {advice}", why.message()),
             None => why.message().to_owned(),

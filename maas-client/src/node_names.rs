@@ -11,7 +11,7 @@ use serde::Deserialize;
 use crate::{Client, Machine, MachineFilter};
 
 /// The field that identifies nodes of every type.
-pub(crate) const SYSTEM_ID: &str = "system_id";
+pub(crate) const SYSTEM_ID_FIELD: &str = "system_id";
 
 /// Maximum number of nodes in one request. Longer URLs are rejected.
 const MAX_NODES_PER_REQUEST: usize = 250;
@@ -25,14 +25,14 @@ pub(crate) struct Node {
 }
 
 /// Returns the name without its domain, because the `hostname` filter of MAAS takes no domain.
-fn host_of(name: &str) -> &str {
+fn strip_domain(name: &str) -> &str {
     name.split_once('.').map_or(name, |(host, _)| host)
 }
 
 /// Whether `name` is this hostname or FQDN. As in DNS, the domain may have any case and a final dot.
 fn matches_name(hostname: &str, fqdn: &str, name: &str) -> bool {
     let is_fqdn = || fqdn.eq_ignore_ascii_case(name.strip_suffix('.').unwrap_or(name));
-    hostname == name || hostname == host_of(name) && is_fqdn()
+    hostname == name || hostname == strip_domain(name) && is_fqdn()
 }
 
 /// The characters of a system ID. `z` is included because users type `zzzzzz` for a nonexistent ID.
@@ -70,8 +70,11 @@ pub(crate) async fn list_matching_nodes(
 }
 
 /// Looks up nodes by hostname, with or without the domain.
-pub(crate) async fn look_up(client: &Client, names: &[String]) -> Result<Vec<Named>, Error> {
-    let hosts = Vec::from_iter(names.iter().map(|name| host_of(name).to_owned()));
+pub(crate) async fn look_up_hostnames(
+    client: &Client,
+    names: &[String],
+) -> Result<Vec<Named>, Error> {
+    let hosts = Vec::from_iter(names.iter().map(|name| strip_domain(name).to_owned()));
     let nodes =
         list_matching_nodes(client, &hosts, |hosts| MachineFilter::new().hostname(hosts)).await?;
     let named = nodes.iter().flat_map(|node| {
@@ -97,7 +100,7 @@ pub async fn find_machines(
     names: &[String],
 ) -> Result<Vec<Option<Machine>>, Error> {
     let list = async |filter: MachineFilter| client.machines().list(&filter).await?.complete();
-    let hosts = Vec::from_iter(names.iter().map(|name| host_of(name).to_owned()));
+    let hosts = Vec::from_iter(names.iter().map(|name| strip_domain(name).to_owned()));
     let ids = Vec::from_iter(names.iter().filter(|name| may_be_system_id(name)).cloned());
     let mut machines = Vec::new();
     for hosts in hosts.chunks(MAX_NODES_PER_REQUEST) {

@@ -32,7 +32,7 @@ pub struct OidcProvider {
 }
 
 /// Optional settings for a new OIDC provider.
-#[options(finish = complete)]
+#[options(finish = fill_in_defaults)]
 pub struct CreateOidcProvider {
     /// Whether users log in through this provider. Default: false.
     pub enabled: Option<bool>,
@@ -45,7 +45,7 @@ pub struct CreateOidcProvider {
 }
 
 /// Fills in defaults, because MAAS has none and fails if any of these fields is missing.
-fn complete(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+fn fill_in_defaults(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
     for (name, default) in [
         ("enabled", false.into()),
         ("token_type", "JWT".into()),

@@ -18,7 +18,7 @@ use crate::form::Fields;
 pub(crate) struct Anonymous;
 
 /// Builds the HTTP call that sends this request to the API base URL `base`.
-pub(crate) fn call(
+pub(crate) fn build_call(
     base: &Url,
     definition: &Definition,
     operation: &Operation,
@@ -45,7 +45,7 @@ pub(crate) fn call(
         }
         (form, _) => form.map(Body::Form),
     };
-    let mut sent = build(base, &method, &request.path, &query, body)
+    let mut sent = build_http_request(base, &method, &request.path, &query, body)
         .map_err(|error| error.with_operation(definition.name))?;
     if operation.right == Right::Anybody {
         sent.extensions_mut().insert(Anonymous);
@@ -84,7 +84,7 @@ impl fmt::Debug for Body {
 }
 
 /// Builds a request for a path below the API's base.
-pub(crate) fn build(
+pub(crate) fn build_http_request(
     base: &Url,
     method: &Method,
     path: &str,

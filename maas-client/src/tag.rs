@@ -8,7 +8,7 @@ use sdk_transport::{
 };
 use serde_json::json;
 
-use crate::{Controller, Device, Machine, missing_nodes::Missing};
+use crate::{Controller, Device, Machine, missing_nodes::MissingNodes};
 
 /// A MAAS tag. Use tags to filter and allocate machines.
 #[model(key = "name")]
@@ -115,17 +115,20 @@ impl Tags {
         options: &UpdateTagNodes,
     ) -> Result<TagUpdate, Error> {
         let update = self.change_nodes(tag, options).await?;
-        let (add, remove) = (distinct(&options.add), distinct(&options.remove));
-        let mut missing = Missing::default();
+        let (add, remove) = (
+            unique_system_ids(&options.add),
+            unique_system_ids(&options.remove),
+        );
+        let mut missing = MissingNodes::default();
         // MAAS counts only existing nodes, so a lower count means that some may be missing.
         if update.added < add.len() as u64 {
-            missing.extend(Missing::among(&self.client, &add).await?);
+            missing.extend(MissingNodes::find_among(&self.client, &add).await?);
         }
         if update.removed < remove.len() as u64 {
-            let removed = Missing::among(&self.client, &remove).await?;
+            let removed = MissingNodes::find_among(&self.client, &remove).await?;
             missing.extend(removed.without_possibly_deleted());
         }
-        let Some(error) = missing.error() else {
+        let Some(error) = missing.to_error() else {
             return Ok(update);
         };
         let error = match (error.hint(), update.added) {
@@ -176,7 +179,7 @@ impl Tags {
     -> Result<List<Controller>, Error>;
 }
 
-fn distinct(system_ids: &Option<Vec<String>>) -> BTreeSet<&str> {
+fn unique_system_ids(system_ids: &Option<Vec<String>>) -> BTreeSet<&str> {
     let system_ids = system_ids.iter().flatten();
     system_ids.map(String::as_str).collect()
 }

@@ -74,10 +74,10 @@ fn sha256_and_size(content: &mut impl Read) -> Result<(String, u64), Error> {
         hash.update(&part);
         size += part.len() as u64;
     }
-    Ok((hexadecimal(&hash.finish()), size))
+    Ok((digest_to_hex(&hash.finish()), size))
 }
 
-pub(crate) fn hexadecimal(hash: &Digest) -> String {
+pub(crate) fn digest_to_hex(hash: &Digest) -> String {
     hash.as_ref().iter().fold(String::new(), |mut text, byte| {
         // Writing to a `String` cannot fail.
         let _ = write!(text, "{byte:02x}");
@@ -101,14 +101,14 @@ fn is_content_mismatch(error: &Error) -> bool {
 
 /// The meaning of a file's `progress` value.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Progress {
+enum ProgressFormat {
     /// The file size divided by the bytes received. Used before MAAS 3.5.
     Inverse,
     /// A percentage across the copies on all region controllers. An upload goes to one of them.
     Copies(usize),
 }
 
-impl Progress {
+impl ProgressFormat {
     /// Returns the number of bytes that MAAS has received.
     #[allow(
         clippy::cast_possible_truncation,
@@ -198,13 +198,13 @@ impl BootResources {
                 self.create(name, architecture, &wanted).await?
             }
         };
-        let progress = self.progress().await?;
+        let progress = self.detect_progress_format().await?;
         let mut part = Vec::with_capacity(CHUNK_BYTES);
         let mut image = image;
         let (mut max_offset, mut stalled_attempts, mut refused) = (0, 0, None::<Error>);
         while let Some(file) = incomplete_file(&image, &sha256) {
             let start = progress.received_bytes(file);
-            if start == size && progress != Progress::Copies(1) {
+            if start == size && progress != ProgressFormat::Copies(1) {
                 // The other region controllers fetch their copies by themselves.
                 break;
             }
@@ -263,18 +263,18 @@ impl BootResources {
         Ok(image)
     }
 
-    async fn progress(&self) -> Result<Progress, Error> {
+    async fn detect_progress_format(&self) -> Result<ProgressFormat, Error> {
         if self
             .client
             .known_version()
             .await
             .is_some_and(|version| version < (3, 5))
         {
-            return Ok(Progress::Inverse);
+            return Ok(ProgressFormat::Inverse);
         }
         let controllers = self.client.region_controllers();
         let count = controllers.list(&MachineFilter::new()).await?.len();
-        Ok(Progress::Copies(count.max(1)))
+        Ok(ProgressFormat::Copies(count.max(1)))
     }
 
     /// Finds the uploaded image with this name and checksum, even if it is incomplete.
@@ -327,11 +327,11 @@ mod tests {
             let share = part as f64 / size as f64;
             for copies in [1, 3] {
                 let progress = file(100.0 * share / f64::from(copies));
-                let copies = Progress::Copies(copies as usize);
+                let copies = ProgressFormat::Copies(copies as usize);
                 assert_eq!(copies.received_bytes(&progress), part);
             }
             let inverse = if part == 0 { 0.0 } else { 1.0 / share };
-            assert_eq!(Progress::Inverse.received_bytes(&file(inverse)), part);
+            assert_eq!(ProgressFormat::Inverse.received_bytes(&file(inverse)), part);
         }
     }
 }

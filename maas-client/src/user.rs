@@ -33,14 +33,17 @@ impl User {
 }
 
 /// Optional settings for a new user.
-#[options(finish = flag_as_number)]
+#[options(finish = encode_superuser_as_number)]
 pub struct CreateUser {
     /// Whether the user is an administrator.
     pub is_superuser: bool,
 }
 
 /// Sends `is_superuser` as 0 or 1. This is the only endpoint that requires numeric booleans.
-fn flag_as_number(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+fn encode_superuser_as_number(
+    _: &Map<String, Value>,
+    body: &mut Map<String, Value>,
+) -> Result<(), Problem> {
     if let Some(flag) = body.get_mut("is_superuser") {
         *flag = u8::from(*flag == true).into();
     }

@@ -42,7 +42,7 @@ const SINGLE_VALUE_FILTERS: &[&str] = &["architecture", "pool", "status", "zone"
 const MULTI_VALUE_MIN_VERSION: &str = "3.3";
 
 /// Returns the first of the `SINGLE_VALUE_FILTERS` to which the call passes several values.
-pub(crate) fn several_values(
+pub(crate) fn find_multi_value_filter(
     call: &Definition,
     given: &Map<String, Value>,
 ) -> Option<&'static str> {
@@ -57,7 +57,7 @@ pub(crate) fn several_values(
 }
 
 /// Rejects several values for a filter if MAAS would use only one.
-pub(crate) fn check_several(name: &str, server: (u32, u32)) -> Result<(), Error> {
+pub(crate) fn check_multi_value_support(name: &str, server: (u32, u32)) -> Result<(), Error> {
     if major_minor(MULTI_VALUE_MIN_VERSION) <= Some(server) {
         return Ok(());
     }
@@ -70,7 +70,7 @@ pub(crate) fn check_several(name: &str, server: (u32, u32)) -> Result<(), Error>
 }
 
 /// Rejects calls and arguments that this MAAS version does not support. MAAS would fail obscurely or ignore them.
-pub(crate) fn check(limits: &[Limit], server: (u32, u32)) -> Result<(), Error> {
+pub(crate) fn check_version_support(limits: &[Limit], server: (u32, u32)) -> Result<(), Error> {
     let (major, minor) = server;
     for limit in limits {
         let what = match limit.argument {
@@ -100,7 +100,7 @@ pub(crate) fn check(limits: &[Limit], server: (u32, u32)) -> Result<(), Error> {
 }
 
 /// The warnings that have already been emitted.
-static WARNED: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+static EMITTED_WARNINGS: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
 
 /// Warns once about each call or argument that the next MAAS version removes.
 pub(crate) fn warn_of_upcoming_removal(call: &str, limits: &[Limit], server: (u32, u32)) {
@@ -115,7 +115,9 @@ pub(crate) fn warn_of_upcoming_removal(call: &str, limits: &[Limit], server: (u3
             Some(argument) => format!("{} of `{call}`", Suggestion::argument(argument)),
             None => format!("`{call}`"),
         };
-        let mut warned = WARNED.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut warned = EMITTED_WARNINGS
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
         if warned.insert(what.clone()) {
             warn(&format!(
                 "{what} is not available after MAAS {until}, and will stop working when you upgrade MAAS"

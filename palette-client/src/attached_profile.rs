@@ -231,7 +231,7 @@ impl ClusterHandle {
     pub async fn apply_profile_updates(&self) -> Result<u32, Error> {
         let pending = PendingUpdates::fetch(self).await?;
         if !pending.offered.is_empty() {
-            pending.accept(pending.request_for_all()).await?;
+            pending.accept(pending.accept_all_request()).await?;
         }
         Ok(u32::try_from(pending.offered.len()).unwrap_or(u32::MAX))
     }

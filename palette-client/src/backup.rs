@@ -9,7 +9,7 @@ use sdk_transport::{
 use crate::{
     Actor, BackupPolicy, Cluster, ClusterHandle, ClusterResourceMode, Metadata, Reference,
     Schedule,
-    feature::{is_palette_not_found, observe, optional},
+    feature::{ignore_not_found, is_palette_not_found, state_to_observation},
 };
 
 /// The backup schedule and backup history of a cluster. Mirrors `v1ClusterBackup`.
@@ -258,7 +258,7 @@ pub struct RestoreOptions {
 impl ClusterHandle {
     /// Gets the cluster's backup schedule and backups. Returns `None` if the cluster has never had a backup.
     pub async fn backups(&self) -> Result<Option<Backups>, Error> {
-        optional(self.backups_of(None).await)
+        ignore_not_found(self.backups_of(None).await)
     }
 
     #[get("/v1/spectroclusters/{uid}/features/backup", called = "list")]
@@ -330,7 +330,11 @@ impl ClusterHandle {
             let messages =
                 backups.filter_map(|backup| Some(backup.status.as_ref()?.message.as_str()));
             let reason = messages.collect::<Vec<_>>().join("; ");
-            Ok(observe(&request.state.clone(), reason, request))
+            Ok(state_to_observation(
+                &request.state.clone(),
+                reason,
+                request,
+            ))
         };
         self.client
             .waiter(options, format!("backup {request_uid}"))
@@ -353,7 +357,7 @@ impl ClusterHandle {
 
     /// Gets the restore history of the cluster. Returns `None` if nothing has been restored to it.
     pub async fn restores(&self) -> Result<Option<Restores>, Error> {
-        optional(self.restores_of(None).await)
+        ignore_not_found(self.restores_of(None).await)
     }
 
     #[get("/v1/spectroclusters/{uid}/features/restore", called = "restores")]
@@ -392,7 +396,7 @@ impl ClusterHandle {
                 });
             };
             let reason = restore.result.as_ref().map(|result| result.message.clone());
-            Ok(observe(
+            Ok(state_to_observation(
                 &restore.state.clone(),
                 reason.unwrap_or_default(),
                 restore,

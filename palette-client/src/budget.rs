@@ -65,14 +65,14 @@ fn limit_for_path(path: &str) -> (String, RateLimit) {
 ///
 /// Times are wall-clock nanoseconds. If the clock jumps backwards, the due time moves back by the same amount.
 #[derive(Clone, Copy, Debug, Default)]
-struct Bucket {
+struct TokenBucket {
     next_due_at: i128,
     last_reserved_at: i128,
 }
 
-impl Bucket {
+impl TokenBucket {
     /// Reserves one request and returns how long it has to wait.
-    fn reserve(&mut self, limit: RateLimit, now: i128) -> i128 {
+    fn reserve_request(&mut self, limit: RateLimit, now: i128) -> i128 {
         if now < self.last_reserved_at {
             self.next_due_at -= self.last_reserved_at - now;
         }
@@ -88,26 +88,26 @@ impl Bucket {
 /// The buckets of one client, shared by its clones.
 #[derive(Debug, Default)]
 pub(crate) struct RateLimiter {
-    buckets: Mutex<BTreeMap<String, Bucket>>,
+    buckets: Mutex<BTreeMap<String, TokenBucket>>,
 }
 
 impl RateLimiter {
     /// Waits until the rate limit for the prefix of `path` allows a request.
     pub(crate) async fn acquire(&self, clock: &Clock, path: &str) {
-        let wait = self.reserve(clock.now(), path);
+        let wait = self.reserve_for_path(clock.now(), path);
         if !wait.is_zero() {
             tracing::debug!(path, ?wait, "waiting for the rate limit");
             clock.sleep(wait).await;
         }
     }
 
-    fn reserve(&self, now: Timestamp, path: &str) -> Duration {
+    fn reserve_for_path(&self, now: Timestamp, path: &str) -> Duration {
         let (prefix, limit) = limit_for_path(path);
         let mut buckets = self.buckets.lock().unwrap_or_else(PoisonError::into_inner);
         let wait = buckets
             .entry(prefix)
             .or_default()
-            .reserve(limit, now.as_nanosecond());
+            .reserve_request(limit, now.as_nanosecond());
         Duration::from_nanos(u64::try_from(wait).unwrap_or(u64::MAX))
     }
 }
@@ -178,12 +178,12 @@ mod tests {
             burst in 1_u32..30,
         ) {
             let limit = RateLimit::new(per_second, burst);
-            let mut bucket = Bucket::default();
+            let mut bucket = TokenBucket::default();
             let mut now = 1_770_000_000_000_000_000;
             let mut send_times = Vec::new();
             for pause in pauses {
                 now += pause;
-                send_times.push(now + bucket.reserve(limit, now));
+                send_times.push(now + bucket.reserve_request(limit, now));
             }
             for (first, start) in send_times.iter().enumerate() {
                 for (last, end) in send_times.iter().enumerate().skip(first) {
@@ -197,12 +197,12 @@ mod tests {
         #[test]
         fn full_bucket_allows_a_burst_and_tolerates_backwards_clock_jumps(clock_jump in 0_i128..1_000_000_000_000, calls in 1_u32..50) {
             let limit = RateLimit::new(10, 50);
-            let mut bucket = Bucket::default();
+            let mut bucket = TokenBucket::default();
             let now = 1_770_000_000_000_000_000;
             for _ in 0..calls {
-                prop_assert_eq!(bucket.reserve(limit, now), 0);
+                prop_assert_eq!(bucket.reserve_request(limit, now), 0);
             }
-            prop_assert!(bucket.reserve(limit, now - clock_jump) <= limit.interval_nanos());
+            prop_assert!(bucket.reserve_request(limit, now - clock_jump) <= limit.interval_nanos());
         }
     }
 }

@@ -29,7 +29,7 @@ use crate::{
 };
 
 pub(crate) const PROJECT_HEADER: HeaderName = HeaderName::from_static("projectuid");
-pub(crate) const KEY_HEADER: HeaderName = HeaderName::from_static("apikey");
+pub(crate) const API_KEY_HEADER: HeaderName = HeaderName::from_static("apikey");
 /// The API's maximum page size, which is also its default.
 const PAGE_SIZE: &str = "50";
 
@@ -192,8 +192,8 @@ impl Client {
             .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
             .collect();
         let build = |project: Option<&str>| {
-            let body = body.as_ref().map(request::json);
-            request::build(&self.base, method.clone(), path, &query, body, project)
+            let body = body.as_ref().map(request::json_body);
+            request::build_http_request(&self.base, method.clone(), path, &query, body, project)
                 .map(|request| Call::new(name.clone(), path.to_owned(), request))
                 .map_err(|error| error.with_operation(name.clone()))
         };
@@ -265,7 +265,7 @@ impl Client {
             self.http.learn_secret(&secret);
         }
         let build = |project: Option<&str>| {
-            request::call(&self.base, definition, operation, request.clone(), project)
+            request::build_call(&self.base, definition, operation, request.clone(), project)
         };
         self.send_scoped(&self.http, operation.tenant, build)
             .await
@@ -340,7 +340,7 @@ impl Client {
     }
 
     /// Decodes the relevant part of a response. `None` is decoded as an empty list.
-    fn read<T>(
+    fn decode_response<T>(
         &self,
         definition: &'static Definition,
         response: Option<&Response<Bytes>>,
@@ -365,7 +365,7 @@ impl Client {
         let response = self.send_resolving_names(definition, args).await?;
         let mut value = T::blank();
         let read = |text: &[u8]| read_answer(text, value.slot());
-        self.read(definition, response.as_ref(), read)?;
+        self.decode_response(definition, response.as_ref(), read)?;
         Ok(value)
     }
 
@@ -388,7 +388,7 @@ impl Client {
         Ok(response.map(Response::into_body).unwrap_or_default())
     }
 
-    async fn page<T>(
+    async fn fetch_and_decode_page<T>(
         &self,
         definition: &'static Definition,
         args: CallArgs,
@@ -407,7 +407,7 @@ impl Client {
             });
         };
         let unreadable = |error| self.http.unreadable(definition.name, &error);
-        let page = reading::page(response.body()).map_err(unreadable)?;
+        let page = reading::parse_raw_page(response.body()).map_err(unreadable)?;
         let limits = self.http.limits();
         let size = &mut cursor.size;
         size.add_page(
@@ -452,7 +452,7 @@ impl Client {
         args: CallArgs,
     ) -> Result<List<T>, Error> {
         let page = self
-            .page(definition, args, None, decode_item, size_of_val)
+            .fetch_and_decode_page(definition, args, None, decode_item, size_of_val)
             .await?;
         Ok(page.items.into_iter().collect())
     }
@@ -468,7 +468,7 @@ impl Client {
             let (client, args) = (client.clone(), args.clone());
             async move {
                 client
-                    .page(definition, args, token, decode_item, size_of_val)
+                    .fetch_and_decode_page(definition, args, token, decode_item, size_of_val)
                     .await
             }
         })
@@ -511,7 +511,7 @@ impl Api for Client {
                 let token = args.page.take();
                 let read = |index, text: &[u8]| normal_element(kind, "items", index, text);
                 let page = self
-                    .page(call, args, token, read, |json| json.len())
+                    .fetch_and_decode_page(call, args, token, read, |json| json.len())
                     .await?;
                 let next = page.next;
                 Ok(Answer::elements(page.items.into_iter().collect(), next))
@@ -519,7 +519,7 @@ impl Api for Client {
             Type::Bytes => self.bytes(call, args).await?.answer(),
             _ => {
                 let response = self.send_resolving_names(call, args).await?;
-                self.read(call, response.as_ref(), |body| normal(&call.answer, body))
+                self.decode_response(call, response.as_ref(), |body| normal(&call.answer, body))
                     .map(Answer::Value)
             }
         }
@@ -674,7 +674,7 @@ impl ClientBuilder {
             base.set_path(&prefix);
         }
         let credentials = match &self.api_key {
-            Some(key) => Credentials::from_api_key(key_header(key)?),
+            Some(key) => Credentials::from_api_key(api_key_header(key)?),
             None => Credentials::default(),
         };
         let credentials = Arc::new(credentials);
@@ -716,7 +716,7 @@ impl fmt::Debug for ClientBuilder {
     }
 }
 
-fn key_header(key: &Secret) -> Result<HeaderValue, Error> {
+fn api_key_header(key: &Secret) -> Result<HeaderValue, Error> {
     let text = key.expose().trim();
     if text.is_empty() {
         return Err(Error::invalid_input("the API key is empty"));
@@ -754,7 +754,7 @@ impl Service for PaletteService {
             limiter.acquire(&self.clock, path).await;
         }
         if request.extensions().get::<Anonymous>().is_none() {
-            let (name, value) = self.credentials.header()?;
+            let (name, value) = self.credentials.auth_header()?;
             request.headers_mut().insert(name, value);
         }
         Ok(())

@@ -364,7 +364,7 @@ impl Clusters {
     /// # Errors
     /// Fails if Palette cannot validate the request at all, for example because the cloud account does not exist.
     pub async fn validate(&self, options: &ClusterOptions) -> Result<Vec<ClusterProblem>, Error> {
-        Ok(self.validation(options).await?.problems())
+        Ok(self.validation(options).await?.into_problems())
     }
 
     #[post("/v1/spectroclusters/maas/validate", reading, called = "validate")]

@@ -6,7 +6,7 @@ use sdk_transport::{
     definition::{calls, model, open_enum, options},
 };
 
-use crate::{Client, ClusterHandle, Metadata, feature::observe};
+use crate::{Client, ClusterHandle, Metadata, feature::state_to_observation};
 
 /// The kind of logs to collect. Mirrors `v1ClusterLogFetcherRequest.mode`.
 #[open_enum]
@@ -78,7 +78,11 @@ impl ClusterHandle {
         let poll = || async {
             let found = self.log_request(&request).await?;
             let reason = "Palette could not collect the logs".to_owned();
-            Ok(observe(&found.status.state.clone(), reason, found))
+            Ok(state_to_observation(
+                &found.status.state.clone(),
+                reason,
+                found,
+            ))
         };
         let found = self
             .client

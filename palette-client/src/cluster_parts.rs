@@ -60,7 +60,7 @@ impl ClusterHandle {
     /// # Errors
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if both `labels` and `tags` are set.
     pub async fn update(&self, options: &ClusterUpdate) -> Result<(), Error> {
-        let mut metadata = self.metadata().await?;
+        let mut metadata = self.fetch_metadata_options().await?;
         let tags = options.tags.as_deref().map(labels_from_tags);
         metadata.labels = match (tags, options.labels.clone()) {
             (Some(_), Some(_)) => {

@@ -204,7 +204,7 @@ pub enum FileFormat {
 }
 
 /// The desired configuration of a cluster profile. Mirrors `v1ClusterProfileEntity`.
-#[options(finish = check_version)]
+#[options(finish = warn_if_not_semver)]
 pub struct ClusterProfileOptions {
     /// The annotations of the cluster profile. The `description` annotation holds its description.
     #[wire("metadata/annotations")]
@@ -236,7 +236,10 @@ pub struct ClusterProfileOptions {
 }
 
 /// Warns about a version that is not semantic, which Palette 4.10 and later reject.
-fn check_version(args: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<(), Problem> {
+fn warn_if_not_semver(
+    args: &Map<String, Value>,
+    _: &mut Map<String, Value>,
+) -> Result<(), Problem> {
     let version = args.get("version").and_then(Value::as_str);
     if let Some(version) = version.filter(|version| !is_semantic_version(version)) {
         warn(&format!(
@@ -247,12 +250,15 @@ fn check_version(args: &Map<String, Value>, _: &mut Map<String, Value>) -> Resul
 }
 
 /// Adds the default scope, because Palette requires one in `target`.
-fn finish_copy(args: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
+fn add_scope_and_check_version(
+    args: &Map<String, Value>,
+    body: &mut Map<String, Value>,
+) -> Result<(), Problem> {
     let target = body.get_mut("metadata").and_then(|it| it.get_mut("target"));
     if let Some(Value::Object(target)) = target {
         target.entry("scope").or_insert_with(|| "project".into());
     }
-    check_version(args, body)
+    warn_if_not_semver(args, body)
 }
 
 fn is_semantic_version(version: &str) -> bool {
@@ -371,7 +377,7 @@ pub struct ClusterProfileMetadataOptions {
 }
 
 /// Options for cloning a cluster profile. Mirrors `v1ClusterProfileCloneMetaInputEntity`.
-#[options(finish = finish_copy)]
+#[options(finish = add_scope_and_check_version)]
 pub struct CopyProfileOptions {
     /// The name of the new profile.
     pub name: String,
@@ -506,7 +512,9 @@ impl ClusterProfiles {
         options.kind.get_or_insert(ProfileType::Cluster);
         options.version.get_or_insert_with(|| "1.0.0".to_owned());
         for pack in &mut options.packs {
-            self.client.complete_pack(pack, &options.cloud_type).await?;
+            self.client
+                .fill_pack_defaults(pack, &options.cloud_type)
+                .await?;
         }
         self.send_create(&options).await
     }
@@ -680,7 +688,7 @@ impl ClusterProfileHandle {
     /// Calls `POST /v1/clusterprofiles/{uid}/packs`.
     pub async fn add_pack(&self, options: &ProfilePackOptions) -> Result<String, Error> {
         let mut options = options.clone();
-        self.client.complete_pack(&mut options, "").await?;
+        self.client.fill_pack_defaults(&mut options, "").await?;
         self.send_add_pack(&options).await
     }
 

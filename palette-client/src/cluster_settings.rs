@@ -313,14 +313,14 @@ impl ClusterHandle {
     /// Replaces the cluster's tags. Write each tag as `key:value` or `key`.
     pub async fn set_tags(&self, tags: &[String]) -> Result<(), Error> {
         crate::check_tags(tags)?;
-        let mut metadata = self.metadata().await?;
+        let mut metadata = self.fetch_metadata_options().await?;
         metadata.labels = Some(labels_from_tags(tags));
         self.update_metadata(&metadata).await
     }
 
     /// Sets the cluster's description.
     pub async fn set_description(&self, text: &str) -> Result<(), Error> {
-        let mut metadata = self.metadata().await?;
+        let mut metadata = self.fetch_metadata_options().await?;
         let description = ("description".to_owned(), text.to_owned());
         metadata
             .annotations
@@ -400,7 +400,7 @@ impl ClusterHandle {
     /// Sets the `palette-maas/…` annotation with this name. Omit `text` to remove the annotation. Tags and the
     /// description are not changed. If Palette merges annotations, a removed annotation stays with an empty value.
     pub async fn set_own_annotation(&self, name: &str, text: Option<&str>) -> Result<(), Error> {
-        let mut metadata = self.metadata().await?;
+        let mut metadata = self.fetch_metadata_options().await?;
         let annotations = metadata.annotations.get_or_insert_default();
         match text {
             Some(text) => annotations.insert(name.to_owned(), text.to_owned()),
@@ -410,7 +410,7 @@ impl ClusterHandle {
         if text.is_some() {
             return Ok(());
         }
-        let mut stored = self.metadata().await?;
+        let mut stored = self.fetch_metadata_options().await?;
         match stored.annotations.as_mut().and_then(|it| it.get_mut(name)) {
             Some(kept) if !kept.is_empty() => kept.clear(),
             _ => return Ok(()),
@@ -419,7 +419,7 @@ impl ClusterHandle {
     }
 
     /// Returns the metadata that an update must send again.
-    pub(crate) async fn metadata(&self) -> Result<ClusterMetadataOptions, Error> {
+    pub(crate) async fn fetch_metadata_options(&self) -> Result<ClusterMetadataOptions, Error> {
         let current = self.get().await?.metadata;
         let mut annotations = current.annotations;
         annotations.retain(|name, _| !COMPUTED_ANNOTATIONS.contains(&name.as_str()));

@@ -13,7 +13,7 @@ pub struct ClusterValidation {
 }
 
 impl ClusterValidation {
-    pub(crate) fn problems(self) -> Vec<ClusterProblem> {
+    pub(crate) fn into_problems(self) -> Vec<ClusterProblem> {
         let packs = self.profiles.into_iter().map(|profile| profile.packs);
         let parts = std::iter::once(self.node_pools).chain(packs);
         let results = parts.flat_map(|part| part.results);

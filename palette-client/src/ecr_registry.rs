@@ -215,7 +215,7 @@ impl EcrRegistries {
         #[of(EcrRegistry)] uid: &str,
         options: &WaitOptions,
     ) -> Result<RegistrySync, Error> {
-        let poll = || async { Ok(self.sync_status(uid).await?.observe()) };
+        let poll = || async { Ok(self.sync_status(uid).await?.into_observation()) };
         let subject = format!("registry {uid} synced");
         self.client
             .waiter(options, subject)

@@ -86,12 +86,12 @@ impl ClusterHandle {
     ///
     /// # Errors
     /// If a request fails, the stream yields the error and ends.
-    #[paged_by(newer_events)]
+    #[paged_by(poll_new_events)]
     pub fn follow_events(&self) -> Pager<Event> {
         let cluster = self.clone();
         Pager::new(move |page| {
             let cluster = cluster.clone();
-            async move { cluster.newer_events(page).await }
+            async move { cluster.poll_new_events(page).await }
         })
         .endless()
     }
@@ -144,7 +144,7 @@ fn created_at_ms(event: &Event) -> i64 {
 }
 
 impl ClusterHandle {
-    async fn newer_events(&self, page: Option<String>) -> Result<Page<Event>, Error> {
+    async fn poll_new_events(&self, page: Option<String>) -> Result<Page<Event>, Error> {
         let mut cursor: EventCursor = page
             .and_then(|page| serde_json::from_str(&page).ok())
             .unwrap_or_default();

@@ -65,7 +65,7 @@ pub(crate) fn classify<B: AsRef<[u8]>>(call: &Call, response: &Response<B>) -> F
             Some(audit.to_str().ok()?.to_owned())
         });
     let in_project = call.request.headers().contains_key(PROJECT_HEADER);
-    refine_scope(&mut failure, api_code.as_deref(), in_project);
+    refine_scope_failure(&mut failure, api_code.as_deref(), in_project);
     if failure.hint.is_none() {
         failure.hint = default_hint(&failure, api_code.is_some(), status, is_html(response))
             .map(str::to_owned);
@@ -151,7 +151,7 @@ fn classify_by_status(status: StatusCode) -> (ErrorKind, Retryability) {
 }
 
 /// Distinguishes a missing permission from a missing project. Palette uses the same code for both.
-fn refine_scope(failure: &mut Failure, code: Option<&str>, in_project: bool) {
+fn refine_scope_failure(failure: &mut Failure, code: Option<&str>, in_project: bool) {
     let hint = match (code, in_project) {
         (Some("OperationForbidden" | "ResOperationForbidden"), false) => {
             failure.kind = ErrorKind::Scope;
@@ -225,7 +225,7 @@ fn describe_unknown_response(status: StatusCode, body: &[u8]) -> String {
 mod tests {
     use super::*;
 
-    fn failure(status: u16, body: &str, project: bool) -> Failure {
+    fn classify_test_response(status: u16, body: &str, project: bool) -> Failure {
         let mut request = http::Request::builder()
             .uri("http://h/v1/x")
             .body(bytes::Bytes::new())
@@ -245,7 +245,7 @@ mod tests {
     fn failure_with_code(status: u16, code: &str, message: &str) -> Failure {
         let body =
             serde_json::json!({"code": code, "message": message, "ref": "ref-1", "details": null});
-        failure(status, &body.to_string(), true)
+        classify_test_response(status, &body.to_string(), true)
     }
 
     #[test]
@@ -405,7 +405,7 @@ mod tests {
         );
         let others = ["no available server", "", "{\"code\": \"NoRouteNotFound\"}"];
         for failure in others
-            .map(|body| failure(503, body, true))
+            .map(|body| classify_test_response(503, body, true))
             .into_iter()
             .chain([with_code])
         {
@@ -418,15 +418,18 @@ mod tests {
     fn forbidden_operation_without_project_is_a_scope_error() {
         let body =
             r#"{"code":"OperationForbidden","message":"Operation 'cluster.get' is forbidden"}"#;
-        let without = failure(403, body, false);
+        let without = classify_test_response(403, body, false);
         assert_eq!(without.kind, ErrorKind::Scope);
         assert!(without.hint.unwrap().contains("PALETTE_PROJECT"));
-        assert_eq!(failure(403, body, true).kind, ErrorKind::Forbidden);
+        assert_eq!(
+            classify_test_response(403, body, true).kind,
+            ErrorKind::Forbidden
+        );
     }
 
     #[test]
     fn router_errors_and_html_pages_are_classified_by_status() {
-        let router = failure(
+        let router = classify_test_response(
             405,
             r#"{"code":405,"message":"method PUT is not allowed, but [PATCH] are"}"#,
             true,
@@ -435,7 +438,7 @@ mod tests {
         assert_eq!(router.server_code.as_deref(), Some("405"));
         assert!(router.message.contains("[PATCH]"));
 
-        let page = failure(
+        let page = classify_test_response(
             502,
             "<html><head><title>502 Bad Gateway</title></head></html>",
             true,
@@ -445,9 +448,12 @@ mod tests {
         assert!(page.message.contains("502 Bad Gateway"), "{}", page.message);
         assert!(page.hint.unwrap().contains("web page"));
 
-        let empty = failure(500, "", true);
+        let empty = classify_test_response(500, "", true);
         assert_eq!(empty.kind, ErrorKind::ServerError);
-        assert_eq!(failure(404, "[]", true).kind, ErrorKind::NotFound);
+        assert_eq!(
+            classify_test_response(404, "[]", true).kind,
+            ErrorKind::NotFound
+        );
     }
 
     proptest::proptest! {
@@ -455,7 +461,7 @@ mod tests {
         #[test]
         fn arbitrary_response_is_classified_without_panic(status in 400_u16..600, body in ".{0,200}", code in "[A-Za-z]{0,20}") {
             for body in [body.clone(), serde_json::json!({"code": code, "message": body}).to_string()] {
-                let failure = failure(status, &body, true);
+                let failure = classify_test_response(status, &body, true);
                 proptest::prop_assert!(!failure.message.is_empty());
                 if failure.retry == Retryability::NotCarriedOut {
                     proptest::prop_assert!(failure.kind == ErrorKind::RateLimited || body.contains("no subscriber found"));

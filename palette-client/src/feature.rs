@@ -20,7 +20,7 @@ pub struct Schedule {
 }
 
 /// Converts a free-form state such as `Completed`, `Failed` or `InProgress` to an observation.
-pub(crate) fn observe<T>(state: &str, reason: String, reached: T) -> Observation<T> {
+pub(crate) fn state_to_observation<T>(state: &str, reason: String, reached: T) -> Observation<T> {
     let lower = state.to_ascii_lowercase();
     if lower.contains("fail") || lower.contains("error") {
         Observation::Failed {
@@ -53,7 +53,7 @@ macro_rules! always_send_list {
 pub(crate) use always_send_list;
 
 /// Converts a not-found error to `None`.
-pub(crate) fn optional<T>(result: Result<T, Error>) -> Result<Option<T>, Error> {
+pub(crate) fn ignore_not_found<T>(result: Result<T, Error>) -> Result<Option<T>, Error> {
     match result {
         Ok(found) => Ok(Some(found)),
         Err(error) if is_palette_not_found(&error) => Ok(None),

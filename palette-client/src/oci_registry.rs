@@ -238,7 +238,7 @@ impl BasicOciRegistries {
         #[of(BasicOciRegistry)] uid: &str,
         options: &WaitOptions,
     ) -> Result<RegistrySync, Error> {
-        let poll = || async { Ok(self.sync_status(uid).await?.observe()) };
+        let poll = || async { Ok(self.sync_status(uid).await?.into_observation()) };
         let subject = format!("registry {uid} synced");
         self.client
             .waiter(options, subject)

@@ -39,7 +39,7 @@ impl Client {
                 {
                     continue;
                 }
-                let versions = crate::feature::optional(
+                let versions = crate::feature::ignore_not_found(
                     packs.versions(registry_name, &registry.uid, &filter).await,
                 )?
                 .unwrap_or_default();
@@ -53,7 +53,7 @@ impl Client {
                         kind: family.spec.kind.clone(),
                         pack_uid: version.pack_uid.clone(),
                         registry_uid: registry.uid.clone(),
-                        values: values_of(&versions, &version.pack_uid),
+                        values: pack_values_by_uid(&versions, &version.pack_uid),
                         ..Pack::default()
                     };
                     (&*registry.name, pack)
@@ -88,14 +88,14 @@ impl Client {
         if matches!(pack_uid, "" | MANIFEST_PACK_UID) {
             return Ok(String::new());
         }
-        let versions = if_available(self.packs().get(pack_uid).await)?;
+        let versions = ignore_permanent_error(self.packs().get(pack_uid).await)?;
         Ok(versions
-            .map(|it| values_of(&it, pack_uid))
+            .map(|it| pack_values_by_uid(&it, pack_uid))
             .unwrap_or_default())
     }
 
     /// Adds the UID and the values that the options omit. Palette does not add them itself.
-    pub(crate) async fn complete_pack(
+    pub(crate) async fn fill_pack_defaults(
         &self,
         pack: &mut ProfilePackOptions,
         cloud: &str,
@@ -135,7 +135,7 @@ impl Client {
 }
 
 /// Maps a permanent failure of an optional read to `None`.
-pub(crate) fn if_available<T>(result: Result<T, Error>) -> Result<Option<T>, Error> {
+pub(crate) fn ignore_permanent_error<T>(result: Result<T, Error>) -> Result<Option<T>, Error> {
     match result {
         Err(error)
             if error.status().is_some()
@@ -154,7 +154,7 @@ fn find_tag<'a>(versions: &'a PackVersions, tag: &str) -> Option<&'a PackTag> {
     exact.or_else(|| tags.find(|it| it.parent_tags.iter().any(|parent| parent == tag)))
 }
 
-fn values_of(versions: &PackVersions, pack_uid: &str) -> String {
+fn pack_values_by_uid(versions: &PackVersions, pack_uid: &str) -> String {
     let version = versions
         .pack_values
         .iter()

@@ -51,7 +51,7 @@ pub(crate) struct RawPage<'a> {
 }
 
 /// Splits a list response into its elements and the token of the next page.
-pub(crate) fn page(body: &[u8]) -> Result<RawPage<'_>, Error> {
+pub(crate) fn parse_raw_page(body: &[u8]) -> Result<RawPage<'_>, Error> {
     let list = ListResponse::parse(body)?;
     Ok(RawPage {
         items: list.items.unwrap_or_default(),
@@ -69,8 +69,8 @@ mod tests {
     use super::*;
     use crate::Reference;
 
-    fn read(body: &[u8]) -> Result<Page<Reference>, Error> {
-        let RawPage { items, next } = page(body)?;
+    fn decode_page(body: &[u8]) -> Result<Page<Reference>, Error> {
+        let RawPage { items, next } = parse_raw_page(body)?;
         let items = items.iter().enumerate();
         let items = items
             .map(|(index, item)| lenient::decode_element("items", index, item.get().as_bytes()));
@@ -83,7 +83,8 @@ mod tests {
     #[test]
     fn invalid_item_does_not_affect_other_items() {
         let page =
-            read(br#"{"items":[{"uid":"a"},{"uid":[]}],"listmeta":{"continue":"t"}}"#).unwrap();
+            decode_page(br#"{"items":[{"uid":"a"},{"uid":[]}],"listmeta":{"continue":"t"}}"#)
+                .unwrap();
         assert_eq!(page.next.as_deref(), Some("t"));
         assert_eq!(page.items[0].as_ref().unwrap().uid, "a");
         let error = page.items[1].as_ref().unwrap_err();
@@ -97,10 +98,10 @@ mod tests {
             "{}",
             r#"{"items":[],"listmeta":{"continue":""}}"#,
         ] {
-            let page = read(body.as_bytes()).unwrap();
+            let page = decode_page(body.as_bytes()).unwrap();
             assert!(page.items.is_empty() && page.next.is_none());
         }
-        assert!(read(b"[]").is_err());
-        assert!(read(br#"{"items":{}}"#).is_err());
+        assert!(decode_page(b"[]").is_err());
+        assert!(decode_page(br#"{"items":{}}"#).is_err());
     }
 }

@@ -50,7 +50,7 @@ pub struct RegistrySync {
 
 impl RegistrySync {
     /// Converts the sync status to an observation.
-    pub(crate) fn observe(self) -> Observation<Self> {
+    pub(crate) fn into_observation(self) -> Observation<Self> {
         let state = self.state.clone();
         let lower = state.to_ascii_lowercase();
         if !self.is_sync_supported || lower.contains("success") || lower.contains("complete") {

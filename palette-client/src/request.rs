@@ -19,12 +19,12 @@ pub(crate) struct Anonymous;
 /// A body and its content type.
 pub(crate) type Body = (String, Bytes);
 
-pub(crate) fn json(value: &Value) -> Body {
+pub(crate) fn json_body(value: &Value) -> Body {
     ("application/json".to_owned(), value.to_string().into())
 }
 
 /// Builds the call for a defined operation, addressed to `base` and scoped to `project`.
-pub(crate) fn call(
+pub(crate) fn build_call(
     base: &Url,
     definition: &Definition,
     operation: &Operation,
@@ -42,10 +42,13 @@ pub(crate) fn call(
             None
         }
         // A list body is stored under the empty name.
-        (None, body) => body.map(|mut body| json(&body.remove("").unwrap_or(Value::Object(body)))),
+        (None, body) => {
+            body.map(|mut body| json_body(&body.remove("").unwrap_or(Value::Object(body))))
+        }
     };
-    let mut http_request = build(base, method, &request.path, &request.query, body, project)
-        .map_err(|error| error.with_operation(definition.name))?;
+    let mut http_request =
+        build_http_request(base, method, &request.path, &request.query, body, project)
+            .map_err(|error| error.with_operation(definition.name))?;
     if matches!(definition.answer, Type::Bytes) {
         // If JSON is also accepted, Palette describes the download instead of sending it.
         let bytes = HeaderValue::from_static("application/octet-stream");
@@ -65,7 +68,7 @@ fn has_only_path_arguments(definition: &Definition, operation: &Operation) -> bo
 }
 
 /// Builds a request for a path like `/v1/users/info`, which is escaped already.
-pub(crate) fn build(
+pub(crate) fn build_http_request(
     base: &Url,
     method: Method,
     path: &str,

@@ -12,7 +12,7 @@ use serde_json::{Map, Value};
 use crate::{
     ClusterHandle, KubeBenchReport, KubeHunterReport, Metadata, ScanPolicy, ScanReports, Schedule,
     SonobuoyReport, SyftReport,
-    feature::{is_palette_not_found, optional},
+    feature::{ignore_not_found, is_palette_not_found},
 };
 
 /// The scheduled compliance scans of a cluster. Mirrors `v1ClusterComplianceScan`.
@@ -132,7 +132,7 @@ fn require_scan_type(args: &Map<String, Value>, _: &mut Map<String, Value>) -> R
 impl ClusterHandle {
     /// Gets the cluster's scheduled compliance scans. Returns `None` if no scan is scheduled.
     pub async fn scan_schedule(&self) -> Result<Option<ScanSchedule>, Error> {
-        optional(self.scan_config().await)
+        ignore_not_found(self.scan_config().await)
     }
 
     #[get(
@@ -195,7 +195,13 @@ impl ClusterHandle {
         options: &WaitOptions,
     ) -> Result<ScanReports, Error> {
         let subject = format!("scan {request_uid}");
-        let poll = || async { Ok(self.scan_reports().await?.of_request(request_uid).observe()) };
+        let poll = || async {
+            Ok(self
+                .scan_reports()
+                .await?
+                .of_request(request_uid)
+                .into_observation())
+        };
         self.client.waiter(options, subject).wait(poll).await
     }
 

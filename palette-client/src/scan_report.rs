@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use sdk_transport::{Observation, definition::model};
 
-use crate::{Actor, Metadata, Reference, feature::observe};
+use crate::{Actor, Metadata, Reference, feature::state_to_observation};
 
 /// The compliance scan reports of a cluster, grouped by scan type. Mirrors `v1ClusterComplianceScanLogs`.
 #[model]
@@ -39,7 +39,7 @@ impl ScanReports {
     }
 
     /// Converts the reports to an observation, which is complete when all of them are.
-    pub(crate) fn observe(self) -> Observation<Self> {
+    pub(crate) fn into_observation(self) -> Observation<Self> {
         let kube_bench = self
             .kube_bench
             .iter()
@@ -63,7 +63,7 @@ impl ScanReports {
             .collect();
         let incomplete = all
             .iter()
-            .map(|(state, message)| observe(state, (*message).clone(), ()))
+            .map(|(state, message)| state_to_observation(state, (*message).clone(), ()))
             .find(|observation| !matches!(observation, Observation::Reached(())));
         match incomplete {
             _ if all.is_empty() => Observation::Pending {

@@ -13,7 +13,7 @@ use sdk_transport::{
 use serde_json::Value;
 use tokio::sync::Mutex;
 
-use crate::{Client, client::KEY_HEADER};
+use crate::{Client, client::API_KEY_HEADER};
 
 /// The session lifetime if the token has no expiry.
 const DEFAULT_LIFETIME: SignedDuration = SignedDuration::from_mins(15);
@@ -34,11 +34,11 @@ pub(crate) struct Credentials {
     key: Option<HeaderValue>,
     token: RwLock<Option<Token>>,
     /// Held while a session is renewed, so that all calls wait for one renewal.
-    log_in: Mutex<Option<LogIn>>,
+    log_in: Mutex<Option<LoginCredentials>>,
 }
 
 #[derive(Clone)]
-struct LogIn {
+struct LoginCredentials {
     email: String,
     password: Secret,
     organization: Option<String>,
@@ -92,7 +92,7 @@ impl Credentials {
     }
 
     /// Returns the authentication header: the session token if logged in, otherwise the API key.
-    pub(crate) fn header(&self) -> Result<(HeaderName, HeaderValue), Error> {
+    pub(crate) fn auth_header(&self) -> Result<(HeaderName, HeaderValue), Error> {
         if let Some(token) = self.token() {
             return Ok((header::AUTHORIZATION, token.header));
         }
@@ -104,7 +104,7 @@ impl Credentials {
                 ],
             )
         })?;
-        Ok((KEY_HEADER, key))
+        Ok((API_KEY_HEADER, key))
     }
 }
 
@@ -123,7 +123,7 @@ impl Client {
         password: &Secret,
         organization: Option<&str>,
     ) -> Result<(), Error> {
-        let log_in = LogIn {
+        let log_in = LoginCredentials {
             email: email.to_owned(),
             password: password.clone(),
             organization: organization.map(str::to_owned),
@@ -148,7 +148,7 @@ impl Client {
 }
 
 impl Client {
-    async fn begin_session(&self, log_in: &LogIn) -> Result<Token, Error> {
+    async fn begin_session(&self, log_in: &LoginCredentials) -> Result<Token, Error> {
         let organization = log_in.organization.as_deref();
         let response = self
             .authenticate(&log_in.email, &log_in.password, organization)

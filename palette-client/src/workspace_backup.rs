@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use crate::{
     Actor, Backup, BackupConfig, BackupPolicy, Cluster, ClusterResourceMode, Metadata, Workspace,
     Workspaces,
-    feature::{is_palette_not_found, optional},
+    feature::{ignore_not_found, is_palette_not_found},
 };
 
 /// The backup schedule and backup history of a workspace. Mirrors `v1WorkspaceBackup`.
@@ -163,7 +163,7 @@ impl Workspaces {
         &self,
         #[of(Workspace)] uid: &str,
     ) -> Result<Option<WorkspaceBackups>, Error> {
-        optional(self.backups_of(uid).await)
+        ignore_not_found(self.backups_of(uid).await)
     }
 
     #[get("/v1/workspaces/{uid}/backup", called = "backups")]

@@ -126,7 +126,7 @@ fn tests_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).to_owned()
 }
 
-fn cases() -> Vec<(String, Case)> {
+fn load_cases() -> Vec<(String, Case)> {
     let mut paths: Vec<_> = std::fs::read_dir(tests_dir().join("cases"))
         .unwrap()
         .map(|entry| entry.unwrap().path())
@@ -190,14 +190,14 @@ impl Reply {
 }
 
 /// A mock server that responds to the expected requests in order, and records mismatches.
-struct Server {
+struct MockServer {
     origin: String,
     pending: Arc<Mutex<VecDeque<Exchange>>>,
     faults: Arc<Mutex<Vec<String>>>,
     task: JoinHandle<()>,
 }
 
-impl Server {
+impl MockServer {
     async fn start(exchanges: &[Exchange]) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let origin = format!("http://{}", listener.local_addr().unwrap());
@@ -364,10 +364,10 @@ fn qualified_method_name(name: &str) -> String {
 }
 
 /// Makes the call and returns its result as JSON.
-async fn call(maas: &Client, name: &str, args: Map<String, Value>) -> Result<Value, Error> {
+async fn call_client(maas: &Client, name: &str, args: Map<String, Value>) -> Result<Value, Error> {
     let name = name.strip_prefix("maas.").unwrap();
     if name == "call" {
-        return any_call(maas, args).await;
+        return call_raw_endpoint(maas, args).await;
     }
     Ok(
         match invoke(maas.clone(), &qualified_method_name(name), args.into()).await? {
@@ -380,7 +380,7 @@ async fn call(maas: &Client, name: &str, args: Map<String, Value>) -> Result<Val
     )
 }
 
-async fn any_call(maas: &Client, mut args: Map<String, Value>) -> Result<Value, Error> {
+async fn call_raw_endpoint(maas: &Client, mut args: Map<String, Value>) -> Result<Value, Error> {
     let mut text = |name: &str| match args.remove(name) {
         Some(Value::String(text)) => text,
         other => panic!("{name} is {other:?}"),
@@ -398,7 +398,7 @@ async fn any_call(maas: &Client, mut args: Map<String, Value>) -> Result<Value, 
     }))
 }
 
-fn refused(refusal: Refusal) -> Error {
+fn refusal_to_error(refusal: Refusal) -> Error {
     let error = Error::refused(refusal.code.as_str(), &refusal.message)
         .with_retry_after(refusal.retry_after_ms.map(Duration::from_millis))
         .with_details(refusal.args.into_iter().collect());
@@ -411,41 +411,53 @@ fn refused(refusal: Refusal) -> Error {
 
 /// Calls an engine function, and returns its result as canonical JSON.
 fn call_engine(name: &str, args: &Map<String, Value>) -> Result<String, Error> {
-    fn read<T: DeserializeOwned>(args: &Map<String, Value>, name: &str) -> Result<T, Error> {
+    fn parse_argument<T: DeserializeOwned>(
+        args: &Map<String, Value>,
+        name: &str,
+    ) -> Result<T, Error> {
         let value = &args[name];
         serde_json::from_value(value.clone()).map_err(|error| {
-            lifecycle_core::unknown_field::<T>(value)
-                .map_or_else(|| Error::invalid_input(format!("{name}: {error}")), refused)
+            lifecycle_core::unknown_field::<T>(value).map_or_else(
+                || Error::invalid_input(format!("{name}: {error}")),
+                refusal_to_error,
+            )
         })
     }
     let written = match name {
-        "lifecycle.validate" => canonical_json(&lifecycle_core::validate(&read(args, "desired")?)),
-        "lifecycle.admit" => {
-            let admission = lifecycle_core::admit(&read(args, "request")?, &read(args, "world")?);
-            canonical_json(&admission.map_err(refused)?)
+        "lifecycle.validate" => {
+            canonical_json(&lifecycle_core::validate(&parse_argument(args, "desired")?))
         }
-        "lifecycle.decide" => canonical_json(&lifecycle_core::decide(&read(args, "world")?)),
+        "lifecycle.admit" => {
+            let admission = lifecycle_core::admit(
+                &parse_argument(args, "request")?,
+                &parse_argument(args, "world")?,
+            );
+            canonical_json(&admission.map_err(refusal_to_error)?)
+        }
+        "lifecycle.decide" => {
+            canonical_json(&lifecycle_core::decide(&parse_argument(args, "world")?))
+        }
         "lifecycle.preview" => {
             let request = args
                 .get("request")
-                .map(|_| read(args, "request"))
+                .map(|_| parse_argument(args, "request"))
                 .transpose()?;
             let options = args
                 .get("options")
-                .map(|_| read(args, "options"))
+                .map(|_| parse_argument(args, "options"))
                 .transpose()?;
             canonical_json(&lifecycle_core::preview(
-                &read(args, "world")?,
+                &parse_argument(args, "world")?,
                 request.as_ref(),
                 &options.unwrap_or_default(),
             ))
         }
-        "lifecycle.plan_network" => {
-            canonical_json(&lifecycle_core::plan_network(&read(args, "input")?))
-        }
+        "lifecycle.plan_network" => canonical_json(&lifecycle_core::plan_network(&parse_argument(
+            args, "input",
+        )?)),
         "lifecycle.rebuilds" => canonical_json(&lifecycle_core::spec::rebuilds(
-            &read(args, "before")?,
-            &read(args, "after")?,
+            &parse_argument(args, "before")?,
+            &parse_argument(args, "after")?,
         )),
         other => panic!("no such function: {other}"),
     };
@@ -533,7 +545,7 @@ fn assert_outcome(expect: Expect, result: Result<Value, Error>) {
     }
 }
 
-async fn run(case: Case) {
+async fn run_case(case: Case) {
     if case.call.starts_with("lifecycle.") {
         // Results are compared as text, so they must be canonical JSON.
         let result = call_engine(&case.call, &case.args).map(|text| {
@@ -550,7 +562,7 @@ async fn run(case: Case) {
         }
         Exchanges::Listed(exchanges) => (exchanges, false),
     };
-    let server = Server::start(&exchanges).await;
+    let server = MockServer::start(&exchanges).await;
     if refused {
         server.task.abort();
         // The port is free once the task, which owns the listener, is gone.
@@ -570,7 +582,7 @@ async fn run(case: Case) {
         if case.call == "maas.client" {
             return Ok(Value::Null);
         }
-        call(&client, &case.call, case.args).await
+        call_client(&client, &case.call, case.args).await
     }
     .await;
     let faults = std::mem::take(&mut *server.faults.lock().unwrap());
@@ -597,7 +609,7 @@ async fn run(case: Case) {
 async fn all_shared_cases_pass() {
     let mut failed = Vec::new();
     let mut count = 0;
-    for (file, case) in cases() {
+    for (file, case) in load_cases() {
         if case
             .only
             .as_ref()
@@ -607,7 +619,7 @@ async fn all_shared_cases_pass() {
         }
         count += 1;
         let name = format!("{file}: {}", case.name);
-        if tokio::spawn(run(case)).await.is_err() {
+        if tokio::spawn(run_case(case)).await.is_err() {
             failed.push(name);
         }
     }
@@ -642,7 +654,7 @@ fn case_parser_rejects_unknown_keys_at_every_level() {
 
 #[test]
 fn cases_have_unique_names_and_cover_the_error_kinds() {
-    let cases = cases();
+    let cases = load_cases();
     let mut names: Vec<_> = cases.iter().map(|(_, case)| case.name.as_str()).collect();
     names.sort_unstable();
     for pair in names.windows(2) {

@@ -8,19 +8,19 @@ use std::{
     path::{Path, PathBuf},
 };
 
-fn root() -> PathBuf {
+fn workspace_root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .parent()
         .unwrap()
         .to_owned()
 }
 
-fn page() -> String {
-    fs::read_to_string(root().join("docs/development/engine.md")).unwrap()
+fn read_engine_docs() -> String {
+    fs::read_to_string(workspace_root().join("docs/development/engine.md")).unwrap()
 }
 
 /// Returns whether the text is a rule ID, such as `CP-1`.
-fn is_rule(text: &str) -> bool {
+fn is_rule_id(text: &str) -> bool {
     let numbered = |rest: &str| !rest.is_empty() && rest.bytes().all(|b| b.is_ascii_digit());
     let section = |rest: &str| {
         let rest = rest.trim_end_matches(['a', 'b', 'c']);
@@ -40,9 +40,10 @@ fn is_rule(text: &str) -> bool {
 }
 
 /// Returns the rule IDs that the engine's explanations can cite.
-fn rules() -> BTreeSet<String> {
-    let source = fs::read_to_string(root().join("lifecycle-core/src/planner/rule.rs")).unwrap();
-    let literals = source.split('"').filter(|text| is_rule(text));
+fn engine_rule_ids() -> BTreeSet<String> {
+    let source =
+        fs::read_to_string(workspace_root().join("lifecycle-core/src/planner/rule.rs")).unwrap();
+    let literals = source.split('"').filter(|text| is_rule_id(text));
     let rules: BTreeSet<String> = literals.map(ToOwned::to_owned).collect();
     assert!(rules.len() > 40, "{rules:?}");
     rules
@@ -50,8 +51,8 @@ fn rules() -> BTreeSet<String> {
 
 #[test]
 fn engine_docs_cover_every_rule_and_invariant() {
-    let page = page();
-    let mut named = rules();
+    let page = read_engine_docs();
+    let mut named = engine_rule_ids();
     named.extend((1..=13).map(|k| format!("CP-{k}")));
     for (group, last) in [("Q", 5), ("A", 4), ("M", 4), ("L", 7), ("D", 5), ("X", 1)] {
         named.extend((1..=last).map(|k| format!("I-{group}{k}")));
@@ -68,11 +69,11 @@ fn engine_docs_cover_every_rule_and_invariant() {
 
 #[test]
 fn engine_docs_link_to_existing_files() {
-    let page = page();
+    let page = read_engine_docs();
     let links = page.split("](../../").skip(1);
     for link in links.map(|rest| rest.split(')').next().unwrap()) {
         assert!(
-            root().join(link).exists(),
+            workspace_root().join(link).exists(),
             "docs/development/engine.md names {link}"
         );
     }
@@ -81,7 +82,7 @@ fn engine_docs_link_to_existing_files() {
 #[test]
 fn engine_module_tables_list_every_file() {
     for part in ["fleet", "planner", "planner/engine"] {
-        let folder = root().join("lifecycle-core/src").join(part);
+        let folder = workspace_root().join("lifecycle-core/src").join(part);
         let text = fs::read_to_string(folder.join("mod.rs")).unwrap();
         for entry in fs::read_dir(folder).unwrap() {
             let path = entry.unwrap().path();

@@ -13,7 +13,7 @@ use cargo_metadata::{DependencyKind, Metadata, MetadataCommand};
 
 /// Allowed non-dev dependencies between workspace members. Add a new crate here and to the diagram in
 /// `docs/development/architecture.md`.
-const DEPENDENCIES: &[(&str, &[&str])] = &[
+const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("call-definitions", &[]),
     ("untrusted-text", &[]),
     ("user-data-checks", &[]),
@@ -126,16 +126,16 @@ const ENGINE_DEPENDENCIES: &[&str] = &[
     "schemars",
 ];
 
-fn root() -> PathBuf {
+fn workspace_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .parent()
         .unwrap()
         .to_owned()
 }
 
-fn metadata() -> Metadata {
+fn workspace_metadata() -> Metadata {
     MetadataCommand::new()
-        .manifest_path(root().join("Cargo.toml"))
+        .manifest_path(workspace_dir().join("Cargo.toml"))
         .other_options(vec!["--locked".to_owned()])
         .exec()
         .unwrap()
@@ -143,8 +143,8 @@ fn metadata() -> Metadata {
 
 #[test]
 fn crates_depend_only_on_lower_layers() {
-    let metadata = metadata();
-    let dependencies: BTreeMap<_, _> = DEPENDENCIES.iter().copied().collect();
+    let metadata = workspace_metadata();
+    let dependencies: BTreeMap<_, _> = ALLOWED_DEPENDENCIES.iter().copied().collect();
     let members: BTreeSet<_> = metadata
         .workspace_packages()
         .iter()
@@ -172,10 +172,10 @@ fn crates_depend_only_on_lower_layers() {
 /// Checks only the source text. Compiling every feature combination takes minutes, so `make prove` does that.
 #[test]
 fn each_feature_reexports_its_optional_crate() {
-    let metadata = metadata();
+    let metadata = workspace_metadata();
     let packages = metadata.workspace_packages();
     let whole = packages.iter().find(|it| it.name == "palette-maas");
-    let source = fs::read_to_string(root().join("palette-maas/src/lib.rs")).unwrap();
+    let source = fs::read_to_string(workspace_dir().join("palette-maas/src/lib.rs")).unwrap();
     let mut checked = 0;
     for (feature, brings) in &whole.unwrap().features {
         for name in brings.iter().filter_map(|it| it.strip_prefix("dep:")) {
@@ -200,11 +200,11 @@ const CROSS_BACK_END_MODULES: &[&str] = &[
     "palette/driver.rs",
 ];
 
-fn sources(folder: &Path) -> Vec<PathBuf> {
+fn rust_source_files(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).unwrap();
     let paths = entries.map(|entry| entry.unwrap().path());
     let each = paths.flat_map(|path| match path.is_dir() {
-        true => sources(&path),
+        true => rust_source_files(&path),
         false => vec![path],
     });
     let is_source = |path: &PathBuf| path.extension().is_some_and(|it| it == "rs");
@@ -214,9 +214,9 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
 #[test]
 fn driver_back_ends_do_not_import_each_other() {
     const BACK_ENDS: [&str; 3] = ["palette", "cluster_api", "pools"];
-    let folder = root().join("lifecycle-driver/src");
+    let folder = workspace_dir().join("lifecycle-driver/src");
     let mut checked = 0;
-    for file in sources(&folder) {
+    for file in rust_source_files(&folder) {
         let name = file.strip_prefix(&folder).unwrap();
         if CROSS_BACK_END_MODULES.iter().any(|it| name.starts_with(it)) {
             continue;
@@ -233,13 +233,13 @@ fn driver_back_ends_do_not_import_each_other() {
 
 #[test]
 fn crates_with_tests_disabled_contain_no_unit_tests() {
-    for package in metadata().workspace_packages() {
+    for package in workspace_metadata().workspace_packages() {
         let folder = package.manifest_path.with_file_name("src");
         let mut targets = package.targets.iter();
         if targets.any(|it| it.test && it.src_path.starts_with(&folder)) {
             continue;
         }
-        for file in sources(folder.as_std_path()) {
+        for file in rust_source_files(folder.as_std_path()) {
             let text = fs::read_to_string(&file).unwrap();
             let name = file.display();
             assert!(!text.contains("#[cfg(test)]"), "{name}: `test = false`");
@@ -249,7 +249,7 @@ fn crates_with_tests_disabled_contain_no_unit_tests() {
 
 #[test]
 fn engine_has_no_io_dependencies() {
-    let metadata = metadata();
+    let metadata = workspace_metadata();
     let core = metadata
         .workspace_packages()
         .into_iter()
@@ -273,7 +273,7 @@ fn engine_only_build_has_few_dependencies() {
     let options = "tree --locked -p palette-maas --no-default-features --features lifecycle -e normal,build --prefix none";
     let tree = Command::new(env!("CARGO"))
         .args(options.split(' '))
-        .current_dir(root())
+        .current_dir(workspace_dir())
         .output()
         .unwrap();
     let tree = String::from_utf8(tree.stdout).unwrap();
@@ -286,7 +286,7 @@ fn engine_only_build_has_few_dependencies() {
 
 #[test]
 fn clients_do_not_depend_on_the_engine_testbed_bindings_or_openssl() {
-    let metadata = metadata();
+    let metadata = workspace_metadata();
     let resolve = metadata.resolve.as_ref().unwrap();
     for name in ["maas-client", "palette-client"] {
         let package = metadata
@@ -336,7 +336,7 @@ fn clients_do_not_depend_on_the_engine_testbed_bindings_or_openssl() {
 /// A workspace build unifies the members' features, but a crate that is installed alone has only its own.
 #[test]
 fn crates_that_import_record_enable_its_feature() {
-    for package in metadata().workspace_packages() {
+    for package in workspace_metadata().workspace_packages() {
         let folder = package.manifest_path.parent().unwrap().as_std_path();
         let names = |file: &PathBuf| {
             let text = fs::read_to_string(file).unwrap();
@@ -348,7 +348,7 @@ fn crates_that_import_record_enable_its_feature() {
                     .any(|it| it == "record")
             })
         };
-        if !sources(&folder.join("src")).iter().any(names) {
+        if !rust_source_files(&folder.join("src")).iter().any(names) {
             continue;
         }
         let mut dependencies = package.dependencies.iter();
@@ -361,7 +361,7 @@ fn crates_that_import_record_enable_its_feature() {
 
 #[test]
 fn the_testbed_is_a_path_only_dev_dependency() {
-    for package in metadata().workspace_packages() {
+    for package in workspace_metadata().workspace_packages() {
         for dependency in &package.dependencies {
             if dependency.kind == DependencyKind::Development
                 && dependency.name == "testbed"
@@ -380,7 +380,7 @@ fn the_testbed_is_a_path_only_dev_dependency() {
 
 #[test]
 fn tokio_parking_lot_feature_is_disabled_for_fork_safety() {
-    let metadata = metadata();
+    let metadata = workspace_metadata();
     let tokio = &metadata
         .packages
         .iter()
@@ -405,7 +405,7 @@ fn tokio_parking_lot_feature_is_disabled_for_fork_safety() {
 
 #[test]
 fn every_dependency_builds_with_the_stated_rust_version() {
-    let metadata = metadata();
+    let metadata = workspace_metadata();
     let floor = metadata.workspace_packages()[0]
         .rust_version
         .clone()
@@ -443,12 +443,12 @@ fn binding_lints_match_the_workspace_lints() {
         }
         lints
     };
-    let mut expected = read(root().join("Cargo.toml"));
+    let mut expected = read(workspace_dir().join("Cargo.toml"));
     assert_eq!(expected["lints.rust.unsafe_code"], "\"forbid\"");
     // The macros of pyo3 and napi generate `unsafe`, which is forbidden in all other crates.
     expected.insert("lints.rust.unsafe_code".to_owned(), "\"deny\"".to_owned());
     for binding in ["bindings-python", "bindings-node"] {
-        let manifest = root().join(binding).join("Cargo.toml");
+        let manifest = workspace_dir().join(binding).join("Cargo.toml");
         if manifest.exists() {
             assert_eq!(read(manifest), expected, "{binding}");
         }

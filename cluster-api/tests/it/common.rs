@@ -6,7 +6,7 @@ use lifecycle_core::spec::tree::Node;
 use serde_json::{Value, json};
 
 /// Returns a minimal document that causes no warnings: one control plane node and one worker.
-pub(crate) fn fields() -> Value {
+pub(crate) fn minimal_document_json() -> Value {
     let machines = json!({"resource_pool": "default", "min_cpu": 4, "min_memory_mib": 8192});
     json!({
         "schema_version": 1, "name": "edge", "managed_by": "cluster_api", "domain": "lab.test",
@@ -20,7 +20,7 @@ pub(crate) fn fields() -> Value {
 
 /// Returns the minimal document with new values at the given JSON pointers. `null` unsets a field.
 pub(crate) fn document_with(changes: &[(&str, Value)]) -> ClusterDocument {
-    let mut fields = fields();
+    let mut fields = minimal_document_json();
     for (pointer, value) in changes {
         let (parent, name) = pointer.rsplit_once('/').unwrap();
         let parent = fields.pointer_mut(parent).unwrap();
@@ -32,12 +32,12 @@ pub(crate) fn document_with(changes: &[(&str, Value)]) -> ClusterDocument {
     ClusterDocument::read(&Node::from_json(&fields)).unwrap()
 }
 
-pub(crate) fn manifests(document: &ClusterDocument) -> Manifests {
+pub(crate) fn generate_manifests(document: &ClusterDocument) -> Manifests {
     cluster_api::manifests(document, &Options::new()).unwrap_or_else(|error| panic!("{error}"))
 }
 
 /// Returns the objects of the given kind.
-pub(crate) fn of_kind<'m>(manifests: &'m Manifests, kind: &str) -> Vec<&'m Value> {
+pub(crate) fn objects_of_kind<'m>(manifests: &'m Manifests, kind: &str) -> Vec<&'m Value> {
     let objects = manifests.objects.iter();
     objects.filter(|object| object["kind"] == kind).collect()
 }
@@ -51,7 +51,7 @@ pub(crate) fn stored_manifests() -> Vec<Vec<Value>> {
         .filter(|cluster| !cluster["manifests"].is_null())
         .map(|cluster| {
             let document = ClusterDocument::read(&Node::from_json(&cluster["document"])).unwrap();
-            manifests(&document).objects
+            generate_manifests(&document).objects
         })
         .collect()
 }

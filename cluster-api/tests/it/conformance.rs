@@ -11,7 +11,7 @@ use crate::kinds::{generated_crds, manifest_kinds};
 use crate::vendor_specs::{assert_conforms, edit_schemas, folder_or_skip, read};
 
 /// Returns the vendor's `apiVersion` and the schema of `spec` for a kind.
-fn vendor_kind(folder: &Path, name: &str) -> Value {
+fn load_vendor_schema(folder: &Path, name: &str) -> Value {
     let text = read(&folder.join(format!("cluster-api/{name}.json")));
     text.parse().unwrap()
 }
@@ -52,7 +52,7 @@ fn described_fields_match_the_vendor_schemas() {
     assert_eq!(kinds.len(), 7);
     for kind in kinds {
         let mut ours = json!({"apiVersion": kind.api_version, "spec": kind.strict_spec_schema()});
-        let mut vendor = vendor_kind(&folder, &kind.name);
+        let mut vendor = load_vendor_schema(&folder, &kind.name);
         retain_described_fields(&mut vendor["spec"], &ours["spec"]);
         normalize_schema(&mut ours["spec"]);
         normalize_schema(&mut vendor["spec"]);
@@ -72,7 +72,7 @@ fn generated_crds_match_the_provider_crds_except_for_documentation() {
         let group = crd["spec"]["group"].as_str().unwrap();
         let plural = crd["spec"]["names"]["plural"].as_str().unwrap();
         let text = read(&folder.join(format!("maas-provider/{group}_{plural}.yaml")));
-        let mut vendor = crate::yaml::read(&text).remove(0);
+        let mut vendor = crate::yaml::parse_yaml_documents(&text).remove(0);
         // The only annotation names the version of the vendor's generator.
         vendor["metadata"]
             .as_object_mut()
@@ -101,7 +101,7 @@ fn generated_manifests_are_valid_for_the_vendor_schemas() {
         manifest_kinds().into_iter().map(|kind| kind.name).collect();
     let objects = stored_manifests().concat();
     for name in unchecked.clone() {
-        let vendor = vendor_kind(&folder, &name);
+        let vendor = load_vendor_schema(&folder, &name);
         let validator = jsonschema::validator_for(&vendor["spec"]).unwrap();
         for object in objects.iter().filter(|object| object["kind"] == name) {
             assert_eq!(object["apiVersion"], vendor["apiVersion"]);

@@ -9,16 +9,18 @@ use serde_json::{Value, json};
 use crate::kinds::manifest_kinds;
 
 /// The `apiVersion` of each kind, and the validator of its `spec`.
-static DEFINITIONS: LazyLock<BTreeMap<String, (String, Validator)>> = LazyLock::new(|| {
+static VALIDATORS_BY_KIND: LazyLock<BTreeMap<String, (String, Validator)>> = LazyLock::new(|| {
     let described = manifest_kinds().into_iter().map(|kind| {
         let spec = jsonschema::validator_for(&kind.strict_spec_schema()).unwrap();
         (kind.name, (kind.api_version, spec))
     });
-    described.chain([addons()]).collect()
+    described
+        .chain([cluster_resource_set_validator()])
+        .collect()
 });
 
 /// Returns a ClusterResourceSet schema, based on the Cluster API documentation.
-fn addons() -> (String, (String, Validator)) {
+fn cluster_resource_set_validator() -> (String, (String, Validator)) {
     let resource = json!({
         "type": "object", "additionalProperties": false, "required": ["kind", "name"],
         "properties": {"kind": {"enum": ["ConfigMap", "Secret"]}, "name": {"type": "string", "minLength": 1}},
@@ -47,7 +49,7 @@ pub(crate) fn validation_errors(objects: &[Value]) -> Vec<String> {
         let name = object["metadata"]["name"].as_str().unwrap();
         let called = format!("{kind} {name}");
         let mut fault = |what: String| faults.push(format!("{called}: {what}"));
-        if !is_name(name) {
+        if !is_valid_object_name(name) {
             fault("is no name".to_owned());
         }
         if names.contains(&called) {
@@ -62,7 +64,7 @@ pub(crate) fn validation_errors(objects: &[Value]) -> Vec<String> {
                 fault(format!("label {key} is {value}"));
             }
         }
-        match (DEFINITIONS.get(kind), kind) {
+        match (VALIDATORS_BY_KIND.get(kind), kind) {
             (Some((version, spec)), _) => {
                 if object["apiVersion"] != *version {
                     fault(format!("is of {}", object["apiVersion"]));
@@ -97,7 +99,7 @@ pub(crate) fn validation_errors(objects: &[Value]) -> Vec<String> {
         names.push(called);
     }
     for object in objects {
-        references(object, &mut |kind, name| {
+        for_each_reference(object, &mut |kind, name| {
             if !names.contains(&format!("{kind} {name}")) {
                 faults.push(format!("{kind} {name} is referred to, and not there"));
             }
@@ -107,7 +109,7 @@ pub(crate) fn validation_errors(objects: &[Value]) -> Vec<String> {
 }
 
 /// Calls `found` for each `{kind, name}` reference in a value.
-fn references(value: &Value, found: &mut impl FnMut(&str, &str)) {
+fn for_each_reference(value: &Value, found: &mut impl FnMut(&str, &str)) {
     match value {
         Value::Object(fields) => {
             if let (Some(Value::String(kind)), Some(Value::String(name))) =
@@ -115,14 +117,18 @@ fn references(value: &Value, found: &mut impl FnMut(&str, &str)) {
             {
                 found(kind, name);
             }
-            fields.values().for_each(|value| references(value, found));
+            fields
+                .values()
+                .for_each(|value| for_each_reference(value, found));
         }
-        Value::Array(items) => items.iter().for_each(|item| references(item, found)),
+        Value::Array(items) => items
+            .iter()
+            .for_each(|item| for_each_reference(item, found)),
         _ => {}
     }
 }
 
-fn is_name(name: &str) -> bool {
+fn is_valid_object_name(name: &str) -> bool {
     let is_letter = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit();
     name.len() <= 253
         && name.starts_with(is_letter)
@@ -141,7 +147,7 @@ fn is_label_value(value: &str) -> bool {
 
 #[test]
 fn schema_validation_reports_unknown_fields() {
-    let mut objects = crate::common::manifests(&crate::common::document_with(&[])).objects;
+    let mut objects = crate::common::generate_manifests(&crate::common::document_with(&[])).objects;
     assert_eq!(validation_errors(&objects), [""; 0]);
     objects[0]["spec"]["dnsDomian"] = json!("lab.test");
     let found = validation_errors(&objects);

@@ -9,7 +9,7 @@ use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use serde_json::{Map, Value, json};
 
-use crate::common::manifests;
+use crate::common::generate_manifests;
 use crate::definitions::validation_errors;
 
 /// Generates strings that YAML parsers misread unless they are quoted or escaped.
@@ -46,14 +46,14 @@ fn ambiguous_strings() -> impl Strategy<Value = String> {
 }
 
 /// Generates label values.
-fn label_value() -> impl Strategy<Value = String> {
+fn arbitrary_label_value() -> impl Strategy<Value = String> {
     let words = [
         "yes", "1.30", "0x1F", "null", "012", "1_000", "1e3", "on", "", "a-b",
     ];
     select(words.to_vec()).prop_map(str::to_owned)
 }
 
-fn labels() -> impl Strategy<Value = Value> {
+fn arbitrary_labels() -> impl Strategy<Value = Value> {
     let keys = [
         "tier",
         "example.com/tier",
@@ -61,10 +61,10 @@ fn labels() -> impl Strategy<Value = Value> {
         "node-role.kubernetes.io/worker",
         "topology.kubernetes.io/region",
     ];
-    btree_map(select(keys.to_vec()), label_value(), 0..4).prop_map(|labels| json!(labels))
+    btree_map(select(keys.to_vec()), arbitrary_label_value(), 0..4).prop_map(|labels| json!(labels))
 }
 
-fn taints() -> impl Strategy<Value = Value> {
+fn arbitrary_taints() -> impl Strategy<Value = Value> {
     let keys = subsequence(vec!["gpu", "example.com/for", "no"], 0..=2);
     let taint = |key: &str, value: &Option<String>| {
         let mut taint = json!({"key": key, "effect": "NoSchedule"});
@@ -73,11 +73,11 @@ fn taints() -> impl Strategy<Value = Value> {
         }
         taint
     };
-    (keys, option::of(label_value()))
+    (keys, option::of(arbitrary_label_value()))
         .prop_map(move |(keys, value)| keys.into_iter().map(|key| taint(key, &value)).collect())
 }
 
-fn machines() -> impl Strategy<Value = Value> {
+fn arbitrary_machine_requirements() -> impl Strategy<Value = Value> {
     let zones = ["default", "zone-a", "Rack 1", "yes", "zone-b"];
     let zones = subsequence(zones.to_vec(), 0..=4).prop_shuffle();
     let tags = vec(select(&["gpu", "on"][..]), 0..=1);
@@ -91,7 +91,7 @@ fn machines() -> impl Strategy<Value = Value> {
 }
 
 /// Generates the drain deadline settings.
-fn drain() -> impl Strategy<Value = Value> {
+fn arbitrary_drain_settings() -> impl Strategy<Value = Value> {
     prop_oneof![
         Just(json!({})),
         (1..5000_u32)
@@ -100,7 +100,7 @@ fn drain() -> impl Strategy<Value = Value> {
 }
 
 /// Generates rolling update settings for a pool of the given size.
-fn rollout(size: u32) -> impl Strategy<Value = Value> {
+fn arbitrary_rollout_settings(size: u32) -> impl Strategy<Value = Value> {
     let custom = |surge: Value, unavailable: Value, parallel: u32| {
         json!({
             "rolling_update": {"custom": {"max_surge": surge, "max_unavailable": unavailable}}, "max_parallel": parallel.max(1),
@@ -123,7 +123,7 @@ fn rollout(size: u32) -> impl Strategy<Value = Value> {
     ]
 }
 
-fn size() -> impl Strategy<Value = Value> {
+fn arbitrary_pool_size() -> impl Strategy<Value = Value> {
     prop_oneof![
         (0..40_u32).prop_map(|size| json!({ "size": size })),
         (0..9_u32, 1..30_u32).prop_map(|(least, more)| {
@@ -139,7 +139,7 @@ fn merge_objects(parts: &[Value]) -> Value {
 }
 
 /// Generates a VM disk size in GB, or `None` for bare metal.
-fn vm_disk_size() -> impl Strategy<Value = Option<u32>> {
+fn arbitrary_vm_disk_size() -> impl Strategy<Value = Option<u32>> {
     option::weighted(0.3, 1..500_u32)
 }
 
@@ -152,16 +152,24 @@ fn with_vm_disk(mut pool: Value, disk: Option<u32>) -> Value {
     pool
 }
 
-fn worker() -> impl Strategy<Value = Value> {
+fn arbitrary_worker_pool() -> impl Strategy<Value = Value> {
     let unhealthy = prop_oneof![Just(json!(2)), Just(json!("30%"))];
-    let others = (labels(), taints(), unhealthy, 0..300_u32);
-    let sized = size().prop_flat_map(|size| {
+    let others = (
+        arbitrary_labels(),
+        arbitrary_taints(),
+        unhealthy,
+        0..300_u32,
+    );
+    let sized = arbitrary_pool_size().prop_flat_map(|size| {
         let nodes = size["size"]
             .as_u64()
             .and_then(|size| u32::try_from(size).ok());
-        (rollout(nodes.unwrap_or_default()), Just(size))
+        (
+            arbitrary_rollout_settings(nodes.unwrap_or_default()),
+            Just(size),
+        )
     });
-    (machines(), drain(), sized, others, vm_disk_size()).prop_map(
+    (arbitrary_machine_requirements(), arbitrary_drain_settings(), sized, others, arbitrary_vm_disk_size()).prop_map(
         |(machines, drain, (rollout, size), (labels, taints, unhealthy, interval), disk)| {
             let own = json!({
                 "machines": machines, "labels": labels, "taints": taints, "max_unhealthy": unhealthy,
@@ -172,7 +180,7 @@ fn worker() -> impl Strategy<Value = Value> {
     )
 }
 
-fn control_plane() -> impl Strategy<Value = Value> {
+fn arbitrary_control_plane() -> impl Strategy<Value = Value> {
     let sizes = select(
         &[
             (1, "expand_first"),
@@ -180,7 +188,7 @@ fn control_plane() -> impl Strategy<Value = Value> {
             (5, "expand_first"),
         ][..],
     );
-    (machines(), drain(), sizes, labels(), taints(), any::<bool>(), vm_disk_size()).prop_map(
+    (arbitrary_machine_requirements(), arbitrary_drain_settings(), sizes, arbitrary_labels(), arbitrary_taints(), any::<bool>(), arbitrary_vm_disk_size()).prop_map(
         |(machines, drain, (size, rule), labels, taints, allows, disk)| {
             let own = json!({
                 "size": size, "machines": machines, "rolling_update": rule, "labels": labels, "taints": taints,
@@ -195,7 +203,7 @@ fn control_plane_size(document: &Value) -> u64 {
     document["control_plane"]["size"].as_u64().unwrap_or(0)
 }
 
-fn documents() -> impl Strategy<Value = ClusterDocument> {
+fn arbitrary_cluster_document() -> impl Strategy<Value = ClusterDocument> {
     let pool_names = subsequence(
         vec![
             "gpu",
@@ -215,7 +223,7 @@ fn documents() -> impl Strategy<Value = ClusterDocument> {
         vec(Just("ntp.ubuntu.com"), 0..2),
         option::of(20..28_u8),
     );
-    (name, control_plane(), pool_names, vec(worker(), 3), texts).prop_map(
+    (name, arbitrary_control_plane(), pool_names, vec(arbitrary_worker_pool(), 3), texts).prop_map(
         |(name, control_plane, names, workers, (description, tags, addons, keys, ntp, mask))| {
             let mut workers = workers;
             for (worker, name) in workers.iter_mut().zip(&names) {
@@ -246,8 +254,8 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 60, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn documents_round_trip_through_valid_manifests(wanted in documents()) {
-        let manifests = manifests(&wanted);
+    fn documents_round_trip_through_valid_manifests(wanted in arbitrary_cluster_document()) {
+        let manifests = generate_manifests(&wanted);
         prop_assert_eq!(validation_errors(&manifests.objects), Vec::<String>::new());
         let read = document(&manifests.objects).unwrap();
         prop_assert_eq!(&read.warnings, &[]);
@@ -258,6 +266,6 @@ proptest! {
     fn ambiguous_strings_round_trip_through_yaml(texts in vec(ambiguous_strings(), 1..5)) {
         let object = json!({"list": texts, "nested": [[1, texts], {"a": texts[0], "b": {}, "c": []}], texts[0].clone(): true});
         let yaml = to_yaml(&[object.clone(), object.clone()]);
-        prop_assert_eq!(crate::yaml::read(&yaml), vec![object.clone(), object], "{}", yaml);
+        prop_assert_eq!(crate::yaml::parse_yaml_documents(&yaml), vec![object.clone(), object], "{}", yaml);
     }
 }

@@ -9,8 +9,8 @@ use crate::vendor_specs::edit_schemas;
 #[path = "../../../simulated-servers/testbed/src/palette/description.rs"]
 mod description;
 
-const CLUSTER_API: &str = include_str!("../../../tests/fixtures/kinds/cluster-api.txt");
-const MAAS_PROVIDER: &str = include_str!("../../../tests/fixtures/kinds/maas-provider.txt");
+const CLUSTER_API_KINDS: &str = include_str!("../../../tests/fixtures/kinds/cluster-api.txt");
+const MAAS_PROVIDER_KINDS: &str = include_str!("../../../tests/fixtures/kinds/maas-provider.txt");
 
 pub(crate) struct Kind {
     pub(crate) name: String,
@@ -34,7 +34,7 @@ impl Kind {
 
 /// Returns the kinds that occur in generated manifests. Only controllers create a `MaasMachine`.
 pub(crate) fn manifest_kinds() -> Vec<Kind> {
-    let kinds = [CLUSTER_API, MAAS_PROVIDER]
+    let kinds = [CLUSTER_API_KINDS, MAAS_PROVIDER_KINDS]
         .into_iter()
         .flat_map(parse_kinds);
     kinds.filter(|kind| kind.name != "MaasMachine").collect()
@@ -87,7 +87,7 @@ pub(crate) fn generated_crds() -> Vec<Value> {
 /// The management cluster parses the description in Python, and must agree with the Rust parser.
 #[test]
 fn generated_crds_have_the_described_schemas() {
-    let (crds, kinds) = (generated_crds(), parse_kinds(MAAS_PROVIDER));
+    let (crds, kinds) = (generated_crds(), parse_kinds(MAAS_PROVIDER_KINDS));
     assert_eq!((crds.len(), kinds.len()), (3, 3));
     for (crd, mut kind) in crds.iter().zip(kinds) {
         let fields = &mut kind.schema["properties"];

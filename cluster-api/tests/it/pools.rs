@@ -3,7 +3,7 @@
 use cluster_api::{Options, document, zone_sizes};
 use serde_json::{Value, json};
 
-use crate::common::{document_with, manifests, of_kind};
+use crate::common::{document_with, generate_manifests, objects_of_kind};
 
 /// Returns the replica count of each zone's MachineDeployment.
 fn replicas_by_zone(size: u32, zones: &[&str]) -> Vec<(String, u64)> {
@@ -11,8 +11,8 @@ fn replicas_by_zone(size: u32, zones: &[&str]) -> Vec<(String, u64)> {
         ("/workers/0/size", json!(size)),
         ("/workers/0/machines/availability_zones", json!(zones)),
     ];
-    let manifests = manifests(&document_with(&changes));
-    let mut nodes: Vec<(String, u64)> = of_kind(&manifests, "MachineDeployment")
+    let manifests = generate_manifests(&document_with(&changes));
+    let mut nodes: Vec<(String, u64)> = objects_of_kind(&manifests, "MachineDeployment")
         .into_iter()
         .map(|group| {
             let zone = &group["spec"]["template"]["spec"]["failureDomain"];
@@ -68,8 +68,8 @@ fn autoscaled_pool_has_size_annotations_and_no_replicas() {
         ("/workers/0/max_size", json!(7)),
         ("/workers/0/machines/availability_zones", json!(["a", "b"])),
     ];
-    let manifests = manifests(&document_with(&bounds));
-    let groups = of_kind(&manifests, "MachineDeployment");
+    let manifests = generate_manifests(&document_with(&bounds));
+    let groups = objects_of_kind(&manifests, "MachineDeployment");
     let most = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size";
     let most: Vec<&Value> = groups
         .iter()
@@ -96,8 +96,9 @@ fn empty_autoscaled_pool_has_capacity_annotations() {
         ("/workers/0/max_size", json!(4)),
     ];
     let known = |changes: &[(&str, Value)]| {
-        let manifests = manifests(&document_with(changes));
-        let annotations = &of_kind(&manifests, "MachineDeployment")[0]["metadata"]["annotations"];
+        let manifests = generate_manifests(&document_with(changes));
+        let annotations =
+            &objects_of_kind(&manifests, "MachineDeployment")[0]["metadata"]["annotations"];
         let names = ["cpu", "memory", "ephemeral-disk", "labels", "taints"];
         names.map(|name| {
             let name = format!("capacity.cluster-autoscaler.kubernetes.io/{name}");
@@ -136,7 +137,7 @@ fn flux_substitution_is_disabled_for_objects_with_variables() {
         ("/addons/0", json!(script)),
         ("/description", json!("made by $$ of ${TEAM}")),
     ]);
-    let written = manifests(&wanted);
+    let written = generate_manifests(&wanted);
     let marked = written.objects.iter().filter(|object| {
         let annotations = &object["metadata"]["annotations"];
         annotations["kustomize.toolkit.fluxcd.io/substitute"] == "disabled"
@@ -158,14 +159,14 @@ fn large_addons_are_split_to_fit_kubectl_apply() {
     let objects: Vec<String> = (0..12).map(|index| object(index, 60_000)).collect();
     let addon = objects.join("---\n");
     let wanted = document_with(&[("/addons/0", json!(addon))]);
-    let written = manifests(&wanted);
-    let parts = of_kind(&written, "ConfigMap");
+    let written = generate_manifests(&wanted);
+    let parts = objects_of_kind(&written, "ConfigMap");
     assert!(parts.len() > 2);
     // `kubectl apply` copies each object into an annotation of at most 256 KiB.
     assert!(parts.iter().all(|part| part.to_string().len() < 262_144));
     assert_eq!(document(&written.objects).unwrap().document, wanted);
 
-    let large = manifests(&document_with(&[("/addons/0", json!(object(0, 400_000)))]));
+    let large = generate_manifests(&document_with(&[("/addons/0", json!(object(0, 400_000)))]));
     assert!(large.warnings[0].hint.contains("--server-side"));
     let too_large = document_with(&[("/addons/0", json!(object(0, 1_100_000)))]);
     let refused = cluster_api::manifests(&too_large, &Options::new()).unwrap_err();
@@ -175,8 +176,8 @@ fn large_addons_are_split_to_fit_kubectl_apply() {
 #[test]
 fn addons_containing_secrets_are_stored_in_secrets() {
     let addon = "apiVersion: v1\nkind: Secret\nmetadata: {name: pull}\n";
-    let written = manifests(&document_with(&[("/addons/0", json!(addon))]));
-    let secret = of_kind(&written, "Secret")[0];
+    let written = generate_manifests(&document_with(&[("/addons/0", json!(addon))]));
+    let secret = objects_of_kind(&written, "Secret")[0];
     assert_eq!(secret["type"], "addons.cluster.x-k8s.io/resource-set");
     // The API server returns base64 `data` instead of `stringData`.
     let mut objects = written.objects.clone();
@@ -189,8 +190,8 @@ fn addons_containing_secrets_are_stored_in_secrets() {
     assert_eq!(document(&objects).unwrap().document.addons, [addon]);
 
     let kind_of = |addon: &str| {
-        let written = manifests(&document_with(&[("/addons/0", json!(addon))]));
-        let set = of_kind(&written, "ClusterResourceSet")[0];
+        let written = generate_manifests(&document_with(&[("/addons/0", json!(addon))]));
+        let set = objects_of_kind(&written, "ClusterResourceSet")[0];
         set["spec"]["resources"][0]["kind"]
             .as_str()
             .unwrap()

@@ -5,7 +5,7 @@ use lifecycle_core::Strategy;
 use lifecycle_core::spec::ClusterDocument;
 use serde_json::{Value, json};
 
-use crate::common::{document_with, manifests};
+use crate::common::{document_with, generate_manifests};
 
 /// Returns manifests with names, settings and kinds that this crate would not generate.
 fn handwritten_manifests() -> Vec<Value> {
@@ -174,7 +174,7 @@ fn vm_and_vm_host_settings_are_imported_and_generated() {
         named.iter().all(|it| !it.contains("lxdConfig")),
         "{named:#?}"
     );
-    let manifests = manifests(&read.document);
+    let manifests = generate_manifests(&read.document);
     let template = manifests
         .objects
         .iter()
@@ -186,7 +186,7 @@ fn vm_and_vm_host_settings_are_imported_and_generated() {
 #[test]
 fn import_ignores_fields_added_by_the_api_server() {
     let wanted = document_with(&[]);
-    let mut objects = manifests(&wanted).objects;
+    let mut objects = generate_manifests(&wanted).objects;
     for object in &mut objects {
         object["metadata"]["uid"] = json!("0d80e426");
         object["metadata"]["annotations"]["kubectl.kubernetes.io/last-applied-configuration"] =

@@ -6,11 +6,11 @@ use cluster_api::{Manifests, Options};
 use lifecycle_core::spec::{ClusterDocument, rebuilds};
 use serde_json::{Value, json};
 
-use crate::common::{document_with, manifests, of_kind};
+use crate::common::{document_with, generate_manifests, objects_of_kind};
 
-const KEY: &str = "ssh-ed25519 AAAA";
+const SSH_KEY: &str = "ssh-ed25519 AAAA";
 
-fn document(changes: &[(&str, Value)]) -> ClusterDocument {
+fn base_document_with(changes: &[(&str, Value)]) -> ClusterDocument {
     let taints = json!([
         {"key": "gpu", "value": "yes", "effect": "NoSchedule"},
         {"key": "dear", "effect": "NoSchedule"},
@@ -18,7 +18,7 @@ fn document(changes: &[(&str, Value)]) -> ClusterDocument {
     let mut all = vec![
         (
             "/ssh_keys",
-            json!([format!("{KEY} anna@laptop"), "ssh-rsa BBBB"]),
+            json!([format!("{SSH_KEY} anna@laptop"), "ssh-rsa BBBB"]),
         ),
         ("/ntp_servers", json!(["a.lab.test", "b.lab.test"])),
         ("/workers/0/taints", taints.clone()),
@@ -40,7 +40,7 @@ fn document(changes: &[(&str, Value)]) -> ClusterDocument {
 /// Returns the pools whose machines Cluster API replaces because the version, zone, template or kubeadm config changed.
 fn replaced_pools(before: &Manifests, after: &Manifests) -> BTreeSet<String> {
     let machine_inputs = |manifests: &Manifests| {
-        let control_planes = of_kind(manifests, "KubeadmControlPlane").into_iter();
+        let control_planes = objects_of_kind(manifests, "KubeadmControlPlane").into_iter();
         let control_planes = control_planes.map(|it| {
             let spec = &it["spec"];
             let reference = &spec["machineTemplate"]["spec"]["infrastructureRef"];
@@ -49,7 +49,7 @@ fn replaced_pools(before: &Manifests, after: &Manifests) -> BTreeSet<String> {
                 json!([spec["version"], spec["kubeadmConfigSpec"], reference]),
             )
         });
-        let deployments = of_kind(manifests, "MachineDeployment").into_iter();
+        let deployments = objects_of_kind(manifests, "MachineDeployment").into_iter();
         let deployments = deployments.map(|it| {
             let spec = &it["spec"]["template"]["spec"];
             let parts = ["version", "failureDomain", "bootstrap", "infrastructureRef"];
@@ -71,7 +71,7 @@ fn replaced_pools(before: &Manifests, after: &Manifests) -> BTreeSet<String> {
 
 #[test]
 fn rebuilds_predicts_the_pools_that_manifests_replace() {
-    let before = document(&[]);
+    let before = base_document_with(&[]);
     let machines = |field: &str, value: Value| {
         ["/control_plane", "/workers/0"]
             .map(|pool| vec![(format!("{pool}/machines/{field}"), value.clone())])
@@ -88,14 +88,14 @@ fn rebuilds_predicts_the_pools_that_manifests_replace() {
     );
     let single = [
         ("/image", json!("custom/u-2404-0-k-1335-0")),
-        ("/ssh_keys", json!([KEY])),
+        ("/ssh_keys", json!([SSH_KEY])),
         (
             "/ssh_keys",
-            json!([format!("{KEY} anna@new-laptop"), "ssh-rsa BBBB"]),
+            json!([format!("{SSH_KEY} anna@new-laptop"), "ssh-rsa BBBB"]),
         ),
         (
             "/ssh_keys",
-            json!([format!("{KEY} anna@laptop\r\n"), "ssh-rsa BBBB"]),
+            json!([format!("{SSH_KEY} anna@laptop\r\n"), "ssh-rsa BBBB"]),
         ),
         ("/ntp_servers", json!(["b.lab.test", "a.lab.test"])),
         ("/network/node_mask", json!(25)),
@@ -124,10 +124,10 @@ fn rebuilds_predicts_the_pools_that_manifests_replace() {
     for change in changes {
         let change: Vec<(&str, Value)> =
             change.iter().map(|(at, it)| (&**at, it.clone())).collect();
-        let after = document(&change);
+        let after = base_document_with(&change);
         let predicted = rebuilds(&before, &after).into_iter();
         let predicted = predicted.filter(|pool| pool.replaced).map(|pool| pool.pool);
-        let mut happens = replaced_pools(&manifests(&before), &manifests(&after));
+        let mut happens = replaced_pools(&generate_manifests(&before), &generate_manifests(&after));
         if change[0].0 == "/control_plane/name" {
             // Renaming the control plane pool changes only a label.
             happens.clear();
@@ -136,16 +136,16 @@ fn rebuilds_predicts_the_pools_that_manifests_replace() {
     }
 }
 
-/// Returns an equivalent of [`document`] with different list order, whitespace and SSH key comments.
+/// Returns an equivalent of [`base_document_with`] with different list order, whitespace and SSH key comments.
 fn equivalent_document() -> ClusterDocument {
     let taints = json!([
         {"key": "dear", "effect": "NoSchedule"},
         {"key": "gpu", "value": "yes", "effect": "NoSchedule"},
     ]);
-    document(&[
+    base_document_with(&[
         (
             "/ssh_keys",
-            json!(["ssh-rsa BBBB\r\n", format!("{KEY}  anna@new-laptop")]),
+            json!(["ssh-rsa BBBB\r\n", format!("{SSH_KEY}  anna@new-laptop")]),
         ),
         ("/ntp_servers", json!(["b.lab.test", "a.lab.test"])),
         ("/workers/0/taints", taints.clone()),
@@ -159,7 +159,7 @@ fn equivalent_document() -> ClusterDocument {
 
 #[test]
 fn cosmetic_changes_replace_no_machines() {
-    let in_use = manifests(&document(&[]));
+    let in_use = generate_manifests(&base_document_with(&[]));
     let options = Options::new().earlier(in_use.objects.clone());
     let now = cluster_api::manifests(&equivalent_document(), &options).unwrap();
     assert_eq!(now.objects, in_use.objects);
@@ -170,13 +170,13 @@ fn cosmetic_changes_replace_no_machines() {
     let now = cluster_api::manifests(&larger, &options).unwrap();
     assert_eq!(replaced_pools(&in_use, &now), ["w".to_owned()].into());
     let templates = |manifests: &Manifests| -> Vec<Value> {
-        let templates = of_kind(manifests, "KubeadmConfigTemplate").into_iter();
+        let templates = objects_of_kind(manifests, "KubeadmConfigTemplate").into_iter();
         templates.cloned().collect()
     };
     assert_eq!(templates(&now), templates(&in_use));
 
     // Reverting to an equivalent document reuses the earlier template.
-    let newer = manifests(&document(&[("/ssh_keys", json!([KEY]))]));
+    let newer = generate_manifests(&base_document_with(&[("/ssh_keys", json!([SSH_KEY]))]));
     let both = newer.objects.into_iter().chain(templates(&in_use));
     let back =
         cluster_api::manifests(&equivalent_document(), &Options::new().earlier(both)).unwrap();
@@ -186,7 +186,7 @@ fn cosmetic_changes_replace_no_machines() {
 /// The existing template has a user-chosen name and a default that the API server added.
 #[test]
 fn existing_template_keeps_its_custom_name() {
-    let mut in_use = manifests(&document(&[])).objects;
+    let mut in_use = generate_manifests(&base_document_with(&[])).objects;
     let text = serde_json::to_string(&in_use).unwrap();
     for object in &mut in_use {
         if object["kind"] == "KubeadmConfigTemplate" {
@@ -201,9 +201,10 @@ fn existing_template_keeps_its_custom_name() {
             }
             let options = Options::new().earlier(objects);
             let now = cluster_api::manifests(&equivalent_document(), &options).unwrap();
-            let kubeadm = of_kind(&now, "KubeadmConfigTemplate");
+            let kubeadm = objects_of_kind(&now, "KubeadmConfigTemplate");
             assert_eq!(kubeadm[0]["metadata"]["name"], "made-by-hand");
-            let deployment = &of_kind(&now, "MachineDeployment")[0]["spec"]["template"]["spec"];
+            let deployment =
+                &objects_of_kind(&now, "MachineDeployment")[0]["spec"]["template"]["spec"];
             assert_eq!(deployment["bootstrap"]["configRef"]["name"], "made-by-hand");
             return;
         }

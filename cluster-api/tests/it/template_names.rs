@@ -5,12 +5,14 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Node;
 use serde_json::{Value, json};
 
-use crate::common::{document_with, manifests, of_kind};
+use crate::common::{document_with, generate_manifests, objects_of_kind};
 
-fn names(changes: &[(&str, Value)]) -> Vec<String> {
-    let manifests = manifests(&document_with(changes));
+fn template_names_with(changes: &[(&str, Value)]) -> Vec<String> {
+    let manifests = generate_manifests(&document_with(changes));
     let templates = ["MaasMachineTemplate", "KubeadmConfigTemplate"];
-    let templates = templates.iter().flat_map(|kind| of_kind(&manifests, kind));
+    let templates = templates
+        .iter()
+        .flat_map(|kind| objects_of_kind(&manifests, kind));
     let name = |template: &Value| template["metadata"]["name"].as_str().map(str::to_owned);
     templates.filter_map(name).collect()
 }
@@ -23,8 +25,8 @@ fn template_names_are_stable_across_releases() {
         "edge-w-cfea0503",
         "edge-w-180d9fff",
     ];
-    assert_eq!(names(&[]), least);
-    let everything = names(&[
+    assert_eq!(template_names_with(&[]), least);
+    let everything = template_names_with(&[
         ("/ssh_keys", json!(["ssh-ed25519 AAAA anna@laptop"])),
         ("/ntp_servers", json!(["ntp.ubuntu.com"])),
         ("/workers/0/machines/tags", json!(["gpu"])),
@@ -38,12 +40,14 @@ fn template_names_are_stable_across_releases() {
 }
 
 /// Returns the template names and the control plane's kubeadm config. A change to either replaces machines.
-fn machine_inputs(document: &ClusterDocument) -> Option<Value> {
+fn template_names_and_kubeadm_config(document: &ClusterDocument) -> Option<Value> {
     let manifests = cluster_api::manifests(document, &Options::new()).ok()?;
     let templates = ["MaasMachineTemplate", "KubeadmConfigTemplate"];
-    let templates = templates.iter().flat_map(|kind| of_kind(&manifests, kind));
+    let templates = templates
+        .iter()
+        .flat_map(|kind| objects_of_kind(&manifests, kind));
     let names: Vec<&Value> = templates.map(|it| &it["metadata"]["name"]).collect();
-    let control_plane = of_kind(&manifests, "KubeadmControlPlane");
+    let control_plane = objects_of_kind(&manifests, "KubeadmControlPlane");
     let settings = &control_plane[0]["spec"]["kubeadmConfigSpec"];
     Some(json!({"templates": names, "control_plane": settings}))
 }
@@ -55,7 +59,7 @@ fn stored_documents_generate_the_same_templates_as_earlier_releases() {
     let stored: Value = serde_json::from_str(text).unwrap();
     for stored in stored["clusters"].as_array().unwrap() {
         let document = ClusterDocument::read(&Node::from_json(&stored["document"])).unwrap();
-        let found = machine_inputs(&document).unwrap_or_default();
+        let found = template_names_and_kubeadm_config(&document).unwrap_or_default();
         assert_eq!(found, stored["manifests"], "{}", document.name);
     }
 }
@@ -63,16 +67,16 @@ fn stored_documents_generate_the_same_templates_as_earlier_releases() {
 #[test]
 fn image_change_renames_templates_and_revert_restores_the_names() {
     let image = [("/image", json!("custom/u-2404-0-k-1335-0"))];
-    assert_ne!(names(&image)[0], names(&[])[0]);
-    assert_ne!(names(&image)[1], names(&[])[1]);
+    assert_ne!(template_names_with(&image)[0], template_names_with(&[])[0]);
+    assert_ne!(template_names_with(&image)[1], template_names_with(&[])[1]);
     assert_eq!(
-        names(&image)[2],
-        names(&[])[2],
+        template_names_with(&image)[2],
+        template_names_with(&[])[2],
         "kubeadm's settings are as before"
     );
     assert_eq!(
-        names(&[("/image", json!("custom/u-2204-0-k-1335-0"))]),
-        names(&[])
+        template_names_with(&[("/image", json!("custom/u-2204-0-k-1335-0"))]),
+        template_names_with(&[])
     );
 }
 
@@ -90,11 +94,11 @@ fn in_place_changes_keep_template_names() {
     ];
     for change in in_place {
         assert_eq!(
-            names(std::slice::from_ref(&change)),
-            names(&[]),
+            template_names_with(std::slice::from_ref(&change)),
+            template_names_with(&[]),
             "{change:?}"
         );
     }
     let replacing = ("/workers/0/labels", json!({"tier": "a"}));
-    assert_ne!(names(&[replacing]), names(&[]));
+    assert_ne!(template_names_with(&[replacing]), template_names_with(&[]));
 }

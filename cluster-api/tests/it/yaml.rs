@@ -20,22 +20,22 @@ static NON_STRING_SCALARS: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
 });
 
 /// Reads YAML text by the rules of YAML 1.2.
-pub(crate) fn read(text: &str) -> Vec<Value> {
+pub(crate) fn parse_yaml_documents(text: &str) -> Vec<Value> {
     let documents = Yaml::load_from_str(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    documents.iter().map(json_of).collect()
+    documents.iter().map(yaml_to_json).collect()
 }
 
-fn json_of(yaml: &Yaml<'_>) -> Value {
+fn yaml_to_json(yaml: &Yaml<'_>) -> Value {
     match yaml {
         Yaml::Value(Scalar::Null) => Value::Null,
         Yaml::Value(Scalar::Boolean(value)) => json!(value),
         Yaml::Value(Scalar::Integer(value)) => json!(value),
         Yaml::Value(Scalar::String(value)) => json!(value),
-        Yaml::Sequence(items) => items.iter().map(json_of).collect(),
+        Yaml::Sequence(items) => items.iter().map(yaml_to_json).collect(),
         Yaml::Mapping(fields) => {
             let fields = fields.iter().map(|(name, value)| {
-                let name = json_of(name);
-                (name.as_str().unwrap().to_owned(), json_of(value))
+                let name = yaml_to_json(name);
+                (name.as_str().unwrap().to_owned(), yaml_to_json(value))
             });
             Value::Object(fields.collect())
         }
@@ -132,7 +132,10 @@ fn multiline_strings_use_literal_blocks() {
     let expected =
         "data:\n  addon-1.yaml: |\n    #cloud-config\n    runcmd:\n    - \"a: b\"\n\n      # yes\n";
     assert_eq!(yaml, expected);
-    assert_eq!(read(&yaml)[0]["data"]["addon-1.yaml"], script);
+    assert_eq!(
+        parse_yaml_documents(&yaml)[0]["data"]["addon-1.yaml"],
+        script
+    );
 }
 
 /// Returns the unquoted scalars in the YAML.
@@ -171,7 +174,7 @@ fn fields_keep_their_order() {
 }
 
 /// Generates strings that YAML parsers misread unless they are quoted or escaped.
-fn texts() -> impl Strategy<Value = String> {
+fn arbitrary_ambiguous_string() -> impl Strategy<Value = String> {
     let parts = [
         " ", "  ", "\n", "\n\n", "\t", "\r\n", "a", "é", "1", "0", ".", "-", "- ", "? ", ":", ": ",
         " #", "\"", "'", "\\", "|", ">", "&", "*", "!", "%", "@", "`", "{", "}", "[", "]", ",",
@@ -189,13 +192,13 @@ fn texts() -> impl Strategy<Value = String> {
     ]
 }
 
-fn values() -> impl Strategy<Value = Value> {
-    texts()
+fn arbitrary_json_value() -> impl Strategy<Value = Value> {
+    arbitrary_ambiguous_string()
         .prop_map(Value::from)
         .prop_recursive(4, 24, 4, |inner| {
             prop_oneof![
                 vec(inner.clone(), 0..4).prop_map(Value::from),
-                btree_map(texts(), inner, 0..4)
+                btree_map(arbitrary_ambiguous_string(), inner, 0..4)
                     .prop_map(|fields| Value::Object(fields.into_iter().collect())),
             ]
         })
@@ -205,9 +208,9 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 500, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn strings_round_trip_as_keys_and_nested_values(value in values()) {
+    fn strings_round_trip_as_keys_and_nested_values(value in arbitrary_json_value()) {
         let yaml = yaml_of(&value).unwrap();
-        prop_assert_eq!(read(&yaml), [value], "{}", yaml);
+        prop_assert_eq!(parse_yaml_documents(&yaml), [value], "{}", yaml);
         let misread: Vec<String> =
             unquoted_scalars(&yaml).into_iter().filter(|text| NON_STRING_SCALARS.contains(&**text)).collect();
         prop_assert_eq!(misread, [""; 0], "{}", yaml);

@@ -20,7 +20,7 @@ pub(crate) const CONNECTION_VARIABLES: [&str; 8] = [
 ];
 
 /// Builds the command without connection variables and without a terminal.
-fn program(arguments: &[&str]) -> Command {
+fn demo_command(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_cluster-lifecycle"));
     command
         .args(arguments)
@@ -33,7 +33,7 @@ fn program(arguments: &[&str]) -> Command {
     command
 }
 
-fn text(bytes: &[u8]) -> String {
+fn lossy_utf8(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
@@ -52,7 +52,7 @@ impl Drop for ChildGuard {
 }
 
 fn command_for_testbed(testbed: &Testbed, arguments: &[&str]) -> Command {
-    let mut command = program(arguments);
+    let mut command = demo_command(arguments);
     command
         .env("MAAS_URL", testbed.maas_url())
         .env("MAAS_API_KEY", testbed.maas_api_key())
@@ -63,7 +63,7 @@ fn command_for_testbed(testbed: &Testbed, arguments: &[&str]) -> Command {
 }
 
 /// Returns the write requests. Search and validation POSTs count as reads.
-fn changes(testbed: &Testbed) -> Vec<String> {
+fn write_requests(testbed: &Testbed) -> Vec<String> {
     testbed
         .history()
         .requests()
@@ -80,11 +80,11 @@ fn changes(testbed: &Testbed) -> Vec<String> {
 fn demo_finishes_within_a_minute_and_reports_each_stage() {
     let started = Instant::now();
     // An unreachable proxy must not affect loopback connections.
-    let output = program(&[])
+    let output = demo_command(&[])
         .env("HTTP_PROXY", "http://127.0.0.1:9")
         .output()
         .unwrap();
-    let (out, err) = (text(&output.stdout), text(&output.stderr));
+    let (out, err) = (lossy_utf8(&output.stdout), lossy_utf8(&output.stderr));
     assert_eq!(exit_code(&output), Some(0), "{out}\n{err}");
     assert!(
         started.elapsed() < Duration::from_secs(60),
@@ -126,12 +126,12 @@ fn demo_finishes_within_a_minute_and_reports_each_stage() {
 
 #[test]
 fn json_output_contains_only_json_lines_and_traces_go_to_standard_error() {
-    let output = program(&["--json"])
+    let output = demo_command(&["--json"])
         .env("RUST_LOG", "palette_maas=info")
         .env("NO_COLOR", "1")
         .output()
         .unwrap();
-    let traces = text(&output.stderr);
+    let traces = lossy_utf8(&output.stderr);
     for step in ["(workers): ready", "operation ended result=\"ok\""] {
         assert!(
             traces
@@ -140,12 +140,12 @@ fn json_output_contains_only_json_lines_and_traces_go_to_standard_error() {
             "{traces}"
         );
     }
-    let out = text(&output.stdout);
+    let out = lossy_utf8(&output.stdout);
     assert_eq!(
         exit_code(&output),
         Some(0),
         "{out}\n{}",
-        text(&output.stderr)
+        lossy_utf8(&output.stderr)
     );
     let lines: Vec<Value> = out
         .lines()
@@ -179,12 +179,12 @@ fn json_output_contains_only_json_lines_and_traces_go_to_standard_error() {
 
 #[test]
 fn incomplete_environment_reports_the_missing_variables() {
-    let output = program(&[])
+    let output = demo_command(&[])
         .env("MAAS_API_URL", "http://127.0.0.1:1/MAAS")
         .env("SPECTROCLOUD_APIKEY", "k")
         .output()
         .unwrap();
-    let err = text(&output.stderr);
+    let err = lossy_utf8(&output.stderr);
     assert_eq!(exit_code(&output), Some(2), "{err}");
     assert!(
         err.contains("MAAS_API_KEY") && err.contains("PALETTE_URL"),
@@ -203,7 +203,7 @@ fn invalid_environment_variable_is_named_in_a_usage_error() {
         ("MAAS_URL", "http://"),
         ("PALETTE_URL", "ftp://palette"),
     ] {
-        let output = program(&["--json"])
+        let output = demo_command(&["--json"])
             .env("MAAS_URL", "http://127.0.0.1:9/MAAS")
             .env("MAAS_API_KEY", "a:b:c")
             .env("PALETTE_URL", "http://127.0.0.1:9")
@@ -211,7 +211,7 @@ fn invalid_environment_variable_is_named_in_a_usage_error() {
             .env(name, value)
             .output()
             .unwrap();
-        let (out, err) = (text(&output.stdout), text(&output.stderr));
+        let (out, err) = (lossy_utf8(&output.stdout), lossy_utf8(&output.stderr));
         assert_eq!(exit_code(&output), Some(2), "{name}: {out}\n{err}");
         assert!(err.contains(&format!("{name}: ")), "{err}");
         let last: Value = serde_json::from_str(out.lines().last().unwrap()).unwrap();
@@ -224,7 +224,7 @@ fn invalid_environment_variable_is_named_in_a_usage_error() {
 #[test]
 fn ctrl_c_at_startup_exits_with_130() {
     for (arguments, after_ms) in [(&[][..], 150), (&["--json"], 200)] {
-        let mut child = ChildGuard(program(arguments).spawn().unwrap());
+        let mut child = ChildGuard(demo_command(arguments).spawn().unwrap());
         std::thread::sleep(Duration::from_millis(after_ms));
         let killed = Command::new("kill")
             .args(["-INT", &child.0.id().to_string()])
@@ -245,12 +245,12 @@ async fn cloud_account_endpoint_omits_the_api_path() {
         )
         .output()
         .unwrap();
-    let out = text(&output.stdout);
+    let out = lossy_utf8(&output.stdout);
     assert_eq!(
         exit_code(&output),
         Some(0),
         "{out}\n{}",
-        text(&output.stderr)
+        lossy_utf8(&output.stderr)
     );
     let wanted = format!(
         "\"apiEndpoint\": \"{}\"",
@@ -263,13 +263,13 @@ async fn cloud_account_endpoint_omits_the_api_path() {
 async fn real_apis_require_the_yes_flag_without_a_terminal() {
     let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
     let output = command_for_testbed(&testbed, &[]).output().unwrap();
-    let err = text(&output.stderr);
+    let err = lossy_utf8(&output.stderr);
     assert_eq!(exit_code(&output), Some(2), "{err}");
     assert!(
         err.contains("--yes") && err.contains(&testbed.maas_url()),
         "{err}"
     );
-    assert_eq!(changes(&testbed), Vec::<String>::new());
+    assert_eq!(write_requests(&testbed), Vec::<String>::new());
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -278,7 +278,7 @@ async fn dry_run_prints_write_requests_without_sending_them() {
     let output = command_for_testbed(&testbed, &["--dry-run"])
         .output()
         .unwrap();
-    let (out, err) = (text(&output.stdout), text(&output.stderr));
+    let (out, err) = (lossy_utf8(&output.stdout), lossy_utf8(&output.stderr));
     assert_eq!(exit_code(&output), Some(0), "{out}\n{err}");
     for call in [
         "POST ",
@@ -289,7 +289,7 @@ async fn dry_run_prints_write_requests_without_sending_them() {
     ] {
         assert!(out.contains(call), "{call} is missing in\n{out}");
     }
-    assert_eq!(changes(&testbed), Vec::<String>::new());
+    assert_eq!(write_requests(&testbed), Vec::<String>::new());
     assert!(testbed.leftovers().is_empty());
     let secret = testbed
         .maas_api_key()
@@ -322,7 +322,7 @@ async fn failed_run_with_yes_flag_lists_remaining_resources() {
         .env("RUST_LOG", "trace")
         .output()
         .unwrap();
-    let (out, err) = (text(&output.stdout), text(&output.stderr));
+    let (out, err) = (lossy_utf8(&output.stdout), lossy_utf8(&output.stderr));
     assert_eq!(exit_code(&output), Some(1), "{out}");
     for needle in [
         "REAL, from the environment",
@@ -362,7 +362,7 @@ async fn json_output_lists_remaining_resources_with_removal_steps() {
     let output = command_for_testbed(&testbed, &["--yes", "--json"])
         .output()
         .unwrap();
-    let lines = json_lines(&output);
+    let lines = parse_json_lines(&output);
     let exists = lines.iter().find(|line| line["kind"] == "exists").unwrap();
     let account = &exists["resources"][0];
     assert_eq!(account["kind"], "cloud_account");
@@ -395,7 +395,7 @@ async fn remaining_resources_include_unconfirmed_creations() {
         .unwrap()
         .contains("no response to the create request")
     {}
-    interrupt(&child.0);
+    send_sigint(&child.0);
     let out = lines.map(Result::unwrap).collect::<Vec<_>>().join("\n");
     assert_eq!(child.0.wait().unwrap().code(), Some(130), "{out}");
     let list = out.split("Stopped.").nth(1).unwrap();
@@ -409,8 +409,8 @@ async fn remaining_resources_include_unconfirmed_creations() {
 }
 
 /// Parses stdout as JSON lines, and asserts that the last line reports the exit status.
-fn json_lines(output: &Output) -> Vec<Value> {
-    let out = text(&output.stdout);
+fn parse_json_lines(output: &Output) -> Vec<Value> {
+    let out = lossy_utf8(&output.stdout);
     let lines: Vec<Value> = out
         .lines()
         .map(|line| serde_json::from_str(line).unwrap_or_else(|error| panic!("{error}: {line}")))
@@ -450,13 +450,17 @@ async fn json_output_is_valid_on_success_and_failure() {
             Some(expected),
             "{arguments:?} {variable:?}"
         );
-        json_lines(&output);
-        assert_eq!(changes(&testbed), Vec::<String>::new(), "{arguments:?}");
+        parse_json_lines(&output);
+        assert_eq!(
+            write_requests(&testbed),
+            Vec::<String>::new(),
+            "{arguments:?}"
+        );
     }
 }
 
 #[cfg(unix)]
-fn interrupt(child: &Child) {
+fn send_sigint(child: &Child) {
     let killed = Command::new("kill")
         .args(["-INT", &child.id().to_string()])
         .status()
@@ -478,14 +482,14 @@ async fn ctrl_c_during_dry_run_exits_with_130_without_changes() {
     );
     let mut lines = BufReader::new(child.0.stdout.take().unwrap()).lines();
     while !lines.next().unwrap().unwrap().contains("Preflight") {}
-    interrupt(&child.0);
+    send_sigint(&child.0);
     let rest: Vec<String> = lines.map(Result::unwrap).collect();
     assert_eq!(child.0.wait().unwrap().code(), Some(130));
     assert!(
         rest.join("\n").contains("Stopped. Nothing was changed."),
         "{rest:?}"
     );
-    assert_eq!(changes(&testbed), Vec::<String>::new());
+    assert_eq!(write_requests(&testbed), Vec::<String>::new());
 }
 
 /// Spawns the command on a pseudo-terminal. Returns the process and the terminal's master side.
@@ -515,12 +519,12 @@ fn spawn_on_pty(mut command: Command) -> (ChildGuard, std::fs::File) {
 #[cfg(unix)]
 fn read_until_prompt(terminal: &mut std::fs::File) -> String {
     let mut asked = Vec::new();
-    while !text(&asked).contains("[y/N]") {
+    while !lossy_utf8(&asked).contains("[y/N]") {
         let mut piece = [0; 256];
         let length = terminal.read(&mut piece).unwrap();
         asked.extend_from_slice(&piece[..length]);
     }
-    text(&asked)
+    lossy_utf8(&asked)
 }
 
 #[cfg(unix)]
@@ -534,7 +538,7 @@ async fn interrupting_or_declining_the_confirmation_changes_nothing() {
         asked.contains(&testbed.maas_url()) && asked.contains(&testbed.palette_url()),
         "{asked}"
     );
-    interrupt(&child.0);
+    send_sigint(&child.0);
     assert_eq!(child.0.wait().unwrap().code(), Some(130));
     let mut out = String::new();
     let mut stdout = child.0.stdout.take().unwrap();
@@ -545,7 +549,7 @@ async fn interrupting_or_declining_the_confirmation_changes_nothing() {
     read_until_prompt(&mut terminal);
     terminal.write_all(b"n\n").unwrap();
     assert_eq!(child.0.wait().unwrap().code(), Some(2), "no is no");
-    assert_eq!(changes(&testbed), Vec::<String>::new());
+    assert_eq!(write_requests(&testbed), Vec::<String>::new());
 }
 
 #[test]
@@ -567,10 +571,10 @@ fn all_document_errors_are_reported_together() {
         .replace("    ttl_hours: 720", "    ttl_hours: 0");
     assert_ne!(good, broken);
     std::fs::write(&file, &broken).unwrap();
-    let output = program(&["--document", file.to_str().unwrap()])
+    let output = demo_command(&["--document", file.to_str().unwrap()])
         .output()
         .unwrap();
-    let err = text(&output.stderr);
+    let err = lossy_utf8(&output.stderr);
     assert_eq!(exit_code(&output), Some(2), "{err}");
     let findings: Vec<&str> = err
         .lines()
@@ -591,27 +595,31 @@ fn all_document_errors_are_reported_together() {
 
 #[test]
 fn missing_document_or_zero_speed_is_a_usage_error() {
-    let output = program(&["--document", "/nowhere/cluster.yaml"])
+    let output = demo_command(&["--document", "/nowhere/cluster.yaml"])
         .output()
         .unwrap();
     assert_eq!(exit_code(&output), Some(2));
-    assert!(text(&output.stderr).contains("/nowhere/cluster.yaml"));
+    assert!(lossy_utf8(&output.stderr).contains("/nowhere/cluster.yaml"));
     assert_eq!(
-        exit_code(&program(&["--speed", "0"]).output().unwrap()),
+        exit_code(&demo_command(&["--speed", "0"]).output().unwrap()),
         Some(2)
     );
 }
 
 #[test]
 fn connection_error_names_the_unreachable_address() {
-    let output = program(&["--yes"])
+    let output = demo_command(&["--yes"])
         .env("MAAS_URL", "http://127.0.0.1:9/MAAS")
         .env("MAAS_API_KEY", "a:b:c")
         .env("PALETTE_URL", "http://127.0.0.1:9")
         .env("PALETTE_API_KEY", "key")
         .output()
         .unwrap();
-    let all = format!("{}{}", text(&output.stdout), text(&output.stderr));
+    let all = format!(
+        "{}{}",
+        lossy_utf8(&output.stdout),
+        lossy_utf8(&output.stderr)
+    );
     assert_eq!(exit_code(&output), Some(1), "{all}");
     assert!(
         all.contains("CONNECT") && all.contains("127.0.0.1:9"),
@@ -622,7 +630,7 @@ fn connection_error_names_the_unreachable_address() {
 #[cfg(unix)]
 #[test]
 fn ctrl_c_lists_remaining_resources_with_removal_steps() {
-    let mut child = ChildGuard(program(&["--speed", "200"]).spawn().unwrap());
+    let mut child = ChildGuard(demo_command(&["--speed", "200"]).spawn().unwrap());
     let mut lines = BufReader::new(child.0.stdout.take().unwrap()).lines();
     // Wait until the cluster exists.
     let mut seen = String::new();

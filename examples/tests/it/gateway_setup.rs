@@ -5,7 +5,7 @@
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-fn run(answers: &str, arguments: &[&str], folder: &std::path::Path) -> String {
+fn run_gateway_setup(answers: &str, arguments: &[&str], folder: &std::path::Path) -> String {
     let mut child = Command::new(env!("CARGO_BIN_EXE_gateway-setup"))
         .args(arguments)
         .current_dir(folder)
@@ -28,7 +28,7 @@ fn guided_setup_writes_a_document_and_installs_the_gateway() {
     let folder = tempfile::tempdir().unwrap();
     // An empty line accepts the default.
     let answers = format!("\n\n\nedge-gateway\n{}", "\n".repeat(15));
-    let printed = run(&answers, &["--install"], folder.path());
+    let printed = run_gateway_setup(&answers, &["--install"], folder.path());
     assert!(printed.contains("matching machines"), "{printed}");
     assert!(
         printed.contains("gateway edge-gateway is running"),
@@ -37,7 +37,7 @@ fn guided_setup_writes_a_document_and_installs_the_gateway() {
     let text = std::fs::read_to_string(folder.path().join("gateway.yaml")).unwrap();
     assert!(text.contains("name: edge-gateway"), "{text}");
 
-    let printed = run("", &["--document", "gateway.yaml"], folder.path());
+    let printed = run_gateway_setup("", &["--document", "gateway.yaml"], folder.path());
     assert!(!printed.contains("] > "), "{printed}");
     assert!(printed.contains("palette pcg install"), "{printed}");
 }

@@ -32,13 +32,13 @@ workers:
 ";
 
 /// A testbed with a running cluster.
-struct Tenant {
+struct ClusterFixture {
     testbed: Testbed,
     palette: Client,
     driver: Driver,
 }
 
-impl Tenant {
+impl ClusterFixture {
     async fn new() -> Self {
         let mut timings = Timings::default();
         timings.deploy = Duration::from_secs(300);
@@ -66,7 +66,7 @@ impl Tenant {
         }
     }
 
-    fn program(&self, arguments: &[&str]) -> Command {
+    fn palette_live_command(&self, arguments: &[&str]) -> Command {
         let mut program = Command::new(env!("CARGO_BIN_EXE_palette-live"));
         program
             .args(arguments)
@@ -77,14 +77,14 @@ impl Tenant {
         program
     }
 
-    async fn run(&self, arguments: &[&str]) -> Output {
-        let mut program = self.program(arguments);
+    async fn run_palette_live(&self, arguments: &[&str]) -> Output {
+        let mut program = self.palette_live_command(arguments);
         let run = tokio::task::spawn_blocking(move || program.output().unwrap());
         run.await.unwrap()
     }
 
     /// Returns the write requests, including failed ones.
-    fn changes(&self) -> Vec<String> {
+    fn write_requests(&self) -> Vec<String> {
         let reads = ["/search", "/validate/repave", "/dashboard/clusterprofiles"];
         let requests = self.testbed.history().requests().into_iter();
         requests
@@ -93,7 +93,7 @@ impl Tenant {
             .collect()
     }
 
-    async fn config_uid(&self) -> String {
+    async fn fetch_cloud_config_uid(&self) -> String {
         let found = self.palette.clusters().find("throw-away").await.unwrap();
         let cluster = self.palette.cluster(&found.metadata.uid).get().await;
         cluster.unwrap().cloud_config_uid().unwrap().to_owned()
@@ -102,7 +102,7 @@ impl Tenant {
     /// Returns the tenant's keys, names, addresses and UIDs, which must not appear in a recording.
     async fn private_values(&self) -> Vec<String> {
         let cluster = self.palette.clusters().find("throw-away").await.unwrap();
-        let config_uid = self.config_uid().await;
+        let config_uid = self.fetch_cloud_config_uid().await;
         let mut private = vec![
             self.testbed.palette_api_key(),
             self.testbed.maas_api_key().to_owned(),
@@ -130,18 +130,18 @@ impl Tenant {
     }
 }
 
-fn text(bytes: &[u8]) -> String {
+fn lossy_utf8(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
 /// Parses a recording, and asserts that it has correct counts and no private values.
-fn recording(file: &Path, private: &[String]) -> Recording {
+fn load_and_check_recording(file: &Path, private: &[String]) -> Recording {
     let text = std::fs::read_to_string(file).unwrap();
     for secret in private {
         assert!(!text.contains(secret), "{secret} is in\n{text}");
     }
     let recording: Recording = serde_json::from_str(&text).unwrap();
-    let counted = Counts::of(&recording.start, &recording.events);
+    let counted = Counts::from_events(&recording.start, &recording.events);
     assert_eq!(counted, recording.result, "{text}");
     recording
 }
@@ -153,9 +153,9 @@ fn count_events(recording: &Recording, what: Phase) -> usize {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn default_run_is_read_only_and_continues_after_a_403() {
-    let tenant = Tenant::new().await;
-    let output = tenant.run(&[]).await;
-    let printed = text(&output.stdout);
+    let tenant = ClusterFixture::new().await;
+    let output = tenant.run_palette_live(&[]).await;
+    let printed = lossy_utf8(&output.stdout);
     assert!(output.status.success(), "{printed}");
     assert!(
         printed.contains("finished testing the cluster throw-away"),
@@ -170,19 +170,19 @@ async fn default_run_is_read_only_and_continues_after_a_403() {
     };
     let fault = Fault::new("GET", "/v1/overlords", forbidden);
     tenant.testbed.faults().inject(fault);
-    let output = tenant.run(&[]).await;
-    let printed = text(&output.stdout);
+    let output = tenant.run_palette_live(&[]).await;
+    let printed = lossy_utf8(&output.stdout);
     assert_eq!(output.status.code(), Some(1), "{printed}");
     assert!(printed.contains("(HTTP 403)"), "{printed}");
     assert!(printed.contains("node_pool.machines"), "{printed}");
     assert!(printed.contains(" calls, 1 failed"), "{printed}");
-    assert_eq!(tenant.changes(), Vec::<String>::new());
+    assert_eq!(tenant.write_requests(), Vec::<String>::new());
     tenant.testbed.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn only_the_named_cluster_is_changed_and_then_restored() {
-    let tenant = Tenant::new().await;
+    let tenant = ClusterFixture::new().await;
     let before = tenant.driver.describe("throw-away").await.unwrap();
     let mut private = tenant.private_values().await;
     let folder = tempfile::tempdir().unwrap();
@@ -190,16 +190,16 @@ async fn only_the_named_cluster_is_changed_and_then_restored() {
     let record = file.to_str().unwrap();
     let cluster = ["--cluster", "throw-away", "--record", record];
 
-    let output = tenant.run(&cluster).await;
-    let printed = text(&output.stdout);
+    let output = tenant.run_palette_live(&cluster).await;
+    let printed = lossy_utf8(&output.stdout);
     assert!(output.status.success(), "{printed}");
     let of = |step: &str| folder.path().join(format!("rollout-{step}.json"));
     let replaced = |step: &str, private: &[String]| {
-        let recording = recording(&of(step), private);
+        let recording = load_and_check_recording(&of(step), private);
         recording.result.replaced.len()
     };
     private.extend(tenant.private_values().await);
-    let grown = recording(&of("grow"), &private);
+    let grown = load_and_check_recording(&of("grow"), &private);
     assert_eq!(count_events(&grown, Phase::Ready), 1, "{grown:?}");
     for step in ["grow", "label", "shrink"] {
         assert_eq!(replaced(step, &private), 0, "{step}");
@@ -207,9 +207,9 @@ async fn only_the_named_cluster_is_changed_and_then_restored() {
     assert!(!of("replace").exists(), "nobody has allowed it");
 
     let output = tenant
-        .run(&[&cluster[..], &["--replace-nodes"]].concat())
+        .run_palette_live(&[&cluster[..], &["--replace-nodes"]].concat())
         .await;
-    let printed = text(&output.stdout);
+    let printed = lossy_utf8(&output.stdout);
     assert!(output.status.success(), "{printed}");
     private.extend(tenant.private_values().await);
     for step in ["replace", "replace-again"] {
@@ -218,16 +218,16 @@ async fn only_the_named_cluster_is_changed_and_then_restored() {
 
     let after = tenant.driver.describe("throw-away").await.unwrap();
     assert_eq!(after, before);
-    let pool = tenant.config_uid().await;
+    let pool = tenant.fetch_cloud_config_uid().await;
     let pool = format!("PUT /v1/cloudconfigs/maas/{pool}/machinePools/gold");
-    let changes = tenant.changes();
+    let changes = tenant.write_requests();
     assert!(changes.iter().all(|it| *it == pool), "{changes:?}");
     tenant.testbed.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cluster_is_restored_after_an_error() {
-    let tenant = Tenant::new().await;
+    let tenant = ClusterFixture::new().await;
     let before = tenant.driver.describe("throw-away").await.unwrap();
     let refused = FaultKind::Status {
         status: 400,
@@ -239,8 +239,8 @@ async fn cluster_is_restored_after_an_error() {
         // Reject twice, because the first rejection alone does not end the update.
         .times(2);
     tenant.testbed.faults().inject(fault);
-    let output = tenant.run(&["--cluster", "throw-away"]).await;
-    let printed = text(&output.stdout);
+    let output = tenant.run_palette_live(&["--cluster", "throw-away"]).await;
+    let printed = lossy_utf8(&output.stdout);
     assert_eq!(output.status.code(), Some(1), "{printed}");
     assert!(printed.contains("no such label"), "{printed}");
     let after = tenant.driver.describe("throw-away").await.unwrap();
@@ -249,7 +249,7 @@ async fn cluster_is_restored_after_an_error() {
 }
 
 #[cfg(unix)]
-fn interrupt(child: &std::process::Child) {
+fn send_sigint(child: &std::process::Child) {
     let id = child.id().to_string();
     let sent = Command::new("kill").args(["-INT", &id]).status().unwrap();
     assert!(sent.success());
@@ -259,11 +259,11 @@ fn interrupt(child: &std::process::Child) {
 #[tokio::test(flavor = "multi_thread")]
 async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
     use std::io::{BufRead, BufReader};
-    let tenant = Tenant::new().await;
+    let tenant = ClusterFixture::new().await;
     let before = tenant.driver.describe("throw-away").await.unwrap();
 
     let mut program = tenant
-        .program(&["--cluster", "throw-away"])
+        .palette_live_command(&["--cluster", "throw-away"])
         .spawn()
         .unwrap();
     let mut lines = BufReader::new(program.stdout.take().unwrap()).lines();
@@ -274,10 +274,10 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
         .contains("gold (pool): updating")
     {}
     // The progress line is printed before the request is sent.
-    while tenant.changes().is_empty() {
+    while tenant.write_requests().is_empty() {
         tokio::time::sleep(Duration::from_millis(5)).await;
     }
-    interrupt(&program);
+    send_sigint(&program);
     let rest: Vec<String> = lines.map(Result::unwrap).collect();
     assert_eq!(program.wait().unwrap().code(), Some(130), "{rest:#?}");
     let after = tenant.driver.describe("throw-away").await.unwrap();
@@ -285,12 +285,14 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
 
     // At this speed, restoring the cluster takes a minute.
     tenant.testbed.clock().set_speed(20.0).unwrap();
-    let program = tenant.program(&["--cluster", "throw-away"]).spawn();
+    let program = tenant
+        .palette_live_command(&["--cluster", "throw-away"])
+        .spawn();
     let mut program = program.unwrap();
     let mut lines = BufReader::new(program.stdout.take().unwrap()).lines();
     for line in ["waiting for the update", "restoring throw-away"] {
         while !lines.next().unwrap().unwrap().contains(line) {}
-        interrupt(&program);
+        send_sigint(&program);
     }
     let rest: Vec<String> = lines.map(Result::unwrap).collect();
     assert_eq!(program.wait().unwrap().code(), Some(130), "{rest:#?}");
@@ -304,8 +306,8 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("watched.json");
     let watch = ["--watch", "throw-away", "--record", file.to_str().unwrap()];
-    let sent = tenant.changes().len();
-    let mut program = tenant.program(&watch).spawn().unwrap();
+    let sent = tenant.write_requests().len();
+    let mut program = tenant.palette_live_command(&watch).spawn().unwrap();
     let mut lines = BufReader::new(program.stdout.take().unwrap()).lines();
     while !lines
         .next()
@@ -313,13 +315,15 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
         .unwrap()
         .contains("change the cluster now")
     {}
-    let pool = tenant.palette.node_pool(tenant.config_uid().await, "gold");
+    let pool = tenant
+        .palette
+        .node_pool(tenant.fetch_cloud_config_uid().await, "gold");
     pool.resize(3).await.unwrap();
     while !lines.next().unwrap().unwrap().contains(": Ready") {}
-    interrupt(&program);
+    send_sigint(&program);
     assert!(program.wait().unwrap().success());
-    assert_eq!(tenant.changes().len(), sent + 1, "it reads only");
-    let watched = recording(&file, &tenant.private_values().await);
+    assert_eq!(tenant.write_requests().len(), sent + 1, "it reads only");
+    let watched = load_and_check_recording(&file, &tenant.private_values().await);
     assert_eq!(
         (
             watched.start.pools["workers"],
@@ -336,8 +340,8 @@ fn configuration_errors_name_the_variable_and_hide_the_key() {
         ("PALETTE_URL", "http://127.0.0.1:9"),
         ("PALETTE_API_KEY", "dear-key"),
     ];
-    type Variables<'a> = &'a [(&'a str, &'a str)];
-    let cases: [(&[&str], Variables<'_>, &str); 4] = [
+    type EnvVars<'a> = &'a [(&'a str, &'a str)];
+    let cases: [(&[&str], EnvVars<'_>, &str); 4] = [
         (&[], &[], "PALETTE_URL and PALETTE_API_KEY"),
         (&[], &right[..1], "PALETTE_API_KEY"),
         (
@@ -358,7 +362,7 @@ fn configuration_errors_name_the_variable_and_hide_the_key() {
         }
         let variables = variables.iter().copied();
         let output = program.args(arguments).envs(variables).output().unwrap();
-        let printed = text(&output.stderr);
+        let printed = lossy_utf8(&output.stderr);
         assert_eq!(output.status.code(), Some(2), "{printed}");
         assert!(printed.contains(expected), "{printed}");
         assert!(!printed.contains("dear-key"), "{printed}");

@@ -13,15 +13,17 @@ use syn::{
 use crate::{document, example::Example, fields};
 
 /// A key field of a handle, such as a machine's `system_id`.
-struct Key {
+struct HandleKey {
     marks: fields::FieldAttributes,
     name: Ident,
     kind: Type,
 }
 
-impl Parse for Key {
+impl Parse for HandleKey {
     fn parse(input: ParseStream<'_>) -> syn::Result<Self> {
-        let marks = fields::FieldAttributes::take(&mut input.call(Attribute::parse_outer)?)?;
+        let marks = fields::FieldAttributes::take_from_attributes(
+            &mut input.call(Attribute::parse_outer)?,
+        )?;
         let name = input.parse()?;
         let kind = if input.parse::<Option<Token![:]>>()?.is_some() {
             input.parse()?
@@ -35,7 +37,7 @@ impl Parse for Key {
 /// The arguments of `#[calls(…)]`.
 struct CallsArgs {
     accessor: Option<Ident>,
-    keys: Vec<Key>,
+    keys: Vec<HandleKey>,
     noun: LitStr,
     /// Distinguishes blocks that have the same struct and noun.
     part: Option<LitStr>,
@@ -51,7 +53,7 @@ impl Parse for CallsArgs {
             if input.peek(token::Paren) {
                 let inside;
                 parenthesized!(inside in input);
-                keys = Punctuated::<Key, Token![,]>::parse_terminated(&inside)?
+                keys = Punctuated::<HandleKey, Token![,]>::parse_terminated(&inside)?
                     .into_iter()
                     .collect();
             }
@@ -81,7 +83,7 @@ impl Parse for CallsArgs {
     }
 }
 
-struct Function {
+struct CallFunction {
     attributes: Vec<Attribute>,
     visibility: Visibility,
     signature: Signature,
@@ -94,7 +96,7 @@ fn body_fn_name(name: &Ident) -> Ident {
     Ident::new(&format!("{name}_by_hand"), name.span())
 }
 
-impl Function {
+impl CallFunction {
     /// Moves the body to a new private function, and returns that function. The original function becomes a wrapper
     /// whose future owns all arguments.
     fn extract_body(&mut self, arguments: &[Argument]) -> Self {
@@ -123,7 +125,7 @@ impl Function {
     }
 }
 
-impl Parse for Function {
+impl Parse for CallFunction {
     fn parse(input: ParseStream<'_>) -> syn::Result<Self> {
         Ok(Self {
             attributes: input.call(Attribute::parse_outer)?,
@@ -138,13 +140,13 @@ impl Parse for Function {
     }
 }
 
-struct Block {
+struct ImplBlock {
     attributes: Vec<Attribute>,
     class: Ident,
-    functions: Vec<Function>,
+    functions: Vec<CallFunction>,
 }
 
-impl Parse for Block {
+impl Parse for ImplBlock {
     fn parse(input: ParseStream<'_>) -> syn::Result<Self> {
         let attributes = input.call(Attribute::parse_outer)?;
         input.parse::<Token![impl]>()?;
@@ -164,7 +166,7 @@ impl Parse for Block {
 }
 
 /// A parsed request attribute, such as `#[get("…")]`.
-struct Request {
+struct RequestAttribute {
     method: String,
     path: LitStr,
     op: Option<LitStr>,
@@ -181,13 +183,13 @@ struct Request {
     right: &'static str,
 }
 
-const METHODS: [&str; 5] = ["get", "post", "put", "patch", "delete"];
+const HTTP_METHODS: [&str; 5] = ["get", "post", "put", "patch", "delete"];
 
-impl Request {
-    fn take(attributes: &mut Vec<Attribute>) -> syn::Result<Option<Self>> {
-        let found = METHODS
+impl RequestAttribute {
+    fn take_from_attributes(attributes: &mut Vec<Attribute>) -> syn::Result<Option<Self>> {
+        let found = HTTP_METHODS
             .iter()
-            .find_map(|method| Some((*method, document::take(attributes, method)?)));
+            .find_map(|method| Some((*method, document::take_attribute(attributes, method)?)));
         let Some((method, attribute)) = found else {
             return Ok(None);
         };
@@ -254,7 +256,7 @@ impl Request {
             "Owner" => Some("Requires the owner or an administrator."),
             _ => None,
         };
-        let versions = fields::versions(self.since.as_ref(), self.until.as_ref());
+        let versions = fields::supported_versions_doc(self.since.as_ref(), self.until.as_ref());
         right
             .map(str::to_owned)
             .into_iter()
@@ -262,7 +264,7 @@ impl Request {
             .collect()
     }
 
-    fn check(&self, known: &[String]) -> syn::Result<()> {
+    fn check_path_parameters(&self, known: &[String]) -> syn::Result<()> {
         let path = self.path.value();
         for part in path.split('{').skip(1) {
             let name = part.split('}').next().unwrap_or_default();
@@ -280,7 +282,7 @@ impl Request {
         Ok(())
     }
 
-    fn value(&self) -> TokenStream {
+    fn operation_tokens(&self) -> TokenStream {
         let Self {
             method,
             path,
@@ -297,7 +299,7 @@ impl Request {
             &self.since,
             &self.until,
         ];
-        let [op, body, answer, already, since, until] = texts.map(fields::optional);
+        let [op, body, answer, already, since, until] = texts.map(fields::option_tokens);
         let [right, bytes] =
             [self.right, self.bytes].map(|name| Ident::new(name, Span::call_site()));
         quote! {
@@ -321,26 +323,26 @@ impl Request {
 }
 
 /// The arguments of `#[parts(…)]`: the collection type for the listed objects, and the handle key to create it with.
-struct Parts {
+struct PartsAttribute {
     class: Ident,
     key: Ident,
 }
 
-impl Parts {
-    fn take(attributes: &mut Vec<Attribute>) -> syn::Result<Option<Self>> {
+impl PartsAttribute {
+    fn take_from_attributes(attributes: &mut Vec<Attribute>) -> syn::Result<Option<Self>> {
         let parser = |input: ParseStream<'_>| {
             let class = input.parse()?;
             input.parse::<Token![,]>()?;
             let key = input.parse()?;
             Ok(Self { class, key })
         };
-        document::take(attributes, "parts")
+        document::take_attribute(attributes, "parts")
             .map(|attribute| attribute.parse_args_with(parser))
             .transpose()
     }
 
     /// Makes the function return the collection together with the list. The language bindings return only the list.
-    fn wrap_result(&self, function: &mut Function, answer: &Type) {
+    fn wrap_result(&self, function: &mut CallFunction, answer: &Type) {
         let Self { class, key } = self;
         let name = &function.signature.ident;
         let calls = format!(
@@ -366,7 +368,7 @@ fn add_to_summary(attributes: &mut Vec<Attribute>, sentences: &[String]) {
     let end = lines
         .iter()
         .copied()
-        .find(|&at| document::text(&attributes[at..=at]).is_empty())
+        .find(|&at| document::doc_comment(&attributes[at..=at]).is_empty())
         .or_else(|| lines.last().map(|at| at + 1))
         .unwrap_or(0);
     for (offset, sentence) in sentences.iter().enumerate() {
@@ -376,8 +378,8 @@ fn add_to_summary(attributes: &mut Vec<Attribute>, sentences: &[String]) {
 }
 
 /// Adds a default `# Errors` section, unless the documentation already has one.
-fn add_errors(attributes: &mut Vec<Attribute>, request: &Request, noun: &str) {
-    if document::text(attributes).contains("# Errors") {
+fn add_errors_section(attributes: &mut Vec<Attribute>, request: &RequestAttribute, noun: &str) {
+    if document::doc_comment(attributes).contains("# Errors") {
         return;
     }
     let sentences = if request.path.value().contains('{') {
@@ -403,7 +405,7 @@ struct Argument {
 }
 
 impl Argument {
-    fn of(argument: &mut FnArg) -> syn::Result<Option<Self>> {
+    fn from_fn_arg(argument: &mut FnArg) -> syn::Result<Option<Self>> {
         let FnArg::Typed(argument) = argument else {
             return Ok(None);
         };
@@ -414,7 +416,7 @@ impl Argument {
             ));
         };
         let name = pattern.ident.clone();
-        let marks = fields::FieldAttributes::take(&mut argument.attrs)?;
+        let marks = fields::FieldAttributes::take_from_attributes(&mut argument.attrs)?;
         let mut into = None;
         let (owned, passed, own) = match &*argument.ty {
             Type::Reference(reference) => match &*reference.elem {
@@ -454,7 +456,7 @@ impl Argument {
                 into = Some(method);
                 (kind.parse::<TokenStream>()?, quote! { #name }, own)
             }
-            kind if fields::inner(kind, "Option")
+            kind if fields::type_argument_of(kind, "Option")
                 .is_some_and(|inner| inner.to_token_stream().to_string() == "& str") =>
             {
                 (
@@ -475,16 +477,17 @@ impl Argument {
         }))
     }
 
-    fn field(&self) -> TokenStream {
-        self.marks.field(&self.name.to_string(), "", &self.owned)
+    fn field_metadata(&self) -> TokenStream {
+        self.marks
+            .field_metadata(&self.name.to_string(), "", &self.owned)
     }
 }
 
 /// Returns the call's result type without `Result`. Type parameters are replaced with a JSON `Value`.
-fn answer(signature: &Signature) -> syn::Result<Type> {
+fn result_type(signature: &Signature) -> syn::Result<Type> {
     match &signature.output {
         ReturnType::Type(_, kind) => {
-            let kind = fields::inner(kind, "Result").unwrap_or(kind.as_ref());
+            let kind = fields::type_argument_of(kind, "Result").unwrap_or(kind.as_ref());
             let type_params: Vec<_> = signature
                 .generics
                 .type_params()
@@ -562,9 +565,9 @@ fn request_fn_body(
         owned("done")
     } else if is_bytes {
         owned("bytes")
-    } else if fields::inner(answer, "List").is_some() {
+    } else if fields::type_argument_of(answer, "List").is_some() {
         owned("elements")
-    } else if fields::inner(answer, "Pager").is_some() {
+    } else if fields::type_argument_of(answer, "Pager").is_some() {
         quote! { #client.pages(call, given) }
     } else {
         owned("json")
@@ -584,9 +587,9 @@ fn request_fn_body(
     body
 }
 
-pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
+pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
     let marks: CallsArgs = syn::parse2(arguments)?;
-    let Block {
+    let ImplBlock {
         attributes,
         class,
         functions,
@@ -609,13 +612,15 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
     let mut errors = Vec::new();
     let mut examples = Vec::new();
     for mut function in functions {
-        let rust_only = document::take(&mut function.attributes, "rust_only").is_some();
-        let bindings_only = document::take(&mut function.attributes, "bindings_only").is_some();
-        let paged_by: Option<Ident> = document::take(&mut function.attributes, "paged_by")
-            .map(|attribute| attribute.parse_args())
-            .transpose()?;
-        let parts = Parts::take(&mut function.attributes)?;
-        let request = match Request::take(&mut function.attributes) {
+        let rust_only = document::take_attribute(&mut function.attributes, "rust_only").is_some();
+        let bindings_only =
+            document::take_attribute(&mut function.attributes, "bindings_only").is_some();
+        let paged_by: Option<Ident> =
+            document::take_attribute(&mut function.attributes, "paged_by")
+                .map(|attribute| attribute.parse_args())
+                .transpose()?;
+        let parts = PartsAttribute::take_from_attributes(&mut function.attributes)?;
+        let request = match RequestAttribute::take_from_attributes(&mut function.attributes) {
             Ok(request) => request,
             Err(error) => {
                 errors.push(error);
@@ -630,7 +635,7 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             || is_public && !rust_only && function.signature.asyncness.is_some();
         if !is_listed {
             if let Err(at) = function.body {
-                let known = METHODS
+                let known = HTTP_METHODS
                     .map(|method| format!("`#[{method}(\"…\")]`"))
                     .join(", ");
                 errors.push(syn::Error::new(
@@ -648,14 +653,14 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         }
         let mut parsed_arguments = Vec::new();
         for argument in &mut function.signature.inputs {
-            match Argument::of(argument) {
+            match Argument::from_fn_arg(argument) {
                 Ok(argument) => parsed_arguments.extend(argument),
                 Err(error) => errors.push(error),
             }
         }
         if let Some(request) = &request {
             add_to_summary(&mut function.attributes, &request.requirement_docs());
-            add_errors(
+            add_errors_section(
                 &mut function.attributes,
                 request,
                 &noun.value().replace('_', " "),
@@ -666,16 +671,16 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
                 .collect();
             known.extend(marks.keys.iter().map(|key| key.name.to_string()));
             if marks.accessor.is_some() || is_client {
-                errors.extend(request.check(&known).err());
+                errors.extend(request.check_path_parameters(&known).err());
             }
         }
-        let answer = answer(&function.signature)?;
+        let answer = result_type(&function.signature)?;
         let reads = match &request {
             Some(request) => request.reads,
             None => paged_by.is_some() || function.signature.ident == "list",
         };
         if reads && is_public {
-            examples.extend(Example::of(&function.signature, &answer));
+            examples.extend(Example::from_signature(&function.signature, &answer));
         }
         let is_declared = function.body.is_err();
         let signature = &function.signature;
@@ -730,11 +735,11 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             .and_then(|request| request.called.as_ref())
             .map_or_else(|| name.to_string(), LitStr::value);
         let operation = format!("{}.{called}", noun.value());
-        let doc = document::text(&function.attributes);
-        let fields = parsed_arguments.iter().map(Argument::field);
+        let doc = document::doc_comment(&function.attributes);
+        let fields = parsed_arguments.iter().map(Argument::field_metadata);
         let request = request
             .as_ref()
-            .map_or_else(|| quote! { None }, Request::value);
+            .map_or_else(|| quote! { None }, RequestAttribute::operation_tokens);
         let name = name.to_string();
         entries.push(quote! {
             ::sdk_transport::definition::Entry {
@@ -767,9 +772,9 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         }
         emitted.push(function);
     }
-    let doc = document::text(&attributes);
+    let doc = document::doc_comment(&attributes);
     let functions = emitted.iter().map(|function| {
-        let Function {
+        let CallFunction {
             attributes,
             visibility,
             signature,
@@ -782,12 +787,14 @@ pub(crate) fn calls(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         Some(accessor) => quote! { Some(stringify!(#accessor)) },
         None => quote! { None },
     };
-    let keys = marks
-        .keys
-        .iter()
-        .map(|key| key.marks.field(&key.name.to_string(), "", &key.kind));
+    let keys = marks.keys.iter().map(|key| {
+        key.marks
+            .field_metadata(&key.name.to_string(), "", &key.kind)
+    });
     let class_name = class.to_string();
-    let example = examples.iter().min_by_key(|example| example.rank());
+    let example = examples
+        .iter()
+        .min_by_key(|example| example.preference_rank());
     let struct_tokens = struct_and_accessor(&marks, &attributes, &class, example);
     let errors = errors.iter().map(syn::Error::to_compile_error);
     Ok(quote! {
@@ -843,10 +850,10 @@ fn struct_and_accessor(
         .iter()
         .filter(|attribute| attribute.path().is_ident("doc"))
         .collect();
-    let has_example = document::text(attributes).contains("```");
+    let has_example = document::doc_comment(attributes).contains("```");
     let example = example.filter(|_| !has_example).map(|example| {
         let keys: Vec<_> = names.iter().copied().zip(kinds.iter().copied()).collect();
-        let text = example.text(accessor, &keys, &marks.noun.value());
+        let text = example.render_doctest(accessor, &keys, &marks.noun.value());
         quote! { #[doc = #text] }
     });
     Some(quote! {

@@ -4,9 +4,9 @@ use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
 use syn::{Attribute, Data, DeriveInput, Field, Fields, parse_quote};
 
-use crate::{document::take, fields::inner};
+use crate::{document::take_attribute, fields::type_argument_of};
 
-pub(crate) fn data(derives: &TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
+pub(crate) fn expand_data(derives: &TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
     let mut item: DeriveInput = syn::parse2(item)?;
     match &mut item.data {
         Data::Struct(data) => data.fields.iter_mut().for_each(add_skip_attributes),
@@ -72,12 +72,14 @@ fn has_serde_option(attributes: &[Attribute], what: &str) -> bool {
 
 /// Omits `None` and marked defaults from the JSON.
 fn add_skip_attributes(field: &mut Field) {
-    if take(&mut field.attrs, "or_default").is_some() {
+    if take_attribute(&mut field.attrs, "or_default").is_some() {
         field.attrs.extend::<[Attribute; 2]>([
             parse_quote! { #[serde(default, skip_serializing_if = "crate::model::defaults::is_default")] },
             parse_quote! { #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))] },
         ]);
-    } else if inner(&field.ty, "Option").is_some() && !has_serde_option(&field.attrs, "default") {
+    } else if type_argument_of(&field.ty, "Option").is_some()
+        && !has_serde_option(&field.attrs, "default")
+    {
         field
             .attrs
             .push(parse_quote! { #[serde(default, skip_serializing_if = "Option::is_none")] });

@@ -3,7 +3,7 @@
 use syn::{Attribute, Expr, Lit, LitStr, Meta};
 
 /// Returns the doc comment as one string.
-pub(crate) fn text(attributes: &[Attribute]) -> String {
+pub(crate) fn doc_comment(attributes: &[Attribute]) -> String {
     let lines: Vec<String> = attributes
         .iter()
         .filter_map(|attribute| match &attribute.meta {
@@ -24,7 +24,7 @@ pub(crate) fn text(attributes: &[Attribute]) -> String {
 }
 
 /// Removes and returns the first attribute with this name.
-pub(crate) fn take(attributes: &mut Vec<Attribute>, name: &str) -> Option<Attribute> {
+pub(crate) fn take_attribute(attributes: &mut Vec<Attribute>, name: &str) -> Option<Attribute> {
     let at = attributes
         .iter()
         .position(|attribute| attribute.path().is_ident(name))?;
@@ -32,11 +32,11 @@ pub(crate) fn take(attributes: &mut Vec<Attribute>, name: &str) -> Option<Attrib
 }
 
 /// Removes `#[name("text")]` and returns its text.
-pub(crate) fn take_text(
+pub(crate) fn take_string_attribute(
     attributes: &mut Vec<Attribute>,
     name: &str,
 ) -> syn::Result<Option<LitStr>> {
-    take(attributes, name)
+    take_attribute(attributes, name)
         .map(|attribute| attribute.parse_args())
         .transpose()
 }

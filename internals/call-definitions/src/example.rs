@@ -16,7 +16,7 @@ pub(crate) struct Example {
 
 impl Example {
     /// Returns `None` if the call is generic or has a required argument.
-    pub(crate) fn of(signature: &Signature, answer: &Type) -> Option<Self> {
+    pub(crate) fn from_signature(signature: &Signature, answer: &Type) -> Option<Self> {
         let mut example = Self {
             name: signature.ident.to_string(),
             arguments: Vec::new(),
@@ -43,7 +43,7 @@ impl Example {
                     example.options.push(options);
                 }
                 kind => {
-                    fields::inner(kind, "Option")?;
+                    fields::type_argument_of(kind, "Option")?;
                     example.arguments.push("None".to_owned());
                 }
             }
@@ -52,14 +52,19 @@ impl Example {
     }
 
     /// Ranks the call as an example. The lowest rank is preferred: `list`, then `get`, then any other call.
-    pub(crate) fn rank(&self) -> usize {
+    pub(crate) fn preference_rank(&self) -> usize {
         let best = ["list", "get"];
         let rank = best.iter().position(|name| *name == self.name);
         rank.unwrap_or(best.len())
     }
 
     /// Renders the example as a doctest, with one variable for each key of the struct.
-    pub(crate) fn text(&self, accessor: &Ident, keys: &[(&Ident, &Type)], noun: &str) -> String {
+    pub(crate) fn render_doctest(
+        &self,
+        accessor: &Ident,
+        keys: &[(&Ident, &Type)],
+        noun: &str,
+    ) -> String {
         let library = std::env::var("CARGO_CRATE_NAME").unwrap_or_default();
         let client = library.trim_end_matches("_client");
         let given: String = keys
@@ -83,10 +88,10 @@ impl Example {
         };
         let is_list = ["List", "Vec"]
             .iter()
-            .any(|kind| fields::inner(&self.answer, kind).is_some());
+            .any(|kind| fields::type_argument_of(&self.answer, kind).is_some());
         let shown = if is_list {
             each(&call)
-        } else if fields::inner(&self.answer, "Pager").is_some() {
+        } else if fields::type_argument_of(&self.answer, "Pager").is_some() {
             each(&format!("{call}.collect_all()"))
         } else {
             format!("println!(\"{{:?}}\", {call}.await?);")

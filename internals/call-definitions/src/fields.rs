@@ -23,7 +23,7 @@ pub(crate) struct FieldAttributes {
 }
 
 /// Generates an `Option<&str>` expression.
-pub(crate) fn optional(text: &Option<LitStr>) -> TokenStream {
+pub(crate) fn option_tokens(text: &Option<LitStr>) -> TokenStream {
     match text {
         Some(text) => quote! { Some(#text) },
         None => quote! { None },
@@ -31,18 +31,21 @@ pub(crate) fn optional(text: &Option<LitStr>) -> TokenStream {
 }
 
 /// Parses a comma-separated list of type paths.
-fn paths(input: ParseStream<'_>) -> syn::Result<Vec<Path>> {
+fn parse_type_paths(input: ParseStream<'_>) -> syn::Result<Vec<Path>> {
     let paths = Punctuated::<Path, Token![,]>::parse_terminated(input)?;
     Ok(paths.into_iter().collect())
 }
 
 /// Generates a slice of the models' `record` functions.
-fn records(models: &[Path]) -> TokenStream {
+fn record_fn_tokens(models: &[Path]) -> TokenStream {
     quote! { &[#(<#models as ::sdk_transport::definition::Recorded>::record),*] }
 }
 
 /// Returns a doc sentence about the supported server versions, if they are limited.
-pub(crate) fn versions(since: Option<&LitStr>, until: Option<&LitStr>) -> Option<String> {
+pub(crate) fn supported_versions_doc(
+    since: Option<&LitStr>,
+    until: Option<&LitStr>,
+) -> Option<String> {
     match (since.map(LitStr::value), until.map(LitStr::value)) {
         (Some(since), Some(until)) => Some(format!("Supported in versions {since} to {until}.")),
         (Some(since), None) => Some(format!("Requires version {since} or later.")),
@@ -52,28 +55,33 @@ pub(crate) fn versions(since: Option<&LitStr>, until: Option<&LitStr>) -> Option
 }
 
 impl FieldAttributes {
-    pub(crate) fn take(attributes: &mut Vec<Attribute>) -> syn::Result<Self> {
+    pub(crate) fn take_from_attributes(attributes: &mut Vec<Attribute>) -> syn::Result<Self> {
         let mut path = |name| {
-            document::take(attributes, name)
+            document::take_attribute(attributes, name)
                 .map(|attribute| attribute.parse_args())
                 .transpose()
         };
         Ok(Self {
             spelt: path("spelt")?,
             written: path("written")?,
-            of: document::take(attributes, "of")
-                .map(|attribute| attribute.parse_args_with(paths))
+            of: document::take_attribute(attributes, "of")
+                .map(|attribute| attribute.parse_args_with(parse_type_paths))
                 .transpose()?
                 .unwrap_or_default(),
-            wire: document::take_text(attributes, "wire")?,
-            since: document::take_text(attributes, "since")?,
-            until: document::take_text(attributes, "until")?,
-            is_omissible: document::take(attributes, "omissible").is_some(),
+            wire: document::take_string_attribute(attributes, "wire")?,
+            since: document::take_string_attribute(attributes, "since")?,
+            until: document::take_string_attribute(attributes, "until")?,
+            is_omissible: document::take_attribute(attributes, "omissible").is_some(),
         })
     }
 
     /// Generates the field's `Field` metadata.
-    pub(crate) fn field(&self, name: &str, doc: &str, kind: &impl ToTokens) -> TokenStream {
+    pub(crate) fn field_metadata(
+        &self,
+        name: &str,
+        doc: &str,
+        kind: &impl ToTokens,
+    ) -> TokenStream {
         let kind = if self.is_omissible {
             quote! { Option<#kind> }
         } else {
@@ -85,7 +93,7 @@ impl FieldAttributes {
             more.push(quote! { wire: #wire });
         }
         if !self.of.is_empty() {
-            let of = records(&self.of);
+            let of = record_fn_tokens(&self.of);
             more.push(quote! { of: #of });
         }
         if let Some(spelt) = &self.spelt {
@@ -108,13 +116,13 @@ impl FieldAttributes {
 }
 
 /// A struct field with its parsed attributes.
-struct Described {
+struct ParsedField {
     field: Field,
     name: String,
     marks: FieldAttributes,
 }
 
-fn parse_fields(item: &mut ItemStruct) -> syn::Result<Vec<Described>> {
+fn parse_fields(item: &mut ItemStruct) -> syn::Result<Vec<ParsedField>> {
     let Fields::Named(fields) = &mut item.fields else {
         return Err(syn::Error::new(
             item.ident.span(),
@@ -125,12 +133,14 @@ fn parse_fields(item: &mut ItemStruct) -> syn::Result<Vec<Described>> {
         .named
         .iter_mut()
         .map(|field| {
-            let marks = FieldAttributes::take(&mut field.attrs)?;
-            if let Some(versions) = versions(marks.since.as_ref(), marks.until.as_ref()) {
+            let marks = FieldAttributes::take_from_attributes(&mut field.attrs)?;
+            if let Some(versions) =
+                supported_versions_doc(marks.since.as_ref(), marks.until.as_ref())
+            {
                 let line = format!(" {versions}");
                 field.attrs.push(syn::parse_quote!(#[doc = #line]));
             }
-            Ok(Described {
+            Ok(ParsedField {
                 name: field
                     .ident
                     .as_ref()
@@ -144,14 +154,14 @@ fn parse_fields(item: &mut ItemStruct) -> syn::Result<Vec<Described>> {
 }
 
 /// Generates the struct's `Record` metadata.
-fn record(item: &ItemStruct, fields: &[Described], more: &TokenStream) -> TokenStream {
+fn record_metadata(item: &ItemStruct, fields: &[ParsedField], more: &TokenStream) -> TokenStream {
     let name = item.ident.to_string();
-    let doc = document::text(&item.attrs);
+    let doc = document::doc_comment(&item.attrs);
     let fields = fields.iter().map(|described| {
-        let doc = document::text(&described.field.attrs);
+        let doc = document::doc_comment(&described.field.attrs);
         described
             .marks
-            .field(&described.name, &doc, &described.field.ty)
+            .field_metadata(&described.name, &doc, &described.field.ty)
     });
     quote! {
         {
@@ -168,7 +178,7 @@ fn record(item: &ItemStruct, fields: &[Described], more: &TokenStream) -> TokenS
     }
 }
 
-pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
+pub(crate) fn expand_model(arguments: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
     let mut key = quote! { None };
     let mut key_name = None;
     let (mut names, mut names_any) = (Vec::new(), false);
@@ -185,7 +195,7 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
         if meta.path.is_ident("names") {
             let inside;
             parenthesized!(inside in meta.input);
-            names = paths(&inside)?;
+            names = parse_type_paths(&inside)?;
             return Ok(());
         }
         if meta.path.is_ident("names_any") {
@@ -225,8 +235,8 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
             "a model has at most 128 fields",
         ));
     }
-    let (names, text) = (records(&names), optional(&text));
-    let record = record(
+    let (names, text) = (record_fn_tokens(&names), option_tokens(&text));
+    let record = record_metadata(
         &item,
         &fields,
         &quote! { key: #key, names: #names, names_any: #names_any, tag: #tag, text: #text, also: &[#(#also),*], input: None, },
@@ -309,7 +319,7 @@ pub(crate) fn model(arguments: TokenStream, item: TokenStream) -> syn::Result<To
 }
 
 /// Generates `name` and `uid` for a Palette object that has them in its metadata.
-fn metadata_accessors(ident: &Ident, fields: &[Described]) -> Option<TokenStream> {
+fn metadata_accessors(ident: &Ident, fields: &[ParsedField]) -> Option<TokenStream> {
     let metadata = fields.iter().find(|it| it.name == "metadata")?;
     let kind = metadata.field.ty.to_token_stream().to_string();
     matches!(kind.rsplit(' ').next(), Some("Metadata" | "Reference")).then(|| {
@@ -330,9 +340,9 @@ fn metadata_accessors(ident: &Ident, fields: &[Described]) -> Option<TokenStream
 }
 
 /// Generates `From` impls so that callers can pass the object instead of its name or ID.
-fn key_conversions(ident: &syn::Ident, key: Option<&str>, fields: &[Described]) -> TokenStream {
+fn key_conversions(ident: &syn::Ident, key: Option<&str>, fields: &[ParsedField]) -> TokenStream {
     let find = |name: &str, kind: &str| {
-        let is_match = |described: &&Described| {
+        let is_match = |described: &&ParsedField| {
             described.name == name && described.field.ty.to_token_stream().to_string() == kind
         };
         fields
@@ -392,7 +402,10 @@ impl Parse for OptionsArgs {
     }
 }
 
-pub(crate) fn options(arguments: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
+pub(crate) fn expand_options(
+    arguments: TokenStream,
+    item: TokenStream,
+) -> syn::Result<TokenStream> {
     let marks: OptionsArgs = syn::parse2(arguments)?;
     let mut item: ItemStruct = syn::parse2(item)?;
     let fields = parse_fields(&mut item)?;
@@ -401,7 +414,7 @@ pub(crate) fn options(arguments: TokenStream, item: TokenStream) -> syn::Result<
         Some(function) => quote! { Some(#function) },
         None => quote! { None },
     };
-    let record = record(
+    let record = record_metadata(
         &item,
         &fields,
         &quote! {
@@ -423,7 +436,7 @@ pub(crate) fn options(arguments: TokenStream, item: TokenStream) -> syn::Result<
     let names: Vec<_> = fields.iter().map(|described| &described.name).collect();
     let setters = fields
         .iter()
-        .map(|described| setter(&described.field, SetterInput::Converted));
+        .map(|described| generate_setter(&described.field, SetterInput::Converted));
     let new = marks.new.then(|| {
         quote! {
             /// Creates the default options, with no field set.
@@ -505,12 +518,12 @@ pub(crate) fn options(arguments: TokenStream, item: TokenStream) -> syn::Result<
 }
 
 /// Generates `new` and a setter for each public field. The struct must implement `Default`.
-pub(crate) fn setters(item: TokenStream) -> syn::Result<TokenStream> {
+pub(crate) fn derive_setters(item: TokenStream) -> syn::Result<TokenStream> {
     let item: ItemStruct = syn::parse2(item)?;
     let ident = &item.ident;
     let public = |field: &&Field| matches!(field.vis, Visibility::Public(_));
     let public = item.fields.iter().filter(public);
-    let setters = public.map(|field| setter(field, SetterInput::Converted));
+    let setters = public.map(|field| generate_setter(field, SetterInput::Converted));
     Ok(quote! {
         impl #ident {
             /// Creates a value in which every field has its default.
@@ -525,7 +538,7 @@ pub(crate) fn setters(item: TokenStream) -> syn::Result<TokenStream> {
 }
 
 /// Returns the first type argument if the type is `name<…>`.
-pub(crate) fn inner<'a>(kind: &'a Type, name: &str) -> Option<&'a Type> {
+pub(crate) fn type_argument_of<'a>(kind: &'a Type, name: &str) -> Option<&'a Type> {
     let Type::Path(path) = kind else { return None };
     let last = path.path.segments.last()?;
     let PathArguments::AngleBracketed(arguments) = &last.arguments else {
@@ -552,14 +565,14 @@ pub(crate) enum SetterInput {
 }
 
 /// Generates a field's setter. The setter appends to a filter, and replaces any other value.
-pub(crate) fn setter(field: &Field, values: SetterInput) -> TokenStream {
+pub(crate) fn generate_setter(field: &Field, values: SetterInput) -> TokenStream {
     let (ident, kind): (&Option<Ident>, &Type) = (&field.ident, &field.ty);
     let docs: Vec<&Attribute> = field
         .attrs
         .iter()
         .filter(|attribute| attribute.path().is_ident("doc"))
         .collect();
-    let optional = inner(kind, "Option");
+    let optional = type_argument_of(kind, "Option");
     let value = optional.unwrap_or(kind);
     let wrap = |value: TokenStream| match optional {
         Some(_) => quote! { Some(#value) },
@@ -568,7 +581,7 @@ pub(crate) fn setter(field: &Field, values: SetterInput) -> TokenStream {
     let takes_exact_type = |kind: &Type| {
         values == SetterInput::Parsed && kind.to_token_stream().to_string() != "String"
     };
-    if let Some(element) = inner(value, "Vec") {
+    if let Some(element) = type_argument_of(value, "Vec") {
         // The optional lists of requests are filters, which accumulate values. Any other list is replaced as a whole.
         if optional.is_some() && values == SetterInput::Converted {
             return quote! {
@@ -601,7 +614,7 @@ pub(crate) fn setter(field: &Field, values: SetterInput) -> TokenStream {
         };
     }
     let has_string_values = value.to_token_stream().to_string().ends_with(", String >");
-    if inner(value, "BTreeMap").is_some() && has_string_values {
+    if type_argument_of(value, "BTreeMap").is_some() && has_string_values {
         let collected =
             wrap(quote! { pairs.map(|(name, value)| (name.into(), value.into())).collect() });
         return quote! {

@@ -33,7 +33,7 @@ use proc_macro::TokenStream;
 /// | `also(state = "status/state")` | An alias that makes a field easier to find in Python and JavaScript. |
 #[proc_macro_attribute]
 pub fn model(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    fields::model(arguments.into(), item.into())
+    fields::expand_model(arguments.into(), item.into())
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }
@@ -66,7 +66,7 @@ pub fn model(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// - `new = false` omits the generated constructor, so that you can write your own.
 #[proc_macro_attribute]
 pub fn options(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    fields::options(arguments.into(), item.into())
+    fields::expand_options(arguments.into(), item.into())
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }
@@ -77,7 +77,7 @@ pub fn options(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// `Ready = (4, "ready", "Ready")`. `#[default]` marks the variant that `null` decodes to.
 #[proc_macro_attribute]
 pub fn open_enum(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    open_enum::open_enum(arguments.into(), item.into())
+    open_enum::expand_open_enum(arguments.into(), item.into())
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }
@@ -127,7 +127,7 @@ pub fn open_enum(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// `#[bindings_only]` lets the hand-written code of the bindings invoke a private function by name.
 #[proc_macro_attribute]
 pub fn calls(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    calls::calls(arguments.into(), item.into())
+    calls::expand_calls(arguments.into(), item.into())
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }
@@ -140,7 +140,7 @@ pub fn calls(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// - `#[read(check = function)]` on the struct validates the fields together.
 #[proc_macro_derive(Read, attributes(read))]
 pub fn read(item: TokenStream) -> TokenStream {
-    read::read(item.into())
+    read::derive_read(item.into())
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }
@@ -151,7 +151,7 @@ pub fn read(item: TokenStream) -> TokenStream {
 /// required field that has the same value in every new document. Such a field has no setter.
 #[proc_macro_derive(New, attributes(read))]
 pub fn new(item: TokenStream) -> TokenStream {
-    read::new(item.into())
+    read::derive_new(item.into())
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }
@@ -161,7 +161,7 @@ pub fn new(item: TokenStream) -> TokenStream {
 /// Each setter copies its field's doc comment.
 #[proc_macro_derive(Setters)]
 pub fn setters(item: TokenStream) -> TokenStream {
-    fields::setters(item.into())
+    fields::derive_setters(item.into())
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }
@@ -173,7 +173,7 @@ pub fn setters(item: TokenStream) -> TokenStream {
 /// case.
 #[proc_macro_attribute]
 pub fn data(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    data::data(&arguments.into(), item.into())
+    data::expand_data(&arguments.into(), item.into())
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }

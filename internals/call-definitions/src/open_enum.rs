@@ -7,14 +7,14 @@ use syn::{Expr, ExprLit, ExprTuple, Ident, ItemEnum, Lit, LitStr, meta, parse::P
 use crate::document;
 
 /// A known variant, with its optional wire number, its wire name and its display label.
-struct Value {
+struct KnownVariant {
     ident: Ident,
     number: Option<Expr>,
     name: LitStr,
     label: LitStr,
 }
 
-fn text(expression: &Expr) -> Option<LitStr> {
+fn as_string_literal(expression: &Expr) -> Option<LitStr> {
     match expression {
         Expr::Lit(ExprLit {
             lit: Lit::Str(text),
@@ -24,7 +24,7 @@ fn text(expression: &Expr) -> Option<LitStr> {
     }
 }
 
-fn value(ident: &Ident, expression: Option<&Expr>) -> syn::Result<Value> {
+fn parse_variant(ident: &Ident, expression: Option<&Expr>) -> syn::Result<KnownVariant> {
     let wrong = || {
         syn::Error::new(
             ident.span(),
@@ -37,15 +37,15 @@ fn value(ident: &Ident, expression: Option<&Expr>) -> syn::Result<Value> {
         let [number, name, label] = parts.as_slice() else {
             return Err(wrong());
         };
-        return Ok(Value {
+        return Ok(KnownVariant {
             ident: ident.clone(),
             number: Some((*number).clone()),
-            name: text(name).ok_or_else(wrong)?,
-            label: text(label).ok_or_else(wrong)?,
+            name: as_string_literal(name).ok_or_else(wrong)?,
+            label: as_string_literal(label).ok_or_else(wrong)?,
         });
     }
-    let name = text(expression).ok_or_else(wrong)?;
-    Ok(Value {
+    let name = as_string_literal(expression).ok_or_else(wrong)?;
+    Ok(KnownVariant {
         ident: ident.clone(),
         number: None,
         label: name.clone(),
@@ -53,7 +53,10 @@ fn value(ident: &Ident, expression: Option<&Expr>) -> syn::Result<Value> {
     })
 }
 
-pub(crate) fn open_enum(arguments: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
+pub(crate) fn expand_open_enum(
+    arguments: TokenStream,
+    item: TokenStream,
+) -> syn::Result<TokenStream> {
     let mut sends_number = false;
     let parser = meta::parser(|meta| {
         if meta.path.is_ident("sends_number") {
@@ -68,15 +71,15 @@ pub(crate) fn open_enum(arguments: TokenStream, item: TokenStream) -> syn::Resul
     let mut values = Vec::new();
     let mut docs = Vec::new();
     for variant in &mut item.variants {
-        if document::take(&mut variant.attrs, "default").is_some() {
+        if document::take_attribute(&mut variant.attrs, "default").is_some() {
             default = Some(variant.ident.clone());
         }
         let expression = variant
             .discriminant
             .take()
             .map(|(_, expression)| expression);
-        values.push(value(&variant.ident, expression.as_ref())?);
-        docs.push(document::text(&variant.attrs));
+        values.push(parse_variant(&variant.ident, expression.as_ref())?);
+        docs.push(document::doc_comment(&variant.attrs));
     }
     let numbered = values.iter().all(|value| value.number.is_some());
     if !numbered && values.iter().any(|value| value.number.is_some()) {
@@ -86,7 +89,7 @@ pub(crate) fn open_enum(arguments: TokenStream, item: TokenStream) -> syn::Resul
         ));
     }
     let (attributes, visibility, ident) = (&item.attrs, &item.vis, &item.ident);
-    let (name, doc) = (ident.to_string(), document::text(attributes));
+    let (name, doc) = (ident.to_string(), document::doc_comment(attributes));
     let variants = item.variants.iter();
     let idents: Vec<_> = values.iter().map(|value| &value.ident).collect();
     let names: Vec<_> = values.iter().map(|value| &value.name).collect();

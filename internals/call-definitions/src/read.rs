@@ -4,7 +4,7 @@ use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use syn::{Attribute, Data, DeriveInput, Error, Expr, Fields, LitStr, Path, Token};
 
-use crate::fields::{SetterInput, inner, setter};
+use crate::fields::{SetterInput, generate_setter, type_argument_of};
 
 /// The parsed `#[read]` and `#[serde]` attributes of a field or type.
 #[derive(Default)]
@@ -22,7 +22,7 @@ struct ReadAttributes {
 }
 
 impl ReadAttributes {
-    fn of(attributes: &[Attribute]) -> syn::Result<Self> {
+    fn from_attributes(attributes: &[Attribute]) -> syn::Result<Self> {
         let mut marks = Self::default();
         for attribute in attributes {
             let is_read_attribute = attribute.path().is_ident("read");
@@ -54,11 +54,11 @@ impl ReadAttributes {
     }
 }
 
-pub(crate) fn read(item: TokenStream) -> syn::Result<TokenStream> {
+pub(crate) fn derive_read(item: TokenStream) -> syn::Result<TokenStream> {
     let item: DeriveInput = syn::parse2(item)?;
     let name = &item.ident;
     let body = match &item.data {
-        Data::Struct(data) => struct_reader(&item, &data.fields)?,
+        Data::Struct(data) => generate_struct_reader(&item, &data.fields)?,
         Data::Enum(data) => {
             let variants = data.variants.iter().map(|variant| {
                 let ident = &variant.ident;
@@ -82,17 +82,17 @@ pub(crate) fn read(item: TokenStream) -> syn::Result<TokenStream> {
     })
 }
 
-fn struct_reader(item: &DeriveInput, fields: &Fields) -> syn::Result<TokenStream> {
-    let check = ReadAttributes::of(&item.attrs)?.check;
+fn generate_struct_reader(item: &DeriveInput, fields: &Fields) -> syn::Result<TokenStream> {
+    let check = ReadAttributes::from_attributes(&item.attrs)?.check;
     let check = check.map(|check| quote! { #check(&mut fields); });
     let (mut taken, mut initializers) = (Vec::new(), Vec::new());
     for field in fields {
-        let marks = ReadAttributes::of(&field.attrs)?;
+        let marks = ReadAttributes::from_attributes(&field.attrs)?;
         let (ident, kind) = (field.ident.as_ref(), &field.ty);
         let name = ident.map(ToString::to_string).unwrap_or_default();
         let local = format_ident!("read_{name}");
         let name = marks.rename.unwrap_or(name);
-        let optional = inner(kind, "Option");
+        let optional = type_argument_of(kind, "Option");
         let value = optional.unwrap_or(kind);
         let read = match marks.with {
             Some(with) => quote! { #with },
@@ -127,7 +127,7 @@ fn struct_reader(item: &DeriveInput, fields: &Fields) -> syn::Result<TokenStream
 }
 
 /// Generates a constructor that takes the required fields, and a setter for each field without `#[read(new = …)]`.
-pub(crate) fn new(item: TokenStream) -> syn::Result<TokenStream> {
+pub(crate) fn derive_new(item: TokenStream) -> syn::Result<TokenStream> {
     let item: DeriveInput = syn::parse2(item)?;
     let name = &item.ident;
     let Data::Struct(data) = &item.data else {
@@ -135,16 +135,16 @@ pub(crate) fn new(item: TokenStream) -> syn::Result<TokenStream> {
     };
     let (mut taken, mut initializers, mut setters) = (Vec::new(), Vec::new(), Vec::new());
     for field in &data.fields {
-        let marks = ReadAttributes::of(&field.attrs)?;
+        let marks = ReadAttributes::from_attributes(&field.attrs)?;
         let (ident, kind) = (&field.ident, &field.ty);
         if marks.new.is_none() {
-            setters.push(setter(field, SetterInput::Parsed));
+            setters.push(generate_setter(field, SetterInput::Parsed));
         }
         initializers.push(match (marks.new, marks.default) {
             (Some(value), _) => quote! { #ident: #value },
             (None, Some(Some(path))) => quote! { #ident: #path() },
             (None, Some(None)) => quote! { #ident: Default::default() },
-            (None, None) if inner(kind, "Option").is_some() => quote! { #ident: None },
+            (None, None) if type_argument_of(kind, "Option").is_some() => quote! { #ident: None },
             (None, None) if quote!(#kind).to_string() == "String" => {
                 taken.push(quote! { #ident: impl Into<String> });
                 quote! { #ident: #ident.into() }

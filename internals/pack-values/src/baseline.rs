@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use crate::change::{Path, subtrees};
+use crate::change::{Path, diff_subtrees};
 use crate::value::{Map, Value};
 use crate::{Error, Values, rewrite};
 
@@ -21,16 +21,16 @@ impl Deviations {
     #[must_use]
     pub fn between(defaults: &Values<'_>, profile: &Values<'_>) -> Self {
         let mut deviations = Self::default();
-        for change in subtrees(&defaults.root, &profile.root) {
-            deviations.add(&change.path, change.new.as_ref());
+        for change in diff_subtrees(&defaults.root, &profile.root) {
+            deviations.record_subtree(&change.path, change.new.as_ref());
         }
         deviations
     }
 
-    fn add(&mut self, path: &Path, value: Option<&Value>) {
+    fn record_subtree(&mut self, path: &Path, value: Option<&Value>) {
         self.0.insert(hash_path(&path.0), hash_value(value));
         for (key, child) in value.and_then(Value::as_map).into_iter().flatten() {
-            self.add(&path.join(key), Some(child));
+            self.record_subtree(&path.join(key), Some(child));
         }
     }
 
@@ -48,13 +48,13 @@ impl Deviations {
 
     /// Records a manifest that the profile attaches to the pack.
     pub fn add_manifest(&mut self, name: &str, content: &str) {
-        self.0.insert(hash(name), hash(content.trim()));
+        self.0.insert(fnv1a_hash(name), fnv1a_hash(content.trim()));
     }
 
     /// Returns whether the profile's manifest had this content, or `None` if no such manifest is recorded.
     #[must_use]
     pub fn had_manifest(&self, name: &str, content: &str) -> Option<bool> {
-        Some(*self.0.get(&hash(name))? == hash(content.trim()))
+        Some(*self.0.get(&fnv1a_hash(name))? == fnv1a_hash(content.trim()))
     }
 }
 
@@ -69,18 +69,18 @@ impl fmt::Display for Deviations {
 }
 
 /// FNV-1a, which is the same on every platform and in every release.
-fn hash(text: &str) -> u32 {
+fn fnv1a_hash(text: &str) -> u32 {
     text.bytes().fold(0x811c_9dc5, |hash, byte| {
         (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193)
     })
 }
 
 fn hash_path(keys: &[String]) -> u32 {
-    hash(&(keys.join("\n") + "\n"))
+    fnv1a_hash(&(keys.join("\n") + "\n"))
 }
 
 fn hash_value(value: Option<&Value>) -> u32 {
-    hash(&value.map(Value::to_flow).unwrap_or_default())
+    fnv1a_hash(&value.map(Value::to_flow_yaml).unwrap_or_default())
 }
 
 /// The values from which both a cluster's values and an update were derived.
@@ -110,29 +110,29 @@ impl<'a> Baseline<'a> {
         update: &Values<'_>,
         fixed: &[&str],
     ) -> Result<String, Error> {
-        let mut merge = Merge {
+        let mut merge = ThreeWayMerge {
             baseline: self,
             fixed,
             conflicts: Vec::new(),
         };
-        let merged = merge.maps(&Path::default(), &current.root, &update.root);
+        let merged = merge.merge_maps(&Path::default(), &current.root, &update.root);
         if !merge.conflicts.is_empty() {
             return Err(Error::Conflict(merge.conflicts));
         }
-        rewrite::rewrite(update, &merged)
+        rewrite::rewrite_to_match(update, &merged)
     }
 
-    fn had(&self, path: &Path, value: Option<&Value>) -> bool {
+    fn had_value_at(&self, path: &Path, value: Option<&Value>) -> bool {
         let recorded = |length: usize| self.deviations.0.get(&hash_path(&path.0[..length]));
         match recorded(path.0.len()) {
             Some(hash) => *hash == hash_value(value),
             // The profile had removed a parent, or replaced it as a whole.
             None if (1..path.0.len()).any(|length| recorded(length).is_some()) => value.is_none(),
-            None => match (path.find(&self.defaults.root), value) {
+            None => match (path.find_value(&self.defaults.root), value) {
                 (Some(Value::Map(default)), Some(Value::Map(map))) => {
                     let keys = BTreeSet::from_iter(default.keys().chain(map.keys()));
                     keys.into_iter()
-                        .all(|key| self.had(&path.join(key), map.get(key)))
+                        .all(|key| self.had_value_at(&path.join(key), map.get(key)))
                 }
                 (default, _) => default == value,
             },
@@ -140,26 +140,26 @@ impl<'a> Baseline<'a> {
     }
 }
 
-struct Merge<'a> {
+struct ThreeWayMerge<'a> {
     baseline: &'a Baseline<'a>,
     fixed: &'a [&'a str],
     conflicts: Vec<Path>,
 }
 
-impl Merge<'_> {
-    fn maps(&mut self, parent: &Path, current: &Map, update: &Map) -> Map {
+impl ThreeWayMerge<'_> {
+    fn merge_maps(&mut self, parent: &Path, current: &Map, update: &Map) -> Map {
         let keys = BTreeSet::from_iter(current.keys().chain(update.keys())).into_iter();
         let entries = keys.filter_map(|key| {
             let merged = match current.get(key) {
                 Some(value) if self.fixed.contains(&key.as_str()) => value.clone(),
-                value => self.values(parent.join(key), value, update.get(key))?,
+                value => self.merge_values(parent.join(key), value, update.get(key))?,
             };
             Some((key.clone(), merged))
         });
         entries.collect()
     }
 
-    fn values(
+    fn merge_values(
         &mut self,
         path: Path,
         current: Option<&Value>,
@@ -168,10 +168,10 @@ impl Merge<'_> {
         match (current, update) {
             _ if current == update => update.cloned(),
             (Some(Value::Map(ours)), Some(Value::Map(theirs))) => {
-                Some(Value::Map(self.maps(&path, ours, theirs)))
+                Some(Value::Map(self.merge_maps(&path, ours, theirs)))
             }
-            _ if self.baseline.had(&path, current) => update.cloned(),
-            _ if self.baseline.had(&path, update) => current.cloned(),
+            _ if self.baseline.had_value_at(&path, current) => update.cloned(),
+            _ if self.baseline.had_value_at(&path, update) => current.cloned(),
             _ => {
                 self.conflicts.push(path);
                 None

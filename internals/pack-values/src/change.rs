@@ -22,7 +22,7 @@ impl Path {
         let values = patch
             .iter()
             .map(|(key, it)| (key.clone(), Value::from_json(it)));
-        leaves(&Map::new(), &values.collect())
+        diff_leaves(&Map::new(), &values.collect())
             .into_iter()
             .map(|it| it.path)
             .collect()
@@ -31,10 +31,15 @@ impl Path {
     /// Formats the first few paths, and counts the others.
     #[must_use]
     pub fn list(paths: &[Self]) -> String {
-        const MAX_LISTED: usize = 5;
-        let listed =
-            Vec::from_iter(paths.iter().take(MAX_LISTED).map(|it| format!("`{it}`"))).join(", ");
-        match paths.len().saturating_sub(MAX_LISTED) {
+        const MAX_LISTED_PATHS: usize = 5;
+        let listed = Vec::from_iter(
+            paths
+                .iter()
+                .take(MAX_LISTED_PATHS)
+                .map(|it| format!("`{it}`")),
+        )
+        .join(", ");
+        match paths.len().saturating_sub(MAX_LISTED_PATHS) {
             0 => listed,
             others => format!("{listed} and {others} more"),
         }
@@ -44,7 +49,7 @@ impl Path {
         Self(self.0.iter().cloned().chain([key.to_owned()]).collect())
     }
 
-    pub(crate) fn find<'v>(&self, root: &'v Map) -> Option<&'v Value> {
+    pub(crate) fn find_value<'v>(&self, root: &'v Map) -> Option<&'v Value> {
         let (last, parents) = self.0.split_last()?;
         parents
             .iter()
@@ -102,15 +107,19 @@ impl Change {
     /// Returns the old and the new value for display. Each is `None` if it is not set, and hidden if it may be secret.
     #[must_use]
     pub fn displayed_values(&self) -> [Option<String>; 2] {
-        [&self.old, &self.new]
-            .map(|value| Some(crate::display::display(&self.path.0, value.as_ref()?)))
+        [&self.old, &self.new].map(|value| {
+            Some(crate::display::format_redacted(
+                &self.path.0,
+                value.as_ref()?,
+            ))
+        })
     }
 
     pub(crate) fn differs_only_in_masks(&self) -> bool {
         self.old
             .as_ref()
             .zip(self.new.as_ref())
-            .is_some_and(|(old, new)| old.may_equal(new))
+            .is_some_and(|(old, new)| old.equals_ignoring_masks(new))
     }
 }
 
@@ -124,16 +133,16 @@ impl fmt::Display for Change {
 }
 
 /// Returns the differences. A map that is added or removed is one change.
-pub(crate) fn subtrees(old: &Map, new: &Map) -> Vec<Change> {
-    compare(&Path::default(), old, new, false)
+pub(crate) fn diff_subtrees(old: &Map, new: &Map) -> Vec<Change> {
+    diff_maps(&Path::default(), old, new, false)
 }
 
 /// Returns the differences. A map that is added or removed has one change for each of its values.
-pub(crate) fn leaves(old: &Map, new: &Map) -> Vec<Change> {
-    compare(&Path::default(), old, new, true)
+pub(crate) fn diff_leaves(old: &Map, new: &Map) -> Vec<Change> {
+    diff_maps(&Path::default(), old, new, true)
 }
 
-fn compare(parent: &Path, old: &Map, new: &Map, splits_maps: bool) -> Vec<Change> {
+fn diff_maps(parent: &Path, old: &Map, new: &Map, splits_maps: bool) -> Vec<Change> {
     let empty = Map::new();
     let splits = |map: &Map| splits_maps && !map.is_empty();
     let keys = BTreeSet::from_iter(old.keys().chain(new.keys())).into_iter();
@@ -143,13 +152,13 @@ fn compare(parent: &Path, old: &Map, new: &Map, splits_maps: bool) -> Vec<Change
             let path = parent.join(key);
             match (old.get(key), new.get(key)) {
                 (Some(Value::Map(old)), Some(Value::Map(new))) => {
-                    compare(&path, old, new, splits_maps)
+                    diff_maps(&path, old, new, splits_maps)
                 }
                 (None | Some(Value::Null), Some(Value::Map(new))) if splits(new) => {
-                    compare(&path, &empty, new, true)
+                    diff_maps(&path, &empty, new, true)
                 }
                 (Some(Value::Map(old)), None | Some(Value::Null)) if splits(old) => {
-                    compare(&path, old, &empty, true)
+                    diff_maps(&path, old, &empty, true)
                 }
                 (old, new) => vec![Change {
                     path,

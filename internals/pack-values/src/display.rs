@@ -3,9 +3,9 @@
 use crate::value::Value;
 
 const HIDDEN: &str = "(hidden)";
-const MAX_CHARS: usize = 80;
+const MAX_DISPLAY_CHARS: usize = 80;
 /// A run of this many letters and digits may be a token.
-const TOKEN_CHARS: usize = 16;
+const MIN_TOKEN_CHARS: usize = 16;
 const SECRET_FRAGMENTS: [&str; 8] = [
     "passw",
     "passphrase",
@@ -45,25 +45,25 @@ const SECRET_WORDS: [&str; 22] = [
 /// Formats one value of a patch. `keys` lead to the value.
 #[must_use]
 pub fn display_patch_value(keys: &[String], value: &serde_json::Value) -> String {
-    display(keys, &Value::from_json(value))
+    format_redacted(keys, &Value::from_json(value))
 }
 
-pub(crate) fn display(keys: &[String], value: &Value) -> String {
+pub(crate) fn format_redacted(keys: &[String], value: &Value) -> String {
     let is_secret = match value {
         Value::Null => false,
         Value::Literal(text) if text == "true" || text == "false" => false,
         // For a short literal, check only its own key: the replica count of `external-secrets` is not a secret.
         Value::Literal(text) if text.len() < 4 => {
-            keys.last().is_some_and(|key| names_a_secret(key))
+            keys.last().is_some_and(|key| is_secret_name(key))
         }
-        _ => keys.iter().any(|key| names_a_secret(key)) || may_contain_secret(value),
+        _ => keys.iter().any(|key| is_secret_name(key)) || may_contain_secret(value),
     };
-    let text = value.to_flow();
+    let text = value.to_flow_yaml();
     match value {
         _ if is_secret => HIDDEN.to_owned(),
-        _ if text.chars().count() <= MAX_CHARS => text,
+        _ if text.chars().count() <= MAX_DISPLAY_CHARS => text,
         Value::List(items) => format!("(a list of {})", items.len()),
-        _ => text.chars().take(MAX_CHARS).chain(['…']).collect(),
+        _ => text.chars().take(MAX_DISPLAY_CHARS).chain(['…']).collect(),
     }
 }
 
@@ -72,22 +72,22 @@ fn may_contain_secret(value: &Value) -> bool {
         Value::Null => false,
         Value::Literal(text) | Value::Text(text) => {
             let is_token = |run: &str| {
-                run.len() >= TOKEN_CHARS
-                    && (run.contains(char::is_numeric) || run.len() >= 2 * TOKEN_CHARS)
+                run.len() >= MIN_TOKEN_CHARS
+                    && (run.contains(char::is_numeric) || run.len() >= 2 * MIN_TOKEN_CHARS)
             };
             let mut runs = text.split(|it: char| !it.is_ascii_alphanumeric());
-            let is_uuid = text.len() >= 2 * TOKEN_CHARS
+            let is_uuid = text.len() >= 2 * MIN_TOKEN_CHARS
                 && text.chars().all(|it| it.is_ascii_hexdigit() || it == '-');
-            text.contains(['\n', '@', '?']) || names_a_secret(text) || runs.any(is_token) || is_uuid
+            text.contains(['\n', '@', '?']) || is_secret_name(text) || runs.any(is_token) || is_uuid
         }
         Value::List(items) => items.iter().any(may_contain_secret),
         Value::Map(map) => map
             .iter()
-            .any(|(key, it)| names_a_secret(key) || may_contain_secret(it)),
+            .any(|(key, it)| is_secret_name(key) || may_contain_secret(it)),
     }
 }
 
-fn names_a_secret(name: &str) -> bool {
+fn is_secret_name(name: &str) -> bool {
     let lowercase = name.to_lowercase();
     let mut spaced = String::new();
     for character in name.chars() {

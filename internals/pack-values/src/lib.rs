@@ -70,7 +70,7 @@ impl<'a> Values<'a> {
     pub fn patched(&self, patch: &Patch) -> Result<String, Error> {
         let mut target = self.root.clone();
         patch::apply(&mut target, patch);
-        rewrite::rewrite(self, &target)
+        rewrite::rewrite_to_match(self, &target)
     }
 
     /// Returns the paths of a patch that these values lack.
@@ -82,14 +82,14 @@ impl<'a> Values<'a> {
     /// Returns the patch that turns these values into `target`, unless no patch can.
     #[must_use]
     pub fn patch_to(&self, target: &Values<'_>) -> Option<Patch> {
-        let patch = patch::between(&self.root, &target.root)?;
+        let patch = patch::patch_between(&self.root, &target.root)?;
         (parse::parse(&self.patched(&patch).ok()?).ok()? == target.root).then_some(patch)
     }
 
     /// Returns each scalar and list that differs in `target`. A masked password equals any value.
     #[must_use]
     pub fn changes_to(&self, target: &Values<'_>) -> Vec<Change> {
-        let mut changes = change::leaves(&self.root, &target.root);
+        let mut changes = change::diff_leaves(&self.root, &target.root);
         changes.retain(|it| !it.differs_only_in_masks());
         changes
     }
@@ -97,7 +97,7 @@ impl<'a> Values<'a> {
     /// Returns the outermost keys that `target` lacks.
     #[must_use]
     pub fn keys_missing_from(&self, target: &Values<'_>) -> Vec<Path> {
-        let changes = change::subtrees(&self.root, &target.root).into_iter();
+        let changes = change::diff_subtrees(&self.root, &target.root).into_iter();
         changes
             .filter(|it| it.new.is_none())
             .map(|it| it.path)
@@ -108,8 +108,8 @@ impl<'a> Values<'a> {
     #[must_use]
     pub fn outdated_paths(&self, old: &Values<'_>, new: &Values<'_>) -> Vec<Path> {
         let changes = old.changes_to(new).into_iter();
-        let outdated =
-            changes.filter(|it| it.old.is_some() && it.path.find(&self.root) == it.old.as_ref());
+        let outdated = changes
+            .filter(|it| it.old.is_some() && it.path.find_value(&self.root) == it.old.as_ref());
         outdated.map(|it| it.path).collect()
     }
 }

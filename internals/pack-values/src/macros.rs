@@ -5,11 +5,11 @@ use std::fmt::Write;
 use crate::MASK;
 
 /// A placeholder is this prefix, the original text in hexadecimal, and `_`.
-const PREFIX: &str = "PackValuesPlaceholder";
+const PLACEHOLDER_PREFIX: &str = "PackValuesPlaceholder";
 
 /// Replaces each macro and mask with a plain word.
-pub(crate) fn hide(text: &str) -> String {
-    let text = text.replace(PREFIX, &placeholder(PREFIX));
+pub(crate) fn replace_with_placeholders(text: &str) -> String {
+    let text = text.replace(PLACEHOLDER_PREFIX, &encode_placeholder(PLACEHOLDER_PREFIX));
     let mut hidden = String::with_capacity(text.len());
     for mut line in text.split_inclusive('\n') {
         while let Some(start) = line.find("{{")
@@ -18,12 +18,12 @@ pub(crate) fn hide(text: &str) -> String {
         {
             let end = start + length + "}}".len();
             hidden.push_str(&line[..start]);
-            hidden.push_str(&placeholder(&line[start..end]));
+            hidden.push_str(&encode_placeholder(&line[start..end]));
             line = &line[end..];
         }
         hidden.push_str(line);
     }
-    hidden.replace(MASK, &placeholder(MASK))
+    hidden.replace(MASK, &encode_placeholder(MASK))
 }
 
 /// Whether text between double braces is a macro. In `{a: {b: "{{"}}`, the braces belong to a string and two maps.
@@ -32,8 +32,8 @@ fn is_macro(content: &str) -> bool {
     !content.contains("{{") && ['"', '\''].iter().all(is_paired)
 }
 
-fn placeholder(original: &str) -> String {
-    let mut word = PREFIX.to_owned();
+fn encode_placeholder(original: &str) -> String {
+    let mut word = PLACEHOLDER_PREFIX.to_owned();
     for byte in original.bytes() {
         // Writing to a string cannot fail.
         let _ = write!(word, "{byte:02x}");
@@ -42,8 +42,8 @@ fn placeholder(original: &str) -> String {
 }
 
 /// Replaces each placeholder with its original text, after passing that text through `unescape`.
-pub(crate) fn restore(text: &str, unescape: impl Fn(String) -> String) -> String {
-    let mut parts = text.split(PREFIX);
+pub(crate) fn restore_placeholders(text: &str, unescape: impl Fn(String) -> String) -> String {
+    let mut parts = text.split(PLACEHOLDER_PREFIX);
     let mut restored = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         let (digits, rest) = part.split_once('_').unwrap_or(("", part));

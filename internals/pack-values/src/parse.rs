@@ -12,7 +12,7 @@ const MAX_DEPTH: usize = 100;
 const MAX_BYTES: usize = 64 << 20;
 
 pub(crate) fn parse(text: &str) -> Result<Map, Error> {
-    let text = macros::hide(text.trim_start_matches('\u{feff}'));
+    let text = macros::replace_with_placeholders(text.trim_start_matches('\u{feff}'));
     let mut reader = Reader {
         parser: Parser::new_from_str(&text),
         anchors: BTreeMap::new(),
@@ -24,7 +24,7 @@ pub(crate) fn parse(text: &str) -> Result<Map, Error> {
         match document {
             Value::Null => {}
             Value::Map(map) if root.is_none() => root = Some(map),
-            _ => return Err(reader.error("expected one YAML mapping")),
+            _ => return Err(reader.error_at_current_line("expected one YAML mapping")),
         }
     }
     Ok(root.unwrap_or_default())
@@ -39,7 +39,7 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    fn error(&self, reason: &str) -> Error {
+    fn error_at_current_line(&self, reason: &str) -> Error {
         Error::Unreadable {
             line: self.line,
             reason: reason.to_owned(),
@@ -66,7 +66,7 @@ impl<'a> Reader<'a> {
     /// Returns `None` at the end of a collection or of the text.
     fn next_value(&mut self, depth: usize) -> Result<Option<Value>, Error> {
         if depth > MAX_DEPTH || self.bytes > MAX_BYTES {
-            return Err(self.error("the values are too large or too deeply nested"));
+            return Err(self.error_at_current_line("the values are too large or too deeply nested"));
         }
         let bytes_before = self.bytes;
         self.bytes += size_of::<Value>();
@@ -75,7 +75,7 @@ impl<'a> Reader<'a> {
                 self.bytes += text.len();
                 (
                     anchor,
-                    scalar(&text, style, tag.is_some_and(|it| it.suffix == "str")),
+                    parse_scalar(&text, style, tag.is_some_and(|it| it.suffix == "str")),
                 )
             }
             Event::SequenceStart(anchor, _) => {
@@ -84,10 +84,9 @@ impl<'a> Reader<'a> {
             }
             Event::MappingStart(anchor, _) => (anchor, Value::Map(self.read_map(depth + 1)?)),
             Event::Alias(anchor) => {
-                let (value, bytes) = self
-                    .anchors
-                    .get(&anchor)
-                    .ok_or_else(|| self.error("an alias refers to a value that contains it"))?;
+                let (value, bytes) = self.anchors.get(&anchor).ok_or_else(|| {
+                    self.error_at_current_line("an alias refers to a value that contains it")
+                })?;
                 self.bytes += bytes;
                 (0, value.clone())
             }
@@ -104,7 +103,7 @@ impl<'a> Reader<'a> {
         let mut map = Map::new();
         while let Some(key) = self.next_value(depth)? {
             let (Value::Literal(key) | Value::Text(key)) = key else {
-                return Err(self.error("a key is not a string"));
+                return Err(self.error_at_current_line("a key is not a string"));
             };
             map.insert(key, self.next_value(depth)?.unwrap_or(Value::Null));
         }
@@ -119,8 +118,8 @@ impl<'a> Reader<'a> {
     }
 }
 
-fn scalar(text: &str, style: ScalarStyle, is_tagged_as_string: bool) -> Value {
-    let text = macros::restore(text, |original| match style {
+fn parse_scalar(text: &str, style: ScalarStyle, is_tagged_as_string: bool) -> Value {
+    let text = macros::restore_placeholders(text, |original| match style {
         ScalarStyle::DoubleQuoted => {
             serde_json::from_str(&format!("\"{original}\"")).unwrap_or(original)
         }

@@ -37,7 +37,7 @@ pub(crate) fn apply(map: &mut Map, patch: &Patch) {
     }
 }
 
-pub(crate) fn between(old: &Map, new: &Map) -> Option<Patch> {
+pub(crate) fn patch_between(old: &Map, new: &Map) -> Option<Patch> {
     let removed = old.keys().filter(|key| !new.contains_key(*key));
     let mut patch = Patch::from_iter(removed.map(|key| (key.clone(), Json::Null)));
     for (key, value) in new
@@ -45,7 +45,7 @@ pub(crate) fn between(old: &Map, new: &Map) -> Option<Patch> {
         .filter(|(key, value)| old.get(*key) != Some(value))
     {
         let change = match (old.get(key), value) {
-            (Some(Value::Map(old)), Value::Map(new)) => between(old, new)?.into(),
+            (Some(Value::Map(old)), Value::Map(new)) => patch_between(old, new)?.into(),
             _ => value.to_json()?,
         };
         patch.insert(key.clone(), change);
@@ -54,15 +54,15 @@ pub(crate) fn between(old: &Map, new: &Map) -> Option<Patch> {
 }
 
 pub(crate) fn unknown_paths(root: &Map, patch: &Patch) -> Vec<UnknownPath> {
-    unknown_below(root, &Path::default(), root, patch)
+    unknown_paths_below(root, &Path::default(), root, patch)
 }
 
-fn unknown_below(root: &Map, parent: &Path, map: &Map, patch: &Patch) -> Vec<UnknownPath> {
+fn unknown_paths_below(root: &Map, parent: &Path, map: &Map, patch: &Patch) -> Vec<UnknownPath> {
     // An empty map has no unknown keys: charts use it for maps that accept any key, such as labels.
     let entries = patch.iter().filter(|_| !map.is_empty());
     let unknown = entries.flat_map(|(key, patch)| match (map.get(key), patch) {
         (Some(Value::Map(child)), Json::Object(patch)) => {
-            unknown_below(root, &parent.join(key), child, patch)
+            unknown_paths_below(root, &parent.join(key), child, patch)
         }
         (Some(_), _) => Vec::new(),
         (None, _) => {
@@ -70,9 +70,9 @@ fn unknown_below(root: &Map, parent: &Path, map: &Map, patch: &Patch) -> Vec<Unk
                 .split('.')
                 .fold(parent.clone(), |path, key| path.join(key));
             let nearest = Some(dotted)
-                .filter(|it| it.find(root).is_some())
+                .filter(|it| it.find_value(root).is_some())
                 .or_else(|| Some(parent.join(most_similar_key(map, key)?)))
-                .or_else(|| outermost_with_key(&Path::default(), root, key));
+                .or_else(|| shallowest_path_with_key(&Path::default(), root, key));
             vec![UnknownPath {
                 path: parent.join(key),
                 nearest,
@@ -98,12 +98,12 @@ fn most_similar_key<'m>(map: &'m Map, key: &str) -> Option<&'m String> {
 }
 
 /// Finds a key at another level. Examples from a chart's own manual lack Palette's `charts.NAME` prefix.
-fn outermost_with_key(parent: &Path, map: &Map, key: &str) -> Option<Path> {
+fn shallowest_path_with_key(parent: &Path, map: &Map, key: &str) -> Option<Path> {
     if map.contains_key(key) {
         return Some(parent.join(key));
     }
     let nested = map
         .iter()
-        .filter_map(|(name, it)| outermost_with_key(&parent.join(name), it.as_map()?, key));
+        .filter_map(|(name, it)| shallowest_path_with_key(&parent.join(name), it.as_map()?, key));
     nested.min_by_key(|path| path.0.len())
 }

@@ -5,26 +5,26 @@ use std::convert::identity;
 
 use yaml_edit::{Document, Mapping, YamlFile};
 
-use crate::change::subtrees;
+use crate::change::diff_subtrees;
 use crate::parse::parse;
 use crate::value::{Map, Value};
 use crate::{Error, Values, macros};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Style {
+enum YamlStyle {
     Block,
     /// Inline YAML, such as `{a: 1}`. It is less readable, but independent of the surrounding indentation.
     Flow,
 }
 
-pub(crate) fn rewrite(values: &Values<'_>, target: &Map) -> Result<String, Error> {
+pub(crate) fn rewrite_to_match(values: &Values<'_>, target: &Map) -> Result<String, Error> {
     if values.root == *target {
         return Ok(values.text.to_owned());
     }
-    let changes = subtrees(&values.root, target);
+    let changes = diff_subtrees(&values.root, target);
     // Try all changes in one pass first, which is faster. Only separate edits can report which path fails.
     if changes.iter().all(|it| it.new.is_some())
-        && let Some(text) = try_rewrite(values.text, &values.root, target, Style::Block)
+        && let Some(text) = try_rewrite(values.text, &values.root, target, YamlStyle::Block)
     {
         return Ok(text);
     }
@@ -33,7 +33,7 @@ pub(crate) fn rewrite(values: &Values<'_>, target: &Map) -> Result<String, Error
     for change in changes {
         let mut next = current.clone();
         change.path.set(&mut next, change.new.as_ref());
-        let edited = [Style::Block, Style::Flow]
+        let edited = [YamlStyle::Block, YamlStyle::Flow]
             .into_iter()
             .find_map(|style| try_rewrite(&text, &current, &next, style));
         text = edited.ok_or(Error::UnsafeEdit(change.path))?;
@@ -43,18 +43,21 @@ pub(crate) fn rewrite(values: &Values<'_>, target: &Map) -> Result<String, Error
 }
 
 /// Returns `None` unless the edited text has exactly the values of `target`.
-fn try_rewrite(text: &str, current: &Map, target: &Map, style: Style) -> Option<String> {
-    let file: YamlFile = macros::hide(text).parse().ok()?;
+fn try_rewrite(text: &str, current: &Map, target: &Map, style: YamlStyle) -> Option<String> {
+    let file: YamlFile = macros::replace_with_placeholders(text).parse().ok()?;
     let edited = match file.documents().find_map(|it| it.as_mapping()) {
         Some(root) => {
             edit_mapping(&root, current, target, style)?;
-            restore_adjacent_lines(text, macros::restore(&file.to_string(), identity))
+            restore_adjacent_lines(
+                text,
+                macros::restore_placeholders(&file.to_string(), identity),
+            )
         }
-        None => format!("{text}\n{}", to_text(target.clone(), style))
+        None => format!("{text}\n{}", to_yaml(target.clone(), style))
             .trim_start_matches('\n')
             .to_owned(),
     };
-    let keeps_layout = style == Style::Flow || !has_shifted_comment(text, &edited);
+    let keeps_layout = style == YamlStyle::Flow || !has_shifted_comment(text, &edited);
     (keeps_layout && parse(&edited).ok()? == *target).then_some(edited)
 }
 
@@ -96,16 +99,16 @@ fn restore_adjacent_lines(before: &str, after: String) -> String {
     }
 }
 
-fn to_text(map: Map, style: Style) -> String {
+fn to_yaml(map: Map, style: YamlStyle) -> String {
     match style {
-        Style::Block => Value::Map(map).to_block("").trim_start().to_owned() + "\n",
-        Style::Flow => Value::Map(map).to_flow() + "\n",
+        YamlStyle::Block => Value::Map(map).to_block_yaml("").trim_start().to_owned() + "\n",
+        YamlStyle::Flow => Value::Map(map).to_flow_yaml() + "\n",
     }
 }
 
-fn edit_mapping(mapping: &Mapping, current: &Map, target: &Map, style: Style) -> Option<()> {
+fn edit_mapping(mapping: &Mapping, current: &Map, target: &Map, style: YamlStyle) -> Option<()> {
     let style = if mapping.is_flow_style() {
-        Style::Flow
+        YamlStyle::Flow
     } else {
         style
     };
@@ -118,8 +121,8 @@ fn edit_mapping(mapping: &Mapping, current: &Map, target: &Map, style: Style) ->
                 edit_mapping(&child, old, new, style)?;
             }
             _ => {
-                let entry = to_text(Map::from([(key.clone(), value.clone())]), style);
-                let entry: Document = macros::hide(&entry).parse().ok()?;
+                let entry = to_yaml(Map::from([(key.clone(), value.clone())]), style);
+                let entry: Document = macros::replace_with_placeholders(&entry).parse().ok()?;
                 let (key, value) = entry.as_mapping()?.iter().next()?;
                 mapping.set(key, value);
             }

@@ -70,49 +70,58 @@ impl Value {
     }
 
     /// Whether the values are equal, treating Palette's password mask as equal to any value.
-    pub(crate) fn may_equal(&self, other: &Self) -> bool {
+    pub(crate) fn equals_ignoring_masks(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Text(text), _) | (_, Self::Text(text)) if text == MASK => true,
             (Self::List(a), Self::List(b)) => {
-                a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.may_equal(b))
+                a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.equals_ignoring_masks(b))
             }
             (Self::Map(a), Self::Map(b)) => {
-                a.keys().eq(b.keys()) && a.values().zip(b.values()).all(|(a, b)| a.may_equal(b))
+                a.keys().eq(b.keys())
+                    && a.values()
+                        .zip(b.values())
+                        .all(|(a, b)| a.equals_ignoring_masks(b))
             }
             _ => self == other,
         }
     }
 
     /// Returns YAML on one line. Stored hashes depend on this text.
-    pub(crate) fn to_flow(&self) -> String {
+    pub(crate) fn to_flow_yaml(&self) -> String {
         match self {
             Self::Null => "null".to_owned(),
             Self::Literal(text) => text.clone(),
-            Self::Text(text) => quote(text),
+            Self::Text(text) => quote_if_needed(text),
             Self::List(items) => format!(
                 "[{}]",
-                Vec::from_iter(items.iter().map(Self::to_flow)).join(", ")
+                Vec::from_iter(items.iter().map(Self::to_flow_yaml)).join(", ")
             ),
             Self::Map(map) => {
                 let entries = map
                     .iter()
-                    .map(|(key, it)| format!("{}: {}", quote(key), it.to_flow()));
+                    .map(|(key, it)| format!("{}: {}", quote_if_needed(key), it.to_flow_yaml()));
                 format!("{{{}}}", Vec::from_iter(entries).join(", "))
             }
         }
     }
 
     /// Returns the YAML that follows a key's colon, without a final line break. Nested lines start with `indent`.
-    pub(crate) fn to_block(&self, indent: &str) -> String {
+    pub(crate) fn to_block_yaml(&self, indent: &str) -> String {
         let deeper = format!("{indent}  ");
         let lines: Vec<String> = match self {
             Self::Map(map) if !map.is_empty() => map
                 .iter()
-                .map(|(key, it)| format!("\n{indent}{}:{}", quote(key), it.to_block(&deeper)))
+                .map(|(key, it)| {
+                    format!(
+                        "\n{indent}{}:{}",
+                        quote_if_needed(key),
+                        it.to_block_yaml(&deeper)
+                    )
+                })
                 .collect(),
             Self::List(items) if !items.is_empty() => items
                 .iter()
-                .map(|it| format!("\n{indent}- {}", it.to_block(&deeper).trim_start()))
+                .map(|it| format!("\n{indent}- {}", it.to_block_yaml(&deeper).trim_start()))
                 .collect(),
             Self::Text(text)
                 if text.trim_end().contains('\n')
@@ -124,7 +133,7 @@ impl Value {
                     .chain(text.lines().map(|line| format!("\n{indent}{line}")))
                     .collect()
             }
-            _ => return format!(" {}", self.to_flow()),
+            _ => return format!(" {}", self.to_flow_yaml()),
         };
         lines.concat()
     }
@@ -139,7 +148,7 @@ fn needs_escape(character: char) -> bool {
 }
 
 /// Quotes a string unless every YAML parser reads it as a string.
-pub(crate) fn quote(text: &str) -> String {
+pub(crate) fn quote_if_needed(text: &str) -> String {
     let is_word = text.starts_with(|it: char| it.is_ascii_alphabetic() || it == '/')
         && text
             .chars()

@@ -7,16 +7,16 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use serde_json::{Value, json};
 
-fn values(text: &str) -> Values<'_> {
+fn parse_values(text: &str) -> Values<'_> {
     Values::parse(text).unwrap()
 }
 
-fn patched(text: &str, patch: &Value) -> Result<String, Error> {
+fn apply_patch(text: &str, patch: &Value) -> Result<String, Error> {
     Values::parse(text)?.patched(patch.as_object().unwrap())
 }
 
 /// The lines of a pack, each with the path of the value that it belongs to.
-const LINES: [(&str, &str); 28] = [
+const SAMPLE_PACK_LINES: [(&str, &str); 28] = [
     ("", "# Größe of the pack"),
     ("a", "a:"),
     ("a", "  # The name of the cluster."),
@@ -79,11 +79,11 @@ fn any_patch() -> impl Strategy<Value = Value> {
 }
 
 /// Returns the paths that a patch sets or removes, with their values.
-fn leaves(parent: &[String], patch: &Value) -> Vec<(Vec<String>, Value)> {
+fn patch_leaves(parent: &[String], patch: &Value) -> Vec<(Vec<String>, Value)> {
     match patch {
         Value::Object(map) => map
             .iter()
-            .flat_map(|(key, it)| leaves(&[parent, std::slice::from_ref(key)].concat(), it))
+            .flat_map(|(key, it)| patch_leaves(&[parent, std::slice::from_ref(key)].concat(), it))
             .collect(),
         _ => vec![(parent.to_vec(), patch.clone())],
     }
@@ -92,17 +92,17 @@ fn leaves(parent: &[String], patch: &Value) -> Vec<(Vec<String>, Value)> {
 proptest! {
     #[test]
     fn patch_changes_only_its_paths_and_is_idempotent(patch in any_patch(), newline in select(&["\n", "\r\n"])) {
-        let text = LINES.map(|(_, line)| format!("{line}{newline}")).concat();
-        let result = patched(&text, &patch)?;
-        prop_assert_eq!(&patched(&result, &patch)?, &result);
+        let text = SAMPLE_PACK_LINES.map(|(_, line)| format!("{line}{newline}")).concat();
+        let result = apply_patch(&text, &patch)?;
+        prop_assert_eq!(&apply_patch(&result, &patch)?, &result);
 
-        let named = leaves(&[], &patch);
+        let named = patch_leaves(&[], &patch);
         let overlaps = |keys: &[String]| named.iter().any(|(path, _)| path.starts_with(keys) || keys.starts_with(path));
-        for change in values(&text).changes_to(&values(&result)) {
+        for change in parse_values(&text).changes_to(&parse_values(&result)) {
             prop_assert!(overlaps(change.path().keys()), "{change}");
         }
         let mut remaining = result.split_inclusive('\n');
-        for (path, line) in LINES {
+        for (path, line) in SAMPLE_PACK_LINES {
             let keys = Vec::from_iter(path.split('/').map(str::to_owned));
             let is_comment = line.trim().is_empty() || line.trim().starts_with("# ");
             let may_change = if is_comment { named.iter().any(|(path, _)| *path == keys) } else { overlaps(&keys) };
@@ -114,12 +114,12 @@ proptest! {
     #[test]
     fn merge_keeps_the_override_and_takes_the_update(profile in any_patch(), own in any_patch(), update in any_patch()) {
         let defaults = "first: {a: 1, z: 1}\nsecond: {b: {c: 2}, z: 1}\n";
-        let profile = patched(defaults, &json!({"first": profile, "second": profile}))?;
-        let baseline = Baseline::new(values(defaults), Deviations::parse(&Deviations::between(&values(defaults), &values(&profile)).to_string()));
+        let profile = apply_patch(defaults, &json!({"first": profile, "second": profile}))?;
+        let baseline = Baseline::new(parse_values(defaults), Deviations::parse(&Deviations::between(&parse_values(defaults), &parse_values(&profile)).to_string()));
         let own = json!({"first": own});
-        let updated = patched(&profile, &json!({"second": update}))?;
-        let merged = baseline.merge(&values(&patched(&profile, &own)?), &values(&updated), &[])?;
-        let changes = values(&merged).changes_to(&values(&patched(&updated, &own)?));
+        let updated = apply_patch(&profile, &json!({"second": update}))?;
+        let merged = baseline.merge(&parse_values(&apply_patch(&profile, &own)?), &parse_values(&updated), &[])?;
+        let changes = parse_values(&merged).changes_to(&parse_values(&apply_patch(&updated, &own)?));
         prop_assert!(changes.is_empty(), "{}", changes[0]);
     }
 }
@@ -127,7 +127,7 @@ proptest! {
 #[test]
 fn maps_merge_lists_replace_and_null_removes() {
     let text = "a:\n  keep: 1\n  drop: 2\n  size: 1 # nodes\nlist:\n  - x\n  - z\n";
-    let result = patched(
+    let result = apply_patch(
         text,
         &json!({"a": {"drop": null, "size": 3, "new": "1.10"}, "list": ["w"]}),
     );
@@ -139,18 +139,18 @@ fn maps_merge_lists_replace_and_null_removes() {
 
 #[test]
 fn patch_handles_empty_values_and_the_last_key_of_a_map() {
-    assert_eq!(patched("", &json!({"a": 1})).unwrap(), "a: 1\n");
+    assert_eq!(apply_patch("", &json!({"a": 1})).unwrap(), "a: 1\n");
     assert!(
-        patched("# only\n", &json!({"a": 1}))
+        apply_patch("# only\n", &json!({"a": 1}))
             .unwrap()
             .starts_with("# only\n")
     );
     assert_eq!(
-        patched("a:\n  b: 1\nc: 2\n", &json!({"a": {"b": null}})).unwrap(),
+        apply_patch("a:\n  b: 1\nc: 2\n", &json!({"a": {"b": null}})).unwrap(),
         "a: {}\nc: 2\n"
     );
     assert_eq!(
-        patched("\u{feff}---\na: 1", &json!({"a": 2}))
+        apply_patch("\u{feff}---\na: 1", &json!({"a": 2}))
             .unwrap()
             .trim_end(),
         "\u{feff}---\na: 2"
@@ -160,7 +160,7 @@ fn patch_handles_empty_values_and_the_last_key_of_a_map() {
 #[test]
 fn patch_that_would_change_an_alias_is_refused_with_its_path() {
     let text = "base: &shared\n  size: 1\ncopy: *shared\nother: 1\n";
-    let error = patched(text, &json!({"base": {"size": 2}, "other": 2})).unwrap_err();
+    let error = apply_patch(text, &json!({"base": {"size": 2}, "other": 2})).unwrap_err();
     assert!(
         error
             .to_string()
@@ -168,7 +168,7 @@ fn patch_that_would_change_an_alias_is_refused_with_its_path() {
         "{error}"
     );
     assert_eq!(
-        patched(text, &json!({"copy": {"size": 2}})).unwrap(),
+        apply_patch(text, &json!({"copy": {"size": 2}})).unwrap(),
         "base: &shared\n  size: 1\ncopy:\n  size: 2\nother: 1\n"
     );
 }
@@ -193,7 +193,7 @@ fn conditional_templates_and_alias_bombs_fail_to_parse() {
 
 #[test]
 fn unknown_patch_path_suggests_the_nearest_existing_path() {
-    let pack = values("charts:\n  cilium:\n    hubble: {enabled: false}\n    labels: {}\n");
+    let pack = parse_values("charts:\n  cilium:\n    hubble: {enabled: false}\n    labels: {}\n");
     let nearest = |patch: Value| {
         Vec::from_iter(
             pack.unknown_paths(patch.as_object().unwrap())
@@ -213,19 +213,19 @@ fn unknown_patch_path_suggests_the_nearest_existing_path() {
 
 #[test]
 fn patch_to_returns_none_if_no_patch_reproduces_the_target() {
-    let base = values("a: {b: 1, c: 2}\n");
+    let base = parse_values("a: {b: 1, c: 2}\n");
     assert_eq!(
-        base.patch_to(&values("a: {b: 3}\n")).map(Value::from),
+        base.patch_to(&parse_values("a: {b: 3}\n")).map(Value::from),
         Some(json!({"a": {"b": 3, "c": null}}))
     );
     for target in ["a: null\n", "a: 0644\n", "a: {{ .spectro.var.count }}\n"] {
-        assert_eq!(base.patch_to(&values(target)), None);
+        assert_eq!(base.patch_to(&parse_values(target)), None);
     }
 }
 
 #[test]
 fn displayed_changes_hide_possible_secrets() {
-    let shown = |text: &str| Values::default().changes_to(&values(text))[0].to_string();
+    let shown = |text: &str| Values::default().changes_to(&parse_values(text))[0].to_string();
     let secrets = [
         "adminPassword: hunter2",
         "s3: {accessKey: hunter2}",
@@ -252,16 +252,23 @@ fn displayed_changes_hide_possible_secrets() {
 
 #[test]
 fn merge_names_each_conflict_and_keeps_fixed_keys() {
-    let baseline = Baseline::new(values("a: 1\nb: 1\nrange: x\n"), Deviations::default());
-    let update = values("# new\na: 2\nb: 1\nrange: z\n");
+    let baseline = Baseline::new(
+        parse_values("a: 1\nb: 1\nrange: x\n"),
+        Deviations::default(),
+    );
+    let update = parse_values("# new\na: 2\nb: 1\nrange: z\n");
     assert_eq!(
         baseline
-            .merge(&values("a: 1\nb: 0644\nrange: x\n"), &update, &["range"])
+            .merge(
+                &parse_values("a: 1\nb: 0644\nrange: x\n"),
+                &update,
+                &["range"]
+            )
             .unwrap(),
         "# new\na: 2\nb: 0644\nrange: x\n"
     );
     let conflict = baseline
-        .merge(&values("a: 3\nb: 1\nrange: x\n"), &update, &[])
+        .merge(&parse_values("a: 3\nb: 1\nrange: x\n"), &update, &[])
         .unwrap_err();
     assert_eq!(
         conflict.to_string(),
@@ -273,7 +280,7 @@ fn merge_names_each_conflict_and_keeps_fixed_keys() {
 fn stored_deviations_keep_their_format() {
     // FNV-1a of "a\n" and of "2".
     assert_eq!(
-        Deviations::between(&values("a: 1"), &values("a: 2")).to_string(),
+        Deviations::between(&parse_values("a: 1"), &parse_values("a: 2")).to_string(),
         "2524c6d2370cabd5"
     );
 }

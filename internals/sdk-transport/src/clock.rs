@@ -10,9 +10,9 @@ use std::{
 
 use jiff::Timestamp;
 
-type Sleep = Pin<Box<dyn Future<Output = ()> + Send>>;
+type SleepFuture = Pin<Box<dyn Future<Output = ()> + Send>>;
 type NowFn = dyn Fn() -> Timestamp + Send + Sync;
-type SleepFn = dyn Fn(Duration) -> Sleep + Send + Sync;
+type SleepFn = dyn Fn(Duration) -> SleepFuture + Send + Sync;
 type ElapsedFn = dyn Fn() -> Duration + Send + Sync;
 type CorrectSkewFn = dyn Fn(Timestamp) -> Timestamp + Send + Sync;
 
@@ -57,7 +57,7 @@ impl Clock {
     }
 
     /// Returns this clock with a skew correction. The correction may change after the clock is created.
-    pub(crate) fn corrected(
+    pub(crate) fn with_skew_correction(
         &self,
         correct_skew: impl Fn(Timestamp) -> Timestamp + Send + Sync + 'static,
     ) -> Self {

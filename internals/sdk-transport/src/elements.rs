@@ -2,7 +2,7 @@
 
 use memchr::memchr2;
 
-use crate::{Error, file::size_text, list_size::exceeded, web_page};
+use crate::{Error, file::size_text, list_size::limit_exceeded_error, web_page};
 
 /// The structural characters outside strings. One table lookup is faster than six comparisons.
 static IS_STRUCTURAL: [bool; 256] = {
@@ -24,12 +24,12 @@ static IS_STRUCTURAL: [bool; 256] = {
 pub struct ElementSplitter {
     element: Vec<u8>,
     depth: usize,
-    state: State,
+    state: SplitterState,
     max_element: usize,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum State {
+enum SplitterState {
     /// Before the array.
     Before,
     /// After a structural character, where whitespace is dropped.
@@ -49,7 +49,7 @@ impl ElementSplitter {
         Self {
             element: Vec::new(),
             depth: 0,
-            state: State::Before,
+            state: SplitterState::Before,
             max_element,
         }
     }
@@ -66,52 +66,58 @@ impl ElementSplitter {
         let mut at = 0;
         while let Some(rest) = piece.get(at..).filter(|rest| !rest.is_empty()) {
             let found = match self.state {
-                State::Text => memchr2(b'"', b'\\', rest),
-                State::Escaped => Some(0),
-                State::Inside => rest
+                SplitterState::Text => memchr2(b'"', b'\\', rest),
+                SplitterState::Escaped => Some(0),
+                SplitterState::Inside => rest
                     .iter()
                     .position(|&byte| IS_STRUCTURAL[usize::from(byte)]),
-                State::Before | State::Gap | State::After => Some(leading_whitespace(rest)),
+                SplitterState::Before | SplitterState::Gap | SplitterState::After => {
+                    Some(count_leading_whitespace(rest))
+                }
             };
             let mark = at + found.unwrap_or(rest.len());
-            if self.state == State::Gap && mark > at {
+            if self.state == SplitterState::Gap && mark > at {
                 self.element.extend_from_slice(&piece[copy_from..at]);
                 copy_from = mark;
             }
             at = mark;
             let Some(&byte) = piece.get(at) else { break };
             self.state = match (self.state, byte) {
-                (State::Before, b'[') => {
+                (SplitterState::Before, b'[') => {
                     copy_from = at + 1;
-                    State::Gap
+                    SplitterState::Gap
                 }
-                (State::Before, b'<') => return Err(web_page::error(&piece[at..])),
-                (State::Before, _) => return Err(Error::decode("expected a JSON array")),
-                (State::After, _) => {
+                (SplitterState::Before, b'<') => {
+                    return Err(web_page::unexpected_page_error(&piece[at..]));
+                }
+                (SplitterState::Before, _) => return Err(Error::decode("expected a JSON array")),
+                (SplitterState::After, _) => {
                     return Err(Error::decode("unexpected text after the JSON array"));
                 }
-                (State::Text, b'\\') => State::Escaped,
+                (SplitterState::Text, b'\\') => SplitterState::Escaped,
                 // Most of a list consists of keys and strings, which are followed by predictable bytes.
-                (State::Text, _) => match piece[at + 1..] {
+                (SplitterState::Text, _) => match piece[at + 1..] {
                     [b':', b' ', b'"', ..] => {
                         at += 3;
-                        State::Text
+                        SplitterState::Text
                     }
                     [b':', b' ', next, ..]
                         if !IS_STRUCTURAL[usize::from(next)] && !next.is_ascii_whitespace() =>
                     {
                         at += 2;
-                        State::Inside
+                        SplitterState::Inside
                     }
                     [b',', ..] if self.depth > 0 => {
                         at += 1;
-                        State::Gap
+                        SplitterState::Gap
                     }
-                    _ => State::Gap,
+                    _ => SplitterState::Gap,
                 },
                 // A bare value, such as a number, starts here.
-                (State::Gap, _) if !IS_STRUCTURAL[usize::from(byte)] => State::Inside,
-                (State::Escaped, _) | (_, b'"') => State::Text,
+                (SplitterState::Gap, _) if !IS_STRUCTURAL[usize::from(byte)] => {
+                    SplitterState::Inside
+                }
+                (SplitterState::Escaped, _) | (_, b'"') => SplitterState::Text,
                 (_, b',' | b']') if self.depth == 0 => {
                     self.element.extend_from_slice(&piece[copy_from..at]);
                     copy_from = at + 1;
@@ -122,28 +128,31 @@ impl ElementSplitter {
                         elements.push(element);
                     }
                     if byte == b',' {
-                        State::Gap
+                        SplitterState::Gap
                     } else {
-                        State::After
+                        SplitterState::After
                     }
                 }
                 (_, b'{' | b'[') => {
                     self.depth += 1;
-                    State::Gap
+                    SplitterState::Gap
                 }
                 (_, b'}' | b']') => {
                     self.depth = self.depth.saturating_sub(1);
-                    State::Gap
+                    SplitterState::Gap
                 }
-                _ => State::Gap,
+                _ => SplitterState::Gap,
             };
             at += 1;
         }
-        if !matches!(self.state, State::Before | State::After) {
+        if !matches!(self.state, SplitterState::Before | SplitterState::After) {
             self.element.extend_from_slice(&piece[copy_from..]);
         }
         if self.element.len() > self.max_element {
-            return Err(exceeded("a list element", &size_text(self.max_element)));
+            return Err(limit_exceeded_error(
+                "a list element",
+                &size_text(self.max_element),
+            ));
         }
         Ok(elements)
     }
@@ -153,7 +162,7 @@ impl ElementSplitter {
     /// # Errors
     /// [`Decode`](crate::ErrorKind::Decode) if the text ended early.
     pub fn finish(&self) -> Result<(), Error> {
-        if self.state == State::After {
+        if self.state == SplitterState::After {
             Ok(())
         } else {
             Err(Error::decode("the JSON array is truncated"))
@@ -162,7 +171,7 @@ impl ElementSplitter {
 }
 
 /// Counts leading whitespace. Most of it is indentation, so it is scanned eight bytes at a time.
-fn leading_whitespace(text: &[u8]) -> usize {
+fn count_leading_whitespace(text: &[u8]) -> usize {
     let line = usize::from(text.first() == Some(&b'\n'));
     let (eights, _) = text[line..].as_chunks::<8>();
     let eights = eights.iter().take_while(|it| *it == b"        ").count();
@@ -178,7 +187,7 @@ mod tests {
 
     use super::*;
 
-    fn json() -> impl Strategy<Value = Value> {
+    fn any_json() -> impl Strategy<Value = Value> {
         let leaf = prop_oneof![
             Just(Value::Null),
             any::<bool>().prop_map(Value::from),
@@ -197,7 +206,7 @@ mod tests {
     proptest! {
         #[test]
         fn splitting_is_independent_of_chunk_boundaries(
-            array in prop::collection::vec(json(), 0..6), cuts in prop::collection::vec(1_usize..40, 1..60), pretty: bool,
+            array in prop::collection::vec(any_json(), 0..6), cuts in prop::collection::vec(1_usize..40, 1..60), pretty: bool,
         ) {
             let text = if pretty { serde_json::to_string_pretty(&array) } else { serde_json::to_string(&array) }.unwrap();
             let mut splitter = ElementSplitter::new(1 << 20);

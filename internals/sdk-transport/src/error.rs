@@ -196,7 +196,7 @@ impl Error {
     /// Sets the problems that the error consists of. [`report`](Self::report) shows them instead of the message.
     #[must_use]
     pub fn with_reports(mut self, reports: impl IntoIterator<Item = Report>) -> Self {
-        self.0.problems = Report::join(reports);
+        self.0.problems = Report::merge_unique(reports);
         self
     }
 

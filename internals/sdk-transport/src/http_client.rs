@@ -27,22 +27,22 @@ pub use response_log::{ResponseLog, ResponseMeta};
 pub use service::{Call, Failure, Retryability, Service};
 
 use crate::{Clock, Error, List, Redactor, Secret, Transport, WaitOptions, Waiter, lenient};
-use classify::outcome_unknown;
+use classify::outcome_unknown_error;
 use options::{CALL_TIMEOUT, LIST_IDLE_TIMEOUT};
-use sending::{BufferedBody, Elements, ListEvent, Listener};
+use sending::{BufferedBody, ElementReceiver, ListEvent, ListListener};
 use server_time::ServerTime;
 
 /// Sends API requests with retries, limits and redaction. Clones share connections, limits and the known secrets.
 #[derive(Clone)]
 pub struct HttpClient {
-    shared: Arc<Shared>,
+    shared: Arc<SharedState>,
     redactor: Redactor,
     timeout: Option<Duration>,
     logs: Vec<ResponseLog>,
     changes: Vec<ChangeLog>,
 }
 
-struct Shared {
+struct SharedState {
     service: Arc<dyn Service>,
     transport: Arc<dyn Transport>,
     origin: Url,
@@ -97,7 +97,7 @@ impl HttpClient {
         };
         Ok(Self {
             redactor,
-            shared: Arc::new(Shared {
+            shared: Arc::new(SharedState {
                 service,
                 transport,
                 origin: base.clone(),
@@ -165,7 +165,7 @@ impl HttpClient {
     pub fn server_clock(&self) -> Clock {
         let shared = Arc::clone(&self.shared);
         self.clock()
-            .corrected(move |moment| shared.server_time.to_server_time(moment))
+            .with_skew_correction(move |moment| shared.server_time.to_server_time(moment))
     }
 
     /// Returns the clock used for request signatures and retries.
@@ -210,7 +210,7 @@ impl HttpClient {
         let mut buffer = BufferedBody::new(self.limits().clone());
         let timeouts = self.timeouts(call);
         let head = self
-            .run(&self.with_redacted_names(call), timeouts, &mut buffer)
+            .send_call(&self.with_redacted_names(call), timeouts, &mut buffer)
             .await?;
         Ok(head.map(|()| buffer.body.freeze()))
     }
@@ -275,12 +275,12 @@ impl HttpClient {
     async fn stream_list(
         &self,
         call: &Call,
-        listener: &mut Listener<'_>,
+        listener: &mut ListListener<'_>,
     ) -> Result<Vec<Error>, Error> {
-        let mut elements = Elements::new(self.limits(), listener);
+        let mut elements = ElementReceiver::new(self.limits(), listener);
         let timeouts = self.list_timeouts(call);
         let head = self
-            .run(&self.with_redacted_names(call), timeouts, &mut elements)
+            .send_call(&self.with_redacted_names(call), timeouts, &mut elements)
             .await?;
         let about = |error| self.response_error(call, error, head.status());
         Ok(elements.unreadable.iter().map(about).collect())
@@ -305,19 +305,19 @@ impl HttpClient {
     }
 
     fn timeouts(&self, call: &Call) -> Timeouts {
-        let total = self.timeout_of(call).unwrap_or(CALL_TIMEOUT);
+        let total = self.configured_timeout(call).unwrap_or(CALL_TIMEOUT);
         Timeouts { idle: total, total }
     }
 
     fn list_timeouts(&self, call: &Call) -> Timeouts {
-        let idle = self.timeout_of(call).unwrap_or(LIST_IDLE_TIMEOUT);
+        let idle = self.configured_timeout(call).unwrap_or(LIST_IDLE_TIMEOUT);
         Timeouts {
             idle,
             total: idle.saturating_mul(6),
         }
     }
 
-    fn timeout_of(&self, call: &Call) -> Option<Duration> {
+    fn configured_timeout(&self, call: &Call) -> Option<Duration> {
         call.timeout
             .or(self.timeout)
             .or(self.shared.options.timeout)
@@ -350,7 +350,7 @@ impl HttpClient {
         if call.idempotent {
             error
         } else {
-            outcome_unknown(error, 1)
+            outcome_unknown_error(error, 1)
         }
     }
 }

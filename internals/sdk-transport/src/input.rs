@@ -27,8 +27,8 @@ pub fn from_json<T: DeserializeOwned>(
     quoting: Quoting,
 ) -> Result<T, Error> {
     serde_json::from_str(text).map_err(|error| {
-        let path = json_error::path(text.as_bytes(), PhantomData::<T>);
-        let mut reason = json_error::reason(&error);
+        let path = json_error::find_error_path(text.as_bytes(), PhantomData::<T>);
+        let mut reason = json_error::error_reason(&error);
         // serde_json reports a number or a list in place of an enum as a syntax error.
         if reason.starts_with("expected value") && serde_json::from_str::<IgnoredAny>(text).is_ok()
         {
@@ -68,7 +68,7 @@ pub fn refused(
     }
     let (message, hint) = match parse_unknown_name(message, "unknown variant `") {
         // A near miss of a known name is not a secret.
-        Some((name, known)) => match (nearest(name, &known), quoting) {
+        Some((name, known)) => match (nearest_name(name, &known), quoting) {
             (Some(nearest), _) => (
                 format!("unknown value `{name}`"),
                 Some(format!("did you mean `{nearest}`?")),
@@ -120,30 +120,33 @@ pub(crate) fn suggest_name<'a>(
     known: &[&'a str],
     others: &[(&str, &'a str)],
 ) -> Option<&'a str> {
-    let name = snake(given);
+    let name = to_snake_case(given);
     let is_known = |meant: &&str| known.contains(meant);
-    let same = known.iter().copied().find(|known| snake(known) == name);
+    let same = known
+        .iter()
+        .copied()
+        .find(|known| to_snake_case(known) == name);
     let elsewhere = || {
         let mut others = others.iter();
-        let other =
-            others.find(|(other, _)| snake(other.rsplit('/').next().unwrap_or(other)) == name);
+        let other = others
+            .find(|(other, _)| to_snake_case(other.rsplit('/').next().unwrap_or(other)) == name);
         other.map(|(_, known)| *known).filter(is_known)
     };
     // Match by suffix, for example to suggest `pool` for `resource_pool`.
     let shorter = || {
         let mut known = known.iter().copied();
         known.find(|known| {
-            name.strip_suffix(&snake(known))
+            name.strip_suffix(&to_snake_case(known))
                 .is_some_and(|before| before.ends_with('_'))
         })
     };
     same.or_else(elsewhere)
-        .or_else(|| nearest(given, known).or_else(|| nearest(&name, known)))
+        .or_else(|| nearest_name(given, known).or_else(|| nearest_name(&name, known)))
         .or_else(shorter)
 }
 
 /// Converts a name such as `approveRepave` to `approve_repave`.
-fn snake(name: &str) -> String {
+fn to_snake_case(name: &str) -> String {
     let mut text = String::new();
     for letter in name.chars() {
         if letter.is_ascii_uppercase() {
@@ -155,7 +158,7 @@ fn snake(name: &str) -> String {
 }
 
 /// Returns the known name with the smallest edit distance, if it is close enough to be a typo.
-fn nearest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
+fn nearest_name<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
     known
         .iter()
         .map(|known| {
@@ -288,7 +291,7 @@ mod tests {
         disk: Option<Disk>,
     }
 
-    fn error(json: &serde_json::Value) -> Error {
+    fn parse_error_for(json: &serde_json::Value) -> Error {
         from_json::<Options>("", &json.to_string(), Quoting::Never).unwrap_err()
     }
 
@@ -331,7 +334,7 @@ mod tests {
             ),
             (json!(3), "expected an object, not an integer"),
         ] {
-            let error = error(&json).to_string();
+            let error = parse_error_for(&json).to_string();
             assert!(error.contains(expected_message), "{error}");
         }
     }
@@ -376,7 +379,7 @@ mod tests {
         #[test]
         fn errors_omit_values_when_quoting_is_disabled(value in "[ -~é\n]{0,12}Zq7Mark[ -~\"`,\\\\]{0,12}(, expected )?[a-z]{0,5}") {
             for field in ["count", "flag", "list", "mode", "deep"] {
-                let error = error(&serde_json::json!({field: value}));
+                let error = parse_error_for(&serde_json::json!({field: value}));
                 let shown = format!("{error} {error:?}");
                 prop_assert!(!shown.contains("Zq7Mark"), "{}", shown);
                 prop_assert!(shown.contains(field));

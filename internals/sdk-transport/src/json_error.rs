@@ -7,7 +7,7 @@ use serde_path_to_error::Track;
 /// text is `.`.
 ///
 /// Tracking allocates for every key, which is why the first attempt runs without it.
-pub(crate) fn path<'de>(json: &'de [u8], seed: impl DeserializeSeed<'de>) -> String {
+pub(crate) fn find_error_path<'de>(json: &'de [u8], seed: impl DeserializeSeed<'de>) -> String {
     let mut track = Track::new();
     let mut deserializer = serde_json::Deserializer::from_slice(json);
     drop(seed.deserialize(serde_path_to_error::Deserializer::new(
@@ -23,7 +23,7 @@ pub(crate) fn path<'de>(json: &'de [u8], seed: impl DeserializeSeed<'de>) -> Str
 }
 
 /// The message of an error. Only syntax errors keep their line and column.
-pub(crate) fn reason(error: &serde_json::Error) -> String {
+pub(crate) fn error_reason(error: &serde_json::Error) -> String {
     let message = error.to_string();
     if message.starts_with("recursion limit exceeded") {
         return "the nesting exceeds the limit of 128 levels".to_owned();

@@ -47,8 +47,8 @@ where
     D: Deserializer<'de>,
     T: TryFrom<i128>,
 {
-    struct Number;
-    impl Visitor<'_> for Number {
+    struct IntegerVisitor;
+    impl Visitor<'_> for IntegerVisitor {
         type Value = Option<i128>;
 
         fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -87,7 +87,7 @@ where
         }
     }
     deserializer
-        .deserialize_any(Number)?
+        .deserialize_any(IntegerVisitor)?
         .map(|value| {
             T::try_from(value).map_err(|_| de::Error::custom(format!("{value} is out of range")))
         })
@@ -95,7 +95,7 @@ where
 }
 
 /// Validates the whole input as UTF-8, which is faster than validating each string separately.
-pub(crate) fn text(json: &[u8]) -> serde_json::Result<&str> {
+pub(crate) fn validate_utf8(json: &[u8]) -> serde_json::Result<&str> {
     str::from_utf8(json).map_err(|error| {
         // Prefer the serde_json error, which includes the line and column.
         let found = serde_json::from_slice::<serde_json::Value>(json).err();
@@ -108,21 +108,21 @@ pub(crate) fn text(json: &[u8]) -> serde_json::Result<&str> {
 /// # Errors
 /// [`Decode`](crate::ErrorKind::Decode).
 pub fn decode<T: DeserializeOwned>(body: &[u8]) -> Result<T, Error> {
-    text(body)
+    validate_utf8(body)
         .and_then(serde_json::from_str)
-        .map_err(|error| unreadable_body(body, PhantomData::<T>, error))
+        .map_err(|error| body_decode_error(body, PhantomData::<T>, error))
 }
 
 /// The error for a response body that `seed` has failed to deserialize.
-pub(crate) fn unreadable_body<'de>(
+pub(crate) fn body_decode_error<'de>(
     body: &'de [u8],
     seed: impl DeserializeSeed<'de>,
     error: serde_json::Error,
 ) -> Error {
     if web_page::is_web_page(body) {
-        return web_page::error(body);
+        return web_page::unexpected_page_error(body);
     }
-    unreadable(&json_error::path(body, seed), error)
+    decode_error_at(&json_error::find_error_path(body, seed), error)
 }
 
 /// Decodes element `index` of the list at `path` in the response.
@@ -134,29 +134,29 @@ pub fn decode_element<T: DeserializeOwned>(
     index: usize,
     element: &[u8],
 ) -> Result<T, Error> {
-    text(element)
+    validate_utf8(element)
         .and_then(serde_json::from_str)
-        .map_err(|error| unreadable_element(path, index, element, PhantomData::<T>, error))
+        .map_err(|error| element_decode_error(path, index, element, PhantomData::<T>, error))
 }
 
 /// The error for a list element that `seed` has failed to deserialize.
-pub(crate) fn unreadable_element<'de>(
+pub(crate) fn element_decode_error<'de>(
     path: &str,
     index: usize,
     element: &'de [u8],
     seed: impl DeserializeSeed<'de>,
     error: serde_json::Error,
 ) -> Error {
-    let place = match json_error::path(element, seed).as_str() {
+    let place = match json_error::find_error_path(element, seed).as_str() {
         "." => format!("{path}[{index}]"),
         inner if inner.starts_with('[') => format!("{path}[{index}]{inner}"),
         inner => format!("{path}[{index}].{inner}"),
     };
-    unreadable(&place, error)
+    decode_error_at(&place, error)
 }
 
-fn unreadable(place: &str, error: serde_json::Error) -> Error {
-    let reason = json_error::reason(&error);
+fn decode_error_at(place: &str, error: serde_json::Error) -> Error {
+    let reason = json_error::error_reason(&error);
     Error::decode(format!("cannot parse the response at {place}: {reason}")).with_source(error)
 }
 
@@ -167,8 +167,8 @@ fn unreadable(place: &str, error: serde_json::Error) -> Error {
 pub fn optional_number<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<f64>, D::Error> {
-    struct Number;
-    impl Visitor<'_> for Number {
+    struct FloatVisitor;
+    impl Visitor<'_> for FloatVisitor {
         type Value = Option<f64>;
 
         fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -208,7 +208,7 @@ pub fn optional_number<'de, D: Deserializer<'de>>(
             Ok(None)
         }
     }
-    deserializer.deserialize_any(Number)
+    deserializer.deserialize_any(FloatVisitor)
 }
 
 /// Parses a timestamp in RFC 3339 or email header format (`Sun, 22 Nov. 2026 09:34:35`). The default time zone is UTC.

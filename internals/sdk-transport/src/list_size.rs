@@ -31,7 +31,7 @@ struct Contents {
 }
 
 impl Contents {
-    fn of(json: &[u8]) -> Self {
+    fn count_in(json: &[u8]) -> Self {
         let count = |byte| memchr_iter(byte, json).count();
         let objects = count(b'{');
         Self {
@@ -40,28 +40,34 @@ impl Contents {
         }
     }
 
-    fn check(self, subject: &str, max_objects: usize) -> Result<(), Error> {
+    fn check_limits(self, subject: &str, max_objects: usize) -> Result<(), Error> {
         let max_values = max_objects.saturating_mul(VALUES_PER_OBJECT);
         if self.objects > max_objects {
-            return Err(exceeded(subject, &format!("{max_objects} JSON objects")));
+            return Err(limit_exceeded_error(
+                subject,
+                &format!("{max_objects} JSON objects"),
+            ));
         }
         if self.values > max_values {
-            return Err(exceeded(subject, &format!("{max_values} JSON values")));
+            return Err(limit_exceeded_error(
+                subject,
+                &format!("{max_values} JSON values"),
+            ));
         }
         Ok(())
     }
 }
 
 /// Raises a count limit in proportion to a byte limit that the caller has raised.
-fn scaled(count: usize, bytes: usize, default_bytes: usize) -> usize {
+fn scale_count_limit(count: usize, bytes: usize, default_bytes: usize) -> usize {
     count.saturating_mul(bytes.div_ceil(default_bytes).max(1))
 }
 
 fn max_objects(limits: &Limits) -> usize {
-    scaled(MAX_OBJECTS, limits.max_body, Limits::default().max_body)
+    scale_count_limit(MAX_OBJECTS, limits.max_body, Limits::default().max_body)
 }
 
-pub(crate) fn exceeded(subject: &str, limit: &str) -> Error {
+pub(crate) fn limit_exceeded_error(subject: &str, limit: &str) -> Error {
     let message = format!("{subject} exceeds the limit of {limit}");
     Error::new(ErrorKind::TooLarge, message)
 }
@@ -69,7 +75,9 @@ pub(crate) fn exceeded(subject: &str, limit: &str) -> Error {
 /// Checks that a response can be decoded in bounded memory. Ignores responses that are not JSON.
 pub(crate) fn check_response(body: &[u8], limits: &Limits) -> Result<(), Error> {
     match body.trim_ascii_start().first() {
-        Some(b'{' | b'[') => Contents::of(body).check("the response", max_objects(limits)),
+        Some(b'{' | b'[') => {
+            Contents::count_in(body).check_limits("the response", max_objects(limits))
+        }
         _ => Ok(()),
     }
 }
@@ -115,9 +123,12 @@ impl ListSize {
             return Err(Error::new(ErrorKind::TooLarge, message));
         }
         if has_next && self.pages >= MAX_PAGES {
-            return Err(exceeded("the list", &format!("{MAX_PAGES} pages")));
+            return Err(limit_exceeded_error(
+                "the list",
+                &format!("{MAX_PAGES} pages"),
+            ));
         }
-        self.add(body.len(), Contents::of(body), elements, limits)
+        self.add_and_check_limits(body.len(), Contents::count_in(body), elements, limits)
     }
 
     /// Adds the size of a decoded element, which has every field of its model even if the server omitted it.
@@ -127,7 +138,10 @@ impl ListSize {
     pub fn add_decoded(&mut self, bytes: usize, limits: &Limits) -> Result<(), Error> {
         self.decoded_bytes = self.decoded_bytes.saturating_add(bytes);
         if self.decoded_bytes > limits.max_list_bytes {
-            return Err(exceeded("the list", &size_text(limits.max_list_bytes)));
+            return Err(limit_exceeded_error(
+                "the list",
+                &size_text(limits.max_list_bytes),
+            ));
         }
         Ok(())
     }
@@ -135,14 +149,17 @@ impl ListSize {
     /// Adds one element of a streamed list.
     pub(crate) fn add_element(&mut self, json: &[u8], limits: &Limits) -> Result<(), Error> {
         if json.len() > limits.max_element {
-            return Err(exceeded("a list element", &size_text(limits.max_element)));
+            return Err(limit_exceeded_error(
+                "a list element",
+                &size_text(limits.max_element),
+            ));
         }
-        let contents = Contents::of(json);
-        contents.check("a list element", max_objects(limits))?;
-        self.add(json.len(), contents, 1, limits)
+        let contents = Contents::count_in(json);
+        contents.check_limits("a list element", max_objects(limits))?;
+        self.add_and_check_limits(json.len(), contents, 1, limits)
     }
 
-    fn add(
+    fn add_and_check_limits(
         &mut self,
         bytes: usize,
         contents: Contents,
@@ -155,14 +172,17 @@ impl ListSize {
         self.contents.values += contents.values;
         if self.elements > limits.max_list_elements {
             let limit = format!("{} elements", limits.max_list_elements);
-            return Err(exceeded("the list", &limit));
+            return Err(limit_exceeded_error("the list", &limit));
         }
         if self.bytes > limits.max_list_bytes {
-            return Err(exceeded("the list", &size_text(limits.max_list_bytes)));
+            return Err(limit_exceeded_error(
+                "the list",
+                &size_text(limits.max_list_bytes),
+            ));
         }
         let default_bytes = Limits::default().max_list_bytes;
-        let max_objects = scaled(MAX_LIST_OBJECTS, limits.max_list_bytes, default_bytes);
-        self.contents.check("the list", max_objects)
+        let max_objects = scale_count_limit(MAX_LIST_OBJECTS, limits.max_list_bytes, default_bytes);
+        self.contents.check_limits("the list", max_objects)
     }
 }
 
@@ -171,7 +191,7 @@ mod tests {
     use super::*;
 
     /// Adds pages until one fails, and returns the number of that page and the error message.
-    fn first_failure(body: &str, elements: impl Fn(usize) -> usize) -> (usize, String) {
+    fn first_failing_page(body: &str, elements: impl Fn(usize) -> usize) -> (usize, String) {
         let (mut size, limits) = (ListSize::default(), Limits::default());
         let mut pages =
             (1..).map(|page| size.add_page(body.as_bytes(), elements(page), true, &limits));
@@ -182,18 +202,18 @@ mod tests {
 
     #[test]
     fn endless_paging_fails_and_names_the_limit() {
-        let (page, message) = first_failure("{}", |_| 0);
+        let (page, message) = first_failing_page("{}", |_| 0);
         assert_eq!(page, 100);
         assert!(message.contains("100 empty pages"), "{message}");
 
-        let (page, message) = first_failure("{}", |page| usize::from(page % 100 == 0));
+        let (page, message) = first_failing_page("{}", |page| usize::from(page % 100 == 0));
         assert_eq!(page, 2_000);
         assert!(message.contains("2000 pages"), "{message}");
 
-        let (_, message) = first_failure("{}", |_| 500);
+        let (_, message) = first_failing_page("{}", |_| 500);
         assert!(message.contains("200000 elements"), "{message}");
 
-        let (_, message) = first_failure(&"{},".repeat(100_000), |_| 1);
+        let (_, message) = first_failing_page(&"{},".repeat(100_000), |_| 1);
         assert!(message.contains("5000000 JSON objects"), "{message}");
     }
 

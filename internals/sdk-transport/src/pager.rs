@@ -20,7 +20,7 @@ pub struct Page<T> {
     pub next: Option<String>,
 }
 
-type Fetch<T> = Pin<Box<dyn Future<Output = Result<Page<T>, Error>> + Send>>;
+type PageFuture<T> = Pin<Box<dyn Future<Output = Result<Page<T>, Error>> + Send>>;
 
 /// A stream of all elements of a paginated list. `.await` it to collect them all.
 ///
@@ -28,9 +28,9 @@ type Fetch<T> = Pin<Box<dyn Future<Output = Result<Page<T>, Error>> + Send>>;
 /// page token, the stream yields an error and ends. If one element cannot be decoded, the stream yields an error in its
 /// place and continues.
 pub struct Pager<T> {
-    fetch: Box<dyn FnMut(Option<String>) -> Fetch<T> + Send>,
+    fetch: Box<dyn FnMut(Option<String>) -> PageFuture<T> + Send>,
     ready: VecDeque<Result<T, Error>>,
-    pending: Option<Fetch<T>>,
+    pending: Option<PageFuture<T>>,
     arrived: Option<Result<Page<T>, Error>>,
     seen_tokens: Vec<String>,
     is_endless: bool,
@@ -43,7 +43,7 @@ impl<T: Send + 'static> Pager<T> {
         F: FnMut(Option<String>) -> R + Send + 'static,
         R: Future<Output = Result<Page<T>, Error>> + Send + 'static,
     {
-        let first: Fetch<T> = Box::pin(fetch(None));
+        let first: PageFuture<T> = Box::pin(fetch(None));
         Self {
             fetch: Box::new(move |token| Box::pin(fetch(token))),
             ready: VecDeque::new(),
@@ -76,7 +76,7 @@ impl<T: Send + 'static> Pager<T> {
         Ok(all.into_iter().collect())
     }
 
-    fn accept(&mut self, page: Page<T>) {
+    fn enqueue_page(&mut self, page: Page<T>) {
         self.ready.extend(page.items);
         let Some(token) = page.next.filter(|token| !token.is_empty()) else {
             return;
@@ -113,7 +113,7 @@ impl<T: Send + 'static> Stream for Pager<T> {
                 return Poll::Ready(Some(item));
             }
             match this.arrived.take() {
-                Some(Ok(page)) => this.accept(page),
+                Some(Ok(page)) => this.enqueue_page(page),
                 Some(Err(error)) => return Poll::Ready(Some(Err(error))),
                 None => {}
             }
@@ -165,7 +165,7 @@ impl<T> std::fmt::Debug for Pager<T> {
 mod tests {
     use super::*;
 
-    async fn page(token: Option<String>) -> Result<Page<u32>, Error> {
+    async fn fetch_test_page(token: Option<String>) -> Result<Page<u32>, Error> {
         let number: u32 = token.map_or(0, |token| token.parse().unwrap());
         Ok(Page {
             items: (number * 10..number * 10 + 10).map(Ok).collect(),
@@ -175,14 +175,14 @@ mod tests {
 
     #[tokio::test]
     async fn collect_all_returns_each_element_once() {
-        let all = Pager::new(page).collect_all().await.unwrap();
+        let all = Pager::new(fetch_test_page).collect_all().await.unwrap();
         assert_eq!(all.into_items(), (0..50).collect::<Vec<_>>());
     }
 
     #[tokio::test]
     async fn only_finite_pagers_can_be_awaited() {
-        assert_eq!(Pager::new(page).await.unwrap().len(), 50);
-        let error = Pager::new(page).endless().await.unwrap_err();
+        assert_eq!(Pager::new(fetch_test_page).await.unwrap().len(), 50);
+        let error = Pager::new(fetch_test_page).endless().await.unwrap_err();
         assert_eq!(error.kind(), crate::ErrorKind::InvalidInput);
     }
 
@@ -192,7 +192,7 @@ mod tests {
         let count = asked.clone();
         let mut pager = Pager::new(move |token| {
             count.fetch_add(1, std::sync::atomic::Ordering::SeqCst);
-            page(token)
+            fetch_test_page(token)
         });
         pager.next().await.unwrap().unwrap();
         assert_eq!(asked.load(std::sync::atomic::Ordering::SeqCst), 2);

@@ -134,7 +134,7 @@ where
         }
         fields.extend(own.0);
         (self.0)(Record {
-            level: level(event.metadata()),
+            level: level_name(event.metadata()),
             message,
             fields,
         });
@@ -151,7 +151,7 @@ where
         }) = state
         {
             (self.0)(Record {
-                level: level(span.metadata()),
+                level: level_name(span.metadata()),
                 message: format!("{} ended", span.name()),
                 fields,
             });
@@ -159,7 +159,7 @@ where
     }
 }
 
-fn level(metadata: &Metadata<'_>) -> &'static str {
+fn level_name(metadata: &Metadata<'_>) -> &'static str {
     match *metadata.level() {
         tracing::Level::ERROR => "error",
         tracing::Level::WARN => "warn",
@@ -174,34 +174,34 @@ fn level(metadata: &Metadata<'_>) -> &'static str {
 struct FieldCollector(Map<String, Value>);
 
 impl FieldCollector {
-    fn put(&mut self, field: &Field, value: Value) {
+    fn insert_field(&mut self, field: &Field, value: Value) {
         self.0.insert(field.name().to_owned(), value);
     }
 }
 
 impl Visit for FieldCollector {
     fn record_debug(&mut self, field: &Field, value: &dyn fmt::Debug) {
-        self.put(field, format!("{value:?}").into());
+        self.insert_field(field, format!("{value:?}").into());
     }
 
     fn record_str(&mut self, field: &Field, value: &str) {
-        self.put(field, value.into());
+        self.insert_field(field, value.into());
     }
 
     fn record_i64(&mut self, field: &Field, value: i64) {
-        self.put(field, value.into());
+        self.insert_field(field, value.into());
     }
 
     fn record_u64(&mut self, field: &Field, value: u64) {
-        self.put(field, value.into());
+        self.insert_field(field, value.into());
     }
 
     fn record_f64(&mut self, field: &Field, value: f64) {
-        self.put(field, value.into());
+        self.insert_field(field, value.into());
     }
 
     fn record_bool(&mut self, field: &Field, value: bool) {
-        self.put(field, value.into());
+        self.insert_field(field, value.into());
     }
 }
 

@@ -13,7 +13,7 @@ use http::{Method, Request, Response};
 
 use crate::{BodyStream, Transport, TransportError, TransportErrorKind};
 
-type Key = (String, String);
+type MethodAndPath = (String, String);
 
 /// A test transport that serves canned responses, matched by method, path and query.
 ///
@@ -29,7 +29,7 @@ type Key = (String, String);
 /// ```
 #[derive(Default)]
 pub struct RecordedTransport {
-    answers: Mutex<BTreeMap<Key, VecDeque<Response<Bytes>>>>,
+    answers: Mutex<BTreeMap<MethodAndPath, VecDeque<Response<Bytes>>>>,
     requests: Mutex<Vec<Request<Bytes>>>,
 }
 
@@ -83,14 +83,14 @@ impl RecordedTransport {
             .clone()
     }
 
-    fn answer(
+    fn next_response(
         &self,
         method: &Method,
         path_and_query: &str,
     ) -> Result<Response<Bytes>, TransportError> {
         let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
         let key = (method.to_string(), path_and_query.to_owned());
-        let missing = |answers: &BTreeMap<Key, _>| {
+        let missing = |answers: &BTreeMap<MethodAndPath, _>| {
             let known: Vec<_> = answers.keys().map(|(m, p)| format!("{m} {p}")).collect();
             TransportError::new(
                 TransportErrorKind::Refused,
@@ -124,7 +124,7 @@ impl Transport for RecordedTransport {
             .uri()
             .path_and_query()
             .map_or("/", http::uri::PathAndQuery::as_str);
-        let answer = self.answer(request.method(), path);
+        let answer = self.next_response(request.method(), path);
         self.requests
             .lock()
             .unwrap_or_else(PoisonError::into_inner)

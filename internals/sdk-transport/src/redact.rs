@@ -96,7 +96,7 @@ pub fn gives_access(name: &str) -> bool {
 
 /// Returns whether the last word of a name marks its value as a secret, as in `power_pass`, `--api-key` or `fw.pw`.
 pub fn names_secret(name: &str) -> bool {
-    const WORDS: [&str; 10] = [
+    const SECRET_NAME_WORDS: [&str; 10] = [
         "apikey",
         "credentials",
         "key",
@@ -109,7 +109,9 @@ pub fn names_secret(name: &str) -> bool {
         "token",
     ];
     let last = name.rsplit(['-', '_', '.']).next().unwrap_or(name);
-    WORDS.iter().any(|word| word.eq_ignore_ascii_case(last))
+    SECRET_NAME_WORDS
+        .iter()
+        .any(|word| word.eq_ignore_ascii_case(last))
 }
 
 /// Minimum length of a secret to redact, in bytes. Redacting shorter strings would make text unreadable.
@@ -124,21 +126,21 @@ const PREFIX_LEN: usize = 16;
 /// its beginning. Clones share the same set of secrets.
 #[derive(Clone, Default)]
 pub struct Redactor {
-    needles: Arc<RwLock<Vec<Needle>>>,
+    needles: Arc<RwLock<Vec<SecretPattern>>>,
     /// Secrets that are not shared with the redactor that this redactor was derived from.
-    own: Arc<[Needle]>,
+    own: Arc<[SecretPattern]>,
 }
 
 /// One encoding of a secret, with its precompiled searchers.
 #[derive(Clone)]
-struct Needle {
+struct SecretPattern {
     text: String,
     whole: Finder<'static>,
     /// Finds the prefix of a long secret.
     prefix: Option<Finder<'static>>,
 }
 
-impl Needle {
+impl SecretPattern {
     fn new(text: String) -> Self {
         let finder = |part: &str| Finder::new(part).into_owned();
         let prefix = text.char_indices().find(|&(at, _)| at >= PREFIX_LEN);
@@ -160,9 +162,9 @@ impl Redactor {
     /// Registers a secret to redact. Secrets shorter than [`SHORTEST_SECRET`] bytes are ignored.
     pub fn learn(&self, secret: &str) {
         let mut needles = self.needles.write().unwrap_or_else(PoisonError::into_inner);
-        for form in forms(secret) {
+        for form in secret_encodings(secret) {
             if needles.iter().all(|known| known.text != form) {
-                needles.push(Needle::new(form));
+                needles.push(SecretPattern::new(form));
             }
         }
         // Sort longest first, because one secret may contain another.
@@ -171,7 +173,7 @@ impl Redactor {
 
     /// Unregisters an expired secret, so that a long-running process does not accumulate thousands of them.
     pub fn forget(&self, secret: &str) {
-        let old = forms(secret);
+        let old = secret_encodings(secret);
         let mut needles = self.needles.write().unwrap_or_else(PoisonError::into_inner);
         needles.retain(|known| !old.contains(&known.text));
     }
@@ -186,7 +188,7 @@ impl Redactor {
                 .own
                 .iter()
                 .cloned()
-                .chain(forms(secret).into_iter().map(Needle::new))
+                .chain(secret_encodings(secret).into_iter().map(SecretPattern::new))
                 .collect(),
         }
     }
@@ -212,7 +214,7 @@ impl Redactor {
 }
 
 /// Masks truncated occurrences of a long secret. Returns `None` if there are none.
-fn mask_truncated(text: &str, needle: &Needle) -> Option<String> {
+fn mask_truncated(text: &str, needle: &SecretPattern) -> Option<String> {
     let prefix = needle.prefix.as_ref()?;
     let mut cleaned = String::new();
     let mut rest = text;
@@ -238,21 +240,21 @@ fn mask_truncated(text: &str, needle: &Needle) -> Option<String> {
 const MAX_DOUBLE_ESCAPED_LEN: usize = 1024;
 
 /// The encodings in which a secret can appear in a response.
-fn forms(secret: &str) -> Vec<String> {
+fn secret_encodings(secret: &str) -> Vec<String> {
     if secret.len() < SHORTEST_SECRET {
         return Vec::new();
     }
     // Error responses are read only up to this length, and the beginning of a long secret is enough to find it.
     let end = (0..=secret.len().min(MAX_ERROR_BODY)).rfind(|&end| secret.is_char_boundary(end));
-    let mut once = escapes(&secret[..end.unwrap_or_default()]);
+    let mut once = escaped_forms(&secret[..end.unwrap_or_default()]);
     once.sort_unstable();
     once.dedup();
     let mut forms: Vec<String> = once
         .iter()
-        .flat_map(|form| base64(form.as_bytes()))
+        .flat_map(|form| base64_forms(form.as_bytes()))
         .collect();
     if secret.len() <= MAX_DOUBLE_ESCAPED_LEN {
-        forms.extend(once.iter().flat_map(|form| escapes(form)));
+        forms.extend(once.iter().flat_map(|form| escaped_forms(form)));
     } else {
         forms.extend(once);
     }
@@ -262,7 +264,7 @@ fn forms(secret: &str) -> Vec<String> {
 }
 
 /// Returns the text unchanged and with each common type of escaping.
-fn escapes(text: &str) -> Vec<String> {
+fn escaped_forms(text: &str) -> Vec<String> {
     let form: String = form_urlencoded::byte_serialize(text.as_bytes()).collect();
     let json = serde_json::Value::from(text).to_string();
     let json = &json[1..json.len() - 1];
@@ -302,7 +304,7 @@ fn unicode_escaped(json: &str, escape: impl Fn(char) -> bool) -> String {
 
 /// Returns the base64 forms of a secret, both standalone and embedded in longer data, with and without
 /// percent-encoding.
-fn base64(bytes: &[u8]) -> Vec<String> {
+fn base64_forms(bytes: &[u8]) -> Vec<String> {
     use base64::{Engine, engine::general_purpose::STANDARD_NO_PAD};
     let mut forms = vec![STANDARD_NO_PAD.encode(bytes)];
     // Base64 at byte offsets 0, 1 and 2, without the characters that depend on neighbouring bytes.

@@ -96,7 +96,7 @@ impl Report {
     }
 
     /// Returns one report that shows each of `reports` once, or `None` if there are none.
-    pub(crate) fn join(reports: impl IntoIterator<Item = Self>) -> Option<Self> {
+    pub(crate) fn merge_unique(reports: impl IntoIterator<Item = Self>) -> Option<Self> {
         let mut all = Vec::new();
         for mut report in reports {
             let others = std::mem::take(&mut report.others);

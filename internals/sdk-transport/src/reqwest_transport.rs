@@ -57,7 +57,7 @@ impl ReqwestTransport {
             None => builder.no_proxy(),
         };
         if let (Some(name), Some(host)) = (server_name, options.origin.host_str()) {
-            builder = builder.dns_resolver(Arc::new(Alias {
+            builder = builder.dns_resolver(Arc::new(AliasResolver {
                 name: name.clone(),
                 host: host.trim_matches(['[', ']']).to_owned(),
             }));
@@ -87,15 +87,29 @@ fn parse_proxy(url: &str) -> Result<reqwest::Proxy, Error> {
 /// Returns the proxy for `origin` from the environment. System settings apply too, unless the call overrides a proxy
 /// variable.
 fn proxy_from_environment(origin: &Url) -> Result<Option<reqwest::Proxy>, Error> {
-    const ALL: [&str; 2] = ["ALL_PROXY", "all_proxy"];
-    const HTTP: [&str; 2] = ["HTTP_PROXY", "http_proxy"];
-    const HTTPS: [&str; 2] = ["HTTPS_PROXY", "https_proxy"];
-    const NO: [&str; 2] = ["NO_PROXY", "no_proxy"];
-    let matcher = if environment::is_of_process(&[ALL, HTTP, HTTPS, NO].concat()) {
+    const ALL_PROXY_VARS: [&str; 2] = ["ALL_PROXY", "all_proxy"];
+    const HTTP_PROXY_VARS: [&str; 2] = ["HTTP_PROXY", "http_proxy"];
+    const HTTPS_PROXY_VARS: [&str; 2] = ["HTTPS_PROXY", "https_proxy"];
+    const NO_PROXY_VARS: [&str; 2] = ["NO_PROXY", "no_proxy"];
+    let matcher = if environment::is_of_process(
+        &[
+            ALL_PROXY_VARS,
+            HTTP_PROXY_VARS,
+            HTTPS_PROXY_VARS,
+            NO_PROXY_VARS,
+        ]
+        .concat(),
+    ) {
         Matcher::from_system()
     } else {
         let first = |names: [&str; 2]| names.into_iter().find_map(environment::text);
-        let [all, http, https, no] = [ALL, HTTP, HTTPS, NO].map(|it| first(it).unwrap_or_default());
+        let [all, http, https, no] = [
+            ALL_PROXY_VARS,
+            HTTP_PROXY_VARS,
+            HTTPS_PROXY_VARS,
+            NO_PROXY_VARS,
+        ]
+        .map(|it| first(it).unwrap_or_default());
         let builder = Matcher::builder().all(all).http(http).https(https);
         builder.no(no).build()
     };
@@ -113,12 +127,12 @@ fn proxy_from_environment(origin: &Url) -> Result<Option<reqwest::Proxy>, Error>
 }
 
 /// Resolves the expected server name to the host that was configured.
-struct Alias {
+struct AliasResolver {
     name: String,
     host: String,
 }
 
-impl dns::Resolve for Alias {
+impl dns::Resolve for AliasResolver {
     fn resolve(&self, requested: dns::Name) -> dns::Resolving {
         let host = if requested.as_str() == self.name {
             self.host.clone()
@@ -155,19 +169,23 @@ impl Transport for ReqwestTransport {
                 ));
             }
         }
-        let response = self.client.execute(request).await.map_err(classify)?;
+        let response = self
+            .client
+            .execute(request)
+            .await
+            .map_err(to_transport_error)?;
         let response: http::Response<reqwest::Body> = response.into();
         Ok(response.map(|body| -> BodyStream {
             use http_body_util::BodyExt;
-            Box::pin(body.into_data_stream().map_err(classify).boxed())
+            Box::pin(body.into_data_stream().map_err(to_transport_error).boxed())
         }))
     }
 }
 
-fn classify(error: reqwest::Error) -> TransportError {
+fn to_transport_error(error: reqwest::Error) -> TransportError {
     // Omit the URL, which may contain a token.
     let error = error.without_url();
-    let kind = if is_tls(&error) {
+    let kind = if is_tls_error(&error) {
         TransportErrorKind::Tls
     } else if error.is_connect() {
         TransportErrorKind::Connect
@@ -179,18 +197,18 @@ fn classify(error: reqwest::Error) -> TransportError {
     TransportError::new(kind, root_cause(&error)).with_source(error)
 }
 
-fn is_tls(error: &(dyn StdError + 'static)) -> bool {
+fn is_tls_error(error: &(dyn StdError + 'static)) -> bool {
     if error.is::<rustls::Error>() {
         return true;
     }
     // `io::Error::source` skips the wrapped error, so check the wrapped error first.
     if let Some(io) = error.downcast_ref::<std::io::Error>()
         && let Some(inner) = io.get_ref()
-        && is_tls(inner)
+        && is_tls_error(inner)
     {
         return true;
     }
-    error.source().is_some_and(is_tls)
+    error.source().is_some_and(is_tls_error)
 }
 
 fn root_cause(error: &reqwest::Error) -> String {

@@ -69,7 +69,7 @@ impl Settings {
     /// # Errors
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput), with the name of the unknown or invalid setting.
     pub fn taken(mut given: CallArgs) -> Result<Self, Error> {
-        SETTINGS_DEFINITION.check(std::iter::empty(), &given)?;
+        SETTINGS_DEFINITION.validate_arguments(std::iter::empty(), &given)?;
         Self::take(&mut given, "settings")
     }
 

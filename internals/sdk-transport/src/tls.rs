@@ -49,21 +49,21 @@ impl TlsOptions {
         origin: &Url,
         has_proxy: bool,
     ) -> Result<ClientConfig, Error> {
-        let provider = provider()?;
+        let provider = crypto_provider()?;
         let mut given = self.configured_certificates()?;
         if origin.scheme() == "https" && !self.only_these_ca && !self.accept_any_certificate {
             given.extend(self.certificates_from_environment()?);
         }
         let trust = if self.accept_any_certificate {
-            Trust::AcceptAll
+            TrustPolicy::AcceptAll
         } else if origin.scheme() == "http" && !has_proxy {
             // Plain HTTP needs no certificates, and loading the CAs takes longer than a request.
-            Trust::RejectAll
+            TrustPolicy::RejectAll
         } else {
             match self.ca_verifier(&given, &provider) {
-                Ok(authorities) => Trust::Verify { given, authorities },
+                Ok(authorities) => TrustPolicy::Verify { given, authorities },
                 // A host without CA certificates, such as a minimal container, can still use plain HTTP.
-                Err(_) if origin.scheme() == "http" => Trust::RejectAll,
+                Err(_) if origin.scheme() == "http" => TrustPolicy::RejectAll,
                 Err(error) => return Err(error),
             }
         };
@@ -120,7 +120,7 @@ impl TlsOptions {
             return Ok(Vec::new());
         };
         let path = Path::new(&path);
-        let found = certificates_in(path).map_err(|error| error.to_string());
+        let found = load_certificates(path).map_err(|error| error.to_string());
         let found = found.and_then(|found| match found.is_empty() {
             true => Err("no certificates found".to_owned()),
             false => Ok(found),
@@ -177,19 +177,19 @@ impl ClientIdentity {
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the text is not such a PEM, or
     /// [`Tls`](crate::ErrorKind::Tls) if the key does not match the certificate.
     pub fn renew(&self, pem: &Secret) -> Result<(), Error> {
-        let (certificates, key) = identity(pem.expose().as_bytes()).ok_or_else(|| {
+        let (certificates, key) = parse_client_identity(pem.expose().as_bytes()).ok_or_else(|| {
             Error::invalid_input(
                 "the client certificate must be PEM text with a certificate and its private key",
             )
         })?;
         let renewed =
-            CertifiedKey::from_der(certificates, key, &*provider()?).map_err(setup_error)?;
+            CertifiedKey::from_der(certificates, key, &*crypto_provider()?).map_err(setup_error)?;
         let mut current = self.0.write().unwrap_or_else(PoisonError::into_inner);
         *current = Some(Arc::new(renewed));
         Ok(())
     }
 
-    fn current(&self) -> Option<Arc<CertifiedKey>> {
+    fn current_key(&self) -> Option<Arc<CertifiedKey>> {
         let current = self.0.read();
         current.unwrap_or_else(PoisonError::into_inner).clone()
     }
@@ -197,17 +197,17 @@ impl ClientIdentity {
 
 impl ResolvesClientCert for ClientIdentity {
     fn resolve(&self, _: &[&[u8]], _: &[SignatureScheme]) -> Option<Arc<CertifiedKey>> {
-        self.current()
+        self.current_key()
     }
 
     fn has_certs(&self) -> bool {
-        self.current().is_some()
+        self.current_key().is_some()
     }
 }
 
 impl fmt::Debug for ClientIdentity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let is_set = self.current().is_some();
+        let is_set = self.current_key().is_some();
         f.debug_tuple("ClientIdentity").field(&is_set).finish()
     }
 }
@@ -244,27 +244,27 @@ fn system_verifier(
 
 /// Loads the system CAs if the call overrides the environment variables that the default verifier reads.
 fn per_call_system_roots() -> Option<Vec<CertificateDer<'static>>> {
-    const FILE: &str = "SSL_CERT_FILE";
-    const FOLDERS: &str = "SSL_CERT_DIR";
+    const CERT_FILE_VAR: &str = "SSL_CERT_FILE";
+    const CERT_DIR_VAR: &str = "SSL_CERT_DIR";
     // macOS and Windows use a system trust store, and ignore these variables.
     let has_variables = cfg!(all(unix, not(target_vendor = "apple")));
-    if !has_variables || environment::is_of_process(&[FILE, FOLDERS]) {
+    if !has_variables || environment::is_of_process(&[CERT_FILE_VAR, CERT_DIR_VAR]) {
         return None;
     }
-    let folders = environment::variable(FOLDERS).unwrap_or_default();
-    let file = environment::variable(FILE).map(PathBuf::from);
+    let folders = environment::variable(CERT_DIR_VAR).unwrap_or_default();
+    let file = environment::variable(CERT_FILE_VAR).map(PathBuf::from);
     let named = std::env::split_paths(&folders).chain(file);
     let mut paths: Vec<_> = named.filter(|path| !path.as_os_str().is_empty()).collect();
     if paths.is_empty() {
         paths.extend(["/etc/ssl/certs", "/etc/pki/tls/certs"].map(PathBuf::from));
     }
-    let readable = paths.iter().filter_map(|path| certificates_in(path).ok());
+    let readable = paths.iter().filter_map(|path| load_certificates(path).ok());
     Some(readable.flatten().collect())
 }
 
 /// Loads the CA certificates from a PEM file or a directory. Skips unparsable certificates, because bundles contain
 /// obsolete ones.
-fn certificates_in(path: &Path) -> std::io::Result<Vec<CertificateDer<'static>>> {
+fn load_certificates(path: &Path) -> std::io::Result<Vec<CertificateDer<'static>>> {
     let files = match path.is_dir() {
         true => {
             let entries: std::io::Result<Vec<_>> = std::fs::read_dir(path)?.collect();
@@ -293,7 +293,7 @@ fn strip_bom(pem: &[u8]) -> &[u8] {
 }
 
 /// Returns the application's crypto provider, if it has installed one.
-fn provider() -> Result<Arc<CryptoProvider>, Error> {
+fn crypto_provider() -> Result<Arc<CryptoProvider>, Error> {
     let chosen = CryptoProvider::get_default().cloned();
     chosen
         .or_else(|| bundled_provider().map(Arc::new))
@@ -312,7 +312,9 @@ fn bundled_provider() -> Option<CryptoProvider> {
     None
 }
 
-fn identity(pem: &[u8]) -> Option<(Vec<CertificateDer<'static>>, PrivateKeyDer<'static>)> {
+fn parse_client_identity(
+    pem: &[u8],
+) -> Option<(Vec<CertificateDer<'static>>, PrivateKeyDer<'static>)> {
     let certificates: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(pem).collect();
     let certificates = certificates.ok().filter(|found| !found.is_empty())?;
     Some((certificates, PrivateKeyDer::from_pem_slice(pem).ok()?))
@@ -326,7 +328,7 @@ fn setup_error(error: rustls::Error) -> Error {
 
 /// The server certificates that the client accepts.
 #[derive(Debug)]
-enum Trust {
+enum TrustPolicy {
     AcceptAll,
     RejectAll,
     Verify {
@@ -339,7 +341,7 @@ enum Trust {
 
 #[derive(Debug)]
 struct Verifier {
-    trust: Trust,
+    trust: TrustPolicy,
     /// The name that the certificate must match. Default: the URL's host.
     expected: Option<ServerName<'static>>,
     provider: Arc<CryptoProvider>,
@@ -378,7 +380,7 @@ impl Verifier {
     ) -> Result<HandshakeSignatureValid, rustls::Error> {
         match self.trust {
             // Skip the check, because rustls cannot parse the key of some old certificates.
-            Trust::AcceptAll => Ok(HandshakeSignatureValid::assertion()),
+            TrustPolicy::AcceptAll => Ok(HandshakeSignatureValid::assertion()),
             _ => check(&self.provider.signature_verification_algorithms),
         }
     }
@@ -395,12 +397,12 @@ impl ServerCertVerifier for Verifier {
     ) -> Result<ServerCertVerified, rustls::Error> {
         let name = self.expected.as_ref().unwrap_or(name);
         match &self.trust {
-            Trust::AcceptAll => {}
-            Trust::RejectAll => return Err(CertificateError::UnknownIssuer.into()),
-            Trust::Verify { given, .. } if given.contains(certificate) => {
+            TrustPolicy::AcceptAll => {}
+            TrustPolicy::RejectAll => return Err(CertificateError::UnknownIssuer.into()),
+            TrustPolicy::Verify { given, .. } if given.contains(certificate) => {
                 self.check_pinned(certificate, name, now)?;
             }
-            Trust::Verify { authorities, .. } => {
+            TrustPolicy::Verify { authorities, .. } => {
                 return authorities.verify_server_cert(
                     certificate,
                     intermediates,

@@ -39,11 +39,14 @@ pub struct WaitProgress {
     /// Number of polls so far, including the current poll.
     pub looks: u32,
     /// Time since the wait started, measured on the waiter's clock.
-    #[serde(rename = "elapsed_ms", serialize_with = "as_millis")]
+    #[serde(rename = "elapsed_ms", serialize_with = "serialize_as_millis")]
     pub elapsed: Duration,
 }
 
-fn as_millis<S: serde::Serializer>(duration: &Duration, serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_as_millis<S: serde::Serializer>(
+    duration: &Duration,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     serializer.serialize_u64(u64::try_from(duration.as_millis()).unwrap_or(u64::MAX))
 }
 
@@ -215,7 +218,7 @@ impl<'a> Waiter<'a> {
         let mut looks = 0_u32;
         loop {
             let poll_started = self.clock.passed().saturating_sub(start);
-            let seen = self.or_cancelled(poll()).await?;
+            let seen = self.run_unless_cancelled(poll()).await?;
             looks = looks.saturating_add(1);
             let state = match seen {
                 Ok(Observation::Reached(value)) => return Ok(value),
@@ -272,12 +275,12 @@ impl<'a> Waiter<'a> {
             // Jitter keeps concurrent waiters from polling in step. The last poll happens exactly at the deadline.
             let jittered = delay.mul_f64(0.9 + 0.2 * fastrand::f64());
             let left = timeout.saturating_sub(elapsed);
-            self.or_cancelled(self.clock.sleep(jittered.min(left)))
+            self.run_unless_cancelled(self.clock.sleep(jittered.min(left)))
                 .await?;
         }
     }
 
-    async fn or_cancelled<T>(&self, future: impl Future<Output = T>) -> Result<T, Error> {
+    async fn run_unless_cancelled<T>(&self, future: impl Future<Output = T>) -> Result<T, Error> {
         let Some(token) = &self.options.cancel else {
             return Ok(future.await);
         };
@@ -297,26 +300,26 @@ mod tests {
 
     use super::*;
 
-    fn clock() -> Clock {
+    fn manual_clock() -> Clock {
         Clock::manual(Timestamp::from_second(1_770_000_000).unwrap())
     }
 
-    fn pending(state: &str) -> Result<Observation<u8>, Error> {
+    fn pending_observation(state: &str) -> Result<Observation<u8>, Error> {
         Ok(Observation::Pending {
             state: state.into(),
         })
     }
 
-    async fn wait(
+    async fn wait_with_observations(
         options: &WaitOptions,
         looks: Vec<Result<Observation<u8>, Error>>,
     ) -> Result<u8, Error> {
-        let clock = clock();
+        let clock = manual_clock();
         let looks = Mutex::new(looks.into_iter());
         Waiter::new(&clock, options, "the thing")
             .wait(|| {
                 let next = looks.lock().unwrap().next();
-                async { next.unwrap_or_else(|| pending("Deploying")) }
+                async { next.unwrap_or_else(|| pending_observation("Deploying")) }
             })
             .await
     }
@@ -324,20 +327,24 @@ mod tests {
     #[tokio::test]
     async fn success_failure_timeout_and_cancellation_are_distinct() {
         let options = WaitOptions::default();
-        let reached = wait(&options, vec![pending("a"), Ok(Observation::Reached(7))]).await;
+        let reached = wait_with_observations(
+            &options,
+            vec![pending_observation("a"), Ok(Observation::Reached(7))],
+        )
+        .await;
         assert_eq!(reached.unwrap(), 7);
 
         let failed = Observation::Failed {
             state: "Failed deployment".into(),
             reason: "no DHCP answer".into(),
         };
-        let error = wait(&options, vec![pending("a"), Ok(failed)])
+        let error = wait_with_observations(&options, vec![pending_observation("a"), Ok(failed)])
             .await
             .unwrap_err();
         assert_eq!(error.kind(), ErrorKind::FailedState);
         assert!(error.message().contains("no DHCP answer"));
 
-        let error = wait(&options, vec![]).await.unwrap_err();
+        let error = wait_with_observations(&options, vec![]).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Timeout);
         assert_eq!(
             error.message(),
@@ -348,7 +355,9 @@ mod tests {
             state: "Ready".into(),
             reason: "Ready".into(),
         };
-        let error = wait(&options, vec![Ok(said_once)]).await.unwrap_err();
+        let error = wait_with_observations(&options, vec![Ok(said_once)])
+            .await
+            .unwrap_err();
         assert_eq!(
             error.message(),
             "failed while waiting for the thing: the state is Ready"
@@ -356,7 +365,7 @@ mod tests {
 
         let token = CancellationToken::new();
         token.cancel();
-        let error = wait(&WaitOptions::default().cancel(token), vec![])
+        let error = wait_with_observations(&WaitOptions::default().cancel(token), vec![])
             .await
             .unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Cancelled);
@@ -365,17 +374,20 @@ mod tests {
     #[tokio::test]
     async fn zero_timeout_polls_once() {
         let options = WaitOptions::default().timeout(Duration::ZERO);
-        let reached = wait(&options, vec![Ok(Observation::Reached(7))]).await;
+        let reached = wait_with_observations(&options, vec![Ok(Observation::Reached(7))]).await;
         assert_eq!(reached.unwrap(), 7);
-        let later = vec![pending("Deploying"), Ok(Observation::Reached(7))];
-        let error = wait(&options, later).await.unwrap_err();
+        let later = vec![
+            pending_observation("Deploying"),
+            Ok(Observation::Reached(7)),
+        ];
+        let error = wait_with_observations(&options, later).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Timeout);
         assert!(error.message().ends_with("last state: Deploying"));
     }
 
     #[tokio::test]
     async fn clock_jump_during_a_poll_does_not_cause_a_timeout() {
-        let clock = clock();
+        let clock = manual_clock();
         let options = WaitOptions::default().timeout(Duration::from_secs(600));
         let began = clock.now();
         let done = Waiter::new(&clock, &options, "the thing")
@@ -386,7 +398,7 @@ mod tests {
                 if seen >= Duration::from_secs(300) {
                     Ok(Observation::Reached(7))
                 } else {
-                    pending("Deploying")
+                    pending_observation("Deploying")
                 }
             })
             .await;
@@ -403,21 +415,21 @@ mod tests {
             Err(Error::new(ErrorKind::Unavailable, "busy")),
             Err(Error::new(ErrorKind::Forbidden, "no")),
         ];
-        let error = wait(&options, looks).await.unwrap_err();
+        let error = wait_with_observations(&options, looks).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Forbidden);
         assert_eq!(*states.lock().unwrap(), ["UNAVAILABLE: busy"]);
     }
 
     #[tokio::test]
     async fn delays_grow_to_the_limit_and_the_last_poll_is_at_the_deadline() {
-        let clock = clock();
+        let clock = manual_clock();
         let start = clock.now();
         let times = Mutex::new(Vec::new());
         let options = WaitOptions::default().timeout(Duration::from_secs(600));
         let error = Waiter::new(&clock, &options, "the thing")
             .wait(|| {
                 times.lock().unwrap().push(clock.since(start));
-                async { pending("x") }
+                async { pending_observation("x") }
             })
             .await
             .unwrap_err();

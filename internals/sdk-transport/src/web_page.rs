@@ -24,7 +24,7 @@ pub fn title(page: &str) -> Option<String> {
 }
 
 /// Builds the error for a successful response that is a web page.
-pub(crate) fn error(body: &[u8]) -> Error {
+pub(crate) fn unexpected_page_error(body: &[u8]) -> Error {
     let title = title(&String::from_utf8_lossy(body))
         // Omit a title that may be truncated, because redaction could miss a partial secret.
         .filter(|title| title.chars().count() < MAX_TITLE_CHARS)

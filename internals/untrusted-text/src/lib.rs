@@ -54,16 +54,16 @@ pub struct OneLine<T>(pub T);
 impl<T: Display> Display for OneLine<T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if f.alternate() {
-            write!(Escaping(f), "{:#}", self.0)
+            write!(EscapingWriter(f), "{:#}", self.0)
         } else {
-            write!(Escaping(f), "{}", self.0)
+            write!(EscapingWriter(f), "{}", self.0)
         }
     }
 }
 
-struct Escaping<'a>(&'a mut dyn Write);
+struct EscapingWriter<'a>(&'a mut dyn Write);
 
-impl Write for Escaping<'_> {
+impl Write for EscapingWriter<'_> {
     fn write_str(&mut self, text: &str) -> fmt::Result {
         text.chars().try_for_each(|character| {
             if needs_escape(character) {

@@ -93,13 +93,13 @@ const KNOWN_TAGS: [&str; 12] = [
 pub(super) fn find_yaml_error(text: &str, top: RootType) -> Option<YamlError> {
     let mut characters: Vec<char> = text.chars().collect();
     for _ in 0..MAX_OUTDENTED_QUOTES {
-        let mut reader = Reader::new(top);
-        let (index, what) = match reader.read(&characters) {
+        let mut reader = YamlChecker::new(top);
+        let (index, what) = match reader.check_yaml(&characters) {
             Ok(()) => (usize::MAX, None),
             Err(StopReason::YamlError(index, what)) => (index, Some(what)),
             Err(StopReason::Stricter(index)) => (index, None),
             Err(StopReason::OutdentedQuote(start)) => {
-                if let Some(end) = closing_quote(&characters, start) {
+                if let Some(end) = find_closing_quote(&characters, start) {
                     let breaks = characters[start..end].iter_mut();
                     breaks
                         .filter(|character| **character == '\n')
@@ -128,7 +128,7 @@ enum StopReason {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum NodeKind {
     Text,
     Null,
     List,
@@ -137,23 +137,23 @@ enum Kind {
 
 /// An unfinished list or mapping.
 struct OpenCollection {
-    kind: Kind,
+    kind: NodeKind,
     /// Whether a mapping key has been read and its value is still pending.
     has_key: bool,
     /// Whether the key is `<<`, whose value must be a mapping or a list of mappings.
     merges: bool,
 }
 
-struct Reader {
+struct YamlChecker {
     top: RootType,
     documents: usize,
     open: Vec<OpenCollection>,
-    anchors: BTreeMap<usize, Kind>,
+    anchors: BTreeMap<usize, NodeKind>,
     /// The spans of quoted and block scalars.
     scalar_spans: Vec<Range<usize>>,
 }
 
-impl Reader {
+impl YamlChecker {
     fn new(top: RootType) -> Self {
         Self {
             top,
@@ -164,7 +164,7 @@ impl Reader {
         }
     }
 
-    fn read(&mut self, characters: &[char]) -> Result<(), StopReason> {
+    fn check_yaml(&mut self, characters: &[char]) -> Result<(), StopReason> {
         let mut read_to = 0;
         for event in Parser::new_from_iter(characters.iter().copied()) {
             let (event, span) = event.map_err(|error| stop_reason(&error, read_to))?;
@@ -193,7 +193,7 @@ impl Reader {
                 return None;
             }
             Event::Alias(anchor) => {
-                let kind = self.anchors.get(anchor).copied().unwrap_or(Kind::Text);
+                let kind = self.anchors.get(anchor).copied().unwrap_or(NodeKind::Text);
                 return self.add_value(kind, false);
             }
             Event::Scalar(text, style, anchor, tag) => {
@@ -203,21 +203,25 @@ impl Reader {
                 }
                 merges = is_plain && text == "<<";
                 let is_nothing = is_plain && ["", "~", "null", "Null", "NULL"].contains(&&**text);
-                let kind = if is_nothing { Kind::Null } else { Kind::Text };
+                let kind = if is_nothing {
+                    NodeKind::Null
+                } else {
+                    NodeKind::Text
+                };
                 (kind, *anchor, tag)
             }
-            Event::SequenceStart(anchor, tag) => (Kind::List, *anchor, tag),
-            Event::MappingStart(anchor, tag) => (Kind::Mapping, *anchor, tag),
+            Event::SequenceStart(anchor, tag) => (NodeKind::List, *anchor, tag),
+            Event::MappingStart(anchor, tag) => (NodeKind::Mapping, *anchor, tag),
             _ => return None,
         };
-        if tag.as_deref().is_some_and(|tag| !is_known(tag)) {
+        if tag.as_deref().is_some_and(|tag| !is_known_tag(tag)) {
             return Some("cloud-init does not support this YAML tag (`!…`)");
         }
         if anchor > 0 {
             self.anchors.insert(anchor, kind);
         }
         let mistake = self.add_value(kind, merges);
-        if matches!(kind, Kind::List | Kind::Mapping) {
+        if matches!(kind, NodeKind::List | NodeKind::Mapping) {
             self.open.push(OpenCollection {
                 kind,
                 has_key: false,
@@ -228,21 +232,21 @@ impl Reader {
     }
 
     /// Adds a value at the current position. Returns the reason if it is not allowed there.
-    fn add_value(&mut self, kind: Kind, merges: bool) -> Option<&'static str> {
-        let is_single = matches!(kind, Kind::Text | Kind::Null);
+    fn add_value(&mut self, kind: NodeKind, merges: bool) -> Option<&'static str> {
+        let is_single = matches!(kind, NodeKind::Text | NodeKind::Null);
         let Some(open) = self.open.last_mut() else {
             return match (self.top, kind) {
-                (_, Kind::Null)
-                | (RootType::Mapping, Kind::Mapping)
-                | (RootType::List, Kind::List) => None,
-                (RootType::Mapping, Kind::List) => {
+                (_, NodeKind::Null)
+                | (RootType::Mapping, NodeKind::Mapping)
+                | (RootType::List, NodeKind::List) => None,
+                (RootType::Mapping, NodeKind::List) => {
                     Some("expected a mapping such as `packages: [htop]`, found a list")
                 }
                 (RootType::Mapping, _) => Some(STRING_ROOT_ERROR),
                 (RootType::List, _) => Some("a cloud-config archive must be a list"),
             };
         };
-        if open.kind == Kind::List {
+        if open.kind == NodeKind::List {
             return None;
         }
         open.has_key = !open.has_key;
@@ -270,7 +274,7 @@ fn stop_reason(error: &ScanError, read_to: usize) -> StopReason {
     StopReason::YamlError(index, cause.map_or(GENERIC_ERROR, |(_, what)| what))
 }
 
-fn is_known(tag: &Tag) -> bool {
+fn is_known_tag(tag: &Tag) -> bool {
     (tag.handle.is_empty() && tag.suffix == "!")
         || tag.is_yaml_core_schema() && KNOWN_TAGS.contains(&tag.suffix.as_str())
 }
@@ -287,7 +291,7 @@ fn scalar_span(characters: &[char], style: ScalarStyle, span: Span) -> Range<usi
 }
 
 /// The index of the closing quote of the string that starts at `start`.
-fn closing_quote(characters: &[char], start: usize) -> Option<usize> {
+fn find_closing_quote(characters: &[char], start: usize) -> Option<usize> {
     let quote = *characters.get(start)?;
     let mut index = start + 1;
     loop {
@@ -354,7 +358,7 @@ fn find_root_cause(text: &str, line: usize, what: &'static str) -> YamlError {
             what: TEMPLATE_ERROR,
         };
     }
-    if let Some(line) = find(lacks_space) {
+    if let Some(line) = find(lacks_space_after_colon) {
         return YamlError {
             line,
             what: COLON_ERROR,
@@ -365,7 +369,7 @@ fn find_root_cause(text: &str, line: usize, what: &'static str) -> YamlError {
 }
 
 /// Whether a line starts like `name:value`.
-fn lacks_space(line: &str) -> bool {
+fn lacks_space_after_colon(line: &str) -> bool {
     let line = line.trim_start_matches([' ', '-']);
     let is_part = |character: char| character.is_alphanumeric() || "_-.".contains(character);
     line.split_once(':').is_some_and(|(name, value)| {

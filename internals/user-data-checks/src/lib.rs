@@ -54,7 +54,7 @@ const FORMAT_PREFIXES: [&str; 12] = [
     "\u{1f}\u{8b}",
 ];
 /// The number of leading bytes in which cloud-init searches for the `MIME-Version` header.
-const HEAD_BYTES: usize = 4096;
+const FORMAT_DETECTION_BYTES: usize = 4096;
 
 /// Headers that must be at the very start, although cloud-init ignores leading whitespace when it detects the format.
 const LEADING_WHITESPACE_ERRORS: [(&str, &str); 5] = [
@@ -74,7 +74,7 @@ const LEADING_WHITESPACE_ERRORS: [(&str, &str); 5] = [
     ("mime-version:", WHITESPACE_BEFORE_MIME),
 ];
 /// MAAS accepts requests of up to 10 MiB. 4 KiB are left for the other fields of a deployment.
-const MAX_ENCODED: usize = (10 << 20) - 4096;
+const MAX_ENCODED_BYTES: usize = (10 << 20) - 4096;
 const MISPLACED_HEADER: &str = "has a misplaced `#cloud-config` line, so cloud-init will ignore it; make the first line exactly `#cloud-config`";
 const WHITESPACE_BEFORE_MIME: &str = "has whitespace before its first MIME header, so cloud-init will ignore it; start the file with that header";
 /// Byte order marks, which Windows editors and shells add and cloud-init does not expect.
@@ -94,15 +94,15 @@ const BYTE_ORDER_MARKS: [(&[u8], &str); 3] = [
 ];
 
 /// Returns the start of the data in lowercase, for format detection.
-fn head(data: &[u8]) -> String {
-    let head = data.iter().take(HEAD_BYTES);
+fn lowercase_prefix(data: &[u8]) -> String {
+    let head = data.iter().take(FORMAT_DETECTION_BYTES);
     head.map(|byte| char::from(byte.to_ascii_lowercase()))
         .collect()
 }
 
 /// Whether the data has a format that is recognized at first boot.
 fn has_known_format(data: &[u8]) -> bool {
-    let head = head(data);
+    let head = lowercase_prefix(data);
     let beginning = head.trim_start();
     beginning.is_empty()
         || FORMAT_PREFIXES
@@ -113,7 +113,7 @@ fn has_known_format(data: &[u8]) -> bool {
 
 /// Returns the problem with data that cloud-init recognizes but cannot use.
 fn known_format_problem(data: &[u8]) -> Option<&'static str> {
-    let head = head(data);
+    let head = lowercase_prefix(data);
     let beginning = head.trim_start();
     let before = &head[..head.len() - beginning.len()];
     if !before.is_empty()
@@ -176,7 +176,7 @@ fn yaml_errors<P: Platform>(data: &[u8]) -> Vec<String> {
     let Ok(text) = core::str::from_utf8(data) else {
         return vec![];
     };
-    if !head(data).contains("mime-version:") {
+    if !lowercase_prefix(data).contains("mime-version:") {
         let mistake = expected_root_type(text, "").and_then(|top| find_yaml_error(text, top));
         let mistake = mistake.map(|mistake| {
             format!(
@@ -186,7 +186,7 @@ fn yaml_errors<P: Platform>(data: &[u8]) -> Vec<String> {
         });
         return mistake.into_iter().collect();
     }
-    let parts = message_parts::parts(text).into_iter().zip(1..);
+    let parts = message_parts::split_mime_parts(text).into_iter().zip(1..);
     parts
         .filter_map(|(part, number)| {
             let content = P::decompress(part.content.as_deref()?);
@@ -202,7 +202,7 @@ fn yaml_errors<P: Platform>(data: &[u8]) -> Vec<String> {
 
 /// Returns the required top-level YAML type, or `None` if the text is not YAML or is a template.
 fn expected_root_type(text: &str, content_type: &str) -> Option<RootType> {
-    let head = head(text.as_bytes());
+    let head = lowercase_prefix(text.as_bytes());
     let mut beginning = head.trim_start();
     if let Some(template) = beginning.strip_prefix("## template: jinja") {
         if ["{{", "{%", "{#"].iter().any(|mark| text.contains(mark)) {
@@ -234,7 +234,7 @@ pub fn format_problem<P: Platform>(data: &[u8]) -> Option<&'static str> {
     if has_known_format(data) {
         return known_format_problem(data);
     }
-    if head(text).starts_with("content-type:") {
+    if lowercase_prefix(text).starts_with("content-type:") {
         return Some(
             "has no `MIME-Version: 1.0` header, so cloud-init will ignore the multipart message; add that header",
         );
@@ -285,15 +285,15 @@ pub fn error<P: Platform>(data: &str) -> Option<String> {
 /// The data is sent as Base64 in a URL-encoded form, where `+`, `/` and `=` take three bytes each.
 pub fn size_error(data: &[u8]) -> Option<String> {
     // Data this short fits the limit even with the worst-case encoding overhead.
-    if data.len() < MAX_ENCODED / 4 - 3 {
+    if data.len() < MAX_ENCODED_BYTES / 4 - 3 {
         return None;
     }
     let encoded = STANDARD.encode(data);
     let escaped = encoded.bytes().filter(|byte| !byte.is_ascii_alphanumeric());
     let size = encoded.len() + 2 * escaped.count();
-    (size > MAX_ENCODED).then(|| {
+    (size > MAX_ENCODED_BYTES).then(|| {
         format!(
-            "is {size} bytes after base64 encoding, but the 10 MiB request limit of MAAS allows {MAX_ENCODED}; make it smaller, or download large files at boot"
+            "is {size} bytes after base64 encoding, but the 10 MiB request limit of MAAS allows {MAX_ENCODED_BYTES}; make it smaller, or download large files at boot"
         )
     })
 }
@@ -305,7 +305,7 @@ fn looks_like_path<P: Platform>(text: &[u8]) -> bool {
     ];
     let Some(name) = core::str::from_utf8(text)
         .ok()
-        .filter(|name| name.len() < HEAD_BYTES && !name.contains(char::is_control))
+        .filter(|name| name.len() < FORMAT_DETECTION_BYTES && !name.contains(char::is_control))
     else {
         return false;
     };

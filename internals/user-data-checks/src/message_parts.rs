@@ -23,7 +23,7 @@ pub(super) struct Part {
 }
 
 /// The parts of a message, in their order.
-pub(super) fn parts(message: &str) -> Vec<Part> {
+pub(super) fn split_mime_parts(message: &str) -> Vec<Part> {
     let mut parts = vec![];
     collect_parts(&message.replace("\r\n", "\n"), 0, &mut parts);
     parts
@@ -37,9 +37,9 @@ fn collect_parts(message: &str, depth: usize, parts: &mut Vec<Part>) {
         Some(body) => ("", body),
         None => message.split_once("\n\n").unwrap_or((message, "")),
     };
-    let content_type = header(head, "content-type");
+    let content_type = header_value(head, "content-type");
     let is_multipart = content_type.to_ascii_lowercase().starts_with("multipart/");
-    if let Some(boundary) = boundary(&content_type).filter(|_| is_multipart) {
+    if let Some(boundary) = parse_boundary(&content_type).filter(|_| is_multipart) {
         let mut inner: Option<String> = None;
         for line in body.split_inclusive('\n') {
             let rest = line
@@ -64,7 +64,7 @@ fn collect_parts(message: &str, depth: usize, parts: &mut Vec<Part>) {
         }
         return;
     }
-    let content = match header(head, "content-transfer-encoding")
+    let content = match header_value(head, "content-transfer-encoding")
         .to_ascii_lowercase()
         .as_str()
     {
@@ -82,7 +82,7 @@ fn collect_parts(message: &str, depth: usize, parts: &mut Vec<Part>) {
 }
 
 /// Returns the value of a header, joining folded lines.
-fn header(head: &str, name: &str) -> String {
+fn header_value(head: &str, name: &str) -> String {
     let head = head.replace("\n ", " ").replace("\n\t", " ");
     let value = head.lines().find_map(|line| {
         let (found, value) = line.split_once(':')?;
@@ -91,7 +91,7 @@ fn header(head: &str, name: &str) -> String {
     value.unwrap_or_default().to_owned()
 }
 
-fn boundary(content_type: &str) -> Option<&str> {
+fn parse_boundary(content_type: &str) -> Option<&str> {
     let is_boundary = |name: &str| name.trim().eq_ignore_ascii_case("boundary");
     let mut parameters = content_type
         .split(';')
@@ -120,9 +120,12 @@ mod tests {
             part("text/x-shellscript", "#!/bin/sh\n"),
             part("", "#!/bin/sh\n"),
         ];
-        assert_eq!(parts(message), expected);
+        assert_eq!(split_mime_parts(message), expected);
         let single = "Content-Type: text/cloud-config\nMIME-Version: 1.0\n\na: 1\n";
-        assert_eq!(parts(single), [part("text/cloud-config", "a: 1\n")]);
+        assert_eq!(
+            split_mime_parts(single),
+            [part("text/cloud-config", "a: 1\n")]
+        );
     }
 
     #[test]
@@ -136,10 +139,10 @@ mod tests {
                 .chain((0..levels).rev().map(close))
                 .collect()
         };
-        assert_eq!(parts(&nested(MAX_DEPTH)).len(), 1);
-        assert_eq!(parts(&nested(10_000)), []);
+        assert_eq!(split_mime_parts(&nested(MAX_DEPTH)).len(), 1);
+        assert_eq!(split_mime_parts(&nested(10_000)), []);
         assert_eq!(
-            parts(&(open(0) + &"--b0x\n".repeat(1_000))).len(),
+            split_mime_parts(&(open(0) + &"--b0x\n".repeat(1_000))).len(),
             MAX_PARTS
         );
     }

@@ -13,7 +13,7 @@ fn cpu_time(start: Instant) -> Duration {
 
 /// Returns the mean seconds per run. Repeats for at least `least`, because CPU time has a resolution of several
 /// milliseconds.
-pub fn round(least: Duration, run: &mut impl FnMut()) -> f64 {
+pub fn mean_run_seconds(least: Duration, run: &mut impl FnMut()) -> f64 {
     let start = Instant::now();
     let (before, mut runs) = (cpu_time(start), 0_u32);
     loop {
@@ -27,14 +27,14 @@ pub fn round(least: Duration, run: &mut impl FnMut()) -> f64 {
 }
 
 /// Returns the seconds per run in the fastest of `rounds` rounds.
-pub fn best(rounds: u32, least: Duration, mut run: impl FnMut()) -> f64 {
-    let times = (0..rounds).map(|_| round(least, &mut run));
+pub fn best_run_seconds(rounds: u32, least: Duration, mut run: impl FnMut()) -> f64 {
+    let times = (0..rounds).map(|_| mean_run_seconds(least, &mut run));
     times.fold(f64::MAX, f64::min)
 }
 
 /// Returns the time ratio of `large` to `small`, from the best of at least four alternating rounds. Noise only adds
 /// time, so up to 30 more rounds run while the ratio exceeds `limit`. Real excess growth stays above the limit.
-pub fn factor(
+pub fn run_time_ratio(
     limit: f64,
     least: Duration,
     mut small: impl FnMut(),
@@ -42,8 +42,8 @@ pub fn factor(
 ) -> f64 {
     let (mut of_small, mut of_large) = (f64::MAX, f64::MAX);
     for done in 1.. {
-        of_small = of_small.min(round(least, &mut small));
-        of_large = of_large.min(round(least, &mut large));
+        of_small = of_small.min(mean_run_seconds(least, &mut small));
+        of_large = of_large.min(mean_run_seconds(least, &mut large));
         if done >= 34 || done >= 4 && of_large <= limit * of_small {
             break;
         }

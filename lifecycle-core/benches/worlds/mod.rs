@@ -7,10 +7,10 @@ use lifecycle_core::{
 };
 
 const T0: i64 = 1_770_000_000_000;
-const BEFORE: i64 = T0 - 86_400_000;
+const DAY_AGO_MS: i64 = T0 - 86_400_000;
 
 /// Running clusters in three zones, each with three control-plane nodes, seven workers and one free machine.
-pub fn converged(clusters: usize) -> World {
+pub fn converged_fleet(clusters: usize) -> World {
     let mut w = World::new(T0);
     w.policy.max_concurrent_deploys = u32::MAX;
     w.policy.limits.machines = u32::MAX;
@@ -18,16 +18,16 @@ pub fn converged(clusters: usize) -> World {
         let spec = ClusterSpec::new(format!("c{i:05}"))
             .control_plane(PoolSpec::control_plane("cp", 3))
             .worker(PoolSpec::worker("w", 7));
-        add(&mut w, spec);
-        spare(&mut w, i);
+        add_running_cluster(&mut w, spec);
+        add_spare_machine(&mut w, i);
     }
     w
 }
 
 /// Returns a fleet in which every cluster is halfway through a rollout. It covers Expand First and Contract First, with
 /// nodes being created, drained and released.
-pub fn rolling(clusters: usize) -> World {
-    let mut w = converged(clusters);
+pub fn updating_fleet(clusters: usize) -> World {
+    let mut w = converged_fleet(clusters);
     for (i, c) in w.desired.clusters.iter_mut().enumerate() {
         for p in c.control_plane.iter_mut().chain(&mut c.workers) {
             p.revision = "r2".to_owned();
@@ -47,8 +47,8 @@ pub fn rolling(clusters: usize) -> World {
 }
 
 /// Like [`updating_fleet`], but without free machines, so every cluster waits with an explanation.
-pub fn short(clusters: usize) -> World {
-    let mut w = rolling(clusters);
+pub fn fleet_without_spares(clusters: usize) -> World {
+    let mut w = updating_fleet(clusters);
     w.observed
         .machines
         .retain(|m| m.status != MachineStatus::Ready);
@@ -60,21 +60,21 @@ pub fn huge_pool(nodes: u32) -> World {
     let mut w = World::new(T0);
     let mut workers = PoolSpec::worker("w", nodes);
     workers.max_parallel = 10;
-    add(
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("c1")
             .control_plane(PoolSpec::control_plane("cp", 3))
             .worker(workers),
     );
     for i in 0..10 {
-        spare(&mut w, i);
+        add_spare_machine(&mut w, i);
     }
     w.desired.clusters[0].workers[0].revision = "r2".to_owned();
     w
 }
 
 /// Like [`huge_pool`], but a tenth of the nodes are missing and no machine is free. Each missing node is a demand.
-pub fn huge_pool_short(nodes: u32) -> World {
+pub fn huge_pool_with_shortage(nodes: u32) -> World {
     let mut w = huge_pool(nodes);
     w.policy.max_concurrent_deploys = u32::MAX;
     w.desired.clusters[0].workers[0].revision = "r1".to_owned();
@@ -87,14 +87,14 @@ pub fn huge_pool_short(nodes: u32) -> World {
 }
 
 /// Ten-node clusters that lack `demands` nodes in total, with `machines` free machines of four kinds in three zones.
-pub fn selection(machines: usize, demands: usize) -> World {
+pub fn machine_selection_world(machines: usize, demands: usize) -> World {
     let mut w = World::new(T0);
     w.policy.max_concurrent_deploys = u32::MAX;
     for i in 0..demands.div_ceil(10) {
         let mut workers = PoolSpec::worker("w", 1);
         workers.max_parallel = 10;
         workers.min_cpu = [4, 8, 16, 32][i % 4];
-        add(
+        add_running_cluster(
             &mut w,
             ClusterSpec::new(format!("c{i:05}"))
                 .control_plane(PoolSpec::control_plane("cp", 1))
@@ -103,14 +103,14 @@ pub fn selection(machines: usize, demands: usize) -> World {
         w.desired.clusters[i].workers[0].size = 11;
     }
     for i in 0..machines {
-        spare(&mut w, i);
+        add_spare_machine(&mut w, i);
     }
     w
 }
 
 /// Clusters that are being deleted and still have their machines.
-pub fn deleting(clusters: usize) -> World {
-    let mut w = converged(clusters);
+pub fn deleting_fleet(clusters: usize) -> World {
+    let mut w = converged_fleet(clusters);
     for c in &mut w.desired.clusters {
         c.delete_requested_ms = Some(T0);
     }
@@ -118,7 +118,7 @@ pub fn deleting(clusters: usize) -> World {
 }
 
 /// Returns queued clusters, with enough free machines to start only a few of them.
-pub fn queued(clusters: usize) -> World {
+pub fn queued_fleet(clusters: usize) -> World {
     let mut w = World::new(T0);
     for i in 0..clusters {
         let mut spec = ClusterSpec::new(format!("c{i:05}"))
@@ -126,7 +126,7 @@ pub fn queued(clusters: usize) -> World {
             .worker(PoolSpec::worker("w", 7));
         spec.requested_ms = T0;
         w.desired.clusters.push(spec);
-        spare(&mut w, i);
+        add_spare_machine(&mut w, i);
     }
     w.policy.max_concurrent_provisions = u32::MAX;
     w.policy.max_concurrent_deploys = u32::MAX;
@@ -134,7 +134,7 @@ pub fn queued(clusters: usize) -> World {
 }
 
 /// `prefixes` pod and service ranges, a tenth of them overlapping another one.
-pub fn ranges(prefixes: u32) -> NetworkInput {
+pub fn network_with_ranges(prefixes: u32) -> NetworkInput {
     let mut desired = Desired::default();
     for i in 0..prefixes / 2 {
         let place = if i % 10 == 9 { i - 1 } else { i };
@@ -170,7 +170,7 @@ fn system_id(i: usize) -> String {
     (0..6).map(|_| digit(&mut n)).collect()
 }
 
-fn spare(w: &mut World, i: usize) {
+fn add_spare_machine(w: &mut World, i: usize) {
     let kinds = [(8, 32_768), (16, 65_536), (32, 131_072), (64, 262_144)];
     let (cpu, mem) = kinds[i % 4];
     w.observed.machines.push(Machine::ready(
@@ -183,7 +183,7 @@ fn spare(w: &mut World, i: usize) {
 }
 
 /// Adds a running, up-to-date cluster. The last control-plane node is the etcd leader.
-fn add(w: &mut World, spec: ClusterSpec) {
+fn add_running_cluster(w: &mut World, spec: ClusterSpec) {
     let mut members = Vec::new();
     for pool in spec.pools() {
         for k in 1..=pool.size {
@@ -203,7 +203,7 @@ fn add(w: &mut World, spec: ClusterSpec) {
             n.system_id = Some(system_id);
             n.zone = Some(zone);
             n.revision = Some(pool.revision.clone());
-            n.created_ms = BEFORE + i64::from(k) * 1000;
+            n.created_ms = DAY_AGO_MS + i64::from(k) * 1000;
             n.joined_ms = Some(n.created_ms + 1_000_000);
             n.ready = Tri::True;
             n.ready_since_ms = n.joined_ms;
@@ -228,7 +228,7 @@ fn add(w: &mut World, spec: ClusterSpec) {
     w.observed.etcd.insert(spec.id.clone(), view);
     let obs = ClusterObs {
         initialized: true,
-        provisioned_ms: Some(BEFORE + 2_000_000),
+        provisioned_ms: Some(DAY_AGO_MS + 2_000_000),
         ..ClusterObs::default()
     };
     w.observed.clusters.insert(spec.id.clone(), obs);

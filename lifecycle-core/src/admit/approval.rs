@@ -6,7 +6,7 @@ use crate::{ClusterSpec, Code, PoolSpec, Refusal, Repave};
 
 impl AdmissionContext<'_> {
     /// Returns the cluster's spec if a repave awaits approval: a pool differs from its approved revision, or has none.
-    fn pending(&self, id: &str) -> Result<&ClusterSpec, Refusal> {
+    fn spec_awaiting_approval(&self, id: &str) -> Result<&ClusterSpec, Refusal> {
         let spec = self.non_terminating_spec(id)?;
         let waits = |p: &PoolSpec| match spec.repave {
             Repave::Approved => false,
@@ -24,18 +24,18 @@ impl AdmissionContext<'_> {
         refuse(Code::RepaveNotApproved, message, hint, args)
     }
 
-    pub(super) fn approve(&self, id: &str) -> AdmissionResult {
-        let mut approved = self.pending(id)?.clone();
-        self.fresh()?;
+    pub(super) fn admit_repave_approval(&self, id: &str) -> AdmissionResult {
+        let mut approved = self.spec_awaiting_approval(id)?.clone();
+        self.check_observation_fresh()?;
         approved.repave = Repave::Approved;
-        let warnings = self.rollout(&approved, &mut self.supply(id))?;
-        let mut admission = self.with(id, |spec| *spec = approved);
+        let warnings = self.check_rollout_capacity(&approved, &mut self.free_machines_for(id))?;
+        let mut admission = self.admit_with_cluster_change(id, |spec| *spec = approved);
         admission.warnings = warnings;
         Ok(admission)
     }
 
-    pub(super) fn revert(&self, id: &str) -> AdmissionResult {
-        self.pending(id)?;
-        Ok(self.with(id, |spec| spec.repave = Repave::Reverted))
+    pub(super) fn admit_repave_revert(&self, id: &str) -> AdmissionResult {
+        self.spec_awaiting_approval(id)?;
+        Ok(self.admit_with_cluster_change(id, |spec| spec.repave = Repave::Reverted))
     }
 }

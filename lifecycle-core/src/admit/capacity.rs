@@ -2,10 +2,10 @@
 
 use core::fmt;
 
-use crate::fleet::capacity::{forecast, is_free, unavailable};
+use crate::fleet::capacity::{compute_supply_forecast, is_free, unavailability_reason};
 use crate::fleet::pool::RemovalKey;
-use crate::fleet::{Cluster, Fleet, Pool, States, SyntheticSpecs};
-use crate::model::{SHORTAGE_HINT, excluded_by, shortage_message};
+use crate::fleet::{Cluster, ClusterStates, Fleet, Pool, SyntheticSpecs};
+use crate::model::{SHORTAGE_HINT, exclusion_counts_to_json, shortage_message};
 use crate::prelude::*;
 use crate::{
     Args, ClusterSpec, Code, Constraint, Finding, Id, Machine, Millis, Planner, PoolRole, PoolSpec,
@@ -52,7 +52,7 @@ impl PoolCapacity {
         let mut args = pool.requirement_args();
         args.extend(facts! {
             "pool": pool.id.as_str(), "need": self.need, "available": self.available, "fitting": self.fitting,
-            "returning": self.returning, "excluded_by": excluded_by(&self.excluded),
+            "returning": self.returning, "excluded_by": exclusion_counts_to_json(&self.excluded),
         });
         if self.quarantined > 0 {
             args.insert("quarantined", self.quarantined.into());
@@ -66,7 +66,7 @@ impl PoolCapacity {
     /// Returns the `E_CAPACITY` finding for a pool that is short of machines.
     pub fn shortage(&self, pool: &PoolSpec, path: impl Into<String>) -> Finding {
         let message = shortage_message("pool", &pool.id, self.need, self.available);
-        Finding::full(
+        Finding::with_hint_and_args(
             Code::Capacity,
             path,
             message,
@@ -123,33 +123,33 @@ impl fmt::Display for CapacityReport {
 pub fn check_capacity(cluster: &ClusterSpec, world: &World) -> CapacityReport {
     let synthetic = SyntheticSpecs::new(world);
     let fleet = Fleet::new(world, &synthetic, Planner::Engine);
-    let mut supply = Supply::remaining_after_other_clusters(&fleet, &cluster.id);
-    supply.serve(&fleet, cluster)
+    let mut supply = FreeMachineSupply::remaining_after_other_clusters(&fleet, &cluster.id);
+    supply.assign_to_cluster(&fleet, cluster)
 }
 
 /// Counts the machines that each constraint rules out for `pool`.
 pub(crate) fn exclusion_counts(pool: &PoolSpec, world: &World) -> BTreeMap<Constraint, u32> {
     let synthetic = SyntheticSpecs::new(world);
     let fleet = Fleet::new(world, &synthetic, Planner::Engine);
-    Supply::all(&fleet)
-        .serve_pool(&fleet, pool, 0, BTreeMap::new())
+    FreeMachineSupply::from_free_machines(&fleet)
+        .assign_to_pool(&fleet, pool, 0, BTreeMap::new())
         .excluded
 }
 
 /// The free machines that remain during a capacity check.
-pub(crate) struct Supply<'a> {
+pub(crate) struct FreeMachineSupply<'a> {
     free: Vec<&'a Machine>,
     failures: BTreeMap<&'a str, usize>,
 }
 
-fn by_zone(pool: &Pool<'_>) -> BTreeMap<String, u32> {
-    let places = pool.load().into_iter();
+fn node_counts_by_zone(pool: &Pool<'_>) -> BTreeMap<String, u32> {
+    let places = pool.node_counts_by_domain().into_iter();
     let zones = places.filter(|((_, finer), _)| finer.is_none());
     zones.map(|((zone, _), n)| (zone.to_owned(), n)).collect()
 }
 
-impl<'a> Supply<'a> {
-    fn all(fleet: &Fleet<'a>) -> Self {
+impl<'a> FreeMachineSupply<'a> {
+    fn from_free_machines(fleet: &Fleet<'a>) -> Self {
         let memory = fleet.index.memory;
         let failures = memory.machines.iter();
         let ready = fleet.index.ready.iter().copied();
@@ -165,10 +165,10 @@ impl<'a> Supply<'a> {
     /// provisioning clusters, then the queue. A queued cluster that cannot start holds every machine that matches one
     /// of its pools.
     pub(crate) fn remaining_after_other_clusters(fleet: &Fleet<'a>, subject: &str) -> Self {
-        let mut supply = Self::all(fleet);
-        let states = States::new(fleet);
+        let mut supply = Self::from_free_machines(fleet);
+        let states = ClusterStates::new(fleet);
         let of = |is_meant: fn(State) -> bool| {
-            fleet.by_request(|c| c.id != subject && is_meant(states.of(c)))
+            fleet.clusters_in_request_order(|c| c.id != subject && is_meant(states.state_of(c)))
         };
         let stand = of(State::is_serving).into_iter();
         let pools = stand.flat_map(|c| c.pools.iter().map(move |p| (c, p)));
@@ -177,18 +177,18 @@ impl<'a> Supply<'a> {
         kept.sort_by_key(|(c, p)| (!p.is_cp, c.is_pcg, c.spec.priority));
         for (_, pool) in &kept {
             let missing = pool.size.saturating_sub(pool.live);
-            supply.take(pool.spec, missing, by_zone(pool));
+            supply.take_machines(pool.spec, missing, node_counts_by_zone(pool));
         }
         let surges = |p: &Pool<'_>| p.is_cp && p.outdated > 0 && p.surge > 0 && p.live == p.size;
         for (_, pool) in kept.iter().filter(|(_, p)| surges(p)) {
-            supply.take(pool.spec, 1, BTreeMap::new());
+            supply.take_machines(pool.spec, 1, BTreeMap::new());
         }
         for cluster in of(|s| matches!(s, State::Provisioning | State::Installing)) {
-            supply.serve(fleet, cluster.spec);
+            supply.assign_to_cluster(fleet, cluster.spec);
         }
         for cluster in of(|s| s == State::Pending) {
             let before = supply.free.clone();
-            if !supply.serve(fleet, cluster.spec).enough {
+            if !supply.assign_to_cluster(fleet, cluster.spec).enough {
                 supply.free = before;
                 let fits = |m: &Machine| cluster.spec.pools().any(|pool| m.fits(pool));
                 supply.free.retain(|m| !fits(m));
@@ -202,7 +202,8 @@ impl<'a> Supply<'a> {
         for pool in &cluster.pools {
             let size = wanted.pool(&pool.spec.id).map_or(0, |p| p.size);
             let surplus = to_usize(pool.staying.saturating_sub(size));
-            let going = pool.first_victims(surplus, &|_| true, &|_| RemovalKey::default());
+            let going =
+                pool.first_removal_candidates(surplus, &|_| true, &|_| RemovalKey::default());
             let machines = going.into_iter().take(surplus).filter_map(|x| x.machine);
             self.free.extend(machines.filter(|m| !m.locked));
         }
@@ -210,21 +211,26 @@ impl<'a> Supply<'a> {
 
     /// Assigns machines to a cluster's pools and reports the result. The control plane goes first, then the workers by
     /// name.
-    pub(crate) fn serve(&mut self, fleet: &Fleet<'_>, cluster: &ClusterSpec) -> CapacityReport {
-        let known = fleet.find(&cluster.id);
+    pub(crate) fn assign_to_cluster(
+        &mut self,
+        fleet: &Fleet<'_>,
+        cluster: &ClusterSpec,
+    ) -> CapacityReport {
+        let known = fleet.find_cluster(&cluster.id);
         let known = |pool: &PoolSpec| known.and_then(|c| c.pool(&pool.id));
         let mut order: Vec<(usize, &PoolSpec)> = cluster.pools().enumerate().collect();
         order.sort_by_key(|(_, pool)| (pool.role != PoolRole::ControlPlane, pool.id.as_str()));
         let serve = |(place, pool): (usize, &PoolSpec)| {
-            let (live, load) = known(pool).map_or((0, BTreeMap::new()), |p| (p.live, by_zone(p)));
+            let (live, load) =
+                known(pool).map_or((0, BTreeMap::new()), |p| (p.live, node_counts_by_zone(p)));
             let missing = pool.size.saturating_sub(live);
-            (place, self.serve_pool(fleet, pool, missing, load))
+            (place, self.assign_to_pool(fleet, pool, missing, load))
         };
         let mut pools: Vec<(usize, PoolCapacity)> = order.into_iter().map(serve).collect();
         pools.sort_by_key(|(place, _)| *place);
         let mut pools: Vec<PoolCapacity> = pools.into_iter().map(|(_, p)| p).collect();
         for (found, pool) in pools.iter_mut().zip(cluster.pools()) {
-            found.spare = self.fitting(pool);
+            found.spare = self.count_matching_machines(pool);
         }
         CapacityReport {
             enough: pools.iter().all(|p| p.missing() == 0),
@@ -233,7 +239,7 @@ impl<'a> Supply<'a> {
     }
 
     /// Assigns up to `need` machines to one pool.
-    pub(crate) fn serve_pool(
+    pub(crate) fn assign_to_pool(
         &mut self,
         fleet: &Fleet<'_>,
         pool: &PoolSpec,
@@ -245,12 +251,14 @@ impl<'a> Supply<'a> {
             need,
             ..PoolCapacity::default()
         };
-        let coming = forecast(fleet, fleet.index.memory, pool);
+        let coming = compute_supply_forecast(fleet, fleet.index.memory, pool);
         (found.returning, found.first_eta_ms) = (coming.returning, coming.first_ms);
         for machine in &fleet.index.machines {
-            let state = unavailable(fleet, fleet.index.memory, machine);
+            let state = unavailability_reason(fleet, fleet.index.memory, machine);
             // Both the machine and the pool can report `Excluded`.
-            let misses = machine.misses(pool).filter(|miss| Some(*miss) != state);
+            let misses = machine
+                .unmet_constraints(pool)
+                .filter(|miss| Some(*miss) != state);
             let why: Vec<Constraint> = state.into_iter().chain(misses).collect();
             for why in &why {
                 *found.excluded.entry(*why).or_default() += 1;
@@ -264,19 +272,24 @@ impl<'a> Supply<'a> {
                 _ => {}
             }
         }
-        found.available = self.take(pool, need, load);
-        found.spare = self.fitting(pool);
+        found.available = self.take_machines(pool, need, load);
+        found.spare = self.count_matching_machines(pool);
         found
     }
 
     /// Counts the remaining free machines that match the pool.
-    pub(crate) fn fitting(&self, pool: &PoolSpec) -> u32 {
+    pub(crate) fn count_matching_machines(&self, pool: &PoolSpec) -> u32 {
         to_u32(self.free.iter().filter(|m| m.fits(pool)).count())
     }
 
     /// Takes up to `need` machines. Prefers the zone with the fewest nodes, then the smallest machine, the fewest
     /// failures and the lowest system ID.
-    fn take(&mut self, pool: &PoolSpec, need: u32, mut load: BTreeMap<String, u32>) -> u32 {
+    fn take_machines(
+        &mut self,
+        pool: &PoolSpec,
+        need: u32,
+        mut load: BTreeMap<String, u32>,
+    ) -> u32 {
         if need == 0 {
             return 0;
         }

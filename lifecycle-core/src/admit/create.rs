@@ -1,7 +1,10 @@
 //! Admission of requests to create a cluster.
 
-use super::capacity::{CapacityReport, Supply};
-use super::{AdmissionContext, AdmissionResult, refusal, refuse, shown, terminating};
+use super::capacity::{CapacityReport, FreeMachineSupply};
+use super::{
+    AdmissionContext, AdmissionResult, finding_to_refusal, refusal_if_terminating, refuse,
+    sanitize_for_display,
+};
 use crate::fleet::palette::convert_gateway_state;
 use crate::model::is_deleted;
 use crate::prelude::*;
@@ -9,8 +12,12 @@ use crate::spec::subnet_name;
 use crate::{ClusterObs, ClusterSpec, Code, Desired, Finding, Millis, Refusal, State};
 
 impl<'a> AdmissionContext<'a> {
-    pub(super) fn create(&self, wanted: &ClusterSpec, queue_if_short: bool) -> AdmissionResult {
-        self.name_is_free(&wanted.id)?;
+    pub(super) fn admit_create(
+        &self,
+        wanted: &ClusterSpec,
+        queue_if_short: bool,
+    ) -> AdmissionResult {
+        self.check_name_is_free(&wanted.id)?;
         let mut spec = ClusterSpec {
             requested_ms: self.clock.t,
             resumed_ms: None,
@@ -24,30 +31,32 @@ impl<'a> AdmissionContext<'a> {
         for pool in spec.control_plane.iter_mut().chain(&mut spec.workers) {
             pool.resumed_ms = None;
         }
-        let mut desired = self.without(&spec.id);
+        let mut desired = self.desired_without(&spec.id);
         let path = format!("/clusters/{}", desired.clusters.len());
         desired.clusters.push(spec.clone());
-        let mut warnings = self.validated(&desired, &path)?;
-        self.check_gateway_accepts(&spec)?;
+        let mut warnings = self.validate_at_path(&desired, &path)?;
+        self.check_gateway_usable(&spec)?;
         self.check_zones_and_networks(&spec, None, &desired, &path, &mut warnings)?;
-        let report = self.supply(&spec.id).serve(self.fleet, &spec);
-        if let Some(short) = self.shortage(&spec, &report, &path) {
+        let report = self
+            .free_machines_for(&spec.id)
+            .assign_to_cluster(self.fleet, &spec);
+        if let Some(short) = self.first_shortage_finding(&spec, &report, &path) {
             if !queue_if_short {
                 return Err(self.capacity_refusal(short));
             }
             let hint = "add matching machines; the cluster stays queued until there are enough";
-            warnings.push(short.hint(hint).warning());
+            warnings.push(short.hint(hint).into_warning());
         }
         Ok(crate::Admission { desired, warnings })
     }
 
     /// Returns the free machines that remain for `subject` after higher-priority demands are served.
-    pub(super) fn supply(&self, subject: &str) -> Supply<'a> {
-        Supply::remaining_after_other_clusters(self.fleet, subject)
+    pub(super) fn free_machines_for(&self, subject: &str) -> FreeMachineSupply<'a> {
+        FreeMachineSupply::remaining_after_other_clusters(self.fleet, subject)
     }
 
     /// Returns the desired state without any earlier cluster or gateway of this name.
-    pub(super) fn without(&self, id: &str) -> Desired {
+    pub(super) fn desired_without(&self, id: &str) -> Desired {
         let mut desired = self.w.desired.clone();
         desired.clusters.retain(|cluster| cluster.id != id);
         desired.pcgs.retain(|g| g.id != id);
@@ -55,9 +64,9 @@ impl<'a> AdmissionContext<'a> {
     }
 
     /// Checks that the name is unused, or that its cluster is deleted and has no machines left other than orphans.
-    pub(super) fn name_is_free(&self, id: &str) -> Result<(), Refusal> {
+    pub(super) fn check_name_is_free(&self, id: &str) -> Result<(), Refusal> {
         let (clusters, pcgs) = (&self.w.observed.clusters, &self.w.observed.pcgs);
-        let named = self.fleet.find(id);
+        let named = self.fleet.find_cluster(id);
         let is_free = match named {
             Some(cluster) => self.state(cluster) == State::Deleted && cluster.machines.is_empty(),
             None => {
@@ -68,21 +77,31 @@ impl<'a> AdmissionContext<'a> {
         if is_free {
             return Ok(());
         }
-        let hint = if named.is_some_and(|cluster| terminating(id, self.state(cluster)).is_some()) {
+        let hint = if named
+            .is_some_and(|cluster| refusal_if_terminating(id, self.state(cluster)).is_some())
+        {
             "wait until the machines of the deleted cluster or gateway are released"
         } else {
             "choose a name that no other cluster or gateway has"
         };
-        let message = format!("the name \"{}\" is already in use", shown(id));
-        refuse(Code::NameTaken, message, hint, facts! {"id": shown(id)})
+        let message = format!(
+            "the name \"{}\" is already in use",
+            sanitize_for_display(id)
+        );
+        refuse(
+            Code::NameTaken,
+            message,
+            hint,
+            facts! {"id": sanitize_for_display(id)},
+        )
     }
 
     /// Checks that the cluster's gateway exists and is not being deleted. A busy gateway only delays the cluster.
-    pub(super) fn check_gateway_accepts(&self, spec: &ClusterSpec) -> Result<(), Refusal> {
+    pub(super) fn check_gateway_usable(&self, spec: &ClusterSpec) -> Result<(), Refusal> {
         let Some(id) = &spec.pcg_id else {
             return Ok(());
         };
-        let named = self.fleet.find(id);
+        let named = self.fleet.find_cluster(id);
         let ours = named.filter(|g| g.is_pcg).map(|g| self.state(g));
         // A gateway that Palette manages is known only from the observed state.
         let observed = self.w.observed.pcgs.get(id);
@@ -97,7 +116,7 @@ impl<'a> AdmissionContext<'a> {
                 (message, "use the name of a gateway")
             }
             None => {
-                let message = format!("gateway \"{}\" does not exist", shown(id));
+                let message = format!("gateway \"{}\" does not exist", sanitize_for_display(id));
                 (message, "check the name, or install the gateway first")
             }
         };
@@ -107,7 +126,7 @@ impl<'a> AdmissionContext<'a> {
 
     /// Fails with `E_AZ_UNKNOWN` if a newly added zone has no machines in MAAS. Zones that the pool already uses are
     /// not checked.
-    pub(super) fn zones_exist(
+    pub(super) fn check_zones_exist(
         &self,
         spec: &ClusterSpec,
         before: Option<&ClusterSpec>,
@@ -123,7 +142,7 @@ impl<'a> AdmissionContext<'a> {
             let mut asked = pool.azs.iter().filter(|zone| is_new(zone));
             if let Some(unknown) = asked.find(|zone| !zones.contains(zone.as_str())) {
                 let known: Vec<&str> = zones.iter().copied().collect();
-                let (id, zone) = (pool.id.as_str(), shown(unknown));
+                let (id, zone) = (pool.id.as_str(), sanitize_for_display(unknown));
                 let message =
                     format!("pool \"{id}\" uses zone \"{zone}\", which has no machines in MAAS");
                 let hint = format!("use a zone that has machines: {}", known.join(", "));
@@ -135,7 +154,7 @@ impl<'a> AdmissionContext<'a> {
     }
 
     /// Rejects a newly named subnet that MAAS does not have. Skipped if no subnets were observed.
-    pub(super) fn subnets_exist(
+    pub(super) fn check_subnets_exist(
         &self,
         spec: &ClusterSpec,
         before: Option<&ClusterSpec>,
@@ -145,23 +164,23 @@ impl<'a> AdmissionContext<'a> {
         if known.is_empty() {
             return Ok(());
         }
-        let had: BTreeSet<&str> = before.into_iter().flat_map(named_subnets).collect();
+        let had: BTreeSet<&str> = before.into_iter().flat_map(referenced_subnet_ids).collect();
         let is_unknown = |id: &&str| !known.contains(id) && !had.contains(id);
-        let Some(unknown) = named_subnets(spec).find(is_unknown) else {
+        let Some(unknown) = referenced_subnet_ids(spec).find(is_unknown) else {
             return Ok(());
         };
         let known: Vec<&str> = known.into_iter().collect();
         let message = format!(
             "subnet \"{}\" does not exist in MAAS",
-            shown(&subnet_name(unknown))
+            sanitize_for_display(&subnet_name(unknown))
         );
         let hint = format!("use one of these subnets: {}", known.join(", "));
-        let args = facts! {"id": spec.id.as_str(), "subnet": shown(unknown)};
+        let args = facts! {"id": spec.id.as_str(), "subnet": sanitize_for_display(unknown)};
         refuse(Code::NotFound, message, hint, args)
     }
 
     /// Returns `E_CAPACITY` for the first pool that is short of machines.
-    pub(super) fn shortage(
+    pub(super) fn first_shortage_finding(
         &self,
         spec: &ClusterSpec,
         report: &CapacityReport,
@@ -179,7 +198,7 @@ impl<'a> AdmissionContext<'a> {
     }
 
     /// Returns the milliseconds from now until `at`.
-    pub(super) fn until_ms(&self, at: Millis) -> u64 {
+    pub(super) fn ms_until(&self, at: Millis) -> u64 {
         u64::try_from(at.saturating_sub(self.w.now_ms)).unwrap_or(0)
     }
 
@@ -189,14 +208,14 @@ impl<'a> AdmissionContext<'a> {
         let count = |name| arg(name).unwrap_or(0);
         let coming = count("available") + count("returning") + count("quarantined");
         let first = arg("first_eta_ms").filter(|_| coming >= count("need"));
-        let mut refusal = refusal(short);
-        refusal.retry_after_ms = first.map(|at| self.until_ms(at));
+        let mut refusal = finding_to_refusal(short);
+        refusal.retry_after_ms = first.map(|at| self.ms_until(at));
         refusal
     }
 }
 
 /// Iterates over the subnet IDs that a cluster and its pools refer to.
-fn named_subnets(spec: &ClusterSpec) -> impl Iterator<Item = &str> {
+fn referenced_subnet_ids(spec: &ClusterSpec) -> impl Iterator<Item = &str> {
     let of_pools = spec.pools().filter_map(|p| p.subnet.as_deref());
     spec.network.subnet.as_deref().into_iter().chain(of_pools)
 }

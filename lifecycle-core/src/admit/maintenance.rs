@@ -1,37 +1,42 @@
 //! Admission of maintenance requests and power-off confirmations.
 
-use super::{AdmissionContext, AdmissionResult, refuse, shown, stale};
-use crate::fleet::etcd::{View, quorum};
-use crate::fleet::node::count;
+use super::{AdmissionContext, AdmissionResult, refuse, sanitize_for_display, stale_input_refusal};
+use crate::fleet::etcd::{QuorumState, quorum_size};
+use crate::fleet::node::count_nodes;
 use crate::fleet::{Cluster, NodeView};
-use crate::model::{Findings, counted};
+use crate::model::{Findings, count_with_noun};
 use crate::prelude::*;
 use crate::{Code, Finding, MachineSet};
 
 impl AdmissionContext<'_> {
     /// Starts a maintenance, unless etcd would lose quorum or a pool would lose its last available node.
     pub(super) fn begin_maintenance(&self, machines: &MachineSet) -> AdmissionResult {
-        let mut admission = self.unchanged()?;
+        let mut admission = self.admit_unchanged()?;
         if self.w.desired.maintenance.contains(machines) {
             return Ok(admission);
         }
-        self.fresh()?;
+        self.check_observation_fresh()?;
         if !self.fleet.index.machines.iter().any(|m| machines.has(m)) {
-            let message = format!("no machine matches {}", shown(&machines.to_string()));
+            let message = format!(
+                "no machine matches {}",
+                sanitize_for_display(&machines.to_string())
+            );
             let hint = "check the system ID, zone or tag in MAAS";
             return refuse(Code::NotFound, message, hint, facts! {});
         }
         let clusters = self.fleet.clusters.iter();
-        let stays = |c: &&Cluster<'_>| !c.is_palette && self.state(c).is_staying();
+        let stays =
+            |c: &&Cluster<'_>| !c.is_palette && self.state(c).is_not_terminating_or_deleted();
         let pools = clusters
             .filter(stays)
             .flat_map(|c| c.pools.iter().map(move |p| (c, p)));
         for (cluster, pool) in pools {
             let id = cluster.id;
-            let is_uncertain = !cluster.doubts.is_empty() || cluster.etcd.view == View::Unknown;
+            let is_uncertain =
+                !cluster.doubts.is_empty() || cluster.etcd.view == QuorumState::Unknown;
             if is_uncertain && cluster.machines.iter().any(|m| machines.has(m)) {
                 let message = format!("cannot read all nodes and etcd members of cluster \"{id}\"");
-                return Err(stale(message).arg("id", id));
+                return Err(stale_input_refusal(message).arg("id", id));
             }
             let is_new = |node: &NodeView<'_>| node.machine.is_some_and(|m| machines.has(m));
             if !pool.nodes.iter().any(is_new) {
@@ -39,18 +44,21 @@ impl AdmissionContext<'_> {
             }
             // Include nodes that an earlier maintenance request covers.
             let goes = |node: &NodeView<'_>| is_new(node) || node.is_maintenance_requested;
-            let voters = count(&pool.nodes, |node| goes(node) && node.is_healthy_voter());
+            let voters = count_nodes(&pool.nodes, |node| goes(node) && node.is_healthy_voter());
             let left = cluster.etcd.healthy.saturating_sub(voters);
-            if voters > 0 && left < quorum(cluster.etcd.voters) {
+            if voters > 0 && left < quorum_size(cluster.etcd.voters) {
                 let message =
                     format!("the maintenance would make etcd of cluster \"{id}\" lose quorum");
                 let hint = "put one control-plane node into maintenance at a time, or repair the unhealthy nodes first";
                 let args = facts! {"id": id, "members": voters};
                 return refuse(Code::QuorumLost, message, hint, args);
             }
-            let available = count(&pool.nodes, |node| goes(node) && node.avail);
+            let available = count_nodes(&pool.nodes, |node| goes(node) && node.avail);
             let left = pool.avail - available;
-            let (key, nodes) = (pool.key.as_str(), counted(pool.size, "node", "nodes"));
+            let (key, nodes) = (
+                pool.key.as_str(),
+                count_with_noun(pool.size, "node", "nodes"),
+            );
             let message = format!(
                 "pool \"{key}\" would have {left} of {nodes} available during the maintenance"
             );
@@ -70,7 +78,7 @@ impl AdmissionContext<'_> {
                 let message = format!(
                     "the nodes of cluster \"{id}\" will not be drained, because Palette manages the cluster"
                 );
-                let finding = Finding::new(Code::Unsupported, id, message).warning();
+                let finding = Finding::new(Code::Unsupported, id, message).into_warning();
                 let hint = "turn on maintenance mode for these nodes in Palette";
                 admission.warnings.push(finding.hint(hint));
             }
@@ -80,19 +88,19 @@ impl AdmissionContext<'_> {
     }
 
     pub(super) fn end_maintenance(&self, machines: &MachineSet) -> AdmissionResult {
-        let mut admission = self.unchanged()?;
+        let mut admission = self.admit_unchanged()?;
         admission.desired.maintenance.retain(|set| set != machines);
         Ok(admission)
     }
 
     /// Records that a node is powered off. Rejects the request if the node is still Ready.
-    pub(super) fn confirm_off(&self, id: &str, node: &str) -> AdmissionResult {
-        let cluster = self.cluster(id)?;
+    pub(super) fn confirm_powered_off(&self, id: &str, node: &str) -> AdmissionResult {
+        let cluster = self.require_cluster(id)?;
         let nodes = cluster.nodes();
         let known: BTreeMap<&str, bool> = nodes.map(|n| (n.id, n.ready().is_true())).collect();
-        let args = facts! {"id": id, "node": shown(node)};
+        let args = facts! {"id": id, "node": sanitize_for_display(node)};
         match known.get(node) {
-            Some(false) => Ok(self.with(id, |spec| {
+            Some(false) => Ok(self.admit_with_cluster_change(id, |spec| {
                 // Forget nodes that no longer exist, because their names can be reused.
                 let off = &mut spec.confirmed_off;
                 off.retain(|old| known.contains_key(old.as_str()));
@@ -105,7 +113,10 @@ impl AdmissionContext<'_> {
                 refuse(Code::Invalid, message, hint, args)
             }
             None => {
-                let message = format!("cluster \"{id}\" has no node {}", shown(node));
+                let message = format!(
+                    "cluster \"{id}\" has no node {}",
+                    sanitize_for_display(node)
+                );
                 refuse(Code::NotFound, message, "check the name of the node", args)
             }
         }

@@ -14,11 +14,11 @@ mod update;
 pub(crate) use capacity::exclusion_counts;
 pub use capacity::{CapacityReport, PoolCapacity, check_capacity};
 
-use crate::fleet::clock::{self, Clock};
+use crate::fleet::clock::{self, ClockReading};
 use crate::fleet::{Cluster, Fleet, SyntheticSpecs, state};
-use crate::model::shown;
+use crate::model::sanitize_for_display;
 use crate::prelude::*;
-use crate::validate::{over_limit, validate_under};
+use crate::validate::{check_count_limit, validate_with_policy};
 use crate::{
     Admission, Args, ClusterSpec, Code, Desired, Finding, NetSpec, PcgSpec, Planner, Refusal,
     Request, Severity, State, World, clock_text, ms_of,
@@ -56,28 +56,28 @@ pub fn admit(request: &Request, world: &World) -> Result<Admission, Refusal> {
         request,
         w: world,
         fleet: &fleet,
-        clock: clock::read(world.now_ms, &world.memory),
+        clock: clock::read_monotonic_clock(world.now_ms, &world.memory),
     };
     match request {
         Request::Create {
             cluster,
             queue_if_short,
-        } => judge.create(cluster, *queue_if_short),
-        Request::Update { cluster } => judge.update(cluster),
-        Request::Delete { id, .. } => judge.delete(id),
-        Request::Abort { id, .. } => judge.abort(id),
+        } => judge.admit_create(cluster, *queue_if_short),
+        Request::Update { cluster } => judge.admit_update(cluster),
+        Request::Delete { id, .. } => judge.admit_delete(id),
+        Request::Abort { id, .. } => judge.admit_abort(id),
         Request::ForceDelete {
             id,
             actor_role,
             reason,
-        } => judge.force_delete(id, *actor_role, reason),
-        Request::Pause { id } => judge.pause(id),
-        Request::Resume { id, pool } => judge.resume(id, pool.as_deref()),
-        Request::ApproveRepave { id } => judge.approve(id),
-        Request::RevertRepave { id } => judge.revert(id),
+        } => judge.admit_force_delete(id, *actor_role, reason),
+        Request::Pause { id } => judge.admit_pause(id),
+        Request::Resume { id, pool } => judge.admit_resume(id, pool.as_deref()),
+        Request::ApproveRepave { id } => judge.admit_repave_approval(id),
+        Request::RevertRepave { id } => judge.admit_repave_revert(id),
         Request::BeginMaintenance { machines } => judge.begin_maintenance(machines),
         Request::EndMaintenance { machines } => judge.end_maintenance(machines),
-        Request::ConfirmOff { id, node } => judge.confirm_off(id, node),
+        Request::ConfirmOff { id, node } => judge.confirm_powered_off(id, node),
         Request::CreatePcg { pcg } => judge.create_gateway(pcg),
         Request::ResizePcg { id, size } => judge.resize_gateway(id, *size),
         Request::UpgradePcg {
@@ -94,23 +94,23 @@ struct AdmissionContext<'a> {
     request: &'a Request,
     w: &'a World,
     fleet: &'a Fleet<'a>,
-    clock: Clock,
+    clock: ClockReading,
 }
 
 type AdmissionResult = Result<Admission, Refusal>;
 
 impl<'a> AdmissionContext<'a> {
     /// Looks up a cluster by name. Fails if the name is unknown or belongs to a gateway.
-    fn cluster(&self, id: &str) -> Result<&'a Cluster<'a>, Refusal> {
-        let args = facts! {"id": shown(id)};
-        match self.fleet.find(id) {
+    fn require_cluster(&self, id: &str) -> Result<&'a Cluster<'a>, Refusal> {
+        let args = facts! {"id": sanitize_for_display(id)};
+        match self.fleet.find_cluster(id) {
             Some(c) if !c.is_pcg => Ok(c),
             Some(_) => {
                 let message = format!("\"{id}\" is a gateway, not a cluster");
-                refuse(Code::NotFound, message, self.other_request(), args)
+                refuse(Code::NotFound, message, self.wrong_target_kind_hint(), args)
             }
             None => {
-                let message = format!("cluster \"{}\" does not exist", shown(id));
+                let message = format!("cluster \"{}\" does not exist", sanitize_for_display(id));
                 let hint = "check the name, or create the cluster first";
                 refuse(Code::NotFound, message, hint, args)
             }
@@ -118,7 +118,7 @@ impl<'a> AdmissionContext<'a> {
     }
 
     /// Returns a hint with the right request for a user who confused a cluster and a gateway.
-    const fn other_request(&self) -> &'static str {
+    const fn wrong_target_kind_hint(&self) -> &'static str {
         match self.request {
             Request::Delete { .. } | Request::Abort { .. } | Request::ForceDelete { .. } => {
                 "use the `delete_pcg` request for a gateway"
@@ -133,15 +133,17 @@ impl<'a> AdmissionContext<'a> {
     }
 
     fn state(&self, cluster: &Cluster<'_>) -> State {
-        state::state(self.fleet, cluster)
+        state::derive_cluster_state(self.fleet, cluster)
     }
 
     /// Fails with `E_STALE_INPUT` if the machine list is unread or too old for capacity and address checks.
-    fn fresh(&self) -> Result<(), Refusal> {
-        let age = self.fleet.index.age_ms();
+    fn check_observation_fresh(&self) -> Result<(), Refusal> {
+        let age = self.fleet.index.observation_age_ms();
         let most = ms_of(self.w.policy.observation_max_age_s);
         if self.w.observed.unread.contains("machines") {
-            return Err(stale("cannot read the list of machines from MAAS"));
+            return Err(stale_input_refusal(
+                "cannot read the list of machines from MAAS",
+            ));
         }
         if age <= most {
             return Ok(());
@@ -152,11 +154,11 @@ impl<'a> AdmissionContext<'a> {
             text(age),
             text(most)
         );
-        Err(stale(message).args(facts! {"age_ms": age, "max_age_ms": most}))
+        Err(stale_input_refusal(message).args(facts! {"age_ms": age, "max_age_ms": most}))
     }
 
     /// Returns an admission whose desired state has `change` applied.
-    fn changed(&self, change: impl FnOnce(&mut Desired)) -> Admission {
+    fn admit_with_change(&self, change: impl FnOnce(&mut Desired)) -> Admission {
         let mut desired = self.w.desired.clone();
         change(&mut desired);
         let warnings = Vec::new();
@@ -164,8 +166,12 @@ impl<'a> AdmissionContext<'a> {
     }
 
     /// Returns an admission with `change` applied to one cluster.
-    fn with(&self, id: &str, change: impl FnOnce(&mut ClusterSpec)) -> Admission {
-        self.changed(|desired| {
+    fn admit_with_cluster_change(
+        &self,
+        id: &str,
+        change: impl FnOnce(&mut ClusterSpec),
+    ) -> Admission {
+        self.admit_with_change(|desired| {
             let named = desired.clusters.iter_mut().filter(|c| c.id == id);
             if let Some(spec) = named.min_by_key(|c| c.requested_ms) {
                 change(spec);
@@ -174,8 +180,8 @@ impl<'a> AdmissionContext<'a> {
     }
 
     /// Returns an admission with `change` applied to one gateway.
-    fn with_gateway(&self, id: &str, change: impl FnOnce(&mut PcgSpec)) -> Admission {
-        self.changed(|desired| {
+    fn admit_with_gateway_change(&self, id: &str, change: impl FnOnce(&mut PcgSpec)) -> Admission {
+        self.admit_with_change(|desired| {
             let named = desired.pcgs.iter_mut().filter(|g| g.id == id);
             if let Some(spec) = named.min_by_key(|g| g.requested_ms) {
                 change(spec);
@@ -183,8 +189,8 @@ impl<'a> AdmissionContext<'a> {
         })
     }
 
-    fn unchanged(&self) -> AdmissionResult {
-        Ok(self.changed(|_| {}))
+    fn admit_unchanged(&self) -> AdmissionResult {
+        Ok(self.admit_with_change(|_| {}))
     }
 
     /// Checks that the zones, subnets and IP addresses that `spec` newly requires exist. `path` is the spec's JSON
@@ -197,10 +203,10 @@ impl<'a> AdmissionContext<'a> {
         path: &str,
         warnings: &mut Vec<Finding>,
     ) -> Result<(), Refusal> {
-        self.fresh()?;
-        self.zones_exist(spec, old)?;
-        self.subnets_exist(spec, old)?;
-        let findings = self.addresses(desired, path)?;
+        self.check_observation_fresh()?;
+        self.check_zones_exist(spec, old)?;
+        self.check_subnets_exist(spec, old)?;
+        let findings = self.check_ip_addresses(desired, path)?;
         for finding in findings {
             if !warnings.contains(&finding) {
                 warnings.push(finding);
@@ -213,7 +219,10 @@ impl<'a> AdmissionContext<'a> {
     fn without_deleted_resources(&self, desired: &Desired) -> Desired {
         let mut held = desired.clone();
         for cluster in &mut held.clusters {
-            let state = self.fleet.find(&cluster.id).map(|known| self.state(known));
+            let state = self
+                .fleet
+                .find_cluster(&cluster.id)
+                .map(|known| self.state(known));
             if state == Some(State::Deleted) {
                 cluster.network = NetSpec::default();
                 cluster.control_plane = None;
@@ -224,20 +233,21 @@ impl<'a> AdmissionContext<'a> {
     }
 
     /// Rejects any error that [`validate`](crate::validate) finds under `path`, and returns the warnings for that path.
-    fn validated(&self, desired: &Desired, path: &str) -> Result<Vec<Finding>, Refusal> {
-        let mut findings = validate_under(&self.without_deleted_resources(desired), &self.w.policy);
-        findings.retain(|finding| finding.code == Code::Limit || is_below(finding, path));
+    fn validate_at_path(&self, desired: &Desired, path: &str) -> Result<Vec<Finding>, Refusal> {
+        let mut findings =
+            validate_with_policy(&self.without_deleted_resources(desired), &self.w.policy);
+        findings.retain(|finding| finding.code == Code::Limit || is_under_path(finding, path));
         let machines = self.w.observed.machines.len() as u64;
         let most = self.w.policy.limits.machines;
-        if let Some(error) = over_limit("machines", machines, most, "") {
-            return Err(refusal(error));
+        if let Some(error) = check_count_limit("machines", machines, most, "") {
+            return Err(finding_to_refusal(error));
         }
         warnings_or_refusal(findings)
     }
 }
 
 /// Returns whether a finding's path is nested under `path`.
-fn is_below(finding: &Finding, path: &str) -> bool {
+fn is_under_path(finding: &Finding, path: &str) -> bool {
     let rest = finding.path.strip_prefix(path);
     rest.is_some_and(|rest| rest.starts_with('/'))
 }
@@ -246,7 +256,7 @@ fn is_below(finding: &Finding, path: &str) -> bool {
 fn warnings_or_refusal(findings: Vec<Finding>) -> Result<Vec<Finding>, Refusal> {
     let mut errors = findings.iter().filter(|f| f.severity == Severity::Error);
     match errors.next() {
-        Some(error) => Err(refusal(error.clone())),
+        Some(error) => Err(finding_to_refusal(error.clone())),
         None => Ok(findings),
     }
 }
@@ -261,7 +271,7 @@ fn refuse<T>(
     Err(Refusal::new(code, message).hint(hint).args(args))
 }
 
-fn refusal(finding: Finding) -> Refusal {
+fn finding_to_refusal(finding: Finding) -> Refusal {
     let refusal = Refusal::new(finding.code, finding.message);
     let mut refusal = refusal.hint(finding.hint).args(finding.args);
     if !finding.path.is_empty() {
@@ -270,13 +280,13 @@ fn refusal(finding: Finding) -> Refusal {
     refusal
 }
 
-fn stale(message: impl Into<String>) -> Refusal {
+fn stale_input_refusal(message: impl Into<String>) -> Refusal {
     Refusal::new(Code::StaleInput, message)
         .hint("refresh the observed state from MAAS and Palette, then try again")
 }
 
 /// Returns the refusal for a cluster or gateway that is deleting, aborting or deleted.
-fn terminating(id: &str, state: State) -> Option<Refusal> {
+fn refusal_if_terminating(id: &str, state: State) -> Option<Refusal> {
     let wait = "wait until the deletion finishes; a force delete is allowed after 15 minutes";
     let again = "create the cluster again";
     let (code, is, hint) = match state {

@@ -1,10 +1,10 @@
 //! Admission checks for rolling updates: Expand First needs a spare machine, and Contract First needs a machine for the
 //! replacement.
 
-use super::capacity::Supply;
+use super::capacity::FreeMachineSupply;
 use super::{AdmissionContext, refuse};
-use crate::fleet::capacity::forecast;
-use crate::fleet::node::pick;
+use crate::fleet::capacity::compute_supply_forecast;
+use crate::fleet::node::filter_nodes;
 use crate::fleet::{Cluster, NodeView, Pool};
 use crate::model::json_name;
 use crate::prelude::*;
@@ -13,13 +13,13 @@ use crate::{ClusterSpec, Code, Finding, OnNoSpare, PoolRole, PoolSpec, Refusal, 
 
 impl AdmissionContext<'_> {
     /// Checks each pool whose nodes `spec` replaces. Pools update one after another, so they can share a spare machine.
-    pub(super) fn rollout(
+    pub(super) fn check_rollout_capacity(
         &self,
         spec: &ClusterSpec,
-        supply: &mut Supply<'_>,
+        supply: &mut FreeMachineSupply<'_>,
     ) -> Result<Vec<Finding>, Refusal> {
         let mut warnings = Vec::new();
-        let cluster = self.fleet.find(&spec.id);
+        let cluster = self.fleet.find_cluster(&spec.id);
         let Some(cluster) = cluster.filter(|_| spec.repave == Repave::Approved) else {
             return Ok(warnings);
         };
@@ -27,7 +27,7 @@ impl AdmissionContext<'_> {
             let Some(now) = cluster.pool(&pool.id) else {
                 continue;
             };
-            let outdated = pick(&now.nodes, |node| requires_replacement(node, now, pool));
+            let outdated = filter_nodes(&now.nodes, |node| requires_replacement(node, now, pool));
             if outdated.is_empty() || pool.skip_update {
                 continue;
             }
@@ -40,7 +40,7 @@ impl AdmissionContext<'_> {
                 }
             };
             let (surge, _) = pool.surge_and_unavailable();
-            let free = supply.fitting(pool);
+            let free = supply.count_matching_machines(pool);
             if surge > 0 {
                 // A pool that has already started a surge node needs no further spare machine.
                 if now.live <= pool.size {
@@ -48,7 +48,9 @@ impl AdmissionContext<'_> {
                         || self
                             .check_machines_reusable(cluster.id, pool, &outdated)
                             .is_ok();
-                    warnings.extend(self.spare(cluster, pool, free, back, supply, &path)?);
+                    warnings.extend(
+                        self.check_spare_available(cluster, pool, free, back, supply, &path)?,
+                    );
                 }
             } else if free == 0 {
                 self.check_machines_reusable(cluster.id, pool, &outdated)?;
@@ -66,14 +68,14 @@ impl AdmissionContext<'_> {
     ) -> Result<(), Refusal> {
         let lost = outdated.iter().find_map(|node| {
             let machine = node.machine?;
-            Some((node, machine, machine.misses(pool).next()?))
+            Some((node, machine, machine.unmet_constraints(pool).next()?))
         });
         let Some((node, machine, why)) = lost else {
             return Ok(());
         };
         let mut args = facts! {
             "pool": pool.id.as_str(), "node": node.id, "machine": machine.system_id.as_str(),
-            "hostname": self.w.names().machine(&machine.system_id),
+            "hostname": self.w.names().machine_name(&machine.system_id),
             "constraint": json_name(&why),
         };
         let (cause, hint) = if let Some(reason) = machine.unusable_reason(pool) {
@@ -90,7 +92,7 @@ impl AdmissionContext<'_> {
             )
         };
         let names = self.w.names();
-        let name = names.node(cluster, node.id);
+        let name = names.node_name(cluster, node.id);
         let host = names.get(&machine.system_id).unwrap_or(&machine.hostname);
         let message = format!(
             "replacing {name} would shrink pool \"{}\": {host} {cause}",
@@ -98,25 +100,25 @@ impl AdmissionContext<'_> {
         );
         let refusal = Refusal::new(Code::ContractWouldLoseCapacity, message);
         let mut refusal = refusal.hint(hint).args(args);
-        refusal.retry_after_ms = self.first_ms(pool);
+        refusal.retry_after_ms = self.ms_until_machine_free(pool);
         Err(refusal)
     }
 
     /// Returns the time until the first matching machine finishes its release or quarantine.
-    fn first_ms(&self, pool: &PoolSpec) -> Option<u64> {
-        let first = forecast(self.fleet, &self.w.memory, pool).first_ms;
-        first.map(|at| self.until_ms(at))
+    fn ms_until_machine_free(&self, pool: &PoolSpec) -> Option<u64> {
+        let first = compute_supply_forecast(self.fleet, &self.w.memory, pool).first_ms;
+        first.map(|at| self.ms_until(at))
     }
 
     /// Applies `on_no_spare` if no spare machine or address exists. `back` says whether a node that is removed first
     /// could be recreated.
-    fn spare(
+    fn check_spare_available(
         &self,
         cluster: &Cluster<'_>,
         pool: &PoolSpec,
         free: u32,
         back: bool,
-        supply: &mut Supply<'_>,
+        supply: &mut FreeMachineSupply<'_>,
         path: &str,
     ) -> Result<Option<Finding>, Refusal> {
         let has_address = self.has_free_address(cluster, pool);
@@ -125,10 +127,10 @@ impl AdmissionContext<'_> {
         }
         let single = pool.role == PoolRole::ControlPlane && pool.size == 1;
         let can_contract = pool.role == PoolRole::Worker || pool.size >= 3;
-        let subnet = cluster.subnet(pool).unwrap_or_default();
+        let subnet = cluster.subnet_for_pool(pool).unwrap_or_default();
         let id = pool.id.as_str();
         let (lack, add, args) = if free == 0 {
-            let mut found = supply.serve_pool(self.fleet, pool, 0, BTreeMap::new());
+            let mut found = supply.assign_to_pool(self.fleet, pool, 0, BTreeMap::new());
             found.need = 1;
             (
                 "no spare machine".to_owned(),
@@ -150,7 +152,9 @@ impl AdmissionContext<'_> {
                 let hint = format!("{add}, or set `on_no_spare: wait`");
                 let refusal = Refusal::new(Code::NoSpareSingleNode, message);
                 let mut refusal = refusal.hint(hint).args(args);
-                refusal.retry_after_ms = (free == 0).then(|| self.first_ms(pool)).flatten();
+                refusal.retry_after_ms = (free == 0)
+                    .then(|| self.ms_until_machine_free(pool))
+                    .flatten();
                 Err(refusal)
             }
             OnNoSpare::Refuse if free > 0 => {
@@ -161,7 +165,7 @@ impl AdmissionContext<'_> {
                 refused.map_err(|refusal| refusal.args(facts! {"need": 1, "available": 0}))
             }
             OnNoSpare::Refuse => {
-                let mut found = supply.serve_pool(self.fleet, pool, 0, BTreeMap::new());
+                let mut found = supply.assign_to_pool(self.fleet, pool, 0, BTreeMap::new());
                 found.need = 1;
                 Err(self.capacity_refusal(found.shortage(pool, "")))
             }
@@ -179,7 +183,7 @@ impl AdmissionContext<'_> {
                     0 => Code::Capacity,
                     _ => Code::IpShort,
                 };
-                let finding = Finding::full(Code::NoSpare, path, message, hint, args);
+                let finding = Finding::with_hint_and_args(Code::NoSpare, path, message, hint, args);
                 Ok(Some(finding.arg("rule", rule.as_str())))
             }
         }
@@ -188,7 +192,7 @@ impl AdmissionContext<'_> {
 
 /// Returns whether the new pool spec requires replacing this node.
 fn requires_replacement(node: &NodeView<'_>, now: &Pool<'_>, pool: &PoolSpec) -> bool {
-    if !node.is_joined() || !node.phase.is_staying() || node.left_alone.is_some() {
+    if !node.is_joined() || !node.phase.is_live_and_not_draining() || node.left_alone.is_some() {
         return false;
     }
     let revision = node.revision().unwrap_or(&now.spec.revision);
@@ -196,6 +200,6 @@ fn requires_replacement(node: &NodeView<'_>, now: &Pool<'_>, pool: &PoolSpec) ->
     let alike = (now.spec.min_cpu, now.spec.min_mem_mib, now.spec.min_disk_gb)
         == (pool.min_cpu, pool.min_mem_mib, pool.min_disk_gb);
     revision != pool.revision
-        || !node.is_in(&pool.azs)
+        || !node.is_in_zones(&pool.azs)
         || (!alike && node.machine.is_some_and(|m| !m.fits(pool)))
 }

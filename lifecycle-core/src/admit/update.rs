@@ -1,44 +1,46 @@
 //! Admission of requests to update a cluster.
 
-use super::{AdmissionContext, AdmissionResult, refuse, shown, terminating};
-use crate::fleet::etcd::{View, member_node};
-use crate::fleet::node::count;
+use super::{
+    AdmissionContext, AdmissionResult, refusal_if_terminating, refuse, sanitize_for_display,
+};
+use crate::fleet::etcd::{QuorumState, member_node_name};
+use crate::fleet::node::count_nodes;
 use crate::fleet::{Cluster, NodeView, Pool};
 use crate::prelude::*;
-use crate::validate::skew;
+use crate::validate::is_skew_allowed;
 use crate::{ClusterSpec, Code, PoolSpec, Refusal, Repave, State, Version};
 
 impl AdmissionContext<'_> {
-    pub(super) fn update(&self, wanted: &ClusterSpec) -> AdmissionResult {
+    pub(super) fn admit_update(&self, wanted: &ClusterSpec) -> AdmissionResult {
         let id = wanted.id.as_str();
-        let cluster = self.cluster(id)?;
+        let cluster = self.require_cluster(id)?;
         let old = cluster.spec;
         let state = self.state(cluster);
-        if let Some(refusal) = terminating(id, state) {
+        if let Some(refusal) = refusal_if_terminating(id, state) {
             return Err(refusal);
         }
-        let spec = merged(old, wanted);
+        let spec = merge_updated_spec(old, wanted);
         if spec == *old {
-            return self.unchanged();
+            return self.admit_unchanged();
         }
         check_immutable_fields(old, &spec, state)?;
         if spec.pcg_id != old.pcg_id {
-            self.check_gateway_accepts(&spec)?;
+            self.check_gateway_usable(&spec)?;
         }
 
-        let mut admission = self.with(id, |place| *place = spec.clone());
+        let mut admission = self.admit_with_cluster_change(id, |place| *place = spec.clone());
         let mut clusters = admission.desired.clusters.iter();
         let place = clusters.position(|c| *c == spec).unwrap_or(0);
         let path = format!("/clusters/{place}");
-        let mut warnings = self.validated(&admission.desired, &path)?;
+        let mut warnings = self.validate_at_path(&admission.desired, &path)?;
         if let Some(pool) = &spec.control_plane {
-            versions(cluster, old.control_plane.as_ref(), pool)?;
-            shrink(cluster, pool)?;
+            check_version_change(cluster, old.control_plane.as_ref(), pool)?;
+            check_control_plane_scale_down(cluster, pool)?;
         }
         self.check_zones_and_networks(&spec, Some(old), &admission.desired, &path, &mut warnings)?;
         // The capacity of a queued cluster is checked when it leaves the queue.
         if state != State::Pending {
-            let mut supply = self.supply(id);
+            let mut supply = self.free_machines_for(id);
             supply.add_released_machines(cluster, &spec);
             let mut grown = spec.clone();
             for pool in grown.control_plane.iter_mut().chain(&mut grown.workers) {
@@ -51,11 +53,11 @@ impl AdmissionContext<'_> {
                     live
                 };
             }
-            let report = supply.serve(self.fleet, &grown);
-            if let Some(short) = self.shortage(&grown, &report, &path) {
+            let report = supply.assign_to_cluster(self.fleet, &grown);
+            if let Some(short) = self.first_shortage_finding(&grown, &report, &path) {
                 return Err(self.capacity_refusal(short));
             }
-            warnings.extend(self.rollout(&spec, &mut supply)?);
+            warnings.extend(self.check_rollout_capacity(&spec, &mut supply)?);
         }
         admission.warnings = warnings;
         Ok(admission)
@@ -64,7 +66,7 @@ impl AdmissionContext<'_> {
 
 /// Merges the new spec with the fields that only other requests may change, such as timestamps and an active pause. An
 /// unapproved repave keeps each pool's last approved revision.
-fn merged(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
+fn merge_updated_spec(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
     let mut spec = ClusterSpec {
         requested_ms: old.requested_ms,
         resumed_ms: old.resumed_ms,
@@ -145,7 +147,7 @@ fn check_immutable_fields(
 }
 
 /// Checks the new version against the running nodes: `E_DOWNGRADE`, `E_VERSION_SKIP` and `E_VERSION_SKEW`.
-pub(super) fn versions(
+pub(super) fn check_version_change(
     cluster: &Cluster<'_>,
     old: Option<&PoolSpec>,
     pool: &PoolSpec,
@@ -153,7 +155,11 @@ pub(super) fn versions(
     let Some(wanted) = pool.k8s_version else {
         return Ok(());
     };
-    let nodes: Vec<Version> = cluster.cp().into_iter().flat_map(Pool::versions).collect();
+    let nodes: Vec<Version> = cluster
+        .control_plane_pool()
+        .into_iter()
+        .flat_map(Pool::joined_node_versions)
+        .collect();
     let before = old.and_then(|p| p.k8s_version);
     let minor = |v: &Version| (v.major, v.minor);
     let args = |was: &Version| facts! {"from": was.to_string(), "to": wanted.to_string()};
@@ -177,8 +183,8 @@ pub(super) fn versions(
         return refuse(Code::VersionSkip, message, hint, args(lowest));
     }
     for worker in cluster.workers() {
-        let is_behind = |v: &Version| minor(v) < minor(&wanted) && !skew(wanted, *v);
-        if let Some(behind) = worker.versions().find(is_behind) {
+        let is_behind = |v: &Version| minor(v) < minor(&wanted) && !is_skew_allowed(wanted, *v);
+        if let Some(behind) = worker.joined_node_versions().find(is_behind) {
             let pool = worker.spec.id.as_str();
             let message = format!(
                 "pool \"{pool}\" runs Kubernetes {behind}, more than 3 minor versions behind {wanted}"
@@ -193,31 +199,34 @@ pub(super) fn versions(
 }
 
 /// Fails with `E_CP_MULTI_STEP_LOSS` if an unhealthy control plane would be scaled down.
-fn shrink(cluster: &Cluster<'_>, pool: &PoolSpec) -> Result<(), Refusal> {
-    let Some(now) = cluster.cp().filter(|now| pool.size < now.size) else {
+fn check_control_plane_scale_down(cluster: &Cluster<'_>, pool: &PoolSpec) -> Result<(), Refusal> {
+    let Some(now) = cluster
+        .control_plane_pool()
+        .filter(|now| pool.size < now.size)
+    else {
         return Ok(());
     };
     // A scale-up can be reverted as long as the new nodes have not joined, even if the control plane is unhealthy.
     let is_there = |view: &NodeView<'_>| view.is_joined() && view.phase.is_live();
-    if count(&now.nodes, is_there) <= pool.size {
+    if count_nodes(&now.nodes, is_there) <= pool.size {
         return Ok(());
     }
     let is_sick = |view: &&NodeView<'_>| is_there(view) && !view.ready().is_true();
     let by_node = now.nodes.iter().find(is_sick).map(|view| view.id);
     let by_member = || {
         let sick = cluster.etcd.members.iter().find(|m| !m.healthy.is_true());
-        sick.map(|m| member_node(m).unwrap_or(&m.member_id))
+        sick.map(|m| member_node_name(m).unwrap_or(&m.member_id))
     };
-    let is_unseen = cluster.etcd.is_stacked() && cluster.etcd.view == View::Unknown;
+    let is_unseen = cluster.etcd.is_stacked() && cluster.etcd.view == QuorumState::Unknown;
     let unseen = (is_unseen && !cluster.is_palette).then_some("etcd");
     let Some(node) = by_node.or_else(by_member).or(unseen) else {
         return Ok(());
     };
     let message = format!(
         "cannot scale down the control plane: {} is unhealthy or unreachable",
-        shown(node)
+        sanitize_for_display(node)
     );
     let hint = "repair the control plane before you scale it down";
-    let args = facts! {"node": shown(node)};
+    let args = facts! {"node": sanitize_for_display(node)};
     refuse(Code::CpMultiStepLoss, message, hint, args)
 }

@@ -6,27 +6,27 @@ use crate::{
     World, validate,
 };
 
-use crate::fleet::etcd::{EtcdTerms, NodeContext, member_node};
-use crate::fleet::evidence::{Known, Source};
+use crate::fleet::etcd::{EtcdState, NodeContext, member_node_name};
+use crate::fleet::evidence::{CrossCheckCounts, ObservationSource};
 use crate::fleet::index::is_free_status;
-use crate::fleet::lookup::{Ids, in_order};
+use crate::fleet::lookup::{SortedIdIndex, sort_deterministically};
 use crate::fleet::node::NodeOverride;
-use crate::fleet::phase::{derive, left_alone};
-use crate::fleet::pool::{mark_revision, target};
+use crate::fleet::phase::{derive_phase_and_health, find_node_override};
+use crate::fleet::pool::{approved_target, set_revision_flags};
 use crate::fleet::{
     Cluster, NodeView, OmittedNodes, Phase, Pool, WorldIndex, evidence, palette, returning,
 };
 
 /// Returns whether the machine has an owner and still has to be released: it is neither free nor out of service.
-pub(crate) fn is_held(m: &Machine) -> bool {
+pub(crate) fn is_owned_and_unreleased(m: &Machine) -> bool {
     m.owner.is_some() && !m.status.is_gone() && !is_free_status(m.status)
 }
 
 /// Nodes, keyed by pool name.
-type Views<'a> = BTreeMap<&'a str, Vec<NodeView<'a>>>;
+type NodesByPool<'a> = BTreeMap<&'a str, Vec<NodeView<'a>>>;
 
 /// The inputs for building one cluster's view.
-pub(crate) struct Parts<'f, 'a> {
+pub(crate) struct ClusterBuilder<'f, 'a> {
     pub(crate) index: &'f WorldIndex<'a>,
     pub(crate) omitted: &'f OmittedNodes,
     pub(crate) spec: &'a ClusterSpec,
@@ -46,11 +46,11 @@ pub(crate) struct Parts<'f, 'a> {
     pub(crate) extra: Vec<&'a PoolSpec>,
 }
 
-impl<'a> Parts<'_, 'a> {
-    pub(crate) fn cluster(mut self, diagnostics: &mut Vec<Diagnostic>) -> Cluster<'a> {
+impl<'a> ClusterBuilder<'_, 'a> {
+    pub(crate) fn build_cluster(mut self, diagnostics: &mut Vec<Diagnostic>) -> Cluster<'a> {
         let (snapshot, spec) = (self.index, self.spec);
-        let mut finder = Finder::new(&self);
-        let mut views = finder.views(&self);
+        let mut finder = NodeMachineMatcher::new(&self);
+        let mut views = finder.build_node_views(&self);
         let listed = finder.listed;
         diagnostics.append(&mut finder.diagnostics);
         let cp_id = spec.control_plane.as_ref().map(|p| p.id.as_str());
@@ -60,25 +60,31 @@ impl<'a> Parts<'_, 'a> {
             (Vec::new(), false)
         } else {
             let known = [
-                (Source::Machines, listed),
-                (Source::Nodes, self.known_nodes(&views, etcd_view)),
-                (Source::Etcd, known_members(cp, etcd_view)),
+                (ObservationSource::Machines, listed),
+                (
+                    ObservationSource::Nodes,
+                    self.cross_check_node_list(&views, etcd_view),
+                ),
+                (
+                    ObservationSource::Etcd,
+                    cross_check_etcd_members(cp, etcd_view),
+                ),
             ];
-            evidence::doubts(snapshot, spec, known)
+            evidence::find_untrusted_sources(snapshot, spec, known)
         };
         let etcd = if cp_id.is_some() {
             let cp_joined = cp.is_some_and(|nodes| nodes.iter().any(NodeView::is_joined));
-            let is_believed = doubts.iter().all(|d| d.source != Source::Etcd);
+            let is_believed = doubts.iter().all(|d| d.source != ObservationSource::Etcd);
             let etcd_view = etcd_view.filter(|_| is_believed);
             let has = |nodes: &Vec<NodeView<'_>>, id: &str| {
                 nodes.binary_search_by(|view| view.id.cmp(id)).is_ok()
             };
             let is_node = |id: &str| views.values().any(|nodes| has(nodes, id));
-            EtcdTerms::new(snapshot, spec.etcd, self.obs, etcd_view, cp_joined, is_node)
+            EtcdState::new(snapshot, spec.etcd, self.obs, etcd_view, cp_joined, is_node)
         } else {
-            EtcdTerms::NONE
+            EtcdState::NONE
         };
-        let pools = self.pools(&etcd, &mut views);
+        let pools = self.build_pools(&etcd, &mut views);
         let others = views.values().flatten();
         let unplanned = others.filter_map(NodeView::system_id).collect();
         let recorded = |p: &&PendingAction| match p.action.verb {
@@ -94,13 +100,13 @@ impl<'a> Parts<'_, 'a> {
         // Each observed node has its own machine, whose owner names that node.
         let nodes = pools.iter().flat_map(|p| &p.nodes);
         let theirs = nodes.filter_map(|view| view.observed.and(view.machine));
-        let all_used = theirs.filter(|m| is_held(m)).count() == self.machines.len();
+        let all_used = theirs.filter(|m| is_owned_and_unreleased(m)).count() == self.machines.len();
         let left_over: &[&Machine] = if all_used { &[] } else { &self.machines };
         let left_over = left_over.iter().chain(&self.left);
         let owners = left_over.filter_map(|m| m.owner.as_ref()?.node.as_deref());
         let called = self.pending.iter().filter_map(|p| p.action.node());
         let named = owners.chain(called).collect();
-        self.machines.retain(|m| is_held(m));
+        self.machines.retain(|m| is_owned_and_unreleased(m));
         Cluster {
             number: self.number,
             id: &spec.id,
@@ -117,7 +123,7 @@ impl<'a> Parts<'_, 'a> {
             doubts,
             is_confirmed,
             provisioned_ms,
-            invalid: invalid(spec, self.is_pcg, snapshot.world),
+            invalid: first_spec_error(spec, self.is_pcg, snapshot.world),
             is_palette: self.is_palette(),
             machines: self.machines,
             left: self.left,
@@ -129,12 +135,12 @@ impl<'a> Parts<'_, 'a> {
     }
 
     /// Builds the pools: the control plane first, then the workers by name.
-    fn pools(&self, etcd: &EtcdTerms<'a>, views: &mut Views<'a>) -> Vec<Pool<'a>> {
+    fn build_pools(&self, etcd: &EtcdState<'a>, views: &mut NodesByPool<'a>) -> Vec<Pool<'a>> {
         let (index, spec) = (self.index, self.spec);
         let cp_id = spec.control_plane.as_ref().map(|p| p.id.as_str());
         let workers = spec.workers.iter().chain(self.extra.iter().copied());
         let mut specs: Vec<&PoolSpec> = workers.collect();
-        in_order(&mut specs, |a, b| a.id.cmp(&b.id));
+        sort_deterministically(&mut specs, |a, b| a.id.cmp(&b.id));
         specs.dedup_by(|a, b| a.id == b.id);
         specs.retain(|p| Some(p.id.as_str()) != cp_id);
         let mut returning: BTreeMap<Option<&str>, Vec<&Machine>> = BTreeMap::new();
@@ -147,7 +153,7 @@ impl<'a> Parts<'_, 'a> {
         let all = spec.control_plane.iter().chain(specs);
         let pool = |pool: &'a PoolSpec| {
             let is_cp = pool.role == PoolRole::ControlPlane && Some(pool.id.as_str()) == cp_id;
-            let target = target(spec, pool);
+            let target = approved_target(spec, pool);
             let context: NodeContext<'a> = NodeContext {
                 cluster: &spec.id,
                 pool,
@@ -161,16 +167,17 @@ impl<'a> Parts<'_, 'a> {
                     node.member = etcd.member_of(node.id);
                 }
                 if self.is_palette() {
-                    palette::derive(index, self.obs, pool, target, node);
+                    palette::derive_palette_node_phase(index, self.obs, pool, target, node);
                 } else {
-                    derive(index, &context, node);
-                    mark_revision(node, pool, target);
+                    derive_phase_and_health(index, &context, node);
+                    set_revision_flags(node, pool, target);
                 }
             }
             let back = nodes.iter().filter(|node| node.phase == Phase::Returning);
             let known: BTreeSet<&str> = back.filter_map(NodeView::system_id).collect();
             let is_stray = |m: &&&Machine| {
-                !known.contains(m.system_id.as_str()) && !returning::is_stuck(index, m, pool.erase)
+                !known.contains(m.system_id.as_str())
+                    && !returning::is_release_stuck(index, m, pool.erase)
             };
             let stray = to_u32(
                 returning
@@ -187,13 +194,17 @@ impl<'a> Parts<'_, 'a> {
 
     /// Counts the cluster's deployed machines, and those without a node. If no nodes are listed, healthy etcd members
     /// count too.
-    fn known_nodes(&self, views: &Views<'_>, etcd: Option<&EtcdView>) -> Known {
+    fn cross_check_node_list(
+        &self,
+        views: &NodesByPool<'_>,
+        etcd: Option<&EtcdView>,
+    ) -> CrossCheckCounts {
         let nodes = || views.values().flatten();
         let is_empty = nodes().all(|node| node.observed.is_none());
         let works = |m: &&crate::EtcdMember| m.healthy.is_true();
         let members = etcd.map_or(0, |e| e.members.iter().filter(works).count());
         if is_empty && members > self.machines.len() {
-            return Known {
+            return CrossCheckCounts {
                 all: members,
                 missing: members,
                 is_empty,
@@ -201,54 +212,54 @@ impl<'a> Parts<'_, 'a> {
         }
         let used = nodes().filter(|node| node.observed.is_some() && node.machine.is_some());
         if used.count() == self.machines.len() {
-            return Known::default();
+            return CrossCheckCounts::default();
         }
         let on: BTreeSet<&str> = nodes().filter_map(NodeView::system_id).collect();
         let on_nodes = |m: &Machine| on.contains(m.system_id.as_str());
-        let mut known = evidence::known_nodes(&self.machines, on_nodes, is_empty);
+        let mut known = evidence::count_machines_without_nodes(&self.machines, on_nodes, is_empty);
         known.all += nodes().map(|node| to_usize(node.omitted)).sum::<usize>();
         known
     }
 }
 
 /// Matches nodes to machines, with at most one node per machine.
-struct Finder<'p, 'a> {
+struct NodeMachineMatcher<'p, 'a> {
     index: &'p WorldIndex<'a>,
     spec: &'a ClusterSpec,
     is_palette: bool,
     machines: &'p [&'a Machine],
-    ids: Ids<'a>,
+    ids: SortedIdIndex<'a>,
     claimed: Vec<bool>,
     claimed_beside: BTreeSet<&'a str>,
     /// Index at which to look first. Consecutive nodes usually have consecutive machines.
     next: usize,
     /// Counts of the nodes whose machines MAAS should list.
-    listed: Known,
+    listed: CrossCheckCounts,
     /// Number of timestamps in the future, and the largest offset.
     future: (u32, Millis),
     diagnostics: Vec<Diagnostic>,
 }
 
-impl<'p, 'a> Finder<'p, 'a> {
-    fn new(parts: &'p Parts<'_, 'a>) -> Self {
+impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
+    fn new(parts: &'p ClusterBuilder<'_, 'a>) -> Self {
         let machines = &parts.machines;
         Self {
             index: parts.index,
             spec: parts.spec,
             is_palette: parts.is_palette(),
-            ids: Ids::new(machines.iter().map(|m| m.system_id.as_str())),
+            ids: SortedIdIndex::new(machines.iter().map(|m| m.system_id.as_str())),
             claimed: vec![false; machines.len()],
             machines,
             claimed_beside: BTreeSet::new(),
             next: 0,
-            listed: Known::default(),
+            listed: CrossCheckCounts::default(),
             future: (0, 0),
             diagnostics: Vec::new(),
         }
     }
 
     /// Returns the nodes by pool, adjusted for pending actions and including nodes whose allocation is pending.
-    fn views(&mut self, parts: &Parts<'_, 'a>) -> Views<'a> {
+    fn build_node_views(&mut self, parts: &ClusterBuilder<'_, 'a>) -> NodesByPool<'a> {
         let nodes = &parts.nodes;
         let mut pending_of: BTreeMap<&str, Vec<&PendingAction>> = BTreeMap::new();
         for &p in &parts.pending {
@@ -256,7 +267,7 @@ impl<'p, 'a> Finder<'p, 'a> {
                 pending_of.entry(node).or_default().push(p);
             }
         }
-        let mut views = Views::new();
+        let mut views = NodesByPool::new();
         // Adjacent nodes usually belong to the same pool, so look the pool up once for each run.
         for run in nodes.chunk_by(|a, b| a.pool == b.pool) {
             let (size, erase) = self
@@ -268,7 +279,8 @@ impl<'p, 'a> Finder<'p, 'a> {
             let of_pool = of_pool.or_insert_with(|| Vec::with_capacity(room));
             for n in run {
                 let pending = pending_of.get(n.id.as_str());
-                let mut view = self.view(n, erase, pending.map(Vec::as_slice).unwrap_or_default());
+                let mut view =
+                    self.build_node_view(n, erase, pending.map(Vec::as_slice).unwrap_or_default());
                 view.omitted = view
                     .system_id()
                     .and_then(|id| parts.omitted.get(id))
@@ -311,7 +323,12 @@ impl<'p, 'a> Finder<'p, 'a> {
         views
     }
 
-    fn view(&mut self, n: &'a Node, erase: Erase, pending: &[&PendingAction]) -> NodeView<'a> {
+    fn build_node_view(
+        &mut self,
+        n: &'a Node,
+        erase: Erase,
+        pending: &[&PendingAction],
+    ) -> NodeView<'a> {
         let index = self.index;
         let moments = [
             Some(n.created_ms),
@@ -323,7 +340,7 @@ impl<'p, 'a> Finder<'p, 'a> {
             let by = at.saturating_sub(index.now);
             self.future = (self.future.0.saturating_add(1), self.future.1.max(by));
         }
-        let machine = self.machine_of(n);
+        let machine = self.match_machine(n);
         let mut node = NodeView {
             id: &n.id,
             observed: Some(n),
@@ -350,23 +367,23 @@ impl<'p, 'a> Finder<'p, 'a> {
                 _ => {}
             }
         }
-        node.left_alone =
-            left_alone(index, self.spec, &node).or_else(|| self.protect_misplaced_node(n, machine));
-        if node.is_absent() {
+        node.left_alone = find_node_override(index, self.spec, &node)
+            .or_else(|| self.protect_misplaced_node(n, machine));
+        if node.is_taken_out_of_service() {
             node.drain_ms = None;
         }
         if let Some(m) = machine {
             node.pending |= index.is_releasing(m);
-            node.stuck = m.status.is_returning() && returning::is_stuck(index, m, erase);
+            node.stuck = m.status.is_returning() && returning::is_release_stuck(index, m, erase);
         }
         node
     }
 
     /// Returns the node's machine if it exists, belongs to this node, and is claimed by no other node.
-    fn machine_of(&mut self, n: &'a Node) -> Option<&'a Machine> {
+    fn match_machine(&mut self, n: &'a Node) -> Option<&'a Machine> {
         let index = self.index;
         let id = n.system_id.as_deref()?;
-        let at = self.ids.find_near(self.next, id);
+        let at = self.ids.find_with_hint(self.next, id);
         self.next = at.map_or(self.next, |at| at + 1);
         let machine = at.map(|at| self.machines[at]).or_else(|| index.machine(id));
         self.listed.all += 1;
@@ -425,7 +442,7 @@ impl<'p, 'a> Finder<'p, 'a> {
                     "on a machine that MAAS does not list",
                 ))
             }
-            Some(m) if is_held(m) => {
+            Some(m) if is_owned_and_unreleased(m) => {
                 self.report_inconsistency(DiagnosticCode::MachineOwnedTwice, n, id);
                 Some(unknown_machine_override(
                     "on a machine that is allocated to another owner in MAAS",
@@ -438,9 +455,12 @@ impl<'p, 'a> Finder<'p, 'a> {
 
 /// Counts the deployed control-plane nodes, and those that etcd does not list. If only drained nodes are missing, they
 /// have left etcd.
-fn known_members(cp: Option<&Vec<NodeView<'_>>>, etcd_view: Option<&EtcdView>) -> Known {
+fn cross_check_etcd_members(
+    cp: Option<&Vec<NodeView<'_>>>,
+    etcd_view: Option<&EtcdView>,
+) -> CrossCheckCounts {
     let (Some(cp), Some(etcd_view)) = (cp, etcd_view) else {
-        return Known::default();
+        return CrossCheckCounts::default();
     };
     let runs = |m: &Machine| m.status == MachineStatus::Deployed;
     let works = |node: &&NodeView<'_>| node.is_joined() && node.machine.is_some_and(runs);
@@ -448,11 +468,11 @@ fn known_members(cp: Option<&Vec<NodeView<'_>>>, etcd_view: Option<&EtcdView>) -
         etcd_view
             .members
             .iter()
-            .any(|m| member_node(m) == Some(node.id))
+            .any(|m| member_node_name(m) == Some(node.id))
     };
     let lacking = || cp.iter().filter(works).filter(|node| !is_listed(node));
-    let have_left = lacking().all(|node| node.drain().is_some());
-    Known {
+    let have_left = lacking().all(|node| node.engine_drain().is_some());
+    CrossCheckCounts {
         all: cp.iter().filter(works).count(),
         missing: if have_left { 0 } else { lacking().count() },
         is_empty: false,
@@ -460,14 +480,18 @@ fn known_members(cp: Option<&Vec<NodeView<'_>>>, etcd_view: Option<&EtcdView>) -
 }
 
 /// Rule 3.1: returns the first error in a cluster's spec.
-pub(crate) fn invalid(spec: &crate::ClusterSpec, is_pcg: bool, world: &World) -> Option<Finding> {
-    let (nodes, most) = (nodes_wanted(spec), world.policy.limits.nodes);
-    validate::unknown_version(&world.desired)
-        .or_else(|| validate::over_limit("nodes", nodes.into(), most, ""))
+pub(crate) fn first_spec_error(
+    spec: &crate::ClusterSpec,
+    is_pcg: bool,
+    world: &World,
+) -> Option<Finding> {
+    let (nodes, most) = (desired_node_count(spec), world.policy.limits.nodes);
+    validate::check_schema_version(&world.desired)
+        .or_else(|| validate::check_count_limit("nodes", nodes.into(), most, ""))
         .or_else(|| validate::first_error(spec, is_pcg))
 }
 
 /// The sum of a cluster's pool sizes.
-pub(crate) fn nodes_wanted(spec: &crate::ClusterSpec) -> u32 {
+pub(crate) fn desired_node_count(spec: &crate::ClusterSpec) -> u32 {
     spec.pools().fold(0, |sum, p| sum.saturating_add(p.size))
 }

@@ -3,17 +3,21 @@
 use crate::prelude::*;
 use crate::{Constraint, Machine, MachineStatus, Memory, Millis, Planner, PoolSpec};
 
-use crate::fleet::index::{exclusion, unavailable_until};
-use crate::fleet::supply::{Forecast, NearMisses};
+use crate::fleet::index::{active_exclusion_reason, unavailable_until};
+use crate::fleet::supply::{NearMissDescription, SupplyForecast};
 use crate::fleet::{Cluster, Fleet, Phase, Pool, returning};
 
 /// Returns whether the machine is requested or tagged for maintenance.
-fn is_needed(fleet: &Fleet<'_>, m: &Machine) -> bool {
+fn is_marked_for_maintenance(fleet: &Fleet<'_>, m: &Machine) -> bool {
     fleet.index.is_maintenance_requested(m) || m.tags.contains(&fleet.index.policy.maintenance_tag)
 }
 
 /// Returns why no pool may allocate this machine now, or `None` if it is free.
-pub(crate) fn unavailable(fleet: &Fleet<'_>, memory: &Memory, m: &Machine) -> Option<Constraint> {
+pub(crate) fn unavailability_reason(
+    fleet: &Fleet<'_>,
+    memory: &Memory,
+    m: &Machine,
+) -> Option<Constraint> {
     let index = &fleet.index;
     if m.status != MachineStatus::Ready {
         Some(Constraint::Status)
@@ -21,11 +25,11 @@ pub(crate) fn unavailable(fleet: &Fleet<'_>, memory: &Memory, m: &Machine) -> Op
         Some(Constraint::Locked)
     } else if m.owner.is_some() || index.allocating.contains(m.system_id.as_str()) {
         Some(Constraint::Owner)
-    } else if is_needed(fleet, m) {
+    } else if is_marked_for_maintenance(fleet, m) {
         Some(Constraint::Maintenance)
     } else if index.planner == Planner::Engine && unavailable_until(memory, m, index.now).is_some()
     {
-        let excluded = exclusion(memory, m, index.now);
+        let excluded = active_exclusion_reason(memory, m, index.now);
         Some(excluded.map_or(Constraint::Quarantine, |_| Constraint::Excluded))
     } else {
         None
@@ -35,21 +39,24 @@ pub(crate) fn unavailable(fleet: &Fleet<'_>, memory: &Memory, m: &Machine) -> Op
 /// Returns whether the machine is Ready, unlocked, unowned, not being allocated, not in maintenance and not
 /// quarantined.
 pub(crate) fn is_free(fleet: &Fleet<'_>, memory: &Memory, m: &Machine) -> bool {
-    unavailable(fleet, memory, m).is_none()
+    unavailability_reason(fleet, memory, m).is_none()
 }
 
 /// Describes why unowned machines do not match a pool, such as `2 not tagged gpu`. Counts machines that fail
 /// exactly one constraint, or all failures if there are no such machines.
-pub(crate) fn near_misses(fleet: &Fleet<'_>, pool: &PoolSpec) -> Option<NearMisses> {
+pub(crate) fn describe_near_misses(
+    fleet: &Fleet<'_>,
+    pool: &PoolSpec,
+) -> Option<NearMissDescription> {
     // Quarantined machines and machines that are being allocated are reported separately.
     let held = |m: &Machine| {
-        let is_needed = || is_needed(fleet, m).then_some(Constraint::Maintenance);
+        let is_needed = || is_marked_for_maintenance(fleet, m).then_some(Constraint::Maintenance);
         m.locked.then_some(Constraint::Locked).or_else(is_needed)
     };
     let count = |is_alone: bool| {
         let mut by: BTreeMap<Constraint, u32> = BTreeMap::new();
         for m in fleet.index.ready.iter().filter(|m| m.owner.is_none()) {
-            let misses = || held(m).into_iter().chain(m.misses(pool));
+            let misses = || held(m).into_iter().chain(m.unmet_constraints(pool));
             if !is_alone || misses().nth(1).is_none() {
                 misses().for_each(|why| *by.entry(why).or_default() += 1);
             }
@@ -62,7 +69,9 @@ pub(crate) fn near_misses(fleet: &Fleet<'_>, pool: &PoolSpec) -> Option<NearMiss
     } else {
         ("free machines that fail one constraint", near)
     };
-    let list = by.iter().map(|(why, n)| format!("{n} {}", why.lack(pool)));
+    let list = by
+        .iter()
+        .map(|(why, n)| format!("{n} {}", why.describe_violation(pool)));
     let list: Vec<String> = list.collect();
     (!list.is_empty()).then(|| (lead, list.join(", ")))
 }
@@ -82,7 +91,7 @@ pub(crate) fn creatable_node_count(
     pool: &Pool<'_>,
 ) -> u32 {
     let fitting = count_matching_any_pool(fleet, memory, core::slice::from_ref(pool));
-    free_ips(fleet, cluster.subnet(pool.spec)).map_or(fitting, |ips| fitting.min(ips))
+    free_ips(fleet, cluster.subnet_for_pool(pool.spec)).map_or(fitting, |ips| fitting.min(ips))
 }
 
 /// Counts the free machines that match any of these pools.
@@ -104,17 +113,25 @@ pub(crate) fn count_matching_any_pool(
     })
 }
 
-/// Returns the cached [`forecast`] for a pool.
-pub(crate) fn forecast_for(fleet: &Fleet<'_>, memory: &Memory, pool: &Pool<'_>) -> Forecast {
+/// Returns the cached [`compute_supply_forecast`] for a pool.
+pub(crate) fn cached_supply_forecast(
+    fleet: &Fleet<'_>,
+    memory: &Memory,
+    pool: &Pool<'_>,
+) -> SupplyForecast {
     let known = fleet.supply.forecasts.borrow().get(&pool.kind).copied();
     known.unwrap_or_else(|| {
-        let cast = forecast(fleet, memory, pool.spec);
+        let cast = compute_supply_forecast(fleet, memory, pool.spec);
         fleet.supply.forecasts.borrow_mut().insert(pool.kind, cast);
         cast
     })
 }
 
-pub(crate) fn forecast(fleet: &Fleet<'_>, memory: &Memory, pool: &PoolSpec) -> Forecast {
+pub(crate) fn compute_supply_forecast(
+    fleet: &Fleet<'_>,
+    memory: &Memory,
+    pool: &PoolSpec,
+) -> SupplyForecast {
     let index = &fleet.index;
     let (mut returning, mut in_quarantine, mut excluded) = (0, 0, 0);
     let mut first_ms: Option<Millis> = None;
@@ -123,15 +140,15 @@ pub(crate) fn forecast(fleet: &Fleet<'_>, memory: &Memory, pool: &PoolSpec) -> F
     for m in machines.filter(|m| m.fits(pool)) {
         if m.status.is_returning() {
             let erase = fleet.pool_of(m).map_or(pool.erase, |p| p.erase);
-            if !returning::is_stuck(index, m, erase) {
+            if !returning::is_release_stuck(index, m, erase) {
                 returning += 1;
-                due(returning::due(index, m, erase));
+                due(returning::next_release_check_ms(index, m, erase));
             }
         } else if m.owner.is_none()
             && !m.locked
             && let Some(until) = unavailable_until(memory, m, index.now)
         {
-            match exclusion(memory, m, index.now) {
+            match active_exclusion_reason(memory, m, index.now) {
                 Some(_) => excluded += 1,
                 None => in_quarantine += 1,
             }
@@ -140,15 +157,18 @@ pub(crate) fn forecast(fleet: &Fleet<'_>, memory: &Memory, pool: &PoolSpec) -> F
     }
     // A machine that is about to be released counts like one that MAAS is already releasing.
     for own in fleet.clusters.iter().flat_map(|cluster| &cluster.pools) {
-        for m in own.in_phase(Phase::Leaving).filter_map(|node| node.machine) {
+        for m in own
+            .nodes_in_phase(Phase::Leaving)
+            .filter_map(|node| node.machine)
+        {
             if m.fits(pool) && !m.status.is_returning() && !m.locked {
-                let eta = returning::eta(index, m, own.spec.erase);
+                let eta = returning::estimate_release_end_ms(index, m, own.spec.erase);
                 returning += 1;
                 due(eta.max(index.now.saturating_add(1000)));
             }
         }
     }
-    Forecast {
+    SupplyForecast {
         returning,
         quarantined: in_quarantine,
         excluded,
@@ -157,7 +177,7 @@ pub(crate) fn forecast(fleet: &Fleet<'_>, memory: &Memory, pool: &PoolSpec) -> F
 }
 
 /// Returns the distinct reasons for which the caller excludes free machines that match the pool.
-pub(crate) fn exclusions<'f>(
+pub(crate) fn exclusion_reasons<'f>(
     fleet: &'f Fleet<'_>,
     memory: &'f Memory,
     pool: &PoolSpec,
@@ -169,6 +189,6 @@ pub(crate) fn exclusions<'f>(
         .filter(|m| m.owner.is_none() && !m.locked);
     let fitting = free.filter(|m| m.fits(pool));
     fitting
-        .filter_map(|m| exclusion(memory, m, index.now))
+        .filter_map(|m| active_exclusion_reason(memory, m, index.now))
         .collect()
 }

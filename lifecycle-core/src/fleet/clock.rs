@@ -3,13 +3,13 @@ use crate::prelude::*;
 use crate::{Diagnostic, DiagnosticCode, FORCE_DELETE_AFTER_MS, Memory, Millis, Role, World};
 
 use crate::fleet::Cluster;
-use crate::fleet::state::abort_honoured;
+use crate::fleet::state::has_valid_abort_request;
 
 const DAY_MS: Millis = 86_400_000;
 
 /// One reading of the monotonic clock.
 #[derive(Clone, Debug)]
-pub(crate) struct Clock {
+pub(crate) struct ClockReading {
     /// The later of the current time and the high-water mark.
     pub(crate) t: Millis,
     /// The high-water mark to store in memory.
@@ -20,7 +20,7 @@ pub(crate) struct Clock {
 }
 
 /// Compares the current time with the stored high-water mark.
-pub(crate) fn read(now: Millis, memory: &Memory) -> Clock {
+pub(crate) fn read_monotonic_clock(now: Millis, memory: &Memory) -> ClockReading {
     let mut diagnostics = Vec::new();
     let mut say = |code, later: Millis, earlier| {
         let by = facts! {"by_ms": later.saturating_sub(earlier)};
@@ -43,7 +43,7 @@ pub(crate) fn read(now: Millis, memory: &Memory) -> Clock {
         }
         _ => now,
     };
-    Clock {
+    ClockReading {
         t: now.max(hwm),
         hwm,
         jumped,
@@ -52,12 +52,16 @@ pub(crate) fn read(now: Millis, memory: &Memory) -> Clock {
 }
 
 /// Returns the time at which the cluster began Deleting or Aborting.
-pub(crate) fn started(world: &World, cluster: &Cluster<'_>, clock: &Clock) -> Millis {
+pub(crate) fn termination_start_ms(
+    world: &World,
+    cluster: &Cluster<'_>,
+    clock: &ClockReading,
+) -> Millis {
     let remembered = world.memory.clusters.get(cluster.id);
     let remembered = remembered.and_then(|m| m.terminating_since_ms);
     let (record, spec) = (cluster.record, cluster.spec);
     let (aborted, deleted) = (record.abort_started_ms, record.deletion_started_ms);
-    let (observed, asked) = if abort_honoured(cluster) {
+    let (observed, asked) = if has_valid_abort_request(cluster) {
         (aborted.or(deleted), spec.abort_requested_ms)
     } else {
         (deleted.or(aborted), spec.delete_requested_ms)
@@ -73,10 +77,14 @@ pub(crate) fn started(world: &World, cluster: &Cluster<'_>, clock: &Clock) -> Mi
 }
 
 /// Returns the time until a force delete is allowed, or 0 if it is allowed now.
-pub(crate) fn force_remaining_ms(world: &World, started_ms: Millis, clock: &Clock) -> u64 {
-    let by_clock = early_ms(started_ms, clock.t);
+pub(crate) fn ms_until_force_delete(
+    world: &World,
+    started_ms: Millis,
+    clock: &ClockReading,
+) -> u64 {
+    let by_clock = force_delete_wait_left_ms(started_ms, clock.t);
     let by_server = if clock.jumped {
-        early_ms(started_ms, world.observed.as_of_ms)
+        force_delete_wait_left_ms(started_ms, world.observed.as_of_ms)
     } else {
         0
     };
@@ -84,15 +92,15 @@ pub(crate) fn force_remaining_ms(world: &World, started_ms: Millis, clock: &Cloc
 }
 
 /// Returns how much of the 15-minute wait remains at `at`, without overflowing.
-pub(crate) fn early_ms(started_ms: Millis, at: Millis) -> Millis {
+pub(crate) fn force_delete_wait_left_ms(started_ms: Millis, at: Millis) -> Millis {
     let passed = at.saturating_sub(started_ms);
     FORCE_DELETE_AFTER_MS.saturating_sub(passed).max(0)
 }
 
 /// Returns whether the stored force delete is valid. A request that was made too early never takes effect.
-pub(crate) fn force_honoured(cluster: &Cluster<'_>, started_ms: Millis) -> bool {
+pub(crate) fn is_force_delete_valid(cluster: &Cluster<'_>, started_ms: Millis) -> bool {
     cluster.spec.force_delete.as_ref().is_some_and(|request| {
-        early_ms(started_ms, request.requested_ms) == 0
+        force_delete_wait_left_ms(started_ms, request.requested_ms) == 0
             && matches!(request.actor_role, Role::TenantAdmin | Role::ProjectAdmin)
     })
 }

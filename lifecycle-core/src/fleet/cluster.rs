@@ -2,8 +2,8 @@
 use crate::prelude::*;
 use crate::{ClusterObs, ClusterSpec, Machine, Millis, PoolSpec, Repave};
 
-use crate::fleet::etcd::{EtcdTerms, NodeContext};
-use crate::fleet::evidence::{Source, UntrustedSource};
+use crate::fleet::etcd::{EtcdState, NodeContext};
+use crate::fleet::evidence::{ObservationSource, UntrustedSource};
 use crate::fleet::{NodeView, Pool};
 
 /// A cluster, or a gateway treated as a cluster.
@@ -14,7 +14,7 @@ pub(crate) struct Cluster<'a> {
     pub(crate) spec: &'a ClusterSpec,
     pub(crate) is_pcg: bool,
     pub(crate) record: &'a ClusterObs,
-    pub(crate) etcd: EtcdTerms<'a>,
+    pub(crate) etcd: EtcdState<'a>,
     /// The control plane first, then the workers by name.
     pub(crate) pools: Vec<Pool<'a>>,
     /// The cluster's machines, sorted by system ID.
@@ -42,12 +42,12 @@ pub(crate) struct Cluster<'a> {
 }
 
 impl<'a> Cluster<'a> {
-    pub(crate) fn cp(&self) -> Option<&Pool<'a>> {
+    pub(crate) fn control_plane_pool(&self) -> Option<&Pool<'a>> {
         self.pools.first().filter(|p| p.is_cp)
     }
 
     pub(crate) fn workers(&self) -> &[Pool<'a>] {
-        if self.cp().is_some() {
+        if self.control_plane_pool().is_some() {
             &self.pools[1..]
         } else {
             &self.pools
@@ -67,7 +67,7 @@ impl<'a> Cluster<'a> {
         self.pools.iter().flat_map(|p| &p.nodes)
     }
 
-    pub(crate) fn context<'c>(&'c self, pool: &'c Pool<'a>) -> NodeContext<'c> {
+    pub(crate) fn node_context<'c>(&'c self, pool: &'c Pool<'a>) -> NodeContext<'c> {
         NodeContext {
             cluster: self.id,
             pool: pool.spec,
@@ -84,7 +84,7 @@ impl<'a> Cluster<'a> {
         pool.target.is_none() || (is_changed && self.spec.repave == Repave::Pending)
     }
 
-    pub(crate) fn subnet<'p>(&'p self, pool: &'p PoolSpec) -> Option<&'p str> {
+    pub(crate) fn subnet_for_pool<'p>(&'p self, pool: &'p PoolSpec) -> Option<&'p str> {
         pool.subnet
             .as_deref()
             .or(self.spec.network.subnet.as_deref())
@@ -92,11 +92,13 @@ impl<'a> Cluster<'a> {
 
     /// Returns whether the machine or node list is too incomplete to plan with.
     pub(crate) fn is_observation_incomplete(&self) -> bool {
-        self.doubts.iter().any(|d| d.source != Source::Etcd)
+        self.doubts
+            .iter()
+            .any(|d| d.source != ObservationSource::Etcd)
     }
 
     /// Returns whether provisioning has started.
-    pub(crate) fn is_started(&self) -> bool {
+    pub(crate) fn has_started_provisioning(&self) -> bool {
         self.record.initialized
             || self.has_pending
             || self.provisioned_ms.is_some()

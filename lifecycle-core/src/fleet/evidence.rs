@@ -8,7 +8,7 @@ use crate::fleet::index::is_free_status;
 
 /// M-3: returns whether the node's pods may still run. They cannot if its machine is off, free, reassigned or erasing
 /// its disks.
-pub(crate) fn may_run(node: &Node, machine: Option<&Machine>) -> bool {
+pub(crate) fn may_still_run_pods(node: &Node, machine: Option<&Machine>) -> bool {
     let reports = node.ready.is_true();
     let Some(m) = machine else { return reports };
     let is_back = m.status.is_returning() || m.status.is_gone();
@@ -22,14 +22,14 @@ pub(crate) fn may_run(node: &Node, machine: Option<&Machine>) -> bool {
 
 /// A source of observed state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Source {
+pub(crate) enum ObservationSource {
     Machines,
     Nodes,
     Etcd,
 }
 
-impl Source {
-    pub(crate) const fn text(self) -> &'static str {
+impl ObservationSource {
+    pub(crate) const fn source_name(self) -> &'static str {
         match self {
             Self::Machines => "machines",
             Self::Nodes => "nodes",
@@ -41,7 +41,7 @@ impl Source {
 /// A source that cannot be trusted at present.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct UntrustedSource {
-    pub(crate) source: Source,
+    pub(crate) source: ObservationSource,
     /// Number of objects that other sources report. `None` if this source was not read.
     pub(crate) known: Option<usize>,
     pub(crate) missing: usize,
@@ -49,14 +49,14 @@ pub(crate) struct UntrustedSource {
 
 /// Number of objects that one source reports, and how many of them another source lacks.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Known {
+pub(crate) struct CrossCheckCounts {
     pub(crate) all: usize,
     pub(crate) missing: usize,
     /// Whether the other source is completely empty.
     pub(crate) is_empty: bool,
 }
 
-impl Known {
+impl CrossCheckCounts {
     /// Returns whether the gap is implausible: the source is empty, or lacks at least two objects and at least half.
     fn is_implausible(self) -> bool {
         let many = self.missing >= 2 && self.missing.saturating_mul(2) >= self.all;
@@ -65,15 +65,15 @@ impl Known {
 }
 
 /// Counts the cluster's deployed machines, and those without a node.
-pub(crate) fn known_nodes<'m>(
+pub(crate) fn count_machines_without_nodes<'m>(
     machines: &[&'m Machine],
     on_nodes: impl Fn(&'m Machine) -> bool,
     is_empty: bool,
-) -> Known {
+) -> CrossCheckCounts {
     let run = |m: &&&Machine| m.status == MachineStatus::Deployed;
-    let mut known = Known {
+    let mut known = CrossCheckCounts {
         is_empty,
-        ..Known::default()
+        ..CrossCheckCounts::default()
     };
     for m in machines.iter().filter(run) {
         known.all += 1;
@@ -83,10 +83,10 @@ pub(crate) fn known_nodes<'m>(
 }
 
 /// Returns the untrusted sources, and whether an operator has confirmed the gaps by resuming the cluster.
-pub(crate) fn doubts(
+pub(crate) fn find_untrusted_sources(
     index: &WorldIndex<'_>,
     spec: &ClusterSpec,
-    known: [(Source, Known); 3],
+    known: [(ObservationSource, CrossCheckCounts); 3],
 ) -> (Vec<UntrustedSource>, bool) {
     let unread = &index.observed.unread;
     let since = index
@@ -98,12 +98,12 @@ pub(crate) fn doubts(
     let is_confirmed = spec
         .resumed_ms
         .is_some_and(|r| since.is_some_and(|t| r >= t));
-    let doubt = |(source, k): (Source, Known)| {
+    let doubt = |(source, k): (ObservationSource, CrossCheckCounts)| {
         let is_unread = !unread.is_empty()
             && match source {
-                Source::Machines => unread.contains("machines"),
-                Source::Nodes => unread.contains(&format!("nodes/{}", spec.id)),
-                Source::Etcd => unread.contains(&format!("etcd/{}", spec.id)),
+                ObservationSource::Machines => unread.contains("machines"),
+                ObservationSource::Nodes => unread.contains(&format!("nodes/{}", spec.id)),
+                ObservationSource::Etcd => unread.contains(&format!("etcd/{}", spec.id)),
             };
         let (all, missing) = (Some(k.all).filter(|_| !is_unread), k.missing);
         let is_doubted = is_unread || (k.is_implausible() && !is_confirmed);

@@ -3,8 +3,8 @@ use crate::State;
 use crate::prelude::*;
 
 use crate::fleet::capacity::{free_ips, is_free};
-use crate::fleet::etcd::View;
-use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, States, palette};
+use crate::fleet::etcd::QuorumState;
+use crate::fleet::{Cluster, ClusterStates, Fleet, NodeView, Phase, Pool, palette};
 
 /// Returns whether the gateway is healthy. An engine-managed gateway needs etcd quorum and an Active node. Palette
 /// reports the health of its own gateways.
@@ -13,7 +13,7 @@ pub(crate) fn is_healthy(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool {
         let observed = fleet.index.observed.pcgs.get(g.id);
         return observed.is_some_and(|observed| observed.healthy);
     }
-    g.etcd.view == View::Good && g.nodes().any(|node| node.phase == Phase::Active)
+    g.etcd.view == QuorumState::Good && g.nodes().any(|node| node.phase == Phase::Active)
 }
 
 /// Returns whether the gateway is healthy, idle and only waiting for a machine, which does not count as busy.
@@ -23,7 +23,7 @@ pub(crate) fn only_waits_for_machine(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool
     let memory = &fleet.index.memory;
     let free = |p: &Pool<'_>| {
         let mut ready = fleet.index.ready.iter();
-        free_ips(fleet, g.subnet(p.spec)) != Some(0)
+        free_ips(fleet, g.subnet_for_pool(p.spec)) != Some(0)
             && ready.any(|m| m.fits(p.spec) && is_free(fleet, memory, m))
     };
     let waits = |p: &Pool<'_>| p.live <= p.size && p.nodes.iter().all(stands) && !free(p);
@@ -34,7 +34,7 @@ pub(crate) fn only_waits_for_machine(fleet: &Fleet<'_>, g: &Cluster<'_>) -> bool
 /// resizing.
 ///
 /// A deleting gateway still serves terminating clusters, because each would otherwise wait for the other.
-fn is_blocking(fleet: &Fleet<'_>, g: &Cluster<'_>, state: State, is_going: bool) -> bool {
+fn blocks_its_clusters(fleet: &Fleet<'_>, g: &Cluster<'_>, state: State, is_going: bool) -> bool {
     match state {
         State::Deleting if is_going && !g.is_palette => !is_healthy(fleet, g),
         State::Upgrading | State::Resizing if !g.is_palette && only_waits_for_machine(fleet, g) => {
@@ -47,16 +47,16 @@ fn is_blocking(fleet: &Fleet<'_>, g: &Cluster<'_>, state: State, is_going: bool)
 }
 
 /// Returns the gateway that delays this cluster's creation, deletion or abort. An unknown gateway does not.
-pub(crate) fn blocker<'s>(
+pub(crate) fn find_blocking_gateway<'s>(
     fleet: &'s Fleet<'_>,
-    states: &States,
+    states: &ClusterStates,
     cluster: &'s Cluster<'_>,
 ) -> Option<&'s str> {
     let id = cluster.spec.pcg_id.as_deref()?;
-    let blocks = match fleet.find(id).filter(|g| g.is_pcg) {
+    let blocks = match fleet.find_cluster(id).filter(|g| g.is_pcg) {
         Some(gateway) => {
-            let is_going = states.of(cluster).is_terminating();
-            is_blocking(fleet, gateway, states.of(gateway), is_going)
+            let is_going = states.state_of(cluster).is_terminating();
+            blocks_its_clusters(fleet, gateway, states.state_of(gateway), is_going)
         }
         // Palette manages this gateway, so only the observed state is known.
         None => fleet.index.observed.pcgs.get(id).is_some_and(|observed| {
@@ -77,7 +77,7 @@ pub(crate) enum BlockingReason {
 }
 
 impl BlockingReason {
-    pub(crate) const fn text(self) -> &'static str {
+    pub(crate) const fn reason_text(self) -> &'static str {
         match self {
             Self::Deleted => "is deleted",
             Self::Unwell => "is unhealthy",
@@ -86,10 +86,14 @@ impl BlockingReason {
     }
 }
 
-pub(crate) fn trouble(fleet: &Fleet<'_>, states: &States, id: &str) -> BlockingReason {
+pub(crate) fn gateway_blocking_reason(
+    fleet: &Fleet<'_>,
+    states: &ClusterStates,
+    id: &str,
+) -> BlockingReason {
     let observed = fleet.index.observed.pcgs.get(id);
-    let (state, healthy) = match fleet.find(id).filter(|g| g.is_pcg) {
-        Some(g) => (states.of(g), is_healthy(fleet, g)),
+    let (state, healthy) = match fleet.find_cluster(id).filter(|g| g.is_pcg) {
+        Some(g) => (states.state_of(g), is_healthy(fleet, g)),
         None => {
             let healthy = observed.is_some_and(|observed| observed.healthy);
             (palette::convert_gateway_state(observed, false), healthy)
@@ -104,23 +108,28 @@ pub(crate) fn trouble(fleet: &Fleet<'_>, states: &States, id: &str) -> BlockingR
 
 /// Estimates when the gateway's own change finishes, from median step durations. Returns `None` while a provisioned
 /// gateway is unhealthy.
-pub(crate) fn done_ms(fleet: &Fleet<'_>, id: &str) -> Option<crate::Millis> {
-    let gateway = fleet.find(id).filter(|g| g.is_pcg && !g.is_palette)?;
+pub(crate) fn estimate_gateway_ready_ms(fleet: &Fleet<'_>, id: &str) -> Option<crate::Millis> {
+    let gateway = fleet
+        .find_cluster(id)
+        .filter(|g| g.is_pcg && !g.is_palette)?;
     if gateway.provisioned_ms.is_some() && !is_healthy(fleet, gateway) {
         return None;
     }
     let pools = gateway.pools.iter();
-    pools.filter_map(|p| p.eta(&fleet.index)).max()
+    pools
+        .filter_map(|p| p.estimate_completion_ms(&fleet.index))
+        .max()
 }
 
 /// Returns the undeleted clusters that use the gateway, which block its deletion.
-pub(crate) fn users_left<'s, 'a>(
+pub(crate) fn clusters_using_gateway<'s, 'a>(
     fleet: &'s Fleet<'a>,
-    states: &States,
+    states: &ClusterStates,
     gateway: &str,
 ) -> Vec<&'s Cluster<'a>> {
     let uses = |cluster: &&'s Cluster<'_>| {
-        cluster.spec.pcg_id.as_deref() == Some(gateway) && states.of(cluster) != State::Deleted
+        cluster.spec.pcg_id.as_deref() == Some(gateway)
+            && states.state_of(cluster) != State::Deleted
     };
     fleet.clusters.iter().filter(uses).collect()
 }

@@ -5,7 +5,7 @@ use crate::{
     Observed, Planner, Policy, Subnet, Verb, World,
 };
 
-use crate::fleet::lookup::{Ids, id_prefix, in_order};
+use crate::fleet::lookup::{SortedIdIndex, id_prefix, sort_deterministically};
 
 /// Polling interval for waits that have no known end time.
 pub(crate) const POLL_MS: Millis = 30_000;
@@ -24,7 +24,11 @@ pub(crate) fn unavailable_until(memory: &Memory, m: &Machine, now: Millis) -> Op
 }
 
 /// Returns the caller's reason for excluding the machine, if an exclusion is active.
-pub(crate) fn exclusion<'m>(memory: &'m Memory, m: &'m Machine, now: Millis) -> Option<&'m str> {
+pub(crate) fn active_exclusion_reason<'m>(
+    memory: &'m Memory,
+    m: &'m Machine,
+    now: Millis,
+) -> Option<&'m str> {
     unavailable_until(memory, m, now)?;
     let excluded = m
         .excluded
@@ -37,7 +41,7 @@ pub(crate) fn exclusion<'m>(memory: &'m Memory, m: &'m Machine, now: Millis) -> 
 }
 
 /// A machine with the [`id_prefix`] of its ID and its status.
-type SortEntry<'a> = (u64, MachineStatus, &'a Machine);
+type MachineSortEntry<'a> = (u64, MachineStatus, &'a Machine);
 
 /// The indexed input that every rule can read.
 pub(crate) struct WorldIndex<'a> {
@@ -50,7 +54,7 @@ pub(crate) struct WorldIndex<'a> {
     pub(crate) planner: Planner,
     /// All machines, sorted by system ID.
     pub(crate) machines: Vec<&'a Machine>,
-    machine_ids: Ids<'a>,
+    machine_ids: SortedIdIndex<'a>,
     /// All machines in input order, which is faster to iterate.
     pub(crate) in_input_order: Vec<&'a Machine>,
     /// Ready machines, sorted by system ID.
@@ -74,16 +78,17 @@ impl<'a> WorldIndex<'a> {
     pub(crate) fn new(w: &'a World, planner: Planner) -> Self {
         // The status is copied into each entry, because reading the machines themselves in ID order is much slower.
         let entry = |m: &'a Machine| (id_prefix(&m.system_id), m.status, m);
-        let mut machines: Vec<SortEntry<'_>> = w.observed.machines.iter().map(entry).collect();
-        let by_id = |a: &SortEntry<'_>, b: &SortEntry<'_>| {
+        let mut machines: Vec<MachineSortEntry<'_>> =
+            w.observed.machines.iter().map(entry).collect();
+        let by_id = |a: &MachineSortEntry<'_>, b: &MachineSortEntry<'_>| {
             (a.0.cmp(&b.0)).then_with(|| a.2.system_id.cmp(&b.2.system_id))
         };
         // Sort by the numeric ID prefix first. Few entries then need a string comparison.
         machines.sort_unstable_by_key(|(id_prefix, ..)| *id_prefix);
-        in_order(&mut machines, by_id);
+        sort_deterministically(&mut machines, by_id);
         machines.dedup_by(|b, a| by_id(a, b).is_eq());
         let machine_ids = machines.iter().map(|(b, _, m)| (*b, m.system_id.as_str()));
-        let machine_ids = Ids::from_prefixes(machine_ids);
+        let machine_ids = SortedIdIndex::from_prefixes(machine_ids);
         let with_status = |p: &dyn Fn(MachineStatus) -> bool| {
             let matching = machines.iter().filter(|(_, status, _)| p(*status));
             matching.map(|(_, _, m)| *m).collect()
@@ -120,7 +125,7 @@ impl<'a> WorldIndex<'a> {
                 .filter_map(|(k, m)| k.split_once('/').map(|k| (k, m)))
                 .collect(),
         };
-        in_order(&mut index.pending, |a, b| {
+        sort_deterministically(&mut index.pending, |a, b| {
             (&a.action.id, a.issued_ms).cmp(&(&b.action.id, b.issued_ms))
         });
         for s in &w.observed.subnets {
@@ -145,7 +150,7 @@ impl<'a> WorldIndex<'a> {
     }
 
     /// Returns the age of the observation.
-    pub(crate) fn age_ms(&self) -> Millis {
+    pub(crate) fn observation_age_ms(&self) -> Millis {
         self.now.saturating_sub(self.observed.as_of_ms)
     }
 
@@ -180,7 +185,7 @@ impl<'a> WorldIndex<'a> {
 }
 
 /// Reports machines that are listed twice. Only one entry of each is used.
-pub(crate) fn duplicate_machines(index: &WorldIndex<'_>, world: &World) -> Vec<Diagnostic> {
+pub(crate) fn report_duplicate_machines(index: &WorldIndex<'_>, world: &World) -> Vec<Diagnostic> {
     if index.machines.len() == world.observed.machines.len() {
         return Vec::new();
     }

@@ -6,7 +6,10 @@ use serde::Serialize;
 use crate::prelude::*;
 
 /// Sorts a list and breaks ties by JSON text, so that the input order never matters.
-pub(crate) fn in_order<T: Serialize>(list: &mut [T], by: impl Fn(&T, &T) -> Ordering) {
+pub(crate) fn sort_deterministically<T: Serialize>(
+    list: &mut [T],
+    by: impl Fn(&T, &T) -> Ordering,
+) {
     if list.is_sorted_by(|a, b| by(a, b).is_lt()) {
         return;
     }
@@ -27,12 +30,12 @@ pub(crate) fn id_prefix(id: &str) -> u64 {
 }
 
 /// A sorted index of unique IDs. MAAS system IDs fit in the eight-byte prefix, so their lookup compares only integers.
-pub(crate) struct Ids<'a> {
+pub(crate) struct SortedIdIndex<'a> {
     id_prefixes: Vec<u64>,
     ids: Vec<&'a str>,
 }
 
-impl<'a> Ids<'a> {
+impl<'a> SortedIdIndex<'a> {
     pub(crate) fn new(ascending: impl Iterator<Item = &'a str>) -> Self {
         Self::from_prefixes(ascending.map(|id| (id_prefix(id), id)))
     }
@@ -47,7 +50,7 @@ impl<'a> Ids<'a> {
     pub(crate) fn find(&self, id: &str) -> Option<usize> {
         let key = id_prefix(id);
         let from = self.id_prefixes.partition_point(|k| *k < key);
-        if self.is_at(from, key, id) {
+        if self.has_id_at(from, key, id) {
             return Some(from);
         }
         let len = self.id_prefixes[from..].partition_point(|k| *k == key);
@@ -56,15 +59,15 @@ impl<'a> Ids<'a> {
     }
 
     /// Like `find`, but tries index `at` first.
-    pub(crate) fn find_near(&self, at: usize, id: &str) -> Option<usize> {
-        if self.is_at(at, id_prefix(id), id) {
+    pub(crate) fn find_with_hint(&self, at: usize, id: &str) -> Option<usize> {
+        if self.has_id_at(at, id_prefix(id), id) {
             Some(at)
         } else {
             self.find(id)
         }
     }
 
-    fn is_at(&self, at: usize, id_prefix: u64, id: &str) -> bool {
+    fn has_id_at(&self, at: usize, id_prefix: u64, id: &str) -> bool {
         let (Some(b), Some(known)) = (self.id_prefixes.get(at), self.ids.get(at)) else {
             return false;
         };
@@ -85,7 +88,7 @@ impl<'a> Ids<'a> {
                 // Adjacent items usually have the same ID.
                 let id = of(x);
                 if self.ids.get(last).is_none_or(|known| *known != id) {
-                    last = self.find_near(last + 1, id).unwrap_or(self.ids.len());
+                    last = self.find_with_hint(last + 1, id).unwrap_or(self.ids.len());
                 }
                 sizes[last] += 1;
                 last

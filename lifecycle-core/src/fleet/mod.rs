@@ -31,7 +31,7 @@ pub(crate) use cluster::Cluster;
 pub(crate) use index::WorldIndex;
 pub(crate) use node::{NodeView, Phase};
 pub(crate) use pool::Pool;
-pub(crate) use state::States;
+pub(crate) use state::ClusterStates;
 
 use crate::prelude::*;
 use crate::{
@@ -39,10 +39,10 @@ use crate::{
     Planner, PoolSpec, World,
 };
 
-use crate::fleet::assembly::{Parts, is_held};
-use crate::fleet::index::duplicate_machines;
-use crate::fleet::lookup::{Ids, id_prefix, in_order};
-use crate::fleet::supply::Supply;
+use crate::fleet::assembly::{ClusterBuilder, is_owned_and_unreleased};
+use crate::fleet::index::report_duplicate_machines;
+use crate::fleet::lookup::{SortedIdIndex, id_prefix, sort_deterministically};
+use crate::fleet::supply::SupplyCache;
 
 /// Specs that the engine synthesizes: gateways as clusters, and size-0 pools for nodes whose pool was removed.
 pub(crate) struct SyntheticSpecs {
@@ -57,10 +57,10 @@ impl SyntheticSpecs {
         let mut clusters: Vec<&ClusterSpec> = world.desired.clusters.iter().collect();
         clusters.sort_by(|a, b| a.id.cmp(&b.id));
         let named: Vec<&[&ClusterSpec]> = clusters.chunk_by(|a, b| a.id == b.id).collect();
-        let ids = Ids::new(named.iter().map(|alike| alike[0].id.as_str()));
+        let ids = SortedIdIndex::new(named.iter().map(|alike| alike[0].id.as_str()));
         let mut near = 0;
         let mut is_unknown = |cluster: &str, pool: &str| {
-            let at = ids.find_near(near, cluster);
+            let at = ids.find_with_hint(near, cluster);
             near = at.unwrap_or(near);
             at.is_some_and(|at| named[at].iter().all(|c| c.pool(pool).is_none()))
         };
@@ -100,25 +100,25 @@ pub(crate) struct Fleet<'a> {
     pub(crate) index: WorldIndex<'a>,
     /// Clusters and gateways, sorted by ID.
     pub(crate) clusters: Vec<Cluster<'a>>,
-    pub(crate) ids: Ids<'a>,
+    pub(crate) ids: SortedIdIndex<'a>,
     /// One representative for each kind of pool. Pools of one kind have the same machine constraints.
     pub(crate) kinds: Vec<&'a PoolSpec>,
-    pub(crate) supply: Supply,
+    pub(crate) supply: SupplyCache,
     pub(crate) diagnostics: Vec<Diagnostic>,
 }
 
-fn owner(m: &Machine) -> &str {
+fn owning_cluster_id(m: &Machine) -> &str {
     m.owner.as_ref().map_or("", |o| &o.cluster)
 }
 
 /// Assigns each pool its number and kind, and returns one pool of each kind.
-fn mark_pools<'a>(clusters: &mut [Cluster<'a>]) -> Vec<&'a PoolSpec> {
+fn assign_pool_numbers_and_kinds<'a>(clusters: &mut [Cluster<'a>]) -> Vec<&'a PoolSpec> {
     let mut known = BTreeMap::new();
     let mut kinds = Vec::new();
     let pools = clusters.iter_mut().flat_map(|cluster| &mut cluster.pools);
     for (number, pool) in pools.enumerate() {
         pool.number = number;
-        pool.kind = *known.entry(pool.spec.kind()).or_insert_with(|| {
+        pool.kind = *known.entry(pool.spec.constraints_key()).or_insert_with(|| {
             kinds.push(pool.spec);
             kinds.len() - 1
         });
@@ -128,19 +128,19 @@ fn mark_pools<'a>(clusters: &mut [Cluster<'a>]) -> Vec<&'a PoolSpec> {
 
 impl<'a> Fleet<'a> {
     pub(crate) fn new(world: &'a World, synthetic: &'a SyntheticSpecs, planner: Planner) -> Self {
-        Self::with_omitted(world, synthetic, planner, &OmittedNodes::new())
+        Self::with_omitted_nodes(world, synthetic, planner, &OmittedNodes::new())
     }
 
-    pub(crate) fn with_omitted(
+    pub(crate) fn with_omitted_nodes(
         world: &'a World,
         synthetic: &'a SyntheticSpecs,
         planner: Planner,
         omitted: &OmittedNodes,
     ) -> Self {
         let snapshot = WorldIndex::new(world, planner);
-        let mut diagnostics = duplicate_machines(&snapshot, world);
-        let specs = specs(world, synthetic, &mut diagnostics);
-        let ids = Ids::new(specs.iter().map(|(c, _)| c.id.as_str()));
+        let mut diagnostics = report_duplicate_machines(&snapshot, world);
+        let specs = sorted_unique_specs(world, synthetic, &mut diagnostics);
+        let ids = SortedIdIndex::new(specs.iter().map(|(c, _)| c.id.as_str()));
         let observed: Vec<&Node> = world.observed.nodes.iter().collect();
         let (mut nodes, _) = ids.group_by_id(&observed, |n| &n.cluster);
         let owned = snapshot
@@ -149,7 +149,7 @@ impl<'a> Fleet<'a> {
             .copied()
             .filter(|m| m.owner.is_some());
         let owned: Vec<&Machine> = owned.collect();
-        let (mut machines, mut strangers) = ids.group_by_id(&owned, owner);
+        let (mut machines, mut strangers) = ids.group_by_id(&owned, owning_cluster_id);
         for own in &mut machines {
             if !own.is_sorted_by_key(|m| &m.system_id) {
                 own.sort_by_cached_key(|m| (id_prefix(&m.system_id), &m.system_id));
@@ -182,10 +182,10 @@ impl<'a> Fleet<'a> {
                 let was_left = |id: &String| record.orphans.contains(id);
                 own.retain(|n| !n.system_id.as_ref().is_some_and(was_left));
                 let mine = machines.extract_if(.., |m| was_left(&m.system_id));
-                left = mine.filter(|m| is_held(m)).collect();
+                left = mine.filter(|m| is_owned_and_unreleased(m)).collect();
             }
             sort_and_deduplicate(&mut own, id, &mut diagnostics);
-            let parts = Parts {
+            let parts = ClusterBuilder {
                 index: &snapshot,
                 omitted,
                 spec,
@@ -199,16 +199,16 @@ impl<'a> Fleet<'a> {
                 pending: pending.remove(id).unwrap_or_default(),
                 extra: extra.remove(id).unwrap_or_default(),
             };
-            clusters.push(parts.cluster(&mut diagnostics));
+            clusters.push(parts.build_cluster(&mut diagnostics));
         }
-        strangers.sort_by_key(|m| (owner(m), &m.system_id));
-        for m in strangers.into_iter().filter(|m| is_held(m)) {
-            let args = facts! {"cluster": owner(m), "system_id": m.system_id.as_str()};
+        strangers.sort_by_key(|m| (owning_cluster_id(m), &m.system_id));
+        for m in strangers.into_iter().filter(|m| is_owned_and_unreleased(m)) {
+            let args = facts! {"cluster": owning_cluster_id(m), "system_id": m.system_id.as_str()};
             diagnostics.push(Diagnostic::new(DiagnosticCode::Unmanaged, args));
         }
-        let kinds = mark_pools(&mut clusters);
+        let kinds = assign_pool_numbers_and_kinds(&mut clusters);
         Self {
-            supply: Supply::new(&clusters),
+            supply: SupplyCache::new(&clusters),
             index: snapshot,
             ids,
             clusters,
@@ -218,20 +218,23 @@ impl<'a> Fleet<'a> {
     }
 
     /// Returns the clusters and gateways that match the predicate, in request order.
-    pub(crate) fn by_request(&self, is_meant: impl Fn(&Cluster<'a>) -> bool) -> Vec<&Cluster<'a>> {
+    pub(crate) fn clusters_in_request_order(
+        &self,
+        is_meant: impl Fn(&Cluster<'a>) -> bool,
+    ) -> Vec<&Cluster<'a>> {
         let mut list: Vec<_> = self.clusters.iter().filter(|c| is_meant(c)).collect();
         list.sort_by_key(|c| (c.spec.requested_ms, c.id));
         list
     }
 
-    pub(crate) fn find(&self, id: &str) -> Option<&Cluster<'a>> {
+    pub(crate) fn find_cluster(&self, id: &str) -> Option<&Cluster<'a>> {
         self.ids.find(id).map(|i| &self.clusters[i])
     }
 
     /// Returns the spec of the pool that owns the machine.
     pub(crate) fn pool_of(&self, m: &Machine) -> Option<&'a PoolSpec> {
         let owner = m.owner.as_ref()?;
-        let cluster = self.find(&owner.cluster)?;
+        let cluster = self.find_cluster(&owner.cluster)?;
         let name = owner.pool.as_deref()?;
         // The sorted views are faster to search, but also have the removed pools, whose size is 0.
         let indexed = cluster
@@ -242,13 +245,13 @@ impl<'a> Fleet<'a> {
     }
 
     /// Returns the erase mode of the machine's pool.
-    pub(crate) fn erase_of(&self, m: &Machine) -> Erase {
+    pub(crate) fn erase_mode_of(&self, m: &Machine) -> Erase {
         self.pool_of(m).map(|p| p.erase).unwrap_or_default()
     }
 }
 
 /// Returns the specs sorted by ID. Among duplicates, keeps the earliest request and then the smallest JSON text.
-fn specs<'a>(
+fn sorted_unique_specs<'a>(
     world: &'a World,
     synthetic: &'a SyntheticSpecs,
     diagnostics: &mut Vec<Diagnostic>,
@@ -276,7 +279,7 @@ fn specs<'a>(
 /// Sorts nodes by ID. Among duplicates, keeps the oldest.
 fn sort_and_deduplicate(nodes: &mut Vec<&Node>, cluster: &str, diagnostics: &mut Vec<Diagnostic>) {
     if !nodes.is_sorted_by(|a, b| a.id < b.id) {
-        in_order(nodes, |a, b| {
+        sort_deterministically(nodes, |a, b| {
             (&a.id, a.created_ms).cmp(&(&b.id, b.created_ms))
         });
         let name = |n: &Node| format!("{cluster}/{}", n.id);

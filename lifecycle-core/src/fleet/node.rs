@@ -37,7 +37,7 @@ impl Phase {
     }
 
     /// Returns whether the node is live and not being drained.
-    pub(crate) const fn is_staying(self) -> bool {
+    pub(crate) const fn is_live_and_not_draining(self) -> bool {
         self.is_live() && !matches!(self, Self::Draining | Self::Drained)
     }
 
@@ -55,7 +55,7 @@ impl Phase {
     }
 
     /// Returns whether the node has joined and is unhealthy.
-    pub(crate) const fn is_unwell(self) -> bool {
+    pub(crate) const fn is_joined_and_unhealthy(self) -> bool {
         matches!(self, Self::Suspect | Self::Recovering)
     }
 
@@ -140,7 +140,7 @@ pub(crate) struct NodeView<'a> {
 
 impl<'a> NodeView<'a> {
     /// Returns the number of nodes that this view stands for. It is 1, except in previews of large pools.
-    pub(crate) const fn weight(&self) -> u32 {
+    pub(crate) const fn represented_node_count(&self) -> u32 {
         self.omitted + 1
     }
 
@@ -153,7 +153,7 @@ impl<'a> NodeView<'a> {
 
     /// Returns whether the node is in one of these zones, or the list is empty. Its original zone name also counts,
     /// because MAAS zones can be renamed.
-    pub(crate) fn is_in(&self, zones: &[String]) -> bool {
+    pub(crate) fn is_in_zones(&self, zones: &[String]) -> bool {
         let made_in = self.observed.and_then(|n| n.zone.as_deref());
         let is_it = |zone: &String| zone == self.zone() || made_in == Some(zone);
         zones.is_empty() || zones.iter().any(is_it)
@@ -168,18 +168,18 @@ impl<'a> NodeView<'a> {
     }
 
     /// Returns whether the node is attached to the control-plane endpoint, if the caller manages one.
-    pub(crate) fn is_attached(&self) -> Option<bool> {
+    pub(crate) fn is_attached_to_endpoint(&self) -> Option<bool> {
         self.observed?.endpoint_attached
     }
 
     /// Returns the caller's reason why the node is not ready.
-    pub(crate) fn unready(&self) -> Option<&'a str> {
+    pub(crate) fn not_ready_reason(&self) -> Option<&'a str> {
         let node = self.observed.filter(|n| !n.ready.is_true())?;
         node.unready.as_deref()
     }
 
     /// Returns the caller's reason why a new node has failed.
-    pub(crate) fn failed(&self) -> Option<&'a str> {
+    pub(crate) fn failure_reason(&self) -> Option<&'a str> {
         self.observed
             .filter(|_| !self.is_joined())?
             .failed
@@ -187,7 +187,7 @@ impl<'a> NodeView<'a> {
     }
 
     /// Returns the caller's reason to replace the node. It applies only after the node has joined.
-    pub(crate) fn must_go(&self) -> Option<&'a str> {
+    pub(crate) fn replacement_reason(&self) -> Option<&'a str> {
         let node = self.observed.filter(|_| self.is_joined())?;
         node.must_go.as_deref()
     }
@@ -212,7 +212,7 @@ impl<'a> NodeView<'a> {
     }
 
     /// Returns whether an override has deliberately taken the node out of service.
-    pub(crate) fn is_absent(&self) -> bool {
+    pub(crate) fn is_taken_out_of_service(&self) -> bool {
         self.left_alone.is_some_and(|left_alone| !left_alone.serves)
     }
 
@@ -223,7 +223,7 @@ impl<'a> NodeView<'a> {
 
     /// Returns when an unhealthy node's grace period ends, or `None` if the caller manages its health.
     pub(crate) fn grace_period_end_ms(&self, index: &WorldIndex<'_>) -> Option<Millis> {
-        if self.unready().is_some() {
+        if self.not_ready_reason().is_some() {
             return None;
         }
         let policy = &index.policy;
@@ -236,7 +236,7 @@ impl<'a> NodeView<'a> {
         self.suspect_ms.map(|t| t.saturating_add(ms_of(s)))
     }
 
-    pub(crate) fn drain(&self) -> Option<&'a Drain> {
+    pub(crate) fn engine_drain(&self) -> Option<&'a Drain> {
         self.observed
             .map(|n| &n.drain)
             .filter(|d| d.by == DrainBy::Engine)
@@ -254,16 +254,16 @@ pub(crate) fn may_become_etcd_member(node: &NodeView<'_>) -> bool {
 }
 
 /// Counts the nodes that match a predicate.
-pub(crate) fn count(nodes: &[NodeView<'_>], p: impl Fn(&NodeView<'_>) -> bool) -> u32 {
+pub(crate) fn count_nodes(nodes: &[NodeView<'_>], p: impl Fn(&NodeView<'_>) -> bool) -> u32 {
     nodes
         .iter()
         .filter(|node| p(node))
-        .map(NodeView::weight)
+        .map(NodeView::represented_node_count)
         .sum()
 }
 
 /// Returns the nodes that match a predicate.
-pub(crate) fn pick<'n, 'a>(
+pub(crate) fn filter_nodes<'n, 'a>(
     nodes: &'n [NodeView<'a>],
     p: impl Fn(&NodeView<'a>) -> bool,
 ) -> Vec<&'n NodeView<'a>> {

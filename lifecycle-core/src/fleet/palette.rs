@@ -2,15 +2,15 @@
 //! reports.
 use crate::{ClusterObs, PcgObs, PoolSpec, State};
 
-use crate::fleet::pool::Target;
+use crate::fleet::pool::TargetRevision;
 use crate::fleet::{Cluster, NodeView, Phase, WorldIndex};
 
 /// Derives a node's phase from Palette's data, which has no machine and may have no revision.
-pub(crate) fn derive(
+pub(crate) fn derive_palette_node_phase(
     index: &WorldIndex<'_>,
     obs: &ClusterObs,
     pool: &PoolSpec,
-    target: Option<Target<'_>>,
+    target: Option<TargetRevision<'_>>,
     view: &mut NodeView<'_>,
 ) {
     let Some(node) = view.observed else { return };
@@ -23,7 +23,8 @@ pub(crate) fn derive(
     if view.joined_ms.is_none() && ready {
         view.joined_ms = Some(node.ready_since_ms.unwrap_or(node.created_ms));
     }
-    let updating = obs.update_started_ms.is_some() && (obs.state.is_none() || obs.runs());
+    let updating =
+        obs.update_started_ms.is_some() && (obs.state.is_none() || obs.is_running_or_updating());
     view.outdated = match (node.revision.as_deref(), target) {
         (Some(has), Some(t)) => {
             view.is_joined() && has != t.revision && view.left_alone.is_none() && !pool.skip_update
@@ -31,7 +32,7 @@ pub(crate) fn derive(
         _ => updating && obs.update_started_ms.is_some_and(|t| node.created_ms < t),
     };
     view.up_to_date = !view.outdated;
-    view.avail = view.phase == Phase::Active && !view.is_absent();
+    view.avail = view.phase == Phase::Active && !view.is_taken_out_of_service();
     if !ready {
         view.suspect_ms = Some(node.ready_since_ms.unwrap_or(index.now));
     }
@@ -64,11 +65,11 @@ pub(crate) fn cluster_state(cluster: &Cluster<'_>) -> State {
         }
         "running" => State::Running,
         "pending" => State::Pending,
-        _ => last_known(cluster),
+        _ => state_from_timestamps(cluster),
     }
 }
 
-fn last_known(cluster: &Cluster<'_>) -> State {
+fn state_from_timestamps(cluster: &Cluster<'_>) -> State {
     if cluster.record.abort_started_ms.is_some() {
         State::Aborting
     } else if cluster.record.deletion_started_ms.is_some() {

@@ -29,7 +29,11 @@ pub(crate) fn creation_deadline(
 }
 
 /// Derives a node's phase and health. `view` must already have its identity, machine, etcd member and drain.
-pub(crate) fn derive(snapshot: &WorldIndex<'_>, c: &NodeContext<'_>, view: &mut NodeView<'_>) {
+pub(crate) fn derive_phase_and_health(
+    snapshot: &WorldIndex<'_>,
+    c: &NodeContext<'_>,
+    view: &mut NodeView<'_>,
+) {
     let Some(node) = view.observed else {
         view.phase = Phase::Planned;
         return;
@@ -41,7 +45,8 @@ pub(crate) fn derive(snapshot: &WorldIndex<'_>, c: &NodeContext<'_>, view: &mut 
     let is_long_ago = |t: Millis| now.saturating_sub(t) >= settle_ms;
     view.settled = is_ready && node.ready_since_ms.is_none_or(is_long_ago) && member_well;
 
-    let member_down = c.etcd_counts() && !view.member.is_some_and(|m| m.healthy.is_true());
+    let member_down =
+        c.health_depends_on_etcd() && !view.member.is_some_and(|m| m.healthy.is_true());
     let mut mem = None;
     if (!is_ready || member_down) && view.is_joined() {
         mem = snapshot.node_memory(c.cluster, view.id);
@@ -50,17 +55,17 @@ pub(crate) fn derive(snapshot: &WorldIndex<'_>, c: &NodeContext<'_>, view: &mut 
         view.suspect_ms = Some(remembered.min(reported.unwrap_or(now)));
     }
     let suspect = view.suspect_ms.is_some();
-    let step_runs = suspect && remediation::step_runs(snapshot, mem);
+    let step_runs = suspect && remediation::is_repair_step_running(snapshot, mem);
     view.unhealthy = view.grace_period_end_ms(snapshot).is_some_and(|t| now >= t)
         && !step_runs
-        && !view.is_absent()
-        && remediation::next_step(snapshot, c, view, mem).is_none();
+        && !view.is_taken_out_of_service()
+        && remediation::next_repair_step(snapshot, c, view, mem).is_none();
 
-    view.phase = phase(snapshot, c, view, suspect, step_runs);
-    view.avail = view.phase == Phase::Active && is_ready && !view.is_absent();
+    view.phase = compute_node_phase(snapshot, c, view, suspect, step_runs);
+    view.avail = view.phase == Phase::Active && is_ready && !view.is_taken_out_of_service();
 }
 
-fn phase(
+fn compute_node_phase(
     index: &WorldIndex<'_>,
     cluster: &NodeContext<'_>,
     node: &NodeView<'_>,
@@ -78,7 +83,8 @@ fn phase(
     if machine.status.is_returning() {
         return Phase::Returning;
     }
-    let drained_out = node.drain_ms.is_some() && cluster.etcd_counts() && node.member.is_none();
+    let drained_out =
+        node.drain_ms.is_some() && cluster.health_depends_on_etcd() && node.member.is_none();
     if index.is_releasing(machine) || drained_out {
         return Phase::Leaving;
     }
@@ -89,16 +95,20 @@ fn phase(
             _ => Phase::Joining,
         };
         let late = index.now >= creation_deadline(index, node.created_ms, step);
-        let failed = machine.status == MachineStatus::FailedDeployment || node.failed().is_some();
-        let is_given_up = !node.settled && (failed || late && node.unready().is_none());
+        let failed =
+            machine.status == MachineStatus::FailedDeployment || node.failure_reason().is_some();
+        let is_given_up = !node.settled && (failed || late && node.not_ready_reason().is_none());
         return if is_given_up { Phase::Discarded } else { step };
     }
     if let Some(started) = node.drain_ms {
         let for_ms = index.now.saturating_sub(started);
         let is_kept = !node.is_power_state_known()
-            && node.drain().is_some_and(|d| d.state == DrainState::Blocked);
-        let cut_off =
-            node.unhealthy && !is_kept && for_ms >= ms_of(drain_s(index, cluster.pool, node));
+            && node
+                .engine_drain()
+                .is_some_and(|d| d.state == DrainState::Blocked);
+        let cut_off = node.unhealthy
+            && !is_kept
+            && for_ms >= ms_of(effective_drain_deadline_s(index, cluster.pool, node));
         return if cut_off || is_drained(index, cluster.pool, node) {
             Phase::Drained
         } else {
@@ -112,13 +122,18 @@ fn phase(
 fn is_drained(index: &WorldIndex<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> bool {
     let may_force = pool.on_drain_deadline == OnDrainDeadline::Force;
     let is_late = |t: Millis| index.now.saturating_sub(t) >= ms_of(pool.drain_deadline_s);
-    node.drain().is_some_and(|d| d.state == DrainState::Done)
+    node.engine_drain()
+        .is_some_and(|d| d.state == DrainState::Done)
         || (may_force && node.drain_ms.is_some_and(is_late))
 }
 
 /// Returns the drain deadline in seconds. It is short for an unhealthy node with a known power state, whose pods are
 /// already down.
-pub(crate) fn drain_s(index: &WorldIndex<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> u32 {
+pub(crate) fn effective_drain_deadline_s(
+    index: &WorldIndex<'_>,
+    pool: &PoolSpec,
+    node: &NodeView<'_>,
+) -> u32 {
     if node.unhealthy && node.is_power_state_known() {
         index.policy.bad_drain_s
     } else {
@@ -128,12 +143,15 @@ pub(crate) fn drain_s(index: &WorldIndex<'_>, pool: &PoolSpec, node: &NodeView<'
 
 /// Rule 3.5.1: returns any override by an operator or the caller. A cordon from the engine's own drain is not an
 /// override.
-pub(crate) fn left_alone<'a>(
+pub(crate) fn find_node_override<'a>(
     index: &WorldIndex<'_>,
     cluster: &ClusterSpec,
     view: &NodeView<'a>,
 ) -> Option<NodeOverride<'a>> {
-    const fn unavailable(why: &'static str, back: &'static str) -> NodeOverride<'static> {
+    const fn out_of_service_override(
+        why: &'static str,
+        back: &'static str,
+    ) -> NodeOverride<'static> {
         NodeOverride::new(why, back, false)
     }
     let (node, machine) = (view.observed?, view.machine);
@@ -153,25 +171,25 @@ pub(crate) fn left_alone<'a>(
     let pool = || cluster.pool(&node.pool);
     let is_empty = || !view.ready().is_true() || pool().is_some_and(|p| is_drained(index, p, view));
     Some(if node.maintenance == Maintenance::Cordoned {
-        unavailable("in maintenance", "take the node out of maintenance")
+        out_of_service_override("in maintenance", "take the node out of maintenance")
     } else if node.drain.by == DrainBy::Operator {
-        unavailable("drained by an operator", "uncordon the node")
+        out_of_service_override("drained by an operator", "uncordon the node")
     } else if let Some(why) = &node.out_of_service {
         NodeOverride::new(why, "wait until the machine is back in service", false)
     } else if machine.is_some_and(|m| m.status.is_maintenance()) {
-        unavailable(
+        out_of_service_override(
             "in maintenance in MAAS",
             "return the machine to the Deployed state in MAAS",
         )
     } else if machine.is_some_and(|m| m.tags.contains(tag)) {
-        unavailable(
+        out_of_service_override(
             "tagged for maintenance in MAAS",
             "remove the maintenance tag from the machine",
         )
     } else if view.is_maintenance_requested && is_empty() {
-        unavailable("drained for a requested maintenance", "end the maintenance")
+        out_of_service_override("drained for a requested maintenance", "end the maintenance")
     } else if node.cordoned && view.drain_ms.is_none() && !view.pending {
-        unavailable("cordoned", "uncordon the node")
+        out_of_service_override("cordoned", "uncordon the node")
     } else {
         return None;
     })

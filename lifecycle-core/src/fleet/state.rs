@@ -6,7 +6,7 @@ use crate::fleet::{Cluster, Fleet, Pool, palette};
 
 /// Returns whether a delete request is valid: it was made after provisioning finished. A gateway can be deleted at any
 /// time.
-pub(crate) fn delete_honoured(cluster: &Cluster<'_>) -> bool {
+pub(crate) fn has_valid_delete_request(cluster: &Cluster<'_>) -> bool {
     match (cluster.spec.delete_requested_ms, cluster.provisioned_ms) {
         (Some(_), _) if cluster.is_pcg => true,
         (Some(asked), Some(provisioned)) => asked >= provisioned,
@@ -15,7 +15,7 @@ pub(crate) fn delete_honoured(cluster: &Cluster<'_>) -> bool {
 }
 
 /// Returns whether an abort request is valid: it was made before provisioning finished.
-pub(crate) fn abort_honoured(cluster: &Cluster<'_>) -> bool {
+pub(crate) fn has_valid_abort_request(cluster: &Cluster<'_>) -> bool {
     cluster
         .spec
         .abort_requested_ms
@@ -23,26 +23,26 @@ pub(crate) fn abort_honoured(cluster: &Cluster<'_>) -> bool {
 }
 
 /// The state of every cluster and gateway, in the fleet's order.
-pub(crate) struct States(Vec<State>);
+pub(crate) struct ClusterStates(Vec<State>);
 
-impl States {
+impl ClusterStates {
     pub(crate) fn new(fleet: &Fleet<'_>) -> Self {
         Self(
             fleet
                 .clusters
                 .iter()
-                .map(|cluster| state(fleet, cluster))
+                .map(|cluster| derive_cluster_state(fleet, cluster))
                 .collect(),
         )
     }
 
-    pub(crate) fn of(&self, cluster: &Cluster<'_>) -> State {
+    pub(crate) fn state_of(&self, cluster: &Cluster<'_>) -> State {
         self.0[cluster.number]
     }
 }
 
 /// The state of a cluster or gateway.
-pub(crate) fn state(fleet: &Fleet<'_>, cluster: &Cluster<'_>) -> State {
+pub(crate) fn derive_cluster_state(fleet: &Fleet<'_>, cluster: &Cluster<'_>) -> State {
     if cluster.is_palette {
         return if cluster.is_pcg {
             let index = fleet.index.observed.pcgs.get(cluster.id);
@@ -54,34 +54,34 @@ pub(crate) fn state(fleet: &Fleet<'_>, cluster: &Cluster<'_>) -> State {
     if cluster.record.is_deleted() {
         State::Deleted
     } else if cluster.is_pcg {
-        gateway(fleet, cluster)
-    } else if abort_honoured(cluster) {
+        derive_gateway_state(fleet, cluster)
+    } else if has_valid_abort_request(cluster) {
         State::Aborting
-    } else if delete_honoured(cluster) {
+    } else if has_valid_delete_request(cluster) {
         State::Deleting
-    } else if !cluster.is_started() {
+    } else if !cluster.has_started_provisioning() {
         State::Pending
     } else if cluster.provisioned_ms.is_none() {
         State::Provisioning
-    } else if cluster.pools.iter().any(Pool::is_changing) {
+    } else if cluster.pools.iter().any(Pool::has_pending_change) {
         State::Updating
     } else {
         State::Running
     }
 }
 
-fn gateway(fleet: &Fleet<'_>, cluster: &Cluster<'_>) -> State {
+fn derive_gateway_state(fleet: &Fleet<'_>, cluster: &Cluster<'_>) -> State {
     let suspended = cluster
         .pools
         .iter()
         .any(|p| super::pool::was_suspended(fleet, p));
-    if delete_honoured(cluster) {
+    if has_valid_delete_request(cluster) {
         State::Deleting
     } else if cluster.provisioned_ms.is_none() {
         State::Installing
     } else if !suspended && cluster.pools.iter().any(|p| p.outdated > 0) {
         State::Upgrading
-    } else if !suspended && cluster.pools.iter().any(Pool::is_moving) {
+    } else if !suspended && cluster.pools.iter().any(Pool::is_adding_or_removing_nodes) {
         State::Resizing
     } else {
         State::Running

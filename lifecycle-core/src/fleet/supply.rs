@@ -4,12 +4,12 @@ use core::cell::RefCell;
 use crate::Millis;
 use crate::prelude::*;
 
-use crate::fleet::node::count;
+use crate::fleet::node::count_nodes;
 use crate::fleet::{Cluster, Phase};
 
 /// Matching machines that are being released, quarantined or excluded, and when the first of them becomes free.
 #[derive(Clone, Copy)]
-pub(crate) struct Forecast {
+pub(crate) struct SupplyForecast {
     pub(crate) returning: u32,
     pub(crate) quarantined: u32,
     pub(crate) excluded: u32,
@@ -17,25 +17,25 @@ pub(crate) struct Forecast {
 }
 
 /// Why free machines do not match: an introductory phrase, and the list of constraints.
-pub(crate) type NearMisses = (&'static str, String);
+pub(crate) type NearMissDescription = (&'static str, String);
 
 /// Cached machine counts and forecasts, by kind of pool.
 #[derive(Default)]
-pub(crate) struct Supply {
+pub(crate) struct SupplyCache {
     pub(crate) fitting: RefCell<BTreeMap<Vec<usize>, u32>>,
-    pub(crate) forecasts: RefCell<BTreeMap<usize, Forecast>>,
-    pub(crate) near_misses: RefCell<BTreeMap<usize, Option<NearMisses>>>,
+    pub(crate) forecasts: RefCell<BTreeMap<usize, SupplyForecast>>,
+    pub(crate) near_misses: RefCell<BTreeMap<usize, Option<NearMissDescription>>>,
     /// Number of Planned nodes per subnet. Their addresses count as used.
     pub(crate) planned: BTreeMap<String, u32>,
 }
 
-impl Supply {
+impl SupplyCache {
     pub(crate) fn new(clusters: &[Cluster<'_>]) -> Self {
         let mut planned: BTreeMap<String, u32> = BTreeMap::new();
         for cluster in clusters {
             for pool in &cluster.pools {
-                let n = count(&pool.nodes, |x| x.phase == Phase::Planned);
-                if let Some(subnet) = cluster.subnet(pool.spec).filter(|_| n > 0) {
+                let n = count_nodes(&pool.nodes, |x| x.phase == Phase::Planned);
+                if let Some(subnet) = cluster.subnet_for_pool(pool.spec).filter(|_| n > 0) {
                     *planned.entry(subnet.to_owned()).or_insert(0) += n;
                 }
             }

@@ -1,8 +1,8 @@
 //! Actions that the engine tells its caller to execute, and their preconditions.
 use core::fmt;
 
-use super::defaults::num;
-use super::table::{args_text, parts};
+use super::defaults::default_u32;
+use super::table::{args_text, non_empty_fields_except};
 use crate::prelude::*;
 use crate::{Args, Erase, Id, MachineStatus, Millis, Owner, Power, Rev};
 
@@ -17,7 +17,7 @@ pub struct Action {
     /// without a node, the node part is the MAAS system ID.
     pub id: String,
     /// Number of this attempt at the action, starting at 1. The number is used only for display.
-    #[serde(default = "num::<1>")]
+    #[serde(default = "default_u32::<1>")]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub attempt: u32,
     /// The operation that the action performs, with its parameters.
@@ -72,10 +72,10 @@ impl Action {
     }
 
     /// Returns the table cells for display: verb, subject, and the parameters that are not in the ID.
-    pub(super) fn cells(&self) -> [String; 3] {
+    pub(super) fn table_cells(&self) -> [String; 3] {
         let subject = self.id.strip_suffix(self.verb.name());
         let subject = subject.unwrap_or(&self.id).trim_end_matches(['/', '-']);
-        let mut values = parts(&self.verb, &["verb", "node", "cluster", "field"]);
+        let mut values = non_empty_fields_except(&self.verb, &["verb", "node", "cluster", "field"]);
         if let Some(at) = values.remove("value") {
             values.insert("at_ms", at);
         }
@@ -83,38 +83,38 @@ impl Action {
         [verb, subject.to_owned(), args_text(&values)]
     }
 
-    fn part(&self, n: usize) -> Option<&str> {
+    fn id_segment(&self, n: usize) -> Option<&str> {
         self.id.split('/').nth(n).filter(|p| *p != "-")
     }
 
     /// Returns whether the action targets this pool.
-    pub(crate) fn is_of(&self, cluster: &str, pool: &str) -> bool {
+    pub(crate) fn targets_pool(&self, cluster: &str, pool: &str) -> bool {
         self.cluster() == Some(cluster) && self.pool() == Some(pool)
     }
 
     /// Returns the name of the cluster or gateway that the action targets.
     #[must_use]
     pub fn cluster(&self) -> Option<&str> {
-        self.part(0)
+        self.id_segment(0)
     }
 
     /// Returns the name of the pool that the action targets, if any.
     #[must_use]
     pub fn pool(&self) -> Option<&str> {
-        self.part(1)
+        self.id_segment(1)
     }
 
     /// Returns the name of the node that the action targets, or the MAAS system ID for a machine without a node.
     #[must_use]
     pub fn node(&self) -> Option<&str> {
-        self.part(2)
+        self.id_segment(2)
     }
 }
 
 /// Formats the action as one line, such as `allocate c1/cp/cp-4 (system_id m4, zone z1)`.
 impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let [verb, subject, values] = self.cells();
+        let [verb, subject, values] = self.table_cells();
         write!(f, "{verb} {subject}")?;
         if values.is_empty() {
             Ok(())

@@ -35,26 +35,26 @@ impl Args {
         Self(Vec::with_capacity(n))
     }
 
-    fn place(&self, name: &str) -> Result<usize, usize> {
+    fn search_by_name(&self, name: &str) -> Result<usize, usize> {
         self.0.binary_search_by(|(known, _)| (**known).cmp(name))
     }
 
     /// Returns the value for `name`, if there is one.
     #[must_use]
     pub fn get(&self, name: &str) -> Option<&Value> {
-        self.place(name).ok().map(|at| &self.0[at].1)
+        self.search_by_name(name).ok().map(|at| &self.0[at].1)
     }
 
     /// Returns whether the map has a value for `name`.
     #[must_use]
     pub fn contains_key(&self, name: &str) -> bool {
-        self.place(name).is_ok()
+        self.search_by_name(name).is_ok()
     }
 
     /// Sets the value for `name`, replacing any existing value.
     pub fn insert(&mut self, name: impl Into<Cow<'static, str>>, value: Value) {
         let name = name.into();
-        match self.place(&name) {
+        match self.search_by_name(&name) {
             Ok(at) => self.0[at].1 = value,
             Err(at) => self.0.insert(at, (name, value)),
         }
@@ -62,7 +62,7 @@ impl Args {
 
     /// Removes and returns the value for `name`.
     pub fn remove(&mut self, name: &str) -> Option<Value> {
-        self.place(name).ok().map(|at| self.0.remove(at).1)
+        self.search_by_name(name).ok().map(|at| self.0.remove(at).1)
     }
 
     /// Returns whether the map is empty.

@@ -53,22 +53,22 @@ impl fmt::Display for Decision {
         writeln!(f, "Decision: {count}; {next}")?;
         let mut actions = Table::default();
         for action in &self.actions {
-            actions.row(action.cells());
+            actions.add_row(action.table_cells());
         }
         let mut conditions = Table::default();
         let all = || self.status.clusters.iter().chain(&self.status.pcgs);
         for (id, status) in all() {
             for c in &status.conditions {
-                conditions.row([id.clone(), format!("{:?}", c.code), args_text(&c.args)]);
+                conditions.add_row([id.clone(), format!("{:?}", c.code), args_text(&c.args)]);
             }
         }
         let mut why = Table::default();
         for e in &self.explain {
-            why.row(e.cells());
+            why.add_row(e.table_cells());
         }
         let mut diagnostics = Table::default();
         for d in &self.diagnostics {
-            diagnostics.row([format!("{:?}", d.code), args_text(&d.args)]);
+            diagnostics.add_row([format!("{:?}", d.code), args_text(&d.args)]);
         }
         write!(f, "{actions}{}", self.status)?;
         for (title, table) in [
@@ -112,7 +112,7 @@ impl fmt::Display for FleetStatus {
                 None => status.state.to_string(),
             };
             let end = status.progress.eta_ms.map(moment_text);
-            fleet.row([
+            fleet.add_row([
                 id.clone(),
                 state,
                 format!("{}/{}", status.progress.done, status.progress.total),
@@ -123,7 +123,7 @@ impl fmt::Display for FleetStatus {
                 let mut cells = vec![format!("{id}/{pool}")];
                 cells.extend(figures.iter().map(ToString::to_string));
                 cells.push(p.rollout.to_string());
-                pools.row(cells);
+                pools.add_row(cells);
             }
         }
         for table in [fleet, pools] {
@@ -200,7 +200,7 @@ impl State {
     }
 
     /// Returns whether the cluster is neither terminating nor deleted.
-    pub(crate) const fn is_staying(self) -> bool {
+    pub(crate) const fn is_not_terminating_or_deleted(self) -> bool {
         !self.is_terminating() && !matches!(self, Self::Deleted)
     }
 }
@@ -370,12 +370,11 @@ pub struct Explain {
 impl Explain {
     /// Returns the table cells for display: verdict, rule, subject, and the message with any expected time or operator
     /// action.
-    fn cells(&self) -> [String; 4] {
+    fn table_cells(&self) -> [String; 4] {
         let is_blocked = self.verdict == Verdict::Blocked;
-        let more = self
-            .unblocks_when
-            .iter()
-            .filter(|u| u.detail().is_some() && (is_blocked || u.kind != UnblockKind::Operator));
+        let more = self.unblocks_when.iter().filter(|u| {
+            u.detail_text().is_some() && (is_blocked || u.kind != UnblockKind::Operator)
+        });
         let text = more.fold(self.message.clone(), |text, u| format!("{text}; {u}"));
         let verdict = self.verdict.to_string();
         [verdict, self.rule.clone(), self.subject.clone(), text]
@@ -385,7 +384,7 @@ impl Explain {
 /// Formats the explanation as one line, such as `blocked c1/cp (CP-12): message; action required: add a machine`.
 impl fmt::Display for Explain {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let [verdict, rule, subject, text] = self.cells();
+        let [verdict, rule, subject, text] = self.table_cells();
         let line = format!("{verdict} {subject} ({rule}): {text}");
         f.write_str(&untrusted_text::one_line(&line))
     }
@@ -428,7 +427,7 @@ pub struct Unblock {
 
 impl Unblock {
     /// Returns the expected time or the operator's task, if known.
-    fn detail(&self) -> Option<String> {
+    fn detail_text(&self) -> Option<String> {
         let at = |name| self.args.get(name).and_then(serde_json::Value::as_i64);
         match self.kind {
             UnblockKind::Time => at("at_ms").map(|at| format!("next check at {}", moment_text(at))),
@@ -445,7 +444,7 @@ impl Unblock {
 /// `waiting for a node`.
 impl fmt::Display for Unblock {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(detail) = self.detail() {
+        if let Some(detail) = self.detail_text() {
             return f.pad(&detail);
         }
         f.pad(match self.kind {

@@ -2,7 +2,7 @@
 use core::fmt;
 
 use super::Opening;
-use super::defaults::{is_num, is_num8, num, num8};
+use super::defaults::{default_u8, default_u32, equals_u8, equals_u32};
 use crate::prelude::*;
 use crate::spec::reader::Read;
 use crate::{Id, Machine, Millis, NetSpec, Pct, Rev, Version};
@@ -13,7 +13,7 @@ use crate::{Id, Machine, Millis, NetSpec, Pct, Rev, Version};
 #[serde(deny_unknown_fields)]
 pub struct Desired {
     /// Version of the desired state's format, which must be 1.
-    #[serde(default = "num::<1>", skip_serializing_if = "is_num::<1>")]
+    #[serde(default = "default_u32::<1>", skip_serializing_if = "equals_u32::<1>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub schema_version: u32,
     /// Specs of all Private Cloud Gateways.
@@ -150,7 +150,7 @@ pub struct ClusterSpec {
     /// gateway.
     pub pcg_id: Option<Id>,
     /// Priority when clusters compete for machines, from 0 (highest) to 9 (lowest). Default: 5.
-    #[serde(default = "num8::<5>", skip_serializing_if = "is_num8::<5>")]
+    #[serde(default = "default_u8::<5>", skip_serializing_if = "equals_u8::<5>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub priority: u8,
     /// Time at which the cluster was requested, in milliseconds since the Unix epoch. Earlier requests are provisioned
@@ -250,7 +250,7 @@ impl ClusterSpec {
     }
 
     /// Returns the pool's index in `update_order`. Unlisted pools come last.
-    pub(crate) fn place_in_order(&self, pool: &str) -> usize {
+    pub(crate) fn update_order_index(&self, pool: &str) -> usize {
         let order = &self.update_order;
         let place = order.iter().position(|name| name == pool);
         place.unwrap_or(order.len())
@@ -424,7 +424,7 @@ pub struct PoolSpec {
     pub on_no_spare: OnNoSpare,
     /// Maximum number of nodes that are replaced at the same time. Must be at least 1, and exactly 1 for a control
     /// plane. Default: 1.
-    #[serde(default = "num::<1>", skip_serializing_if = "is_num::<1>")]
+    #[serde(default = "default_u32::<1>", skip_serializing_if = "equals_u32::<1>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub max_parallel: u32,
     /// Minimum time between two node replacements, in seconds. Worker pools only. Default: 0.
@@ -435,11 +435,17 @@ pub struct PoolSpec {
     pub skip_update: bool,
     /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. Worker pools
     /// only. Default: `40%`.
-    #[serde(default = "max_unhealthy", skip_serializing_if = "is_max_unhealthy")]
+    #[serde(
+        default = "default_max_unhealthy",
+        skip_serializing_if = "is_default_max_unhealthy"
+    )]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub max_unhealthy: Pct,
     /// Time allowed for draining a node, in seconds. Default: 900.
-    #[serde(default = "num::<900>", skip_serializing_if = "is_num::<900>")]
+    #[serde(
+        default = "default_u32::<900>",
+        skip_serializing_if = "equals_u32::<900>"
+    )]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub drain_deadline_s: u32,
     /// Action to take if draining a node takes longer than `drain_deadline_s`. Default: `wait`.
@@ -460,7 +466,7 @@ pub struct PoolSpec {
     /// across these domains.
     pub spread_by: Option<String>,
     /// Minimum number of CPU cores per machine. Default: 1.
-    #[serde(default = "num::<1>", skip_serializing_if = "is_num::<1>")]
+    #[serde(default = "default_u32::<1>", skip_serializing_if = "equals_u32::<1>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub min_cpu: u32,
     /// Minimum memory per machine, in MiB. Default: 0.
@@ -495,12 +501,12 @@ pub struct PoolSpec {
     pub allow_workloads: bool,
 }
 
-pub(crate) fn max_unhealthy() -> Pct {
+pub(crate) fn default_max_unhealthy() -> Pct {
     Pct::Percent(40)
 }
 #[allow(clippy::trivially_copy_pass_by_ref)]
-fn is_max_unhealthy(p: &Pct) -> bool {
-    *p == max_unhealthy()
+fn is_default_max_unhealthy(p: &Pct) -> bool {
+    *p == default_max_unhealthy()
 }
 
 /// # Examples
@@ -531,7 +537,7 @@ impl PoolSpec {
             max_parallel: 1,
             node_repave_interval_s: 0,
             skip_update: false,
-            max_unhealthy: max_unhealthy(),
+            max_unhealthy: default_max_unhealthy(),
             drain_deadline_s: 900,
             on_drain_deadline: OnDrainDeadline::default(),
             erase: Erase::default(),
@@ -642,7 +648,7 @@ impl PoolSpec {
     }
 
     /// Returns the machine's failure domain: its zone, and its tag that matches `spread_by`.
-    pub(crate) fn place<'m>(&self, machine: &'m Machine) -> Place<'m> {
+    pub(crate) fn machine_failure_domain<'m>(&self, machine: &'m Machine) -> FailureDomain<'m> {
         let finer = self.spread_by.as_ref().and_then(|start| {
             let mut tags = machine.tags.iter();
             tags.find(|tag| tag.starts_with(start.as_str()))
@@ -681,7 +687,7 @@ impl PoolSpec {
 }
 
 /// A failure domain: a zone, and optionally a tag that identifies a domain within it.
-pub(crate) type Place<'m> = (&'m str, Option<&'m str>);
+pub(crate) type FailureDomain<'m> = (&'m str, Option<&'m str>);
 
 /// Rolling update strategy for replacing outdated nodes.
 #[data(Copy, Default, Eq)]

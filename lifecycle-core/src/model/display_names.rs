@@ -16,17 +16,17 @@ impl<'a> DisplayNames<'a> {
         self.0?.get(key).map(String::as_str)
     }
 
-    pub(crate) fn machine(self, system_id: &'a str) -> &'a str {
+    pub(crate) fn machine_name(self, system_id: &'a str) -> &'a str {
         self.get(system_id).unwrap_or(system_id)
     }
 
     /// Returns a node's name. A machine that has no node appears in a node's place under its system ID.
-    pub(crate) fn node(self, cluster: &str, node: &'a str) -> &'a str {
+    pub(crate) fn node_name(self, cluster: &str, node: &'a str) -> &'a str {
         // Checking `self.0` first avoids building the key when there are no names.
         let name = self
             .0
             .and_then(|_| self.get(&cluster_pool_key(cluster, node)));
-        name.unwrap_or_else(|| self.machine(node))
+        name.unwrap_or_else(|| self.machine_name(node))
     }
 
     /// Replaces the node in a `{cluster}/{pool}/{node}` subject with its display name.
@@ -39,7 +39,7 @@ impl<'a> DisplayNames<'a> {
         let mut parts = subject.splitn(3, '/');
         if let (Some(cluster), Some(pool), Some(node)) = (parts.next(), parts.next(), parts.next())
         {
-            *subject = [cluster, pool, self.node(cluster, node)].join("/");
+            *subject = [cluster, pool, self.node_name(cluster, node)].join("/");
         }
     }
 }

@@ -203,7 +203,7 @@ impl Finding {
     }
 
     /// Creates a finding with a hint and arguments.
-    pub(crate) fn full(
+    pub(crate) fn with_hint_and_args(
         code: Code,
         path: impl Into<String>,
         message: impl Into<String>,
@@ -214,7 +214,7 @@ impl Finding {
     }
 
     /// Downgrades the finding to a warning, keeping its code.
-    pub(crate) fn warning(mut self) -> Self {
+    pub(crate) fn into_warning(mut self) -> Self {
         self.severity = Severity::Warning;
         self
     }
@@ -231,7 +231,7 @@ pub(crate) trait Findings: Extend<Finding> {
         hint: impl Into<String>,
         args: Args,
     ) {
-        self.extend([Finding::full(code, path, message, hint, args)]);
+        self.extend([Finding::with_hint_and_args(code, path, message, hint, args)]);
     }
 }
 

@@ -20,7 +20,7 @@ pub fn is_id(s: &str) -> bool {
 }
 
 /// Makes an untrusted name safe to print: removes control characters and keeps at most 64 characters.
-pub(crate) fn shown(id: &str) -> String {
+pub(crate) fn sanitize_for_display(id: &str) -> String {
     id.chars().filter(|c| !c.is_control()).take(64).collect()
 }
 

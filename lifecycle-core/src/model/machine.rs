@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::counted;
+use super::count_with_noun;
 use crate::prelude::*;
 use crate::{Id, MachineStatus, Millis, PoolSpec, Power};
 
@@ -121,14 +121,17 @@ impl Machine {
     #[must_use]
     pub fn unmet_constraint(&self, pool: &PoolSpec) -> Option<String> {
         let mut unmet = self
-            .misses(pool)
+            .unmet_constraints(pool)
             .filter(|it| !matches!(it, Constraint::Excluded | Constraint::Reservation));
         let (has, _, needs, _) = unmet.next()?.actual_and_required(self, pool);
         Some(format!("has {has}, but the pool requires {needs}"))
     }
 
     /// Iterates over the pool's constraints that the machine does not meet.
-    pub(crate) fn misses<'m>(&'m self, pool: &'m PoolSpec) -> impl Iterator<Item = Constraint> {
+    pub(crate) fn unmet_constraints<'m>(
+        &'m self,
+        pool: &'m PoolSpec,
+    ) -> impl Iterator<Item = Constraint> {
         let all = Constraint::POOL_CONSTRAINTS.into_iter();
         all.filter(|why| why.is_violated_by(self, pool))
     }
@@ -136,7 +139,9 @@ impl Machine {
     /// Returns the caller's reason why the pool cannot use this machine, if no other constraint rules it out.
     pub(crate) fn unusable_reason<'p>(&self, pool: &'p PoolSpec) -> Option<&'p str> {
         let reason = pool.unusable_machines.get(&self.system_id)?;
-        let is_only_cause = self.misses(pool).all(|miss| miss == Constraint::Excluded);
+        let is_only_cause = self
+            .unmet_constraints(pool)
+            .all(|miss| miss == Constraint::Excluded);
         is_only_cause.then_some(reason)
     }
 
@@ -284,7 +289,7 @@ impl Constraint {
     }
 
     /// Describes machines that fail this constraint of the pool, such as `not tagged gpu`.
-    pub(crate) fn lack(self, pool: &PoolSpec) -> String {
+    pub(crate) fn describe_violation(self, pool: &PoolSpec) -> String {
         let arch = pool.arch.as_deref().unwrap_or_default();
         match self {
             Self::Reservation => match &pool.reservation {
@@ -293,7 +298,10 @@ impl Constraint {
             },
             Self::ResourcePool => format!("outside resource pool \"{}\"", pool.resource_pool),
             Self::Zone => format!("outside zone {}", pool.azs.join(", ")),
-            Self::Cpu => format!("with fewer than {}", counted(pool.min_cpu, "CPU", "CPUs")),
+            Self::Cpu => format!(
+                "with fewer than {}",
+                count_with_noun(pool.min_cpu, "CPU", "CPUs")
+            ),
             Self::Memory => format!("with less than {} MiB memory", pool.min_mem_mib),
             Self::Disk => format!("with a boot disk smaller than {} GB", pool.min_disk_gb),
             Self::Arch => format!("with an architecture other than {arch}"),
@@ -315,7 +323,7 @@ impl PoolSpec {
     }
 
     /// Returns a key of the pool's constraints and erase mode. Pools with equal keys can use the same machines.
-    pub(crate) fn kind(&self) -> impl Ord + use<'_> {
+    pub(crate) fn constraints_key(&self) -> impl Ord + use<'_> {
         let limits = (self.min_cpu, self.min_mem_mib, self.min_disk_gb);
         let erase = self.erase as u8;
         let places = (&self.azs, &self.spread_by);

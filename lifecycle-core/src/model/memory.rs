@@ -1,5 +1,5 @@
 //! State that the caller keeps between decisions. Losing it never breaks a safety rule.
-use super::defaults::{is_num, num};
+use super::defaults::{default_u32, equals_u32};
 use crate::prelude::*;
 use crate::{Id, Millis, Rev};
 
@@ -10,7 +10,7 @@ use crate::{Id, Millis, Rev};
 #[data(Eq)]
 pub struct Memory {
     /// Version of the format in which the engine stores its memory. The version is always 1.
-    #[serde(default = "num::<1>", skip_serializing_if = "is_num::<1>")]
+    #[serde(default = "default_u32::<1>", skip_serializing_if = "equals_u32::<1>")]
     pub v: u32,
     /// Latest time (`now_ms`) that the engine has received. The engine uses this time to detect clock jumps.
     pub clock_hwm_ms: Option<Millis>,

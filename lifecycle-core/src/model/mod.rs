@@ -53,11 +53,11 @@ pub use desired::{
     ClusterSpec, Desired, Erase, Etcd, ForceDelete, MachineSet, ManagedBy, OnDrainDeadline,
     OnNoSpare, PcgSpec, PoolRole, PoolSpec, Repave, Role, Strategy, Taint,
 };
-pub(crate) use desired::{Place, max_unhealthy};
+pub(crate) use desired::{FailureDomain, default_max_unhealthy};
 pub(crate) use display_names::DisplayNames;
 pub(crate) use finding::Findings;
 pub use finding::{Admission, Code, Finding, Refusal, Severity};
-pub(crate) use ids::shown;
+pub(crate) use ids::sanitize_for_display;
 pub use ids::{Id, Rev, cluster_pool_key, is_id};
 pub use machine::{Constraint, Exclusion, Machine, Owner};
 pub use machine_status::{MachineStatus, Power};
@@ -74,11 +74,11 @@ pub use opening::{Opening, WindowSchedule};
 pub use plan::{
     Alternative, Change, PackValueChange, Plan, Planner, PoolFigures, PreviewOptions, Step,
 };
-pub(crate) use policy::p50_s;
+pub(crate) use policy::total_p50_s;
 pub use policy::{EraseRate, Limits, Policy, StepTime, Timings};
 pub use request::Request;
-pub(crate) use shortage::{SHORTAGE_HINT, excluded_by, shortage_message};
-pub(crate) use text::{counted, json_name};
+pub(crate) use shortage::{SHORTAGE_HINT, exclusion_counts_to_json, shortage_message};
+pub(crate) use text::{count_with_noun, json_name};
 pub(crate) use time::seconds_rounded_up;
 pub use time::{FORCE_DELETE_AFTER_MS, Millis, clock_text, duration_text, moment_text, ms_of};
 pub use values::{Pct, Tri, ValueError, Version};
@@ -87,25 +87,25 @@ pub use zones::zone_sizes;
 
 /// Default helpers for serde: `default = "defaults::num::<1>"` and the matching skip.
 pub(crate) mod defaults {
-    pub(crate) const fn num<const N: u32>() -> u32 {
+    pub(crate) const fn default_u32<const N: u32>() -> u32 {
         N
     }
-    pub(crate) const fn num8<const N: u8>() -> u8 {
+    pub(crate) const fn default_u8<const N: u8>() -> u8 {
         N
     }
-    pub(crate) const fn yes() -> bool {
+    pub(crate) const fn default_true() -> bool {
         true
     }
     #[allow(clippy::trivially_copy_pass_by_ref)]
-    pub(crate) const fn is_num<const N: u32>(v: &u32) -> bool {
+    pub(crate) const fn equals_u32<const N: u32>(v: &u32) -> bool {
         *v == N
     }
     #[allow(clippy::trivially_copy_pass_by_ref)]
-    pub(crate) const fn is_num8<const N: u8>(v: &u8) -> bool {
+    pub(crate) const fn equals_u8<const N: u8>(v: &u8) -> bool {
         *v == N
     }
     #[allow(clippy::trivially_copy_pass_by_ref)]
-    pub(crate) const fn is_yes(v: &bool) -> bool {
+    pub(crate) const fn equals_true(v: &bool) -> bool {
         *v
     }
     pub(crate) fn is_default<T: Default + PartialEq>(v: &T) -> bool {

@@ -2,7 +2,7 @@
 use core::fmt;
 use core::net::IpAddr;
 
-use super::defaults::{is_num8, num8};
+use super::defaults::{default_u8, equals_u8};
 use super::table::Table;
 use crate::prelude::*;
 use crate::{Desired, Finding, Id, Policy};
@@ -24,7 +24,7 @@ pub struct NetSpec {
     #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub service_cidr: Option<IpNet>,
     /// Prefix length of each node's pod IP range, which is allocated from `pod_cidr`. Use 64 for IPv6. Default: 24.
-    #[serde(default = "num8::<24>", skip_serializing_if = "is_num8::<24>")]
+    #[serde(default = "default_u8::<24>", skip_serializing_if = "equals_u8::<24>")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub node_mask: u8,
     /// Whether pod IP addresses are routed outside the cluster. If so, `pod_cidr` must not overlap that of another
@@ -139,12 +139,12 @@ impl fmt::Display for NetworkPlan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut owners = Table::with_header(&["cluster", "steady", "peak"]);
         for (id, need) in &self.owners {
-            owners.row([id.clone(), need.steady.to_string(), need.peak.to_string()]);
+            owners.add_row([id.clone(), need.steady.to_string(), need.peak.to_string()]);
         }
         let mut subnets = Table::with_header(&["subnet", "steady", "peak", "headroom"]);
         for (id, of) in &self.subnets {
             let figures = [of.steady.into(), of.peak.into(), i64::from(of.headroom)];
-            subnets.row(core::iter::once(id.clone()).chain(figures.map(|n| n.to_string())));
+            subnets.add_row(core::iter::once(id.clone()).chain(figures.map(|n| n.to_string())));
         }
         write!(f, "{owners}")?;
         if !subnets.has_only_header() {

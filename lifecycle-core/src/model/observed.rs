@@ -4,7 +4,7 @@ use core::net::IpAddr;
 
 use serde::Deserialize;
 
-use super::defaults::{is_yes, yes};
+use super::defaults::{default_true, equals_true};
 use crate::prelude::*;
 use crate::{Id, Machine, Millis, PendingAction, Rev, Subnet, Tri, Version};
 
@@ -49,7 +49,7 @@ impl Observed {
     }
 
     /// Returns the machine's index. The lookup is faster if the list is sorted by system ID, as it is in a simulation.
-    pub(crate) fn machine_at(&self, system_id: &str) -> Option<usize> {
+    pub(crate) fn machine_index(&self, system_id: &str) -> Option<usize> {
         let list = &self.machines;
         let at = list.partition_point(|m| m.system_id.as_str() < system_id);
         let is_it = |m: &Machine| m.system_id == system_id;
@@ -60,8 +60,8 @@ impl Observed {
     }
 
     /// Returns the node's index. The lookup is faster if the list is sorted by cluster and ID.
-    pub(crate) fn node_at(&self, cluster: &str, id: &str) -> Option<usize> {
-        let at = self.node_place(cluster, id);
+    pub(crate) fn node_index(&self, cluster: &str, id: &str) -> Option<usize> {
+        let at = self.node_insertion_index(cluster, id);
         let is_it = |n: &Node| n.id == id && n.cluster == cluster;
         match self.nodes.get(at) {
             Some(n) if is_it(n) => Some(at),
@@ -70,7 +70,7 @@ impl Observed {
     }
 
     /// Returns the node's insertion index in a list that is sorted by cluster and ID.
-    pub(crate) fn node_place(&self, cluster: &str, id: &str) -> usize {
+    pub(crate) fn node_insertion_index(&self, cluster: &str, id: &str) -> usize {
         self.nodes
             .partition_point(|n| (n.cluster.as_str(), n.id.as_str()) < (cluster, id))
     }
@@ -94,7 +94,7 @@ pub struct Node {
     #[serde(
         default,
         skip_serializing_if = "Option::is_none",
-        deserialize_with = "Version::lenient"
+        deserialize_with = "Version::deserialize_or_none"
     )]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Version>"))]
     pub k8s_version: Option<Version>,
@@ -107,7 +107,7 @@ pub struct Node {
     /// MAAS availability zone of the node.
     pub zone: Option<String>,
     /// Whether a Kubernetes Node object exists for the node. Default: `true`.
-    #[serde(default = "yes", skip_serializing_if = "is_yes")]
+    #[serde(default = "default_true", skip_serializing_if = "equals_true")]
     pub object: bool,
     /// Status of the node's Ready condition: true, false or unknown.
     #[or_default]
@@ -246,7 +246,7 @@ pub struct EtcdMember {
     #[serde(
         default,
         skip_serializing_if = "Vec::is_empty",
-        deserialize_with = "addresses"
+        deserialize_with = "deserialize_ip_addresses"
     )]
     #[cfg_attr(feature = "schema", schemars(with = "Vec<String>"))]
     pub peer_ips: Vec<IpAddr>,
@@ -270,7 +270,9 @@ impl EtcdMember {
 
 /// Deserializes IP addresses and skips hostnames, so that one unusual peer URL does not make the whole observation
 /// invalid.
-fn addresses<'de, D: serde::Deserializer<'de>>(d: D) -> Result<Vec<IpAddr>, D::Error> {
+fn deserialize_ip_addresses<'de, D: serde::Deserializer<'de>>(
+    d: D,
+) -> Result<Vec<IpAddr>, D::Error> {
     let texts = Vec::<String>::deserialize(d)?;
     Ok(texts.iter().filter_map(|text| text.parse().ok()).collect())
 }
@@ -306,7 +308,7 @@ pub struct ClusterObs {
 
 impl ClusterObs {
     /// Returns whether Palette reports the cluster as running or updating.
-    pub(crate) fn runs(&self) -> bool {
+    pub(crate) fn is_running_or_updating(&self) -> bool {
         let words = ["running", "updating"];
         let state = self.state.as_deref().unwrap_or_default();
         words.iter().any(|word| state.eq_ignore_ascii_case(word))
@@ -338,7 +340,7 @@ pub struct PcgObs {
     #[serde(
         default,
         skip_serializing_if = "Option::is_none",
-        deserialize_with = "Version::lenient"
+        deserialize_with = "Version::deserialize_or_none"
     )]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Version>"))]
     pub version: Option<Version>,

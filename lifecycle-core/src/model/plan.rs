@@ -1,7 +1,7 @@
 //! Options and results of a preview.
 
 use super::WindowSchedule;
-use super::defaults::{is_num, is_yes, num, yes};
+use super::defaults::{default_true, default_u32, equals_true, equals_u32};
 use crate::prelude::*;
 use crate::{Action, Explain, Finding, Id, Millis, Request, World};
 use core::time::Duration;
@@ -24,11 +24,14 @@ pub struct PreviewOptions {
     /// engine's rules otherwise.
     pub planner: Option<Planner>,
     /// Maximum number of steps to simulate before the preview fails with `E_MAX_STEPS`. Default: 10000.
-    #[serde(default = "num::<10_000>", skip_serializing_if = "is_num::<10_000>")]
+    #[serde(
+        default = "default_u32::<10_000>",
+        skip_serializing_if = "equals_u32::<10_000>"
+    )]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub max_steps: u32,
     /// Also simulate the opposite rolling update strategy, and the effect of one more spare machine. Default: `true`.
-    #[serde(default = "yes", skip_serializing_if = "is_yes")]
+    #[serde(default = "default_true", skip_serializing_if = "equals_true")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub alternatives: bool,
 }

@@ -3,7 +3,7 @@ use core::fmt;
 
 use untrusted_text::write_line;
 
-use crate::model::counted;
+use crate::model::count_with_noun;
 use crate::prelude::*;
 use crate::spec::subnet_name;
 use crate::{
@@ -11,13 +11,13 @@ use crate::{
 };
 
 /// Longer lists of pools or actions are shortened.
-const MAX_LISTED: usize = 6;
+const MAX_LISTED_ITEMS: usize = 6;
 /// Maximum number of steps in a cycle that is folded.
-const MAX_CYCLE: usize = 24;
+const MAX_CYCLE_LENGTH: usize = 24;
 
 fn join_shortened(items: impl ExactSizeIterator<Item = String>) -> String {
-    let omitted = items.len().saturating_sub(MAX_LISTED);
-    let listed = Vec::from_iter(items.take(MAX_LISTED)).join(", ");
+    let omitted = items.len().saturating_sub(MAX_LISTED_ITEMS);
+    let listed = Vec::from_iter(items.take(MAX_LISTED_ITEMS)).join(", ");
     match omitted {
         0 => listed,
         _ => format!("{listed} and {omitted} more"),
@@ -25,20 +25,22 @@ fn join_shortened(items: impl ExactSizeIterator<Item = String>) -> String {
 }
 
 /// Finds the cycle at the start of `steps` that covers the most steps. Returns its length and its number of repeats.
-fn find_cycle<T: PartialEq>(steps: &[T]) -> Option<(usize, usize)> {
-    let cycles = (1..=MAX_CYCLE.min(steps.len() / 2)).rev().map(|length| {
-        let repeats = steps[length..]
-            .chunks(length)
-            .take_while(|it| **it == steps[..length]);
-        (length, repeats.count())
-    });
+fn find_repeating_steps<T: PartialEq>(steps: &[T]) -> Option<(usize, usize)> {
+    let cycles = (1..=MAX_CYCLE_LENGTH.min(steps.len() / 2))
+        .rev()
+        .map(|length| {
+            let repeats = steps[length..]
+                .chunks(length)
+                .take_while(|it| **it == steps[..length]);
+            (length, repeats.count())
+        });
     cycles
         .filter(|(length, repeats)| length * repeats > 2)
         .max_by_key(|(length, repeats)| length * repeats)
 }
 
 /// Describes an action, such as `deploy workers-6 on machine-6`. A plan with several pools names the pool too.
-fn describe(action: &Action, plan: &Plan) -> String {
+fn describe_action(action: &Action, plan: &Plan) -> String {
     let shows_pool = plan.peak_machines.len() > 1;
     // The driver replaces the IDs with its own descriptions.
     let Some(subject) = action.id.strip_suffix(action.verb.name()) else {
@@ -111,11 +113,11 @@ impl fmt::Display for Plan {
             ),
             (
                 "total peak machines",
-                self.total_and_counts(self.total_peak_machines, &self.peak_machines),
+                self.format_total_and_counts(self.total_peak_machines, &self.peak_machines),
             ),
             (
                 "total min available",
-                self.total_and_counts(self.total_min_available, &self.min_available),
+                self.format_total_and_counts(self.total_min_available, &self.min_available),
             ),
         ];
         if !self.peak_ips.is_empty() {
@@ -179,8 +181,8 @@ impl fmt::Display for Plan {
             write_line!(
                 f,
                 "alternative: {change:<16} {feasible:<12}  peak machines {}; min available {}",
-                self.counts(&a.peak_machines),
-                self.counts(&a.min_available)
+                self.format_counts(&a.peak_machines),
+                self.format_counts(&a.min_available)
             )?;
         }
         if !self.steps.is_empty() {
@@ -202,7 +204,7 @@ impl Plan {
     }
 
     /// Formats the values of a map that is keyed by pool or cluster. A single value needs no name.
-    fn counts(&self, map: &BTreeMap<String, impl fmt::Display>) -> String {
+    fn format_counts(&self, map: &BTreeMap<String, impl fmt::Display>) -> String {
         match map.len() {
             0 | 1 => map
                 .values()
@@ -215,10 +217,10 @@ impl Plan {
         }
     }
 
-    fn total_and_counts(&self, total: u32, map: &BTreeMap<String, u32>) -> String {
+    fn format_total_and_counts(&self, total: u32, map: &BTreeMap<String, u32>) -> String {
         match map.len() {
-            0 | 1 => self.counts(map),
-            _ => format!("{total} ({})", self.counts(map)),
+            0 | 1 => self.format_counts(map),
+            _ => format!("{total} ({})", self.format_counts(map)),
         }
     }
 
@@ -237,22 +239,23 @@ impl Plan {
             let actions = step.actions.iter().map(|it| {
                 (
                     it.verb.name(),
-                    it.pool().filter(|_| self.pools.len() <= MAX_LISTED),
+                    it.pool().filter(|_| self.pools.len() <= MAX_LISTED_ITEMS),
                 )
             });
             BTreeSet::from_iter(actions)
         }));
         let mut index = 0;
         while index < shapes.len() {
-            let (length, repeats) = find_cycle(&shapes[index..]).unwrap_or((1, 0));
+            let (length, repeats) = find_repeating_steps(&shapes[index..]).unwrap_or((1, 0));
             let (first, last) = (index + 1, index + length);
             for (step, number) in self.steps[index..last].iter().zip(first..) {
-                let actions = join_shortened(step.actions.iter().map(|it| describe(it, self)));
+                let actions =
+                    join_shortened(step.actions.iter().map(|it| describe_action(it, self)));
                 write_line!(f, "  {number:>4}  {:>9}  {actions}", time(step))?;
             }
             index = last + length * repeats;
             if repeats > 0 {
-                let times = counted(repeats, "more time", "more times");
+                let times = count_with_noun(repeats, "more time", "more times");
                 let cycle = match length {
                     1 => format!("step {first} repeats"),
                     _ => format!("steps {first} to {last} repeat"),

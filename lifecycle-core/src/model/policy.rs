@@ -139,7 +139,7 @@ impl StepTime {
 }
 
 /// Returns the sum of the median durations of these steps.
-pub(crate) fn p50_s(steps: &[StepTime]) -> u32 {
+pub(crate) fn total_p50_s(steps: &[StepTime]) -> u32 {
     steps.iter().fold(0, |s, t| s.saturating_add(t.p50_s))
 }
 
@@ -208,7 +208,7 @@ impl Default for Timings {
 impl Timings {
     /// Returns the median time from allocating a machine until its node has settled.
     pub(crate) fn creation_p50_s(&self) -> u32 {
-        p50_s(&[self.allocate, self.deploy, self.join, self.settle])
+        total_p50_s(&[self.allocate, self.deploy, self.join, self.settle])
     }
 
     /// Estimates the time to erase a machine whose disks total `total_gb` GB. Returns zero durations for

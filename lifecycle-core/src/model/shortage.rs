@@ -4,7 +4,7 @@ use core::fmt::Display;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::{counted, json_name};
+use super::{count_with_noun, json_name};
 use crate::prelude::*;
 use crate::{Args, Constraint, PoolSpec, moment_text};
 
@@ -22,7 +22,7 @@ pub(crate) fn shortage_message(
 }
 
 /// Converts machine counts to the value of the `excluded_by` argument.
-pub(crate) fn excluded_by(counts: &BTreeMap<Constraint, u32>) -> Value {
+pub(crate) fn exclusion_counts_to_json(counts: &BTreeMap<Constraint, u32>) -> Value {
     let entries = counts
         .iter()
         .map(|(constraint, count)| (json_name(constraint), Value::from(*count)));
@@ -65,12 +65,12 @@ impl Args {
             return Vec::new();
         }
         let assigned = match self
-            .count("fitting")
-            .saturating_sub(self.count("available"))
+            .u64_or_zero("fitting")
+            .saturating_sub(self.u64_or_zero("available"))
         {
             0 => String::new(),
             count => {
-                let machines = counted(count, "matching machine", "matching machines");
+                let machines = count_with_noun(count, "matching machine", "matching machines");
                 format!("{machines}, to pools with a higher priority")
             }
         };
@@ -84,7 +84,7 @@ impl Args {
         lines
     }
 
-    fn count(&self, name: &str) -> u64 {
+    fn u64_or_zero(&self, name: &str) -> u64 {
         self[name].as_u64().unwrap_or(0)
     }
 
@@ -95,8 +95,8 @@ impl Args {
             ("mem_mib", "MiB memory", "MiB memory"),
             ("disk_gb", "GB disk", "GB disk"),
         ] {
-            if self.count(name) > 0 {
-                parts.push(counted(self.count(name), one, many));
+            if self.u64_or_zero(name) > 0 {
+                parts.push(count_with_noun(self.u64_or_zero(name), one, many));
             }
         }
         parts.push(match self["resource_pool"].as_str() {
@@ -134,9 +134,11 @@ impl Args {
             ("returning", "being released"),
             ("quarantined", "quarantined"),
         ];
-        let states = states.into_iter().filter(|(name, _)| self.count(name) > 0);
+        let states = states
+            .into_iter()
+            .filter(|(name, _)| self.u64_or_zero(name) > 0);
         let mut parts: Vec<String> = states
-            .map(|(name, state)| format!("{} {state}", self.count(name)))
+            .map(|(name, state)| format!("{} {state}", self.u64_or_zero(name)))
             .collect();
         let first_ms = self["first_eta_ms"].as_i64();
         parts.extend(first_ms.map(|at| format!("the first at {}", moment_text(at))));

@@ -8,7 +8,7 @@ use crate::prelude::*;
 use crate::{Args, clock_text};
 
 /// Arguments ending in `_ms` that are durations. All others are timestamps.
-const DURATIONS: [&str; 5] = [
+const DURATION_ARG_NAMES: [&str; 5] = [
     "age_ms",
     "by_ms",
     "max_age_ms",
@@ -23,11 +23,11 @@ pub(super) struct Table(Vec<Vec<String>>);
 impl Table {
     pub(super) fn with_header(names: &[&str]) -> Self {
         let mut table = Self::default();
-        table.row(names.iter().copied());
+        table.add_row(names.iter().copied());
         table
     }
 
-    pub(super) fn row<S: Into<String>>(&mut self, cells: impl IntoIterator<Item = S>) {
+    pub(super) fn add_row<S: Into<String>>(&mut self, cells: impl IntoIterator<Item = S>) {
         self.0.push(cells.into_iter().map(Into::into).collect());
     }
 
@@ -82,7 +82,7 @@ pub(super) fn args_text(args: &Args) -> String {
 
 /// Formats one argument. Its name determines whether a number is a timestamp or a duration.
 fn arg_text(name: &str, value: &Value) -> String {
-    let time = if DURATIONS.contains(&name) {
+    let time = if DURATION_ARG_NAMES.contains(&name) {
         value.as_u64().map(clock_text)
     } else if name.ends_with("_ms") {
         value.as_i64().map(moment_text)
@@ -104,7 +104,7 @@ fn value_text(value: &Value) -> String {
 }
 
 /// Returns the serialized fields of a value, except for empty fields and those named in `said`.
-pub(super) fn parts(value: &impl serde::Serialize, said: &[&str]) -> Args {
+pub(super) fn non_empty_fields_except(value: &impl serde::Serialize, said: &[&str]) -> Args {
     let Ok(Value::Object(map)) = serde_json::to_value(value) else {
         return Args::new();
     };

@@ -7,7 +7,7 @@ use serde_json::Value;
 use crate::prelude::*;
 
 /// Formats a count with the singular or plural noun, such as `1 machine` or `2 machines`.
-pub(crate) fn counted<N: Copy + Display + PartialEq + From<u8>>(
+pub(crate) fn count_with_noun<N: Copy + Display + PartialEq + From<u8>>(
     n: N,
     one: &str,
     more: &str,

@@ -202,7 +202,9 @@ impl Version {
     }
 
     /// Deserializes an observed version, returning `None` instead of an error for an invalid string.
-    pub(crate) fn lenient<'de, D: Deserializer<'de>>(d: D) -> Result<Option<Self>, D::Error> {
+    pub(crate) fn deserialize_or_none<'de, D: Deserializer<'de>>(
+        d: D,
+    ) -> Result<Option<Self>, D::Error> {
         Ok(Option::<String>::deserialize(d)?.and_then(|s| s.parse().ok()))
     }
 }

@@ -21,7 +21,7 @@ impl PoolSpec {
     }
 
     /// Returns the parts of the pool that are updated independently. Each has the pool's name and strategy.
-    pub(crate) fn deployments(&self, backend: ManagedBy) -> Vec<Self> {
+    pub(crate) fn split_into_deployments(&self, backend: ManagedBy) -> Vec<Self> {
         if !self.has_deployment_per_zone(backend) {
             return vec![self.clone()];
         }

@@ -47,7 +47,7 @@ impl Interval {
         self.v6 == other.v6 && self.last >= other.last
     }
 
-    fn address(self, n: u128) -> IpAddr {
+    fn to_ip_address(self, n: u128) -> IpAddr {
         match u32::try_from(n) {
             Ok(n) if !self.v6 => IpAddr::V4(Ipv4Addr::from(n)),
             _ => IpAddr::V6(Ipv6Addr::from(n)),
@@ -61,20 +61,20 @@ impl fmt::Display for Interval {
         write!(
             f,
             "{}–{}",
-            self.address(self.first),
-            self.address(self.last)
+            self.to_ip_address(self.first),
+            self.to_ip_address(self.last)
         )
     }
 }
 
 /// A set of intervals that supports overlap queries in logarithmic time.
-pub(super) struct Index<T> {
+pub(super) struct IntervalIndex<T> {
     sorted: Vec<(Interval, T)>,
     /// For each position, the index of the interval up to that position that ends last, within one address family.
     reach: Vec<usize>,
 }
 
-impl<T> Index<T> {
+impl<T> IntervalIndex<T> {
     pub(super) fn new(items: impl IntoIterator<Item = (Interval, T)>) -> Self {
         let mut sorted: Vec<(Interval, T)> = items.into_iter().collect();
         sorted.sort_by_key(|(interval, _)| *interval);

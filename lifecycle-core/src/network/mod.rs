@@ -5,7 +5,7 @@ mod ranges;
 mod usage;
 
 pub(crate) use ranges::range_findings;
-pub(crate) use usage::{InUse, usage};
+pub(crate) use usage::{AddressesInUse, plan_address_usage};
 
 use crate::{NetworkInput, NetworkPlan};
 
@@ -35,11 +35,11 @@ use crate::{NetworkInput, NetworkPlan};
 /// ```
 #[must_use]
 pub fn plan_network(input: &NetworkInput) -> NetworkPlan {
-    let mut plan = usage(
+    let mut plan = plan_address_usage(
         &input.desired,
         &input.subnets,
         &input.policy,
-        &InUse::default(),
+        &AddressesInUse::default(),
     );
     let mut findings = range_findings(&input.desired, &input.subnets, &input.policy);
     findings.append(&mut plan.findings);

@@ -4,14 +4,14 @@ use core::net::IpAddr;
 
 use ipnet::IpNet;
 
-use super::interval::{Index, Interval};
-use super::usage::{Owner, peak_nodes};
-use crate::model::{Findings, counted};
+use super::interval::{Interval, IntervalIndex};
+use super::usage::{AddressConsumer, peak_nodes};
+use crate::model::{Findings, count_with_noun};
 use crate::prelude::*;
 use crate::{Args, Code, Desired, Finding, NetSpec, Policy, Subnet};
 
 /// Ranges that are reserved on every host.
-const RESERVED: [(&str, &str); 7] = [
+const RESERVED_RANGES: [(&str, &str); 7] = [
     ("172.17.0.0/16", "the Docker bridge"),
     ("127.0.0.0/8", "loopback"),
     ("169.254.0.0/16", "link-local addresses"),
@@ -22,7 +22,7 @@ const RESERVED: [(&str, &str); 7] = [
 ];
 
 /// Default pod CIDR of Palette's Kubernetes pack for MAAS.
-const DEFAULT_PODS: &str = "192.168.0.0/16";
+const DEFAULT_POD_CIDR: &str = "192.168.0.0/16";
 
 /// Checks the ranges of all clusters and gateways. If `subnets` is empty, the checks against machine subnets are
 /// skipped.
@@ -31,27 +31,27 @@ pub(crate) fn range_findings(
     subnets: &[Subnet],
     policy: &Policy,
 ) -> Vec<Finding> {
-    let reserved = RESERVED.iter();
+    let reserved = RESERVED_RANGES.iter();
     let reserved = reserved.filter_map(|of| Some((of.0.parse::<IpNet>().ok()?.into(), *of)));
-    let reserved = Index::new(reserved);
+    let reserved = IntervalIndex::new(reserved);
     let by_id: BTreeMap<&str, &Subnet> = subnets.iter().rev().map(|s| (s.id.as_str(), s)).collect();
-    let every_subnet = Index::new(subnets.iter().map(|s| (Interval::from(s.cidr), s)));
+    let every_subnet = IntervalIndex::new(subnets.iter().map(|s| (Interval::from(s.cidr), s)));
 
-    let owners = Owner::all(desired);
+    let owners = AddressConsumer::all_from_desired(desired);
     let mut findings = Vec::new();
     for owner in &owners {
         owner.check_host_bits(&mut findings);
-        owner.against_reserved(&reserved, &mut findings);
-        owner.within(&mut findings);
-        owner.against_subnets(&by_id, &every_subnet, &mut findings);
-        owner.capacity(policy, &mut findings);
+        owner.check_reserved_overlap(&reserved, &mut findings);
+        owner.check_own_ranges_disjoint(&mut findings);
+        owner.check_subnet_overlap(&by_id, &every_subnet, &mut findings);
+        owner.check_cidr_sizes(policy, &mut findings);
     }
     report_shared_vips(&owners, &mut findings);
     report_pod_cidr_overlaps(&owners, &mut findings);
     findings
 }
 
-impl Owner<'_> {
+impl AddressConsumer<'_> {
     /// Iterates over the pod and service CIDRs that are set, each with its field name and display name.
     fn configured_cidrs(
         &self,
@@ -62,13 +62,26 @@ impl Owner<'_> {
         pods.into_iter().chain(services)
     }
 
-    fn overlap(&self, field: &str, what: &str, a: IpNet, other: &str, b: IpNet) -> Option<Finding> {
+    fn overlap_finding(
+        &self,
+        field: &str,
+        what: &str,
+        a: IpNet,
+        other: &str,
+        b: IpNet,
+    ) -> Option<Finding> {
         let range = Interval::from(a).intersection(b.into())?;
         let message = format!("{what} {a} overlaps {other} {b} in {range}");
         let hint = "choose a range that does not overlap the machine subnet, the pod CIDR or the service CIDR";
-        let args = overlapping(a, &b, range);
-        let path = self.at(field);
-        Some(Finding::full(Code::CidrOverlap, path, message, hint, args))
+        let args = overlap_args(a, &b, range);
+        let path = self.network_field_path(field);
+        Some(Finding::with_hint_and_args(
+            Code::CidrOverlap,
+            path,
+            message,
+            hint,
+            args,
+        ))
     }
 
     fn check_host_bits(&self, findings: &mut Vec<Finding>) {
@@ -79,25 +92,47 @@ impl Owner<'_> {
             let (message, right) = (format!("{what} {net} has host bits set"), net.trunc());
             let args = facts! {"cidr": net.to_string(), "canonical": right.to_string()};
             let hint = format!("use {right}");
-            findings.add(Code::CidrNotCanonical, self.at(field), message, hint, args);
+            findings.add(
+                Code::CidrNotCanonical,
+                self.network_field_path(field),
+                message,
+                hint,
+                args,
+            );
         }
     }
 
-    fn against_reserved(&self, reserved: &Index<(&str, &str)>, findings: &mut Vec<Finding>) {
+    fn check_reserved_overlap(
+        &self,
+        reserved: &IntervalIndex<(&str, &str)>,
+        findings: &mut Vec<Finding>,
+    ) {
         for (field, what, net) in self.configured_cidrs() {
             if let Some((range, (other, purpose))) = reserved.find_overlap(net.into()) {
                 let message =
                     format!("{what} {net} overlaps {other}, which is reserved for {purpose}");
                 let hint = format!("choose a range outside {other}");
-                let args = overlapping(net, &other, range);
-                findings.add(Code::CidrOverlap, self.at(field), message, hint, args);
+                let args = overlap_args(net, &other, range);
+                findings.add(
+                    Code::CidrOverlap,
+                    self.network_field_path(field),
+                    message,
+                    hint,
+                    args,
+                );
             }
         }
     }
 
-    fn within(&self, findings: &mut Vec<Finding>) {
+    fn check_own_ranges_disjoint(&self, findings: &mut Vec<Finding>) {
         if let (Some(pods), Some(services)) = (self.network.pod_cidr, self.network.service_cidr) {
-            findings.extend(self.overlap("pod_cidr", "pod CIDR", pods, "service CIDR", services));
+            findings.extend(self.overlap_finding(
+                "pod_cidr",
+                "pod CIDR",
+                pods,
+                "service CIDR",
+                services,
+            ));
         }
         let Some(vip) = self.network.vip else { return };
         for (_, what, net) in self
@@ -107,14 +142,20 @@ impl Owner<'_> {
             let message = format!("virtual IP {vip} is inside the {what} {net}");
             let hint = "use an unused IP address in the machine subnet";
             let args = facts! {"vip": vip.to_string(), "cidr": net.to_string()};
-            findings.add(Code::VipInCidr, self.at("vip"), message, hint, args);
+            findings.add(
+                Code::VipInCidr,
+                self.network_field_path("vip"),
+                message,
+                hint,
+                args,
+            );
         }
     }
 
-    fn against_subnets(
+    fn check_subnet_overlap(
         &self,
         by_id: &BTreeMap<&str, &Subnet>,
-        every: &Index<&Subnet>,
+        every: &IntervalIndex<&Subnet>,
         findings: &mut Vec<Finding>,
     ) {
         let of_pools = self.pools.iter().filter_map(|p| p.subnet.as_deref());
@@ -126,23 +167,34 @@ impl Owner<'_> {
             if named.is_empty() {
                 // The machines may come from any subnet.
                 if let Some((_, subnet)) = every.find_overlap(net.into()) {
-                    findings.extend(self.overlap(field, what, net, "machine subnet", subnet.cidr));
+                    findings.extend(self.overlap_finding(
+                        field,
+                        what,
+                        net,
+                        "machine subnet",
+                        subnet.cidr,
+                    ));
                 }
             } else {
                 findings.extend(own.iter().filter_map(|subnet| {
-                    self.overlap(field, what, net, "machine subnet", subnet.cidr)
+                    self.overlap_finding(field, what, net, "machine subnet", subnet.cidr)
                 }));
             }
         }
-        self.default_pods(&own, every, findings);
+        self.check_default_pod_cidr(&own, every, findings);
         if let Some(vip) = self.network.vip {
-            self.vip_in_subnet(vip, by_id, findings);
+            self.check_vip_in_subnet(vip, by_id, findings);
         }
     }
 
     /// Warns if the default pod CIDR overlaps a MAAS subnet, which is common.
-    fn default_pods(&self, own: &[&Subnet], every: &Index<&Subnet>, findings: &mut Vec<Finding>) {
-        let Ok(default) = DEFAULT_PODS.parse::<IpNet>() else {
+    fn check_default_pod_cidr(
+        &self,
+        own: &[&Subnet],
+        every: &IntervalIndex<&Subnet>,
+        findings: &mut Vec<Finding>,
+    ) {
+        let Ok(default) = DEFAULT_POD_CIDR.parse::<IpNet>() else {
             return;
         };
         let meets = |a: IpNet| Interval::from(a).intersection(default.into()).is_some();
@@ -158,18 +210,23 @@ impl Owner<'_> {
         if let Some(subnet) = met {
             let cidr = subnet.cidr;
             let message = match self.network.pod_cidr {
-                None => format!("the default pod CIDR {DEFAULT_PODS} overlaps MAAS subnet {cidr}"),
+                None => {
+                    format!("the default pod CIDR {DEFAULT_POD_CIDR} overlaps MAAS subnet {cidr}")
+                }
                 Some(pods) => format!(
                     "pod CIDR {pods} overlaps MAAS subnet {cidr}, so pods cannot reach that subnet"
                 ),
             };
-            let (path, args) = (self.at("pod_cidr"), facts! {"subnet": subnet.id.as_str()});
+            let (path, args) = (
+                self.network_field_path("pod_cidr"),
+                facts! {"subnet": subnet.id.as_str()},
+            );
             let hint = "set `network.pod_cidr` to an unused range, such as 10.244.0.0/16";
             findings.add(Code::MaasDefaultSubnet, path, message, hint, args);
         }
     }
 
-    fn vip_in_subnet(
+    fn check_vip_in_subnet(
         &self,
         vip: IpAddr,
         by_id: &BTreeMap<&str, &Subnet>,
@@ -186,15 +243,27 @@ impl Owner<'_> {
             let message = format!("virtual IP {vip} is outside the machine subnet {cidr}");
             let hint =
                 "use an IP address in the machine subnet that MAAS does not assign to machines";
-            findings.add(Code::VipOutsideSubnet, self.at("vip"), message, hint, args);
+            findings.add(
+                Code::VipOutsideSubnet,
+                self.network_field_path("vip"),
+                message,
+                hint,
+                args,
+            );
         } else if let Some(what) = reserved_address_name(vip, subnet) {
             let message = format!("virtual IP {vip} is the {what} of the machine subnet {cidr}");
             let hint = "use an unused IP address in the machine subnet";
-            findings.add(Code::Invalid, self.at("vip"), message, hint, args);
+            findings.add(
+                Code::Invalid,
+                self.network_field_path("vip"),
+                message,
+                hint,
+                args,
+            );
         }
     }
 
-    fn capacity(&self, policy: &Policy, findings: &mut Vec<Finding>) {
+    fn check_cidr_sizes(&self, policy: &Policy, findings: &mut Vec<Finding>) {
         if let Some(services) = self.network.service_cidr {
             let host_bits = services.max_prefix_len() - services.prefix_len();
             if !(4..=20).contains(&host_bits) {
@@ -213,7 +282,13 @@ impl Owner<'_> {
                     IpNet::V6(_) => "use a range such as fd00:10:96::/112",
                 };
                 let args = facts! {"cidr": services.to_string()};
-                findings.add(code, self.at("service_cidr"), message, hint, args);
+                findings.add(
+                    code,
+                    self.network_field_path("service_cidr"),
+                    message,
+                    hint,
+                    args,
+                );
             }
         }
         let Some(pods) = self.network.pod_cidr else {
@@ -224,7 +299,7 @@ impl Owner<'_> {
             let message =
                 format!("`node_mask` {mask} is not a valid prefix length for pod CIDR {pods}");
             let (path, hint) = (
-                self.at("node_mask"),
+                self.network_field_path("node_mask"),
                 "set `node_mask` to 24 for IPv4, or 64 for IPv6",
             );
             return findings.add(Code::Invalid, path, message, hint, facts! {});
@@ -234,25 +309,30 @@ impl Owner<'_> {
         });
         let peak = peak_nodes(self.pools.iter().copied(), policy);
         if room < u128::from(peak) {
-            let nodes = counted(room, "node", "nodes");
+            let nodes = count_with_noun(room, "node", "nodes");
             let message = format!(
                 "pod CIDR {pods} fits {nodes} with a /{mask} each, but the cluster needs up to {peak}"
             );
             let hint = "use a larger pod CIDR, or increase `network.node_mask`";
-            let args =
-                facts! {"cidr": pods.to_string(), "max_nodes": number(room), "peak_nodes": peak};
-            findings.add(Code::CidrTooSmall, self.at("pod_cidr"), message, hint, args);
+            let args = facts! {"cidr": pods.to_string(), "max_nodes": json_number_or_string(room), "peak_nodes": peak};
+            findings.add(
+                Code::CidrTooSmall,
+                self.network_field_path("pod_cidr"),
+                message,
+                hint,
+                args,
+            );
         }
     }
 }
 
 /// Returns the finding arguments for two ranges and their overlap.
-fn overlapping(a: IpNet, b: &impl ToString, range: Interval) -> Args {
+fn overlap_args(a: IpNet, b: &impl ToString, range: Interval) -> Args {
     facts! {"a": a.to_string(), "b": b.to_string(), "range": range.to_string()}
 }
 
 /// Converts to a JSON number, or to a string if the value is too large for one.
-fn number(n: u128) -> serde_json::Value {
+fn json_number_or_string(n: u128) -> serde_json::Value {
     const MAX_SAFE_INTEGER: u64 = (1 << 53) - 1;
     match u64::try_from(n) {
         Ok(n @ 0..=MAX_SAFE_INTEGER) => n.into(),
@@ -285,8 +365,8 @@ fn reserved_address_name(address: IpAddr, subnet: &Subnet) -> Option<&'static st
 }
 
 /// Reports clusters and gateways that share a virtual IP.
-fn report_shared_vips(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
-    let mut by_vip: BTreeMap<IpAddr, Vec<&Owner<'_>>> = BTreeMap::new();
+fn report_shared_vips(owners: &[AddressConsumer<'_>], findings: &mut Vec<Finding>) {
+    let mut by_vip: BTreeMap<IpAddr, Vec<&AddressConsumer<'_>>> = BTreeMap::new();
     for owner in owners {
         if let Some(vip) = owner.network.vip {
             by_vip.entry(vip).or_default().push(owner);
@@ -301,28 +381,35 @@ fn report_shared_vips(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
             let message = format!("virtual IP {vip} is also used by \"{}\"", other.id);
             let hint = "give each cluster and gateway its own virtual IP";
             let args = facts! {"vip": vip.to_string(), "with": other.id};
-            findings.add(Code::Invalid, owner.at("vip"), message, hint, args);
+            findings.add(
+                Code::Invalid,
+                owner.network_field_path("vip"),
+                message,
+                hint,
+                args,
+            );
         }
     }
 }
 
 /// A pod CIDR with the index of its cluster or gateway.
-type Pods = (Interval, usize, IpNet);
+type PodCidrEntry = (Interval, usize, IpNet);
 
 /// Reports overlapping pod CIDRs of different clusters, in one pass over the sorted ranges.
-fn report_pod_cidr_overlaps(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
+fn report_pod_cidr_overlaps(owners: &[AddressConsumer<'_>], findings: &mut Vec<Finding>) {
     let pods = owners.iter().map(|owner| owner.network.pod_cidr);
     let pods = pods.enumerate().filter_map(|(at, net)| Some((at, net?)));
-    let mut sorted: Vec<Pods> = pods.map(|(at, net)| (net.into(), at, net)).collect();
+    let mut sorted: Vec<PodCidrEntry> = pods.map(|(at, net)| (net.into(), at, net)).collect();
     sorted.sort();
     // The range with the highest end so far, among all ranges and among routable ranges.
-    let (mut any, mut routable): (Option<Pods>, Option<Pods>) = (None, None);
+    let (mut any, mut routable): (Option<PodCidrEntry>, Option<PodCidrEntry>) = (None, None);
     let mut found: Vec<(usize, Finding)> = Vec::new();
     for (interval, at, net) in sorted {
         let owner = &owners[at];
         let is_routable = owner.network.routable_pods;
-        let meets =
-            |other: Option<Pods>| other.filter(|(i, ..)| i.intersection(interval).is_some());
+        let meets = |other: Option<PodCidrEntry>| {
+            other.filter(|(i, ..)| i.intersection(interval).is_some())
+        };
         let routed = meets(routable).or(meets(any).filter(|_| is_routable));
         let code = match routed {
             Some(_) => Code::CidrOverlap,
@@ -347,10 +434,13 @@ fn report_pod_cidr_overlaps(owners: &[Owner<'_>], findings: &mut Vec<Finding>) {
                 "give each cluster with `routable_pods` its own pod CIDR"
             };
             let args = facts! {"a": told_net.to_string(), "b": with_net.to_string(), "range": range, "with": with};
-            let path = owners[told].at("pod_cidr");
-            found.push((told, Finding::full(code, path, message, hint, args)));
+            let path = owners[told].network_field_path("pod_cidr");
+            found.push((
+                told,
+                Finding::with_hint_and_args(code, path, message, hint, args),
+            ));
         }
-        let further = |known: Option<Pods>| match known {
+        let further = |known: Option<PodCidrEntry>| match known {
             Some(known) if known.0.reaches_as_far_as(interval) => Some(known),
             _ => Some((interval, at, net)),
         };

@@ -8,10 +8,10 @@ use crate::{
 };
 
 /// Number of IP addresses in use, keyed by subnet and owner.
-pub(crate) type InUse = BTreeMap<(Id, Id), u32>;
+pub(crate) type AddressesInUse = BTreeMap<(Id, Id), u32>;
 
 /// A cluster or gateway, reduced to the fields that address planning needs.
-pub(super) struct Owner<'a> {
+pub(super) struct AddressConsumer<'a> {
     pub(super) id: &'a str,
     path: String,
     requested_ms: i64,
@@ -19,9 +19,9 @@ pub(super) struct Owner<'a> {
     pub(super) pools: Vec<&'a PoolSpec>,
 }
 
-impl<'a> Owner<'a> {
+impl<'a> AddressConsumer<'a> {
     /// Returns all gateways, followed by all clusters.
-    pub(super) fn all(desired: &'a Desired) -> Vec<Self> {
+    pub(super) fn all_from_desired(desired: &'a Desired) -> Vec<Self> {
         let gateways = desired.pcgs.iter().enumerate().map(|(i, spec)| Self {
             id: &spec.id,
             path: format!("/pcgs/{i}/network"),
@@ -40,7 +40,7 @@ impl<'a> Owner<'a> {
     }
 
     /// Returns the JSON pointer of one of the owner's network fields.
-    pub(super) fn at(&self, field: &str) -> String {
+    pub(super) fn network_field_path(&self, field: &str) -> String {
         format!("{}/{field}", self.path)
     }
 
@@ -49,7 +49,7 @@ impl<'a> Owner<'a> {
     }
 
     /// Counts the addresses that the pools in `subnet` (or in all subnets) need, including the endpoint address.
-    fn need(&self, subnet: Option<&str>, policy: &Policy) -> NetworkOwner {
+    fn required_addresses(&self, subnet: Option<&str>, policy: &Policy) -> NetworkOwner {
         let is_meant = |pool: &&'a PoolSpec| subnet.is_none() || self.subnet_of(pool) == subnet;
         let pools = self.pools.iter().copied().filter(is_meant);
         let pools: Vec<&PoolSpec> = pools.collect();
@@ -58,7 +58,7 @@ impl<'a> Owner<'a> {
         let steady = sizes.fold(has_endpoint.into(), u32::saturating_add);
         NetworkOwner {
             steady,
-            peak: steady.saturating_add(extra(&pools, policy)),
+            peak: steady.saturating_add(peak_extra_addresses(&pools, policy)),
         }
     }
 }
@@ -81,7 +81,7 @@ fn extra_addresses_for_pool(pool: &PoolSpec, policy: &Policy) -> u32 {
 
 /// Returns a cluster's peak extra addresses. The control plane and workers never update together, and at most
 /// `max_pools_rolling` worker pools do.
-fn extra(pools: &[&PoolSpec], policy: &Policy) -> u32 {
+fn peak_extra_addresses(pools: &[&PoolSpec], policy: &Policy) -> u32 {
     let of = |role: PoolRole| {
         let pools = pools.iter().filter(move |pool| pool.role == role);
         pools.map(|pool| extra_addresses_for_pool(pool, policy))
@@ -97,18 +97,18 @@ fn extra(pools: &[&PoolSpec], policy: &Policy) -> u32 {
 pub(super) fn peak_nodes<'a>(pools: impl Iterator<Item = &'a PoolSpec>, policy: &Policy) -> u32 {
     let pools: Vec<&PoolSpec> = pools.collect();
     let sizes = pools.iter().map(|pool| pool.size);
-    sizes.fold(extra(&pools, policy), u32::saturating_add)
+    sizes.fold(peak_extra_addresses(&pools, policy), u32::saturating_add)
 }
 
 /// Computes the address counts of the plan. A shortage is reported for the owner, in request order, at which the subnet
 /// runs out.
-pub(crate) fn usage(
+pub(crate) fn plan_address_usage(
     desired: &Desired,
     subnets: &[Subnet],
     policy: &Policy,
-    in_use: &InUse,
+    in_use: &AddressesInUse,
 ) -> NetworkPlan {
-    let mut owners = Owner::all(desired);
+    let mut owners = AddressConsumer::all_from_desired(desired);
     owners.sort_by(|a, b| (a.requested_ms, a.id).cmp(&(b.requested_ms, b.id)));
 
     let mut plan = NetworkPlan::default();
@@ -124,17 +124,18 @@ pub(crate) fn usage(
     let mut used: BTreeMap<&str, (i64, i64)> = BTreeMap::new();
     for owner in &owners {
         let of_owner = plan.owners.entry(owner.id.to_owned());
-        of_owner.or_insert_with(|| owner.need(None, policy));
+        of_owner.or_insert_with(|| owner.required_addresses(None, policy));
         let places = owner.pools.iter().filter_map(|pool| owner.subnet_of(pool));
         for place in places.collect::<BTreeSet<&str>>() {
-            let need = owner.need(Some(place), policy);
+            let need = owner.required_addresses(Some(place), policy);
             let (steady, peak) = used.entry(place).or_default();
             let left = |sum: i64| had.get(place).map(|had| had - sum);
             let before = left(*peak);
             *steady += i64::from(need.steady);
             *peak += i64::from(need.peak);
             let left = (left(*steady), before, left(*peak));
-            plan.findings.extend(shortage(owner, place, need, left));
+            plan.findings
+                .extend(address_shortage_finding(owner, place, need, left));
         }
     }
     for (place, (steady, peak)) in used {
@@ -152,8 +153,8 @@ pub(crate) fn usage(
 
 /// Returns the finding for a subnet that is exhausted normally or at the peak, or has no headroom. Returns `None` if
 /// the subnet is not observed.
-fn shortage(
-    owner: &Owner<'_>,
+fn address_shortage_finding(
+    owner: &AddressConsumer<'_>,
     place: &str,
     need: NetworkOwner,
     (left, before, left_at_peak): (Option<i64>, Option<i64>, Option<i64>),
@@ -186,5 +187,11 @@ fn shortage(
     } else {
         return None;
     };
-    Some(Finding::full(code, owner.at("subnet"), message, hint, args))
+    Some(Finding::with_hint_and_args(
+        code,
+        owner.network_field_path("subnet"),
+        message,
+        hint,
+        args,
+    ))
 }

@@ -6,15 +6,15 @@ use crate::{
 };
 
 use crate::fleet::NodeView;
-use crate::fleet::etcd::quorum;
-use crate::planner::Context;
+use crate::fleet::etcd::quorum_size;
+use crate::planner::RuleContext;
 
 /// Maximum age of the etcd observation before an irreversible step.
-const VIEW_MAX_AGE_S: u32 = 30;
+const ETCD_VIEW_MAX_AGE_S: u32 = 30;
 
 /// Builds an unguarded action on a node.
-pub(crate) fn on(
-    at: &Context<'_, '_>,
+pub(crate) fn unguarded_node_action(
+    at: &RuleContext<'_, '_>,
     node: &NodeView<'_>,
     verb: impl FnOnce(String) -> Verb,
 ) -> Action {
@@ -22,7 +22,7 @@ pub(crate) fn on(
     Action::new(cluster, pool, node.id, verb(node.id.to_owned()))
 }
 
-fn owner_is(cluster: &str, node: Option<&str>) -> Option<OwnerRule> {
+fn required_owner_rule(cluster: &str, node: Option<&str>) -> Option<OwnerRule> {
     Some(OwnerRule::Is(Owner {
         cluster: cluster.to_owned(),
         pool: None,
@@ -30,7 +30,7 @@ fn owner_is(cluster: &str, node: Option<&str>) -> Option<OwnerRule> {
     }))
 }
 
-pub(crate) fn allocate(at: &Context<'_, '_>, node: &str, machine: &Machine) -> Action {
+pub(crate) fn allocate(at: &RuleContext<'_, '_>, node: &str, machine: &Machine) -> Action {
     let verb = Verb::Allocate {
         node: node.to_owned(),
         system_id: machine.system_id.clone(),
@@ -45,7 +45,7 @@ pub(crate) fn allocate(at: &Context<'_, '_>, node: &str, machine: &Machine) -> A
 }
 
 pub(crate) fn deploy(
-    at: &Context<'_, '_>,
+    at: &RuleContext<'_, '_>,
     node: &NodeView<'_>,
     machine: &Machine,
     revision: &str,
@@ -57,15 +57,15 @@ pub(crate) fn deploy(
         revision: revision.to_owned(),
         mode,
     };
-    on(at, node, verb).guarded(Guard {
-        owner: owner_is(at.cluster.id, Some(node.id)),
+    unguarded_node_action(at, node, verb).guarded(Guard {
+        owner: required_owner_rule(at.cluster.id, Some(node.id)),
         status: Some(MachineStatus::Allocated),
         uninitialised: mode == DeployMode::Init,
         ..Guard::default()
     })
 }
 
-pub(crate) fn record(
+pub(crate) fn record_timestamp(
     cluster: &str,
     pool: &str,
     node: Option<&str>,
@@ -84,30 +84,34 @@ pub(crate) fn record(
     })
 }
 
-pub(crate) fn detach(at: &Context<'_, '_>, node: &NodeView<'_>) -> Action {
-    on(at, node, |node| Verb::DetachEndpoint { node })
+pub(crate) fn detach_endpoint(at: &RuleContext<'_, '_>, node: &NodeView<'_>) -> Action {
+    unguarded_node_action(at, node, |node| Verb::DetachEndpoint { node })
 }
 
-pub(crate) fn cancel_drain(at: &Context<'_, '_>, node: &NodeView<'_>) -> Action {
-    on(at, node, |node| Verb::CancelDrain { node })
+pub(crate) fn cancel_drain(at: &RuleContext<'_, '_>, node: &NodeView<'_>) -> Action {
+    unguarded_node_action(at, node, |node| Verb::CancelDrain { node })
 }
 
-pub(crate) fn move_leader(at: &Context<'_, '_>, node: &NodeView<'_>, to: &str) -> Action {
+pub(crate) fn move_etcd_leader(at: &RuleContext<'_, '_>, node: &NodeView<'_>, to: &str) -> Action {
     let to = to.to_owned();
     let guard = Guard {
-        view_max_age_s: Some(VIEW_MAX_AGE_S),
+        view_max_age_s: Some(ETCD_VIEW_MAX_AGE_S),
         leads: Some(node.id.to_owned()),
         healthy_voter: Some(to.clone()),
         ..Guard::default()
     };
-    on(at, node, |from| Verb::MoveEtcdLeader { from, to }).guarded(guard)
+    unguarded_node_action(at, node, |from| Verb::MoveEtcdLeader { from, to }).guarded(guard)
 }
 
 /// Builds a `RemoveEtcdMember` action. `node` is the member's node name, or its member ID if it has no node.
-pub(crate) fn remove_member(at: &Context<'_, '_>, node: &str, member: &EtcdMember) -> Action {
+pub(crate) fn remove_etcd_member(
+    at: &RuleContext<'_, '_>,
+    node: &str,
+    member: &EtcdMember,
+) -> Action {
     let etcd = &at.cluster.etcd;
     let mut guard = Guard {
-        view_max_age_s: Some(VIEW_MAX_AGE_S),
+        view_max_age_s: Some(ETCD_VIEW_MAX_AGE_S),
         members: Some(etcd.members.iter().map(|m| m.member_id.clone()).collect()),
         target_is_learner: member.learner,
         no_learner: !member.learner,
@@ -116,8 +120,8 @@ pub(crate) fn remove_member(at: &Context<'_, '_>, node: &str, member: &EtcdMembe
     let kind = if member.learner {
         MemberKind::Learner
     } else {
-        guard.healthy_now = Some(quorum(etcd.voters));
-        guard.healthy_without = Some(quorum(etcd.voters.saturating_sub(1)));
+        guard.healthy_now = Some(quorum_size(etcd.voters));
+        guard.healthy_without = Some(quorum_size(etcd.voters.saturating_sub(1)));
         MemberKind::Voter
     };
     let member_id = member.member_id.clone();
@@ -136,7 +140,7 @@ pub(crate) fn release(
     // MAAS clears the owner when a release begins, so a failed release is retried only while the machine has no new
     // owner.
     let (owner, status) = match &machine.owner {
-        Some(o) => (owner_is(cluster, o.node.as_deref()), None),
+        Some(o) => (required_owner_rule(cluster, o.node.as_deref()), None),
         None => (Some(OwnerRule::None), Some(machine.status)),
     };
     Action::new(cluster, pool, node, Verb::Release { system_id, erase }).guarded(Guard {
@@ -147,7 +151,7 @@ pub(crate) fn release(
     })
 }
 
-pub(crate) fn release_node(at: &Context<'_, '_>, node: &NodeView<'_>) -> Option<Action> {
+pub(crate) fn release_node(at: &RuleContext<'_, '_>, node: &NodeView<'_>) -> Option<Action> {
     let pool = at.pool.spec;
     let machine = node.machine?;
     Some(release(
@@ -159,16 +163,16 @@ pub(crate) fn release_node(at: &Context<'_, '_>, node: &NodeView<'_>) -> Option<
     ))
 }
 
-pub(crate) fn delete_object(at: &Context<'_, '_>, node: &NodeView<'_>) -> Action {
-    on(at, node, |node| Verb::DeleteNodeObject { node }).guarded(Guard {
+pub(crate) fn delete_node_object(at: &RuleContext<'_, '_>, node: &NodeView<'_>) -> Action {
+    unguarded_node_action(at, node, |node| Verb::DeleteNodeObject { node }).guarded(Guard {
         machine_left: true,
         ..Guard::default()
     })
 }
 
-pub(crate) fn power_on(at: &Context<'_, '_>, node: &NodeView<'_>) -> Action {
-    on(at, node, |node| Verb::PowerOn { node }).guarded(Guard {
-        owner: owner_is(at.cluster.id, Some(node.id)),
+pub(crate) fn power_on(at: &RuleContext<'_, '_>, node: &NodeView<'_>) -> Action {
+    unguarded_node_action(at, node, |node| Verb::PowerOn { node }).guarded(Guard {
+        owner: required_owner_rule(at.cluster.id, Some(node.id)),
         status: Some(MachineStatus::Deployed),
         power: Some(Power::Off),
         ..Guard::default()
@@ -176,14 +180,14 @@ pub(crate) fn power_on(at: &Context<'_, '_>, node: &NodeView<'_>) -> Action {
 }
 
 /// Builds a `PowerCycle` action. If etcd runs on the node, the guard requires its member to be down already.
-pub(crate) fn power_cycle(at: &Context<'_, '_>, node: &NodeView<'_>) -> Action {
+pub(crate) fn power_cycle(at: &RuleContext<'_, '_>, node: &NodeView<'_>) -> Action {
     let is_member = at.pool.is_cp && at.cluster.etcd.is_stacked();
-    on(at, node, |node| Verb::PowerCycle { node }).guarded(Guard {
-        owner: owner_is(at.cluster.id, Some(node.id)),
+    unguarded_node_action(at, node, |node| Verb::PowerCycle { node }).guarded(Guard {
+        owner: required_owner_rule(at.cluster.id, Some(node.id)),
         status: Some(MachineStatus::Deployed),
         node_not_ready: true,
         member_unhealthy: is_member,
-        view_max_age_s: is_member.then_some(VIEW_MAX_AGE_S),
+        view_max_age_s: is_member.then_some(ETCD_VIEW_MAX_AGE_S),
         ..Guard::default()
     })
 }

@@ -3,13 +3,13 @@
 //!
 //! A lookup is linear in the number of zones, because each list remembers how much of it is used up.
 use crate::prelude::*;
-use crate::{ConditionCode, Machine, Millis, Place, Power, Verb, ms_of};
+use crate::{ConditionCode, FailureDomain, Machine, Millis, Power, Verb, ms_of};
 
 use crate::fleet::capacity::{free_ips, is_free};
 use crate::fleet::index::unavailable_until;
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, returning};
-use crate::planner::demand::{Short, class};
-use crate::planner::{Context, Demand, Draft, Rule, actions};
+use crate::planner::demand::{ShortageReason, class};
+use crate::planner::{DecisionDraft, Demand, Rule, RuleContext, actions};
 
 /// Which machines a lookup skips.
 #[derive(Clone, Copy)]
@@ -24,40 +24,46 @@ enum SkipFilter {
 
 /// The machines in one failure domain that match one kind of pool, best first. `passed` counts the leading entries that
 /// each [`SkipFilter`] skips.
-struct Fitting {
+struct MatchingMachines {
     list: Vec<usize>,
     passed: [usize; 3],
 }
 
-type FittingByPlace<'a> = BTreeMap<Place<'a>, Fitting>;
+type MatchingMachinesByDomain<'a> = BTreeMap<FailureDomain<'a>, MatchingMachines>;
 
 /// A pool's node counts per failure domain, as (up to date, total).
-type Load<'a> = BTreeMap<Place<'a>, (usize, usize)>;
+type NodeCountsByDomain<'a> = BTreeMap<FailureDomain<'a>, (usize, usize)>;
 
 /// Returns a failure domain's sort key for spreading: the node counts of its zone, then its own.
-fn rank<'a>(load: &Load<'a>, place: Place<'a>) -> [(usize, usize); 2] {
+fn domain_spread_key<'a>(
+    load: &NodeCountsByDomain<'a>,
+    place: FailureDomain<'a>,
+) -> [(usize, usize); 2] {
     let of = |place| load.get(&place).copied().unwrap_or_default();
     [of((place.0, None)), of(place)]
 }
 
 /// Picks the failure domain with the fewest up-to-date nodes, then the fewest nodes, then the first name.
-fn best<'a>(load: &Load<'a>, found: &[(Place<'a>, usize)]) -> Option<(Place<'a>, usize)> {
-    let key = |(place, _): &&(Place<'a>, usize)| (rank(load, *place), *place);
+fn least_loaded_domain<'a>(
+    load: &NodeCountsByDomain<'a>,
+    found: &[(FailureDomain<'a>, usize)],
+) -> Option<(FailureDomain<'a>, usize)> {
+    let key = |(place, _): &&(FailureDomain<'a>, usize)| (domain_spread_key(load, *place), *place);
     found.iter().min_by_key(key).copied()
 }
 
 /// Whether the BMC is unreachable, then the CPU cores, the memory and the boot disk size.
-pub(crate) type Preference = (bool, u32, u32, u32);
+pub(crate) type MachinePreferenceKey = (bool, u32, u32, u32);
 
 /// Returns the sort key of a free machine. A machine with an unreachable BMC is unlikely to deploy, and the smallest
 /// matching machine wastes the least.
-pub(crate) fn preference(m: &Machine) -> Preference {
+pub(crate) fn machine_preference_key(m: &Machine) -> MachinePreferenceKey {
     (m.power == Power::Error, m.cpu, m.mem_mib, m.boot_disk_gb())
 }
 
 /// The claims on a free machine in this decision.
 #[derive(Clone, Copy, Default)]
-struct Claims {
+struct MachineClaims {
     taken: bool,
     reserved: bool,
     /// The first queued cluster that could use the machine.
@@ -66,14 +72,19 @@ struct Claims {
 
 /// The shortage that prevents reserving everything that a cluster needs.
 pub(crate) struct ReservationShortage {
-    pub(crate) short: Short,
+    pub(crate) short: ShortageReason,
     /// Index of the first pool that could not be served.
     pub(crate) pool: usize,
     /// Number of machines for that pool, or addresses in its subnet, that were available to the cluster.
     pub(crate) left: u32,
 }
 
-fn count<'a>(load: &mut Load<'a>, place: Place<'a>, is_up_to_date: bool, nodes: usize) {
+fn add_to_domain_counts<'a>(
+    load: &mut NodeCountsByDomain<'a>,
+    place: FailureDomain<'a>,
+    is_up_to_date: bool,
+    nodes: usize,
+) {
     let mut add = |place| {
         let n = load.entry(place).or_default();
         *n = (n.0 + usize::from(is_up_to_date) * nodes, n.1 + nodes);
@@ -85,13 +96,18 @@ fn count<'a>(load: &mut Load<'a>, place: Place<'a>, is_up_to_date: bool, nodes: 
 }
 
 /// Returns the next node name, `{pool}-{k}`, where k is one more than the highest number seen.
-fn next_name(pool: &Pool<'_>, out: &mut Draft<'_>) -> String {
+fn next_node_name(pool: &Pool<'_>, out: &mut DecisionDraft<'_>) -> String {
     let mem = &mut out.pools[pool.number];
     mem.last_k = mem.last_k.saturating_add(1);
     format!("{}-{}", pool.spec.id, mem.last_k)
 }
 
-fn explain_creation(at: &Context<'_, '_>, node: &str, machine: &Machine, out: &mut Draft<'_>) {
+fn explain_creation(
+    at: &RuleContext<'_, '_>,
+    node: &str,
+    machine: &Machine,
+    out: &mut DecisionDraft<'_>,
+) {
     let (pool, rule) = (at.pool, at.rule);
     // Failed nodes are replaced even before they can be removed. In that case, report the available nodes.
     let live = Some(pool.live).filter(|n| *n < pool.size || rule != Rule::CreateMissingWorkers);
@@ -111,24 +127,24 @@ fn explain_creation(at: &Context<'_, '_>, node: &str, machine: &Machine, out: &m
         _ => "creating {node} on {machine} ({zone}): the pool has {live} of {size:node|nodes}",
     };
     let mut text = text.to_owned();
-    if pool.must_go() {
+    if pool.has_node_marked_for_replacement() {
         text = text.replace("} outdated;", "} due for replacement;");
     }
     if machine.zone.is_empty() {
         text = text.replace(" ({zone})", "");
     }
-    out.explain_action(at.whole(), &text, facts);
+    out.explain_action(at.pool_subject_and_rule(), &text, facts);
 }
 
 /// A subnet's free addresses, and how many of them are reserved for each cluster.
 #[derive(Default)]
-struct Addresses {
+struct SubnetAddressBudget {
     free: u32,
     reserved: u32,
     by_cluster: BTreeMap<usize, u32>,
 }
 
-impl Addresses {
+impl SubnetAddressBudget {
     /// Drops one of the cluster's reserved addresses, because it is now used or no longer needed.
     fn drop_reservation(&mut self, cluster_at: usize) {
         if let Some(own) = self.by_cluster.get_mut(&cluster_at).filter(|n| **n > 0) {
@@ -142,27 +158,27 @@ pub(crate) struct Allocator<'f, 'a> {
     fleet: &'f Fleet<'a>,
     /// Free machines, best first: responsive BMC, then smallest, then fewest failures, then system ID.
     free: Vec<&'a Machine>,
-    claims: Vec<Claims>,
+    claims: Vec<MachineClaims>,
     /// Free machines by failure domain, for each `spread_by` prefix.
-    places: BTreeMap<Option<&'a str>, BTreeMap<Place<'a>, Vec<usize>>>,
+    places: BTreeMap<Option<&'a str>, BTreeMap<FailureDomain<'a>, Vec<usize>>>,
     /// Matching machines, indexed by kind of pool.
-    fitting: Vec<Option<FittingByPlace<'a>>>,
+    fitting: Vec<Option<MatchingMachinesByDomain<'a>>>,
     /// Kinds of pools that a queued cluster is waiting for.
     wanted: BTreeSet<usize>,
     /// Reserved machines, by cluster and failure domain.
-    reserves: BTreeMap<usize, BTreeMap<Place<'a>, BTreeSet<usize>>>,
+    reserves: BTreeMap<usize, BTreeMap<FailureDomain<'a>, BTreeSet<usize>>>,
     /// Cache of the best reserved machine in each failure domain, by cluster and kind of pool.
-    own: BTreeMap<(usize, usize), Vec<(Place<'a>, usize)>>,
+    own: BTreeMap<(usize, usize), Vec<(FailureDomain<'a>, usize)>>,
     /// Address counts of each observed subnet.
-    addresses: BTreeMap<&'a str, Addresses>,
+    addresses: BTreeMap<&'a str, SubnetAddressBudget>,
     pub(crate) slots: u32,
     /// Node counts by cluster and pool, including allocations in this decision.
-    loads: BTreeMap<(usize, usize), Load<'a>>,
+    loads: BTreeMap<(usize, usize), NodeCountsByDomain<'a>>,
     given: BTreeMap<(usize, usize), u32>,
 }
 
 impl<'f, 'a> Allocator<'f, 'a> {
-    pub(crate) fn new(fleet: &'f Fleet<'a>, out: &Draft<'_>) -> Self {
+    pub(crate) fn new(fleet: &'f Fleet<'a>, out: &DecisionDraft<'_>) -> Self {
         let index = &fleet.index;
         let ready = index.ready.iter().copied();
         let mut free: Vec<&Machine> = ready.filter(|m| is_free(fleet, &out.memory, m)).collect();
@@ -171,7 +187,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             known.map_or(0, |k| k.failures.len())
         };
         // The machines are already sorted by system ID, so the stable sort breaks ties by ID.
-        free.sort_by_cached_key(|m| (preference(m), failures(m)));
+        free.sort_by_cached_key(|m| (machine_preference_key(m), failures(m)));
         let is_busy = |node: &&NodeView<'_>| {
             let phases = [Phase::Planned, Phase::Allocated, Phase::Deploying];
             phases.contains(&node.phase)
@@ -180,15 +196,15 @@ impl<'f, 'a> Allocator<'f, 'a> {
         let busy = to_u32(nodes.filter(is_busy).count());
         let addresses = index.observed.subnets.iter().filter_map(|subnet| {
             let free = free_ips(fleet, Some(&subnet.id))?;
-            let addresses = Addresses {
+            let addresses = SubnetAddressBudget {
                 free,
-                ..Addresses::default()
+                ..SubnetAddressBudget::default()
             };
             Some((subnet.id.as_str(), addresses))
         });
         Self {
             fleet,
-            claims: vec![Claims::default(); free.len()],
+            claims: vec![MachineClaims::default(); free.len()],
             free,
             places: BTreeMap::new(),
             fitting: fleet.kinds.iter().map(|_| None).collect(),
@@ -203,7 +219,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Creates an allocator that ignores address and deployment limits.
-    pub(crate) fn without_limits(fleet: &'f Fleet<'a>, out: &Draft<'_>) -> Self {
+    pub(crate) fn without_limits(fleet: &'f Fleet<'a>, out: &DecisionDraft<'_>) -> Self {
         let mut allocator = Self::new(fleet, out);
         allocator.slots = u32::MAX;
         allocator.addresses.clear();
@@ -211,19 +227,22 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Returns the free machines that match this pool, in the order of `free`.
-    fn fitting(&mut self, pool: &Pool<'a>) -> &mut FittingByPlace<'a> {
+    fn matching_machines(&mut self, pool: &Pool<'a>) -> &mut MatchingMachinesByDomain<'a> {
         let (free, places) = (&self.free, &mut self.places);
         self.fitting[pool.kind].get_or_insert_with(|| {
             let spread_by = pool.spec.spread_by.as_deref();
             let places = places.entry(spread_by).or_insert_with(|| {
                 let mut places: BTreeMap<_, Vec<usize>> = BTreeMap::new();
                 for (i, m) in free.iter().enumerate() {
-                    places.entry(pool.spec.place(m)).or_default().push(i);
+                    places
+                        .entry(pool.spec.machine_failure_domain(m))
+                        .or_default()
+                        .push(i);
                 }
                 places
             });
             let fits = |i: &usize| free[*i].fits(pool.spec);
-            let of_place = |all: &Vec<usize>| Fitting {
+            let of_place = |all: &Vec<usize>| MatchingMachines {
                 list: all.iter().copied().filter(fits).collect(),
                 passed: [0; 3],
             };
@@ -233,7 +252,11 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Returns the best machine in each failure domain, skipping those that `except` covers.
-    fn best_per_domain(&mut self, pool: &Pool<'a>, except: SkipFilter) -> Vec<(Place<'a>, usize)> {
+    fn best_per_domain(
+        &mut self,
+        pool: &Pool<'a>,
+        except: SkipFilter,
+    ) -> Vec<(FailureDomain<'a>, usize)> {
         let claims = core::mem::take(&mut self.claims);
         let out_of_question = |i: usize| {
             let claim = claims[i];
@@ -243,7 +266,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
                 SkipFilter::Wanted => claim.taken || claim.reserved || claim.wanted.is_some(),
             }
         };
-        let fitting = self.fitting(pool).iter_mut();
+        let fitting = self.matching_machines(pool).iter_mut();
         let firsts = fitting.filter_map(|(zone, of_place)| {
             let passed = &mut of_place.passed[except as usize];
             while of_place
@@ -261,27 +284,34 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Returns the best machine reserved for this cluster in each failure domain.
-    fn own(&mut self, cluster_at: usize, pool: &Pool<'_>) -> &[(Place<'a>, usize)] {
+    fn best_reserved_per_domain(
+        &mut self,
+        cluster_at: usize,
+        pool: &Pool<'_>,
+    ) -> &[(FailureDomain<'a>, usize)] {
         let (free, reserves) = (&self.free, &self.reserves);
         self.own.entry((cluster_at, pool.kind)).or_insert_with(|| {
             let fits = |i: &&usize| free[**i].fits(pool.spec);
             let places = reserves.get(&cluster_at).into_iter().flatten();
             let firsts = places.filter_map(|(_, set)| set.iter().find(fits));
-            let placed = firsts.map(|i| (pool.spec.place(free[*i]), *i));
+            let placed = firsts.map(|i| (pool.spec.machine_failure_domain(free[*i]), *i));
             placed.collect()
         })
     }
 
-    fn load(&mut self, (cluster_at, pool_at): (usize, usize)) -> &mut Load<'a> {
+    fn domain_counts_mut(
+        &mut self,
+        (cluster_at, pool_at): (usize, usize),
+    ) -> &mut NodeCountsByDomain<'a> {
         let pool = &self.fleet.clusters[cluster_at].pools[pool_at];
         self.loads.entry((cluster_at, pool_at)).or_insert_with(|| {
-            let mut load = Load::new();
+            let mut load = NodeCountsByDomain::new();
             for node in pool.nodes.iter().filter(|node| node.phase.is_live()) {
-                count(
+                add_to_domain_counts(
                     &mut load,
                     pool.failure_domain_of(node),
                     node.up_to_date,
-                    to_usize(node.weight()),
+                    to_usize(node.represented_node_count()),
                 );
             }
             load
@@ -293,13 +323,13 @@ impl<'f, 'a> Allocator<'f, 'a> {
         &mut self,
         d: &Demand,
         machine: &Machine,
-        out: &Draft<'_>,
+        out: &DecisionDraft<'_>,
     ) -> Option<Millis> {
-        let at = Context::of(self.fleet, d);
+        let at = RuleContext::for_demand(self.fleet, d);
         let (index, pool) = (&at.fleet.index, at.pool);
         let creation_ms = ms_of(index.policy.timings.creation_p50_s());
         let by = index.now.saturating_add(creation_ms);
-        if self.has_share(&at, d, machine, out) {
+        if self.zone_has_full_share(&at, d, machine, out) {
             return Some(by);
         }
         let comes = |node: &&NodeView<'_>| {
@@ -309,32 +339,35 @@ impl<'f, 'a> Allocator<'f, 'a> {
         let back = pool.nodes.iter().filter(comes);
         let mut back = back.filter_map(|node| node.machine).peekable();
         back.peek()?;
-        let load = self.load(d.pool());
-        let now = rank(load, pool.spec.place(machine));
+        let load = self.domain_counts_mut(d.cluster_and_pool_index());
+        let now = domain_spread_key(load, pool.spec.machine_failure_domain(machine));
         let usable = |m: &&Machine| {
             let rests = unavailable_until(&out.memory, m, index.now).is_some();
-            m.fits(pool.spec) && !m.locked && !rests && rank(load, pool.spec.place(m)) < now
+            m.fits(pool.spec)
+                && !m.locked
+                && !rests
+                && domain_spread_key(load, pool.spec.machine_failure_domain(m)) < now
         };
         let due = back.filter(usable);
-        let due = due.map(|m| returning::due(index, m, pool.spec.erase));
+        let due = due.map(|m| returning::next_release_check_ms(index, m, pool.spec.erase));
         due.filter(|t| *t <= by).min()
     }
 
     /// Returns whether the machine's zone already has its share of new nodes, while an active rollout is about to free
     /// machines in other zones.
-    fn has_share(
+    fn zone_has_full_share(
         &mut self,
-        at: &Context<'f, 'a>,
+        at: &RuleContext<'f, 'a>,
         d: &Demand,
         machine: &Machine,
-        out: &Draft<'_>,
+        out: &DecisionDraft<'_>,
     ) -> bool {
         if d.class != class::WORKER_SURGE {
             return false;
         }
         let (pool, spec) = (at.pool, at.pool.spec);
-        let is_given = self.given.contains_key(&d.pool());
-        let load = self.load(d.pool());
+        let is_given = self.given.contains_key(&d.cluster_and_pool_index());
+        let load = self.domain_counts_mut(d.cluster_and_pool_index());
         let zones = load.keys().filter(|(_, finer)| finer.is_none()).count();
         let (size, zones) = (pool.size as usize, zones.max(spec.azs.len()).max(1));
         let share = size.div_ceil(zones);
@@ -348,7 +381,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         };
         let mut actions = out.actions.iter();
         let mut drains = || {
-            let of_pool = |a: &crate::Action| a.is_of(at.cluster.id, &spec.id);
+            let of_pool = |a: &crate::Action| a.targets_pool(at.cluster.id, &spec.id);
             actions.any(|a| matches!(a.verb, Verb::Drain { .. }) && of_pool(a))
         };
         new(&machine.zone) >= share
@@ -356,7 +389,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             && (is_given || pool.creating + pool.draining > 0 || drains())
     }
 
-    fn has_address(&self, cluster_at: usize, subnet: Option<&str>, respects: bool) -> bool {
+    fn has_free_address(&self, cluster_at: usize, subnet: Option<&str>, respects: bool) -> bool {
         let Some(known) = subnet.and_then(|s| self.addresses.get(s)) else {
             return true;
         };
@@ -366,47 +399,52 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Serves a demand with an `Allocate` action, or returns what is short.
-    pub(crate) fn serve(&mut self, d: &Demand, out: &mut Draft<'_>) -> Result<(), Short> {
-        let at = Context::of(self.fleet, d);
+    pub(crate) fn allocate_for_demand(
+        &mut self,
+        d: &Demand,
+        out: &mut DecisionDraft<'_>,
+    ) -> Result<(), ShortageReason> {
+        let at = RuleContext::for_demand(self.fleet, d);
         let (index, pool) = (&at.fleet.index, at.pool);
         let respects = d.class >= class::GROWTH;
-        let own = self.own(d.cluster_at, pool).to_vec();
-        let found = best(self.load(d.pool()), &own).or_else(|| {
-            let except = if respects {
-                SkipFilter::Reserved
-            } else {
-                SkipFilter::Taken
-            };
-            let free = self.best_per_domain(pool, except);
-            best(self.load(d.pool()), &free)
-        });
-        let (_, i) = found.ok_or(Short::Machine)?;
-        let subnet = at.cluster.subnet(pool.spec);
-        if !self.has_address(d.cluster_at, subnet, respects) {
-            return Err(Short::Address);
+        let own = self.best_reserved_per_domain(d.cluster_at, pool).to_vec();
+        let found = least_loaded_domain(self.domain_counts_mut(d.cluster_and_pool_index()), &own)
+            .or_else(|| {
+                let except = if respects {
+                    SkipFilter::Reserved
+                } else {
+                    SkipFilter::Taken
+                };
+                let free = self.best_per_domain(pool, except);
+                least_loaded_domain(self.domain_counts_mut(d.cluster_and_pool_index()), &free)
+            });
+        let (_, i) = found.ok_or(ShortageReason::Machine)?;
+        let subnet = at.cluster.subnet_for_pool(pool.spec);
+        if !self.has_free_address(d.cluster_at, subnet, respects) {
+            return Err(ShortageReason::Address);
         }
         if self.slots == 0 {
-            return Err(Short::Slot);
+            return Err(ShortageReason::Slot);
         }
         let machine = self.free[i];
         if let Some(at) = self.better_domain_free_ms(d, machine, out) {
-            return Err(Short::Place(at));
+            return Err(ShortageReason::Place(at));
         }
-        let node = next_name(pool, out);
+        let node = next_node_name(pool, out);
         let action = actions::allocate(&at, &node, machine);
         if index.pending_ids.contains(action.id.as_str()) {
             return Ok(());
         }
-        self.take(d, i, subnet);
+        self.take_machine(d, i, subnet);
         explain_creation(&at, &node, machine, out);
-        self.zone_skew(&at, d, out);
+        self.report_zone_skew(&at, d, out);
         let most_ms = ms_of(index.policy.timings.allocate.deadline_s);
-        out.wake(index.now.saturating_add(most_ms));
-        out.act(action);
+        out.schedule_wakeup(index.now.saturating_add(most_ms));
+        out.add_action(action);
         Ok(())
     }
 
-    fn take(&mut self, d: &Demand, i: usize, subnet: Option<&str>) {
+    fn take_machine(&mut self, d: &Demand, i: usize, subnet: Option<&str>) {
         self.claims[i].taken = true;
         for set in self.reserves.entry(d.cluster_at).or_default().values_mut() {
             set.remove(&i);
@@ -418,33 +456,45 @@ impl<'f, 'a> Allocator<'f, 'a> {
             known.free = known.free.saturating_sub(1);
             known.drop_reservation(d.cluster_at);
         }
-        let pool = Context::of(self.fleet, d).pool;
-        let place = pool.spec.place(self.free[i]);
-        count(self.load(d.pool()), place, true, 1);
-        *self.given.entry(d.pool()).or_insert(0) += 1;
+        let pool = RuleContext::for_demand(self.fleet, d).pool;
+        let place = pool.spec.machine_failure_domain(self.free[i]);
+        add_to_domain_counts(
+            self.domain_counts_mut(d.cluster_and_pool_index()),
+            place,
+            true,
+            1,
+        );
+        *self.given.entry(d.cluster_and_pool_index()).or_insert(0) += 1;
     }
 
     /// Reports zones that are below their share and have no matching free machine.
-    fn zone_skew(&mut self, at: &Context<'f, 'a>, d: &Demand, out: &mut Draft<'_>) {
+    fn report_zone_skew(
+        &mut self,
+        at: &RuleContext<'f, 'a>,
+        d: &Demand,
+        out: &mut DecisionDraft<'_>,
+    ) {
         let (pool, azs) = (at.pool, &at.pool.spec.azs);
         if azs.len() < 2 {
             return;
         }
         let ideal = pool.size / to_u32(azs.len());
         let left = self.best_per_domain(pool, SkipFilter::Taken);
-        let load = self.load(d.pool());
+        let load = self.domain_counts_mut(d.cluster_and_pool_index());
         let mut short: Vec<&str> = Vec::new();
         for zone in azs {
             let have = to_u32(load.get(&(zone.as_str(), None)).map_or(0, |l| l.0));
             if have < ideal && left.iter().all(|((z, _), _)| z != zone) {
                 let facts = facts! {"zone": zone.as_str(), "ideal": ideal, "have": have};
-                at.note(ConditionCode::ZoneSkewTolerated, &facts, out);
+                at.add_cluster_condition(ConditionCode::ZoneSkewTolerated, &facts, out);
                 short.push(zone);
             }
         }
         if !short.is_empty() {
             let text = "cannot spread new nodes across all zones: no matching machine is free in zone {zones}";
-            let about = at.by(Rule::RespectApprovalAndOverrides).whole();
+            let about = at
+                .with_rule(Rule::RespectApprovalAndOverrides)
+                .pool_subject_and_rule();
             out.explain_action(about, text, facts! {"zones": short});
         }
     }
@@ -453,7 +503,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
     ///
     /// If there are too few, a cluster that has not started reserves nothing. With `queued`, machines that an earlier
     /// queued cluster could use are skipped.
-    pub(crate) fn reserve(
+    pub(crate) fn reserve_for_cluster(
         &mut self,
         cluster: &'f Cluster<'a>,
         queued: bool,
@@ -466,49 +516,56 @@ impl<'f, 'a> Allocator<'f, 'a> {
             SkipFilter::Reserved
         };
         let pools = cluster.pools.iter();
-        let passed = |p| self.fitting(p).values().map(|l| l.passed).collect();
+        let passed = |p| {
+            self.matching_machines(p)
+                .values()
+                .map(|l| l.passed)
+                .collect()
+        };
         let before: Vec<Vec<[usize; 3]>> = pools.map(passed).collect();
         let (mut machines, mut subnets) = (Vec::new(), Vec::new());
         let mut lack: Option<ReservationShortage> = None;
-        let mut lacks = |short: Short, pool: usize, left: usize| {
+        let mut lacks = |short: ShortageReason, pool: usize, left: usize| {
             let left = to_u32(left);
             lack.get_or_insert(ReservationShortage { short, pool, left });
         };
         // The endpoint's address is taken together with the first control-plane node's.
         let is_new = |p: &&Pool<'_>| p.nodes.iter().all(|node| node.observed.is_none());
-        if let Some(cp) = cluster.cp().filter(is_new) {
-            let subnet = cluster.subnet(cp.spec);
+        if let Some(cp) = cluster.control_plane_pool().filter(is_new) {
+            let subnet = cluster.subnet_for_pool(cp.spec);
             if self.reserve_address(cluster.number, subnet) {
                 subnets.push(subnet);
             } else {
-                lacks(Short::Address, 0, 0);
+                lacks(ShortageReason::Address, 0, 0);
             }
         }
         for (pool_at, pool) in cluster.pools.iter().enumerate() {
             let key = (cluster.number, pool_at);
             let given = self.given.get(&key).copied().unwrap_or(0);
             let had = machines.len();
-            let mut load = self.load(key).clone();
+            let mut load = self.domain_counts_mut(key).clone();
             for _ in 0..pool.size.saturating_sub(pool.live).saturating_sub(given) {
-                let Some((place, i)) = best(&load, &self.best_per_domain(pool, except)) else {
-                    lacks(Short::Machine, pool_at, machines.len() - had);
+                let Some((place, i)) =
+                    least_loaded_domain(&load, &self.best_per_domain(pool, except))
+                else {
+                    lacks(ShortageReason::Machine, pool_at, machines.len() - had);
                     break;
                 };
                 self.claims[i].reserved = true;
-                count(&mut load, place, true, 1);
+                add_to_domain_counts(&mut load, place, true, 1);
                 let places = self.reserves.entry(cluster.number).or_default();
                 places.entry(place).or_default().insert(i);
                 machines.push(i);
-                let subnet = cluster.subnet(pool.spec);
+                let subnet = cluster.subnet_for_pool(pool.spec);
                 if !self.reserve_address(cluster.number, subnet) {
                     let of_it = subnets.iter().filter(|known| **known == subnet);
-                    lacks(Short::Address, pool_at, of_it.count());
+                    lacks(ShortageReason::Address, pool_at, of_it.count());
                     break;
                 }
                 subnets.push(subnet);
             }
         }
-        if lack.is_some() && !cluster.is_started() {
+        if lack.is_some() && !cluster.has_started_provisioning() {
             for i in machines {
                 self.claims[i].reserved = false;
             }
@@ -519,7 +576,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
                 }
             }
             for (pool, passed) in cluster.pools.iter().zip(before) {
-                for (of_place, passed) in self.fitting(pool).values_mut().zip(passed) {
+                for (of_place, passed) in self.matching_machines(pool).values_mut().zip(passed) {
                     of_place.passed = passed;
                 }
             }
@@ -538,16 +595,22 @@ impl<'f, 'a> Allocator<'f, 'a> {
         for (machine, claims) in self.free.iter().zip(&mut self.claims) {
             claims.taken = own_ids.contains(machine.system_id.as_str());
         }
-        let mut load = Load::new();
+        let mut load = NodeCountsByDomain::new();
         for machine in own {
-            count(&mut load, pool.spec.place(machine), true, 1);
+            add_to_domain_counts(
+                &mut load,
+                pool.spec.machine_failure_domain(machine),
+                true,
+                1,
+            );
         }
         let mut chosen = Vec::new();
         while chosen.len() < wanted
-            && let Some((place, i)) = best(&load, &self.best_per_domain(pool, SkipFilter::Taken))
+            && let Some((place, i)) =
+                least_loaded_domain(&load, &self.best_per_domain(pool, SkipFilter::Taken))
         {
             self.claims[i].taken = true;
-            count(&mut load, place, true, 1);
+            add_to_domain_counts(&mut load, place, true, 1);
             chosen.push(self.free[i]);
         }
         chosen
@@ -567,10 +630,10 @@ impl<'f, 'a> Allocator<'f, 'a> {
     }
 
     /// Marks every machine that a queued cluster could use, so that later clusters skip it.
-    pub(crate) fn want(&mut self, cluster: &Cluster<'a>) {
+    pub(crate) fn hold_for_queued_cluster(&mut self, cluster: &Cluster<'a>) {
         for pool in &cluster.pools {
             if self.wanted.insert(pool.kind) {
-                let fitting = self.fitting(pool).values();
+                let fitting = self.matching_machines(pool).values();
                 let found: Vec<usize> = fitting.flat_map(|l| l.list.iter().copied()).collect();
                 for i in found {
                     self.claims[i].wanted.get_or_insert(cluster.number);

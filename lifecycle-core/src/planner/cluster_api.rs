@@ -8,14 +8,14 @@
 //! - Workers follow a MachineDeployment, and are updated after the control plane.
 //! - Node phases, removal steps, deletion, abort and force delete are shared with the engine's own planner.
 use super::{MachineDeployment, MachineSet, rolling_update};
-use crate::fleet::etcd::{View, is_other_active};
-use crate::fleet::node::{count, pick};
-use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, States, gateway};
+use crate::fleet::etcd::{QuorumState, has_other_active_node};
+use crate::fleet::node::{count_nodes, filter_nodes};
+use crate::fleet::{Cluster, ClusterStates, Fleet, NodeView, Phase, Pool, gateway};
 use crate::planner::allocator::Allocator;
-use crate::planner::creation::{control_plane_busy, is_control_plane_settled};
+use crate::planner::creation::{control_plane_busy_reason, is_control_plane_settled};
 use crate::planner::demand::class;
 use crate::planner::shortage::explain_shortage;
-use crate::planner::{Context, Demand, Draft, Reason, Rule};
+use crate::planner::{DecisionDraft, Demand, Reason, Rule, RuleContext};
 use crate::prelude::*;
 use crate::{Decision, Planner, State, Strategy, UnblockKind, World, cluster_pool_key};
 
@@ -26,105 +26,123 @@ pub fn decide(world: &World) -> Decision {
 }
 
 /// Plans one cluster that has started provisioning.
-pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft<'_>) {
-    for at in Context::all(fleet, &fleet.clusters[cluster_at]) {
+pub(crate) fn plan_cluster(fleet: &Fleet<'_>, cluster_at: usize, out: &mut DecisionDraft<'_>) {
+    for at in RuleContext::for_all_pools(fleet, &fleet.clusters[cluster_at]) {
         if at.pool.is_cp {
-            control_plane(&at, out);
+            plan_control_plane(&at, out);
         } else {
-            machine_deployment(&at, out);
+            plan_machine_deployment(&at, out);
         }
     }
 }
 
 /// Allocates machines in request order. Pending clusters start without a check that they can finish.
-pub(crate) fn allocate(fleet: &Fleet<'_>, states: &States, out: &mut Draft<'_>) {
+pub(crate) fn allocate_in_request_order(
+    fleet: &Fleet<'_>,
+    states: &ClusterStates,
+    out: &mut DecisionDraft<'_>,
+) {
     let mut demands = core::mem::take(&mut out.demands);
     for c in &fleet.clusters {
-        let waits = matches!(states.of(c), State::Pending | State::Installing) && !c.is_started();
-        if !waits || c.is_palette || c.spec.paused || gateway::blocker(fleet, states, c).is_some() {
+        let waits = matches!(states.state_of(c), State::Pending | State::Installing)
+            && !c.has_started_provisioning();
+        if !waits
+            || c.is_palette
+            || c.spec.paused
+            || gateway::find_blocking_gateway(fleet, states, c).is_some()
+        {
             continue;
         }
-        for at in Context::all(fleet, c) {
+        for at in RuleContext::for_all_pools(fleet, c) {
             if at.pool.is_cp {
-                let at = at.by(Rule::KcpFoundControlPlane);
-                demands.push(at.demand(class::GROWTH));
+                let at = at.with_rule(Rule::KcpFoundControlPlane);
+                demands.push(at.new_demand(class::GROWTH));
                 break;
             }
-            let demand = |_| at.by(Rule::MdScaleNewMachineSet).demand(class::GROWTH);
-            demands.extend(Demand::many(&fleet.index, at.pool.size, demand));
+            let demand = |_| {
+                at.with_rule(Rule::MdScaleNewMachineSet)
+                    .new_demand(class::GROWTH)
+            };
+            demands.extend(Demand::repeat_capped(&fleet.index, at.pool.size, demand));
         }
     }
-    demands.sort_by_key(|d| (d.requested_ms, d.pool()));
-    serve_in_order(fleet, &demands, out);
+    demands.sort_by_key(|d| (d.requested_ms, d.cluster_and_pool_index()));
+    serve_demands_in_order(fleet, &demands, out);
 }
 
-fn control_plane(at: &Context<'_, '_>, out: &mut Draft<'_>) {
+fn plan_control_plane(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
     let (cluster, pool) = (at.cluster, at.pool);
-    if cluster.etcd.view == View::Uninitialised {
+    if cluster.etcd.view == QuorumState::Uninitialised {
         if pool.live == 0 && !cluster.spec.paused {
-            let at = at.by(Rule::KcpFoundControlPlane);
-            out.demands.push(at.demand(class::GROWTH));
+            let at = at.with_rule(Rule::KcpFoundControlPlane);
+            out.demands.push(at.new_demand(class::GROWTH));
         }
         return;
     }
-    if removals(&at.by(Rule::KcpFinishDeletion), out) || cluster.spec.paused {
+    if continue_removals(&at.with_rule(Rule::KcpFinishDeletion), out) || cluster.spec.paused {
         return;
     }
-    let about = at.by(Rule::KcpWaitForMachine).whole();
+    let about = at
+        .with_rule(Rule::KcpWaitForMachine)
+        .pool_subject_and_rule();
     let busy = |node: &&NodeView<'_>| {
-        node.phase.is_creating() || node.phase == Phase::Discarded || is_leaving(node)
+        node.phase.is_creating() || node.phase == Phase::Discarded || is_being_released(node)
     };
     if let Some(node) = pool.nodes.iter().find(busy) {
         let facts = facts! {"node": node.id, "phase": node.phase.name()};
         let doing = node.phase.describe();
         let text = format!("control-plane nodes change one at a time, and {{node}} is {doing}");
-        return out.waits(about, &text, facts, UnblockKind::Node);
+        return out.explain_waiting(about, &text, facts, UnblockKind::Node);
     }
-    let unhealthy = pool.first_victim(|node| node.unhealthy);
+    let unhealthy = pool.first_removal_candidate(|node| node.unhealthy);
     if let Some(node) = unhealthy.filter(|node| pool.size > 1 && may_remove(cluster, pool, node)) {
-        let at = at.by(Rule::KcpRemediate);
-        return at.drain(node, Reason::Unhealthy, out);
+        let at = at.with_rule(Rule::KcpRemediate);
+        return at.start_drain(node, Reason::Unhealthy, out);
     }
-    if let Some(node) = pool.nodes.iter().find(|node| node.phase.is_unwell()) {
+    if let Some(node) = pool
+        .nodes
+        .iter()
+        .find(|node| node.phase.is_joined_and_unhealthy())
+    {
         let (text, facts) = ("{node} is unhealthy", facts! {"node": node.id});
-        out.waits(about, text, facts, UnblockKind::Node);
-        return out.poll_after(15_000);
+        out.explain_waiting(about, text, facts, UnblockKind::Node);
+        return out.schedule_poll_after(15_000);
     }
     let surge = u32::from(pool.outdated > 0 && pool.spec.strategy != Strategy::ContractFirst);
     let most = pool.size.saturating_add(surge);
-    let replaces = at.by(Rule::KcpReplaceOutdated);
+    let replaces = at.with_rule(Rule::KcpReplaceOutdated);
     if pool.outdated > 0 && pool.live >= most {
-        if let Some(node) = pool.first_victim(|node| node.outdated) {
-            replaces.drain(node, Reason::Outdated, out);
+        if let Some(node) = pool.first_removal_candidate(|node| node.outdated) {
+            replaces.start_drain(node, Reason::Outdated, out);
         }
     } else if pool.live < most {
         out.demands.push(if pool.outdated > 0 {
-            replaces.demand(class::CP_SURGE)
+            replaces.new_demand(class::CP_SURGE)
         } else {
-            at.by(Rule::KcpScaleUp).demand(class::GROWTH)
+            at.with_rule(Rule::KcpScaleUp).new_demand(class::GROWTH)
         });
     } else if pool.live > pool.size
-        && let Some(node) = pool.first_victim(|_| true)
+        && let Some(node) = pool.first_removal_candidate(|_| true)
     {
-        let at = at.by(Rule::KcpScaleDown);
-        at.drain(node, Reason::Surplus, out);
+        let at = at.with_rule(Rule::KcpScaleDown);
+        at.start_drain(node, Reason::Surplus, out);
     }
 }
 
 /// Continues node removals. Returns true while any is in progress.
-fn removals(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
+fn continue_removals(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool {
     let leaves = |node: &NodeView<'_>| {
         node.phase.is_draining() || (node.phase == Phase::Discarded && node.member.is_some())
     };
-    let leaving = pick(&at.pool.nodes, leaves);
+    let leaving = filter_nodes(&at.pool.nodes, leaves);
     for node in leaving.iter().filter(|node| node.phase != Phase::Draining) {
         if may_remove(at.cluster, at.pool, node) {
-            at.commit(node, out);
+            at.advance_removal(node, out);
         } else {
             let text = "cannot remove {node} yet: etcd would lose quorum";
             let about = (cluster_pool_key(at.cluster.id, node.id), at.rule);
-            out.waits(about, text, facts! {"node": node.id}, UnblockKind::Etcd);
-            out.poll_after(15_000);
+            out.explain_waiting(about, text, facts! {"node": node.id}, UnblockKind::Etcd);
+            out.schedule_poll_after(15_000);
         }
     }
     !leaving.is_empty()
@@ -134,9 +152,9 @@ fn removals(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
 fn may_remove(cluster: &Cluster<'_>, pool: &Pool<'_>, node: &NodeView<'_>) -> bool {
     if cluster.etcd.is_stacked() {
         // etcd also needs quorum now, to commit the removal.
-        cluster.etcd.safe_remove(node, &pool.nodes)
+        cluster.etcd.can_remove_safely(node, &pool.nodes)
     } else {
-        is_other_active(node, &pool.nodes)
+        has_other_active_node(node, &pool.nodes)
     }
 }
 
@@ -149,16 +167,19 @@ fn surge_and_unavailable(pool: &Pool<'_>) -> (u32, u32) {
     }
 }
 
-fn machine_deployment(at: &Context<'_, '_>, out: &mut Draft<'_>) {
+fn plan_machine_deployment(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
     let (fleet, cluster, pool) = (at.fleet, at.cluster, at.pool);
-    for node in pool.in_phase(Phase::Drained) {
-        at.by(Rule::MsFinishDeletion).commit(node, out);
+    for node in pool.nodes_in_phase(Phase::Drained) {
+        at.with_rule(Rule::MsFinishDeletion)
+            .advance_removal(node, out);
     }
-    let wait = |text: &str, facts, out: &mut Draft<'_>| {
-        let about = at.by(Rule::MsWaitForControlPlane).whole();
-        out.waits(about, text, facts, UnblockKind::ControlPlane);
+    let wait = |text: &str, facts, out: &mut DecisionDraft<'_>| {
+        let about = at
+            .with_rule(Rule::MsWaitForControlPlane)
+            .pool_subject_and_rule();
+        out.explain_waiting(about, text, facts, UnblockKind::ControlPlane);
     };
-    if cluster.spec.paused || cluster.etcd.view == View::Uninitialised {
+    if cluster.spec.paused || cluster.etcd.view == QuorumState::Uninitialised {
         return wait("workers are waiting for the control plane", facts! {}, out);
     }
     let (max_surge, max_unavailable) = surge_and_unavailable(pool);
@@ -167,19 +188,21 @@ fn machine_deployment(at: &Context<'_, '_>, out: &mut Draft<'_>) {
         size: pool.size,
         max_surge,
         max_unavailable,
-        new: machine_set(pool, |node| !node.outdated),
+        new: count_as_machine_set(pool, |node| !node.outdated),
         old: old
             .iter()
-            .map(|r| machine_set(pool, |node| node.outdated && revision(node) == *r))
+            .map(|r| {
+                count_as_machine_set(pool, |node| node.outdated && revision_or_empty(node) == *r)
+            })
             .collect(),
         in_place: None,
     };
     let targets = rolling_update(&deployment);
-    let new = at.by(Rule::MdScaleNewMachineSet);
+    let new = at.with_rule(Rule::MdScaleNewMachineSet);
     let grow = targets.new.saturating_sub(deployment.new.wanted);
     if grow > 0 {
-        if let Some(why) =
-            control_plane_busy(cluster, out.names).filter(|_| cluster.provisioned_ms.is_some())
+        if let Some(why) = control_plane_busy_reason(cluster, out.names)
+            .filter(|_| cluster.provisioned_ms.is_some())
         {
             let text = "new workers are waiting for the control plane: {why}";
             return wait(text, facts! {"why": why}, out);
@@ -189,32 +212,33 @@ fn machine_deployment(at: &Context<'_, '_>, out: &mut Draft<'_>) {
         } else {
             class::GROWTH
         };
-        let demands = Demand::many(&fleet.index, grow, |_| new.demand(class));
+        let demands = Demand::repeat_capped(&fleet.index, grow, |_| new.new_demand(class));
         out.demands.extend(demands);
     }
     let surplus = deployment.new.wanted.saturating_sub(targets.new);
-    for node in first(pool.victims(|node| !node.outdated), surplus) {
-        new.drain(node, Reason::Surplus, out);
+    for node in take_first(pool.removal_candidates(|node| !node.outdated), surplus) {
+        new.start_drain(node, Reason::Surplus, out);
     }
     // A worker rollout waits until the control plane has finished its rolling update.
     if cluster.provisioned_ms.is_some() && !is_control_plane_settled(cluster) {
         return;
     }
-    let at = at.by(Rule::MdScaleOldMachineSets);
+    let at = at.with_rule(Rule::MdScaleOldMachineSets);
     for ((r, set), target) in old.iter().zip(&deployment.old).zip(&targets.old) {
-        let mut victims = pool.victims(|node| node.outdated && revision(node) == *r);
+        let mut victims =
+            pool.removal_candidates(|node| node.outdated && revision_or_empty(node) == *r);
         victims.sort_by_key(|node| node.avail);
-        for node in first(victims, set.wanted.saturating_sub(*target)) {
-            at.drain(node, Reason::Outdated, out);
+        for node in take_first(victims, set.wanted.saturating_sub(*target)) {
+            at.start_drain(node, Reason::Outdated, out);
         }
     }
 }
 
-fn first<T>(list: Vec<T>, n: u32) -> impl Iterator<Item = T> {
+fn take_first<T>(list: Vec<T>, n: u32) -> impl Iterator<Item = T> {
     list.into_iter().take(to_usize(n))
 }
 
-fn revision<'a>(node: &NodeView<'a>) -> &'a str {
+fn revision_or_empty<'a>(node: &NodeView<'a>) -> &'a str {
     node.revision().unwrap_or("")
 }
 
@@ -222,7 +246,9 @@ fn revision<'a>(node: &NodeView<'a>) -> &'a str {
 fn old_revisions<'a>(pool: &Pool<'a>) -> Vec<&'a str> {
     let mut since: BTreeMap<&str, i64> = BTreeMap::new();
     for node in pool.nodes.iter().filter(|node| node.outdated) {
-        let first = since.entry(revision(node)).or_insert(node.created_ms);
+        let first = since
+            .entry(revision_or_empty(node))
+            .or_insert(node.created_ms);
         *first = node.created_ms.min(*first);
     }
     let mut sorted: Vec<(&str, i64)> = since.into_iter().collect();
@@ -231,29 +257,34 @@ fn old_revisions<'a>(pool: &Pool<'a>) -> Vec<&'a str> {
 }
 
 /// Returns whether the node's machine is being released. Cluster API counts the node until the release ends or fails.
-fn is_leaving(node: &NodeView<'_>) -> bool {
+fn is_being_released(node: &NodeView<'_>) -> bool {
     node.phase == Phase::Leaving || node.phase == Phase::Returning && !node.stuck
 }
 
 /// Counts the pool's nodes that match `of` as one MachineSet.
-fn machine_set(pool: &Pool<'_>, of: impl Fn(&NodeView<'_>) -> bool) -> MachineSet {
-    let n = |p: &dyn Fn(&NodeView<'_>) -> bool| count(&pool.nodes, |node| of(node) && p(node));
+fn count_as_machine_set(pool: &Pool<'_>, of: impl Fn(&NodeView<'_>) -> bool) -> MachineSet {
+    let n =
+        |p: &dyn Fn(&NodeView<'_>) -> bool| count_nodes(&pool.nodes, |node| of(node) && p(node));
     MachineSet {
-        wanted: n(&|node| node.phase.is_staying()),
-        present: n(&|node| node.phase.is_live() || is_leaving(node)),
+        wanted: n(&|node| node.phase.is_live_and_not_draining()),
+        present: n(&|node| node.phase.is_live() || is_being_released(node)),
         available: n(&|node| node.avail),
     }
 }
 
 /// Serves demands first come, first served, ignoring address and deployment limits as Cluster API providers do.
-pub(crate) fn serve_in_order(fleet: &Fleet<'_>, demands: &[Demand], out: &mut Draft<'_>) {
+pub(crate) fn serve_demands_in_order(
+    fleet: &Fleet<'_>,
+    demands: &[Demand],
+    out: &mut DecisionDraft<'_>,
+) {
     let mut allocator = Allocator::without_limits(fleet, out);
     let mut told: BTreeSet<(usize, usize)> = BTreeSet::new();
     for d in demands {
-        if let Err(short) = allocator.serve(d, out)
-            && told.insert(d.pool())
+        if let Err(short) = allocator.allocate_for_demand(d, out)
+            && told.insert(d.cluster_and_pool_index())
         {
-            explain_shortage(&Context::of(fleet, d), short, 1, false, out);
+            explain_shortage(&RuleContext::for_demand(fleet, d), short, 1, false, out);
         }
     }
 }

@@ -4,11 +4,11 @@ use crate::{Args, ConditionCode};
 
 use crate::fleet::{Cluster, Fleet, Phase, Pool};
 use crate::model::DisplayNames;
-use crate::planner::{Demand, Draft, Rule};
+use crate::planner::{DecisionDraft, Demand, Rule};
 
 /// The pool that a rule is evaluating, with its cluster and the fleet.
 #[derive(Clone, Copy)]
-pub(crate) struct Context<'r, 'a> {
+pub(crate) struct RuleContext<'r, 'a> {
     pub(crate) fleet: &'r Fleet<'a>,
     pub(crate) cluster: &'r Cluster<'a>,
     pub(crate) pool: &'r Pool<'a>,
@@ -18,7 +18,7 @@ pub(crate) struct Context<'r, 'a> {
     pub(crate) rule: Rule,
 }
 
-impl<'r, 'a> Context<'r, 'a> {
+impl<'r, 'a> RuleContext<'r, 'a> {
     pub(crate) fn new(fleet: &'r Fleet<'a>, cluster_at: usize, pool_at: usize) -> Self {
         let cluster = &fleet.clusters[cluster_at];
         Self {
@@ -31,29 +31,32 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 
     /// Iterates over the contexts of all pools in a cluster.
-    pub(crate) fn all(fleet: &'r Fleet<'a>, cluster: &Cluster<'a>) -> impl Iterator<Item = Self> {
+    pub(crate) fn for_all_pools(
+        fleet: &'r Fleet<'a>,
+        cluster: &Cluster<'a>,
+    ) -> impl Iterator<Item = Self> {
         let number = cluster.number;
         (0..cluster.pools.len()).map(move |pool_at| Self::new(fleet, number, pool_at))
     }
 
     /// Returns the context of the pool and rule that made a demand.
-    pub(crate) fn of(fleet: &'r Fleet<'a>, demand: &Demand) -> Self {
-        Self::new(fleet, demand.cluster_at, demand.pool_at).by(demand.rule)
+    pub(crate) fn for_demand(fleet: &'r Fleet<'a>, demand: &Demand) -> Self {
+        Self::new(fleet, demand.cluster_at, demand.pool_at).with_rule(demand.rule)
     }
 
     /// Returns this context with a different rule.
-    pub(crate) fn by(&self, rule: Rule) -> Self {
+    pub(crate) fn with_rule(&self, rule: Rule) -> Self {
         Self { rule, ..*self }
     }
 
     /// Returns the subject and rule for an explanation about the pool.
-    pub(crate) fn whole(&self) -> (&'r str, Rule) {
+    pub(crate) fn pool_subject_and_rule(&self) -> (&'r str, Rule) {
         (&self.pool.key, self.rule)
     }
 
     /// Returns the subject and rule for an explanation about one node.
-    pub(crate) fn node(&self, id: &str) -> (String, Rule) {
-        (self.subject(id), self.rule)
+    pub(crate) fn node_subject_and_rule(&self, id: &str) -> (String, Rule) {
+        (self.node_path(id), self.rule)
     }
 
     pub(crate) fn names(&self) -> DisplayNames<'a> {
@@ -62,11 +65,11 @@ impl<'r, 'a> Context<'r, 'a> {
 
     /// Returns whether messages may speak of drains. A pool without a control plane may not run Kubernetes at all.
     pub(crate) fn has_control_plane(&self) -> bool {
-        self.cluster.cp().is_some()
+        self.cluster.control_plane_pool().is_some()
     }
 
     /// Describes a node's phase in this pool, such as `being deployed`.
-    pub(crate) fn describe(&self, phase: Phase) -> &'static str {
+    pub(crate) fn describe_phase(&self, phase: Phase) -> &'static str {
         match phase {
             Phase::Draining if !self.has_control_plane() => "being taken out of service",
             Phase::Drained if !self.has_control_plane() => "out of service and about to be removed",
@@ -75,21 +78,26 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 
     /// Adds a status condition to the cluster.
-    pub(crate) fn note(&self, code: ConditionCode, facts: &Args, out: &mut Draft<'_>) {
-        out.condition(self.cluster.id, code, facts.clone());
+    pub(crate) fn add_cluster_condition(
+        &self,
+        code: ConditionCode,
+        facts: &Args,
+        out: &mut DecisionDraft<'_>,
+    ) {
+        out.add_condition(self.cluster.id, code, facts.clone());
     }
 
     /// Returns a node's path, such as `c1/cp/cp-1`.
-    pub(crate) fn subject(&self, node: &str) -> String {
+    pub(crate) fn node_path(&self, node: &str) -> String {
         [&self.pool.key, "/", node].concat()
     }
 
     /// Builds a demand for one node in this pool.
-    pub(crate) fn demand(&self, class: u8) -> Demand {
+    pub(crate) fn new_demand(&self, class: u8) -> Demand {
         let cluster = self.cluster;
         Demand {
             class,
-            started: cluster.is_started(),
+            started: cluster.has_started_provisioning(),
             priority: cluster.spec.priority,
             requested_ms: cluster.spec.requested_ms,
             cluster_at: cluster.number,

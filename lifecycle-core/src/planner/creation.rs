@@ -1,28 +1,31 @@
 //! Checks before creating a node: which revision it gets, control-plane readiness, version skew and replaceability.
-use crate::model::{DisplayNames, counted};
+use crate::model::{DisplayNames, count_with_noun};
 use crate::prelude::*;
 use crate::{ConditionCode, Machine, Planner, UnblockKind, Version, ms_of};
 
 use crate::fleet::capacity::{creatable_node_count, is_free};
-use crate::fleet::etcd::View;
+use crate::fleet::etcd::QuorumState;
 use crate::fleet::index::unavailable_until;
 use crate::fleet::{Cluster, NodeView, Phase, returning};
-use crate::planner::{Context, Draft, Rule, suspension};
+use crate::planner::{DecisionDraft, Rule, RuleContext, suspension};
 
 /// Returns whether the control plane is stable and up to date.
 pub(crate) fn is_control_plane_settled(cluster: &Cluster<'_>) -> bool {
-    control_plane_busy(cluster, DisplayNames::default()).is_none()
+    control_plane_busy_reason(cluster, DisplayNames::default()).is_none()
 }
 
 /// Returns why the control plane is not stable and up to date yet, or `None` if it is.
-pub(crate) fn control_plane_busy(cluster: &Cluster<'_>, names: DisplayNames<'_>) -> Option<String> {
-    let cp = cluster.cp()?;
-    if cluster.etcd.view != View::Good {
+pub(crate) fn control_plane_busy_reason(
+    cluster: &Cluster<'_>,
+    names: DisplayNames<'_>,
+) -> Option<String> {
+    let cp = cluster.control_plane_pool()?;
+    if cluster.etcd.view != QuorumState::Good {
         return Some("etcd is unhealthy or its state is unknown".to_owned());
     }
     if cp.outdated > 0 {
-        let nodes = counted(cp.outdated, "node is", "nodes are");
-        let what = if cp.must_go() {
+        let nodes = count_with_noun(cp.outdated, "node is", "nodes are");
+        let what = if cp.has_node_marked_for_replacement() {
             "due for replacement"
         } else {
             "outdated"
@@ -40,15 +43,18 @@ pub(crate) fn control_plane_busy(cluster: &Cluster<'_>, names: DisplayNames<'_>)
     let moving = cp
         .nodes
         .iter()
-        .find(|node| moves(node) && !node.is_absent())?;
-    let name = names.node(cluster.id, moving.id);
+        .find(|node| moves(node) && !node.is_taken_out_of_service())?;
+    let name = names.node_name(cluster.id, moving.id);
     Some(format!("{name} is {}", moving.phase.describe()))
 }
 
 /// Returns why workers may not run this version: it is newer than a control-plane node, or more than three minor
 /// versions older.
-pub(crate) fn skew(cluster: &Cluster<'_>, version: Option<Version>) -> Option<String> {
-    let (cp, version) = (cluster.cp()?, version?);
+pub(crate) fn version_skew_reason(
+    cluster: &Cluster<'_>,
+    version: Option<Version>,
+) -> Option<String> {
+    let (cp, version) = (cluster.control_plane_pool()?, version?);
     let minor = |v: Version| (v.major, v.minor);
     // Include nodes that are about to join.
     let live = cp.nodes.iter().filter(|node| node.phase.is_live());
@@ -65,7 +71,7 @@ pub(crate) fn skew(cluster: &Cluster<'_>, version: Option<Version>) -> Option<St
 }
 
 /// A reason why no node can be created.
-pub(crate) enum NoCreate {
+pub(crate) enum CreationBlocker {
     /// No revision is approved yet.
     Unapproved,
     /// The revision keeps failing, and the next attempt is due at this time.
@@ -74,68 +80,87 @@ pub(crate) enum NoCreate {
     Skew(String),
 }
 
-impl<'r, 'a> Context<'r, 'a> {
+impl<'r, 'a> RuleContext<'r, 'a> {
     /// Returns the revision for a new node: the target if the pool may update, or else the revision of most Active
     /// nodes.
-    pub(crate) fn creation_revision(&self, out: &Draft<'_>) -> Result<&'r str, NoCreate> {
+    pub(crate) fn creation_revision(
+        &self,
+        out: &DecisionDraft<'_>,
+    ) -> Result<&'r str, CreationBlocker> {
         let (fleet, cluster, pool) = (self.fleet, self.cluster, self.pool);
         let Some(target) = pool.target else {
-            return Err(NoCreate::Unapproved);
+            return Err(CreationBlocker::Unapproved);
         };
         if fleet.index.planner == Planner::ClusterApi {
             return Ok(target.revision);
         }
         if suspension::is_suspended(out, pool) {
             let revision = suspension::refill_revision(fleet, out, cluster, pool)
-                .map_err(NoCreate::BackOff)?;
+                .map_err(CreationBlocker::BackOff)?;
             let is_new = !pool.is_cp && revision == target.revision;
-            return match skew(cluster, target.version).filter(|_| is_new) {
-                Some(why) => Err(NoCreate::Skew(why)),
+            return match version_skew_reason(cluster, target.version).filter(|_| is_new) {
+                Some(why) => Err(CreationBlocker::Skew(why)),
                 None => Ok(revision),
             };
         }
         if cluster.provisioned_ms.is_none() {
-            if let Some(why) = skew(cluster, target.version).filter(|_| !pool.is_cp) {
-                return Err(NoCreate::Skew(why));
+            if let Some(why) = version_skew_reason(cluster, target.version).filter(|_| !pool.is_cp)
+            {
+                return Err(CreationBlocker::Skew(why));
             }
-            return suspension::back_off(fleet, out, pool)
-                .map_or(Ok(target.revision), |t| Err(NoCreate::BackOff(t)));
+            return suspension::backoff_end_ms(fleet, out, pool)
+                .map_or(Ok(target.revision), |t| Err(CreationBlocker::BackOff(t)));
         }
         // A pool that skips updates or is still waiting to update is refilled with its current revision.
         let has_turn = !pool.spec.skip_update && is_control_plane_settled(cluster);
-        if pool.is_cp || (has_turn && skew(cluster, target.version).is_none()) {
+        if pool.is_cp || (has_turn && version_skew_reason(cluster, target.version).is_none()) {
             return Ok(target.revision);
         }
         match suspension::majority_revision(pool, |_| true) {
             Some(revision) => Ok(revision),
-            None => skew(cluster, target.version)
-                .map_or(Ok(target.revision), |why| Err(NoCreate::Skew(why))),
+            None => version_skew_reason(cluster, target.version)
+                .map_or(Ok(target.revision), |why| Err(CreationBlocker::Skew(why))),
         }
     }
 
     /// Returns whether a node may be created, and records an explanation if not.
-    pub(crate) fn creation_allowed(&self, out: &mut Draft<'_>) -> bool {
+    pub(crate) fn check_creation_allowed(&self, out: &mut DecisionDraft<'_>) -> bool {
         match self.creation_revision(out) {
             Ok(_) => return true,
-            Err(NoCreate::Unapproved) => {
+            Err(CreationBlocker::Unapproved) => {
                 let facts = facts! {"pool": self.pool.spec.id.as_str()};
-                self.note(ConditionCode::RepavePendingApproval, &facts, out);
+                self.add_cluster_condition(ConditionCode::RepavePendingApproval, &facts, out);
                 let text = "cannot create nodes until the pool's configuration is approved";
-                out.blocked(self.whole(), text, facts! {}, UnblockKind::Approval);
+                out.explain_needs_operator(
+                    self.pool_subject_and_rule(),
+                    text,
+                    facts! {},
+                    UnblockKind::Approval,
+                );
             }
-            Err(NoCreate::BackOff(until)) => {
+            Err(CreationBlocker::BackOff(until)) => {
                 let text = "delaying the next attempt, because new nodes keep failing";
-                let about = self.by(Rule::SuspendRollout).whole();
-                out.waits(about, text, facts! {"at_ms": until}, until);
-                out.wake(until);
+                let about = self.with_rule(Rule::SuspendRollout).pool_subject_and_rule();
+                out.explain_waiting(about, text, facts! {"at_ms": until}, until);
+                out.schedule_wakeup(until);
             }
-            Err(NoCreate::Skew(why)) => {
+            Err(CreationBlocker::Skew(why)) => {
                 let facts = facts! {"why": why};
                 // Once the control plane has settled, only an operator can change its versions.
                 if !is_control_plane_settled(self.cluster) {
-                    out.waits(self.whole(), "{why}", facts, UnblockKind::ControlPlane);
+                    out.explain_waiting(
+                        self.pool_subject_and_rule(),
+                        "{why}",
+                        facts,
+                        UnblockKind::ControlPlane,
+                    );
                 } else {
-                    out.blocked(self.whole(), "{why}", facts, UnblockKind::Operator);
+                    out.explain_needs_operator(
+                        self.pool_subject_and_rule(),
+                        "{why}",
+                        facts,
+                        UnblockKind::Operator,
+                    );
                 }
             }
         }
@@ -144,7 +169,11 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 
     /// Returns whether the node's own machine can be allocated to the pool again after its release.
-    pub(crate) fn can_reuse_own_machine(&self, node: &NodeView<'_>, out: &Draft<'_>) -> bool {
+    pub(crate) fn can_reuse_own_machine(
+        &self,
+        node: &NodeView<'_>,
+        out: &DecisionDraft<'_>,
+    ) -> bool {
         let rests = |m: &Machine| unavailable_until(&out.memory, m, self.fleet.index.now);
         let usable = |m: &Machine| m.fits(self.pool.spec) && !m.locked && rests(m).is_none();
         node.machine.is_some_and(usable)
@@ -154,26 +183,31 @@ impl<'r, 'a> Context<'r, 'a> {
     ///
     /// Nodes go first if their failure domain is short of up-to-date nodes and has no free machine. Later replacements
     /// can then reuse their machines.
-    pub(crate) fn turn<'s>(
+    pub(crate) fn replacement_order_key<'s>(
         &'s self,
-        out: &'s Draft<'_>,
+        out: &'s DecisionDraft<'_>,
     ) -> impl Fn(&NodeView<'a>) -> u32 + use<'s, 'r, 'a> {
         let (index, pool) = (&self.fleet.index, self.pool);
         let mut new = BTreeMap::new();
-        for node in pool.nodes.iter().filter(|node| node.phase.is_staying()) {
+        for node in pool
+            .nodes
+            .iter()
+            .filter(|node| node.phase.is_live_and_not_draining())
+        {
             *new.entry(pool.failure_domain_of(node)).or_insert(0) +=
-                u32::from(node.up_to_date) * node.weight();
+                u32::from(node.up_to_date) * node.represented_node_count();
         }
         let most = new.values().copied().max().unwrap_or(0);
         let is_there = |m: &Machine| m.fits(pool.spec) && is_free(self.fleet, &out.memory, m);
         new.retain(|place, n| {
             let mut all = index.ready.iter();
-            *n < most && !all.any(|m| pool.spec.place(m) == *place && is_there(m))
+            *n < most && !all.any(|m| pool.spec.machine_failure_domain(m) == *place && is_there(m))
         });
         let creation_s = index.policy.timings.creation_p50_s();
         let in_time = index.now.saturating_add(ms_of(creation_s));
         move |node| {
-            let is_back = |m| returning::eta(index, m, pool.spec.erase) <= in_time;
+            let is_back =
+                |m| returning::estimate_release_end_ms(index, m, pool.spec.erase) <= in_time;
             let serves =
                 || self.can_reuse_own_machine(node, out) && node.machine.is_some_and(is_back);
             let lacks = new.get(&pool.failure_domain_of(node)).copied();
@@ -182,7 +216,11 @@ impl<'r, 'a> Context<'r, 'a> {
     }
 
     /// Returns whether a replacement can be created now, on a free machine or on the node's own machine.
-    pub(crate) fn replaceable(&self, node: &NodeView<'_>, out: &Draft<'_>) -> bool {
+    pub(crate) fn can_create_replacement(
+        &self,
+        node: &NodeView<'_>,
+        out: &DecisionDraft<'_>,
+    ) -> bool {
         self.creation_revision(out).is_ok()
             && (self.can_reuse_own_machine(node, out)
                 || creatable_node_count(self.fleet, &out.memory, self.cluster, self.pool) > 0)

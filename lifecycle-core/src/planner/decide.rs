@@ -6,13 +6,13 @@ use crate::{
 };
 
 use crate::fleet::{
-    Cluster, Fleet, NodeView, OmittedNodes, Pool, States, SyntheticSpecs, clock, state,
+    Cluster, ClusterStates, Fleet, NodeView, OmittedNodes, Pool, SyntheticSpecs, clock, state,
 };
 use crate::planner::engine::{allocation, control_plane, guards, unexplained, workers};
-use crate::planner::explain::explain;
-use crate::planner::permit::Permit;
+use crate::planner::explain::build_explanation;
+use crate::planner::permit::PermittedActions;
 use crate::planner::{
-    Draft, Rule, cluster_api, deletion, housekeeping, memory, palette, quarantine, status,
+    DecisionDraft, Rule, cluster_api, deletion, housekeeping, memory, palette, quarantine, status,
     suspension, waits, wakeup,
 };
 
@@ -80,7 +80,7 @@ pub(crate) fn decide_at_level(
     omitted: &OmittedNodes,
     explain_level: ExplainLevel,
 ) -> (Decision, Vec<String>) {
-    if let Some(diagnostic) = over_limit(world) {
+    if let Some(diagnostic) = check_fleet_limits(world) {
         let decision = Decision {
             memory: world.memory.clone(),
             diagnostics: vec![diagnostic],
@@ -89,15 +89,17 @@ pub(crate) fn decide_at_level(
         return (decision, Vec::new());
     }
     let synthetic = SyntheticSpecs::new(world);
-    let fleet = Fleet::with_omitted(world, &synthetic, planner, omitted);
-    Run::new(&fleet, explain_level).decision()
+    let fleet = Fleet::with_omitted_nodes(world, &synthetic, planner, omitted);
+    PlannerRun::new(&fleet, explain_level).into_decision()
 }
 
-fn over_limit(world: &World) -> Option<Diagnostic> {
+fn check_fleet_limits(world: &World) -> Option<Diagnostic> {
     let limits = &world.policy.limits;
     // One cluster above the limit is invalid by itself and does not stop the others.
     let (clusters, pcgs) = (&world.desired.clusters, &world.desired.pcgs);
-    let of_clusters = clusters.iter().map(crate::fleet::assembly::nodes_wanted);
+    let of_clusters = clusters
+        .iter()
+        .map(crate::fleet::assembly::desired_node_count);
     let wanted = of_clusters.chain(pcgs.iter().map(|g| g.pool.size));
     let wanted = wanted.filter(|n| *n <= limits.nodes);
     let wanted = to_usize(wanted.fold(0, u32::saturating_add));
@@ -114,23 +116,23 @@ fn over_limit(world: &World) -> Option<Diagnostic> {
 }
 
 /// State of one decision while it is being computed.
-struct Run<'f, 'a> {
+struct PlannerRun<'f, 'a> {
     fleet: &'f Fleet<'a>,
     explain_level: ExplainLevel,
-    states: States,
-    clock: clock::Clock,
-    out: Draft<'a>,
+    states: ClusterStates,
+    clock: clock::ClockReading,
+    out: DecisionDraft<'a>,
     /// Clusters that are guarded, terminating or Palette-managed. The allocator neither starts them nor reclaims their
     /// machines.
     stopped: BTreeSet<usize>,
 }
 
-impl<'f, 'a> Run<'f, 'a> {
+impl<'f, 'a> PlannerRun<'f, 'a> {
     fn new(fleet: &'f Fleet<'a>, explain_level: ExplainLevel) -> Self {
-        let states = States::new(fleet);
-        let clock = clock::read(fleet.index.now, fleet.index.memory);
+        let states = ClusterStates::new(fleet);
+        let clock = clock::read_monotonic_clock(fleet.index.now, fleet.index.memory);
         let pools = fleet.clusters.iter().map(|c| c.pools.len()).sum();
-        let mut out = Draft::new(fleet.index.now, pools, fleet.index.world.names());
+        let mut out = DecisionDraft::new(fleet.index.now, pools, fleet.index.world.names());
         out.omits_polling = explain_level == ExplainLevel::Deadlines;
         Self {
             fleet,
@@ -142,33 +144,33 @@ impl<'f, 'a> Run<'f, 'a> {
         }
     }
 
-    fn decision(mut self) -> (Decision, Vec<String>) {
+    fn into_decision(mut self) -> (Decision, Vec<String>) {
         let fleet = self.fleet;
         self.out.diagnostics.extend_from_slice(&fleet.diagnostics);
         self.out.diagnostics.append(&mut self.clock.diagnostics);
         self.out.memory.clock_hwm_ms = Some(self.clock.hwm);
-        guards::future(fleet, &mut self.out);
-        memory::remember(fleet, &mut self.out);
+        guards::report_future_observation(fleet, &mut self.out);
+        memory::build_next_memory(fleet, &mut self.out);
         for (cluster_at, cluster) in fleet.clusters.iter().enumerate() {
-            self.cluster(cluster_at, cluster);
+            self.plan_cluster_or_gateway(cluster_at, cluster);
         }
         // The remaining rules apply to the whole fleet, except for clusters that a guard has stopped.
-        self.out.begin();
+        self.out.begin_cluster();
         if fleet.index.planner == Planner::ClusterApi {
-            cluster_api::allocate(fleet, &self.states, &mut self.out);
+            cluster_api::allocate_in_request_order(fleet, &self.states, &mut self.out);
         } else {
-            allocation::run(fleet, &self.states, &self.stopped, &mut self.out);
+            allocation::allocate_machines(fleet, &self.states, &self.stopped, &mut self.out);
         }
-        suspension::suspend_without_progress(fleet, &mut self.out);
-        wakeup::pending(fleet, &mut self.out);
+        suspension::suspend_stalled_rollouts(fleet, &mut self.out);
+        wakeup::report_overdue_actions(fleet, &mut self.out);
         self.out
             .actions
             .retain(|a| !fleet.index.pending_ids.contains(a.id.as_str()));
-        quarantine::note_failed_machines(fleet, &mut self.out);
-        self.out.order();
-        memory::note_actions(fleet, &mut self.out);
+        quarantine::record_failed_machines(fleet, &mut self.out);
+        self.out.sort_and_dedup_actions();
+        memory::remember_actions(fleet, &mut self.out);
         if self.explain_level == ExplainLevel::Everything {
-            unexplained::fleet(fleet, &self.states, &mut self.out);
+            unexplained::explain_remaining_waits(fleet, &self.states, &mut self.out);
         }
         let status = status::fleet_status(fleet, &self.states, &mut self.out);
         let turns = match &*fleet.clusters {
@@ -191,114 +193,115 @@ impl<'f, 'a> Run<'f, 'a> {
         (decision, turns)
     }
 
-    fn cluster(&mut self, cluster_at: usize, c: &Cluster<'a>) {
+    fn plan_cluster_or_gateway(&mut self, cluster_at: usize, c: &Cluster<'a>) {
         let (fleet, out) = (self.fleet, &mut self.out);
-        out.begin();
-        let state = self.states.of(c);
+        out.begin_cluster();
+        let state = self.states.state_of(c);
         if c.is_palette {
             if state != State::Deleted {
-                palette::conditions(&fleet.index, c, state, out);
+                palette::report_palette_state(&fleet.index, c, state, out);
             }
             self.stopped.insert(cluster_at);
             return;
         }
-        ignored_requests(c, state, out);
-        if !state.is_staying() {
+        explain_ignored_requests(c, state, out);
+        if !state.is_not_terminating_or_deleted() {
             self.stopped.insert(cluster_at);
             return self.handle_terminating_cluster(c, state);
         }
         let by_cluster_api = fleet.index.planner == Planner::ClusterApi;
         if !by_cluster_api {
-            out.is_breaker_open =
-                !c.is_observation_incomplete() && guards::mass_failure(fleet, c, out);
-            out.permit = guards::permit(fleet, c, out.is_breaker_open);
+            out.is_breaker_open = !c.is_observation_incomplete()
+                && guards::update_mass_failure_breaker(fleet, c, out);
+            out.permit = guards::permitted_actions(fleet, c, out.is_breaker_open);
         }
         if c.is_new {
-            out.record(c.id, RecordField::RequestedMs, c.spec.requested_ms);
+            out.add_timestamp_action(c.id, RecordField::RequestedMs, c.spec.requested_ms);
         }
         report_orphans(c, out);
         if c.is_observation_incomplete() {
             self.stopped.insert(cluster_at);
-            out.of_cluster(c.id)
+            out.cluster_memory_mut(c.id)
                 .doubted_since_ms
                 .get_or_insert(fleet.index.now);
             return guards::explain_untrusted_sources(fleet, c, out);
         }
-        if c.is_started() {
-            housekeeping::run(fleet, c, out);
+        if c.has_started_provisioning() {
+            housekeeping::run_housekeeping(fleet, c, out);
             if by_cluster_api {
-                cluster_api::plan(fleet, cluster_at, out);
+                cluster_api::plan_cluster(fleet, cluster_at, out);
             } else if c.invalid.is_none() {
-                control_plane::plan(fleet, cluster_at, out);
-                workers::plan(fleet, cluster_at, out);
+                control_plane::apply_control_plane_rules(fleet, cluster_at, out);
+                workers::apply_worker_rules(fleet, cluster_at, out);
             }
             waits::explain_unapproved(fleet, c, out);
-            record(fleet, c, state, out);
-            wakeup::nodes(fleet, c, out);
+            record_lifecycle_timestamps(fleet, c, state, out);
+            wakeup::schedule_cluster_wakeups(fleet, c, out);
         }
-        let is_awaited = |node: &NodeView<'_>| node.is_maintenance_requested && !node.is_absent();
+        let is_awaited =
+            |node: &NodeView<'_>| node.is_maintenance_requested && !node.is_taken_out_of_service();
         if c.spec.paused && (state != State::Running || c.nodes().any(is_awaited)) {
             let text = "the cluster is paused: no nodes will be created, replaced or removed";
             let about = (c.id, Rule::FollowLifeCycle);
-            out.blocked(about, text, facts! {}, "resume the cluster");
+            out.explain_needs_operator(about, text, facts! {}, "resume the cluster");
         }
         if by_cluster_api {
             return;
         }
         if let Some(error) = &c.invalid {
-            guards::stop_for_invalid(fleet, c, error, out);
+            guards::stop_for_invalid_spec(fleet, c, error, out);
         }
         if out.is_breaker_open {
             guards::stop_for_mass_failure(fleet, c, out);
         }
-        if guards::is_stale(fleet) {
+        if guards::is_observation_stale(fleet) {
             guards::explain_stale_observation(fleet, c, out);
         }
-        if !matches!(out.permit, Permit::Everything) {
+        if !matches!(out.permit, PermittedActions::Everything) {
             self.stopped.insert(cluster_at);
         }
-        if c.is_started() && self.explain_level == ExplainLevel::Everything {
-            unexplained::nodes(fleet, c, out);
+        if c.has_started_provisioning() && self.explain_level == ExplainLevel::Everything {
+            unexplained::explain_remaining_nodes(fleet, c, out);
         }
     }
 
     /// Plans a cluster that is deleting, aborting or deleted.
     fn handle_terminating_cluster(&mut self, c: &Cluster<'a>, state: State) {
         let (fleet, out) = (self.fleet, &mut self.out);
-        let is_stale = guards::is_stale(fleet);
+        let is_stale = guards::is_observation_stale(fleet);
         if is_stale {
-            out.permit = Permit::CancelledDrains;
+            out.permit = PermittedActions::CancelledDrains;
         }
         if state == State::Deleted {
             deletion::release_late_machines(fleet, c, out);
         } else {
             report_orphans(c, out);
-            deletion::run(fleet, c, &self.states, &self.clock, out);
+            deletion::plan_deletion(fleet, c, &self.states, &self.clock, out);
         }
         if is_stale {
             guards::explain_stale_observation(fleet, c, out);
         }
         if state.is_terminating() && self.explain_level == ExplainLevel::Everything {
-            unexplained::handle_terminating_cluster(fleet, c, out);
+            unexplained::explain_terminating_cluster(fleet, c, out);
         }
     }
 }
 
 /// Explains any delete, abort or force delete request that the engine ignores.
-fn ignored_requests(cluster: &Cluster<'_>, state: State, out: &mut Draft<'_>) {
-    if !state.is_staying() {
+fn explain_ignored_requests(cluster: &Cluster<'_>, state: State, out: &mut DecisionDraft<'_>) {
+    if !state.is_not_terminating_or_deleted() {
         return;
     }
     let mut refuse = |is_asked: bool, code: Code, text: &str| {
         if is_asked {
-            out.refused((cluster.id, Rule::Refusal(code)), text, facts! {});
+            out.explain_refusal((cluster.id, Rule::Refusal(code)), text, facts! {});
         }
     };
     let spec = cluster.spec;
-    let too_early = spec.delete_requested_ms.is_some() && !state::delete_honoured(cluster);
+    let too_early = spec.delete_requested_ms.is_some() && !state::has_valid_delete_request(cluster);
     let text = "ignoring the delete request: the cluster was still being provisioned, so it must be aborted instead";
     refuse(too_early, Code::DeleteNotProvisioned, text);
-    let too_late = spec.abort_requested_ms.is_some() && !state::abort_honoured(cluster);
+    let too_late = spec.abort_requested_ms.is_some() && !state::has_valid_abort_request(cluster);
     let text = "ignoring the abort request: the cluster was already provisioned, so it must be deleted instead";
     refuse(too_late, Code::AbortAlreadyProvisioned, text);
     let text = "ignoring the force delete request: the cluster is not being deleted or aborted";
@@ -306,19 +309,19 @@ fn ignored_requests(cluster: &Cluster<'_>, state: State, out: &mut Draft<'_>) {
 }
 
 /// Reports machines that an earlier cluster of this name orphaned. This cluster does not touch them.
-fn report_orphans(cluster: &Cluster<'_>, out: &mut Draft<'_>) {
+fn report_orphans(cluster: &Cluster<'_>, out: &mut DecisionDraft<'_>) {
     if cluster.left.is_empty() {
         return;
     }
     let machines: Vec<&str> = cluster.left.iter().map(|m| m.system_id.as_str()).collect();
     let facts = facts! {"machines": machines, "n": cluster.left.len()};
-    out.condition(cluster.id, ConditionCode::LeftBehind, facts.clone());
+    out.add_condition(cluster.id, ConditionCode::LeftBehind, facts.clone());
     let text = "ignoring {n:machine|machines} that a deleted cluster with the same name left allocated: {machines}";
     let (about, todo) = (
         (cluster.id, Rule::FollowLifeCycle),
         "release these machines in MAAS",
     );
-    out.add_explanation(explain(
+    out.add_explanation(build_explanation(
         out.names,
         Verdict::Refused,
         about,
@@ -329,19 +332,24 @@ fn report_orphans(cluster: &Cluster<'_>, out: &mut Draft<'_>) {
 }
 
 /// Records when the cluster was first complete, and when an update began (rule 3.4).
-fn record(fleet: &Fleet<'_>, cluster: &Cluster<'_>, state: State, out: &mut Draft<'_>) {
-    let is_new = cluster.provisioned_ms.is_none() && cluster.is_started();
-    if is_new && cluster.pools.iter().all(Pool::is_complete) {
-        out.record(cluster.id, RecordField::ProvisionedMs, fleet.index.now);
+fn record_lifecycle_timestamps(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    state: State,
+    out: &mut DecisionDraft<'_>,
+) {
+    let is_new = cluster.provisioned_ms.is_none() && cluster.has_started_provisioning();
+    if is_new && cluster.pools.iter().all(Pool::is_full_and_active) {
+        out.add_timestamp_action(cluster.id, RecordField::ProvisionedMs, fleet.index.now);
     }
     if matches!(state, State::Updating | State::Upgrading | State::Resizing) {
         let rollouts = cluster
             .pools
             .iter()
-            .filter_map(|p| suspension::rollout(out, p));
+            .filter_map(|p| suspension::current_rollout_memory(out, p));
         let began = rollouts.map(|r| r.started_ms).min();
         if let Some(began) = began.filter(|_| began > cluster.record.update_started_ms) {
-            out.record(cluster.id, RecordField::UpdateStartedMs, began);
+            out.add_timestamp_action(cluster.id, RecordField::UpdateStartedMs, began);
         }
     }
 }

@@ -3,52 +3,61 @@
 use crate::prelude::*;
 use crate::{Code, ConditionCode, Machine, MachineStatus, Millis, State, UnblockKind, clock_text};
 
-use crate::fleet::clock::{Clock, early_ms, force_honoured, force_remaining_ms, started};
-use crate::fleet::evidence::Source;
-use crate::fleet::gateway::{BlockingReason, blocker, trouble, users_left};
-use crate::fleet::{Cluster, Fleet, NodeView, States};
+use crate::fleet::clock::{
+    ClockReading, force_delete_wait_left_ms, is_force_delete_valid, ms_until_force_delete,
+    termination_start_ms,
+};
+use crate::fleet::evidence::ObservationSource;
+use crate::fleet::gateway::{
+    BlockingReason, clusters_using_gateway, find_blocking_gateway, gateway_blocking_reason,
+};
+use crate::fleet::{Cluster, ClusterStates, Fleet, NodeView};
 use crate::planner::engine::guards;
-use crate::planner::permit::Permit;
-use crate::planner::{Context, Draft, Rule, actions, housekeeping};
+use crate::planner::permit::PermittedActions;
+use crate::planner::{DecisionDraft, Rule, RuleContext, actions, housekeeping};
 
 /// Returns whether the machine still has to be released.
-fn releasable(m: &Machine) -> bool {
+fn needs_release(m: &Machine) -> bool {
     use MachineStatus::{Deployed, Deploying, FailedDeployment};
     m.status.is_allocated() || matches!(m.status, Deploying | Deployed | FailedDeployment)
 }
 
-pub(crate) fn run(
+pub(crate) fn plan_deletion(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
-    states: &States,
-    clock: &Clock,
-    out: &mut Draft<'_>,
+    states: &ClusterStates,
+    clock: &ClockReading,
+    out: &mut DecisionDraft<'_>,
 ) {
-    let since = started(fleet.index.world, cluster, clock);
-    out.of_cluster(cluster.id).terminating_since_ms = Some(since);
+    let since = termination_start_ms(fleet.index.world, cluster, clock);
+    out.cluster_memory_mut(cluster.id).terminating_since_ms = Some(since);
     let gate = since.saturating_add(crate::FORCE_DELETE_AFTER_MS);
     if fleet.index.now < gate {
-        out.wake(gate);
+        out.schedule_wakeup(gate);
     }
-    ignored_force(cluster, since, out);
+    explain_ignored_force_delete(cluster, since, out);
     let ids = |machines: &[&Machine]| machines.iter().map(|m| m.system_id.clone()).collect();
     let left: Vec<String> = ids(&cluster.machines);
     // Keep reporting machines that earlier clusters with this name orphaned.
     let mut orphans: Vec<String> = ids(&cluster.left);
-    if force_honoured(cluster, since) {
+    if is_force_delete_valid(cluster, since) {
         let text = "the cluster was force deleted, leaving {orphans:machine|machines} to release manually in MAAS";
         let facts = facts! {"orphans": left.len(), "machines": left.clone()};
         orphans.extend(left);
         let action = actions::finish_deleted(cluster.id, orphans, true);
         return out.act_and_explain(action, (cluster.id, Rule::ForceDelete), text, facts);
     }
-    if cluster.is_pcg && is_in_use(fleet, cluster, states, out) {
+    if cluster.is_pcg && explain_if_gateway_in_use(fleet, cluster, states, out) {
         return;
     }
     let about = (cluster.id, Rule::FollowLifeCycle);
     let allocating = cluster.nodes().any(|node| node.observed.is_none());
     if left.is_empty() && !allocating {
-        if cluster.doubts.iter().any(|d| d.source == Source::Machines) {
+        if cluster
+            .doubts
+            .iter()
+            .any(|d| d.source == ObservationSource::Machines)
+        {
             return guards::explain_untrusted_sources(fleet, cluster, out);
         }
         let text = if cluster.is_pcg {
@@ -59,9 +68,9 @@ pub(crate) fn run(
         let action = actions::finish_deleted(cluster.id, orphans, false);
         return out.act_and_explain(action, about, text, facts! {});
     }
-    let remaining = force_remaining_ms(fleet.index.world, since, clock);
-    if let Some(pcg) = blocker(fleet, states, cluster) {
-        return explain_blocked(fleet, cluster, states, pcg, remaining, out);
+    let remaining = ms_until_force_delete(fleet.index.world, since, clock);
+    if let Some(pcg) = find_blocking_gateway(fleet, states, cluster) {
+        return explain_blocked_by_gateway(fleet, cluster, states, pcg, remaining, out);
     }
     release_in_order(fleet, cluster, out);
     let mut facts = facts! {"left": left.len(), "machines": left};
@@ -71,17 +80,17 @@ pub(crate) fn run(
         text += "; force delete is available";
         text += if remaining > 0 { " in {force}" } else { "" };
     }
-    out.waits(about, &text, facts, UnblockKind::Machine);
+    out.explain_waiting(about, &text, facts, UnblockKind::Machine);
 }
 
 /// Returns whether clusters still use this gateway, and explains the wait if so.
-fn is_in_use(
+fn explain_if_gateway_in_use(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
-    states: &States,
-    out: &mut Draft<'_>,
+    states: &ClusterStates,
+    out: &mut DecisionDraft<'_>,
 ) -> bool {
-    let users = users_left(fleet, states, cluster.id);
+    let users = clusters_using_gateway(fleet, states, cluster.id);
     if users.is_empty() {
         return false;
     }
@@ -89,26 +98,29 @@ fn is_in_use(
     let facts = facts! {"clusters": names, "n": users.len()};
     let text = "the gateway is still used by {n:cluster|clusters}: {clusters}";
     let about = (cluster.id, Rule::Refusal(Code::PcgInUse));
-    if users.iter().all(|user| states.of(user).is_terminating()) {
+    if users
+        .iter()
+        .all(|user| states.state_of(user).is_terminating())
+    {
         let until = (UnblockKind::Node, facts! {"clusters": users.len()});
-        out.waits(about, text, facts, until);
+        out.explain_waiting(about, text, facts, until);
     } else {
         let todo = "delete the clusters that use the gateway first";
-        out.blocked(about, text, facts, todo);
+        out.explain_needs_operator(about, text, facts, todo);
     }
     true
 }
 
 /// Explains that the deletion waits for the gateway, and when a force delete becomes possible.
-fn explain_blocked(
+fn explain_blocked_by_gateway(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
-    states: &States,
+    states: &ClusterStates,
     pcg: &str,
     remaining: u64,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
-    out.condition(cluster.id, ConditionCode::BlockedByPcg, facts! {"pcg": pcg});
+    out.add_condition(cluster.id, ConditionCode::BlockedByPcg, facts! {"pcg": pcg});
     let force = match remaining {
         0 => "now".to_owned(),
         ms => format!("in {}", clock_text(ms)),
@@ -116,29 +128,29 @@ fn explain_blocked(
     let facts = facts! {"pcg": pcg, "force": force};
     let about = (cluster.id, Rule::FollowLifeCycle);
     let until = (UnblockKind::Gateway, facts! {"pcg": pcg});
-    let gateway = fleet.find(pcg).map(|g| states.of(g));
+    let gateway = fleet.find_cluster(pcg).map(|g| states.state_of(g));
     if gateway == Some(State::Deleting) {
         // Deadlock: the unhealthy gateway waits for this cluster, which needs the gateway. An operator must intervene.
         let text = "cannot delete the cluster: gateway \"{pcg}\" is unhealthy and is being deleted; force delete is available {force}";
         let todo = "repair the gateway, or force delete the cluster";
-        out.blocked(about, text, facts, (todo, until));
-    } else if trouble(fleet, states, pcg) == BlockingReason::Deleted {
+        out.explain_needs_operator(about, text, facts, (todo, until));
+    } else if gateway_blocking_reason(fleet, states, pcg) == BlockingReason::Deleted {
         let text = "cannot delete the cluster: gateway \"{pcg}\" has been deleted; force delete is available {force}";
-        out.blocked(about, text, facts, ("force delete the cluster", until));
+        out.explain_needs_operator(about, text, facts, ("force delete the cluster", until));
     } else {
         let text =
             "the deletion is waiting for gateway \"{pcg}\"; force delete is available {force}";
-        out.waits(about, text, facts, until);
+        out.explain_waiting(about, text, facts, until);
     }
 }
 
 /// Explains why a force delete request is ignored.
-fn ignored_force(cluster: &Cluster<'_>, since: Millis, out: &mut Draft<'_>) {
+fn explain_ignored_force_delete(cluster: &Cluster<'_>, since: Millis, out: &mut DecisionDraft<'_>) {
     let force = cluster.spec.force_delete.as_ref();
-    let Some(force) = force.filter(|_| !force_honoured(cluster, since)) else {
+    let Some(force) = force.filter(|_| !is_force_delete_valid(cluster, since)) else {
         return;
     };
-    let early = early_ms(since, force.requested_ms);
+    let early = force_delete_wait_left_ms(since, force.requested_ms);
     let (code, text) = if early > 0 {
         let text = "ignoring the force delete request: it was made {early_ms} too early and must be repeated";
         (Code::ForceTooEarly, text)
@@ -148,28 +160,35 @@ fn ignored_force(cluster: &Cluster<'_>, since: Millis, out: &mut Draft<'_>) {
         (Code::ForbiddenRole, text)
     };
     let about = (cluster.id, Rule::Refusal(code));
-    out.refused(about, text, facts! {"early_ms": early});
+    out.explain_refusal(about, text, facts! {"early_ms": early});
 }
 
 /// Releases machines that appear after the deletion, such as late deployments. Machines recorded as orphans are
 /// skipped.
-pub(crate) fn release_late_machines(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
-    let nodes = by_machine(cluster);
+pub(crate) fn release_late_machines(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    out: &mut DecisionDraft<'_>,
+) {
+    let nodes = node_names_by_machine(cluster);
     let machines = cluster.machines.iter();
     for m in machines.filter(|m| !fleet.index.is_releasing(m)) {
-        let is_given_back = !matches!(out.permit, Permit::CancelledDrains);
-        if is_given_back && !m.status.is_returning() && releasable(m) {
+        let is_given_back = !matches!(out.permit, PermittedActions::CancelledDrains);
+        if is_given_back && !m.status.is_returning() && needs_release(m) {
             let text = "releasing {machine}, which was found after the cluster was deleted";
             let facts = facts! {"machine": m.system_id.as_str()};
             out.explain_action((cluster.id, Rule::FollowLifeCycle), text, facts);
         }
-        release(fleet, cluster, m, &nodes, out);
+        start_or_monitor_release(fleet, cluster, m, &nodes, out);
     }
 }
 
 /// Releases workers and unjoined nodes first, then the control-plane nodes, with the etcd leader last.
-fn release_in_order(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
-    let cp = cluster.cp().into_iter().flat_map(|p| &p.nodes);
+fn release_in_order(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut DecisionDraft<'_>) {
+    let cp = cluster
+        .control_plane_pool()
+        .into_iter()
+        .flat_map(|p| &p.nodes);
     let joined_cp: Vec<&NodeView<'_>> = cp.filter(|node| node.is_joined()).collect();
     let leads = |node: &&&NodeView<'_>| node.member.is_some_and(|m| m.leader);
     let leader = joined_cp.iter().find(leads);
@@ -180,56 +199,57 @@ fn release_in_order(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_
         let node = joined_cp.iter().find(is_on_it);
         node.map_or(0, |node| 1 + u8::from(Some(node.id) == leader))
     };
-    let left = cluster.machines.iter().filter(|m| releasable(m));
+    let left = cluster.machines.iter().filter(|m| needs_release(m));
     let first = left.map(|m| rank(m)).min();
-    let nodes = by_machine(cluster);
+    let nodes = node_names_by_machine(cluster);
     let machines = cluster.machines.iter();
     for m in machines.filter(|m| !fleet.index.is_releasing(m)) {
-        if m.status.is_returning() || (releasable(m) && Some(rank(m)) == first) {
-            release(fleet, cluster, m, &nodes, out);
+        if m.status.is_returning() || (needs_release(m) && Some(rank(m)) == first) {
+            start_or_monitor_release(fleet, cluster, m, &nodes, out);
         } else if m.status.is_maintenance() {
             let text = "cannot release {machine}: it is in maintenance in MAAS";
             let facts = facts! {"machine": m.system_id.as_str()};
             let about = (cluster.id, Rule::FollowLifeCycle);
-            out.blocked(about, text, facts, "end the machine's maintenance in MAAS");
+            out.explain_needs_operator(about, text, facts, "end the machine's maintenance in MAAS");
         }
     }
     if first.is_none() {
-        let attached = |node: &&NodeView<'_>| !node.pending && node.is_attached() == Some(true);
-        for at in Context::all(fleet, cluster) {
+        let attached =
+            |node: &&NodeView<'_>| !node.pending && node.is_attached_to_endpoint() == Some(true);
+        for at in RuleContext::for_all_pools(fleet, cluster) {
             for node in at.pool.nodes.iter().filter(attached) {
-                out.act(actions::detach(&at, node));
+                out.add_action(actions::detach_endpoint(&at, node));
             }
         }
     }
 }
 
 /// Maps each machine's system ID to its node name.
-fn by_machine<'c>(cluster: &'c Cluster<'_>) -> BTreeMap<&'c str, &'c str> {
+fn node_names_by_machine<'c>(cluster: &'c Cluster<'_>) -> BTreeMap<&'c str, &'c str> {
     let nodes = cluster.nodes();
     let nodes = nodes.filter_map(|node| Some((node.system_id()?, node.id)));
     nodes.collect()
 }
 
 /// Releases a machine, or monitors a release that is in progress.
-fn release(
+fn start_or_monitor_release(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
     m: &Machine,
     nodes: &BTreeMap<&str, &str>,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
     let (index, id) = (&fleet.index, cluster.id);
     let pool = m.owner.as_ref().and_then(|o| o.pool.as_deref());
-    let erase = fleet.erase_of(m);
+    let erase = fleet.erase_mode_of(m);
     let node = nodes.get(m.system_id.as_str()).copied();
     let node = node.unwrap_or(&m.system_id);
     let again = || actions::release(id, pool.unwrap_or(""), node, m, erase);
     if m.status.is_returning() {
         housekeeping::monitor_release(index, id, m, erase, id.to_owned(), again, out);
-    } else if releasable(m) && m.locked {
-        housekeeping::locked(index, id, id, m, out);
-    } else if releasable(m) {
-        out.act(again());
+    } else if needs_release(m) && m.locked {
+        housekeeping::report_locked_machine(index, id, id, m, out);
+    } else if needs_release(m) {
+        out.add_action(again());
     }
 }

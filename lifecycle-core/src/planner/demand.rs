@@ -18,8 +18,8 @@ pub(crate) mod class {
 
     /// Returns the class for a missing node: a refill up to the size last reached, and growth beyond it or during
     /// provisioning.
-    pub(crate) fn of_refill(cluster: &Cluster<'_>, pool: &Pool<'_>, live: u32) -> u8 {
-        if cluster.provisioned_ms.is_none() || live >= pool.reached_size() {
+    pub(crate) fn for_missing_node(cluster: &Cluster<'_>, pool: &Pool<'_>, live: u32) -> u8 {
+        if cluster.provisioned_ms.is_none() || live >= pool.last_reached_size() {
             GROWTH
         } else if cluster.is_pcg {
             GATEWAY_REFILL
@@ -48,7 +48,7 @@ pub(crate) struct Demand {
 
 impl Demand {
     /// Returns the cluster and pool indexes.
-    pub(crate) const fn pool(&self) -> (usize, usize) {
+    pub(crate) const fn cluster_and_pool_index(&self) -> (usize, usize) {
         (self.cluster_at, self.pool_at)
     }
 
@@ -63,7 +63,7 @@ impl Demand {
     }
 
     /// Builds `n` demands, capped at the number of machines plus one, so that a huge pool size stays cheap.
-    pub(crate) fn many(
+    pub(crate) fn repeat_capped(
         index: &WorldIndex<'_>,
         n: u32,
         demand: impl Fn(u32) -> Self,
@@ -78,7 +78,7 @@ impl Demand {
 
 /// The reason why a demand was not served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Short {
+pub(crate) enum ShortageReason {
     Machine,
     Address,
     Slot,

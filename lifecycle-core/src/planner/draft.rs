@@ -7,13 +7,13 @@ use crate::{
 
 use crate::fleet::index::POLL_MS;
 use crate::model::DisplayNames;
-use crate::planner::explain::{NOTHING, Until, explain};
-use crate::planner::permit::Permit;
+use crate::planner::explain::{NO_UNBLOCK_CONDITION, Until, build_explanation};
+use crate::planner::permit::PermittedActions;
 use crate::planner::{Demand, Rule, actions};
 
 /// Actions, demands, explanations and memory, collected in the order in which the rules run.
 #[derive(Default)]
-pub(crate) struct Draft<'a> {
+pub(crate) struct DecisionDraft<'a> {
     /// The names that explanations show for nodes and machines.
     pub(crate) names: DisplayNames<'a>,
     pub(crate) actions: Vec<Action>,
@@ -31,7 +31,7 @@ pub(crate) struct Draft<'a> {
     /// Whether the current cluster's circuit breaker is open, which stops node removals.
     pub(crate) is_breaker_open: bool,
     /// The actions that the guards allow for the current cluster.
-    pub(crate) permit: Permit,
+    pub(crate) permit: PermittedActions,
     /// Whether to omit polling wake-ups and keep only deadlines.
     pub(crate) omits_polling: bool,
     /// Numbers of the pools whose rollout is waiting for an external cause.
@@ -42,7 +42,7 @@ pub(crate) struct Draft<'a> {
     cluster_start_indexes: (usize, usize),
 }
 
-impl<'a> Draft<'a> {
+impl<'a> DecisionDraft<'a> {
     pub(crate) fn new(now: Millis, pools: usize, names: DisplayNames<'a>) -> Self {
         Self {
             names,
@@ -53,7 +53,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Adds an action if the guards allow it.
-    pub(crate) fn act(&mut self, action: Action) {
+    pub(crate) fn add_action(&mut self, action: Action) {
         if self.permit.allows(&action) {
             self.actions.push(action);
         }
@@ -74,12 +74,17 @@ impl<'a> Draft<'a> {
     }
 
     /// Adds an action that records a cluster timestamp.
-    pub(crate) fn record(&mut self, cluster: &str, field: RecordField, value: Millis) {
-        self.act(actions::record(cluster, "", None, field, value));
+    pub(crate) fn add_timestamp_action(
+        &mut self,
+        cluster: &str,
+        field: RecordField,
+        value: Millis,
+    ) {
+        self.add_action(actions::record_timestamp(cluster, "", None, field, value));
     }
 
     /// Adds demands for machines if the guards allow the cluster to grow.
-    pub(crate) fn demand(&mut self, demands: impl IntoIterator<Item = Demand>) {
+    pub(crate) fn add_demands(&mut self, demands: impl IntoIterator<Item = Demand>) {
         let permit = &self.permit;
         let demands = demands.into_iter().filter(|d| permit.allows_demand(d));
         self.demands.extend(demands);
@@ -92,25 +97,25 @@ impl<'a> Draft<'a> {
         text: &str,
         facts: Args,
     ) {
-        self.add_explanation(explain(
+        self.add_explanation(build_explanation(
             self.names,
             Verdict::Did,
             about,
             text,
             facts,
-            NOTHING,
+            NO_UNBLOCK_CONDITION,
         ));
     }
 
     /// Explains a wait that ends without intervention.
-    pub(crate) fn waits(
+    pub(crate) fn explain_waiting(
         &mut self,
         about: (impl Into<String>, Rule),
         text: &str,
         facts: Args,
         until: impl Until,
     ) {
-        self.add_explanation(explain(
+        self.add_explanation(build_explanation(
             self.names,
             Verdict::Waiting,
             about,
@@ -121,14 +126,14 @@ impl<'a> Draft<'a> {
     }
 
     /// Explains a wait that needs an operator.
-    pub(crate) fn blocked(
+    pub(crate) fn explain_needs_operator(
         &mut self,
         about: (impl Into<String>, Rule),
         text: &str,
         facts: Args,
         until: impl Until,
     ) {
-        self.add_explanation(explain(
+        self.add_explanation(build_explanation(
             self.names,
             Verdict::Blocked,
             about,
@@ -139,14 +144,19 @@ impl<'a> Draft<'a> {
     }
 
     /// Explains an operation that the engine declines.
-    pub(crate) fn refused(&mut self, about: (impl Into<String>, Rule), text: &str, facts: Args) {
-        self.add_explanation(explain(
+    pub(crate) fn explain_refusal(
+        &mut self,
+        about: (impl Into<String>, Rule),
+        text: &str,
+        facts: Args,
+    ) {
+        self.add_explanation(build_explanation(
             self.names,
             Verdict::Refused,
             about,
             text,
             facts,
-            NOTHING,
+            NO_UNBLOCK_CONDITION,
         ));
     }
 
@@ -154,7 +164,7 @@ impl<'a> Draft<'a> {
         self.explain.push(explain);
     }
 
-    pub(crate) fn wake(&mut self, at: Millis) {
+    pub(crate) fn schedule_wakeup(&mut self, at: Millis) {
         if at <= self.now && self.now != Millis::MAX {
             return;
         }
@@ -162,48 +172,48 @@ impl<'a> Draft<'a> {
     }
 
     /// Schedules a poll, for a wait that has no known end time.
-    pub(crate) fn poll(&mut self) {
-        self.poll_after(POLL_MS);
+    pub(crate) fn schedule_poll(&mut self) {
+        self.schedule_poll_after(POLL_MS);
     }
 
-    pub(crate) fn poll_after(&mut self, ms: Millis) {
+    pub(crate) fn schedule_poll_after(&mut self, ms: Millis) {
         if !self.omits_polling {
-            self.wake(self.now.saturating_add(ms));
+            self.schedule_wakeup(self.now.saturating_add(ms));
         }
     }
 
     /// Adds a status condition. Duplicates are removed later.
-    pub(crate) fn condition(&mut self, cluster: &str, code: ConditionCode, args: Args) {
+    pub(crate) fn add_condition(&mut self, cluster: &str, code: ConditionCode, args: Args) {
         let list = self.conditions.entry(cluster.to_owned()).or_default();
         list.push(Condition { code, args });
     }
 
     /// Returns the next memory of a cluster.
-    pub(crate) fn of_cluster(&mut self, id: &str) -> &mut ClusterMemory {
+    pub(crate) fn cluster_memory_mut(&mut self, id: &str) -> &mut ClusterMemory {
         self.memory.clusters.entry(id.to_owned()).or_default()
     }
 
     /// Resets the per-cluster state before the next cluster is planned.
-    pub(crate) fn begin(&mut self) {
+    pub(crate) fn begin_cluster(&mut self) {
         self.cluster_start_indexes = (self.actions.len(), self.explain.len());
-        self.permit = Permit::default();
+        self.permit = PermittedActions::default();
         self.is_breaker_open = false;
     }
 
     /// Returns the actions for the current cluster so far.
-    pub(crate) fn own_actions(&self) -> &[Action] {
+    pub(crate) fn current_cluster_actions(&self) -> &[Action] {
         &self.actions[self.cluster_start_indexes.0.min(self.actions.len())..]
     }
 
     /// Returns the explanations for the current cluster so far.
-    pub(crate) fn own_explain(&self) -> &[Explain] {
+    pub(crate) fn current_cluster_explanations(&self) -> &[Explain] {
         &self.explain[self.cluster_start_indexes.1.min(self.explain.len())..]
     }
 
     /// Sorts the actions and keeps at most one per node. `CancelDrain`, `PowerOn` and `Record` come first, then
     /// removals, creations and drains.
-    pub(crate) fn order(&mut self) {
-        self.actions.sort_by_key(|a| rank(&a.verb));
+    pub(crate) fn sort_and_dedup_actions(&mut self) {
+        self.actions.sort_by_key(|a| verb_sort_rank(&a.verb));
         let mut seen: BTreeSet<String> = BTreeSet::new();
         self.actions.retain(|a| {
             if matches!(a.verb, Verb::Notify { .. }) {
@@ -215,7 +225,7 @@ impl<'a> Draft<'a> {
     }
 }
 
-const fn rank(verb: &Verb) -> u8 {
+const fn verb_sort_rank(verb: &Verb) -> u8 {
     match verb {
         Verb::CancelDrain { .. } => 0,
         Verb::PowerOn { .. } => 1,

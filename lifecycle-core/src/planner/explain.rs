@@ -9,7 +9,7 @@ use crate::planner::Rule;
 /// Renders a message template. `{name}` inserts a fact, and `{name:machine|machines}` inserts a count with its noun.
 ///
 /// Facts that identify a node or machine are shown by display name. Nodes are looked up in the cluster of `subject`.
-pub(crate) fn render(
+pub(crate) fn render_template(
     names: DisplayNames<'_>,
     subject: &str,
     template: &str,
@@ -43,7 +43,7 @@ pub(crate) fn render(
                 let texts: Vec<String> = list.iter().map(to_text).collect();
                 out.push_str(&texts.join(", "));
             }
-            Some(value) => out.push_str(&number_text(name, value)),
+            Some(value) => out.push_str(&format_non_string_fact(name, value)),
             None => out.push_str(&after[..=end]),
         }
         if let Some((one, many)) = counted {
@@ -58,7 +58,7 @@ pub(crate) fn render(
 }
 
 /// Formats a fact that is not a string. In a template, a name that ends in `_s` or `_ms` is a duration.
-fn number_text(fact: &str, value: &serde_json::Value) -> String {
+fn format_non_string_fact(fact: &str, value: &serde_json::Value) -> String {
     match value.as_u64() {
         Some(seconds) if fact.ends_with("_s") => crate::clock_text(seconds.saturating_mul(1000)),
         Some(ms) if fact.ends_with("_ms") => crate::clock_text(ms),
@@ -71,15 +71,15 @@ fn display_text<'a>(names: DisplayNames<'a>, subject: &str, fact: &str, value: &
     match fact {
         "node" | "cordoned" | "member" => {
             let cluster = subject.split('/').next().unwrap_or_default();
-            names.node(cluster, value)
+            names.node_name(cluster, value)
         }
-        "machine" | "machines" => names.machine(value),
+        "machine" | "machines" => names.machine_name(value),
         _ => value,
     }
 }
 
 /// Builds an explanation from a subject, a rule, facts, and what would end the wait.
-pub(crate) fn explain(
+pub(crate) fn build_explanation(
     names: DisplayNames<'_>,
     verdict: Verdict,
     (subject, rule): (impl Into<String>, Rule),
@@ -91,7 +91,7 @@ pub(crate) fn explain(
     until.add_to(&mut unblocks_when);
     let subject = subject.into();
     Explain {
-        message: render(names, &subject, text, &facts),
+        message: render_template(names, &subject, text, &facts),
         subject,
         verdict,
         rule: rule.section().to_owned(),
@@ -146,7 +146,7 @@ impl<A: Until, B: Until> Until for (A, B) {
 }
 
 /// An `Until` value for explanations that wait for nothing.
-pub(crate) const NOTHING: Option<&str> = None;
+pub(crate) const NO_UNBLOCK_CONDITION: Option<&str> = None;
 
 impl<T: Until> Until for Option<T> {
     fn add_to(self, list: &mut Vec<Unblock>) {

@@ -5,8 +5,8 @@ use crate::{
     Observed, Owner, OwnerRule, PcgSpec, RecordField, Verb, World, ms_of,
 };
 
-use crate::fleet::etcd::member_node;
-use crate::fleet::evidence::may_run;
+use crate::fleet::etcd::member_node_name;
+use crate::fleet::evidence::may_still_run_pods;
 use crate::fleet::index::is_free_status;
 
 /// Checks an action's guard against the observed state in `world`. Call this immediately before you execute the action.
@@ -18,15 +18,18 @@ pub fn guard_holds(world: &World, action: &Action) -> Result<(), &'static str> {
         return Ok(());
     };
     let scene = GuardContext::new(world, action);
-    let checks = scene.machine(guard).into_iter().chain(scene.etcd(guard));
-    let mut checks = checks.chain(scene.record(guard));
+    let checks = scene
+        .check_machine_guards(guard)
+        .into_iter()
+        .chain(scene.check_etcd_guards(guard));
+    let mut checks = checks.chain(scene.check_record_guards(guard));
     checks
         .find(|(holds, _)| !holds)
         .map_or(Ok(()), |(_, what)| Err(what))
 }
 
 /// The result and name of each guard field. A field that is not set holds.
-type Checks<const N: usize> = [(bool, &'static str); N];
+type GuardResults<const N: usize> = [(bool, &'static str); N];
 
 struct GuardContext<'s> {
     o: &'s Observed,
@@ -50,7 +53,7 @@ impl<'s> GuardContext<'s> {
         let (cluster, name) = (action.cluster().unwrap_or(""), action.node().unwrap_or(""));
         let node = action
             .node()
-            .and_then(|id| o.nodes.get(o.node_at(cluster, id)?));
+            .and_then(|id| o.nodes.get(o.node_index(cluster, id)?));
         let its = || node.and_then(|n| n.system_id.as_deref());
         let machine = action.verb.system_id().or_else(its);
         let view = o.etcd.get(cluster).filter(|v| v.reachable);
@@ -63,13 +66,13 @@ impl<'s> GuardContext<'s> {
             pcg: world.desired.pcgs.iter().find(|p| p.id == cluster),
             name,
             node,
-            machine: machine.and_then(|s| o.machines.get(o.machine_at(s)?)),
+            machine: machine.and_then(|s| o.machines.get(o.machine_index(s)?)),
             members: view.map(|v| v.members.as_slice()).unwrap_or_default(),
             view_age_ms: view.map(|v| world.now_ms.saturating_sub(v.as_of_ms)),
         }
     }
 
-    fn machine(&self, g: &Guard) -> Checks<5> {
+    fn check_machine_guards(&self, g: &Guard) -> GuardResults<5> {
         let is = |p: &dyn Fn(&Machine) -> bool| self.machine.is_some_and(p);
         let is_in = |status: MachineStatus| {
             is(&|m| m.status == status || (status.is_allocated() && m.status.is_allocated()))
@@ -85,7 +88,10 @@ impl<'s> GuardContext<'s> {
             Some(OwnerRule::None) => is(&|m| m.owner.is_none()),
             Some(OwnerRule::Is(who)) => is(&|m| m.owner.as_ref().is_some_and(|o| is_of(who, o))),
         };
-        let runs = || self.node.is_some_and(|n| may_run(n, self.machine));
+        let runs = || {
+            self.node
+                .is_some_and(|n| may_still_run_pods(n, self.machine))
+        };
         let is_off = || {
             self.spec
                 .is_some_and(|c| c.confirmed_off.contains(self.name))
@@ -99,13 +105,13 @@ impl<'s> GuardContext<'s> {
         ]
     }
 
-    fn is_etcd_seen(&self, within_s: u32) -> bool {
+    fn is_etcd_observed_within(&self, within_s: u32) -> bool {
         self.view_age_ms.is_some_and(|age| age <= ms_of(within_s))
     }
 
-    fn etcd(&self, g: &Guard) -> Checks<9> {
+    fn check_etcd_guards(&self, g: &Guard) -> GuardResults<9> {
         let any = |p: &dyn Fn(&EtcdMember) -> bool| self.members.iter().any(p);
-        let on = |m: &EtcdMember, node: &str| member_node(m) == Some(node);
+        let on = |m: &EtcdMember, node: &str| member_node_name(m) == Some(node);
         let target = match &self.action.verb {
             Verb::RemoveEtcdMember { member_id, .. } => Some(member_id),
             _ => None,
@@ -124,7 +130,7 @@ impl<'s> GuardContext<'s> {
         let votes = |node: &String| any(&|m| on(m, node) && m.is_healthy_voter());
         let without = |n| has(n, &|m| m.is_healthy_voter() && !is_target(m));
         let now = |n| has(n, &EtcdMember::is_healthy_voter);
-        let is_seen = |s| self.is_etcd_seen(s);
+        let is_seen = |s| self.is_etcd_observed_within(s);
         [
             (g.view_max_age_s.is_none_or(is_seen), "view_max_age_s"),
             (g.leads.as_ref().is_none_or(leads), "leads"),
@@ -141,7 +147,7 @@ impl<'s> GuardContext<'s> {
         ]
     }
 
-    fn record(&self, g: &Guard) -> Checks<5> {
+    fn check_record_guards(&self, g: &Guard) -> GuardResults<5> {
         let is_founded = || {
             let cp = self.action.pool().unwrap_or("");
             let joined =
@@ -229,6 +235,7 @@ impl<'s> GuardContext<'s> {
         let name = self.node.map(|n| &n.id);
         let name = name.or(owner.and_then(|o| o.node.as_ref()));
         let name = Some(name.map_or("", String::as_str));
-        self.is_etcd_seen(30) && !self.members.iter().any(|m| member_node(m) == name)
+        self.is_etcd_observed_within(30)
+            && !self.members.iter().any(|m| member_node_name(m) == name)
     }
 }

@@ -7,12 +7,12 @@ use crate::{
 
 use crate::fleet::index::is_free_status;
 use crate::fleet::{Cluster, Fleet, NodeView, Pool, WorldIndex, returning};
-use crate::planner::Draft;
+use crate::planner::DecisionDraft;
 use crate::planner::quarantine::{DAY_MS, lift_quarantines, remember_exclusion};
 use crate::planner::suspension::remember_rollout;
 
 /// Builds the next memory: drops obsolete entries, adds new ones, and counts each failure once.
-pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
+pub(crate) fn build_next_memory(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
     let (index, old) = (&fleet.index, fleet.index.memory);
     for c in fleet.clusters.iter().filter(|c| !c.is_palette) {
         if let Some(mut mem) = old.clusters.get(c.id).cloned() {
@@ -36,13 +36,13 @@ pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     }
     for (key, mem) in &old.nodes {
         let known = key.split_once('/');
-        let known = known.and_then(|(cluster, node)| Some((fleet.find(cluster)?, node)));
+        let known = known.and_then(|(cluster, node)| Some((fleet.find_cluster(cluster)?, node)));
         let Some((c, node)) = known.filter(|(c, _)| !c.is_palette) else {
             continue;
         };
         if c.is_observation_incomplete() {
             out.memory.nodes.insert(key.clone(), mem.clone());
-        } else if let Some(view) = c.pools.iter().find_map(|p| p.find(node)) {
+        } else if let Some(view) = c.pools.iter().find_map(|p| p.find_node(node)) {
             remember_node(fleet, c, view, out);
         }
     }
@@ -57,7 +57,7 @@ pub(crate) fn remember(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     for id in &remembered {
         match index.machine(id) {
             Some(m) => remember_machine(fleet, m, out),
-            None if is_unread => drop(entry(index, id, out)),
+            None if is_unread => drop(machine_memory_mut(index, id, out)),
             None => {}
         }
     }
@@ -73,7 +73,7 @@ fn remember_node(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
     node: &NodeView<'_>,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
     let index = &fleet.index;
     let mem = index.node_memory(cluster.id, node.id).cloned();
@@ -88,10 +88,10 @@ fn remember_node(
     }
 }
 
-fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft<'_>) {
+fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut DecisionDraft<'_>) {
     let now = fleet.index.now;
     let owner = m.owner.as_ref();
-    let ours = || owner.is_some_and(|o| fleet.find(&o.cluster).is_some());
+    let ours = || owner.is_some_and(|o| fleet.find_cluster(&o.cluster).is_some());
     // MAAS clears the owner of a releasing machine, and does not report when the release began.
     let theirs = || owner.is_some() && !ours();
     let is_known =
@@ -99,15 +99,17 @@ fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft<'_>) {
     if !is_known && (!m.status.is_returning() || theirs()) {
         return;
     }
-    let mem = entry(&fleet.index, &m.system_id, out);
+    let mem = machine_memory_mut(&fleet.index, &m.system_id, out);
     mem.failures.retain(|t| now.saturating_sub(*t) < DAY_MS);
     mem.quarantined_until_ms = mem.quarantined_until_ms.filter(|t| now < *t);
     mem.excluded = (mem.excluded.take()).filter(|_| mem.quarantined_until_ms.is_some());
-    mem.orphan_since_ms = mem.orphan_since_ms.filter(|_| ours() && is_lost(fleet, m));
+    mem.orphan_since_ms = mem
+        .orphan_since_ms
+        .filter(|_| ours() && is_allocated_without_node(fleet, m));
     if m.status.is_returning() {
         let since = m.status_since_ms.unwrap_or(now);
         mem.returning_since_ms.get_or_insert(since);
-        mem.stuck = returning::is_stuck(&fleet.index, m, fleet.erase_of(m));
+        mem.stuck = returning::is_release_stuck(&fleet.index, m, fleet.erase_mode_of(m));
     } else {
         mem.returning_since_ms = None;
         mem.stuck = false;
@@ -123,8 +125,11 @@ fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft<'_>) {
 }
 
 /// Returns whether the machine is allocated to a cluster but has no node.
-fn is_lost(fleet: &Fleet<'_>, m: &Machine) -> bool {
-    let cluster = m.owner.as_ref().and_then(|o| fleet.find(&o.cluster));
+fn is_allocated_without_node(fleet: &Fleet<'_>, m: &Machine) -> bool {
+    let cluster = m
+        .owner
+        .as_ref()
+        .and_then(|o| fleet.find_cluster(&o.cluster));
     let is_on_it = |node: &NodeView<'_>| node.system_id() == Some(&m.system_id);
     !m.status.is_returning()
         && !is_free_status(m.status)
@@ -132,10 +137,10 @@ fn is_lost(fleet: &Fleet<'_>, m: &Machine) -> bool {
 }
 
 /// Returns a machine's entry in the next memory, copying the previous entry on first use.
-pub(crate) fn entry<'o>(
+pub(crate) fn machine_memory_mut<'o>(
     index: &WorldIndex<'_>,
     system_id: &str,
-    out: &'o mut Draft<'_>,
+    out: &'o mut DecisionDraft<'_>,
 ) -> &'o mut MachineMemory {
     let known = || index.memory.machines.get(system_id).cloned();
     let all = &mut out.memory.machines;
@@ -143,7 +148,12 @@ pub(crate) fn entry<'o>(
         .or_insert_with(|| known().unwrap_or_default())
 }
 
-fn remember_pool(fleet: &Fleet<'_>, cluster: &Cluster<'_>, pool: &Pool<'_>, out: &mut Draft<'_>) {
+fn remember_pool(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    pool: &Pool<'_>,
+    out: &mut DecisionDraft<'_>,
+) {
     let index = &fleet.index;
     let old = index.memory.pools.get(&pool.key);
     // If the memory was lost, take the start of a running update from the observed record.
@@ -151,7 +161,7 @@ fn remember_pool(fleet: &Fleet<'_>, cluster: &Cluster<'_>, pool: &Pool<'_>, out:
     let began_ms = began_ms.filter(|_| old.is_none() && pool.outdated > 0);
     let mut mem = old.cloned().unwrap_or_default();
     mem.last_k = mem.last_k.max(highest_node_number(cluster, pool));
-    if pool.is_complete() {
+    if pool.is_full_and_active() {
         mem.reached = Some(pool.size);
     }
     mem.reached = mem.reached.map(|r| r.min(pool.size));
@@ -200,7 +210,7 @@ fn highest_node_number(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u32 {
 }
 
 /// Records the power actions and release retries of the final action list in memory.
-pub(crate) fn note_actions(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
+pub(crate) fn remember_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
     let now = Some(fleet.index.now);
     let actions = core::mem::take(&mut out.actions);
     for a in &actions {
@@ -215,7 +225,7 @@ pub(crate) fn note_actions(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
             Verb::Release { system_id, .. } => {
                 let machine = fleet.index.machine(system_id);
                 if machine.is_some_and(|m| m.status.is_returning()) {
-                    let mem = entry(&fleet.index, system_id, out);
+                    let mem = machine_memory_mut(&fleet.index, system_id, out);
                     mem.tries = mem.tries.saturating_add(1);
                     mem.tried_ms = now;
                 }

@@ -39,10 +39,10 @@ pub(crate) mod waits;
 pub(crate) mod wakeup;
 mod windows;
 
-pub(crate) use context::Context;
+pub(crate) use context::RuleContext;
 pub use decide::{decide, decide_by};
 pub(crate) use demand::Demand;
-pub(crate) use draft::Draft;
+pub(crate) use draft::DecisionDraft;
 pub use guard_check::guard_holds;
 #[doc(hidden)]
 pub use reservation::reserve_own_machines;

@@ -3,10 +3,10 @@ use crate::prelude::*;
 use crate::{ConditionCode, State};
 
 use crate::fleet::{Cluster, Pool, WorldIndex};
-use crate::planner::{Draft, Rule};
+use crate::planner::{DecisionDraft, Rule};
 
 /// Returns whether this is a Palette state that the engine recognizes.
-fn is_known(word: &str) -> bool {
+fn is_known_palette_state(word: &str) -> bool {
     matches!(
         word,
         "" | "pending"
@@ -23,11 +23,11 @@ fn is_known(word: &str) -> bool {
 }
 
 /// Converts Palette's state to conditions and explanations, and polls while Palette is busy.
-pub(crate) fn conditions(
+pub(crate) fn report_palette_state(
     index: &WorldIndex<'_>,
     cluster: &Cluster<'_>,
     state: State,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
     let gateway = index.observed.pcgs.get(cluster.id);
     let gateway = gateway.filter(|_| cluster.is_pcg);
@@ -37,19 +37,19 @@ pub(crate) fn conditions(
     match word.as_str() {
         "error" | "failed" => {
             let facts = facts! {"message": cluster.record.message.clone().unwrap_or_default()};
-            out.condition(cluster.id, ConditionCode::PaletteError, facts.clone());
+            out.add_condition(cluster.id, ConditionCode::PaletteError, facts.clone());
             let text = "Palette reports an error: {message}";
-            out.blocked(about, text, facts, (at, "check the events in Palette"));
+            out.explain_needs_operator(about, text, facts, (at, "check the events in Palette"));
         }
-        word if !is_known(word) => {
+        word if !is_known_palette_state(word) => {
             let facts = facts! {"state": told.clone().unwrap_or_default()};
-            out.condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
+            out.add_condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
             let text = "Palette reports an unknown state, \"{state}\"; using the last known state";
-            out.waits(about, text, facts, at);
+            out.explain_waiting(about, text, facts, at);
         }
         _ if state != State::Running => {
             let facts = facts! {"state": format!("{state:?}").to_lowercase()};
-            out.waits(
+            out.explain_waiting(
                 about,
                 "waiting for Palette: the state is {state}",
                 facts,
@@ -59,9 +59,9 @@ pub(crate) fn conditions(
         _ => {}
     }
     let is_healthy = !cluster.is_pcg || gateway.is_some_and(|g| g.healthy);
-    let is_still = !cluster.pools.iter().any(Pool::is_changing);
+    let is_still = !cluster.pools.iter().any(Pool::has_pending_change);
     let is_idle = state == State::Running && word == "running" && is_healthy && is_still;
     if !is_idle {
-        out.poll();
+        out.schedule_poll();
     }
 }

@@ -7,17 +7,17 @@ use crate::planner::Demand;
 
 /// The set of allowed actions. By default, all actions are allowed.
 #[derive(Default)]
-pub(crate) enum Permit {
+pub(crate) enum PermittedActions {
     #[default]
     Everything,
     /// Only actions that remove no working node.
-    Additions(Additions),
+    Additions(NonDestructiveAllowances),
     /// Only `CancelDrain`.
     CancelledDrains,
 }
 
 /// The exceptions that apply while working nodes must not be removed.
-pub(crate) struct Additions {
+pub(crate) struct NonDestructiveAllowances {
     /// Whether new nodes may be created to replace failed nodes.
     may_grow: bool,
     /// Nodes that have never joined, whose machines may be released.
@@ -26,13 +26,17 @@ pub(crate) struct Additions {
     may_cycle: BTreeSet<String>,
 }
 
-impl Permit {
+impl PermittedActions {
     /// Allows only non-destructive actions. `may_grow` also allows replacement nodes, and `may_cycle` allows
     /// power-cycling control-plane machines.
-    pub(crate) fn additions(cluster: &Cluster<'_>, may_grow: bool, may_cycle: bool) -> Self {
+    pub(crate) fn non_destructive_only(
+        cluster: &Cluster<'_>,
+        may_grow: bool,
+        may_cycle: bool,
+    ) -> Self {
         let id = |node: &crate::fleet::node::NodeView<'_>| node.id.to_owned();
-        let cp = cluster.cp().filter(|_| may_cycle);
-        Self::Additions(Additions {
+        let cp = cluster.control_plane_pool().filter(|_| may_cycle);
+        Self::Additions(NonDestructiveAllowances {
             may_grow,
             not_joined: cluster.nodes().filter(|n| !n.is_joined()).map(id).collect(),
             may_cycle: cp.into_iter().flat_map(|p| &p.nodes).map(id).collect(),

@@ -3,33 +3,33 @@ use crate::prelude::*;
 use crate::{Action, Machine, Memory, Millis, Verb, ms_of};
 
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool};
-use crate::planner::memory::entry;
-use crate::planner::suspension::rollout;
-use crate::planner::{Draft, actions};
+use crate::planner::memory::machine_memory_mut;
+use crate::planner::suspension::current_rollout_memory;
+use crate::planner::{DecisionDraft, actions};
 
 /// Time for which a failure is remembered.
 pub(super) const DAY_MS: Millis = 86_400_000;
-const FAILURES_KEPT: usize = 8;
+const MAX_REMEMBERED_FAILURES: usize = 8;
 
 /// Records a failure of the node's machine, at most once per node, and quarantines the machine. Returns true if the
 /// failure is new.
-pub(super) fn count_failure(
+pub(super) fn record_failure_and_quarantine(
     fleet: &Fleet<'_>,
     node: &NodeView<'_>,
     since: Millis,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) -> bool {
     let Some(machine) = node.machine else {
         return false;
     };
     let (now, policy) = (fleet.index.now, &fleet.index.policy);
-    let mem = entry(&fleet.index, &machine.system_id, out);
+    let mem = machine_memory_mut(&fleet.index, &machine.system_id, out);
     if mem.failures.iter().any(|t| *t >= since) {
         return false;
     }
     mem.failures.retain(|t| now.saturating_sub(*t) < DAY_MS);
     mem.failures.push(now);
-    if mem.failures.len() > FAILURES_KEPT {
+    if mem.failures.len() > MAX_REMEMBERED_FAILURES {
         mem.failures.remove(0);
     }
     let times = 1_u32 << (mem.failures.len() - 1).min(16);
@@ -41,7 +41,7 @@ pub(super) fn count_failure(
 
 /// Records a failure for each unhealthy node whose machine is released. The drain is too early for this, because it can
 /// be cancelled.
-pub(crate) fn note_failed_machines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
+pub(crate) fn record_failed_machines(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
     let grace_ms = ms_of(fleet.index.policy.grace_s);
     let unhealthy = |view: &NodeView<'_>| {
         // A node becomes unhealthy when its etcd member is removed, so use its health at the start of the drain.
@@ -49,34 +49,35 @@ pub(crate) fn note_failed_machines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
         view.unhealthy && (view.phase == Phase::Drained || view.phase == Phase::Leaving && at_drain)
     };
     let node = |a: &Action| {
-        let cluster = fleet.find(a.cluster()?)?;
+        let cluster = fleet.find_cluster(a.cluster()?)?;
         let pool = cluster.pool(a.pool()?)?;
-        Some((cluster, pool, pool.find(a.node()?)?))
+        Some((cluster, pool, pool.find_node(a.node()?)?))
     };
     let releases = |a: &&Action| matches!(a.verb, Verb::Release { .. });
     let released = out.actions.iter().filter(releases).filter_map(node);
     let failed: Vec<_> = released.filter(|(.., view)| unhealthy(view)).collect();
     for (c, pool, view) in failed {
-        if count_failure(fleet, view, view.drain_ms.unwrap_or(fleet.index.now), out) {
-            suggest_broken(fleet, c, pool, view, out);
+        if record_failure_and_quarantine(fleet, view, view.drain_ms.unwrap_or(fleet.index.now), out)
+        {
+            suggest_marking_broken(fleet, c, pool, view, out);
         }
     }
 }
 
 /// Remembers a caller's exclusion, which the caller may stop reporting once the machine is free.
-pub(super) fn remember_exclusion(fleet: &Fleet<'_>, m: &Machine, out: &mut Draft<'_>) {
+pub(super) fn remember_exclusion(fleet: &Fleet<'_>, m: &Machine, out: &mut DecisionDraft<'_>) {
     let excluded = m.excluded.as_ref();
     let Some(excluded) = excluded.filter(|it| fleet.index.now < it.until_ms) else {
         return;
     };
-    let mem = entry(&fleet.index, &m.system_id, out);
+    let mem = machine_memory_mut(&fleet.index, &m.system_id, out);
     mem.quarantined_until_ms = mem.quarantined_until_ms.max(Some(excluded.until_ms));
     mem.excluded = Some(excluded.why.clone());
 }
 
 /// Lifts quarantines if a revision failed on two machines and had no success in 24 hours, because the revision is then
 /// at fault. Otherwise, reports machines that fail repeatedly.
-pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
+pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
     let now = fleet.index.now;
     let succeeded = |node: &NodeView<'_>| {
         let lately = |t| now.saturating_sub(t) < DAY_MS;
@@ -84,14 +85,14 @@ pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
     };
     for cluster in &fleet.clusters {
         for pool in &cluster.pools {
-            let rollout = rollout(out, pool);
+            let rollout = current_rollout_memory(out, pool);
             let since = rollout.map_or(now, |r| r.started_ms);
             let failed = rollout.map(|r| r.failed_machines.clone());
             let failed = failed.unwrap_or_default();
             // Consecutive failures on different machines point to a common cause, not to broken machines.
             if failed.len() < 2 {
-                for node in pool.in_phase(Phase::Discarded) {
-                    suggest_broken(fleet, cluster, pool, node, out);
+                for node in pool.nodes_in_phase(Phase::Discarded) {
+                    suggest_marking_broken(fleet, cluster, pool, node, out);
                 }
                 continue;
             }
@@ -101,7 +102,7 @@ pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
                     m.quarantined_until_ms =
                         m.quarantined_until_ms.filter(|_| m.excluded.is_some());
                     // Forget the machine's failures once the node is gone.
-                    let mut discarded = pool.in_phase(Phase::Discarded);
+                    let mut discarded = pool.nodes_in_phase(Phase::Discarded);
                     let is_failing = discarded.any(|node| node.system_id() == Some(id));
                     m.failures.retain(|t| *t < since || is_failing);
                 }
@@ -111,12 +112,12 @@ pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
 }
 
 /// Suggests marking a machine as broken when a new failure reaches `suggest_broken_after`.
-fn suggest_broken(
+fn suggest_marking_broken(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
     pool: &Pool<'_>,
     node: &NodeView<'_>,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
     let Some(id) = node.system_id() else { return };
     let last = |memory: &Memory| memory.machines.get(id)?.failures.last().copied();
@@ -126,6 +127,6 @@ fn suggest_broken(
     if is_new && to_u32(failures) >= fleet.index.policy.suggest_broken_after {
         let args = facts! {"system_id": id, "failures": failures};
         let (pool, code) = (&pool.spec.id, "SuggestMarkBroken");
-        out.act(actions::notify(cluster.id, pool, id, code, args));
+        out.add_action(actions::notify(cluster.id, pool, id, code, args));
     }
 }

@@ -2,24 +2,28 @@
 use crate::prelude::*;
 use crate::{Action, ConditionCode, UnblockKind, Verb, ms_of};
 
-use crate::disruption::{self, Availability, Budget, Denial, Others, Reserve};
-use crate::fleet::phase::drain_s;
+use crate::disruption::{
+    self, Availability, CapacityReserve, DisruptionBudget, DisruptionDenial, UnavailableCounts,
+};
+use crate::fleet::phase::effective_drain_deadline_s;
 use crate::fleet::{NodeView, Pool};
-use crate::planner::{Context, Draft, Reason, Rule, actions};
+use crate::planner::{DecisionDraft, Reason, Rule, RuleContext, actions};
 
-impl Context<'_, '_> {
+impl RuleContext<'_, '_> {
     /// M-4: returns whether the node must stay until a storage rebuild finishes, and explains the wait.
-    fn waits_for_storage(&self, node: &NodeView<'_>, out: &mut Draft<'_>) -> bool {
+    fn waits_for_storage(&self, node: &NodeView<'_>, out: &mut DecisionDraft<'_>) -> bool {
         let Some(what) = self.cluster.record.rebuilding.as_deref() else {
             return false;
         };
         let facts = facts! {"node": node.id, "blocker": what};
-        self.note(ConditionCode::DrainBlocked, &facts, out);
+        self.add_cluster_condition(ConditionCode::DrainBlocked, &facts, out);
         let text = "cannot remove {node} until the storage rebuild finishes: {blocker}";
-        let about = self.by(Rule::WaitForStorage).node(node.id);
-        out.waits(about, text, facts, UnblockKind::Node);
+        let about = self
+            .with_rule(Rule::WaitForStorage)
+            .node_subject_and_rule(node.id);
+        out.explain_waiting(about, text, facts, UnblockKind::Node);
         out.waiting.insert(self.pool.number);
-        out.poll();
+        out.schedule_poll();
         true
     }
 
@@ -31,36 +35,44 @@ impl Context<'_, '_> {
         drains: u32,
         available: u32,
         minimum: u32,
-    ) -> Result<(), Denial> {
+    ) -> Result<(), DisruptionDenial> {
         let candidate = match node.avail {
             true => Availability::Available,
             false => Availability::Unhealthy,
         };
-        let others = Others {
+        let others = UnavailableCounts {
             in_progress: drains,
-            ..Others::default()
+            ..UnavailableCounts::default()
         };
-        let budget = Budget {
+        let budget = DisruptionBudget {
             is_paused: self.cluster.spec.paused,
-            window: self.window(node),
-            max_parallel: self.pool.parallel(),
-            reserve: Reserve::MinAvailable { available, minimum },
+            window: self.window_state(node),
+            max_parallel: self.pool.max_parallel_replacements(),
+            reserve: CapacityReserve::MinAvailable { available, minimum },
         };
-        disruption::check(candidate, others, budget)?;
+        disruption::check_disruption_allowed(candidate, others, budget)?;
         self.check_window(node)
     }
 
     /// Drains a node. An unhealthy node gets a shorter deadline.
-    pub(crate) fn drain(&self, node: &NodeView<'_>, why: Reason, out: &mut Draft<'_>) {
+    pub(crate) fn start_drain(
+        &self,
+        node: &NodeView<'_>,
+        why: Reason,
+        out: &mut DecisionDraft<'_>,
+    ) {
         if !node.unhealthy && self.waits_for_storage(node, out) {
             return;
         }
         let index = &self.fleet.index;
-        let ms = ms_of(drain_s(index, self.pool.spec, node));
+        let ms = ms_of(effective_drain_deadline_s(index, self.pool.spec, node));
         let deadline_ms = index.now.saturating_add(ms);
-        let action = actions::on(self, node, |node| Verb::Drain { node, deadline_ms });
+        let action =
+            actions::unguarded_node_action(self, node, |node| Verb::Drain { node, deadline_ms });
         // Show the caller's reason, unless the node is removed for a reason other than being outdated.
-        let its_own = node.must_go().filter(|_| why.is_about_age());
+        let its_own = node
+            .replacement_reason()
+            .filter(|_| why.is_outdated_reason());
         let why = its_own.unwrap_or(why.text());
         let facts = facts! {"node": node.id, "why": why, "deadline_ms": deadline_ms};
         let text = if self.has_control_plane() {
@@ -68,11 +80,16 @@ impl Context<'_, '_> {
         } else {
             "taking {node} out of service: {why}"
         };
-        out.act_and_explain(action, self.node(node.id), text, facts);
+        out.act_and_explain(action, self.node_subject_and_rule(node.id), text, facts);
     }
 
     /// Cancels a drain and starts the `cancel_hold_s` delay, unless the node has a pending action.
-    pub(crate) fn cancel(&self, node: &NodeView<'_>, why: Reason, out: &mut Draft<'_>) {
+    pub(crate) fn cancel_node_drain(
+        &self,
+        node: &NodeView<'_>,
+        why: Reason,
+        out: &mut DecisionDraft<'_>,
+    ) {
         if node.pending {
             return;
         }
@@ -84,23 +101,28 @@ impl Context<'_, '_> {
         };
         let facts = facts! {"node": node.id, "why": why.text()};
         let action = actions::cancel_drain(self, node);
-        out.act_and_explain(action, self.node(node.id), text, facts);
+        out.act_and_explain(action, self.node_subject_and_rule(node.id), text, facts);
     }
 
     /// Performs the next removal step for a drained node.
-    pub(crate) fn commit(&self, node: &NodeView<'_>, out: &mut Draft<'_>) {
+    pub(crate) fn advance_removal(&self, node: &NodeView<'_>, out: &mut DecisionDraft<'_>) {
         if node.pending {
             let text = if self.has_control_plane() {
                 "{node} is drained and being removed"
             } else {
                 "{node} is being removed"
             };
-            return out.waits(self.node(node.id), text, facts! {"node": node.id}, node);
+            return out.explain_waiting(
+                self.node_subject_and_rule(node.id),
+                text,
+                facts! {"node": node.id},
+                node,
+            );
         }
         if self.waits_for_storage(node, out) {
             return;
         }
-        if let Some(action) = self.next_step(node) {
+        if let Some(action) = self.next_removal_action(node) {
             let text = match &action.verb {
                 Verb::DetachEndpoint { .. } => "removing drained node {node} from the API endpoint",
                 Verb::MoveEtcdLeader { .. } => {
@@ -110,15 +132,15 @@ impl Context<'_, '_> {
                 _ => "releasing the machine of {node}",
             };
             let facts = facts! {"node": node.id, "step": action.verb.name()};
-            out.act_and_explain(action, self.node(node.id), text, facts);
+            out.act_and_explain(action, self.node_subject_and_rule(node.id), text, facts);
         }
     }
 
     /// Returns the first step that is not done yet: `DetachEndpoint`, `MoveEtcdLeader`, `RemoveEtcdMember` or
     /// `Release`.
-    fn next_step(&self, node: &NodeView<'_>) -> Option<Action> {
-        if node.is_attached() == Some(true) {
-            return Some(actions::detach(self, node));
+    fn next_removal_action(&self, node: &NodeView<'_>) -> Option<Action> {
+        if node.is_attached_to_endpoint() == Some(true) {
+            return Some(actions::detach_endpoint(self, node));
         }
         let is_member = self.pool.is_cp && self.cluster.etcd.is_stacked();
         let Some(member) = node.member.filter(|_| is_member) else {
@@ -127,8 +149,8 @@ impl Context<'_, '_> {
         let leads = member.leader && !member.learner;
         let heir = next_etcd_leader(self.pool, node).filter(|_| leads);
         Some(match heir {
-            Some(heir) => actions::move_leader(self, node, heir),
-            None => actions::remove_member(self, node.id, member),
+            Some(heir) => actions::move_etcd_leader(self, node, heir),
+            None => actions::remove_etcd_member(self, node.id, member),
         })
     }
 }

@@ -2,10 +2,10 @@
 //!
 //! Such a pool must not fill a gap with a free machine while one of its own is about to return. So exactly `size`
 //! machines are reserved for it: its own, and as many free machines as it needs to grow.
-use crate::fleet::index::exclusion;
-use crate::fleet::node::pick;
+use crate::fleet::index::active_exclusion_reason;
+use crate::fleet::node::filter_nodes;
 use crate::fleet::{Fleet, NodeView, Pool, SyntheticSpecs};
-use crate::planner::Draft;
+use crate::planner::DecisionDraft;
 use crate::planner::allocator::Allocator;
 use crate::prelude::*;
 use crate::{Drain, Machine, MachineStatus, Planner, PoolSpec, World};
@@ -23,7 +23,8 @@ pub fn reserve_own_machines(
     let Some(spec) = find_spec(world, pool) else {
         return BTreeSet::new();
     };
-    let is_excluded = |it: &Machine| exclusion(&world.memory, it, world.now_ms).is_some();
+    let is_excluded =
+        |it: &Machine| active_exclusion_reason(&world.memory, it, world.now_ms).is_some();
     let machines = world.observed.machines.iter();
     let machines = machines.filter(|it| own.contains(&it.system_id) && !is_excluded(it));
     let machines: Vec<&Machine> = machines.collect();
@@ -80,13 +81,13 @@ fn choose_free_machines(world: &World, pool: &str, own: &[&Machine]) -> (Vec<Str
     };
     // A member that must leave but is skipped still counts, because its replacement would displace another machine of
     // the pool.
-    let skipped = pick(&pool.nodes, |node| {
+    let skipped = filter_nodes(&pool.nodes, |node| {
         node.left_alone.is_some()
-            && node.phase.is_staying()
+            && node.phase.is_live_and_not_draining()
             && own.iter().all(|it| node.system_id() != Some(&it.system_id))
     });
     let count = to_usize(pool.size).saturating_sub(own.len() + skipped.len());
-    let mut draft = Draft::new(world.now_ms, 0, world.names());
+    let mut draft = DecisionDraft::new(world.now_ms, 0, world.names());
     draft.memory = world.memory.clone();
     let chosen = Allocator::new(&fleet, &draft).choose_for_spread(pool, own, count);
     (
@@ -112,13 +113,13 @@ fn choose_surplus(world: &World, pool: &str, own: &[&Machine], count: usize) -> 
     let Some(pool) = find_pool(&fleet, pool) else {
         return Vec::new();
     };
-    let mut unfinished = pick(&pool.nodes, |node| node.phase.is_creating());
+    let mut unfinished = filter_nodes(&pool.nodes, |node| node.phase.is_creating());
     unfinished.sort_by_key(|node| core::cmp::Reverse((node.created_ms, node.id)));
     let ids = |nodes: Vec<&NodeView<'_>>| -> Vec<String> {
         let ids = nodes.into_iter().filter_map(NodeView::system_id);
         ids.map(str::to_owned).collect()
     };
-    let victims = ids(pool.victims(|_| true)).into_iter();
+    let victims = ids(pool.removal_candidates(|_| true)).into_iter();
     let (draining, idle): (Vec<_>, Vec<_>) = victims.partition(|id| draining.contains(id));
     let with_status = |matches: fn(MachineStatus) -> bool| {
         let machines = own.iter().filter(move |it| matches(it.status));

@@ -80,11 +80,11 @@ pub fn rolling_update(d: &MachineDeployment) -> Targets {
         ..d.new
     };
     let mut targets = Targets {
-        new: grown(d, &new),
+        new: scaled_up_replicas(d, &new),
         old: d.old.iter().map(|s| s.wanted).collect(),
         moves: 0,
     };
-    shrink_old(d, &new, &mut targets);
+    scale_down_old_sets(d, &new, &mut targets);
     if d.in_place.is_some() {
         prefer_in_place(d, &new, &mut targets);
     }
@@ -92,14 +92,14 @@ pub fn rolling_update(d: &MachineDeployment) -> Targets {
     targets
 }
 
-fn sum(sets: impl Iterator<Item = u32>) -> u32 {
+fn saturating_sum(sets: impl Iterator<Item = u32>) -> u32 {
     sets.fold(0, u32::saturating_add)
 }
 
 /// Returns the new MachineSet's replicas: at most `size`, and at most `size + max_surge` across all sets.
-fn grown(d: &MachineDeployment, new: &MachineSet) -> u32 {
+fn scaled_up_replicas(d: &MachineDeployment, new: &MachineSet) -> u32 {
     let all = d.old.iter().chain([new]);
-    let total = sum(all.map(|s| s.wanted.max(s.present)));
+    let total = saturating_sum(all.map(|s| s.wanted.max(s.present)));
     let room = d.size.saturating_add(d.max_surge).saturating_sub(total);
     new.wanted
         .saturating_add(room.min(d.size.saturating_sub(new.wanted)))
@@ -113,33 +113,39 @@ struct ScaleDownBudget {
     least: u32,
 }
 
-fn shrink_old(d: &MachineDeployment, new: &MachineSet, targets: &mut Targets) {
+fn scale_down_old_sets(d: &MachineDeployment, new: &MachineSet, targets: &mut Targets) {
     let unavailable = match (d.max_surge, d.max_unavailable) {
         (0, 0) => 1,
         (_, u) => u,
     };
     let least = d.size.saturating_sub(unavailable);
     let old = d.old.iter().map(|s| (s, s.wanted));
-    let going = sum(old
-        .chain([(new, new.wanted.min(targets.new))])
-        .map(|(s, next)| s.present.saturating_sub(next)));
+    let going = saturating_sum(
+        old.chain([(new, new.wanted.min(targets.new))])
+            .map(|(s, next)| s.present.saturating_sub(next)),
+    );
     let sets = || d.old.iter().chain([new]);
     let mut leave = ScaleDownBudget {
-        budget: sum(sets().map(|s| s.wanted))
+        budget: saturating_sum(sets().map(|s| s.wanted))
             .saturating_sub(going)
             .saturating_sub(least),
-        available: sum(sets().map(|s| s.available)),
+        available: saturating_sum(sets().map(|s| s.available)),
         least,
     };
     for broken_only in [true, false] {
         for (set, target) in d.old.iter().zip(&mut targets.old) {
-            *target = shrunk(set, *target, broken_only, &mut leave);
+            *target = scale_down_set(set, *target, broken_only, &mut leave);
         }
     }
 }
 
 /// Scales down one old MachineSet, optionally only by its unavailable machines.
-fn shrunk(set: &MachineSet, target: u32, broken_only: bool, leave: &mut ScaleDownBudget) -> u32 {
+fn scale_down_set(
+    set: &MachineSet,
+    target: u32,
+    broken_only: bool,
+    leave: &mut ScaleDownBudget,
+) -> u32 {
     let eligible = if broken_only {
         target.saturating_sub(set.available)
     } else {

@@ -98,7 +98,7 @@ macro_rules! reasons {
 }
 impl Reason {
     /// Returns whether the node is drained because it is outdated.
-    pub(crate) const fn is_about_age(self) -> bool {
+    pub(crate) const fn is_outdated_reason(self) -> bool {
         matches!(
             self,
             Self::Outdated | Self::OutdatedAnyway | Self::Replaced | Self::Replaceable

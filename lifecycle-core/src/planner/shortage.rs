@@ -2,13 +2,15 @@
 use crate::prelude::*;
 use crate::{Args, Code, ConditionCode, Millis, OnNoSpare, UnblockKind};
 
-use crate::fleet::capacity::{count_matching_any_pool, exclusions, forecast_for, near_misses};
+use crate::fleet::capacity::{
+    cached_supply_forecast, count_matching_any_pool, describe_near_misses, exclusion_reasons,
+};
 use crate::fleet::{Cluster, Fleet, Pool};
 use crate::planner::allocator::ReservationShortage;
-use crate::planner::demand::Short;
-use crate::planner::{Context, Draft, Rule};
+use crate::planner::demand::ShortageReason;
+use crate::planner::{DecisionDraft, Rule, RuleContext};
 
-const BEING_RELEASED: &str = "; {returning:machine is|machines are} being released";
+const BEING_RELEASED_TEMPLATE: &str = "; {returning:machine is|machines are} being released";
 
 /// Explains why a cluster cannot start: too few machines in total, too few for one pool, or too few addresses. `keeper`
 /// is an earlier cluster that holds back matching machines.
@@ -18,19 +20,19 @@ pub(crate) fn explain_cannot_start(
     position: u32,
     keeper: Option<&str>,
     lack: &ReservationShortage,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
     let pools = || cluster.pools.iter();
     let pool = &cluster.pools[lack.pool];
     let need = pools().fold(0_u32, |sum, p| sum.saturating_add(p.size));
     let fitting = count_matching_any_pool(fleet, &out.memory, &cluster.pools);
-    let forecasts = pools().map(|p| forecast_for(fleet, &out.memory, p));
+    let forecasts = pools().map(|p| cached_supply_forecast(fleet, &out.memory, p));
     let returning = forecasts.clone().map(|coming| coming.returning).max();
     let first_ms = forecasts.filter_map(|coming| coming.first_ms).min();
     let (rule, mut facts, text) = match lack.short {
-        Short::Address => {
-            let subnet = cluster.subnet(pool.spec);
-            let of_subnet = pools().filter(|p| cluster.subnet(p.spec) == subnet);
+        ShortageReason::Address => {
+            let subnet = cluster.subnet_for_pool(pool.spec);
+            let of_subnet = pools().filter(|p| cluster.subnet_for_pool(p.spec) == subnet);
             let addresses = of_subnet.map(|p| p.size.saturating_add(p.is_cp.into()));
             let need = addresses.fold(0, u32::saturating_add);
             (
@@ -56,20 +58,22 @@ pub(crate) fn explain_cannot_start(
         facts.insert("position", position.into());
         text.insert_str(0, "queued at position {position}: ");
     }
-    if lack.short == Short::Machine {
+    if lack.short == ShortageReason::Machine {
         if returning > Some(0) {
-            text += BEING_RELEASED;
+            text += BEING_RELEASED_TEMPLATE;
         }
         text += &explain_near_misses(fleet, pool, &mut facts);
     }
-    if let Some(keeper) = keeper.filter(|_| lack.short == Short::Machine && fitting >= need) {
+    if let Some(keeper) =
+        keeper.filter(|_| lack.short == ShortageReason::Machine && fitting >= need)
+    {
         facts.insert("keeper", keeper.into());
         text +=
             "; matching machines are held for cluster \"{keeper}\", which was requested earlier";
     }
-    out.condition(cluster.id, ConditionCode::CapacityShort, facts.clone());
+    out.add_condition(cluster.id, ConditionCode::CapacityShort, facts.clone());
     let about = (cluster.id, rule);
-    explain_until(first_ms, about, &text, facts, lack.short, out);
+    explain_capacity_wait(first_ms, about, &text, facts, lack.short, out);
 }
 
 /// Returns the facts about a subnet that is short of addresses.
@@ -83,7 +87,7 @@ fn address_facts(fleet: &Fleet<'_>, subnet: Option<&str>, need: u32, left: u32) 
 fn explain_near_misses(fleet: &Fleet<'_>, pool: &Pool<'_>, facts: &mut Args) -> String {
     let mut known = fleet.supply.near_misses.borrow_mut();
     let found = known.entry(pool.kind);
-    let Some((lead, list)) = found.or_insert_with(|| near_misses(fleet, pool.spec)) else {
+    let Some((lead, list)) = found.or_insert_with(|| describe_near_misses(fleet, pool.spec)) else {
         return String::new();
     };
     let list = list.as_str();
@@ -92,7 +96,7 @@ fn explain_near_misses(fleet: &Fleet<'_>, pool: &Pool<'_>, facts: &mut Args) -> 
 }
 
 /// Returns the facts about a pool's constraints and the number of matching machines.
-fn pool_facts(fleet: &Fleet<'_>, pool: &Pool<'_>, left: u32, out: &Draft<'_>) -> Args {
+fn pool_facts(fleet: &Fleet<'_>, pool: &Pool<'_>, left: u32, out: &DecisionDraft<'_>) -> Args {
     let fitting = count_matching_any_pool(fleet, &out.memory, core::slice::from_ref(pool));
     facts! {
         "pool": pool.spec.id.as_str(), "need": pool.size.saturating_sub(pool.live), "available": left, "fitting": fitting, "wants": pool.spec.requirements_text(),
@@ -100,64 +104,71 @@ fn pool_facts(fleet: &Fleet<'_>, pool: &Pool<'_>, left: u32, out: &Draft<'_>) ->
 }
 
 /// Explains a wait until `first_ms`, or, if that is unknown, asks an operator to add capacity.
-fn explain_until(
+fn explain_capacity_wait(
     first_ms: Option<Millis>,
     about: (&str, Rule),
     text: &str,
     facts: Args,
-    short: Short,
-    out: &mut Draft<'_>,
+    short: ShortageReason,
+    out: &mut DecisionDraft<'_>,
 ) {
     if let Some(at) = first_ms {
-        out.wake(at);
+        out.schedule_wakeup(at);
         let until = (UnblockKind::Machine, facts! {"eta_ms": at});
-        return out.waits(about, text, facts, until);
+        return out.explain_waiting(about, text, facts, until);
     }
     let todo = match short {
-        Short::Address => "free an IP address in the subnet",
+        ShortageReason::Address => "free an IP address in the subnet",
         _ => "add a matching machine",
     };
-    out.blocked(about, text, facts, todo);
+    out.explain_needs_operator(about, text, facts, todo);
 }
 
 /// Reports `CapacityShort`, with the machines that are becoming free and the constraints that rule out others.
 pub(crate) fn explain_shortage(
-    at: &Context<'_, '_>,
-    short: Short,
+    at: &RuleContext<'_, '_>,
+    short: ShortageReason,
     need: u32,
     kept: bool,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
     let (fleet, pool) = (at.fleet, at.pool);
     out.waiting.insert(pool.number);
-    if short == Short::Slot {
+    if short == ShortageReason::Slot {
         let facts = facts! {"limit": fleet.index.policy.max_concurrent_deploys};
         let text = "waiting for a deployment to finish: at most {limit:machine|machines} can be deployed at a time";
-        return out.waits(at.whole(), text, facts, UnblockKind::Machine);
+        return out.explain_waiting(
+            at.pool_subject_and_rule(),
+            text,
+            facts,
+            UnblockKind::Machine,
+        );
     }
-    if let Short::Place(due) = short {
-        out.wake(due);
+    if let ShortageReason::Place(due) = short {
+        out.schedule_wakeup(due);
         let text = "waiting for a machine to become free in a zone that has fewer nodes";
-        let about = at.by(Rule::RespectApprovalAndOverrides).whole();
+        let about = at
+            .with_rule(Rule::RespectApprovalAndOverrides)
+            .pool_subject_and_rule();
         let until = (UnblockKind::Machine, facts! {"eta_ms": due});
-        return out.waits(about, text, facts! {}, until);
+        return out.explain_waiting(about, text, facts! {}, until);
     }
-    let coming = forecast_for(fleet, &out.memory, pool);
+    let coming = cached_supply_forecast(fleet, &out.memory, pool);
     let replaces_cp = at.rule == Rule::ReplaceOutdatedControlPlaneNodes;
     let rule = match short {
-        Short::Address => Rule::Refusal(Code::IpShort),
+        ShortageReason::Address => Rule::Refusal(Code::IpShort),
         _ if replaces_cp && pool.is_cp && pool.size == 1 => Rule::Refusal(Code::NoSpareSingleNode),
         _ => at.rule,
     };
     let expands = (replaces_cp || at.rule == Rule::CreateWorkerBeforeRemoving)
         && pool.spec.on_no_spare != OnNoSpare::FallbackContract;
-    let mut facts = if short == Short::Address {
-        address_facts(fleet, at.cluster.subnet(pool.spec), need, 0)
+    let mut facts = if short == ShortageReason::Address {
+        address_facts(fleet, at.cluster.subnet_for_pool(pool.spec), need, 0)
     } else {
         facts! {"need": need, "available": 0}
     };
     let text = match (short, expands, kept) {
-        (Short::Address, ..) => {
+        (ShortageReason::Address, ..) => {
             "not enough IP addresses in subnet \"{subnet}\" ({range}): need {need}, found 0"
         }
         (_, _, true) => {
@@ -169,18 +180,18 @@ pub(crate) fn explain_shortage(
         _ => "waiting for {need:machine|machines}: no matching machine is free",
     };
     facts.insert("returning", coming.returning.into());
-    at.note(ConditionCode::CapacityShort, &facts, out);
+    at.add_cluster_condition(ConditionCode::CapacityShort, &facts, out);
     let mut text = text.to_owned();
-    if short == Short::Machine {
+    if short == ShortageReason::Machine {
         if coming.returning > 0 {
-            text += BEING_RELEASED;
+            text += BEING_RELEASED_TEMPLATE;
         }
         if coming.quarantined > 0 {
             facts.insert("quarantined", coming.quarantined.into());
             text += "; {quarantined:machine is|machines are} quarantined after a failure";
         }
         if coming.excluded > 0 {
-            let why = exclusions(fleet, &out.memory, pool.spec);
+            let why = exclusion_reasons(fleet, &out.memory, pool.spec);
             let why: Vec<&str> = why.into_iter().collect();
             facts.insert("excluded", coming.excluded.into());
             facts.insert("excluded_why", why.into());
@@ -191,6 +202,6 @@ pub(crate) fn explain_shortage(
         }
     }
     facts.extend(facts! {"live": pool.live, "size": pool.size, "outdated": pool.outdated});
-    let about = at.by(rule).whole();
-    explain_until(coming.first_ms, about, &text, facts, short, out);
+    let about = at.with_rule(rule).pool_subject_and_rule();
+    explain_capacity_wait(coming.first_ms, about, &text, facts, short, out);
 }

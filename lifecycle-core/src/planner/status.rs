@@ -6,8 +6,8 @@ use crate::{
     State, Status, UnblockKind, Verdict, canonical_json,
 };
 
-use crate::fleet::{Cluster, Fleet, NodeView, Pool, States, gateway, returning};
-use crate::planner::{Draft, suspension};
+use crate::fleet::{Cluster, ClusterStates, Fleet, NodeView, Pool, gateway, returning};
+use crate::planner::{DecisionDraft, suspension};
 
 /// Conditions under which no completion time can be estimated.
 const NO_ETA_CONDITIONS: [ConditionCode; 9] = [
@@ -22,17 +22,21 @@ const NO_ETA_CONDITIONS: [ConditionCode; 9] = [
     ConditionCode::DrainBlocked,
 ];
 
-fn has(conditions: &[Condition], codes: &[ConditionCode]) -> bool {
+fn has_any_condition(conditions: &[Condition], codes: &[ConditionCode]) -> bool {
     conditions.iter().any(|k| codes.contains(&k.code))
 }
 
-pub(crate) fn fleet_status(fleet: &Fleet<'_>, states: &States, out: &mut Draft<'_>) -> FleetStatus {
+pub(crate) fn fleet_status(
+    fleet: &Fleet<'_>,
+    states: &ClusterStates,
+    out: &mut DecisionDraft<'_>,
+) -> FleetStatus {
     let mut status = FleetStatus::default();
     let mut conditions = core::mem::take(&mut out.conditions);
     let out = &*out;
     let summary = summarize_explanations(fleet, out);
-    let is_queued = |c: &Cluster<'_>| states.of(c) == State::Pending && !c.is_palette;
-    let queue = (1..).zip(fleet.by_request(is_queued));
+    let is_queued = |c: &Cluster<'_>| states.state_of(c) == State::Pending && !c.is_palette;
+    let queue = (1..).zip(fleet.clusters_in_request_order(is_queued));
     let places: BTreeMap<&str, u32> = queue.map(|(place, c)| (c.id, place)).collect();
     for cluster in &fleet.clusters {
         let conditions = conditions.remove(cluster.id).unwrap_or_default();
@@ -61,13 +65,16 @@ struct ExplanationSummary<'o> {
     acts: BTreeSet<usize>,
 }
 
-fn summarize_explanations<'o>(fleet: &Fleet<'_>, out: &'o Draft<'_>) -> ExplanationSummary<'o> {
+fn summarize_explanations<'o>(
+    fleet: &Fleet<'_>,
+    out: &'o DecisionDraft<'_>,
+) -> ExplanationSummary<'o> {
     let mut summary = ExplanationSummary::default();
     let mut near = 0;
     for e in &out.explain {
         let mut parts = e.subject.splitn(3, '/');
         let (cluster, pool, node) = (parts.next(), parts.next(), parts.next());
-        let Some(cluster_at) = cluster.and_then(|id| fleet.ids.find_near(near, id)) else {
+        let Some(cluster_at) = cluster.and_then(|id| fleet.ids.find_with_hint(near, id)) else {
             continue;
         };
         near = cluster_at;
@@ -92,13 +99,13 @@ fn summarize_explanations<'o>(fleet: &Fleet<'_>, out: &'o Draft<'_>) -> Explanat
 
 fn cluster_status(
     fleet: &Fleet<'_>,
-    states: &States,
+    states: &ClusterStates,
     cluster: &Cluster<'_>,
     mut conditions: Vec<Condition>,
     summary: &ExplanationSummary<'_>,
-    out: &Draft<'_>,
+    out: &DecisionDraft<'_>,
 ) -> Status {
-    let state = states.of(cluster);
+    let state = states.state_of(cluster);
     let mut add = |code, args| {
         if !conditions.iter().any(|k| k.code == code) {
             conditions.push(Condition { code, args });
@@ -111,14 +118,16 @@ fn cluster_status(
         cluster
             .pools
             .iter()
-            .filter_map(|p| suspension::rollout(out, p))
+            .filter_map(|p| suspension::current_rollout_memory(out, p))
     };
     let suspended = rollouts().find(|r| r.frozen_ms.is_some());
     if let Some(r) = suspended {
-        let why = facts! {"why": suspension::why_suspended(fleet, r)};
+        let why = facts! {"why": suspension::suspension_reason(fleet, r)};
         add(ConditionCode::Frozen, why);
     }
-    let unwell = cluster.nodes().any(|node| node.phase.is_unwell());
+    let unwell = cluster
+        .nodes()
+        .any(|node| node.phase.is_joined_and_unhealthy());
     let served = matches!(state, State::Running | State::Upgrading | State::Resizing);
     let sick_gateway =
         cluster.is_pcg && served && (suspended.is_some() || !gateway::is_healthy(fleet, cluster));
@@ -141,17 +150,18 @@ fn cluster_status(
     let pools: BTreeMap<String, PoolStatus> = cluster.pools.iter().map(status).collect();
     let progress = if state.is_terminating() {
         let waits = summary.stopped.contains(&cluster.number)
-            || has(&conditions, &NO_ETA_CONDITIONS)
-            || cluster.is_pcg && !gateway::users_left(fleet, states, cluster.id).is_empty();
+            || has_any_condition(&conditions, &NO_ETA_CONDITIONS)
+            || cluster.is_pcg
+                && !gateway::clusters_using_gateway(fleet, states, cluster.id).is_empty();
         release_progress(fleet, cluster, !waits)
     } else {
-        sum(fleet, &pools)
+        sum_pool_progress(fleet, &pools)
     };
     let joined = cluster.nodes().filter_map(|node| node.joined_ms).max();
     // The `NoProgress` timer stops while a rollout waits, so only the rollout's start time is meaningful.
     let rolled = rollouts().map(|r| r.started_ms).max();
     let last_progress_ms = if state.is_terminating() {
-        last_returned(fleet, cluster, out)
+        last_deletion_progress_ms(fleet, cluster, out)
     } else {
         joined.max(rolled)
     };
@@ -166,9 +176,15 @@ fn cluster_status(
 }
 
 /// Returns the last progress of a deletion: the start of the latest release, or else the start of the deletion.
-fn last_returned(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &Draft<'_>) -> Option<Millis> {
+fn last_deletion_progress_ms(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    out: &DecisionDraft<'_>,
+) -> Option<Millis> {
     let back = cluster.machines.iter().filter(|m| m.status.is_returning());
-    let back = back.map(|m| returning::since(&fleet.index, m)).max();
+    let back = back
+        .map(|m| returning::release_start_ms(&fleet.index, m))
+        .max();
     let remembered = out.memory.clusters.get(cluster.id);
     back.max(remembered.and_then(|m| m.terminating_since_ms))
         .max(cluster.record.deletion_started_ms)
@@ -178,7 +194,9 @@ fn last_returned(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &Draft<'_>) -> O
 fn release_progress(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_open: bool) -> Progress {
     let left = to_u32(cluster.machines.len());
     let total = to_u32(cluster.nodes().count()).max(left);
-    let back = |m: &&crate::Machine| returning::eta(&fleet.index, m, fleet.erase_of(m));
+    let back = |m: &&crate::Machine| {
+        returning::estimate_release_end_ms(&fleet.index, m, fleet.erase_mode_of(m))
+    };
     let eta = cluster.machines.iter().map(back);
     Progress {
         done: total - left,
@@ -187,7 +205,7 @@ fn release_progress(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_open: bool) -> 
     }
 }
 
-fn sum(fleet: &Fleet<'_>, pools: &BTreeMap<String, PoolStatus>) -> Progress {
+fn sum_pool_progress(fleet: &Fleet<'_>, pools: &BTreeMap<String, PoolStatus>) -> Progress {
     let all = || pools.values().map(|p| &p.progress);
     let sum = |of: fn(&Progress) -> u32| all().map(of).fold(0, u32::saturating_add);
     // Pools update in sequence, starting with the control plane. If any pool has no estimate, neither has the cluster.
@@ -211,7 +229,7 @@ struct StatusContext<'s, 'a> {
     state: State,
     conditions: &'s [Condition],
     summary: &'s ExplanationSummary<'s>,
-    out: &'s Draft<'s>,
+    out: &'s DecisionDraft<'s>,
 }
 
 impl StatusContext<'_, '_> {
@@ -225,31 +243,37 @@ impl StatusContext<'_, '_> {
             State::Deleting | State::Aborting | State::Deleted => false,
             // A queued cluster may wait indefinitely.
             State::Pending => acts,
-            _ => !has(self.conditions, &NO_ETA_CONDITIONS) && (moves || !stands || acts),
+            _ => {
+                !has_any_condition(self.conditions, &NO_ETA_CONDITIONS)
+                    && (moves || !stands || acts)
+            }
         };
-        let eta_ms = pool.eta(&self.fleet.index).filter(|_| is_open);
+        let eta_ms = pool
+            .estimate_completion_ms(&self.fleet.index)
+            .filter(|_| is_open);
         PoolStatus {
             size: pool.size,
             live: pool.live,
             available: pool.avail,
             up_to_date: pool.up_to_date,
             held: pool.held,
-            rollout: self.rollout(pool),
+            rollout: self.rollout_status(pool),
             progress: Progress {
-                done: pool.done(),
+                done: pool.converged_node_count(),
                 total: pool.size,
                 eta_ms,
             },
         }
     }
 
-    fn rollout(&self, pool: &Pool<'_>) -> Rollout {
+    fn rollout_status(&self, pool: &Pool<'_>) -> Rollout {
         if self.state.is_terminating() {
             return Rollout::Idle;
         }
-        let suspended = suspension::rollout(self.out, pool).filter(|r| r.frozen_ms.is_some());
+        let suspended =
+            suspension::current_rollout_memory(self.out, pool).filter(|r| r.frozen_ms.is_some());
         if let Some(r) = suspended {
-            return Rollout::Frozen(suspension::why_suspended(self.fleet, r).to_owned());
+            return Rollout::Frozen(suspension::suspension_reason(self.fleet, r).to_owned());
         }
         if self.cluster.awaits_approval(pool) {
             return Rollout::AwaitingApproval;
@@ -261,20 +285,20 @@ impl StatusContext<'_, '_> {
         };
         match pool.outdated {
             0 if pool.nodes.iter().any(locked_old) => Rollout::CompleteExceptLocked,
-            0 if !pool.is_changing() && self.cluster.record.update_started_ms.is_some() => {
+            0 if !pool.has_pending_change() && self.cluster.record.update_started_ms.is_some() => {
                 Rollout::Complete
             }
-            0 if !pool.is_changing() || !moves => Rollout::Idle,
+            0 if !pool.has_pending_change() || !moves => Rollout::Idle,
             1.. if self.cluster.spec.paused => Rollout::Paused,
             _ => self
-                .gate(pool)
+                .rollout_wait_reason(pool)
                 .map_or(Rollout::Progressing, Rollout::Waiting),
         }
     }
 
     /// Returns what the pool's rollout is waiting for, or `None` if it is progressing.
-    fn gate(&self, pool: &Pool<'_>) -> Option<String> {
-        let holds = |code| has(self.conditions, &[code]);
+    fn rollout_wait_reason(&self, pool: &Pool<'_>) -> Option<String> {
+        let holds = |code| has_any_condition(self.conditions, &[code]);
         if self.fleet.index.planner != Planner::Engine {
             None
         } else if holds(ConditionCode::ObservationStale) {
@@ -288,7 +312,9 @@ impl StatusContext<'_, '_> {
             let until = first.and_then(|e| e.unblocks_when.first());
             Some(json_name(&until.map_or(UnblockKind::Operator, |u| u.kind)))
         } else {
-            let moves = |node: &NodeView<'_>| node.phase.is_creating() || !node.phase.is_staying();
+            let moves = |node: &NodeView<'_>| {
+                node.phase.is_creating() || !node.phase.is_live_and_not_draining()
+            };
             let acts = self.summary.acts.contains(&self.cluster.number);
             let stands = !acts && !pool.nodes.iter().any(moves);
             let blocked = self.summary.blocked.contains(&pool.number);

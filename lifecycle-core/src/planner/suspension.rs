@@ -4,29 +4,36 @@ use core::cmp::Reverse;
 use crate::prelude::*;
 use crate::{Millis, RolloutMemory, Timings, Verb, ms_of};
 
-use crate::fleet::pool::to_target;
+use crate::fleet::pool::rollout_to_current_target;
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool};
-use crate::planner::Draft;
-use crate::planner::quarantine::count_failure;
+use crate::planner::DecisionDraft;
+use crate::planner::quarantine::record_failure_and_quarantine;
 
 /// Whether the pool's rollout is suspended.
-pub(crate) fn is_suspended(out: &Draft<'_>, pool: &Pool<'_>) -> bool {
-    rollout(out, pool).is_some_and(|r| r.frozen_ms.is_some())
+pub(crate) fn is_suspended(out: &DecisionDraft<'_>, pool: &Pool<'_>) -> bool {
+    current_rollout_memory(out, pool).is_some_and(|r| r.frozen_ms.is_some())
 }
 
 /// Invariant I-A4: returns whether the node is a healthy old node in a suspended pool. Such a node is not drained, even
 /// as surplus.
-pub(crate) fn protects(out: &Draft<'_>, pool: &Pool<'_>, node: &NodeView<'_>) -> bool {
+pub(crate) fn is_protected_from_drain(
+    out: &DecisionDraft<'_>,
+    pool: &Pool<'_>,
+    node: &NodeView<'_>,
+) -> bool {
     node.outdated && !node.unhealthy && is_suspended(out, pool)
 }
 
 /// Returns the memory of the rollout to the pool's current target.
-pub(crate) fn rollout<'o>(out: &'o Draft<'_>, pool: &Pool<'_>) -> Option<&'o RolloutMemory> {
-    to_target(&out.pools[pool.number], pool)
+pub(crate) fn current_rollout_memory<'o>(
+    out: &'o DecisionDraft<'_>,
+    pool: &Pool<'_>,
+) -> Option<&'o RolloutMemory> {
+    rollout_to_current_target(&out.pools[pool.number], pool)
 }
 
 /// Returns the reason for a suspension: `new_revision_failing` or `no_progress`.
-pub(crate) fn why_suspended(fleet: &Fleet<'_>, r: &RolloutMemory) -> &'static str {
+pub(crate) fn suspension_reason(fleet: &Fleet<'_>, r: &RolloutMemory) -> &'static str {
     if r.failures >= fleet.index.policy.failure_limit {
         "new_revision_failing"
     } else {
@@ -40,7 +47,7 @@ pub(super) fn remember_rollout(
     pool: &Pool<'_>,
     old: Option<RolloutMemory>,
     began_ms: Option<Millis>,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) -> Option<RolloutMemory> {
     let now = fleet.index.now;
     let target = pool.target?;
@@ -70,8 +77,8 @@ pub(super) fn remember_rollout(
         clear_failures(&mut r);
     }
     // Count failures after successes, because these failures are more recent.
-    for node in pool.in_phase(Phase::Discarded) {
-        if count_failure(fleet, node, node.created_ms, out) && node.at_target {
+    for node in pool.nodes_in_phase(Phase::Discarded) {
+        if record_failure_and_quarantine(fleet, node, node.created_ms, out) && node.at_target {
             r.failures = r.failures.saturating_add(1);
             r.failed_ms = Some(now);
             r.failed_machines
@@ -108,7 +115,7 @@ fn clear_failures(r: &mut RolloutMemory) {
 
 /// Suspends rollouts that have made no progress for three times the 90th-percentile replacement time. The timer
 /// restarts while a pool is idle or waits for an external cause.
-pub(crate) fn suspend_without_progress(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
+pub(crate) fn suspend_stalled_rollouts(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
     let (now, timings) = (fleet.index.now, &fleet.index.policy.timings);
     for cluster in &fleet.clusters {
         for pool in &cluster.pools {
@@ -122,7 +129,8 @@ pub(crate) fn suspend_without_progress(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
             let starts_drain = || {
                 let mut actions = out.actions.iter();
                 actions.any(|a| {
-                    matches!(a.verb, Verb::Drain { .. }) && a.is_of(cluster.id, &pool.spec.id)
+                    matches!(a.verb, Verb::Drain { .. })
+                        && a.targets_pool(cluster.id, &pool.spec.id)
                 })
             };
             let Some(r) = out.pools[pool.number].rollout.as_mut() else {
@@ -151,7 +159,7 @@ fn replacement_p90_s(t: &Timings, pool: &Pool<'_>) -> u32 {
 /// with the retry time during a back-off.
 pub(crate) fn refill_revision<'p>(
     fleet: &Fleet<'_>,
-    out: &Draft<'_>,
+    out: &DecisionDraft<'_>,
     cluster: &Cluster<'_>,
     pool: &'p Pool<'_>,
 ) -> Result<&'p str, Millis> {
@@ -165,18 +173,22 @@ pub(crate) fn refill_revision<'p>(
             .iter()
             .filter(|node| node.revision() == Some(old));
         let of_old = of_old.filter_map(version).max();
-        pool.in_phase(Phase::Active).filter_map(version).max() > of_old
+        pool.nodes_in_phase(Phase::Active).filter_map(version).max() > of_old
     };
     match old {
         Some(old) if cluster.provisioned_ms.is_some() && !(pool.is_cp && is_newer(old)) => Ok(old),
-        _ => back_off(fleet, out, pool).map_or(Ok(failing), Err),
+        _ => backoff_end_ms(fleet, out, pool).map_or(Ok(failing), Err),
     }
 }
 
 /// Returns when a failing revision may be tried again. The delay starts at 5 minutes and doubles with each further
 /// failure, up to 1 hour.
-pub(crate) fn back_off(fleet: &Fleet<'_>, out: &Draft<'_>, pool: &Pool<'_>) -> Option<Millis> {
-    let r = rollout(out, pool)?;
+pub(crate) fn backoff_end_ms(
+    fleet: &Fleet<'_>,
+    out: &DecisionDraft<'_>,
+    pool: &Pool<'_>,
+) -> Option<Millis> {
+    let r = current_rollout_memory(out, pool)?;
     let over = r.failures.checked_sub(fleet.index.policy.failure_limit)?;
     let s = 300_u32.saturating_mul(1 << over.min(8)).min(3600);
     let until = r.failed_ms?.saturating_add(ms_of(s));
@@ -189,9 +201,9 @@ pub(crate) fn majority_revision<'p>(
     counts: impl Fn(&str) -> bool,
 ) -> Option<&'p str> {
     let mut by: BTreeMap<&str, u32> = BTreeMap::new();
-    for node in pool.in_phase(Phase::Active) {
+    for node in pool.nodes_in_phase(Phase::Active) {
         if let Some(revision) = node.revision().filter(|it| counts(it)) {
-            *by.entry(revision).or_insert(0) += node.weight();
+            *by.entry(revision).or_insert(0) += node.represented_node_count();
         }
     }
     let most = by.into_iter().max_by_key(|(r, n)| (*n, Reverse(*r)));

@@ -2,24 +2,24 @@
 use crate::prelude::*;
 use crate::{Code, ConditionCode, UnblockKind};
 
-use crate::fleet::capacity::forecast_for;
-use crate::fleet::etcd::quorum;
-use crate::fleet::index::{exclusion, unavailable_until};
+use crate::fleet::capacity::cached_supply_forecast;
+use crate::fleet::etcd::quorum_size;
+use crate::fleet::index::{active_exclusion_reason, unavailable_until};
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, returning};
-use crate::planner::{Context, Draft, Rule, suspension};
+use crate::planner::{DecisionDraft, Rule, RuleContext, suspension};
 
-impl Context<'_, '_> {
+impl RuleContext<'_, '_> {
     /// Explains that Contract First would lose capacity, because neither a free machine nor the node's own machine
     /// matches.
-    pub(crate) fn explain_capacity_loss(&self, node: &NodeView<'_>, out: &mut Draft<'_>) {
+    pub(crate) fn explain_capacity_loss(&self, node: &NodeView<'_>, out: &mut DecisionDraft<'_>) {
         let (index, pool) = (&self.fleet.index, self.pool);
-        let coming = forecast_for(self.fleet, &out.memory, pool);
+        let coming = cached_supply_forecast(self.fleet, &out.memory, pool);
         let fitting = node.machine.filter(|m| m.fits(pool.spec));
         let quarantine = fitting.and_then(|m| unavailable_until(&out.memory, m, index.now));
-        let excluded = fitting.and_then(|m| exclusion(&out.memory, m, index.now));
+        let excluded = fitting.and_then(|m| active_exclusion_reason(&out.memory, m, index.now));
         let lack = node
             .machine
-            .and_then(|m| Some((m, m.misses(pool.spec).next()?)));
+            .and_then(|m| Some((m, m.unmet_constraints(pool.spec).next()?)));
         let unusable_reason = node.machine.and_then(|m| m.unusable_reason(pool.spec));
         let lack = lack.filter(|_| unusable_reason.is_none());
         let why = match lack.map(|(m, lack)| lack.actual_and_required(m, pool.spec)) {
@@ -36,23 +36,23 @@ impl Context<'_, '_> {
         if let Some(reason) = unusable_reason {
             facts.insert("unusable_reason", reason.into());
         }
-        self.note(ConditionCode::CapacityShort, &facts, out);
+        self.add_cluster_condition(ConditionCode::CapacityShort, &facts, out);
         out.waiting.insert(pool.number);
         let text = "replacing {node} would shrink the pool: no matching machine is free, and {machine} {why}";
-        let about = self.node(node.id);
+        let about = self.node_subject_and_rule(node.id);
         if let Some(at) = [coming.first_ms, quarantine].into_iter().flatten().min() {
-            out.wake(at);
+            out.schedule_wakeup(at);
             let until = (UnblockKind::Machine, facts! {"eta_ms": at});
-            out.blocked(about, text, facts, until);
+            out.explain_needs_operator(about, text, facts, until);
         } else {
-            out.blocked(about, text, facts, "add a matching machine");
+            out.explain_needs_operator(about, text, facts, "add a matching machine");
         }
     }
 
     /// M-1: returns the minimum number of available nodes during maintenance: etcd's quorum, or 1 for workers.
     pub(crate) fn min_available_in_maintenance(&self) -> u32 {
         if self.pool.is_cp {
-            quorum(self.pool.size)
+            quorum_size(self.pool.size)
         } else {
             1
         }
@@ -63,10 +63,12 @@ impl Context<'_, '_> {
         &self,
         node: &NodeView<'_>,
         floor: u32,
-        out: &mut Draft<'_>,
+        out: &mut DecisionDraft<'_>,
     ) {
         let is_maintenance_requested = self.rule == Rule::EmptyForMaintenance;
-        let absent = |y: &&NodeView<'_>| y.is_absent() && y.phase.is_staying() && y.id != node.id;
+        let absent = |y: &&NodeView<'_>| {
+            y.is_taken_out_of_service() && y.phase.is_live_and_not_draining() && y.id != node.id
+        };
         let absent = self.pool.nodes.iter().find(absent);
         let available = self.pool.avail;
         let Some((y, left_alone)) = absent.and_then(|y| Some((y, y.left_alone?))) else {
@@ -74,7 +76,7 @@ impl Context<'_, '_> {
                 let facts = facts! {"node": node.id, "available": available, "floor": floor};
                 let text = "cannot take {node} out of service for maintenance: {available:node is|nodes are} available, and the minimum is {floor}";
                 let todo = "scale the pool up, or repair its other nodes";
-                out.blocked(self.node(node.id), text, facts, todo);
+                out.explain_needs_operator(self.node_subject_and_rule(node.id), text, facts, todo);
             }
             return;
         };
@@ -83,89 +85,116 @@ impl Context<'_, '_> {
         };
         let text = if is_maintenance_requested {
             "cannot take {node} out of service for maintenance while {cordoned} is {why}: {available:node is|nodes are} available, and the minimum is {floor}"
-        } else if node.must_go().is_some() {
+        } else if node.replacement_reason().is_some() {
             "cannot replace {node} while {cordoned} is {why}: {available:node is|nodes are} available, and the minimum is {floor}"
         } else {
             "cannot replace outdated node {node} while {cordoned} is {why}: {available:node is|nodes are} available, and the minimum is {floor}"
         };
         out.waiting.insert(self.pool.number);
-        out.blocked(self.node(node.id), text, facts, left_alone.back);
+        out.explain_needs_operator(
+            self.node_subject_and_rule(node.id),
+            text,
+            facts,
+            left_alone.back,
+        );
     }
 
     /// Returns whether the delay after a cancelled drain is still running, and explains the wait.
-    pub(crate) fn explain_hold_off(&self, out: &mut Draft<'_>) -> bool {
+    pub(crate) fn explain_if_drain_delayed(&self, out: &mut DecisionDraft<'_>) -> bool {
         let Some(until) = self.pool.hold_off_ms else {
             return false;
         };
-        out.wake(until);
+        out.schedule_wakeup(until);
         let mut facts = facts! {};
         if !self.pool.is_cp {
             out.waiting.insert(self.pool.number);
             facts.insert("at_ms", until.into());
         }
         let text = "delaying the next node removal, because one was cancelled recently";
-        out.waits(self.whole(), text, facts, until);
+        out.explain_waiting(self.pool_subject_and_rule(), text, facts, until);
         true
     }
 
     /// Explains that the pool is at its machine limit until a release finishes.
-    pub(crate) fn wait_for_return(&self, out: &mut Draft<'_>) {
+    pub(crate) fn explain_wait_for_release(&self, out: &mut DecisionDraft<'_>) {
         let (index, pool) = (&self.fleet.index, self.pool);
-        let back = pool.in_phase(Phase::Returning);
+        let back = pool.nodes_in_phase(Phase::Returning);
         let back = back.filter_map(|node| node.machine);
-        let due = back.map(|m| (returning::eta(index, m, pool.spec.erase), m));
+        let due = back.map(|m| {
+            (
+                returning::estimate_release_end_ms(index, m, pool.spec.erase),
+                m,
+            )
+        });
         let due = due.min_by_key(|(t, m)| (*t, &m.system_id));
-        let mut facts = facts! {"held": pool.held, "ceiling": pool.ceiling()};
+        let mut facts = facts! {"held": pool.held, "ceiling": pool.machine_limit()};
         if let Some((eta, machine)) = due {
             facts.insert("machine", machine.system_id.as_str().into());
             facts.insert("eta_ms", eta.into());
-            out.wake(returning::deadline(index, machine, pool.spec.erase));
+            out.schedule_wakeup(returning::release_deadline_ms(
+                index,
+                machine,
+                pool.spec.erase,
+            ));
         }
         out.waiting.insert(pool.number);
         let text = "waiting for a machine to be released: the pool already uses its maximum of {held:machine|machines}";
         let until = (UnblockKind::Machine, facts.clone());
-        out.waits(self.whole(), text, facts, until);
+        out.explain_waiting(self.pool_subject_and_rule(), text, facts, until);
     }
 
     /// Explains a suspended rollout and how to resume it.
-    pub(crate) fn explain_suspended(&self, out: &mut Draft<'_>) {
-        let Some(r) = suspension::rollout(out, self.pool) else {
+    pub(crate) fn explain_suspended(&self, out: &mut DecisionDraft<'_>) {
+        let Some(r) = suspension::current_rollout_memory(out, self.pool) else {
             return;
         };
         let limit = self.fleet.index.policy.failure_limit;
-        let facts = facts! {"why": suspension::why_suspended(self.fleet, r), "failures": r.failures, "limit": limit, "revision": r.revision.as_str()};
+        let facts = facts! {"why": suspension::suspension_reason(self.fleet, r), "failures": r.failures, "limit": limit, "revision": r.revision.as_str()};
         let text = if r.failures >= limit {
             "the rolling update to revision {revision} is suspended: {failures:new node has|new nodes have} failed, and the limit is {limit}"
         } else {
             "the rolling update to revision {revision} is suspended: it has made no progress for too long"
         };
-        self.note(ConditionCode::Frozen, &facts, out);
+        self.add_cluster_condition(ConditionCode::Frozen, &facts, out);
         out.waiting.insert(self.pool.number);
         let todo = "fix the cause and resume the cluster, or apply a different configuration";
-        out.blocked(self.whole(), text, facts, todo);
+        out.explain_needs_operator(self.pool_subject_and_rule(), text, facts, todo);
     }
 
     /// Explains a fallback to Contract First, if actions were added since index `before`.
-    pub(crate) fn explain_fallback(&self, before: usize, out: &mut Draft<'_>) -> bool {
+    pub(crate) fn explain_fallback(&self, before: usize, out: &mut DecisionDraft<'_>) -> bool {
         let acted = out.actions.len() > before;
         if acted {
             let text = "falling back to Contract First: no spare machine matches the pool";
-            out.explain_action(self.whole(), text, facts! {"code": "FallbackContract"});
+            out.explain_action(
+                self.pool_subject_and_rule(),
+                text,
+                facts! {"code": "FallbackContract"},
+            );
         }
         acted
     }
 }
 
 /// Explains that a change is waiting for approval.
-pub(crate) fn explain_unapproved(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
-    for at in Context::all(fleet, cluster) {
+pub(crate) fn explain_unapproved(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    out: &mut DecisionDraft<'_>,
+) {
+    for at in RuleContext::for_all_pools(fleet, cluster) {
         let (pool, spec) = (at.pool, at.pool.spec);
         let is_asked_for = pool.size > 0 || !pool.nodes.is_empty();
         if is_asked_for && cluster.awaits_approval(pool) {
             let facts = facts! {"pool": spec.id.as_str(), "revision": spec.revision.as_str()};
-            at.note(ConditionCode::RepavePendingApproval, &facts, out);
+            at.add_cluster_condition(ConditionCode::RepavePendingApproval, &facts, out);
             let text = "the repave to revision {revision} is waiting for approval";
-            out.blocked(at.whole(), text, facts, UnblockKind::Approval);
+            out.explain_needs_operator(
+                at.pool_subject_and_rule(),
+                text,
+                facts,
+                UnblockKind::Approval,
+            );
         }
     }
 }

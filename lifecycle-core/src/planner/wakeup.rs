@@ -2,74 +2,79 @@
 use crate::prelude::*;
 use crate::{ConditionCode, Millis, Verb, ms_of};
 
-use crate::fleet::phase::{creation_deadline, drain_s};
+use crate::fleet::phase::{creation_deadline, effective_drain_deadline_s};
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, remediation, returning};
-use crate::planner::{Draft, actions};
+use crate::planner::{DecisionDraft, actions};
 
-pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
+pub(crate) fn schedule_cluster_wakeups(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    out: &mut DecisionDraft<'_>,
+) {
     for pool in &cluster.pools {
         for view in &pool.nodes {
-            node(fleet, cluster, pool, view, out);
+            schedule_node_wakeup(fleet, cluster, pool, view, out);
         }
         if pool.outdated > 0
             && let Some(until) = pool.hold_off_ms
         {
-            out.wake(until);
+            out.schedule_wakeup(until);
         }
     }
 }
 
-fn node(
+fn schedule_node_wakeup(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
     pool: &Pool<'_>,
     view: &NodeView<'_>,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
     let index = &fleet.index;
     // The caller runs the health check and owns its deadline.
-    let is_watched = view.unready().is_some();
+    let is_watched = view.not_ready_reason().is_some();
     let ends = match view.phase {
-        Phase::Joining | Phase::Suspect if is_watched => return out.poll(),
+        Phase::Joining | Phase::Suspect if is_watched => return out.schedule_poll(),
         Phase::Allocated | Phase::Deploying | Phase::Joining => {
-            out.wake(creation_deadline(index, view.created_ms, view.phase));
-            [settle_due(fleet, view), None]
+            out.schedule_wakeup(creation_deadline(index, view.created_ms, view.phase));
+            [settle_end_ms(fleet, view), None]
         }
         Phase::Draining => {
-            let s = drain_s(index, pool.spec, view).min(pool.spec.drain_deadline_s);
+            let s =
+                effective_drain_deadline_s(index, pool.spec, view).min(pool.spec.drain_deadline_s);
             [view.drain_ms.map(|t| t.saturating_add(ms_of(s))), None]
         }
         Phase::Returning => {
             if let Some(m) = view.machine.filter(|_| !view.stuck) {
-                out.wake(returning::deadline(index, m, pool.spec.erase));
+                out.schedule_wakeup(returning::release_deadline_ms(index, m, pool.spec.erase));
             }
             return;
         }
         Phase::Suspect => {
-            let cycle = remediation::cycle_due_ms(index, view);
+            let cycle = remediation::power_cycle_due_ms(index, view);
             [view.grace_period_end_ms(index), cycle]
         }
         Phase::Recovering => {
             let key = crate::cluster_pool_key(cluster.id, view.id);
             let mem = out.memory.nodes.get(&key);
-            [remediation::step_ends(index, mem), None]
+            [remediation::repair_step_end_ms(index, mem), None]
         }
         _ => return,
     };
     for at in ends.into_iter().flatten().filter(|at| index.now < *at) {
-        out.wake(at);
+        out.schedule_wakeup(at);
     }
 }
 
 /// Returns the time at which a node will have been Ready for `settle_s`.
-fn settle_due(fleet: &Fleet<'_>, node: &NodeView<'_>) -> Option<Millis> {
+fn settle_end_ms(fleet: &Fleet<'_>, node: &NodeView<'_>) -> Option<Millis> {
     let ready = node.observed.filter(|n| n.ready.is_true());
     let since = ready.and_then(|n| n.ready_since_ms);
     since.map(|t| t.saturating_add(ms_of(fleet.index.policy.settle_s)))
 }
 
 /// Reports pending actions that are past their deadline. They still count as pending.
-pub(crate) fn pending(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
+pub(crate) fn report_overdue_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
     let t = &fleet.index.policy.timings;
     for p in &fleet.index.pending {
         let step = match p.action.verb {
@@ -82,17 +87,17 @@ pub(crate) fn pending(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
         };
         let due = p.issued_ms.saturating_add(ms_of(step.deadline_s));
         if fleet.index.now < due {
-            out.wake(due);
+            out.schedule_wakeup(due);
             continue;
         }
-        out.poll();
+        out.schedule_poll();
         let (action, id) = (&p.action, p.action.id.as_str());
         let cluster = action.cluster().unwrap_or("");
         if !cluster.is_empty() {
-            out.condition(cluster, ConditionCode::PendingStuck, facts! {"id": id});
+            out.add_condition(cluster, ConditionCode::PendingStuck, facts! {"id": id});
         }
         let (pool, node) = (action.pool().unwrap_or(""), action.node().unwrap_or(""));
         let (code, args) = ("PendingStuck", facts! {"id": id, "issued_ms": p.issued_ms});
-        out.act(actions::notify(cluster, pool, node, code, args));
+        out.add_action(actions::notify(cluster, pool, node, code, args));
     }
 }

@@ -1,26 +1,26 @@
 //! The maintenance windows of a worker pool: their input to the disruption rule, and the explanation of a wait.
 
-use super::{Context, Draft};
-use crate::disruption::{Denial, Window};
+use super::{DecisionDraft, RuleContext};
+use crate::disruption::{DisruptionDenial, WindowState};
 use crate::fleet::NodeView;
 use crate::prelude::*;
 use crate::{ConditionCode, ms_of};
 
-impl Context<'_, '_> {
+impl RuleContext<'_, '_> {
     /// Returns the state of the windows for a node. A requested replacement or maintenance needs no window.
-    pub(crate) fn window(&self, node: &NodeView<'_>) -> Window {
+    pub(crate) fn window_state(&self, node: &NodeView<'_>) -> WindowState {
         let openings = self.cluster.spec.maintenance_windows.as_deref();
-        let openings =
-            openings.filter(|_| node.must_go().is_none() && !node.is_maintenance_requested);
+        let openings = openings
+            .filter(|_| node.replacement_reason().is_none() && !node.is_maintenance_requested);
         let now_ms = self.fleet.index.now;
         match node.drain_ms.filter(|_| node.phase.is_draining()) {
-            Some(since_ms) => Window::during_drain(
+            Some(since_ms) => WindowState::during_drain(
                 openings,
                 now_ms,
                 since_ms,
                 ms_of(self.pool.spec.drain_deadline_s),
             ),
-            None => Window::at(openings, now_ms),
+            None => WindowState::before_drain(openings, now_ms),
         }
     }
 
@@ -30,11 +30,11 @@ impl Context<'_, '_> {
     }
 
     /// Applies the windows to a node. They also protect a healthy node that does not count as available.
-    pub(crate) fn check_window(&self, node: &NodeView<'_>) -> Result<(), Denial> {
+    pub(crate) fn check_window(&self, node: &NodeView<'_>) -> Result<(), DisruptionDenial> {
         let is_working = node.avail
             || node.phase.is_draining() && node.ready().is_true()
             || node.observed.is_some_and(|it| it.rejoining);
-        self.window(node).check(is_working)
+        self.window_state(node).check_allows_disruption(is_working)
     }
 
     /// Returns whether the pool has outdated nodes, and all of them must wait for the next window.
@@ -51,29 +51,31 @@ impl Context<'_, '_> {
     }
 
     /// Explains that the pool waits for the next window, and wakes the caller when it opens.
-    pub(crate) fn explain_closed_window(&self, out: &mut Draft<'_>) {
+    pub(crate) fn explain_closed_window(&self, out: &mut DecisionDraft<'_>) {
         let openings = self.cluster.spec.maintenance_windows.as_deref();
-        let Window::Closed(next_ms) = Window::at(openings, self.fleet.index.now) else {
+        let WindowState::Closed(next_ms) =
+            WindowState::before_drain(openings, self.fleet.index.now)
+        else {
             return;
         };
         let mut facts = facts! {"pool": self.pool.spec.id.as_str()};
         if let Some(at_ms) = next_ms {
             facts.insert("at_ms", at_ms.into());
-            out.wake(at_ms);
-            out.waits(
-                self.whole(),
+            out.schedule_wakeup(at_ms);
+            out.explain_waiting(
+                self.pool_subject_and_rule(),
                 "the maintenance window is closed",
                 facts.clone(),
                 at_ms,
             );
         } else {
-            out.blocked(
-                self.whole(),
+            out.explain_needs_operator(
+                self.pool_subject_and_rule(),
                 "the last maintenance window has closed",
                 facts.clone(),
                 "add a maintenance window",
             );
         }
-        self.note(ConditionCode::OutsideWindow, &facts, out);
+        self.add_cluster_condition(ConditionCode::OutsideWindow, &facts, out);
     }
 }

@@ -5,10 +5,10 @@ use crate::{
     PreviewOptions, Request, Strategy, World,
 };
 
-use super::{IsCancelled, Pace, Scope};
+use super::{IsCancelled, Pace, PreviewInputs};
 
 /// Simulates the alternatives to `plan`. An alternative that admission rejects is not feasible.
-pub(super) fn alternatives(
+pub(super) fn simulate_alternatives(
     w: &World,
     request: Option<&Request>,
     options: &PreviewOptions,
@@ -16,9 +16,9 @@ pub(super) fn alternatives(
     is_cancelled: IsCancelled<'_>,
 ) -> Vec<Alternative> {
     let judged = |change: Change, world: &World, request: Option<&Request>| {
-        let scope = Scope::new(world, request, options);
+        let scope = PreviewInputs::new(world, request, options);
         let plan = if scope.refused.is_empty() {
-            scope.run(Pace::P50, false, is_cancelled)
+            scope.run_simulation(Pace::P50, false, is_cancelled)
         } else {
             Plan::default()
         };
@@ -35,7 +35,7 @@ pub(super) fn alternatives(
     if flip_strategies(&mut other.desired, asked.as_mut()) {
         out.push(judged(Change::OtherStrategy, &other, asked.as_ref()));
     }
-    if let Some(spare) = spare(w, request, plan) {
+    if let Some(spare) = build_spare_machine(w, request, plan) {
         let mut more = w.clone();
         more.observed.machines.push(spare);
         out.push(judged(Change::OneMoreSpare, &more, request));
@@ -47,16 +47,19 @@ pub(super) fn alternatives(
 /// swapped.
 fn flip_strategies(desired: &mut Desired, request: Option<&mut Request>) -> bool {
     let flip_cluster = |c: &mut ClusterSpec| {
-        let cp = c.control_plane.as_mut().is_some_and(|p| flip(p, true));
+        let cp = c
+            .control_plane
+            .as_mut()
+            .is_some_and(|p| flip_pool_strategy(p, true));
         c.workers
             .iter_mut()
-            .fold(cp, |any, p| flip(p, false) || any)
+            .fold(cp, |any, p| flip_pool_strategy(p, false) || any)
     };
     match request {
         Some(Request::Create { cluster, .. } | Request::Update { cluster }) => {
             flip_cluster(cluster)
         }
-        Some(Request::CreatePcg { pcg }) => flip(&mut pcg.pool, true),
+        Some(Request::CreatePcg { pcg }) => flip_pool_strategy(&mut pcg.pool, true),
         request => {
             let subject = request.map(|r| r.subject().to_owned());
             let is_meant = |id: &str| subject.as_deref().is_none_or(|s| s == id);
@@ -65,13 +68,13 @@ fn flip_strategies(desired: &mut Desired, request: Option<&mut Request>) -> bool
             // Use `count` to flip every pool, because `any` would stop after the first.
             let flipped = clusters.count();
             let pcgs = desired.pcgs.iter_mut().filter(|p| is_meant(&p.id));
-            let pcgs = pcgs.map(|p| flip(&mut p.pool, true));
+            let pcgs = pcgs.map(|p| flip_pool_strategy(&mut p.pool, true));
             flipped + pcgs.filter(|flipped| *flipped).count() > 0
         }
     }
 }
 
-fn flip(pool: &mut PoolSpec, is_cp: bool) -> bool {
+fn flip_pool_strategy(pool: &mut PoolSpec, is_cp: bool) -> bool {
     pool.strategy = match pool.strategy {
         Strategy::ContractFirst => Strategy::ExpandFirst,
         // Contract First needs at least 3 control-plane nodes.
@@ -83,8 +86,8 @@ fn flip(pool: &mut PoolSpec, is_cp: bool) -> bool {
 
 /// Builds a spare machine for the pool that is short, or else the first pool. It copies the smallest matching machine
 /// if there is one.
-fn spare(w: &World, request: Option<&Request>, plan: &Plan) -> Option<Machine> {
-    let pool = short_pool(w, request, plan)?;
+fn build_spare_machine(w: &World, request: Option<&Request>, plan: &Plan) -> Option<Machine> {
+    let pool = pool_needing_spare(w, request, plan)?;
     let fitting = w.observed.machines.iter().filter(|m| m.fits(pool));
     let spare = fitting.min_by_key(|m| (m.cpu, m.mem_mib, m.disk_gb.first(), &m.system_id));
     let spare = spare
@@ -101,7 +104,11 @@ fn spare(w: &World, request: Option<&Request>, plan: &Plan) -> Option<Machine> {
     })
 }
 
-fn short_pool<'a>(w: &'a World, request: Option<&'a Request>, plan: &Plan) -> Option<&'a PoolSpec> {
+fn pool_needing_spare<'a>(
+    w: &'a World,
+    request: Option<&'a Request>,
+    plan: &Plan,
+) -> Option<&'a PoolSpec> {
     let asked: Vec<&PoolSpec> = match request {
         Some(Request::Create { cluster, .. } | Request::Update { cluster }) => {
             cluster.pools().collect()

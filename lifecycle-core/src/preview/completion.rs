@@ -9,15 +9,15 @@ const OLDER_REVISION: &str = "older";
 ///
 /// Each joined control-plane node becomes a voter, which is healthy if the node is Ready. `before` holds the specs that
 /// the nodes were created from.
-pub(crate) fn complete(w: &mut World, before: &[ClusterSpec]) {
+pub(crate) fn infer_unreported_state(w: &mut World, before: &[ClusterSpec]) {
     let managed = before.iter().filter(|c| c.managed_by.follows_cluster_api());
     for c in managed {
-        complete_nodes(w, c);
-        complete_etcd(w, c);
+        infer_node_details(w, c);
+        infer_etcd_members(w, c);
         let is_joined = |n: &Node| n.cluster == c.id && n.joined_ms.is_some();
         let has_nodes = w.observed.nodes.iter().any(is_joined);
         let obs = w.observed.clusters.entry(c.id.clone()).or_default();
-        let runs = obs.runs();
+        let runs = obs.is_running_or_updating();
         obs.initialized |= runs || has_nodes;
         if runs {
             obs.provisioned_ms.get_or_insert(c.requested_ms);
@@ -28,7 +28,7 @@ pub(crate) fn complete(w: &mut World, before: &[ClusterSpec]) {
     }
 }
 
-fn complete_nodes(w: &mut World, c: &ClusterSpec) {
+fn infer_node_details(w: &mut World, c: &ClusterSpec) {
     let seen = w.observed.clusters.get(&c.id);
     let updating = seen.and_then(|o| o.update_started_ms);
     let mut made = Vec::new();
@@ -81,7 +81,7 @@ fn complete_nodes(w: &mut World, c: &ClusterSpec) {
     w.observed.machines.extend(made);
 }
 
-fn complete_etcd(w: &mut World, c: &ClusterSpec) {
+fn infer_etcd_members(w: &mut World, c: &ClusterSpec) {
     let Some(cp) = &c.control_plane else { return };
     if w.observed.etcd.contains_key(&c.id) {
         return;

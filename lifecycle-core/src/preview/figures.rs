@@ -1,7 +1,7 @@
 //! Statistics that a preview collects: peaks, minimums, periods of reduced capacity and reused machines.
-use crate::fleet::etcd::tolerance;
-use crate::fleet::pool::falls_back;
-use crate::model::counted;
+use crate::fleet::etcd::etcd_failure_tolerance;
+use crate::fleet::pool::allows_contract_first_fallback;
+use crate::model::count_with_noun;
 use crate::prelude::*;
 use crate::{
     Code, Decision, Explain, Finding, ManagedBy, Millis, Node, Plan, Planner, PoolFigures,
@@ -37,11 +37,11 @@ impl DegradedPeriod {
         if halted && self.since_ms.is_some() {
             Some("until an operator intervenes".to_owned())
         } else {
-            (self.total_ms > 0).then(|| format!("for {}", duration_text(self.seconds())))
+            (self.total_ms > 0).then(|| format!("for {}", duration_text(self.total_seconds())))
         }
     }
 
-    fn seconds(&self) -> u32 {
+    fn total_seconds(&self) -> u32 {
         to_u32(self.total_ms / 1000)
     }
 }
@@ -63,12 +63,12 @@ struct PoolAvailability {
 
 impl PoolAvailability {
     fn new(pool: &PoolSpec, had: u32, planner: Planner, backend: ManagedBy) -> Self {
-        let deployments = pool.deployments(backend);
+        let deployments = pool.split_into_deployments(backend);
         let unavailable = deployments
             .iter()
             .map(|it| it.surge_and_unavailable().1.min(it.size))
             .fold(0, u32::saturating_add);
-        let may_shrink = planner == Planner::Engine && falls_back(pool);
+        let may_shrink = planner == Planner::Engine && allows_contract_first_fallback(pool);
         Self {
             strategy: pool.strategy,
             has_parallel_zones: deployments.len() > 1,
@@ -102,7 +102,7 @@ impl PoolAvailability {
 }
 
 /// Returns a tracker for each pool, starting from the pool's initial node count.
-fn served(w: &World, planner: Planner) -> BTreeMap<String, PoolAvailability> {
+fn availability_trackers(w: &World, planner: Planner) -> BTreeMap<String, PoolAvailability> {
     let mut joined: BTreeMap<String, u32> = BTreeMap::new();
     for n in w.observed.nodes.iter().filter(|n| n.joined_ms.is_some()) {
         let key = cluster_pool_key(&n.cluster, &n.pool);
@@ -127,14 +127,14 @@ fn served(w: &World, planner: Planner) -> BTreeMap<String, PoolAvailability> {
 }
 
 /// Number of joined nodes, keyed by pool and then by zone.
-type Spread = BTreeMap<String, BTreeMap<String, u32>>;
+type NodeCountsByZone = BTreeMap<String, BTreeMap<String, u32>>;
 
-fn spread(w: &World) -> Spread {
-    let mut spread = Spread::new();
+fn count_nodes_by_zone(w: &World) -> NodeCountsByZone {
+    let mut spread = NodeCountsByZone::new();
     let o = &w.observed;
     let is_there = |n: &&Node| n.joined_ms.is_some() && n.object;
     for n in o.nodes.iter().filter(is_there) {
-        let at = n.system_id.as_deref().and_then(|id| o.machine_at(id));
+        let at = n.system_id.as_deref().and_then(|id| o.machine_index(id));
         let zone = at.map(|at| &o.machines[at].zone).or(n.zone.as_ref());
         let zones = spread.entry(cluster_pool_key(&n.cluster, &n.pool));
         let zones = zones.or_default();
@@ -144,16 +144,16 @@ fn spread(w: &World) -> Spread {
 }
 
 /// Builds the `W_WOULD_WAIT` warning for a step at which Cluster API continues but the engine would wait.
-pub(super) fn would_wait(path: String, why: &str, hint: &str, rule: &str) -> Finding {
+pub(super) fn would_wait_warning(path: String, why: &str, hint: &str, rule: &str) -> Finding {
     let message = format!("the rolling update will continue although this may be unsafe: {why}");
     let finding = Finding::new(Code::WouldWait, path, message);
     finding.hint(hint).arg("rule", rule)
 }
 
 #[derive(Default)]
-pub(crate) struct Figures {
+pub(crate) struct PreviewStatistics {
     planner: Planner,
-    spread: Spread,
+    spread: NodeCountsByZone,
     peak_machines: BTreeMap<String, u32>,
     total_peak_machines: u32,
     total_min_available: Option<u32>,
@@ -175,20 +175,20 @@ pub(crate) struct Figures {
     free_ips: BTreeMap<String, u32>,
 }
 
-impl Figures {
+impl PreviewStatistics {
     pub(crate) fn new(w: &World, planner: Planner) -> Self {
         let subnets = w.observed.subnets.iter();
         Self {
             planner,
-            spread: spread(w),
-            pools: served(w, planner),
+            spread: count_nodes_by_zone(w),
+            pools: availability_trackers(w, planner),
             free_ips: subnets.map(|s| (s.id.clone(), s.free_ips)).collect(),
             ..Self::default()
         }
     }
 
     /// Samples the state that a decision was based on. `parked` is the number of nodes in pools that it did not see.
-    pub(crate) fn observe(&mut self, w: &World, d: &Decision, parked: u32) {
+    pub(crate) fn sample_decision(&mut self, w: &World, d: &Decision, parked: u32) {
         let now = w.now_ms;
         let (mut held, mut available) = (parked, parked);
         for (id, status) in d.status.clusters.iter().chain(&d.status.pcgs) {
@@ -217,9 +217,12 @@ impl Figures {
             let view = w.observed.etcd.get(id).filter(|_| serving);
             let seen = view.map(|view| {
                 let voters = view.members.iter().filter(|m| !m.learner);
-                (tolerance(&view.members), to_u32(voters.count()))
+                (
+                    etcd_failure_tolerance(&view.members),
+                    to_u32(voters.count()),
+                )
             });
-            self.etcd(now, id, seen);
+            self.record_etcd_tolerance(now, id, seen);
         }
         self.total_peak_machines = self.total_peak_machines.max(held);
         self.total_min_available = Some(
@@ -228,10 +231,10 @@ impl Figures {
         );
         for s in &w.observed.subnets {
             let most = self.free_ips.get(&s.id).copied().unwrap_or(s.free_ips);
-            self.addresses(&s.id, most.saturating_sub(s.free_ips));
+            self.record_extra_addresses(&s.id, most.saturating_sub(s.free_ips));
         }
         if self.planner == Planner::ClusterApi {
-            let pools = self.drained(d);
+            let pools = self.drained_pools_without_warning(d);
             if !pools.is_empty() {
                 self.record_engine_warnings(w, &pools);
             }
@@ -239,13 +242,18 @@ impl Figures {
     }
 
     /// Records the number of additional addresses that are in use in a subnet.
-    pub(crate) fn addresses(&mut self, subnet: &str, more: u32) {
+    pub(crate) fn record_extra_addresses(&mut self, subnet: &str, more: u32) {
         let peak = self.peak_ips.entry(subnet.to_owned()).or_insert(0);
         *peak = (*peak).max(more);
     }
 
     /// Records a running cluster's etcd failure tolerance and voter count.
-    pub(crate) fn etcd(&mut self, now: Millis, id: &str, seen: Option<(i32, u32)>) {
+    pub(crate) fn record_etcd_tolerance(
+        &mut self,
+        now: Millis,
+        id: &str,
+        seen: Option<(i32, u32)>,
+    ) {
         if let Some((left, _)) = seen {
             let least = self.min_tolerance.entry(id.to_owned()).or_insert(left);
             *least = (*least).min(left);
@@ -263,7 +271,7 @@ impl Figures {
     }
 
     /// Counts the reused machines and the strategy fallbacks in a decision.
-    pub(crate) fn acted(&mut self, d: &Decision) {
+    pub(crate) fn record_actions_taken(&mut self, d: &Decision) {
         for a in &d.actions {
             match &a.verb {
                 Verb::Release { system_id, .. } => {
@@ -281,7 +289,7 @@ impl Figures {
     }
 
     /// Returns the pools that this decision drains and that have no `W_WOULD_WAIT` warning yet.
-    fn drained(&self, d: &Decision) -> BTreeSet<String> {
+    fn drained_pools_without_warning(&self, d: &Decision) -> BTreeSet<String> {
         let drains = d.actions.iter();
         let drains = drains.filter(|a| matches!(a.verb, Verb::Drain { .. }));
         let pools = drains.filter_map(|a| Some(cluster_pool_key(a.cluster()?, a.pool()?)));
@@ -302,8 +310,8 @@ impl Figures {
     }
 
     /// Warns about pools whose nodes end up in fewer zones, although those zones are still allowed.
-    fn lost_zones(&self, w: &World) -> Vec<Finding> {
-        let after = spread(w);
+    fn lost_zone_warnings(&self, w: &World) -> Vec<Finding> {
+        let after = count_nodes_by_zone(w);
         let lost = |(id, pool): (&String, &PoolSpec)| {
             let key = cluster_pool_key(id, &pool.id);
             let (before, after) = (self.spread.get(&key)?, after.get(&key)?);
@@ -314,7 +322,7 @@ impl Figures {
             }
             let without = before.keys().filter(|zone| !after.contains_key(*zone));
             let without: Vec<String> = without.cloned().collect();
-            let zones = counted(after.len(), "zone", "zones");
+            let zones = count_with_noun(after.len(), "zone", "zones");
             let text = format!(
                 "pool \"{key}\" will span {zones} instead of {had}, with no node left in zone {}",
                 without.join(", ")
@@ -338,7 +346,7 @@ impl Figures {
         let key = cluster_pool_key(id, &pool.id);
         let size = pool.size.max(*self.initial_machines.get(&key)?);
         let extra = self.peak_machines.get(&key)?.saturating_sub(size);
-        let (name, machines) = (&pool.id, counted(extra, "spare machine", "spare machines"));
+        let (name, machines) = (&pool.id, count_with_noun(extra, "spare machine", "spare machines"));
         (extra > 0).then(|| format!(
             "Contract First uses {machines} in pool \"{name}\", so that a new node need not wait for MAAS to release the old machine."
         ))
@@ -347,8 +355,8 @@ impl Figures {
     }
 
     /// Writes the statistics and risks into the plan. If `halted` is true, current degraded periods are open-ended.
-    pub(crate) fn finish(self, plan: &mut Plan, w: &World, halted: bool) {
-        plan.risks.extend(self.lost_zones(w));
+    pub(crate) fn write_into_plan(self, plan: &mut Plan, w: &World, halted: bool) {
+        plan.risks.extend(self.lost_zone_warnings(w));
         plan.notes.extend(self.spare_machine_notes(w));
         plan.total_peak_machines = self.total_peak_machines;
         plan.total_min_available = self.total_min_available.unwrap_or(0);
@@ -384,7 +392,8 @@ impl Figures {
             for (id, thin) in all {
                 plan.risks
                     .extend(thin.duration_description(halted).map(|lasted| {
-                        let args = facts! {"seconds": thin.seconds(), "tolerance": thin.least};
+                        let args =
+                            facts! {"seconds": thin.total_seconds(), "tolerance": thin.least};
                         let text = format!("etcd of cluster \"{id}\" {text} {lasted}");
                         let finding = Finding::new(Code::ToleranceZero, id.clone(), text);
                         finding.hint(hint).args(args)
@@ -411,8 +420,8 @@ impl Figures {
                     .extend(thin.duration_description(halted).map(|lasted| {
                         let (least, of) = (thin.least, thin.of);
                         let args =
-                            facts! {"seconds": thin.seconds(), "available": least, "size": of};
-                        let of = counted(of, "node", "nodes");
+                            facts! {"seconds": thin.total_seconds(), "available": least, "size": of};
+                        let of = count_with_noun(of, "node", "nodes");
                         let pool = key.split_once('/').map_or(key.as_str(), |(_, pool)| pool);
                         let text = match least == 0 && thin.of > 1 && served.has_parallel_zones {
 true => format!("the whole pool \"{pool}\" can be down: its zones are updated at the same time, which leaves 0 of {of} available {lasted}"),
@@ -424,7 +433,8 @@ false => format!("pool \"{pool}\" has only {least} of {of} available {lasted}") 
         }
         for ((pool, rule), message) in self.would_wait {
             let hint = "resolve this before you apply the change";
-            plan.risks.push(would_wait(pool, &message, hint, &rule));
+            plan.risks
+                .push(would_wait_warning(pool, &message, hint, &rule));
         }
     }
 }

@@ -1,15 +1,16 @@
 //! Converts the explanations of a halted simulation into blockers, each with a code and a hint.
 use crate::admit::exclusion_counts;
-use crate::model::{SHORTAGE_HINT, excluded_by, shortage_message};
+use crate::model::{SHORTAGE_HINT, exclusion_counts_to_json, shortage_message};
 use crate::prelude::*;
 use crate::{
     Args, Code, Condition, ConditionCode, Decision, Explain, Finding, UnblockKind, Verdict, World,
 };
 
 /// Returns one blocker per cause, from the last decision's blocked explanations, or else from its waiting ones.
-pub(super) fn halts(decision: &Decision, subject: Option<&str>) -> Vec<Finding> {
+pub(super) fn collect_blockers(decision: &Decision, subject: Option<&str>) -> Vec<Finding> {
     let said = |verdict: Verdict| -> Vec<&Explain> {
-        let of_subject = |e: &&Explain| subject.is_none_or(|s| is_within(&e.subject, s));
+        let of_subject =
+            |e: &&Explain| subject.is_none_or(|s| is_same_or_nested_subject(&e.subject, s));
         let all = decision.explain.iter().filter(of_subject);
         all.filter(|e| e.verdict == verdict).collect()
     };
@@ -22,7 +23,7 @@ pub(super) fn halts(decision: &Decision, subject: Option<&str>) -> Vec<Finding> 
     let mut told: Vec<&Explain> = Vec::new();
     for e in why {
         let repeats = |known: &&Explain| {
-            is_within(&e.subject, &known.subject)
+            is_same_or_nested_subject(&e.subject, &known.subject)
                 && (known.message == e.message
                     || (known.subject != e.subject
                         && known.rule == e.rule
@@ -36,7 +37,9 @@ pub(super) fn halts(decision: &Decision, subject: Option<&str>) -> Vec<Finding> 
         let message = "the preview stopped making progress before it reached the desired state";
         return vec![Finding::new(Code::Stuck, subject.unwrap_or(""), message).hint(DEFAULT_HINT)];
     }
-    told.into_iter().map(|e| blocker(decision, e)).collect()
+    told.into_iter()
+        .map(|e| explanation_to_blocker(decision, e))
+        .collect()
 }
 
 const DEFAULT_HINT: &str = "check the status of the nodes and their machines, then try again";
@@ -45,9 +48,9 @@ const DEFAULT_HINT: &str = "check the status of the nodes and their machines, th
 ///
 /// A blocker about one machine gets its display name. A machine shortage gets the same message and arguments as at
 /// admission.
-pub(super) fn complete_blocker(blocker: &mut Finding, world: &World) {
+pub(super) fn add_blocker_details(blocker: &mut Finding, world: &World) {
     if let Some(system_id) = blocker.args["machine"].as_str() {
-        let names = facts! {"hostname": world.names().machine(system_id)};
+        let names = facts! {"hostname": world.names().machine_name(system_id)};
         blocker.args.extend(names);
     }
     if matches!(blocker.code, Code::Capacity | Code::NoSpareSingleNode) {
@@ -84,36 +87,37 @@ fn describe_shortage(blocker: &mut Finding, world: &World) {
     }
     if let [pool] = pools[..] {
         blocker.args.extend(pool.requirement_args());
-        blocker
-            .args
-            .insert("excluded_by", excluded_by(&exclusion_counts(pool, world)));
+        blocker.args.insert(
+            "excluded_by",
+            exclusion_counts_to_json(&exclusion_counts(pool, world)),
+        );
     }
 }
 
 /// Returns whether `subject` equals `whole` or is nested in it, as `c1/w/w-1` is in `c1`.
-fn is_within(subject: &str, whole: &str) -> bool {
+fn is_same_or_nested_subject(subject: &str, whole: &str) -> bool {
     subject
         .strip_prefix(whole)
         .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-fn blocker(decision: &Decision, e: &Explain) -> Finding {
+fn explanation_to_blocker(decision: &Decision, e: &Explain) -> Finding {
     let cluster = e.subject.split('/').next().unwrap_or("");
     let status = decision.status.clusters.get(cluster);
     let condition = status
         .or_else(|| decision.status.pcgs.get(cluster))
-        .and_then(|s| condition(&s.conditions, &e.facts));
+        .and_then(|s| find_matching_condition(&s.conditions, &e.facts));
     let named = e.facts.get("code").and_then(serde_json::Value::as_str);
     let mut until = e.unblocks_when.iter();
     let needs_approval = until.any(|u| u.kind == UnblockKind::Approval);
-    let code = code(named.unwrap_or("")).or_else(|| code(&e.rule));
+    let code = parse_code(named.unwrap_or("")).or_else(|| parse_code(&e.rule));
     let code = code.unwrap_or_else(|| match condition {
         _ if needs_approval => Code::RepaveNotApproved,
-        Some(condition) => code_of(condition),
+        Some(condition) => condition_error_code(condition),
         None => Code::Stuck,
     });
     let finding = Finding::new(code, e.subject.clone(), e.message.clone());
-    let finding = finding.hint(hint(code, e)).args(e.facts.clone());
+    let finding = finding.hint(blocker_hint(code, e)).args(e.facts.clone());
     let mut finding = finding.arg("rule", e.rule.as_str());
     if let Some(pool) = e.subject.split('/').nth(1) {
         finding = finding.arg("pool", pool);
@@ -121,12 +125,12 @@ fn blocker(decision: &Decision, e: &Explain) -> Finding {
     finding
 }
 
-fn code(text: &str) -> Option<Code> {
+fn parse_code(text: &str) -> Option<Code> {
     Code::ALL.iter().copied().find(|c| c.as_str() == text)
 }
 
 /// Finds the condition that matches an explanation: one with the same facts, or else one without arguments.
-fn condition(all: &[Condition], facts: &Args) -> Option<ConditionCode> {
+fn find_matching_condition(all: &[Condition], facts: &Args) -> Option<ConditionCode> {
     let same =
         |c: &&Condition| !c.args.is_empty() && c.args.keys().all(|key| facts.contains_key(key));
     let bare = |c: &&Condition| c.args.is_empty() && c.code != ConditionCode::Degraded;
@@ -134,7 +138,7 @@ fn condition(all: &[Condition], facts: &Args) -> Option<ConditionCode> {
     found.map(|c| c.code)
 }
 
-const fn code_of(condition: ConditionCode) -> Code {
+const fn condition_error_code(condition: ConditionCode) -> Code {
     match condition {
         ConditionCode::CapacityShort => Code::Capacity,
         ConditionCode::RepavePendingApproval => Code::RepaveNotApproved,
@@ -148,7 +152,7 @@ const fn code_of(condition: ConditionCode) -> Code {
 }
 
 /// Returns the hint that tells the user how to resolve a blocker.
-fn hint(code: Code, e: &Explain) -> String {
+fn blocker_hint(code: Code, e: &Explain) -> String {
     let known = match code {
         Code::Capacity => SHORTAGE_HINT,
         Code::NoSpareSingleNode => "add a matching machine",

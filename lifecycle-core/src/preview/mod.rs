@@ -11,7 +11,7 @@ mod working_set;
 
 use serde_json::Value;
 
-use crate::model::counted;
+use crate::model::count_with_noun;
 use crate::planner::decide::ExplainLevel;
 use crate::prelude::*;
 use crate::{
@@ -19,17 +19,17 @@ use crate::{
     PreviewOptions, Refusal, Request, State, Step, Verdict, World, admit,
 };
 
-use alternatives::alternatives;
-use figures::Figures;
-use halt::halts;
+use alternatives::simulate_alternatives;
+use figures::PreviewStatistics;
+use halt::collect_blockers;
 pub use simulate::{Effect, Pace, Simulation};
 use working_set::WorkingSet;
 
 /// Number of times to poll an idle world again. Some rules need two consecutive observations.
-const IDLE_POLLS: u32 = 4;
+const MAX_IDLE_POLLS: u32 = 4;
 
 /// Simulated time without any action or event after which the simulation counts as halted.
-const HALT_MS: Millis = 48 * 3_600_000;
+const HALT_AFTER_IDLE_MS: Millis = 48 * 3_600_000;
 
 /// Simulates `request` to its end, and returns the steps, estimated duration and risks. Without a request, it simulates
 /// the current desired state.
@@ -107,13 +107,15 @@ pub fn preview_cancellable(
     options: &PreviewOptions,
     is_cancelled: IsCancelled<'_>,
 ) -> Plan {
-    let mut scope = Scope::new(w, request, options);
+    let mut scope = PreviewInputs::new(w, request, options);
     scope.ignore_windows_if_blocked(is_cancelled);
     let mut plan = if scope.refused.is_empty() {
-        let mut plan = scope.run(Pace::P50, true, is_cancelled);
-        plan.duration_p90_s = scope.run(Pace::P90, false, is_cancelled).duration_p50_s;
+        let mut plan = scope.run_simulation(Pace::P50, true, is_cancelled);
+        plan.duration_p90_s = scope
+            .run_simulation(Pace::P90, false, is_cancelled)
+            .duration_p50_s;
         for blocker in &mut plan.blockers {
-            halt::complete_blocker(blocker, &scope.world);
+            halt::add_blocker_details(blocker, &scope.world);
         }
         plan
     } else {
@@ -125,7 +127,7 @@ pub fn preview_cancellable(
     };
     plan.risks.splice(0..0, scope.warned.iter().cloned());
     if options.alternatives && !is_cancelled() && scope.are_alternatives_useful(request, &plan) {
-        plan.alternatives = alternatives(w, request, options, &plan, is_cancelled);
+        plan.alternatives = simulate_alternatives(w, request, options, &plan, is_cancelled);
     }
     let explanations = plan.steps.iter_mut().flat_map(|step| &mut step.why);
     let subjects = explanations.map(|explanation| &mut explanation.subject);
@@ -138,7 +140,7 @@ pub fn preview_cancellable(
 }
 
 /// The inputs of one preview, after admission.
-struct Scope {
+struct PreviewInputs {
     world: World,
     planner: Planner,
     max_steps: u32,
@@ -163,19 +165,19 @@ const LATE_CLUSTER_API_ERRORS: [Code; 5] = [
     Code::IpShort,
 ];
 
-fn finding(r: Refusal) -> Finding {
+fn refusal_to_finding(r: Refusal) -> Finding {
     let finding = Finding::new(r.code, "", r.message);
     finding.hint(r.hint).args(r.args)
 }
 
 /// Builds the warning for a change that the plan omits because it is not approved.
-fn unapproved(path: String, revision: &str) -> Finding {
+fn unapproved_change_warning(path: String, revision: &str) -> Finding {
     let message = format!("the repave to revision {revision} is waiting for approval");
-    Finding::new(Code::RepaveNotApproved, path, message).warning()
+    Finding::new(Code::RepaveNotApproved, path, message).into_warning()
 }
 
-fn too_many_steps(max_steps: u32) -> Finding {
-    let steps = counted(max_steps, "step", "steps");
+fn too_many_steps_finding(max_steps: u32) -> Finding {
+    let steps = count_with_noun(max_steps, "step", "steps");
     Finding::new(
         Code::MaxSteps,
         "",
@@ -185,7 +187,7 @@ fn too_many_steps(max_steps: u32) -> Finding {
     .arg("max_steps", max_steps)
 }
 
-impl Scope {
+impl PreviewInputs {
     fn new(w: &World, request: Option<&Request>, options: &PreviewOptions) -> Self {
         let mut world = w.clone();
         let before = world.desired.clusters.clone();
@@ -226,22 +228,22 @@ impl Scope {
                 warned = admission.warnings;
             }
             Some((request, Err(refusal))) => {
-                request::apply(&mut world.desired, request);
+                request::apply_unchecked(&mut world.desired, request);
                 let later = planner == Planner::ClusterApi
                     && LATE_CLUSTER_API_ERRORS.contains(&refusal.code);
-                if later { &mut warned } else { &mut refused }.push(finding(refusal));
+                if later { &mut warned } else { &mut refused }.push(refusal_to_finding(refusal));
             }
             None => {}
         }
         if !by_controllers {
-            completion::complete(&mut world, &before);
+            completion::infer_unreported_state(&mut world, &before);
         }
         world.observed.sort();
         if !by_controllers {
             let clusters = world.desired.clusters.iter().map(|c| c.id.clone());
             let all: Vec<String> = clusters.collect();
             for id in subject.as_ref().map_or(&all[..], core::slice::from_ref) {
-                request::take_over(&mut world.desired, id);
+                request::mark_engine_managed(&mut world.desired, id);
             }
         }
         Self {
@@ -267,7 +269,7 @@ impl Scope {
         );
         if self.refused.is_empty()
             && windows.iter().any(Option::is_some)
-            && self.run(Pace::P50, false, is_cancelled).feasible
+            && self.run_simulation(Pace::P50, false, is_cancelled).feasible
         {
             for (cluster, windows) in self.world.desired.clusters.iter_mut().zip(windows) {
                 cluster.maintenance_windows = windows;
@@ -292,7 +294,7 @@ impl Scope {
         !is_deletion && !is_idle && self.refused.iter().all(is_short)
     }
 
-    fn run(&self, pace: Pace, detailed: bool, is_cancelled: IsCancelled<'_>) -> Plan {
+    fn run_simulation(&self, pace: Pace, detailed: bool, is_cancelled: IsCancelled<'_>) -> Plan {
         if is_cancelled() {
             return Plan::default();
         }
@@ -301,9 +303,9 @@ impl Scope {
                 rollout::Rollout::new(&self.world, &self.before, self.subject.as_deref(), pace);
             return rollout.run(self.max_steps, is_cancelled);
         }
-        let mut sim = Simulation::new(self.world.clone(), pace).keeps_order();
+        let mut sim = Simulation::new(self.world.clone(), pace).with_sorted_nodes();
         let start = sim.world.now_ms;
-        let mut figures = Figures::new(&sim.world, self.planner);
+        let mut figures = PreviewStatistics::new(&sim.world, self.planner);
         let mut plan = Plan {
             planner: self.planner,
             ..Plan::default()
@@ -313,28 +315,28 @@ impl Scope {
         let (mut looks, mut steps) = (0, 0);
         let mut working_set = WorkingSet::new(&sim.world, self.planner);
         while !is_cancelled() {
-            let explain_level = if looks < IDLE_POLLS {
+            let explain_level = if looks < MAX_IDLE_POLLS {
                 ExplainLevel::Actions
             } else {
                 ExplainLevel::Deadlines
             };
             let mut decision = working_set.decide(&mut sim.world, explain_level);
-            figures.observe(&sim.world, &decision, working_set.parked_nodes());
+            figures.sample_decision(&sim.world, &decision, working_set.parked_node_count());
             let before =
                 core::mem::replace(&mut sim.world.memory, core::mem::take(&mut decision.memory));
             let done = self.is_done(&decision);
             if !decision.actions.is_empty() {
                 steps += 1;
                 if steps > to_usize(self.max_steps) {
-                    plan.blockers.push(too_many_steps(self.max_steps));
+                    plan.blockers.push(too_many_steps_finding(self.max_steps));
                     break;
                 }
                 for action in &decision.actions {
                     sim.execute(action);
                 }
                 (last_move, looks) = (sim.world.now_ms, 0);
-                figures.acted(&decision);
-                working_set.update(&mut sim.world, &decision.actions);
+                figures.record_actions_taken(&decision);
+                working_set.prepare_next_decision(&mut sim.world, &decision.actions);
                 if !detailed {
                     continue;
                 }
@@ -349,7 +351,8 @@ impl Scope {
             }
             if done {
                 plan.feasible = true;
-                plan.risks.extend(self.unapproved(&decision));
+                plan.risks
+                    .extend(self.unapproved_change_warnings(&decision));
                 break;
             }
             let effect = sim.next_effect_ms();
@@ -358,15 +361,15 @@ impl Scope {
             }
             looks += 1;
             let next = [effect, decision.next_wakeup_ms].into_iter().flatten();
-            let idle = sim.world.now_ms.saturating_sub(last_move) > HALT_MS;
+            let idle = sim.world.now_ms.saturating_sub(last_move) > HALT_AFTER_IDLE_MS;
             let Some(next) = next.min().filter(|_| !idle) else {
                 halted = true;
                 // Repeat the last decision with full explanations, to find out what it is waiting for.
                 sim.world.memory = before;
-                working_set.restore(&mut sim.world);
+                working_set.restore_full_world(&mut sim.world);
                 let decision = working_set.decide(&mut sim.world, ExplainLevel::Everything);
                 plan.blockers
-                    .extend(halts(&decision, self.subject.as_deref()));
+                    .extend(collect_blockers(&decision, self.subject.as_deref()));
                 break;
             };
             sim.advance(next);
@@ -376,14 +379,14 @@ impl Scope {
         } else {
             last_move
         };
-        working_set.restore(&mut sim.world);
-        figures.finish(&mut plan, &sim.world, halted);
+        working_set.restore_full_world(&mut sim.world);
+        figures.write_into_plan(&mut plan, &sim.world, halted);
         plan.duration_p50_s = to_u32(end.saturating_sub(start) / 1000);
         plan
     }
 
     /// Returns a warning for each change that awaits approval.
-    fn unapproved(&self, decision: &Decision) -> Vec<Finding> {
+    fn unapproved_change_warnings(&self, decision: &Decision) -> Vec<Finding> {
         let all = decision.status.clusters.iter();
         let asked = all.filter(|(id, _)| self.subject.as_ref().is_none_or(|s| s == *id));
         let conditions =
@@ -391,7 +394,8 @@ impl Scope {
         let pending = conditions.filter(|(_, c)| c.code == ConditionCode::RepavePendingApproval);
         let findings = pending.map(|(id, c)| {
             let arg = |name: &str| c.args.get(name).and_then(Value::as_str).unwrap_or_default();
-            let finding = unapproved(format!("{id}/{}", arg("pool")), arg("revision"));
+            let finding =
+                unapproved_change_warning(format!("{id}/{}", arg("pool")), arg("revision"));
             let hint = "approve the repave, or revert the change";
             finding.args(c.args.clone()).hint(hint)
         });

@@ -2,7 +2,7 @@
 //!
 //! An idle pool is either up to date or waiting for its turn. A waiting pool returns as soon as a decision shows that
 //! it might have had the turn.
-use crate::fleet::pool::falls_back;
+use crate::fleet::pool::allows_contract_first_fallback;
 use crate::fleet::{Cluster, Fleet, Pool};
 use crate::prelude::*;
 use crate::{
@@ -10,11 +10,11 @@ use crate::{
 };
 
 /// A pool's position in `update_order`, and its name.
-type Rank = (usize, String);
+type UpdateOrderKey = (usize, String);
 
 /// Everything that decides whether an idle, outdated pool can begin its update.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Class {
+struct UpdateEligibilityKey {
     kind: usize,
     subnet: Option<String>,
     can_remove_first: bool,
@@ -23,7 +23,7 @@ struct Class {
 /// A pool that may be parked, and its class if it is outdated.
 pub(super) struct IdlePool {
     name: String,
-    class: Option<Class>,
+    class: Option<UpdateEligibilityKey>,
 }
 
 #[derive(Default)]
@@ -33,9 +33,9 @@ pub(super) struct ParkedPools {
     pools: BTreeMap<String, (PoolSpec, Option<PoolMemory>)>,
     nodes: u32,
     /// The parked pools that are outdated.
-    waiting: BTreeMap<Rank, Class>,
+    waiting: BTreeMap<UpdateOrderKey, UpdateEligibilityKey>,
     /// The pools that were unparked, and have had no action since.
-    returned: BTreeMap<Rank, Class>,
+    returned: BTreeMap<UpdateOrderKey, UpdateEligibilityKey>,
 }
 
 /// Returns the pools that may be parked. `kinds` has the kind of each pool, by key.
@@ -67,7 +67,7 @@ pub(super) fn idle_pools(
             .get(&pool.key)
             .and_then(|it| it.rollout.as_ref());
         pool.size > 0
-            && pool.is_complete()
+            && pool.is_full_and_active()
             && pool.hold_off_ms.is_none()
             && rollout.is_none_or(|it| it.failures == 0 && it.frozen_ms.is_none())
             && !releasing.contains(&pool.spec.id)
@@ -76,7 +76,7 @@ pub(super) fn idle_pools(
     let idle = idle.filter_map(|pool| {
         Some(IdlePool {
             name: pool.spec.id.clone(),
-            class: classify(cluster, pool, *kinds.get(&pool.key)?),
+            class: update_eligibility_key(cluster, pool, *kinds.get(&pool.key)?),
         })
     });
     // A cluster without a pool is invalid.
@@ -84,30 +84,34 @@ pub(super) fn idle_pools(
         .collect()
 }
 
-fn classify(cluster: &Cluster<'_>, pool: &Pool<'_>, kind: usize) -> Option<Class> {
+fn update_eligibility_key(
+    cluster: &Cluster<'_>,
+    pool: &Pool<'_>,
+    kind: usize,
+) -> Option<UpdateEligibilityKey> {
     let mut outdated = pool
         .nodes
         .iter()
         .filter(|it| it.outdated)
         .filter_map(|it| it.machine);
-    (pool.outdated > 0).then(|| Class {
+    (pool.outdated > 0).then(|| UpdateEligibilityKey {
         kind,
-        subnet: cluster.subnet(pool.spec).map(str::to_owned),
-        can_remove_first: (pool.unavailable > 0 || falls_back(pool.spec))
+        subnet: cluster.subnet_for_pool(pool.spec).map(str::to_owned),
+        can_remove_first: (pool.unavailable > 0 || allows_contract_first_fallback(pool.spec))
             && outdated.any(|it| it.fits(pool.spec)),
     })
 }
 
 impl ParkedPools {
-    pub(super) const fn nodes(&self) -> u32 {
+    pub(super) const fn node_count(&self) -> u32 {
         self.nodes
     }
 
-    pub(super) fn names(&self) -> Vec<String> {
+    pub(super) fn pool_names(&self) -> Vec<String> {
         self.pools.keys().cloned().collect()
     }
 
-    fn rank(&self, name: &str) -> Rank {
+    fn update_order_key(&self, name: &str) -> UpdateOrderKey {
         (
             self.order
                 .iter()
@@ -134,7 +138,7 @@ impl ParkedPools {
                 .memory
                 .pools
                 .remove(&cluster_pool_key(&cluster.id, &name));
-            let rank = self.rank(&name);
+            let rank = self.update_order_key(&name);
             self.returned.remove(&rank);
             self.waiting.extend(class.map(|class| (rank, class)));
             self.nodes += spec.size;
@@ -159,7 +163,7 @@ impl ParkedPools {
                 continue;
             };
             self.returned
-                .extend(self.waiting.remove_entry(&self.rank(name)));
+                .extend(self.waiting.remove_entry(&self.update_order_key(name)));
             self.nodes -= spec.size;
             world
                 .memory
@@ -181,7 +185,7 @@ impl ParkedPools {
     }
 
     /// Returns parked pools without which the decision may be wrong. `turns` are the pools that had the turn.
-    pub(super) fn missed_by(
+    pub(super) fn pools_to_unpark(
         &self,
         decision: &Decision,
         turns: &[String],
@@ -202,11 +206,11 @@ impl ParkedPools {
             )
         }) || decision.actions.iter().any(|it| it.pool().is_none())
         {
-            return self.names();
+            return self.pool_names();
         }
         let last_turn = turns
             .get(to_usize(max_turns.max(1)) - 1)
-            .map(|name| self.rank(name));
+            .map(|name| self.update_order_key(name));
         let earlier = self
             .waiting
             .iter()

@@ -2,14 +2,14 @@
 use crate::{ClusterSpec, Desired, ManagedBy, Repave, Request};
 
 /// Writes the request into `desired` without checks, if it is a request that needs machines or addresses.
-pub(crate) fn apply(desired: &mut Desired, request: &Request) {
+pub(crate) fn apply_unchecked(desired: &mut Desired, request: &Request) {
     let pcg = |p: &&mut crate::PcgSpec| p.id == request.subject();
     match request {
         Request::Create { cluster, .. } => {
             desired.clusters.retain(|c| c.id != cluster.id);
             desired.clusters.push((**cluster).clone());
         }
-        Request::Update { cluster } => update(desired, cluster),
+        Request::Update { cluster } => replace_cluster_spec(desired, cluster),
         Request::ApproveRepave { id } => {
             for c in desired.clusters.iter_mut().filter(|c| c.id == *id) {
                 c.repave = Repave::Approved;
@@ -39,7 +39,7 @@ pub(crate) fn apply(desired: &mut Desired, request: &Request) {
 }
 
 /// Replaces a cluster's spec. An unapproved change keeps the previous revision as the approved one.
-fn update(desired: &mut Desired, new: &ClusterSpec) {
+fn replace_cluster_spec(desired: &mut Desired, new: &ClusterSpec) {
     let Some(old) = desired.clusters.iter_mut().find(|c| c.id == new.id) else {
         desired.clusters.push(new.clone());
         return;
@@ -60,7 +60,7 @@ fn update(desired: &mut Desired, new: &ClusterSpec) {
 }
 
 /// Marks the cluster or gateway as engine-managed, so that the simulation executes actions for it under either planner.
-pub(crate) fn take_over(desired: &mut Desired, id: &str) {
+pub(crate) fn mark_engine_managed(desired: &mut Desired, id: &str) {
     for c in desired.clusters.iter_mut().filter(|c| c.id == id) {
         c.managed_by = ManagedBy::Engine;
     }

@@ -6,9 +6,9 @@
 //! `tests/it/large_pools.rs` checks.
 use super::parked_pools::{IdlePool, ParkedPools, idle_pools};
 use crate::fleet::capacity::is_free;
-use crate::fleet::returning::total_gb;
+use crate::fleet::returning::total_disk_gb;
 use crate::fleet::{Cluster, Fleet, NodeView, OmittedNodes, Pool, SyntheticSpecs};
-use crate::planner::allocator::{Preference, preference};
+use crate::planner::allocator::{MachinePreferenceKey, machine_preference_key};
 use crate::planner::decide::{ExplainLevel, decide_at_level};
 use crate::prelude::*;
 use crate::{
@@ -17,9 +17,9 @@ use crate::{
 };
 
 /// Worlds with fewer machines are simulated whole.
-const MIN_MACHINES: usize = 24;
+const MIN_MACHINES_FOR_OMISSION: usize = 24;
 /// Number of drains, and of allocations, that may happen between two refills.
-const SLACK: u32 = 2;
+const ACTIONS_BETWEEN_REFILLS: u32 = 2;
 
 /// Everything that the rules can see of a machine, apart from its rank.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -33,7 +33,7 @@ struct MachineGroup {
 
 /// Numbers the kinds of pool and the groups of machines. Neither changes during a simulation.
 #[derive(Default)]
-struct Groups {
+struct GroupIndex {
     /// Keyed by `cluster/pool`.
     kinds: BTreeMap<String, usize>,
     /// Indexes into `machines`, by system ID.
@@ -41,7 +41,7 @@ struct Groups {
     machines: Vec<MachineGroup>,
 }
 
-impl Groups {
+impl GroupIndex {
     fn new(world: &World) -> Self {
         let synthetic = SyntheticSpecs::new(world);
         let fleet = Fleet::new(world, &synthetic, Planner::Engine);
@@ -60,7 +60,9 @@ impl Groups {
                     .map(|(kind, _)| kind)
                     .collect(),
                 domains: kinds()
-                    .filter_map(|(kind, pool)| Some((kind, pool.place(machine).1?.to_owned())))
+                    .filter_map(|(kind, pool)| {
+                        Some((kind, pool.machine_failure_domain(machine).1?.to_owned()))
+                    })
                     .collect(),
             };
             let number = numbers.entry(group).or_insert_with_key(|group| {
@@ -95,14 +97,14 @@ struct IdleNodes {
     representative: Option<String>,
 }
 
-type MachinesByRank = BTreeMap<(Preference, String), Box<Machine>>;
+type MachinesByRank = BTreeMap<(MachinePreferenceKey, String), Box<Machine>>;
 
 /// The idle pools, idle nodes and free machines that have been taken out of a simulated world.
 #[derive(Default)]
 pub(super) struct WorkingSet {
     planner: Planner,
     is_enabled: bool,
-    groups: Groups,
+    groups: GroupIndex,
     /// Keyed by `cluster/pool`.
     nodes: BTreeMap<String, BTreeMap<NodeGroup, IdleNodes>>,
     free: BTreeMap<usize, MachinesByRank>,
@@ -115,7 +117,7 @@ pub(super) struct WorkingSet {
 }
 
 /// What [`WorkingSet::take_idle`] learned about the world.
-struct Survey {
+struct IdleScanResult {
     /// The keys of the pools that have nodes, but no spec.
     removed_pools: Vec<String>,
     idle_pools: Vec<IdlePool>,
@@ -125,12 +127,12 @@ struct Survey {
 
 impl WorkingSet {
     pub(super) fn new(world: &World, planner: Planner) -> Self {
-        let is_enabled =
-            planner == Planner::Engine && world.observed.machines.len() >= MIN_MACHINES;
+        let is_enabled = planner == Planner::Engine
+            && world.observed.machines.len() >= MIN_MACHINES_FOR_OMISSION;
         let groups = if is_enabled {
-            Groups::new(world)
+            GroupIndex::new(world)
         } else {
-            Groups::default()
+            GroupIndex::default()
         };
         Self {
             planner,
@@ -140,27 +142,27 @@ impl WorkingSet {
         }
     }
 
-    pub(super) const fn parked_nodes(&self) -> u32 {
-        self.parked.nodes()
+    pub(super) const fn parked_node_count(&self) -> u32 {
+        self.parked.node_count()
     }
 
     /// Returns the decision for the complete world. If an attempt reaches something omitted, it is repeated with more.
     pub(super) fn decide(&mut self, world: &mut World, level: ExplainLevel) -> Decision {
         loop {
             let (decision, turns) = decide_at_level(self.planner, world, &self.omitted, level);
-            let missed = self
-                .parked
-                .missed_by(&decision, &turns, world.policy.max_pools_rolling);
+            let missed =
+                self.parked
+                    .pools_to_unpark(&decision, &turns, world.policy.max_pools_rolling);
             if missed.is_empty() && !self.widen_exhausted_windows(&decision.actions) {
                 return decision;
             }
             if !missed.is_empty() {
-                let survey = self.take_idle(world);
+                let survey = self.take_idle_nodes_and_machines(world);
                 self.parked.unpark(world, &missed);
-                self.put_back(world, &survey, |group| group.window);
+                self.restore_first_of_each_group(world, &survey, |group| group.window);
             }
-            let survey = self.take_idle(world);
-            self.put_back(world, &survey, |group| group.window);
+            let survey = self.take_idle_nodes_and_machines(world);
+            self.restore_first_of_each_group(world, &survey, |group| group.window);
         }
     }
 
@@ -189,7 +191,7 @@ impl WorkingSet {
     }
 
     /// Prepares the world for the next decision. Call it after executing the actions of a decision.
-    pub(super) fn update(&mut self, world: &mut World, actions: &[Action]) {
+    pub(super) fn prepare_next_decision(&mut self, world: &mut World, actions: &[Action]) {
         if !self.is_enabled {
             return;
         }
@@ -207,14 +209,14 @@ impl WorkingSet {
         }
         if self
             .used
-            .is_none_or(|(drains, allocations)| drains.max(allocations) > SLACK)
+            .is_none_or(|(drains, allocations)| drains.max(allocations) > ACTIONS_BETWEEN_REFILLS)
         {
             self.used = Some((0, 0));
-            let mut survey = self.take_idle(world);
+            let mut survey = self.take_idle_nodes_and_machines(world);
             self.parked
                 .park(world, core::mem::take(&mut survey.idle_pools));
             // Shrink a group's window (the nodes that stay in the world) if few of its nodes were used.
-            self.put_back(world, &survey, |group| {
+            self.restore_first_of_each_group(world, &survey, |group| {
                 let used = group.total.saturating_sub(group.by_age.len());
                 group.window.min((2 * used).max(group.window.div_ceil(2)))
             });
@@ -222,8 +224,8 @@ impl WorkingSet {
     }
 
     /// Makes the world complete again.
-    pub(super) fn restore(&mut self, world: &mut World) {
-        self.parked.unpark(world, &self.parked.names());
+    pub(super) fn restore_full_world(&mut self, world: &mut World) {
+        self.parked.unpark(world, &self.parked.pool_names());
         self.omitted.clear();
         let observed = &mut world.observed;
         let groups = core::mem::take(&mut self.nodes)
@@ -241,13 +243,13 @@ impl WorkingSet {
     }
 
     /// Takes all idle nodes and free machines out of the world.
-    fn take_idle(&mut self, world: &mut World) -> Survey {
+    fn take_idle_nodes_and_machines(&mut self, world: &mut World) -> IdleScanResult {
         let synthetic = SyntheticSpecs::new(world);
-        let fleet = Fleet::with_omitted(world, &synthetic, Planner::Engine, &self.omitted);
-        let mut survey = Survey {
+        let fleet = Fleet::with_omitted_nodes(world, &synthetic, Planner::Engine, &self.omitted);
+        let mut survey = IdleScanResult {
             removed_pools: Vec::new(),
             idle_pools: Vec::new(),
-            free_window: free_window(&fleet),
+            free_window: free_machines_to_keep(&fleet),
         };
         let mut idle = BTreeMap::new();
         // Inconsistent input, such as a duplicate ID, must reach the rules as it is.
@@ -320,7 +322,7 @@ impl WorkingSet {
                     .by_age
                     .insert(age, Box::new((*node, machine)));
             } else if let Some(group) = free.get(id) {
-                let rank = (preference(&machine), id.clone());
+                let rank = (machine_preference_key(&machine), id.clone());
                 self.free
                     .entry(**group)
                     .or_default()
@@ -333,7 +335,12 @@ impl WorkingSet {
     }
 
     /// Returns the first nodes and free machines of each group to the world, except those of parked pools.
-    fn put_back(&mut self, world: &mut World, survey: &Survey, window: fn(&IdleNodes) -> usize) {
+    fn restore_first_of_each_group(
+        &mut self,
+        world: &mut World,
+        survey: &IdleScanResult,
+        window: fn(&IdleNodes) -> usize,
+    ) {
         let pools = world
             .desired
             .pools()
@@ -369,7 +376,9 @@ impl WorkingSet {
                 .filter_map(|key| self.groups.kinds.get(key).copied()),
         );
         self.free.retain(|group, machines| {
-            if self.parked.nodes() == 0 || !self.groups.machines[*group].fits.is_disjoint(&kinds) {
+            if self.parked.node_count() == 0
+                || !self.groups.machines[*group].fits.is_disjoint(&kinds)
+            {
                 let first = core::iter::from_fn(|| machines.pop_first()).take(survey.free_window);
                 observed.machines.extend(first.map(|(_, machine)| *machine));
             }
@@ -399,7 +408,7 @@ fn group_if_idle(
     cluster: &Cluster<'_>,
     pool: &Pool<'_>,
     view: &NodeView<'_>,
-    groups: &Groups,
+    groups: &GroupIndex,
 ) -> Option<NodeGroup> {
     let (node, machine, spec) = (view.observed?, view.machine?, pool.spec);
     let is_idle = view.avail
@@ -421,27 +430,32 @@ fn group_if_idle(
         revision: node.revision.clone(),
         version: node.k8s_version,
         up_to_date: view.up_to_date,
-        erased_gb: (spec.erase == Erase::Secure).then(|| total_gb(machine)),
+        erased_gb: (spec.erase == Erase::Secure).then(|| total_disk_gb(machine)),
         machine: group,
     })
 }
 
 /// Returns more free machines than the rules can allocate or reserve before the next refill.
-fn free_window(fleet: &Fleet<'_>) -> usize {
+fn free_machines_to_keep(fleet: &Fleet<'_>) -> usize {
     let pools = || fleet.clusters.iter().flat_map(|cluster| &cluster.pools);
     // A new cluster reserves all of its machines. That matters only before it starts, or if anything competes for them.
     let is_alone = fleet.clusters.len() == 1 && fleet.index.subnets.is_empty();
     let reserves = |it: &Cluster<'_>| {
-        it.provisioned_ms.is_none() && !(is_alone && it.is_started() && it.cp().is_none())
+        it.provisioned_ms.is_none()
+            && !(is_alone && it.has_started_provisioning() && it.control_plane_pool().is_none())
     };
     let mut missing = pools()
-        .map(|pool| pool.size.saturating_sub(pool.avail).saturating_add(SLACK))
+        .map(|pool| {
+            pool.size
+                .saturating_sub(pool.avail)
+                .saturating_add(ACTIONS_BETWEEN_REFILLS)
+        })
         .fold(0, u32::saturating_add);
     if !fleet.clusters.iter().any(reserves) {
         missing = missing.min(fleet.index.policy.max_concurrent_deploys);
     }
     let surge = pools()
-        .map(Pool::parallel)
+        .map(Pool::max_parallel_replacements)
         .fold(0, u32::saturating_add)
         .min(fleet.index.policy.max_concurrent_deploys);
     // A node that is removed first needs a free machine, unless its own can be deployed again.
@@ -453,10 +467,12 @@ fn free_window(fleet: &Fleet<'_>) -> usize {
                     .is_none_or(|it| !it.fits(pool.spec) || !has_no_history(fleet, it))
             })
     };
-    let replacements = pools().filter(needs_other_machines).map(Pool::parallel);
+    let replacements = pools()
+        .filter(needs_other_machines)
+        .map(Pool::max_parallel_replacements);
     to_usize(
         replacements
-            .chain([missing, surge, SLACK])
+            .chain([missing, surge, ACTIONS_BETWEEN_REFILLS])
             .fold(0, u32::saturating_add),
     )
 }

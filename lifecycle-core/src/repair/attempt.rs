@@ -1,26 +1,26 @@
 //! The phases of a step in progress.
 
 use super::decision::{Action, MachineDecision, NextStep, Step};
-use super::escalation::{impossibility, next_automatic_step};
+use super::escalation::{impossible_step_reason, next_automatic_step};
 use super::fence::{self, Fence};
 use super::incident::{Attempt, Ending, Phase, Shutdown, Trigger, shorten_reason};
 use super::input::{Label, Machine, Membership, Outcome, Pool, Tests};
 use super::limits::Limits;
 use super::service;
 use super::timing::{
-    BOOT_GRACE_MS, BOOT_TIMEOUT_MS, CLAIM_SETTLE_MS, FENCE_POLL_MS, FENCE_START_MS,
-    FENCE_TIMEOUT_MS, POWER_OFF_TIMEOUT_MS, REDEPLOY_RELEASE_MS, RENEW_INTERVAL_MS,
-    TEST_SYSTEM_OFF_MS, is_within,
+    BOOT_GRACE_MS, BOOT_TIMEOUT_MS, CLAIM_SETTLE_MS, FENCE_POLL_MS, FENCE_START_TIMEOUT_MS,
+    FENCE_TIMEOUT_MS, POWER_OFF_TIMEOUT_MS, REDEPLOY_RELEASE_TIMEOUT_MS, RENEW_INTERVAL_MS,
+    TEST_SYSTEM_OFF_TIMEOUT_MS, is_within_duration,
 };
-use crate::disruption::Window;
+use crate::disruption::WindowState;
 use crate::prelude::*;
 use crate::{Millis, Power, duration_text};
 
-const WITHDRAWN: &str = "the request was withdrawn";
-const HEALTHY_AGAIN: &str = "the machine is healthy again";
-const TOO_MANY_UNHEALTHY: &str = "too many machines are unhealthy";
-const WAITS_RESTARTED: &str = "the machine may have recovered since the step began";
-const BEING_TESTED: &str = "MAAS is testing the machine";
+const REASON_WITHDRAWN: &str = "the request was withdrawn";
+const REASON_HEALTHY_AGAIN: &str = "the machine is healthy again";
+const REASON_TOO_MANY_UNHEALTHY: &str = "too many machines are unhealthy";
+const REASON_MAY_HAVE_RECOVERED: &str = "the machine may have recovered since the step began";
+const REASON_BEING_TESTED: &str = "MAAS is testing the machine";
 
 /// The result of evaluating one phase.
 enum Transition {
@@ -36,7 +36,7 @@ enum Transition {
 
 use Transition::{End, Enter, Halt, Stay};
 
-fn cancel(reason: &str) -> Transition {
+fn cancel_transition(reason: &str) -> Transition {
     Enter(Phase::Finishing(Ending::Cancelled(shorten_reason(reason))))
 }
 
@@ -45,7 +45,7 @@ fn timeout_reason(state: &str, timeout_ms: Millis) -> String {
 }
 
 /// An attempt that is being advanced. It is absent from the decision's incident until [`Progress::advance`] returns.
-pub(super) struct Progress<'a, 'b> {
+pub(super) struct AttemptRunner<'a, 'b> {
     pub(super) pool: &'a Pool,
     pub(super) machine: &'a Machine,
     pub(super) limits: &'a Limits<'b>,
@@ -53,7 +53,7 @@ pub(super) struct Progress<'a, 'b> {
     pub(super) attempt: Attempt,
 }
 
-impl Progress<'_, '_> {
+impl AttemptRunner<'_, '_> {
     /// Advances the attempt as far as the observation allows.
     pub(super) fn advance(mut self) {
         let now_ms = self.pool.now_ms;
@@ -64,8 +64,8 @@ impl Progress<'_, '_> {
                     self.decision.action = action;
                     break;
                 }
-                End(ending) => return self.end(ending),
-                Halt(phase, reason) => return self.halt(phase, reason),
+                End(ending) => return self.end_attempt(ending),
+                Halt(phase, reason) => return self.halt_until_resumed(phase, reason),
             }
         }
         let Attempt { step, trigger, .. } = self.attempt;
@@ -85,8 +85,8 @@ impl Progress<'_, '_> {
         self.decision.incident.attempt = Some(self.attempt);
     }
 
-    fn end(self, ending: Option<Ending>) {
-        let is_service = self.is_service();
+    fn end_attempt(self, ending: Option<Ending>) {
+        let is_service = self.is_rolling_service_step();
         let incident = &mut self.decision.incident;
         if is_service {
             let is_final = matches!(ending, Some(Ending::Recovered | Ending::Failed(_)));
@@ -103,7 +103,7 @@ impl Progress<'_, '_> {
         (self.decision.is_pending, self.decision.check_at_ms) = (true, Some(self.pool.now_ms));
     }
 
-    fn halt(self, phase: Phase, reason: String) {
+    fn halt_until_resumed(self, phase: Phase, reason: String) {
         let Attempt { step, trigger, .. } = self.attempt;
         self.decision.ended = Some((step, trigger, Ending::Failed(reason)));
         self.decision.closes_request = true;
@@ -137,7 +137,7 @@ impl Progress<'_, '_> {
             (attempt.claimed_ms, attempt.is_reclaimed) = (pool.now_ms, true);
         }
         attempt.renewed_ms = pool.now_ms;
-        let is_settled = !is_within(attempt.claimed_ms, CLAIM_SETTLE_MS, pool.observed_ms)
+        let is_settled = !is_within_duration(attempt.claimed_ms, CLAIM_SETTLE_MS, pool.observed_ms)
             && attempt.claimed_ms != pool.now_ms;
         attempt.is_reclaimed &= !is_settled;
         if !is_settled {
@@ -157,8 +157,8 @@ impl Progress<'_, '_> {
             Phase::Testing => self.wait_for_tests(),
             Phase::PoweringOn => self.power_on(),
             Phase::Booting => self.wait_until_ready(),
-            Phase::Leaving => self.leave(),
-            Phase::Finishing(ending) => self.finish(ending),
+            Phase::Leaving => self.advance_leaving_phase(),
+            Phase::Finishing(ending) => self.return_to_service(ending),
         }
     }
 
@@ -170,7 +170,7 @@ impl Progress<'_, '_> {
             || self.cancel_reason().is_some()
             || self
                 .limits
-                .start_blocker(self.machine, self.window())
+                .start_blocker(self.machine, self.window_state())
                 .is_some()
         {
             return End(None);
@@ -184,12 +184,13 @@ impl Progress<'_, '_> {
 
     fn drain(&mut self) -> Transition {
         let (machine, drain) = (self.machine, self.machine.is_serving());
-        if let Some(reason) = self.reason_to_stay_on() {
-            return cancel(&reason);
+        if let Some(reason) = self.reason_not_to_power_off() {
+            return cancel_transition(&reason);
         }
-        self.decision.is_overrunning = machine.is_healthy() && self.window() == Window::Overrun;
-        match self.outcome(Action::TakeOutOfService { drain }) {
-            Some(Outcome::Failed(reason)) => self.fail(&reason),
+        self.decision.is_overrunning =
+            machine.is_healthy() && self.window_state() == WindowState::Overrun;
+        match self.action_outcome(Action::TakeOutOfService { drain }) {
+            Some(Outcome::Failed(reason)) => self.fail_step(&reason),
             Some(Outcome::Done) if !machine.needs_drain() => {
                 self.attempt.boot_id.clone_from(&machine.boot_id);
                 self.begin_power_off()
@@ -216,8 +217,8 @@ impl Progress<'_, '_> {
         let machine = self.machine;
         let is_test = self.attempt.step == Step::Test;
         let outcome = self
-            .outcome(Action::ShutDown)
-            .or_else(|| self.outcome(Action::CutPower));
+            .action_outcome(Action::ShutDown)
+            .or_else(|| self.action_outcome(Action::CutPower));
         match outcome {
             Some(Outcome::Done) => {
                 self.update_shutdown(|shutdown| shutdown.is_accepted = true);
@@ -228,10 +229,10 @@ impl Progress<'_, '_> {
             // A test needs the machine off, even if it has rebooted.
             _ if self.has_rebooted() && !is_test => Enter(Phase::ShuttingDown),
             // If the machine is on, it is running the MAAS test environment, not its installed OS.
-            _ if is_test && self.is_service() && machine.tests == Tests::Failed => {
+            _ if is_test && self.is_rolling_service_step() && machine.tests == Tests::Failed => {
                 Enter(Phase::StartingTests)
             }
-            Some(Outcome::Failed(reason)) => self.fail(&reason),
+            Some(Outcome::Failed(reason)) => self.fail_step(&reason),
             _ => self.request_power_off(),
         }
     }
@@ -239,8 +240,8 @@ impl Progress<'_, '_> {
     /// Every shutdown and power cut of a member starts here, whether its step is new or resumed.
     fn request_power_off(&self) -> Transition {
         let machine = self.machine;
-        if let Some(reason) = self.reason_to_stay_on() {
-            return cancel(&reason);
+        if let Some(reason) = self.reason_not_to_power_off() {
+            return cancel_transition(&reason);
         }
         // A replacement powers its machine off only in order to fence it.
         if self.is_replacement() && !self.may_fence() {
@@ -250,8 +251,9 @@ impl Progress<'_, '_> {
         if machine.needs_drain() || self.has_rebooted() {
             return Enter(Phase::Draining);
         }
-        let is_graceful =
-            self.is_service() || self.attempt.step == Step::Restart || machine.is_healthy();
+        let is_graceful = self.is_rolling_service_step()
+            || self.attempt.step == Step::Restart
+            || machine.is_healthy();
         Stay(Some(match is_graceful {
             true => Action::ShutDown,
             false => Action::CutPower,
@@ -268,12 +270,12 @@ impl Progress<'_, '_> {
             self.record_power_step();
             return self.begin_boot();
         }
-        let timeout_ms = match self.is_service() {
+        let timeout_ms = match self.is_rolling_service_step() {
             true => service::power_off_timeout_ms(self.attempt.step),
             false => POWER_OFF_TIMEOUT_MS,
         };
-        match self.has_lasted(timeout_ms) {
-            true => self.fail(&timeout_reason(
+        match self.has_phase_lasted(timeout_ms) {
+            true => self.fail_step(&timeout_reason(
                 "the machine is still powered on",
                 timeout_ms,
             )),
@@ -288,7 +290,7 @@ impl Progress<'_, '_> {
         if let Fence::Own { since_ms, .. } = machine.fence {
             if machine.fenced_workloads.is_empty()
                 || machine.power == Power::On
-                || !is_within(since_ms, FENCE_TIMEOUT_MS, now_ms)
+                || !is_within_duration(since_ms, FENCE_TIMEOUT_MS, now_ms)
             {
                 return self.continue_after_fence();
             }
@@ -298,19 +300,22 @@ impl Progress<'_, '_> {
         }
         // A controller that takes over the step gets the full timeout again.
         let since_ms = self.attempt.phase_ms.max(self.attempt.claimed_ms);
-        let failure = match self.outcome(Action::Fence) {
+        let failure = match self.action_outcome(Action::Fence) {
             _ if !self.may_fence() => return self.continue_after_fence(),
             Some(Outcome::Done) => "another client has removed the taint".into(),
             Some(Outcome::Failed(reason)) => shorten_reason(&reason),
             // The timeout does not apply to the first fencing attempt, however slowly the controller polls.
             outcome
                 if machine.is_confirmed_off
-                    && (outcome.is_none() || is_within(since_ms, FENCE_START_MS, now_ms)) =>
+                    && (outcome.is_none()
+                        || is_within_duration(since_ms, FENCE_START_TIMEOUT_MS, now_ms)) =>
             {
                 self.decision.check_at_ms = Some(next_check_ms);
                 return Stay(Some(Action::Fence));
             }
-            _ if is_within(since_ms, FENCE_START_MS, now_ms) && machine.power != Power::On => {
+            _ if is_within_duration(since_ms, FENCE_START_TIMEOUT_MS, now_ms)
+                && machine.power != Power::On =>
+            {
                 self.decision.check_at_ms = Some(if since_ms == now_ms {
                     now_ms
                 } else {
@@ -319,16 +324,20 @@ impl Progress<'_, '_> {
                 return Stay(None);
             }
             _ if machine.is_confirmed_off => "Kubernetes has not accepted the taint".into(),
-            _ => fence::UNCONFIRMED.into(),
+            _ => fence::REASON_POWER_OFF_UNCONFIRMED.into(),
         };
         self.decision.incident.fence.failure = Some(failure);
         self.continue_after_fence()
     }
 
     fn may_fence(&self) -> bool {
-        fence::is_wanted(self.pool, self.machine, &self.decision.incident)
-            && fence::blocker(self.machine, self.limits, self.attempt.trigger.is_request())
-                .is_none()
+        fence::is_required_by_policy(self.pool, self.machine, &self.decision.incident)
+            && fence::reason_not_to_fence(
+                self.machine,
+                self.limits,
+                self.attempt.trigger.is_request(),
+            )
+            .is_none()
     }
 
     /// Continues the step, whether its node has been fenced or not.
@@ -337,7 +346,7 @@ impl Progress<'_, '_> {
             Step::Test => Enter(Phase::StartingTests),
             Step::Redeploy | Step::Replace => self
                 .cancel_reason()
-                .map_or(Enter(Phase::Leaving), |it| cancel(&it)),
+                .map_or(Enter(Phase::Leaving), |it| cancel_transition(&it)),
             _ => Enter(Phase::PoweringOn),
         }
     }
@@ -346,14 +355,14 @@ impl Progress<'_, '_> {
         let machine = self.machine;
         let has_begun = machine.tests == Tests::Running
             || machine.tests_ended_ms >= Some(self.attempt.phase_ms);
-        match self.outcome(Action::StartTests) {
-            Some(Outcome::Failed(reason)) if !has_begun => self.fail(&reason),
+        match self.action_outcome(Action::StartTests) {
+            Some(Outcome::Failed(reason)) if !has_begun => self.fail_step(&reason),
             outcome if has_begun || outcome == Some(Outcome::Done) => {
-                self.record_tried();
+                self.record_step_tried();
                 Enter(Phase::Testing)
             }
             _ => match self.cancel_reason() {
-                Some(reason) => cancel(&reason),
+                Some(reason) => cancel_transition(&reason),
                 // MAAS cuts the power of a running machine in order to test it.
                 None if self.is_powered_on_before_tests() => Enter(Phase::Draining),
                 None => Stay(Some(Action::StartTests)),
@@ -365,20 +374,20 @@ impl Progress<'_, '_> {
     fn is_powered_on_before_tests(&self) -> bool {
         let machine = self.machine;
         let is_running = machine.power == Power::On && machine.tests == Tests::Idle;
-        is_running && (self.is_service() || machine.needs_drain())
+        is_running && (self.is_rolling_service_step() || machine.needs_drain())
     }
 
     fn wait_for_tests(&mut self) -> Transition {
         let (machine, now_ms) = (self.machine, self.pool.now_ms);
         // The controller must learn of the failure before MAAS finds the machine off, and releases its addresses.
-        if self.is_service() && service::has_failed_tests(machine) {
+        if self.is_rolling_service_step() && service::has_failed_tests(machine) {
             self.decision.incident.shutdown = None;
-            return self.fail("the machine did not pass its hardware tests");
+            return self.fail_step("the machine did not pass its hardware tests");
         }
         // The test system must power off first, so that it is not mistaken for the installed system.
         let ended_ms = machine.tests_ended_ms.unwrap_or(self.attempt.phase_ms);
-        let is_test_system_on =
-            machine.power != Power::Off && is_within(ended_ms, TEST_SYSTEM_OFF_MS, now_ms);
+        let is_test_system_on = machine.power != Power::Off
+            && is_within_duration(ended_ms, TEST_SYSTEM_OFF_TIMEOUT_MS, now_ms);
         match machine.tests {
             Tests::Running => Stay(None),
             _ if is_test_system_on => Stay(None),
@@ -395,16 +404,16 @@ impl Progress<'_, '_> {
     }
 
     fn power_on(&mut self) -> Transition {
-        let (machine, outcome) = (self.machine, self.outcome(Action::PowerOn));
+        let (machine, outcome) = (self.machine, self.action_outcome(Action::PowerOn));
         if machine.power == Power::On || outcome == Some(Outcome::Done) {
             return self.begin_boot();
         }
         match (
-            machine.hands_off_reason(self.attempt.trigger.is_request()),
+            machine.reason_not_to_repair(self.attempt.trigger.is_request()),
             outcome,
         ) {
-            (Some(blocker), _) => cancel(&blocker.to_string()),
-            (None, Some(Outcome::Failed(reason))) => self.fail(&reason),
+            (Some(blocker), _) => cancel_transition(&blocker.to_string()),
+            (None, Some(Outcome::Failed(reason))) => self.fail_step(&reason),
             (None, _) => {
                 self.update_shutdown(|shutdown| shutdown.has_tried_power_on = true);
                 self.decision.incident.begin_boot_wait();
@@ -431,16 +440,16 @@ impl Progress<'_, '_> {
         let has_booted = match machine.has_readiness_check {
             // A node can still show its earlier readiness after a quick restart.
             true => self.attempt.boot_id.is_none() || self.has_rebooted(),
-            false => self.has_lasted(BOOT_GRACE_MS),
+            false => self.has_phase_lasted(BOOT_GRACE_MS),
         };
         if machine.is_healthy() && has_booted {
             return Enter(Phase::Finishing(Ending::Recovered));
         }
-        let timeout_ms = match self.is_service() {
+        let timeout_ms = match self.is_rolling_service_step() {
             true => service::BOOT_TIMEOUT_MS,
             false => BOOT_TIMEOUT_MS,
         };
-        if self.has_lasted(timeout_ms) {
+        if self.has_phase_lasted(timeout_ms) {
             let cause = machine
                 .health_failure
                 .as_deref()
@@ -449,14 +458,14 @@ impl Progress<'_, '_> {
                 "{}: {cause}",
                 timeout_reason("the machine is not ready", timeout_ms)
             );
-            if self.is_service() {
-                return self.fail(&reason);
+            if self.is_rolling_service_step() {
+                return self.fail_step(&reason);
             }
             return Enter(Phase::Finishing(Ending::Failed(shorten_reason(&reason))));
         }
         // A late shutdown, such as that of the test system, can follow the power-on.
         let is_allowed = machine
-            .hands_off_reason(self.attempt.trigger.is_request())
+            .reason_not_to_repair(self.attempt.trigger.is_request())
             .is_none();
         let recent =
             machine.outcome_since(Action::PowerOn, now_ms.saturating_sub(RENEW_INTERVAL_MS));
@@ -471,40 +480,44 @@ impl Progress<'_, '_> {
         Stay(Some(Action::PowerOn))
     }
 
-    fn leave(&mut self) -> Transition {
+    fn advance_leaving_phase(&mut self) -> Transition {
         let (pool, machine) = (self.pool, self.machine);
         if machine.membership == Membership::ReleaseFailed {
-            if self.attempt.step != Step::Redeploy || !self.has_lasted(REDEPLOY_RELEASE_MS) {
+            if self.attempt.step != Step::Redeploy
+                || !self.has_phase_lasted(REDEPLOY_RELEASE_TIMEOUT_MS)
+            {
                 return Stay(None);
             }
             (self.attempt.step, self.decision.incident.redeployed_ms) =
                 (Step::Replace, Some(pool.now_ms));
             return Enter(Phase::Leaving);
         }
-        if let Some(reason) = self.reason_to_stay() {
+        if let Some(reason) = self.reason_not_to_release() {
             (self.attempt.holder, self.attempt.claimed_ms) = (pool.controller.clone(), pool.now_ms);
-            return cancel(&reason);
+            return cancel_transition(&reason);
         }
-        let is_removed = self.outcome(Action::RemoveFromPool) == Some(Outcome::Done);
+        let is_removed = self.action_outcome(Action::RemoveFromPool) == Some(Outcome::Done);
         Stay((!is_removed && machine.protection.is_none()).then_some(Action::RemoveFromPool))
     }
 
     /// Returns the reason why a leaving machine must not be released.
-    fn reason_to_stay(&self) -> Option<String> {
+    fn reason_not_to_release(&self) -> Option<String> {
         let (machine, trigger) = (self.machine, self.attempt.trigger);
         let reason = match trigger {
             _ if self.pool.policy.is_managed => return None,
-            Trigger::Policy if machine.is_healthy() => Some(HEALTHY_AGAIN),
-            Trigger::Policy if self.limits.has_too_many_unhealthy() => Some(TOO_MANY_UNHEALTHY),
-            Trigger::Policy if self.has_outlived_incident() => Some(WAITS_RESTARTED),
-            Trigger::Label if matches!(machine.label, Label::Absent | Label::Restart) => {
-                Some(WITHDRAWN)
+            Trigger::Policy if machine.is_healthy() => Some(REASON_HEALTHY_AGAIN),
+            Trigger::Policy if self.limits.has_too_many_unhealthy() => {
+                Some(REASON_TOO_MANY_UNHEALTHY)
             }
-            _ if machine.tests == Tests::Running => Some(BEING_TESTED),
+            Trigger::Policy if self.has_outlived_incident() => Some(REASON_MAY_HAVE_RECOVERED),
+            Trigger::Label if matches!(machine.label, Label::Absent | Label::Restart) => {
+                Some(REASON_WITHDRAWN)
+            }
+            _ if machine.tests == Tests::Running => Some(REASON_BEING_TESTED),
             _ => None,
         };
         let blocker = machine
-            .hands_off_reason(trigger.is_request())
+            .reason_not_to_repair(trigger.is_request())
             .or_else(|| machine.release_blocker())
             .or_else(|| self.limits.pause_blocker(machine));
         reason
@@ -512,19 +525,24 @@ impl Progress<'_, '_> {
             .or_else(|| blocker.map(|blocker| blocker.to_string()))
     }
 
-    fn finish(&mut self, ending: Ending) -> Transition {
+    fn return_to_service(&mut self, ending: Ending) -> Transition {
         let remove_label = self.attempt.trigger == Trigger::Label && ending == Ending::Recovered;
         let action = Action::ReturnToService { remove_label };
-        match self.outcome(action) {
+        match self.action_outcome(action) {
             Some(Outcome::Done) => End(Some(ending)),
-            Some(Outcome::Failed(reason)) if self.is_service() => self.fail(&reason),
+            Some(Outcome::Failed(reason)) if self.is_rolling_service_step() => {
+                self.fail_step(&reason)
+            }
             _ => Stay(Some(action)),
         }
     }
 
     /// Returns the reason why the machine must not be drained or powered off.
-    fn reason_to_stay_on(&self) -> Option<String> {
-        let blocker = || self.limits.shutdown_blocker(self.machine, self.window());
+    fn reason_not_to_power_off(&self) -> Option<String> {
+        let blocker = || {
+            self.limits
+                .shutdown_blocker(self.machine, self.window_state())
+        };
         self.cancel_reason()
             .or_else(|| Some(blocker()?.to_string()))
     }
@@ -540,53 +558,60 @@ impl Progress<'_, '_> {
             Label::Restart
         };
         let reason = match trigger {
-            Trigger::User if machine.requested_ms.is_none() => Some(WITHDRAWN),
-            Trigger::Label if machine.label != label => Some(WITHDRAWN),
-            Trigger::Policy if machine.is_healthy() => Some(HEALTHY_AGAIN),
+            Trigger::User if machine.requested_ms.is_none() => Some(REASON_WITHDRAWN),
+            Trigger::Label if machine.label != label => Some(REASON_WITHDRAWN),
+            Trigger::Policy if machine.is_healthy() => Some(REASON_HEALTHY_AGAIN),
             Trigger::Policy if policy.repair.is_none() => {
                 Some("`repair` is no longer configured for the machine")
             }
-            Trigger::Policy if self.limits.has_too_many_unhealthy() => Some(TOO_MANY_UNHEALTHY),
+            Trigger::Policy if self.limits.has_too_many_unhealthy() => {
+                Some(REASON_TOO_MANY_UNHEALTHY)
+            }
             // The accumulated unhealthy time matters only until the step has powered the machine off.
             Trigger::Policy
                 if self.has_outlived_incident() && self.attempt.phase != Phase::StartingTests =>
             {
-                Some(WAITS_RESTARTED)
+                Some(REASON_MAY_HAVE_RECOVERED)
             }
             _ if machine.membership != Membership::InService => {
                 Some("the machine is being removed from its pool")
             }
-            _ if machine.tests == Tests::Running => Some(BEING_TESTED),
+            _ if machine.tests == Tests::Running => Some(REASON_BEING_TESTED),
             _ => None,
         };
-        let blocker = machine.hands_off_reason(trigger.is_request());
-        let blocker = blocker.or_else(|| impossibility(policy, machine, incident, (step, trigger)));
+        let blocker = machine.reason_not_to_repair(trigger.is_request());
+        let blocker =
+            blocker.or_else(|| impossible_step_reason(policy, machine, incident, (step, trigger)));
         reason
             .map(str::to_owned)
             .or_else(|| blocker.map(|blocker| blocker.to_string()))
     }
 
     /// Ends a step that cannot continue. It counts as tried.
-    fn fail(&mut self, reason: &str) -> Transition {
-        self.record_tried();
+    fn fail_step(&mut self, reason: &str) -> Transition {
+        self.record_step_tried();
         let reason = shorten_reason(reason);
         if matches!(self.attempt.phase, Phase::PoweringOff | Phase::ShuttingDown)
             && self.may_fence()
         {
-            self.decision.incident.fence.failure =
-                Some(shorten_reason(&format!("{}: {reason}", fence::UNCONFIRMED)));
+            self.decision.incident.fence.failure = Some(shorten_reason(&format!(
+                "{}: {reason}",
+                fence::REASON_POWER_OFF_UNCONFIRMED
+            )));
         }
         if self.is_replacement() {
             return self.continue_after_fence();
         }
-        match service::phase_after_failure(&self.attempt.phase).filter(|_| self.is_service()) {
+        match service::phase_after_failure(&self.attempt.phase)
+            .filter(|_| self.is_rolling_service_step())
+        {
             Some(phase) => Halt(phase, reason),
             None => Enter(Phase::Finishing(Ending::Failed(reason))),
         }
     }
 
     /// Returns the state of the maintenance windows for this step.
-    fn window(&self) -> Window {
+    fn window_state(&self) -> WindowState {
         let Attempt {
             step,
             trigger,
@@ -596,8 +621,8 @@ impl Progress<'_, '_> {
         let openings = self.pool.windows_for(step, trigger);
         // The drain begins with the cordon, which a slow hook delays.
         match self.attempt.phase == Phase::Claimed || self.machine.is_schedulable {
-            true => Window::at(openings, self.pool.now_ms),
-            false => Window::during_drain(
+            true => WindowState::before_drain(openings, self.pool.now_ms),
+            false => WindowState::during_drain(
                 openings,
                 self.pool.now_ms,
                 phase_ms,
@@ -610,18 +635,18 @@ impl Progress<'_, '_> {
         matches!(self.attempt.step, Step::Redeploy | Step::Replace)
     }
 
-    fn is_service(&self) -> bool {
+    fn is_rolling_service_step(&self) -> bool {
         self.attempt.trigger == Trigger::Service
     }
 
     /// Records a restart or power cycle whose power-off is certain. A test counts only once it has started.
     fn record_power_step(&mut self) {
         if self.attempt.step != Step::Test {
-            self.record_tried();
+            self.record_step_tried();
         }
     }
 
-    fn record_tried(&mut self) {
+    fn record_step_tried(&mut self) {
         let (attempt, incident, now_ms) =
             (&self.attempt, &mut self.decision.incident, self.pool.now_ms);
         incident.record_tried(attempt.step, attempt.trigger, now_ms);
@@ -638,7 +663,7 @@ impl Progress<'_, '_> {
     }
 
     /// Returns the outcome of an action that this controller started in the current phase.
-    fn outcome(&self, action: Action) -> Option<Outcome> {
+    fn action_outcome(&self, action: Action) -> Option<Outcome> {
         self.machine
             .outcome_since(action, self.attempt.phase_ms)
             .cloned()
@@ -656,8 +681,8 @@ impl Progress<'_, '_> {
         incident.since_ms > Some(shutdown.map_or(self.attempt.phase_ms, |it| it.at_ms))
     }
 
-    const fn has_lasted(&self, duration_ms: Millis) -> bool {
-        !is_within(self.attempt.phase_ms, duration_ms, self.pool.now_ms)
+    const fn has_phase_lasted(&self, duration_ms: Millis) -> bool {
+        !is_within_duration(self.attempt.phase_ms, duration_ms, self.pool.now_ms)
     }
 
     fn has_rebooted(&self) -> bool {

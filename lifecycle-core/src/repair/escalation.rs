@@ -22,7 +22,7 @@ fn configured_steps(policy: &Policy) -> impl Iterator<Item = (Step, Millis)> {
 }
 
 /// Returns the reason why a step cannot work on this machine.
-pub(super) fn impossibility(
+pub(super) fn impossible_step_reason(
     policy: &Policy,
     machine: &Machine,
     incident: &Incident,
@@ -63,11 +63,11 @@ pub(super) fn next_automatic_step(
     let mut blocker = Blocker::NoStepLeft;
     let mut has_tried_a_step = false;
     for (step, after_ms) in configured_steps(policy) {
-        if incident.tried_ms(step).is_some() {
+        if incident.last_tried_ms(step).is_some() {
             has_tried_a_step = true;
             continue;
         }
-        match impossibility(policy, machine, incident, (step, Trigger::Policy)) {
+        match impossible_step_reason(policy, machine, incident, (step, Trigger::Policy)) {
             // A step that was skipped for lack of a record in MAAS is no evidence against the machine.
             Some(Blocker::UnknownSystem) if !has_tried_a_step => {
                 return Err(Blocker::UnknownSystem);
@@ -86,7 +86,7 @@ pub(super) fn next_automatic_step(
 /// machine is never replaced.
 pub(super) fn next_requested_step(incident: &Incident, requested_ms: Millis) -> Option<Step> {
     let mut steps = [Step::Restart, Step::PowerCycle].into_iter();
-    steps.find(|step| incident.tried_ms(*step) < Some(requested_ms))
+    steps.find(|step| incident.last_tried_ms(*step) < Some(requested_ms))
 }
 
 /// Returns the first step that a cluster's own health check could preempt by replacing the machine.

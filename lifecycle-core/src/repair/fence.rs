@@ -11,7 +11,8 @@ use super::limits::Limits;
 use crate::prelude::*;
 use crate::{Millis, Power};
 
-pub(super) const UNCONFIRMED: &str = "the BMC has not confirmed that the machine is off";
+pub(super) const REASON_POWER_OFF_UNCONFIRMED: &str =
+    "the BMC has not confirmed that the machine is off";
 
 /// The `out-of-service` taint on a machine's Kubernetes node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -50,7 +51,7 @@ pub struct FenceRecord {
 }
 
 /// Whether the policy wants the machine's node to be fenced once the machine is off.
-pub(super) fn is_wanted(pool: &Pool, machine: &Machine, incident: &Incident) -> bool {
+pub(super) fn is_required_by_policy(pool: &Pool, machine: &Machine, incident: &Incident) -> bool {
     let policy = &pool.policy;
     // A machine that was healthy until a requested restart has been drained.
     let was_healthy = incident
@@ -65,13 +66,13 @@ pub(super) fn is_wanted(pool: &Pool, machine: &Machine, incident: &Incident) -> 
 }
 
 /// Returns the reason why the node must not be fenced, even if the machine is off.
-pub(super) fn blocker(
+pub(super) fn reason_not_to_fence(
     machine: &Machine,
     limits: &Limits<'_>,
     is_requested: bool,
 ) -> Option<String> {
     let blocker = machine
-        .hands_off_reason(is_requested)
+        .reason_not_to_repair(is_requested)
         .or_else(|| machine.restart_blocker.clone())
         .or_else(|| {
             limits
@@ -90,11 +91,11 @@ pub(super) fn blocker(
 
 /// Whether the repair's taint is on a running node. A reboot is enough, because the taint evicts the DaemonSet pods
 /// that the node may need in order to become Ready.
-pub(super) const fn must_be_removed(machine: &Machine) -> bool {
+pub(super) const fn must_remove_taint(machine: &Machine) -> bool {
     matches!(machine.fence, Fence::Own { has_rebooted, .. } if has_rebooted || machine.is_node_ready)
 }
 
-pub(super) fn update_record(
+pub(super) fn update_fence_record(
     pool: &Pool,
     machine: &Machine,
     limits: &Limits<'_>,
@@ -107,9 +108,9 @@ pub(super) fn update_record(
         incident.fence.is_set = matches!(machine.fence, Fence::Own { .. });
     }
     let is_booting = attempt.is_some_and(|it| it.phase == Phase::Booting);
-    if is_wanted(pool, machine, incident) && !incident.fence.is_set {
+    if is_required_by_policy(pool, machine, incident) && !incident.fence.is_set {
         if !is_booting {
-            incident.fence.blocker = blocker(
+            incident.fence.blocker = reason_not_to_fence(
                 machine,
                 limits,
                 attempt.is_some_and(|it| it.trigger.is_request()),

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::decision::Step;
 use super::fence::FenceRecord;
-use super::timing::{BOOT_TIMEOUT_MS, LEASE_MS, MAX_CHECK_GAP_MS, is_within};
+use super::timing::{BOOT_TIMEOUT_MS, LEASE_MS, MAX_CHECK_GAP_MS, is_within_duration};
 use crate::Millis;
 use crate::prelude::*;
 use crate::spec::{RepairStep, TRIED_AGAIN_AFTER_MS};
@@ -200,7 +200,7 @@ impl Attempt {
     }
 
     pub(super) const fn has_valid_lease(&self, now_ms: Millis) -> bool {
-        !self.holder.is_empty() && is_within(self.renewed_ms, LEASE_MS, now_ms)
+        !self.holder.is_empty() && is_within_duration(self.renewed_ms, LEASE_MS, now_ms)
     }
 }
 
@@ -251,7 +251,7 @@ impl Incident {
     }
 
     /// Returns when a step was last tried.
-    pub(super) fn tried_ms(&self, step: Step) -> Option<Millis> {
+    pub(super) fn last_tried_ms(&self, step: Step) -> Option<Millis> {
         match step.to_policy_step() {
             Some(step) => self.tried.get(&step).copied(),
             None => self.redeployed_ms.filter(|_| step == Step::Redeploy),
@@ -272,14 +272,14 @@ impl Incident {
         if installations.is_some_and(|(stored, current)| stored != current) {
             *self = self.history_after_release(now_ms);
         }
-        let is_recent = |at_ms: &Millis| is_within(*at_ms, TRIED_AGAIN_AFTER_MS, now_ms);
+        let is_recent = |at_ms: &Millis| is_within_duration(*at_ms, TRIED_AGAIN_AFTER_MS, now_ms);
         self.tried.retain(|_, at_ms| is_recent(at_ms));
         self.redeployed_ms = self.redeployed_ms.filter(is_recent);
         self.recovered_ms = self.recovered_ms.filter(is_recent);
     }
 
     /// Ties an open incident or unfinished work to the current installation.
-    pub(super) fn bind_to(&mut self, installation: Option<i64>) {
+    pub(super) fn bind_to_installation(&mut self, installation: Option<i64>) {
         let is_active = self.is_open() || self.attempt.is_some() || self.shutdown.is_some();
         self.installation = installation.or(self.installation).filter(|_| is_active);
     }
@@ -305,8 +305,13 @@ impl Incident {
     /// Adds the time since the last failed health check, if a step could be tried at both checks.
     ///
     /// After a long gap the count starts again, because the machine may have been healthy in between.
-    pub(super) fn count_time(&mut self, reason: &str, is_paused: bool, now_ms: Millis) {
-        let is_recent = |at_ms: &Millis| is_within(*at_ms, MAX_CHECK_GAP_MS + 1, now_ms);
+    pub(super) fn accumulate_unhealthy_time(
+        &mut self,
+        reason: &str,
+        is_paused: bool,
+        now_ms: Millis,
+    ) {
+        let is_recent = |at_ms: &Millis| is_within_duration(*at_ms, MAX_CHECK_GAP_MS + 1, now_ms);
         match self.checked_ms.filter(is_recent) {
             Some(checked_ms) if !self.is_paused && !is_paused => {
                 let elapsed_ms = now_ms.saturating_sub(checked_ms).max(0);

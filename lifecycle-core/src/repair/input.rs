@@ -263,7 +263,7 @@ impl Machine {
     }
 
     /// Returns the reason why a repair must not touch the machine now. A request overrides a cordon.
-    pub(super) fn hands_off_reason(&self, is_requested: bool) -> Option<Blocker> {
+    pub(super) fn reason_not_to_repair(&self, is_requested: bool) -> Option<Blocker> {
         let is_cordoned = self.is_cordoned_by_user && !is_requested;
         let cordon = is_cordoned.then_some(Blocker::Cordoned);
         self.protection.clone().or(cordon)

@@ -4,9 +4,12 @@ use super::decision::{Blocker, Step};
 use super::incident::Phase;
 use super::input::{Machine, Membership, Pool};
 use super::retirement::is_draining_in_cluster;
-use super::timing::{AWAITING_DRAIN_MS, is_within};
+use super::timing::{AWAITING_DRAIN_MS, is_within_duration};
 use crate::Millis;
-use crate::disruption::{self, Availability, Budget, Denial, Others, Reserve, Window};
+use crate::disruption::{
+    self, Availability, CapacityReserve, DisruptionBudget, DisruptionDenial, UnavailableCounts,
+    WindowState,
+};
 use crate::prelude::*;
 
 /// The machines of a pool that count towards its limits, by system ID.
@@ -19,7 +22,7 @@ pub(super) struct Limits<'a> {
     /// The machines that are not available. A claim alone does not count, because it may yield to an earlier one.
     unavailable: BTreeMap<&'a str, Availability>,
     /// The totals of `unavailable`, and the machines that the pool lacks.
-    totals: Others,
+    totals: UnavailableCounts,
 }
 
 impl<'a> Limits<'a> {
@@ -29,12 +32,12 @@ impl<'a> Limits<'a> {
             too_many_unhealthy: find_too_many_unhealthy(pool),
             claims: BTreeMap::new(),
             unavailable: BTreeMap::new(),
-            totals: Others::default(),
+            totals: UnavailableCounts::default(),
         };
         let (mut present, mut in_transit) = (0, 0);
         for machine in &pool.machines {
             let id = &*machine.system_id;
-            let mut availability = classify(pool, machine);
+            let mut availability = classify_availability(pool, machine);
             let attempt = machine.incident.attempt.as_ref();
             let claim = attempt.filter(|it| {
                 it.phase == Phase::Claimed
@@ -83,59 +86,73 @@ impl<'a> Limits<'a> {
     }
 
     pub(super) fn availability(&self, machine: &Machine) -> Availability {
-        classify(self.pool, machine)
+        classify_availability(self.pool, machine)
     }
 
     /// Returns the reason why a step must not begin on this machine. Of two claims, the earlier one wins.
-    pub(super) fn start_blocker(&self, machine: &Machine, window: Window) -> Option<Blocker> {
+    pub(super) fn start_blocker(&self, machine: &Machine, window: WindowState) -> Option<Blocker> {
         let id = &*machine.system_id;
         let own_claim = self.claims.get(id).map(|at_ms| (at_ms, id));
         let is_earlier =
             |(other, at_ms): &(&&str, &Millis)| own_claim.is_none_or(|own| (*at_ms, **other) < own);
-        let mut others = self.count_others(machine);
+        let mut others = self.count_other_unavailable(machine);
         for (earlier, _) in self.claims.iter().filter(is_earlier) {
-            self.exclude(earlier, &mut others);
+            self.subtract_from_counts(earlier, &mut others);
             others.in_progress += 1;
         }
         // A rolling restart keeps all of its limits for a machine that it finds unhealthy.
         let is_working = machine.is_healthy() || self.pool.policy.service_step.is_some();
-        self.check(machine, is_working, others, window)
+        self.disruption_blocker(machine, is_working, others, window)
     }
 
     /// Returns the reason why a step that has begun must not power this machine off. A hook or a drain can take hours.
     ///
     /// Claims do not count, because they yield to this step. An unhealthy machine keeps the slot that it has.
-    pub(super) fn shutdown_blocker(&self, machine: &Machine, window: Window) -> Option<Blocker> {
+    pub(super) fn shutdown_blocker(
+        &self,
+        machine: &Machine,
+        window: WindowState,
+    ) -> Option<Blocker> {
         match machine.is_healthy() {
-            true => self.check(machine, true, self.count_others(machine), window),
+            true => self.disruption_blocker(
+                machine,
+                true,
+                self.count_other_unavailable(machine),
+                window,
+            ),
             false => self.pause_blocker(machine),
         }
     }
 
     /// Applies the disruption rule to a machine that needs no slot.
     pub(super) fn pause_blocker(&self, machine: &Machine) -> Option<Blocker> {
-        self.check(machine, false, Others::default(), Window::Open)
+        self.disruption_blocker(
+            machine,
+            false,
+            UnavailableCounts::default(),
+            WindowState::Open,
+        )
     }
 
-    fn count_others(&self, machine: &Machine) -> Others {
+    fn count_other_unavailable(&self, machine: &Machine) -> UnavailableCounts {
         let mut others = self.totals;
-        self.exclude(&machine.system_id, &mut others);
+        self.subtract_from_counts(&machine.system_id, &mut others);
         others
     }
 
-    fn exclude(&self, system_id: &str, others: &mut Others) {
+    fn subtract_from_counts(&self, system_id: &str, others: &mut UnavailableCounts) {
         let availability = self.unavailable.get(system_id);
         if let Some(count) = availability.and_then(|it| others.count_mut(*it)) {
             *count = count.saturating_sub(1);
         }
     }
 
-    fn check(
+    fn disruption_blocker(
         &self,
         machine: &Machine,
         is_working: bool,
-        others: Others,
-        window: Window,
+        others: UnavailableCounts,
+        window: WindowState,
     ) -> Option<Blocker> {
         let policy = &self.pool.policy;
         let candidate = match (is_working, machine.is_cordoned_by_user) {
@@ -143,23 +160,27 @@ impl<'a> Limits<'a> {
             (true, true) => Availability::Cordoned,
             (true, false) => Availability::Available,
         };
-        let budget = Budget {
+        let budget = DisruptionBudget {
             is_paused: self.pool.is_paused,
             window,
             max_parallel: policy.max_parallel,
             reserve: match policy.service_step {
-                Some(_) => Reserve::AllHealthy,
-                None => Reserve::MaxUnavailable,
+                Some(_) => CapacityReserve::AllHealthy,
+                None => CapacityReserve::MaxUnavailable,
             },
         };
-        Some(match disruption::check(candidate, others, budget).err()? {
-            Denial::Paused => Blocker::Paused,
-            Denial::OutsideWindow(next_ms) => Blocker::OutsideWindow(next_ms),
-            Denial::MaxParallel { unavailable, limit } => {
-                Blocker::MaxParallel { unavailable, limit }
-            }
-            Denial::OthersUnhealthy | Denial::TooFewAvailable => Blocker::OthersUnhealthy,
-        })
+        Some(
+            match disruption::check_disruption_allowed(candidate, others, budget).err()? {
+                DisruptionDenial::Paused => Blocker::Paused,
+                DisruptionDenial::OutsideWindow(next_ms) => Blocker::OutsideWindow(next_ms),
+                DisruptionDenial::MaxParallel { unavailable, limit } => {
+                    Blocker::MaxParallel { unavailable, limit }
+                }
+                DisruptionDenial::OthersUnhealthy | DisruptionDenial::TooFewAvailable => {
+                    Blocker::OthersUnhealthy
+                }
+            },
+        )
     }
 
     pub(super) fn take_slot(&mut self, machine: &'a Machine, now_ms: Millis) {
@@ -167,12 +188,12 @@ impl<'a> Limits<'a> {
     }
 }
 
-fn classify(pool: &Pool, machine: &Machine) -> Availability {
+fn classify_availability(pool: &Pool, machine: &Machine) -> Availability {
     use Membership::{FailedToJoin, InService, Joining, Leaving, Releasing, Retiring};
     let has_attempt = machine.incident.attempt.is_some();
     let is_drain_overdue = machine
         .awaiting_drain_ms
-        .is_some_and(|at_ms| !is_within(at_ms, AWAITING_DRAIN_MS, pool.now_ms));
+        .is_some_and(|at_ms| !is_within_duration(at_ms, AWAITING_DRAIN_MS, pool.now_ms));
     let service = machine.incident.service_attempt();
     let is_locked = machine.protection == Some(Blocker::Locked);
     match machine.membership {

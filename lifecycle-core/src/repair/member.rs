@@ -1,26 +1,26 @@
 //! The decision for one member of a pool: tracks its incident, and starts the next step.
 
-use super::attempt::Progress;
+use super::attempt::AttemptRunner;
 use super::decision::{Action, Blocker, MachineDecision, NextStep, State, Step};
-use super::escalation::{impossibility, next_automatic_step, next_requested_step};
+use super::escalation::{impossible_step_reason, next_automatic_step, next_requested_step};
 use super::fence;
 use super::incident::{Attempt, Ending, Incident, Phase, Trigger, shorten_reason};
 use super::input::{Label, Machine, Membership, Outcome, Pool, Tests};
 use super::limits::Limits;
 use super::timing::{
     CLAIM_SETTLE_MS, LABEL_RETRY_MS, PAUSED_RENEW_INTERVAL_MS, RENEW_INTERVAL_MS,
-    RETRY_INTERVAL_MS, SHUTDOWN_WAIT_MS, is_within,
+    RETRY_INTERVAL_MS, SHUTDOWN_WAIT_MS, is_within_duration,
 };
-use crate::disruption::Window;
+use crate::disruption::WindowState;
 use crate::spec::TRIED_AGAIN_AFTER_MS;
 use crate::{Millis, Power};
 
-pub(super) fn decide<'a>(
+pub(super) fn decide_for_member<'a>(
     pool: &Pool,
     machine: &'a Machine,
     limits: &mut Limits<'a>,
 ) -> MachineDecision {
-    let mut member = Member {
+    let mut member = MemberEvaluator {
         pool,
         machine,
         limits,
@@ -32,7 +32,7 @@ pub(super) fn decide<'a>(
     };
     let is_skipped = member.belongs_to_other_operation();
     match is_skipped {
-        true => member.block(Blocker::BeingServiced),
+        true => member.report_blocker(Blocker::BeingServiced),
         false => member.decide(),
     }
     let mut decision = member.decision;
@@ -40,9 +40,9 @@ pub(super) fn decide<'a>(
         machine.membership,
         Membership::InService | Membership::Leaving
     ) {
-        fence::update_record(pool, machine, limits, &mut decision);
+        fence::update_fence_record(pool, machine, limits, &mut decision);
     }
-    decision.incident.bind_to(machine.installation);
+    decision.incident.bind_to_installation(machine.installation);
     let is_unwritable = machine.protection == Some(Blocker::Locked)
         || is_skipped
         || decision.blocker == Some(Blocker::OtherController);
@@ -65,7 +65,7 @@ pub(super) fn decide<'a>(
 
 /// Whether the incident has changed, or its lease or its counted time is due to be stored again.
 fn needs_write(stored: &Incident, updated: &Incident, now_ms: Millis) -> bool {
-    let is_old = |at_ms: Millis, interval_ms| !is_within(at_ms, interval_ms, now_ms);
+    let is_old = |at_ms: Millis, interval_ms| !is_within_duration(at_ms, interval_ms, now_ms);
     let check_interval_ms = match stored.is_paused {
         false => RENEW_INTERVAL_MS,
         // An outage of the whole pool causes no writes, because there is no counted time to preserve.
@@ -82,14 +82,14 @@ fn needs_write(stored: &Incident, updated: &Incident, now_ms: Millis) -> bool {
         })
 }
 
-struct Member<'a, 'b> {
+struct MemberEvaluator<'a, 'b> {
     pool: &'b Pool,
     machine: &'a Machine,
     limits: &'b mut Limits<'a>,
     decision: MachineDecision,
 }
 
-impl Member<'_, '_> {
+impl MemberEvaluator<'_, '_> {
     /// Whether this controller must not touch the machine's step. Rolling restarts and repairs never resume each other.
     fn belongs_to_other_operation(&self) -> bool {
         let Some(attempt) = &self.machine.incident.attempt else {
@@ -124,15 +124,19 @@ impl Member<'_, '_> {
         }
         let has_attempt = self.decision.incident.attempt.is_some();
         match machine.membership {
-            Membership::Joining | Membership::Releasing => return self.decide_outside_service(),
-            Membership::FailedToJoin if !has_attempt => return self.decide_outside_service(),
-            _ if machine.protection == Some(Blocker::Locked) => return self.block(Blocker::Locked),
+            Membership::Joining | Membership::Releasing => {
+                return self.decide_joining_or_releasing();
+            }
+            Membership::FailedToJoin if !has_attempt => return self.decide_joining_or_releasing(),
+            _ if machine.protection == Some(Blocker::Locked) => {
+                return self.report_blocker(Blocker::Locked);
+            }
             _ if self.is_leased_by_other() => return self.wait_for_other_controller(),
             _ => {}
         }
         self.record_health();
         if let Some(attempt) = self.decision.incident.attempt.take() {
-            let progress = Progress {
+            let progress = AttemptRunner {
                 pool,
                 machine,
                 limits: self.limits,
@@ -153,7 +157,7 @@ impl Member<'_, '_> {
     }
 
     /// Handles a machine that is being deployed or released. It is replaced if a redeployment did not repair it.
-    fn decide_outside_service(&mut self) {
+    fn decide_joining_or_releasing(&mut self) {
         let (pool, machine, policy) = (self.pool, self.machine, &self.pool.policy);
         let incident = &mut self.decision.incident;
         let must_replace = machine.membership == Membership::FailedToJoin
@@ -163,7 +167,7 @@ impl Member<'_, '_> {
             && policy.replace_after_s.is_some()
             && !self.limits.has_too_many_unhealthy()
             && self.limits.pause_blocker(machine).is_none()
-            && machine.hands_off_reason(false).is_none()
+            && machine.reason_not_to_repair(false).is_none()
             && machine.replace_blocker.is_none();
         if must_replace {
             incident.open(
@@ -181,7 +185,7 @@ impl Member<'_, '_> {
                 )
             });
             self.decision.action = Some(Action::RemoveFromPool);
-            self.set_next(Step::Replace, Trigger::Policy, Some(pool.now_ms));
+            self.set_next_step(Step::Replace, Trigger::Policy, Some(pool.now_ms));
             return;
         }
         if machine.membership == Membership::Releasing {
@@ -197,7 +201,7 @@ impl Member<'_, '_> {
             self.decision.action = is_needed.then_some(Action::RemoveFromPool);
         }
         if machine.requested_ms.is_some() {
-            self.block(Blocker::NotInService);
+            self.report_blocker(Blocker::NotInService);
         }
     }
 
@@ -235,7 +239,7 @@ impl Member<'_, '_> {
             None => incident.close(),
             Some(_) if pool.policy.service_step.is_some() => {}
             Some(reason) if pool.policy.repair.is_some() => {
-                incident.count_time(reason, is_paused, pool.now_ms);
+                incident.accumulate_unhealthy_time(reason, is_paused, pool.now_ms);
             }
             // Without a policy, the incident only informs the status, which shows the power state anyway.
             Some(reason) if !incident.is_open() && machine.power != Power::Off => {
@@ -260,7 +264,7 @@ impl Member<'_, '_> {
             .or(tripped)
             .or_else(|| match has_slot {
                 true => limits.pause_blocker(machine),
-                false => limits.start_blocker(machine, Window::Open),
+                false => limits.start_blocker(machine, WindowState::Open),
             })
     }
 
@@ -270,7 +274,7 @@ impl Member<'_, '_> {
         let is_tested_by_user =
             machine.tests == Tests::Running && self.decision.incident.attempt.is_none();
         machine
-            .hands_off_reason(is_requested)
+            .reason_not_to_repair(is_requested)
             .or_else(|| {
                 (machine.membership != Membership::InService).then_some(Blocker::NotInService)
             })
@@ -296,8 +300,8 @@ impl Member<'_, '_> {
             incident.begin_boot_wait();
             return None;
         }
-        let was_ignored =
-            machine.is_healthy() && !is_within(shutdown.at_ms, TRIED_AGAIN_AFTER_MS, now_ms);
+        let was_ignored = machine.is_healthy()
+            && !is_within_duration(shutdown.at_ms, TRIED_AGAIN_AFTER_MS, now_ms);
         if was_ignored || machine.tests == Tests::Failed {
             return None;
         }
@@ -320,7 +324,7 @@ impl Member<'_, '_> {
         };
         self.decision.is_pending = shutdown.is_accepted
             && !shutdown.is_complete
-            && is_within(shutdown.at_ms, wait_ms, now_ms);
+            && is_within_duration(shutdown.at_ms, wait_ms, now_ms);
         let trigger = shutdown.trigger;
         self.decision.incident.shutdown = Some(shutdown);
         may_power_on.then_some(trigger)
@@ -340,7 +344,7 @@ impl Member<'_, '_> {
             self.decision
                 .blocker
                 .take_if(|_| !self.decision.closes_request);
-            self.set_next(Step::PowerOn, trigger, Some(now_ms));
+            self.set_next_step(Step::PowerOn, trigger, Some(now_ms));
         }
     }
 
@@ -373,7 +377,7 @@ impl Member<'_, '_> {
         }
         match next_requested_step(incident, requested_ms) {
             Some(step) => self.start_request(step, Trigger::User),
-            None => self.block(Blocker::NoStepLeft),
+            None => self.report_blocker(Blocker::NoStepLeft),
         }
     }
 
@@ -385,14 +389,14 @@ impl Member<'_, '_> {
             Some((_, boot_id))
                 if machine.is_healthy() && machine.has_rebooted_since(Some(&boot_id)) =>
             {
-                self.claim(
+                self.claim_step(
                     Step::Restart,
                     Trigger::Label,
                     Phase::Finishing(Ending::Recovered),
                 );
             }
-            Some((at_ms, _)) if is_within(at_ms, LABEL_RETRY_MS, now_ms) => {
-                self.block(Blocker::RetryAt(at_ms.saturating_add(LABEL_RETRY_MS)));
+            Some((at_ms, _)) if is_within_duration(at_ms, LABEL_RETRY_MS, now_ms) => {
+                self.report_blocker(Blocker::RetryAt(at_ms.saturating_add(LABEL_RETRY_MS)));
             }
             _ => self.start_request(Step::Restart, Trigger::Label),
         }
@@ -400,19 +404,23 @@ impl Member<'_, '_> {
 
     fn start_request(&mut self, step: Step, trigger: Trigger) {
         let (machine, incident) = (self.machine, &self.decision.incident);
-        let impossible = impossibility(&self.pool.policy, machine, incident, (step, trigger));
+        let impossible =
+            impossible_step_reason(&self.pool.policy, machine, incident, (step, trigger));
         if let Some(blocker) = self.unavailable_reason(true).or(impossible) {
-            return self.block(blocker);
+            return self.report_blocker(blocker);
         }
-        let window = Window::at(self.pool.windows_for(step, trigger), self.pool.now_ms);
+        let window =
+            WindowState::before_drain(self.pool.windows_for(step, trigger), self.pool.now_ms);
         match self.limits.start_blocker(machine, window) {
-            None => self.claim(step, trigger, Phase::Claimed),
-            Some(blocker @ (Blocker::Paused | Blocker::OutsideWindow(_))) => self.block(blocker),
+            None => self.claim_step(step, trigger, Phase::Claimed),
+            Some(blocker @ (Blocker::Paused | Blocker::OutsideWindow(_))) => {
+                self.report_blocker(blocker)
+            }
             blocker => {
                 let is_pending = self.decision.is_pending
                     || machine.requested_ms.is_some()
                     || self.limits.has_work_in_progress();
-                self.set_next(step, trigger, None);
+                self.set_next_step(step, trigger, None);
                 self.decision.is_pending = is_pending;
                 self.decision.blocker = blocker;
             }
@@ -422,29 +430,29 @@ impl Member<'_, '_> {
     fn start_automatic_step(&mut self) {
         let (pool, machine) = (self.pool, self.machine);
         if pool.policy.repair.is_none() {
-            return self.block(Blocker::NoPolicy);
+            return self.report_blocker(Blocker::NoPolicy);
         }
         match (
             self.pause_reason(),
             next_automatic_step(&pool.policy, machine, &self.decision.incident),
         ) {
             (blocker @ Some(Blocker::MaxParallel { .. }), Ok((step, _))) => {
-                self.set_next(step, Trigger::Policy, None);
+                self.set_next_step(step, Trigger::Policy, None);
                 self.decision.blocker = blocker;
             }
             (Some(Blocker::MaxParallel { .. }) | None, Err(blocker)) | (Some(blocker), _) => {
-                self.block(blocker);
+                self.report_blocker(blocker);
             }
-            (None, Ok((step, 0))) => self.claim(step, Trigger::Policy, Phase::Claimed),
+            (None, Ok((step, 0))) => self.claim_step(step, Trigger::Policy, Phase::Claimed),
             (None, Ok((step, remaining_ms))) => {
                 let due_ms = Some(pool.now_ms.saturating_add(remaining_ms));
-                self.set_next(step, Trigger::Policy, due_ms);
+                self.set_next_step(step, Trigger::Policy, due_ms);
                 self.decision.check_at_ms = due_ms;
             }
         }
     }
 
-    fn claim(&mut self, step: Step, trigger: Trigger, phase: Phase) {
+    fn claim_step(&mut self, step: Step, trigger: Trigger, phase: Phase) {
         let (pool, incident) = (self.pool, &mut self.decision.incident);
         let attempt = Attempt::new(step, trigger, &pool.controller, pool.now_ms);
         incident.attempt = Some(Attempt { phase, ..attempt });
@@ -454,11 +462,11 @@ impl Member<'_, '_> {
             incident.reason = shorten_reason(reason);
         }
         self.limits.take_slot(self.machine, pool.now_ms);
-        self.set_next(step, trigger, Some(pool.now_ms));
+        self.set_next_step(step, trigger, Some(pool.now_ms));
         self.decision.check_at_ms = Some(pool.now_ms.saturating_add(CLAIM_SETTLE_MS));
     }
 
-    fn set_next(&mut self, step: Step, trigger: Trigger, due_ms: Option<Millis>) {
+    fn set_next_step(&mut self, step: Step, trigger: Trigger, due_ms: Option<Millis>) {
         self.decision.next = Some(NextStep {
             step,
             trigger,
@@ -468,7 +476,7 @@ impl Member<'_, '_> {
     }
 
     /// Reports a blocker that a one-shot run does not wait for. It closes a user's request.
-    fn block(&mut self, blocker: Blocker) {
+    fn report_blocker(&mut self, blocker: Blocker) {
         let machine = self.machine;
         self.decision.closes_request = machine.requested_ms.is_some();
         let is_labelled = matches!(machine.label, Label::Restart | Label::Replace);

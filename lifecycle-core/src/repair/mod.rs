@@ -1,11 +1,11 @@
 //! The repair state machine: decides how to restart, test, redeploy or replace unhealthy machines. A rolling restart
 //! runs on it too, as a series of requests under a [`Policy::service_step`].
 //!
-//! [`decide`] is the only place where repair decisions are made. Previews, runs, status and metrics all use its
+//! [`decide_for_member`] is the only place where repair decisions are made. Previews, runs, status and metrics all use its
 //! result. A *controller* repeats these steps:
 //!
 //! 1. Observe the machines of a pool, with the [`Incident`] that is stored for each.
-//! 2. Call [`decide`].
+//! 2. Call [`decide_for_member`].
 //! 3. Store each changed incident, unless another controller has changed it since step 1.
 //! 4. Execute each [`Action`] whose incident is stored, and pass its outcome to the next call.
 //!
@@ -70,11 +70,11 @@ pub fn decide(pool: &Pool) -> Decision {
     for (index, machine) in order {
         let availability = limits.availability(machine);
         machines[index] = match machine.membership {
-            Membership::Retiring(stage) => retirement::decide(pool, machine, stage),
-            _ => member::decide(pool, machine, &mut limits),
+            Membership::Retiring(stage) => retirement::decide_retirement_step(pool, machine, stage),
+            _ => member::decide_for_member(pool, machine, &mut limits),
         };
         machines[index].availability = availability;
-        machines[index].removes_fence = fence::must_be_removed(machine);
+        machines[index].removes_fence = fence::must_remove_taint(machine);
         machines[index].is_pending |= machines[index].removes_fence;
     }
     Decision {

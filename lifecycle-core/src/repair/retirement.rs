@@ -6,7 +6,7 @@
 use super::decision::{Action, Blocker, MachineDecision, NextStep, State, Step};
 use super::incident::Trigger;
 use super::input::{Machine, Membership, Outcome, Pool, Retirement};
-use super::timing::{CLUSTER_RELEASE_MS, RETRY_INTERVAL_MS, is_within};
+use super::timing::{CLUSTER_RELEASE_TIMEOUT_MS, RETRY_INTERVAL_MS, is_within_duration};
 use crate::{Millis, Power};
 
 /// Whether the cluster has recently been asked to replace this worker, and has not released it yet.
@@ -14,11 +14,16 @@ pub(super) fn is_draining_in_cluster(pool: &Pool, machine: &Machine) -> bool {
     let attempt = machine.incident.attempt.as_ref();
     pool.policy.is_managed
         && machine.membership == Membership::Retiring(Retirement::NotReleased)
-        && attempt
-            .is_some_and(|attempt| is_within(attempt.phase_ms, CLUSTER_RELEASE_MS, pool.now_ms))
+        && attempt.is_some_and(|attempt| {
+            is_within_duration(attempt.phase_ms, CLUSTER_RELEASE_TIMEOUT_MS, pool.now_ms)
+        })
 }
 
-pub(super) fn decide(pool: &Pool, machine: &Machine, stage: Retirement) -> MachineDecision {
+pub(super) fn decide_retirement_step(
+    pool: &Pool,
+    machine: &Machine,
+    stage: Retirement,
+) -> MachineDecision {
     // MAAS keeps the owner of a machine that is marked Broken while it is on.
     let is_running = machine.power == Power::On && machine.restart_blocker.is_none();
     // A controller may have stopped between storing a worker's replacement and asking the cluster for it.

@@ -6,7 +6,7 @@
 use super::decision::Step;
 use super::incident::{Attempt, Ending, Phase};
 use super::input::{Machine, Tests};
-use super::timing::{POWER_OFF_TIMEOUT_MS, is_within};
+use super::timing::{POWER_OFF_TIMEOUT_MS, is_within_duration};
 use crate::Millis;
 
 /// Returns the phase at which a failed step is resumed, or `None` if the machine returns to service instead.
@@ -33,7 +33,9 @@ pub(super) fn phase_after_takeover(
     let has_ended = machine.tests_ended_ms >= Some(attempt.phase_ms);
     match &attempt.phase {
         Phase::Claimed | Phase::Draining | Phase::Booting => Some(attempt.phase.clone()),
-        Phase::ShuttingDown if !is_within(attempt.phase_ms, POWER_OFF_TIMEOUT_MS, now_ms) => {
+        Phase::ShuttingDown
+            if !is_within_duration(attempt.phase_ms, POWER_OFF_TIMEOUT_MS, now_ms) =>
+        {
             Some(Phase::PoweringOff)
         }
         Phase::StartingTests if has_ended && has_failed_tests(machine) => Some(Phase::PoweringOff),

@@ -1,7 +1,7 @@
 //! Applies the rules that need only the documents to an offline plan.
 use user_data_checks::NoStd;
 
-use super::source::{WorldSource, user_data};
+use super::source::{WorldSource, user_data_by_pool};
 use crate::prelude::*;
 use crate::spec::change_rules::{
     Deployment, check_cluster_api_version, check_max_lost, check_palette_control_plane_size,
@@ -82,7 +82,7 @@ pub(super) fn rejected_edits(before: &WorldSource, after: &WorldSource) -> Vec<F
 
 /// Adds the findings and details derived from the documents and the plan's steps. `before` is `None` for a new
 /// document.
-pub(super) fn complete_plan(
+pub(super) fn add_document_details(
     plan: &mut Plan,
     world: &World,
     before: Option<&WorldSource>,
@@ -102,7 +102,7 @@ pub(super) fn complete_plan(
     let in_use = to_u32(world.observed.nodes.len());
     // Exceeding `max_lost` is only a warning, because the call that applies the change can raise the limit.
     let excess = max_lost.and_then(|limit| check_max_lost(name, limit, lost.min(in_use), in_use));
-    plan.risks.extend(excess.map(Finding::warning));
+    plan.risks.extend(excess.map(Finding::into_warning));
     if let WorldSource::Pools(after) = after {
         check_user_data(plan, after);
         if let Some(WorldSource::Pools(before)) = before {
@@ -112,7 +112,7 @@ pub(super) fn complete_plan(
 }
 
 /// Returns the number of minor versions that Cluster API's control plane passes on its way to the new one.
-pub(super) fn intermediate_versions(before: &WorldSource, after: &WorldSource) -> u32 {
+pub(super) fn count_intermediate_versions(before: &WorldSource, after: &WorldSource) -> u32 {
     match (before, after) {
         (WorldSource::Cluster(before), WorldSource::Cluster(after))
             if after.managed_by == ManagedBy::ClusterApi =>
@@ -151,7 +151,7 @@ fn check_user_data(plan: &mut Plan, document: &PoolsDocument) {
             plan.blockers.extend(findings);
             plan.feasible = false;
         } else {
-            plan.risks.extend(findings.map(Finding::warning));
+            plan.risks.extend(findings.map(Finding::into_warning));
         }
     }
 }
@@ -162,7 +162,7 @@ fn add_replacement_causes(
     before: &PoolsDocument,
     after: &PoolsDocument,
 ) {
-    let texts = user_data(after);
+    let texts = user_data_by_pool(after);
     for figures in &mut plan.pools {
         let [Some(old), Some(new)] =
             [before, after].map(|it| it.pools.iter().find(|pool| pool.name == figures.name))

@@ -4,9 +4,9 @@ use core::time::Duration;
 
 use untrusted_text::OneLine;
 
-use super::world::{NOW_MS, gateway_world, running_record};
-use super::{PLACEHOLDER, RolloutOptions, hide_placeholder, invalid_argument};
-use crate::model::{counted, json_name};
+use super::world::{NOW_MS, running_cluster_record, world_with_gateway};
+use super::{PLACEHOLDER_CLUSTER_NAME, RolloutOptions, hide_placeholder, invalid_argument};
+use crate::model::{count_with_noun, json_name};
 use crate::prelude::*;
 use crate::{
     ClusterObs, ClusterSpec, Code, Desired, Limits, ManagedBy, Millis, PcgSpec, PoolRole, PoolSpec,
@@ -118,9 +118,15 @@ impl From<Duration> for ForceDeleteQuery {
 /// # Errors
 /// Fails for a state that only gateways have.
 pub fn can_delete(state: State) -> Result<Eligibility, Refusal> {
-    let world = cluster_world(state, Duration::ZERO)?;
-    let deletion = admit(&Request::delete(PLACEHOLDER, Role::ProjectAdmin), &world);
-    let action = match admit(&Request::abort(PLACEHOLDER, Role::ProjectAdmin), &world) {
+    let world = world_with_cluster_state(state, Duration::ZERO)?;
+    let deletion = admit(
+        &Request::delete(PLACEHOLDER_CLUSTER_NAME, Role::ProjectAdmin),
+        &world,
+    );
+    let action = match admit(
+        &Request::abort(PLACEHOLDER_CLUSTER_NAME, Role::ProjectAdmin),
+        &world,
+    ) {
         Ok(_) => DeleteAction::Abort,
         Err(_) => DeleteAction::Delete,
     };
@@ -152,8 +158,11 @@ pub fn can_delete(state: State) -> Result<Eligibility, Refusal> {
 /// Fails for a state that only gateways have.
 pub fn can_force_delete(query: impl Into<ForceDeleteQuery>) -> Result<Eligibility, Refusal> {
     let query = query.into();
-    let world = cluster_world(query.state, query.deleting_for)?;
-    let admission = admit(&Request::force_delete(PLACEHOLDER, query.role, ""), &world);
+    let world = world_with_cluster_state(query.state, query.deleting_for)?;
+    let admission = admit(
+        &Request::force_delete(PLACEHOLDER_CLUSTER_NAME, query.role, ""),
+        &world,
+    );
     Ok(Eligibility::new(
         admission,
         "the waiting period is over; any remaining machines stay allocated in MAAS",
@@ -173,7 +182,7 @@ pub fn can_delete_gateway(clusters: u32) -> Result<Eligibility, Refusal> {
             "use a smaller number",
         ));
     }
-    let mut world = gateway_world(1, 0);
+    let mut world = world_with_gateway(1, 0);
     for id in (1..=clusters).map(|number| format!("cluster-{number}")) {
         world
             .desired
@@ -182,12 +191,12 @@ pub fn can_delete_gateway(clusters: u32) -> Result<Eligibility, Refusal> {
         world
             .observed
             .clusters
-            .insert(id, running_record(ManagedBy::Palette));
+            .insert(id, running_cluster_record(ManagedBy::Palette));
     }
     let admission = admit(&Request::delete_pcg("gateway"), &world).map_err(|refusal| Refusal {
         message: format!(
             "the gateway is still used by {}",
-            counted(clusters, "cluster", "clusters")
+            count_with_noun(clusters, "cluster", "clusters")
         ),
         ..refusal
     });
@@ -204,7 +213,7 @@ pub fn can_resize_gateway(size: u32, to: u32) -> Result<Eligibility, Refusal> {
             "gateway",
             PoolSpec::control_plane("gateway", size),
         )];
-        check(&Desired {
+        reject_invalid_desired(&Desired {
             pcgs,
             ..Desired::default()
         })
@@ -216,7 +225,7 @@ pub fn can_resize_gateway(size: u32, to: u32) -> Result<Eligibility, Refusal> {
             &error.hint,
         )
     })?;
-    let world = gateway_world(size, check_size(to).map_or(0, |()| to));
+    let world = world_with_gateway(size, check_size(to).map_or(0, |()| to));
     Ok(Eligibility::new(
         admit(&Request::resize_pcg("gateway", to), &world),
         "the new size is supported, and no node is removed",
@@ -228,14 +237,14 @@ pub fn can_resize_gateway(size: u32, to: u32) -> Result<Eligibility, Refusal> {
 /// # Errors
 /// Fails if `size` exceeds the engine's limit.
 pub fn check_pool(role: PoolRole, size: u32, strategy: Strategy) -> Result<Eligibility, Refusal> {
-    super::check_count("size", size)?;
+    super::check_machine_count("size", size)?;
     let options = RolloutOptions::new()
         .role(role)
         .strategy(strategy)
         .backend(ManagedBy::Palette);
     let clusters = vec![options.to_spec(size, "r1")];
     Ok(Eligibility::new(
-        check(&Desired {
+        reject_invalid_desired(&Desired {
             clusters,
             ..Desired::default()
         }),
@@ -243,7 +252,7 @@ pub fn check_pool(role: PoolRole, size: u32, strategy: Strategy) -> Result<Eligi
     ))
 }
 
-fn check(desired: &Desired) -> Result<(), Refusal> {
+fn reject_invalid_desired(desired: &Desired) -> Result<(), Refusal> {
     let error = validate(desired)
         .into_iter()
         .find(|it| it.severity == Severity::Error);
@@ -253,7 +262,7 @@ fn check(desired: &Desired) -> Result<(), Refusal> {
 }
 
 /// Builds the world of a Palette cluster that has been in `state` for `duration`.
-fn cluster_world(state: State, duration: Duration) -> Result<World, Refusal> {
+fn world_with_cluster_state(state: State, duration: Duration) -> Result<World, Refusal> {
     if matches!(
         state,
         State::Installing | State::Upgrading | State::Resizing
@@ -282,10 +291,10 @@ fn cluster_world(state: State, duration: Duration) -> Result<World, Refusal> {
     world
         .desired
         .clusters
-        .push(ClusterSpec::new(PLACEHOLDER).managed_by_palette());
+        .push(ClusterSpec::new(PLACEHOLDER_CLUSTER_NAME).managed_by_palette());
     world
         .observed
         .clusters
-        .insert(PLACEHOLDER.to_owned(), record);
+        .insert(PLACEHOLDER_CLUSTER_NAME.to_owned(), record);
     Ok(world)
 }

@@ -4,10 +4,10 @@ pub(crate) mod eligibility;
 pub(crate) mod source;
 pub(crate) mod world;
 
-use self::document_checks::{complete_plan, intermediate_versions, rejected_edits};
-use self::source::{WorldSource, specs_of_change};
+use self::document_checks::{add_document_details, count_intermediate_versions, rejected_edits};
+use self::source::{WorldSource, specs_before_and_after};
 use self::world::world_before_change;
-use crate::model::counted;
+use crate::model::count_with_noun;
 use crate::prelude::*;
 use crate::validate::first_error;
 use crate::{
@@ -18,12 +18,15 @@ use crate::{
 use crate::{Millis, Opening};
 
 /// The name of the cluster in calls that take no name. It appears in keys, but not in messages.
-const PLACEHOLDER: &str = "example";
+const PLACEHOLDER_CLUSTER_NAME: &str = "example";
 
 fn hide_placeholder(message: &str) -> String {
     message
-        .replace(&format!("cluster \"{PLACEHOLDER}\""), "the cluster")
-        .replace(&format!("\"{PLACEHOLDER}/"), "\"")
+        .replace(
+            &format!("cluster \"{PLACEHOLDER_CLUSTER_NAME}\""),
+            "the cluster",
+        )
+        .replace(&format!("\"{PLACEHOLDER_CLUSTER_NAME}/"), "\"")
 }
 
 /// Describes the pool for [`plan_rollout`] and [`plan_resize`].
@@ -123,7 +126,7 @@ impl RolloutOptions {
         let pool = pool.max_parallel(self.max_parallel.unwrap_or(surge.max(unavailable)));
         let cluster = ClusterSpec {
             managed_by: self.backend,
-            ..ClusterSpec::new(PLACEHOLDER)
+            ..ClusterSpec::new(PLACEHOLDER_CLUSTER_NAME)
         };
         match self.role {
             PoolRole::ControlPlane => cluster.control_plane(pool),
@@ -231,7 +234,7 @@ impl Scenario {
         after: &WorldSource,
         spare_machines: Option<u32>,
     ) -> Result<Self, Refusal> {
-        let (current, target, notes) = specs_of_change(before, after)?;
+        let (current, target, notes) = specs_before_and_after(before, after)?;
         reject_invalid_spec(&current, |_| "before")?;
         reject_invalid_spec(&target, |_| "after")?;
         let mut scenario = Self::new(&current, target, spare_machines)?;
@@ -264,14 +267,14 @@ impl Scenario {
         target: ClusterSpec,
         spare_machines: Option<u32>,
     ) -> Result<Self, Refusal> {
-        check_count("spare_machines", spare_machines.unwrap_or(0))?;
+        check_machine_count("spare_machines", spare_machines.unwrap_or(0))?;
         let world = world_before_change(current, &target, spare_machines);
         let free = world
             .observed
             .machines
             .iter()
             .filter(|it| it.status == MachineStatus::Ready);
-        let spares = counted(free.count(), "spare machine", "spare machines");
+        let spares = count_with_noun(free.count(), "spare machine", "spare machines");
         let mut notes = vec![format!("Assumes {spares} and typical step durations.")];
         let is_ignored = |pool: &PoolSpec| {
             pool.max_parallel > 1 && !matches!(pool.strategy, Strategy::Custom { .. })
@@ -326,7 +329,9 @@ impl Scenario {
         }
         self.add_intermediate_upgrades(&mut plan, is_cancelled);
         match &self.after {
-            Some(after) => complete_plan(&mut plan, &self.world, self.before.as_ref(), after),
+            Some(after) => {
+                add_document_details(&mut plan, &self.world, self.before.as_ref(), after)
+            }
             None => {
                 for finding in plan.risks.iter_mut().chain(&mut plan.blockers) {
                     finding.message = hide_placeholder(&finding.message);
@@ -338,7 +343,9 @@ impl Scenario {
 
     fn add_intermediate_upgrades(&self, plan: &mut Plan, is_cancelled: IsCancelled<'_>) {
         let documents = self.before.as_ref().zip(self.after.as_ref());
-        let count = documents.map_or(0, |(before, after)| intermediate_versions(before, after));
+        let count = documents.map_or(0, |(before, after)| {
+            count_intermediate_versions(before, after)
+        });
         let Some(current) = self.world.desired.clusters.first().filter(|_| count > 0) else {
             return;
         };
@@ -361,7 +368,7 @@ impl Scenario {
         plan.risks.push(
             finding
                 .hint("import an image for each minor version into MAAS")
-                .warning(),
+                .into_warning(),
         );
     }
 }
@@ -374,7 +381,7 @@ fn invalid_argument(argument: &str, problem: &str, hint: &str) -> Refusal {
 }
 
 /// Rejects a number of machines before any memory is allocated for them.
-fn check_count(argument: &str, count: u32) -> Result<(), Refusal> {
+fn check_machine_count(argument: &str, count: u32) -> Result<(), Refusal> {
     // A change can need as many spare machines as it has nodes.
     let limit = Limits::default().machines / 2;
     if count <= limit {
@@ -396,5 +403,8 @@ fn reject_invalid_spec(
             ..invalid_argument(argument_at(&error.path), &problem, &error.hint)
         });
     }
-    check_count(argument_at(""), crate::fleet::assembly::nodes_wanted(spec))
+    check_machine_count(
+        argument_at(""),
+        crate::fleet::assembly::desired_node_count(spec),
+    )
 }

@@ -40,7 +40,7 @@ impl WorldSource {
             Self::Cluster(document) => document.plan(),
             Self::Spec(spec) => (**spec).clone(),
             Self::Pools(document) => {
-                let mut spec = document.plan(&user_data(document));
+                let mut spec = document.plan(&user_data_by_pool(document));
                 for (pool, written) in spec.workers.iter_mut().zip(&document.pools) {
                     pool.size = written
                         .bounds()
@@ -62,7 +62,7 @@ impl WorldSource {
     }
 }
 
-pub(super) fn user_data(document: &PoolsDocument) -> BTreeMap<String, String> {
+pub(super) fn user_data_by_pool(document: &PoolsDocument) -> BTreeMap<String, String> {
     let pools = document.pools.iter();
     pools
         .filter_map(|pool| Some((pool.name.clone(), pool.user_data.clone()?)))
@@ -71,7 +71,7 @@ pub(super) fn user_data(document: &PoolsDocument) -> BTreeMap<String, String> {
 
 /// Returns the specs before and after a change, and the assumptions behind them. A pool's revisions differ only if its
 /// back end replaces its nodes.
-pub(super) fn specs_of_change(
+pub(super) fn specs_before_and_after(
     before: &WorldSource,
     after: &WorldSource,
 ) -> Result<(ClusterSpec, ClusterSpec, Vec<String>), Refusal> {
@@ -180,7 +180,7 @@ fn with_equivalent_lists_of(after: &ClusterDocument, before: &ClusterDocument) -
 }
 
 fn align_pools_specs(old: &mut ClusterSpec, (after, new): (&PoolsDocument, &mut ClusterSpec)) {
-    let equivalent = after.revisions(&user_data(after));
+    let equivalent = after.revisions(&user_data_by_pool(after));
     for current in &mut old.workers {
         let mut pools = new.workers.iter_mut().zip(&after.pools);
         let Some((pool, written)) = pools.find(|(pool, _)| pool.id == current.id) else {

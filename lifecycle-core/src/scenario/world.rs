@@ -1,6 +1,6 @@
 //! Builds the world of a running cluster from its description.
 use super::source::WorldSource;
-use super::{check_count, reject_invalid_spec};
+use super::{check_machine_count, reject_invalid_spec};
 use crate::fleet::gateway_as_cluster;
 use crate::prelude::*;
 use crate::{
@@ -56,7 +56,7 @@ impl WorldBuilder {
     pub fn build(&self) -> Result<World, Refusal> {
         let spec = self.source.to_spec();
         reject_invalid_spec(&spec, |_| "document")?;
-        check_count("spare_machines", self.spare_machines)?;
+        check_machine_count("spare_machines", self.spare_machines)?;
         let mut world = world_before_change(&spec, &spec, Some(self.spare_machines));
         world.policy = self.source.policy();
         Ok(world)
@@ -70,7 +70,7 @@ pub(super) fn world_before_change(
     spare_machines: Option<u32>,
 ) -> World {
     let mut world = World::new(NOW_MS);
-    let hardware = Hardware(current.pools().chain(target.pools()).collect());
+    let hardware = MachineFactory(current.pools().chain(target.pools()).collect());
     let mut placed = current.clone();
     // The manifests give the remainder of a pool to the zones that come first alphabetically.
     for pool in placed
@@ -100,7 +100,7 @@ pub(super) fn world_before_change(
     let count = spare_machines.map_or(needed.len(), to_usize);
     let pools = (0..count).flat_map(|index| target.pools().map(move |pool| (pool, index + 1)));
     let others = pools.map(|(pool, index)| {
-        let mut machine = hardware.machine(pool, index);
+        let mut machine = hardware.build_machine(pool, index);
         // A `same_machine` pool reserves only its members.
         machine
             .reservation
@@ -112,7 +112,7 @@ pub(super) fn world_before_change(
     machines.extend(
         spares
             .zip(1..)
-            .map(|(machine, number)| named(machine, "spare", number)),
+            .map(|(machine, number)| with_numbered_name(machine, "spare", number)),
     );
     // Admission rejects a new zone in which MAAS has no machine at all.
     for zone in target
@@ -132,7 +132,7 @@ pub(super) fn world_before_change(
 }
 
 /// Builds the world of a running gateway named `gateway`.
-pub(super) fn gateway_world(size: u32, spare_machines: u32) -> World {
+pub(super) fn world_with_gateway(size: u32, spare_machines: u32) -> World {
     let gateway = PcgSpec::new("gateway", PoolSpec::control_plane("gateway", size));
     let cluster = gateway_as_cluster(&gateway);
     let mut world = world_before_change(&cluster, &cluster, Some(spare_machines));
@@ -142,11 +142,11 @@ pub(super) fn gateway_world(size: u32, spare_machines: u32) -> World {
 }
 
 /// Makes machines that have the hardware and tags for all of these pools.
-struct Hardware<'a>(Vec<&'a PoolSpec>);
+struct MachineFactory<'a>(Vec<&'a PoolSpec>);
 
-impl Hardware<'_> {
+impl MachineFactory<'_> {
     /// Returns a free machine in the pool's resource pool. Consecutive indexes give different zones.
-    fn machine(&self, pool: &PoolSpec, index: usize) -> Machine {
+    fn build_machine(&self, pool: &PoolSpec, index: usize) -> Machine {
         let zone = pool.azs.get(index % pool.azs.len().max(1));
         let most = |of: fn(&PoolSpec) -> u32| self.0.iter().map(|pool| of(pool)).max().unwrap_or(0);
         let tags = BTreeSet::from_iter(self.0.iter().flat_map(|pool| &pool.tags));
@@ -160,7 +160,7 @@ impl Hardware<'_> {
     }
 }
 
-fn named(machine: Machine, prefix: &str, number: usize) -> Machine {
+fn with_numbered_name(machine: Machine, prefix: &str, number: usize) -> Machine {
     let name = format!("{prefix}-{number}");
     Machine {
         system_id: name.clone(),
@@ -175,7 +175,7 @@ fn split_by_zone(cluster: &ClusterSpec) -> ClusterSpec {
         cluster
             .workers
             .iter()
-            .flat_map(|it| it.deployments(cluster.managed_by)),
+            .flat_map(|it| it.split_into_deployments(cluster.managed_by)),
     );
     for pool in workers
         .iter_mut()
@@ -193,13 +193,13 @@ fn split_by_zone(cluster: &ClusterSpec) -> ClusterSpec {
 fn needed_machines(
     current: &ClusterSpec,
     target: &ClusterSpec,
-    hardware: &Hardware<'_>,
+    hardware: &MachineFactory<'_>,
 ) -> Vec<Machine> {
     let (mut kept, mut surge) = (Vec::new(), Vec::<Machine>::new());
     for pool in target.pools() {
         let (mut usable, mut is_rolled) = (0, false);
         if let Some(old) = current.pool(&pool.id) {
-            for machine in (0..to_usize(old.size)).map(|index| hardware.machine(old, index)) {
+            for machine in (0..to_usize(old.size)).map(|index| hardware.build_machine(old, index)) {
                 let leaves_zone = !pool.azs.is_empty() && !pool.azs.contains(&machine.zone);
                 let is_replaced = old.revision != pool.revision
                     || leaves_zone && target.managed_by == ManagedBy::Engine;
@@ -207,7 +207,7 @@ fn needed_machines(
                 is_rolled |= is_replaced;
             }
         }
-        kept.extend((usable..to_usize(pool.size)).map(|index| hardware.machine(pool, index)));
+        kept.extend((usable..to_usize(pool.size)).map(|index| hardware.build_machine(pool, index)));
         if is_rolled {
             // Pools can take turns with the same spare machine. MachineDeployments are updated at the same time.
             let is_parallel = target.managed_by.follows_cluster_api()
@@ -217,22 +217,22 @@ fn needed_machines(
                 .filter(|machine| !is_parallel && machine.fits(pool))
                 .count();
             let extra = to_usize(pool.surge_and_unavailable().0.min(pool.size));
-            surge.extend((shared..extra).map(|index| hardware.machine(pool, index)));
+            surge.extend((shared..extra).map(|index| hardware.build_machine(pool, index)));
         }
     }
     kept.extend(surge);
     kept
 }
 
-fn add_nodes(world: &mut World, spec: &ClusterSpec, hardware: &Hardware<'_>) {
+fn add_nodes(world: &mut World, spec: &ClusterSpec, hardware: &MachineFactory<'_>) {
     let (observed, mut members) = (&mut world.observed, Vec::new());
     for (pool, index) in spec
         .pools()
         .flat_map(|pool| (0..pool.size).map(move |index| (pool, index)))
     {
         let id = format!("{}-{}", pool.id, index + 1);
-        let machine = named(
-            hardware.machine(pool, to_usize(index)),
+        let machine = with_numbered_name(
+            hardware.build_machine(pool, to_usize(index)),
             "machine",
             observed.machines.len() + 1,
         );
@@ -284,10 +284,10 @@ fn add_nodes(world: &mut World, spec: &ClusterSpec, hardware: &Hardware<'_>) {
     }
     observed
         .clusters
-        .insert(spec.id.clone(), running_record(spec.managed_by));
+        .insert(spec.id.clone(), running_cluster_record(spec.managed_by));
 }
 
-pub(super) fn running_record(managed_by: ManagedBy) -> ClusterObs {
+pub(super) fn running_cluster_record(managed_by: ManagedBy) -> ClusterObs {
     ClusterObs {
         state: managed_by
             .follows_cluster_api()

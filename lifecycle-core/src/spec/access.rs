@@ -14,7 +14,7 @@ use crate::prelude::*;
 #[read(check = check_palette_login)]
 pub struct PaletteAccess {
     /// URL of the Palette console, such as `https://console.spectrocloud.com`.
-    #[read(with = url)]
+    #[read(with = read_http_url)]
     pub url: String,
     /// Source of the Palette API key. The API key is required unless you set `user` and `password`.
     pub api_key: Option<SecretSource>,
@@ -38,7 +38,7 @@ pub struct PaletteAccess {
 #[serde(deny_unknown_fields)]
 pub struct MaasAccess {
     /// URL at which the gateway nodes reach MAAS, such as `http://10.11.12.13:5240/MAAS`. The URL must end in `/MAAS`.
-    #[read(with = maas_url)]
+    #[read(with = read_maas_url)]
     pub url: String,
     /// Source of the MAAS API key, which has the format `consumer:key:secret`.
     pub api_key: SecretSource,
@@ -55,12 +55,12 @@ pub struct MaasAccess {
 /// A private container registry that hosts the images for the gateway installation.
 #[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
-#[read(check = login)]
+#[read(check = check_user_and_password)]
 pub struct ImageRegistry {
     /// Name of the registry.
     pub name: String,
     /// URL of the registry, such as `https://registry.example.com`.
-    #[read(with = url)]
+    #[read(with = read_http_url)]
     pub url: String,
     /// Base path of the images within the registry.
     pub base_path: Option<String>,
@@ -80,13 +80,13 @@ pub struct ImageRegistry {
 /// HTTP proxy settings. Both `http_proxy` and `https_proxy` are required.
 #[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
-#[read(check = login)]
+#[read(check = check_user_and_password)]
 pub struct Proxy {
     /// Proxy URL for `http://` requests. Put the proxy's credentials in `user` and `password`, not in the URL.
-    #[read(with = url)]
+    #[read(with = read_http_url)]
     pub http_proxy: String,
     /// Proxy URL for `https://` requests. Put the proxy's credentials in `user` and `password`, not in the URL.
-    #[read(with = url)]
+    #[read(with = read_http_url)]
     pub https_proxy: String,
     /// Hosts, domains (`.example.com`) and CIDRs that bypass the proxy. The list must include the MAAS host, the
     /// machines' domain and subnet, and the pod and service CIDRs.
@@ -129,7 +129,7 @@ impl Proxy {
 }
 
 /// Returns the host part of a URL such as `http://10.11.12.13:5240/MAAS`.
-pub(super) fn host(url: &str) -> &str {
+pub(super) fn url_host(url: &str) -> &str {
     let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
     let host = rest.split('/').next().unwrap_or_default();
     match host.strip_prefix('[') {
@@ -139,16 +139,16 @@ pub(super) fn host(url: &str) -> &str {
 }
 
 /// Requires `user` and `password` to be set together.
-fn login(f: &mut Fields<'_, '_>) {
-    if f.has("user") || f.has("password") {
-        f.need("user");
-        f.need("password");
+fn check_user_and_password(f: &mut Fields<'_, '_>) {
+    if f.has_field("user") || f.has_field("password") {
+        f.mark_required("user");
+        f.mark_required("password");
     }
 }
 
 fn check_palette_login(f: &mut Fields<'_, '_>) {
-    login(f);
-    if f.has("api_key") == f.has("user") {
+    check_user_and_password(f);
+    if f.has_field("api_key") == f.has_field("user") {
         f.report(
             Code::Invalid,
             "must have either `api_key`, or `user` and `password`",
@@ -158,28 +158,28 @@ fn check_palette_login(f: &mut Fields<'_, '_>) {
 }
 
 /// Reads an HTTP or HTTPS URL, and rejects one that contains credentials.
-fn url(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
+fn read_http_url(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     let text = String::read(node, path, reader)?;
     // The message omits the URL, which may contain a password.
     if text.contains('@') {
         let hint = "remove the credentials from the URL, and set them in their own fields";
-        return reader.wrong_value(node, path, "must not contain credentials", hint);
+        return reader.report_invalid_value(node, path, "must not contain credentials", hint);
     }
     match text.split_once("://") {
-        Some(("http" | "https", rest)) if !host(rest).is_empty() => Some(text),
+        Some(("http" | "https", rest)) if !url_host(rest).is_empty() => Some(text),
         _ => {
             let hint = "use a URL that starts with `http://` or `https://`, followed by a hostname";
-            reader.wrong_value(node, path, "is not a valid URL", hint)
+            reader.report_invalid_value(node, path, "is not a valid URL", hint)
         }
     }
 }
 
 /// Reads a MAAS URL, which must end in `/MAAS`.
-fn maas_url(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
-    let url = url(node, path, reader)?;
+fn read_maas_url(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
+    let url = read_http_url(node, path, reader)?;
     if url.trim_end_matches('/').ends_with("/MAAS") {
         return Some(url);
     }
     let hint = "use a URL such as http://10.11.12.13:5240/MAAS";
-    reader.wrong_value(node, path, "must end in `/MAAS`", hint)
+    reader.report_invalid_value(node, path, "must end in `/MAAS`", hint)
 }

@@ -1,6 +1,6 @@
 //! Checks of a document change that need no API requests. Offline plans and the drivers both call them.
 use super::MachinePool;
-use crate::model::counted;
+use crate::model::count_with_noun;
 use crate::prelude::*;
 use crate::{Code, Finding, Pct, Version};
 
@@ -8,7 +8,7 @@ use crate::{Code, Finding, Pct, Version};
 #[must_use]
 pub fn check_max_lost(name: &str, limit: Pct, lost: u32, in_use: u32) -> Option<Finding> {
     (lost > limit.down(in_use)).then(|| {
-        let in_use = counted(in_use, "in-use machine", "in-use machines");
+        let in_use = count_with_noun(in_use, "in-use machine", "in-use machines");
         let message =
             format!("the change to \"{name}\" would release or redeploy {lost} of {in_use}");
         Finding::new(Code::TooManyLost, "/max_lost", message)
@@ -62,7 +62,7 @@ pub fn replacement_causes(
     deployed: &Deployment,
 ) -> Vec<&'static str> {
     let has_revision = |pool: &MachinePool| {
-        pool.revisions(user_data)
+        pool.equivalent_revision_pairs(user_data)
             .iter()
             .any(|(it, _)| Some(it) == deployed.revision.as_ref())
     };
@@ -84,7 +84,10 @@ pub fn replacement_causes(
         ..pool.clone()
     };
     let settings = [
-        ("image", !pool.image_names().contains(&deployed.image)),
+        (
+            "image",
+            !pool.equivalent_image_names().contains(&deployed.image),
+        ),
         (
             "user_data",
             deployed.revision.is_some() && !has_revision(&as_deployed),

@@ -1,6 +1,6 @@
 //! The cluster document (`cluster.yaml`).
 
-use super::reader::{Fields, Located, New, Read, Reader, list};
+use super::reader::{Fields, Located, New, Read, Reader, read_list};
 use super::tree::{Node, Value};
 use super::{
     AddonProfile, ClusterProfile, ControlPlaneDocument, Features, NetworkDocument,
@@ -16,7 +16,7 @@ use crate::{
 pub(super) const SCHEMA_VERSION: u32 = 1;
 
 /// Returns the default for a document that omits `schema_version`.
-pub(super) const fn this_version() -> u32 {
+pub(super) const fn default_schema_version() -> u32 {
     SCHEMA_VERSION
 }
 
@@ -27,12 +27,12 @@ pub(super) const fn this_version() -> u32 {
 /// commented example.
 #[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
-#[read(check = of_cluster)]
+#[read(check = check_cluster_fields)]
 pub struct ClusterDocument {
     /// Version of the document format, which must be 1. Default: 1.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1)))]
-    #[serde(default = "this_version")]
-    #[read(with = schema_version, new = SCHEMA_VERSION)]
+    #[serde(default = "default_schema_version")]
+    #[read(with = read_schema_version, new = SCHEMA_VERSION)]
     pub schema_version: u32,
     /// Name of the cluster: 1 to 63 lowercase letters, digits and dashes.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
@@ -44,7 +44,7 @@ pub struct ClusterDocument {
     pub tags: Vec<String>,
     /// Back end that creates and updates the cluster: `palette`, or `cluster_api` (Cluster API with the MAAS provider).
     /// A cluster document with `managed_by: engine` can be previewed but not applied. Default: `palette`.
-    #[serde(default = "palette", skip_serializing_if = "is_palette")]
+    #[serde(default = "default_managed_by", skip_serializing_if = "is_palette")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub managed_by: ManagedBy,
     /// Palette cluster profile to deploy, with optional pack overrides. This field is required when `managed_by` is
@@ -53,7 +53,7 @@ pub struct ClusterDocument {
     /// Palette add-on profiles to attach, upgrade and configure. Removing an entry detaches its profile only if a
     /// document attached it. Other profiles of the cluster are not changed. Default: none.
     #[or_default]
-    #[read(with = super::profiles::addon_profiles)]
+    #[read(with = super::profiles::read_addon_profiles)]
     pub addon_profiles: Vec<AddonProfile>,
     /// Palette cloud account that gives access to MAAS. This field is required when `managed_by` is `palette`.
     pub cloud_account: Option<CloudAccount>,
@@ -67,7 +67,7 @@ pub struct ClusterDocument {
     pub kubernetes_version: Option<Version>,
     /// Public SSH keys that are authorized to log in to the nodes. Default: none.
     #[or_default]
-    #[read(with = ssh_keys)]
+    #[read(with = read_ssh_keys)]
     pub ssh_keys: Vec<String>,
     /// NTP servers for the nodes. Default: the servers configured in the image.
     #[or_default]
@@ -109,7 +109,7 @@ pub struct ClusterDocument {
 /// document.
 #[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
-#[read(check = without_key)]
+#[read(check = reject_credential_fields)]
 pub struct CloudAccount {
     /// Name of the Palette cloud account. `apply` creates the cloud account if it does not exist.
     pub name: String,
@@ -122,7 +122,7 @@ pub struct CloudAccount {
     pub gateway: String,
 }
 
-pub(super) fn palette() -> ManagedBy {
+pub(super) fn default_managed_by() -> ManagedBy {
     ManagedBy::Palette
 }
 
@@ -154,7 +154,7 @@ impl ClusterDocument {
     /// Returns every unknown field, missing field, wrong type and malformed value, in source order. Call
     /// [`ClusterDocument::check`] afterwards to validate the configuration itself.
     pub fn read(root: &Node) -> Result<Self, Vec<Located<Finding>>> {
-        read_root(root)
+        read_document_root(root)
     }
 
     /// Validates the document without contacting MAAS or Palette, and returns errors followed by warnings.
@@ -167,11 +167,11 @@ impl ClusterDocument {
             clusters: vec![self.plan()],
             ..Desired::default()
         };
-        let mut findings = check(desired, &self.network);
+        let mut findings = validate_document_state(desired, &self.network);
         let workers = self.workers.iter().enumerate();
         let worker_findings =
-            workers.filter_map(|(index, pool)| pool.contradiction(self.managed_by, index));
-        findings.splice(0..0, worker_findings.chain(self.order_findings()));
+            workers.filter_map(|(index, pool)| pool.first_field_error(self.managed_by, index));
+        findings.splice(0..0, worker_findings.chain(self.check_update_order()));
         let pool = &self.control_plane;
         let control_plane_settings = (&pool.machines, pool.in_memory, pool.on_vm_hosts);
         let workers = self.workers.iter().enumerate();
@@ -181,12 +181,12 @@ impl ClusterDocument {
         });
         let pools = core::iter::once(("/control_plane".to_string(), control_plane_settings));
         for (path, (machines, in_memory, on_vm_hosts)) in pools.chain(workers) {
-            let small = machines.small_memory(&path);
-            let from_memory = || machines.run_from_memory(self.managed_by, &path);
+            let small = machines.memory_unit_warning(&path);
+            let from_memory = || machines.check_in_memory_support(self.managed_by, &path);
             findings.extend(small.or_else(|| in_memory.then(from_memory).flatten()));
             findings.extend(
                 on_vm_hosts
-                    .then(|| self.on_vm_hosts(&path, in_memory))
+                    .then(|| self.check_on_vm_hosts(&path, in_memory))
                     .flatten(),
             );
         }
@@ -195,7 +195,7 @@ impl ClusterDocument {
     }
 
     /// Checks whether the pool at this path may use `on_vm_hosts`.
-    fn on_vm_hosts(&self, pool: &str, in_memory: bool) -> Option<Finding> {
+    fn check_on_vm_hosts(&self, pool: &str, in_memory: bool) -> Option<Finding> {
         let refused = |field: &str, message: &str, hint: &str| {
             let path = format!("{pool}/{field}");
             Some(Finding::new(Code::Unsupported, path, message).hint(hint))
@@ -218,11 +218,11 @@ impl ClusterDocument {
             "with `vm_hosts`, the virtual machines of this pool would become VM hosts too";
         let hint = "move this pool to a cluster without `vm_hosts`";
         let finding = Finding::new(Code::Unsupported, format!("{pool}/on_vm_hosts"), message);
-        Some(finding.hint(hint).warning())
+        Some(finding.hint(hint).into_warning())
     }
 
     /// Reports unknown and repeated pool names in `update_order`.
-    fn order_findings(&self) -> Vec<Finding> {
+    fn check_update_order(&self) -> Vec<Finding> {
         let refused = |index: usize, message: String, hint: String| {
             Finding::new(Code::Invalid, format!("/update_order/{index}"), message).hint(hint)
         };
@@ -253,12 +253,12 @@ impl ClusterDocument {
     /// `requested_ms` is 0 until [`admit`](crate::admit) sets it.
     #[must_use]
     pub fn plan(&self) -> ClusterSpec {
-        super::plan::cluster(self)
+        super::plan::to_cluster_spec(self)
     }
 }
 
 /// Parses a complete document, and returns any findings in source order.
-pub(super) fn read_root<T: Read>(root: &Node) -> Result<T, Vec<Located<Finding>>> {
+pub(super) fn read_document_root<T: Read>(root: &Node) -> Result<T, Vec<Located<Finding>>> {
     let mut reader = Reader::default();
     let document = T::read(root, "", &mut reader);
     match document {
@@ -272,7 +272,7 @@ pub(super) fn read_root<T: Read>(root: &Node) -> Result<T, Vec<Located<Finding>>
 }
 
 /// Validates the desired state of a document. Returns errors first, with JSON pointers into the document.
-pub(super) fn check(desired: Desired, network: &NetworkDocument) -> Vec<Finding> {
+pub(super) fn validate_document_state(desired: Desired, network: &NetworkDocument) -> Vec<Finding> {
     let mut findings = validate(&desired);
     let subnets = network.subnet(u32::MAX).into_iter().collect();
     let planned = plan_network(&NetworkInput {
@@ -292,40 +292,40 @@ pub(super) fn check(desired: Desired, network: &NetworkDocument) -> Vec<Finding>
     findings
 }
 
-fn of_cluster(f: &mut Fields<'_, '_>) {
+fn check_cluster_fields(f: &mut Fields<'_, '_>) {
     let by_others = ["engine", "cluster_api"];
     if !by_others
         .iter()
         .any(|other| f.has_value("managed_by", other))
     {
-        f.need("cluster_profile");
-        f.need("cloud_account");
+        f.mark_required("cluster_profile");
+        f.mark_required("cloud_account");
     }
     f.refuse_secrets();
 }
 
-fn without_key(f: &mut Fields<'_, '_>) {
+fn reject_credential_fields(f: &mut Fields<'_, '_>) {
     for name in ["api_key", "key", "endpoint", "url", "api_endpoint"] {
         let message = format!("`{name}` is not allowed in a document");
         let hint = "remove it, and set MAAS_URL and MAAS_API_KEY in the environment";
-        f.refuse(name, &message, hint);
+        f.reject_field(name, &message, hint);
     }
 }
 
-pub(super) fn schema_version(node: &Node, path: &str, reader: &mut Reader) -> Option<u32> {
+pub(super) fn read_schema_version(node: &Node, path: &str, reader: &mut Reader) -> Option<u32> {
     match u32::read(node, path, reader)? {
         SCHEMA_VERSION => Some(SCHEMA_VERSION),
         other => {
             let what = format!(
                 "{other} is not supported: this release supports only version {SCHEMA_VERSION}"
             );
-            reader.wrong_value(node, path, &what, "")
+            reader.report_invalid_value(node, path, &what, "")
         }
     }
 }
 
-pub(super) fn ssh_keys(node: &Node, path: &str, reader: &mut Reader) -> Option<Vec<String>> {
-    list(node, path, reader, |node, path, reader| {
+pub(super) fn read_ssh_keys(node: &Node, path: &str, reader: &mut Reader) -> Option<Vec<String>> {
+    read_list(node, path, reader, |node, path, reader| {
         let text = String::read(node, path, reader)?;
         let known = ["ssh-", "ecdsa-sha2-", "sk-ssh-", "sk-ecdsa-"];
         let is_known = known.iter().any(|prefix| text.starts_with(prefix));
@@ -334,18 +334,19 @@ pub(super) fn ssh_keys(node: &Node, path: &str, reader: &mut Reader) -> Option<V
         }
         // The message omits the value, which may be a private key.
         let hint = "use the contents of a `.pub` file, such as `ssh-ed25519 AAAA… you@host`";
-        reader.wrong_value(node, path, "is not a public SSH key", hint)
+        reader.report_invalid_value(node, path, "is not a public SSH key", hint)
     })
 }
 
 impl Read for Version {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
         let Value::String(text) = &node.value else {
-            return reader.wrong_type(node, path, "a string such as \"1.33.4\"");
+            return reader.report_wrong_type(node, path, "a string such as \"1.33.4\"");
         };
         let hint = "use the major, minor and patch version, such as \"1.33.4\"";
         let version = text.parse().ok();
-        version
-            .or_else(|| reader.wrong_value(node, path, "is not a valid Kubernetes version", hint))
+        version.or_else(|| {
+            reader.report_invalid_value(node, path, "is not a valid Kubernetes version", hint)
+        })
     }
 }

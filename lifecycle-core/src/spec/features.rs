@@ -63,7 +63,7 @@ pub struct BackupPolicy {
     pub prefix: Option<String>,
     /// Retention period of each backup, in hours. The minimum is 1 hour.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
-    #[read(with = hours)]
+    #[read(with = read_positive_hours)]
     pub ttl_hours: u32,
     /// Namespaces to back up. Default: all namespaces.
     #[or_default]
@@ -89,11 +89,11 @@ pub enum IncludeClusterResources {
     Never,
 }
 
-fn hours(node: &Node, path: &str, reader: &mut Reader) -> Option<u32> {
+fn read_positive_hours(node: &Node, path: &str, reader: &mut Reader) -> Option<u32> {
     match u32::read(node, path, reader)? {
         0 => {
             let hint = "use a number of hours, such as 720 for 30 days";
-            reader.wrong_value(node, path, "must be at least 1", hint)
+            reader.report_invalid_value(node, path, "must be at least 1", hint)
         }
         hours => Some(hours),
     }

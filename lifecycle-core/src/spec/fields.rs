@@ -68,7 +68,7 @@ impl Field {
     #[must_use]
     pub fn of_cluster(pointer: &str) -> Option<&'static Self> {
         let fields = CLUSTER_FIELDS.iter();
-        let around = fields.filter(|field| holds(field.path, pointer));
+        let around = fields.filter(|field| field_contains_pointer(field.path, pointer));
         around.max_by_key(|field| field.path.len())
     }
 }
@@ -91,7 +91,7 @@ impl Edit {
 }
 
 /// Returns whether `pointer` refers to this field or to a value nested in it.
-fn holds(field: &str, pointer: &str) -> bool {
+fn field_contains_pointer(field: &str, pointer: &str) -> bool {
     let mut tokens = pointer.split('/');
     field.split('/').all(|wanted| {
         tokens
@@ -105,24 +105,29 @@ use Edit::{CarriedOut, OnlyRead, Refused};
 /// The nodes that Palette, Cluster API and the engine replace, in that order.
 type ReplacesByBackend = [Replaces; 3];
 
-const NOBODY: ReplacesByBackend = [Replaces::Nothing; 3];
-const ALL: ReplacesByBackend = [Replaces::All; 3];
+const REPLACES_NOTHING: ReplacesByBackend = [Replaces::Nothing; 3];
+const REPLACES_ALL: ReplacesByBackend = [Replaces::All; 3];
 /// For cluster profile fields, which Cluster API does not use.
-const BY_PROFILE: ReplacesByBackend = [Replaces::All, Replaces::Nothing, Replaces::All];
+const REPLACES_ALL_EXCEPT_ON_CAPI: ReplacesByBackend =
+    [Replaces::All, Replaces::Nothing, Replaces::All];
 /// For fields that Palette takes from the cluster profile instead.
-const WITHOUT_PROFILE: ReplacesByBackend = [Replaces::Nothing, Replaces::All, Replaces::All];
-const POOL: ReplacesByBackend = [Replaces::Pool; 3];
+const REPLACES_ALL_EXCEPT_ON_PALETTE: ReplacesByBackend =
+    [Replaces::Nothing, Replaces::All, Replaces::All];
+const REPLACES_POOL: ReplacesByBackend = [Replaces::Pool; 3];
 /// For fields that are not part of Cluster API's machine template.
-const NOT_BY_PROVIDER: ReplacesByBackend = [Replaces::Pool, Replaces::Nothing, Replaces::Pool];
+const REPLACES_POOL_EXCEPT_ON_CAPI: ReplacesByBackend =
+    [Replaces::Pool, Replaces::Nothing, Replaces::Pool];
 /// For fields in the kubeadm configuration, which a node reads only when it joins.
-const BY_KUBEADM: ReplacesByBackend = [Replaces::Nothing, Replaces::Pool, Replaces::Nothing];
-const CONTROL_PLANE_BY_KUBEADM: ReplacesByBackend =
+const KUBEADM_REPLACES_POOL: ReplacesByBackend =
+    [Replaces::Nothing, Replaces::Pool, Replaces::Nothing];
+const KUBEADM_REPLACES_CONTROL_PLANE: ReplacesByBackend =
     [Replaces::Nothing, Replaces::ControlPlane, Replaces::Nothing];
 
 /// For fields that only the Cluster API MAAS provider supports.
-const BY_PROVIDER: ReplacesByBackend = [Replaces::Nothing, Replaces::Pool, Replaces::Nothing];
+const PROVIDER_REPLACES_POOL: ReplacesByBackend =
+    [Replaces::Nothing, Replaces::Pool, Replaces::Nothing];
 
-const fn row(path: &'static str, edit: Edit, whose: ReplacesByBackend) -> Field {
+const fn field_row(path: &'static str, edit: Edit, whose: ReplacesByBackend) -> Field {
     let [palette, cluster_api, engine] = whose;
     Field {
         path,
@@ -133,242 +138,440 @@ const fn row(path: &'static str, edit: Edit, whose: ReplacesByBackend) -> Field 
     }
 }
 
-const NEW_CLUSTER: Edit =
+const NEEDS_NEW_CLUSTER: Edit =
     Refused("create a new cluster, because Palette cannot change this on an existing cluster");
-const NEW_PROFILE: Edit =
+const NEEDS_NEW_PROFILE_VERSION: Edit =
     Refused("choose a version of the cluster profile that has this Kubernetes version");
-const TWO_STRATEGIES: Edit =
+const CUSTOM_STRATEGY_REFUSED: Edit =
     Refused("use `expand_first` or `contract_first` for the control plane");
-const NOT_FROM_MEMORY: Edit =
+const IN_MEMORY_REFUSED: Edit =
     Refused("use `managed_by: cluster_api`, because Palette cannot deploy nodes in memory");
-const NO_DRAIN: Edit = OnlyRead("Palette uses its own drain settings");
-const NO_ERASE: Edit = OnlyRead("Palette releases machines with the disk erasure settings of MAAS");
-const NO_SPREAD: Edit = OnlyRead("Palette spreads nodes only across availability zones");
-const NO_SPARE: Edit = OnlyRead(
+const PALETTE_IGNORES_DRAIN: Edit = OnlyRead("Palette uses its own drain settings");
+const PALETTE_IGNORES_ERASE: Edit =
+    OnlyRead("Palette releases machines with the disk erasure settings of MAAS");
+const PALETTE_IGNORES_SPREAD: Edit =
+    OnlyRead("Palette spreads nodes only across availability zones");
+const PALETTE_IGNORES_ON_NO_SPARE: Edit = OnlyRead(
     "it is only checked before an update starts, and Palette always waits for a spare machine",
 );
 
 /// All fields of the cluster document, with the effect of changing each one.
 pub const CLUSTER_FIELDS: &[Field] = &[
-    row(
+    field_row(
         "/schema_version",
         OnlyRead("it only selects the document format"),
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row(
+    field_row(
         "/name",
         OnlyRead(
             "the name identifies the cluster, so a different name refers to a different cluster",
         ),
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row("/description", CarriedOut, NOBODY),
-    row("/tags", CarriedOut, NOBODY),
-    row("/managed_by", NEW_CLUSTER, NOBODY),
-    row("/cluster_profile/name", CarriedOut, BY_PROFILE),
-    row("/cluster_profile/uid", CarriedOut, BY_PROFILE),
-    row("/cluster_profile/version", CarriedOut, BY_PROFILE),
-    row("/cluster_profile/packs/*/name", CarriedOut, BY_PROFILE),
-    row("/cluster_profile/packs/*/tag", NEW_PROFILE, BY_PROFILE),
-    row("/cluster_profile/packs/*/values", CarriedOut, BY_PROFILE),
-    row("/cluster_profile/packs/*/patch", CarriedOut, BY_PROFILE),
-    row("/cluster_profile/variables", CarriedOut, BY_PROFILE),
-    row("/cluster_profile/scope", CarriedOut, BY_PROFILE),
-    row("/cluster_profile/secret_variables", CarriedOut, BY_PROFILE),
-    row("/addon_profiles/*/name", CarriedOut, NOBODY),
-    row("/addon_profiles/*/version", CarriedOut, NOBODY),
-    row("/addon_profiles/*/scope", CarriedOut, NOBODY),
-    row("/addon_profiles/*/packs/*/name", CarriedOut, NOBODY),
-    row(
+    field_row("/description", CarriedOut, REPLACES_NOTHING),
+    field_row("/tags", CarriedOut, REPLACES_NOTHING),
+    field_row("/managed_by", NEEDS_NEW_CLUSTER, REPLACES_NOTHING),
+    field_row(
+        "/cluster_profile/name",
+        CarriedOut,
+        REPLACES_ALL_EXCEPT_ON_CAPI,
+    ),
+    field_row(
+        "/cluster_profile/uid",
+        CarriedOut,
+        REPLACES_ALL_EXCEPT_ON_CAPI,
+    ),
+    field_row(
+        "/cluster_profile/version",
+        CarriedOut,
+        REPLACES_ALL_EXCEPT_ON_CAPI,
+    ),
+    field_row(
+        "/cluster_profile/packs/*/name",
+        CarriedOut,
+        REPLACES_ALL_EXCEPT_ON_CAPI,
+    ),
+    field_row(
+        "/cluster_profile/packs/*/tag",
+        NEEDS_NEW_PROFILE_VERSION,
+        REPLACES_ALL_EXCEPT_ON_CAPI,
+    ),
+    field_row(
+        "/cluster_profile/packs/*/values",
+        CarriedOut,
+        REPLACES_ALL_EXCEPT_ON_CAPI,
+    ),
+    field_row(
+        "/cluster_profile/packs/*/patch",
+        CarriedOut,
+        REPLACES_ALL_EXCEPT_ON_CAPI,
+    ),
+    field_row(
+        "/cluster_profile/variables",
+        CarriedOut,
+        REPLACES_ALL_EXCEPT_ON_CAPI,
+    ),
+    field_row(
+        "/cluster_profile/scope",
+        CarriedOut,
+        REPLACES_ALL_EXCEPT_ON_CAPI,
+    ),
+    field_row(
+        "/cluster_profile/secret_variables",
+        CarriedOut,
+        REPLACES_ALL_EXCEPT_ON_CAPI,
+    ),
+    field_row("/addon_profiles/*/name", CarriedOut, REPLACES_NOTHING),
+    field_row("/addon_profiles/*/version", CarriedOut, REPLACES_NOTHING),
+    field_row("/addon_profiles/*/scope", CarriedOut, REPLACES_NOTHING),
+    field_row(
+        "/addon_profiles/*/packs/*/name",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
         "/addon_profiles/*/packs/*/tag",
         Refused("choose a version of the add-on profile that has this pack version"),
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row("/addon_profiles/*/packs/*/values", CarriedOut, NOBODY),
-    row("/addon_profiles/*/packs/*/patch", CarriedOut, NOBODY),
-    row("/addon_profiles/*/variables", CarriedOut, NOBODY),
-    row("/cloud_account/name", NEW_CLUSTER, NOBODY),
-    row("/cloud_account/gateway", NEW_CLUSTER, NOBODY),
-    row("/domain", NEW_CLUSTER, NOBODY),
-    row(
+    field_row(
+        "/addon_profiles/*/packs/*/values",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
+        "/addon_profiles/*/packs/*/patch",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row("/addon_profiles/*/variables", CarriedOut, REPLACES_NOTHING),
+    field_row("/cloud_account/name", NEEDS_NEW_CLUSTER, REPLACES_NOTHING),
+    field_row(
+        "/cloud_account/gateway",
+        NEEDS_NEW_CLUSTER,
+        REPLACES_NOTHING,
+    ),
+    field_row("/domain", NEEDS_NEW_CLUSTER, REPLACES_NOTHING),
+    field_row(
         "/image",
         OnlyRead("the OS pack of the cluster profile selects the image"),
-        WITHOUT_PROFILE,
+        REPLACES_ALL_EXCEPT_ON_PALETTE,
     ),
-    row("/kubernetes_version", NEW_PROFILE, ALL),
-    row("/ssh_keys", CarriedOut, ALL),
-    row("/ntp_servers", CarriedOut, ALL),
-    row("/vm_hosts", CarriedOut, NOBODY),
-    row("/network/machine_subnet", NEW_CLUSTER, NOBODY),
-    row("/network/pod_cidr", NEW_CLUSTER, NOBODY),
-    row("/network/service_cidr", NEW_CLUSTER, NOBODY),
-    row(
+    field_row(
+        "/kubernetes_version",
+        NEEDS_NEW_PROFILE_VERSION,
+        REPLACES_ALL,
+    ),
+    field_row("/ssh_keys", CarriedOut, REPLACES_ALL),
+    field_row("/ntp_servers", CarriedOut, REPLACES_ALL),
+    field_row("/vm_hosts", CarriedOut, REPLACES_NOTHING),
+    field_row(
+        "/network/machine_subnet",
+        NEEDS_NEW_CLUSTER,
+        REPLACES_NOTHING,
+    ),
+    field_row("/network/pod_cidr", NEEDS_NEW_CLUSTER, REPLACES_NOTHING),
+    field_row("/network/service_cidr", NEEDS_NEW_CLUSTER, REPLACES_NOTHING),
+    field_row(
         "/network/vip",
         OnlyRead("MAAS assigns the IP address of the API server"),
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row(
+    field_row(
         "/network/node_mask",
         OnlyRead("the values of the profile's Kubernetes pack set the node mask"),
-        CONTROL_PLANE_BY_KUBEADM,
+        KUBEADM_REPLACES_CONTROL_PLANE,
     ),
-    row(
+    field_row(
         "/network/routable_pods",
         OnlyRead("it is only used to validate IP address ranges"),
-        NOBODY,
+        REPLACES_NOTHING,
     ),
     // Cluster API uses its own name for the control plane.
-    row("/control_plane/name", NEW_CLUSTER, NOT_BY_PROVIDER),
-    row("/control_plane/size", CarriedOut, NOBODY),
-    row("/control_plane/machines/resource_pool", CarriedOut, POOL),
-    row(
+    field_row(
+        "/control_plane/name",
+        NEEDS_NEW_CLUSTER,
+        REPLACES_POOL_EXCEPT_ON_CAPI,
+    ),
+    field_row("/control_plane/size", CarriedOut, REPLACES_NOTHING),
+    field_row(
+        "/control_plane/machines/resource_pool",
+        CarriedOut,
+        REPLACES_POOL,
+    ),
+    field_row(
         "/control_plane/machines/availability_zones",
         CarriedOut,
         // The provider chooses zones for new machines only.
-        NOT_BY_PROVIDER,
+        REPLACES_POOL_EXCEPT_ON_CAPI,
     ),
-    row("/control_plane/machines/spread_by", NO_SPREAD, NOBODY),
-    row("/control_plane/machines/min_cpu", CarriedOut, POOL),
-    row("/control_plane/machines/min_memory_mib", CarriedOut, POOL),
-    row(
+    field_row(
+        "/control_plane/machines/spread_by",
+        PALETTE_IGNORES_SPREAD,
+        REPLACES_NOTHING,
+    ),
+    field_row("/control_plane/machines/min_cpu", CarriedOut, REPLACES_POOL),
+    field_row(
+        "/control_plane/machines/min_memory_mib",
+        CarriedOut,
+        REPLACES_POOL,
+    ),
+    field_row(
         "/control_plane/machines/min_disk_gb",
         CarriedOut,
-        NOT_BY_PROVIDER,
+        REPLACES_POOL_EXCEPT_ON_CAPI,
     ),
-    row("/control_plane/machines/arch", CarriedOut, NOT_BY_PROVIDER),
-    row("/control_plane/machines/tags", CarriedOut, POOL),
-    row("/control_plane/in_memory", NOT_FROM_MEMORY, BY_PROVIDER),
-    row("/control_plane/on_vm_hosts", CarriedOut, POOL),
-    row("/control_plane/rolling_update", CarriedOut, NOBODY),
-    row(
+    field_row(
+        "/control_plane/machines/arch",
+        CarriedOut,
+        REPLACES_POOL_EXCEPT_ON_CAPI,
+    ),
+    field_row("/control_plane/machines/tags", CarriedOut, REPLACES_POOL),
+    field_row(
+        "/control_plane/in_memory",
+        IN_MEMORY_REFUSED,
+        PROVIDER_REPLACES_POOL,
+    ),
+    field_row("/control_plane/on_vm_hosts", CarriedOut, REPLACES_POOL),
+    field_row(
+        "/control_plane/rolling_update",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
         "/control_plane/rolling_update/custom/max_surge",
-        TWO_STRATEGIES,
-        NOBODY,
+        CUSTOM_STRATEGY_REFUSED,
+        REPLACES_NOTHING,
     ),
-    row(
+    field_row(
         "/control_plane/rolling_update/custom/max_unavailable",
-        TWO_STRATEGIES,
-        NOBODY,
+        CUSTOM_STRATEGY_REFUSED,
+        REPLACES_NOTHING,
     ),
-    row("/control_plane/on_no_spare", NO_SPARE, NOBODY),
-    row("/control_plane/drain_deadline_s", NO_DRAIN, NOBODY),
-    row("/control_plane/on_drain_deadline", NO_DRAIN, NOBODY),
-    row("/control_plane/erase", NO_ERASE, NOBODY),
-    row("/control_plane/labels", CarriedOut, BY_KUBEADM),
-    row("/control_plane/taints/*/key", CarriedOut, BY_KUBEADM),
-    row("/control_plane/taints/*/value", CarriedOut, BY_KUBEADM),
-    row("/control_plane/taints/*/effect", CarriedOut, BY_KUBEADM),
-    row("/control_plane/allow_workloads", CarriedOut, BY_KUBEADM),
-    row(
+    field_row(
+        "/control_plane/on_no_spare",
+        PALETTE_IGNORES_ON_NO_SPARE,
+        REPLACES_NOTHING,
+    ),
+    field_row(
+        "/control_plane/drain_deadline_s",
+        PALETTE_IGNORES_DRAIN,
+        REPLACES_NOTHING,
+    ),
+    field_row(
+        "/control_plane/on_drain_deadline",
+        PALETTE_IGNORES_DRAIN,
+        REPLACES_NOTHING,
+    ),
+    field_row(
+        "/control_plane/erase",
+        PALETTE_IGNORES_ERASE,
+        REPLACES_NOTHING,
+    ),
+    field_row("/control_plane/labels", CarriedOut, KUBEADM_REPLACES_POOL),
+    field_row(
+        "/control_plane/taints/*/key",
+        CarriedOut,
+        KUBEADM_REPLACES_POOL,
+    ),
+    field_row(
+        "/control_plane/taints/*/value",
+        CarriedOut,
+        KUBEADM_REPLACES_POOL,
+    ),
+    field_row(
+        "/control_plane/taints/*/effect",
+        CarriedOut,
+        KUBEADM_REPLACES_POOL,
+    ),
+    field_row(
+        "/control_plane/allow_workloads",
+        CarriedOut,
+        KUBEADM_REPLACES_POOL,
+    ),
+    field_row(
         "/control_plane/allow_large_control_plane",
         OnlyRead("it is only used to validate the control plane's size"),
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row(
+    field_row(
         "/control_plane/max_unhealthy",
         OnlyRead("Palette uses its own limit for replacing unhealthy nodes"),
-        NOBODY,
+        REPLACES_NOTHING,
     ),
     // Renaming a pool replaces it.
-    row("/workers/*/name", CarriedOut, POOL),
-    row("/workers/*/size", CarriedOut, NOBODY),
-    row("/workers/*/min_size", CarriedOut, NOBODY),
-    row("/workers/*/max_size", CarriedOut, NOBODY),
+    field_row("/workers/*/name", CarriedOut, REPLACES_POOL),
+    field_row("/workers/*/size", CarriedOut, REPLACES_NOTHING),
+    field_row("/workers/*/min_size", CarriedOut, REPLACES_NOTHING),
+    field_row("/workers/*/max_size", CarriedOut, REPLACES_NOTHING),
     // `remove_first` and `update_order` only control how other changes are applied.
-    row("/workers/*/remove_first", CarriedOut, NOBODY),
-    row("/update_order", CarriedOut, NOBODY),
-    row("/max_lost", CarriedOut, NOBODY),
-    row("/workers/*/machines/resource_pool", CarriedOut, POOL),
-    row("/workers/*/machines/availability_zones", CarriedOut, POOL),
-    row("/workers/*/machines/spread_by", NO_SPREAD, NOBODY),
-    row("/workers/*/machines/min_cpu", CarriedOut, POOL),
-    row("/workers/*/machines/min_memory_mib", CarriedOut, POOL),
-    row(
+    field_row("/workers/*/remove_first", CarriedOut, REPLACES_NOTHING),
+    field_row("/update_order", CarriedOut, REPLACES_NOTHING),
+    field_row("/max_lost", CarriedOut, REPLACES_NOTHING),
+    field_row(
+        "/workers/*/machines/resource_pool",
+        CarriedOut,
+        REPLACES_POOL,
+    ),
+    field_row(
+        "/workers/*/machines/availability_zones",
+        CarriedOut,
+        REPLACES_POOL,
+    ),
+    field_row(
+        "/workers/*/machines/spread_by",
+        PALETTE_IGNORES_SPREAD,
+        REPLACES_NOTHING,
+    ),
+    field_row("/workers/*/machines/min_cpu", CarriedOut, REPLACES_POOL),
+    field_row(
+        "/workers/*/machines/min_memory_mib",
+        CarriedOut,
+        REPLACES_POOL,
+    ),
+    field_row(
         "/workers/*/machines/min_disk_gb",
         CarriedOut,
-        NOT_BY_PROVIDER,
+        REPLACES_POOL_EXCEPT_ON_CAPI,
     ),
-    row("/workers/*/machines/arch", CarriedOut, NOT_BY_PROVIDER),
-    row("/workers/*/machines/tags", CarriedOut, POOL),
-    row("/workers/*/in_memory", NOT_FROM_MEMORY, BY_PROVIDER),
-    row("/workers/*/on_vm_hosts", CarriedOut, POOL),
-    row("/workers/*/rolling_update", CarriedOut, NOBODY),
-    row(
+    field_row(
+        "/workers/*/machines/arch",
+        CarriedOut,
+        REPLACES_POOL_EXCEPT_ON_CAPI,
+    ),
+    field_row("/workers/*/machines/tags", CarriedOut, REPLACES_POOL),
+    field_row(
+        "/workers/*/in_memory",
+        IN_MEMORY_REFUSED,
+        PROVIDER_REPLACES_POOL,
+    ),
+    field_row("/workers/*/on_vm_hosts", CarriedOut, REPLACES_POOL),
+    field_row("/workers/*/rolling_update", CarriedOut, REPLACES_NOTHING),
+    field_row(
         "/workers/*/rolling_update/custom/max_surge",
         CarriedOut,
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row(
+    field_row(
         "/workers/*/rolling_update/custom/max_unavailable",
         CarriedOut,
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row("/workers/*/on_no_spare", NO_SPARE, NOBODY),
-    row(
+    field_row(
+        "/workers/*/on_no_spare",
+        PALETTE_IGNORES_ON_NO_SPARE,
+        REPLACES_NOTHING,
+    ),
+    field_row(
         "/workers/*/max_parallel",
         OnlyRead("Palette takes the number of nodes to replace at a time from `rolling_update`"),
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row("/workers/*/node_repave_interval_s", CarriedOut, NOBODY),
+    field_row(
+        "/workers/*/node_repave_interval_s",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
     // Clearing `skip_update` replaces the nodes that skipped an update.
-    row("/workers/*/skip_update", CarriedOut, POOL),
-    row(
+    field_row("/workers/*/skip_update", CarriedOut, REPLACES_POOL),
+    field_row(
         "/workers/*/max_unhealthy",
         OnlyRead("Palette uses its own limit for replacing unhealthy nodes"),
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row("/workers/*/drain_deadline_s", NO_DRAIN, NOBODY),
-    row("/workers/*/on_drain_deadline", NO_DRAIN, NOBODY),
-    row("/workers/*/erase", NO_ERASE, NOBODY),
-    row("/workers/*/labels", CarriedOut, BY_KUBEADM),
-    row("/workers/*/taints/*/key", CarriedOut, BY_KUBEADM),
-    row("/workers/*/taints/*/value", CarriedOut, BY_KUBEADM),
-    row("/workers/*/taints/*/effect", CarriedOut, BY_KUBEADM),
-    row(
+    field_row(
+        "/workers/*/drain_deadline_s",
+        PALETTE_IGNORES_DRAIN,
+        REPLACES_NOTHING,
+    ),
+    field_row(
+        "/workers/*/on_drain_deadline",
+        PALETTE_IGNORES_DRAIN,
+        REPLACES_NOTHING,
+    ),
+    field_row("/workers/*/erase", PALETTE_IGNORES_ERASE, REPLACES_NOTHING),
+    field_row("/workers/*/labels", CarriedOut, KUBEADM_REPLACES_POOL),
+    field_row("/workers/*/taints/*/key", CarriedOut, KUBEADM_REPLACES_POOL),
+    field_row(
+        "/workers/*/taints/*/value",
+        CarriedOut,
+        KUBEADM_REPLACES_POOL,
+    ),
+    field_row(
+        "/workers/*/taints/*/effect",
+        CarriedOut,
+        KUBEADM_REPLACES_POOL,
+    ),
+    field_row(
         "/addons",
         OnlyRead("Palette installs only the packs of the cluster profile"),
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row("/features/machine_management/schedule", CarriedOut, NOBODY),
-    row(
+    field_row(
+        "/features/machine_management/schedule",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
         "/features/machine_management/patch_on_boot",
         CarriedOut,
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row(
+    field_row(
         "/features/machine_management/reboot_if_required",
         CarriedOut,
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row(
+    field_row(
         "/features/scan_policy/kube_bench/schedule",
         CarriedOut,
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row(
+    field_row(
         "/features/scan_policy/kube_hunter/schedule",
         CarriedOut,
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row(
+    field_row(
         "/features/scan_policy/sonobuoy/schedule",
         CarriedOut,
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row("/features/backup_policy/location", CarriedOut, NOBODY),
-    row("/features/backup_policy/schedule", CarriedOut, NOBODY),
-    row("/features/backup_policy/prefix", CarriedOut, NOBODY),
-    row("/features/backup_policy/ttl_hours", CarriedOut, NOBODY),
-    row("/features/backup_policy/namespaces", CarriedOut, NOBODY),
-    row(
+    field_row(
+        "/features/backup_policy/location",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
+        "/features/backup_policy/schedule",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
+        "/features/backup_policy/prefix",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
+        "/features/backup_policy/ttl_hours",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
+        "/features/backup_policy/namespaces",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
         "/features/backup_policy/include_all_disks",
         CarriedOut,
-        NOBODY,
+        REPLACES_NOTHING,
     ),
-    row(
+    field_row(
         "/features/backup_policy/include_cluster_resources",
         CarriedOut,
-        NOBODY,
+        REPLACES_NOTHING,
     ),
 ];
 

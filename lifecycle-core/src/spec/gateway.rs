@@ -3,7 +3,8 @@
 use ipnet::IpNet;
 
 use super::cluster::{
-    SCHEMA_VERSION, check, is_palette, palette, read_root, schema_version, ssh_keys, this_version,
+    SCHEMA_VERSION, default_managed_by, default_schema_version, is_palette, read_document_root,
+    read_schema_version, read_ssh_keys, validate_document_state,
 };
 use super::reader::{Fields, Located, New, Read};
 use super::tree::Node;
@@ -20,12 +21,12 @@ use crate::{Code, Desired, Finding, ManagedBy, OnNoSpare, PcgSpec, Version};
 /// that is behind a firewall. The document says where to read each secret from, and never contains one.
 #[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
-#[read(check = of_gateway)]
+#[read(check = check_gateway_fields)]
 pub struct GatewayDocument {
     /// Version of the document format, which must be 1. Default: 1.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1)))]
-    #[serde(default = "this_version")]
-    #[read(with = schema_version, new = SCHEMA_VERSION)]
+    #[serde(default = "default_schema_version")]
+    #[read(with = read_schema_version, new = SCHEMA_VERSION)]
     pub schema_version: u32,
     /// Name of the gateway: 1 to 63 lowercase letters, digits and dashes. The name must be unique among clusters and
     /// gateways.
@@ -35,7 +36,7 @@ pub struct GatewayDocument {
     pub description: Option<String>,
     /// Back end that manages the gateway. A gateway document with `managed_by: engine` can be previewed but not
     /// applied. Gateways do not support `cluster_api`. Default: `palette`.
-    #[serde(default = "palette", skip_serializing_if = "is_palette")]
+    #[serde(default = "default_managed_by", skip_serializing_if = "is_palette")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub managed_by: ManagedBy,
     /// Palette URL and credentials for the gateway installation.
@@ -52,7 +53,7 @@ pub struct GatewayDocument {
     pub kubernetes_version: Option<Version>,
     /// Public SSH keys that are authorized to log in to the nodes. Default: none.
     #[or_default]
-    #[read(with = ssh_keys)]
+    #[read(with = read_ssh_keys)]
     pub ssh_keys: Vec<String>,
     /// NTP servers for the nodes. Default: the servers configured in the image.
     #[or_default]
@@ -94,7 +95,7 @@ impl GatewayDocument {
     /// # Errors
     /// Returns every unknown field, missing field, wrong type and malformed value, in source order.
     pub fn read(root: &Node) -> Result<Self, Vec<Located<Finding>>> {
-        read_root(root)
+        read_document_root(root)
     }
 
     /// Validates the document without contacting MAAS or Palette, and returns its errors and warnings. The path of each
@@ -105,9 +106,9 @@ impl GatewayDocument {
             pcgs: vec![self.plan()],
             ..Desired::default()
         };
-        let mut findings = check(desired, &self.network);
-        let own = (self.without_palette().into_iter())
-            .chain(self.too_small())
+        let mut findings = validate_document_state(desired, &self.network);
+        let own = (self.reject_cluster_api_backend().into_iter())
+            .chain(self.check_minimum_hardware())
             .chain(self.no_proxy_findings());
         findings.extend(self.disk_unit_warning());
         findings.splice(0..0, own.collect::<Vec<_>>());
@@ -115,7 +116,7 @@ impl GatewayDocument {
     }
 
     /// Rejects `managed_by: cluster_api`, because only Palette uses gateways.
-    fn without_palette(&self) -> Option<Finding> {
+    fn reject_cluster_api_backend(&self) -> Option<Finding> {
         (self.managed_by == ManagedBy::ClusterApi).then(|| {
             let message =
                 "`managed_by: cluster_api` is not supported for gateways, which only Palette uses";
@@ -124,7 +125,7 @@ impl GatewayDocument {
     }
 
     /// Reports machine constraints that are below Palette's minimum for a gateway.
-    fn too_small(&self) -> impl Iterator<Item = Finding> {
+    fn check_minimum_hardware(&self) -> impl Iterator<Item = Finding> {
         let machines = &self.machines;
         let least = [
             ("min_cpu", machines.min_cpu, 4, 4),
@@ -153,7 +154,7 @@ impl GatewayDocument {
                 "`min_disk_gb` is {given}, but Palette requires 65 GB (60 GiB) for a gateway and skips smaller machines"
             );
             let finding = Finding::new(Code::Invalid, "/machines/min_disk_gb", message);
-            finding.warning().hint("write `min_disk_gb: 65`")
+            finding.into_warning().hint("write `min_disk_gb: 65`")
         })
     }
 
@@ -161,7 +162,7 @@ impl GatewayDocument {
     fn no_proxy_findings(&self) -> impl Iterator<Item = Finding> {
         let network = &self.network;
         let range = |range: Option<IpNet>| range.map(|range| range.to_string());
-        let maas = self.maas.as_ref().map(|maas| access::host(&maas.url));
+        let maas = self.maas.as_ref().map(|maas| access::url_host(&maas.url));
         let inside = [
             ("MAAS", maas.map(ToOwned::to_owned)),
             ("the machine domain", Some(self.domain.clone())),
@@ -186,13 +187,13 @@ impl GatewayDocument {
     /// Converts the document to the engine's [`PcgSpec`]. `requested_ms` is 0 until [`admit`](crate::admit) sets it.
     #[must_use]
     pub fn plan(&self) -> PcgSpec {
-        super::plan::gateway(self)
+        super::plan::to_gateway_spec(self)
     }
 }
 
-fn of_gateway(f: &mut Fields<'_, '_>) {
+fn check_gateway_fields(f: &mut Fields<'_, '_>) {
     f.refuse_secrets();
-    f.refuse(
+    f.reject_field(
         "pairing_code",
         "`pairing_code` is not allowed in a document",
         "remove it: Palette generates a pairing code for each installation",

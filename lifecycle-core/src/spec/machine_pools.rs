@@ -1,6 +1,8 @@
 //! The machine pools document (`pools.yaml`), which needs only MAAS.
 
-use super::cluster::{SCHEMA_VERSION, read_root, schema_version, this_version};
+use super::cluster::{
+    SCHEMA_VERSION, default_schema_version, read_document_root, read_schema_version,
+};
 use super::maintenance_window::{self, MaintenanceWindow};
 use super::reader::{Located, New, Read};
 use super::repair::Repair;
@@ -22,8 +24,8 @@ use crate::{
 pub struct PoolsDocument {
     /// Version of the document format, which must be 1. Default: 1.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1)))]
-    #[serde(default = "this_version")]
-    #[read(with = schema_version, new = SCHEMA_VERSION)]
+    #[serde(default = "default_schema_version")]
+    #[read(with = read_schema_version, new = SCHEMA_VERSION)]
     pub schema_version: u32,
     /// Name of this set of machine pools: 1 to 63 lowercase letters, digits and dashes. palette-maas records the name
     /// on each machine in MAAS, to identify the machines that belong to the document.
@@ -33,7 +35,7 @@ pub struct PoolsDocument {
     pub pools: Vec<MachinePool>,
     /// Maximum number of machines that MAAS deploys at the same time, across all pools. Choose a number of simultaneous
     /// deployments that your network and image servers can handle. Default: 10.
-    #[serde(default = "ten")]
+    #[serde(default = "default_max_concurrent_deploys")]
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub max_concurrent_deploys: u32,
     /// Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds this limit,
@@ -100,7 +102,7 @@ pub struct MachinePool {
     #[or_default]
     pub rolling_update: Strategy,
     /// Maximum number of machines that are replaced at the same time. Default: 1.
-    #[serde(default = "one")]
+    #[serde(default = "default_max_parallel")]
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub max_parallel: u32,
     /// Redeploy an outdated machine instead of replacing it with a different machine. Redeploying the same machine
@@ -121,7 +123,7 @@ pub struct MachinePool {
     pub repair: Option<Repair>,
     /// Time allowed for draining a node, in seconds. This field applies only if the document has a `kubernetes`
     /// section. Default: 900.
-    #[serde(default = "quarter_of_an_hour")]
+    #[serde(default = "default_ready_timeout_s")]
     pub drain_deadline_s: u32,
     /// Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
     /// deletion of the remaining pods. Default: `wait`.
@@ -139,7 +141,7 @@ pub struct ReadyCheck {
     pub port: Option<u32>,
     /// Time that a new machine has to become ready after deployment, in seconds. A machine that is not ready in time is
     /// released, and another machine is deployed instead. Default: 900.
-    #[serde(default = "quarter_of_an_hour")]
+    #[serde(default = "default_ready_timeout_s")]
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub within_s: u32,
     /// Replace an in-use machine after it has failed the readiness check for this many seconds. With `same_machine`,
@@ -152,21 +154,21 @@ impl Default for ReadyCheck {
     fn default() -> Self {
         Self {
             port: None,
-            within_s: quarter_of_an_hour(),
+            within_s: default_ready_timeout_s(),
             replace_after_s: None,
         }
     }
 }
 
-fn quarter_of_an_hour() -> u32 {
+fn default_ready_timeout_s() -> u32 {
     900
 }
 
-fn one() -> u32 {
+fn default_max_parallel() -> u32 {
     1
 }
 
-fn ten() -> u32 {
+fn default_max_concurrent_deploys() -> u32 {
     10
 }
 
@@ -176,7 +178,7 @@ fn ten() -> u32 {
 pub struct MachineConditions {
     /// MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool. Default:
     /// `default`.
-    #[serde(default = "default_pool")]
+    #[serde(default = "default_resource_pool")]
     pub resource_pool: String,
     /// MAAS availability zones to spread the machines across. Default: any zone.
     #[or_default]
@@ -197,14 +199,14 @@ pub struct MachineConditions {
     pub tags: Vec<String>,
 }
 
-fn default_pool() -> String {
+fn default_resource_pool() -> String {
     "default".to_string()
 }
 
 impl Default for MachineConditions {
     fn default() -> Self {
         Self {
-            resource_pool: default_pool(),
+            resource_pool: default_resource_pool(),
             availability_zones: Vec::new(),
             min_cpu: 0,
             min_memory_mib: 0,
@@ -249,7 +251,7 @@ impl PoolsDocument {
     /// # Errors
     /// Returns every unknown field, missing field, wrong type and malformed value, in source order.
     pub fn read(root: &Node) -> Result<Self, Vec<Located<Finding>>> {
-        read_root(root)
+        read_document_root(root)
     }
 
     /// Validates the document without contacting MAAS, and returns errors followed by warnings. The path of each
@@ -270,11 +272,11 @@ impl PoolsDocument {
             findings.push(finding.hint("set it to 1 or more, or remove it to use the default"));
         }
         let pools = self.pools.iter().enumerate();
-        findings.extend(pools.filter_map(|(index, pool)| pool.contradiction(index)));
+        findings.extend(pools.filter_map(|(index, pool)| pool.first_field_error(index)));
         findings.extend(
             self.maintenance_windows
                 .iter()
-                .flat_map(|it| maintenance_window::check(it)),
+                .flat_map(|it| maintenance_window::validate_windows(it)),
         );
         for (index, pool) in self.pools.iter().enumerate() {
             if pool.repair.as_ref().is_some_and(|it| it.fence) && self.kubernetes.is_none() {
@@ -314,7 +316,8 @@ impl PoolsDocument {
     #[must_use]
     pub fn revisions(&self, user_data: &BTreeMap<String, String>) -> BTreeMap<Rev, Rev> {
         let pools = self.pools.iter();
-        let revisions = pools.flat_map(|pool| pool.revisions(user_data.get(&pool.name)));
+        let revisions =
+            pools.flat_map(|pool| pool.equivalent_revision_pairs(user_data.get(&pool.name)));
         revisions.collect()
     }
 
@@ -324,7 +327,7 @@ impl PoolsDocument {
     pub fn plan(&self, user_data: &BTreeMap<String, String>) -> ClusterSpec {
         let mut spec = ClusterSpec::new(self.name.clone());
         let pools = self.pools.iter();
-        let pools = pools.map(|pool| pool.plan(user_data.get(&pool.name)));
+        let pools = pools.map(|pool| pool.to_pool_spec(user_data.get(&pool.name)));
         spec.workers = pools.collect();
         spec
     }
@@ -363,11 +366,11 @@ impl PoolsDocument {
 }
 
 /// Minimum memory for in-memory deployment, as required by the Cluster API MAAS provider.
-pub(super) const MEMORY_TO_RUN_FROM_MIB: u32 = 16_384;
+pub(super) const IN_MEMORY_DEPLOY_MIN_MIB: u32 = 16_384;
 
 /// Returns the variants of a text that editors may produce: LF or CRLF, with or without a byte order mark, and with up
 /// to three trailing line breaks.
-fn spellings(text: &str) -> Vec<String> {
+fn line_ending_and_bom_variants(text: &str) -> Vec<String> {
     const MAX_BLANK_LINES: usize = 3;
     let meant = super::user_data(text);
     let lines: Vec<&str> = meant.lines().collect();
@@ -385,7 +388,7 @@ fn spellings(text: &str) -> Vec<String> {
 
 impl MachinePool {
     /// Returns the first invalid value or conflicting combination of fields.
-    fn contradiction(&self, index: usize) -> Option<Finding> {
+    fn first_field_error(&self, index: usize) -> Option<Finding> {
         let is_wrong = |port: u32| !(1..=65535).contains(&port);
         let keeps = !self.keep_disks.is_empty();
         let (field, message, hint) = if self.ready.port.is_some_and(is_wrong) {
@@ -404,14 +407,14 @@ impl MachinePool {
         } else if keeps && self.in_memory {
             let message = "`keep_disks` cannot be combined with `in_memory`, which does not write to the disks";
             ("keep_disks", message, "remove `keep_disks`")
-        } else if let Some(found) = self.wrong_bounds() {
+        } else if let Some(found) = self.size_bounds_error() {
             found
         } else if keeps && self.erase != Erase::None {
             let message = "`erase` cannot be combined with `keep_disks`";
             ("erase", message, "remove `erase` or `keep_disks`")
         } else {
             let repair = self.repair.as_ref()?;
-            let mut finding = repair.contradiction(self.ready.replace_after_s)?;
+            let mut finding = repair.first_field_error(self.ready.replace_after_s)?;
             finding.path = format!("/pools/{index}/{}", finding.path);
             return Some(finding);
         };
@@ -427,7 +430,7 @@ impl MachinePool {
     }
 
     /// Validates `min_size` and `max_size`. Returns the field, message and hint of the error.
-    fn wrong_bounds(&self) -> Option<(&'static str, &'static str, &'static str)> {
+    fn size_bounds_error(&self) -> Option<(&'static str, &'static str, &'static str)> {
         match (self.min_size, self.max_size) {
             (None, None) => None,
             (Some(_), None) => Some((
@@ -453,13 +456,13 @@ impl MachinePool {
     }
 
     /// Returns the hash of the pool's image, user data and `in_memory` setting.
-    fn revision(&self, user_data: Option<&String>) -> Rev {
+    fn revision_hash(&self, user_data: Option<&String>) -> Rev {
         let meant = user_data.map(|text| super::user_data(text));
-        self.revision_of(&self.image, meant.as_ref())
+        self.revision_for_image(&self.image, meant.as_ref())
     }
 
     /// Returns the revision for the given image name and user data.
-    fn revision_of(&self, image: &str, text: Option<&String>) -> Rev {
+    fn revision_for_image(&self, image: &str, text: Option<&String>) -> Rev {
         let mut parts = vec![Some(image), text.map(String::as_str)];
         // Fields added in later releases are hashed only if set. Otherwise every deployed machine would become
         // outdated.
@@ -470,7 +473,7 @@ impl MachinePool {
     }
 
     /// Returns the equivalent names of the image, with and without the operating system prefix.
-    pub(super) fn image_names(&self) -> Vec<String> {
+    pub(super) fn equivalent_image_names(&self) -> Vec<String> {
         let image = &self.image;
         let others = match image.split_once('/') {
             Some((_, release)) => vec![release.to_owned()],
@@ -482,27 +485,27 @@ impl MachinePool {
     }
 
     /// Returns every equivalent revision, paired with the current revision.
-    pub(super) fn revisions(&self, user_data: Option<&String>) -> Vec<(Rev, Rev)> {
-        let today = self.revision(user_data);
+    pub(super) fn equivalent_revision_pairs(&self, user_data: Option<&String>) -> Vec<(Rev, Rev)> {
+        let today = self.revision_hash(user_data);
         let mut texts: Vec<Option<String>> = vec![user_data.map(|text| super::user_data(text))];
-        let spellings = user_data.map_or_else(Vec::new, |text| spellings(text));
+        let spellings = user_data.map_or_else(Vec::new, |text| line_ending_and_bom_variants(text));
         texts.extend(spellings.into_iter().map(Some));
-        let images = self.image_names();
+        let images = self.equivalent_image_names();
         let all = images.iter().flat_map(|image| {
             texts
                 .iter()
-                .map(|text| self.revision_of(image, text.as_ref()))
+                .map(|text| self.revision_for_image(image, text.as_ref()))
         });
         all.map(|revision| (revision, today.clone())).collect()
     }
 
-    fn plan(&self, user_data: Option<&String>) -> PoolSpec {
+    fn to_pool_spec(&self, user_data: Option<&String>) -> PoolSpec {
         let mut machines = self.machines.clone();
         if self.in_memory {
-            machines.min_memory_mib = machines.min_memory_mib.max(MEMORY_TO_RUN_FROM_MIB);
+            machines.min_memory_mib = machines.min_memory_mib.max(IN_MEMORY_DEPLOY_MIN_MIB);
         }
         PoolSpec {
-            revision: self.revision(user_data),
+            revision: self.revision_hash(user_data),
             strategy: self.rolling_update,
             max_parallel: self.max_parallel,
             erase: self.erase,

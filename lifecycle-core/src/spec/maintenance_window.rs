@@ -2,7 +2,7 @@
 
 use super::reader::{New, Read};
 use crate::prelude::*;
-use crate::{Code, Finding, shown};
+use crate::{Code, Finding, sanitize_for_display};
 
 const DAYS: [&str; 7] = [
     "monday",
@@ -79,7 +79,7 @@ fn parse_days(text: &str) -> Option<(usize, usize)> {
 }
 
 /// Validates everything except the time zones, which only the driver knows.
-pub(super) fn check(windows: &[MaintenanceWindow]) -> Vec<Finding> {
+pub(super) fn validate_windows(windows: &[MaintenanceWindow]) -> Vec<Finding> {
     let mut findings = Vec::new();
     if windows.is_empty() {
         let message = "`maintenance_windows` is empty, so no machine could ever be updated";
@@ -106,7 +106,7 @@ pub(super) fn check(windows: &[MaintenanceWindow]) -> Vec<Finding> {
         }
         for (position, day) in window.days.iter().flatten().enumerate() {
             if parse_days(day).is_none() {
-                let message = format!("\"{}\" is not a day of the week", shown(day));
+                let message = format!("\"{}\" is not a day of the week", sanitize_for_display(day));
                 report(
                     &format!("days/{position}"),
                     &message,
@@ -115,7 +115,10 @@ pub(super) fn check(windows: &[MaintenanceWindow]) -> Vec<Finding> {
             }
         }
         if window.start_time().is_none() {
-            let message = format!("\"{}\" is not a time of day", shown(&window.start));
+            let message = format!(
+                "\"{}\" is not a time of day",
+                sanitize_for_display(&window.start)
+            );
             report("start", &message, "use a time from `00:00` to `23:59`");
         }
         if !(1..=WEEK_S).contains(&window.duration_s) {

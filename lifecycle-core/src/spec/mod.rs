@@ -75,7 +75,7 @@ pub use profile_document::{
 };
 pub use profiles::{AddonProfile, ClusterProfile, ProfileScope, SecretVariable, VariableValue};
 pub use reader::Located;
-pub(crate) use reader::nearest;
+pub(crate) use reader::closest_known_name;
 pub use rebuilds::{Rebuild, rebuilds};
 pub use repair::{Repair, RepairStep, TRIED_AGAIN_AFTER_MS, label_of};
 pub use schedule::Schedule;

@@ -4,7 +4,7 @@ use core::net::IpAddr;
 
 use ipnet::IpNet;
 
-use super::reader::{New, Read, Reader, parsed};
+use super::reader::{New, Read, Reader, read_from_str};
 use super::tree::Node;
 use crate::Subnet;
 use crate::prelude::*;
@@ -52,7 +52,7 @@ impl NetworkDocument {
 
 impl Read for IpNet {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
-        parsed(
+        read_from_str(
             node,
             path,
             reader,
@@ -64,7 +64,7 @@ impl Read for IpNet {
 
 impl Read for IpAddr {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
-        parsed(
+        read_from_str(
             node,
             path,
             reader,

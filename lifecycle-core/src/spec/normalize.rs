@@ -49,7 +49,7 @@ pub fn user_data(text: &str) -> String {
 #[must_use]
 pub fn pack_values(text: &str) -> String {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
-    canonical_yaml(text, false, value).unwrap_or_else(|| normalize_unparsed(text))
+    canonical_yaml(text, false, canonical_scalar).unwrap_or_else(|| normalize_unparsed(text))
 }
 
 /// Normalizes pack values like [`pack_values`], but omits the kubeadm settings that apply only to the control plane.
@@ -57,17 +57,17 @@ pub fn pack_values(text: &str) -> String {
 #[must_use]
 pub fn worker_pack_values(text: &str) -> String {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
-    canonical_yaml(text, true, value).unwrap_or_else(|| normalize_unparsed(text))
+    canonical_yaml(text, true, canonical_scalar).unwrap_or_else(|| normalize_unparsed(text))
 }
 
 /// Normalizes pack values for revision hashes. Revisions are stored, so the output must never change: different
 /// notations of a number or of null remain different values.
-pub(super) fn stored_pack_values(text: &str) -> String {
+pub(super) fn pack_values_for_revision(text: &str) -> String {
     // Stored revisions include the byte order mark, which the parser would drop.
     let marked = text.strip_prefix(BYTE_ORDER_MARK);
     let marked = marked.map(|rest| format!("\u{e000}{rest}"));
     let read = marked.as_deref().unwrap_or(text);
-    let canonical_yaml = canonical_yaml(read, false, stored_value);
+    let canonical_yaml = canonical_yaml(read, false, scalar_for_revision);
     canonical_yaml.map_or_else(
         || normalize_unparsed(text),
         |canonical_yaml| match marked {
@@ -90,7 +90,7 @@ fn canonical_yaml(
     for_workers: bool,
     value_of: fn(&str) -> Option<String>,
 ) -> Option<String> {
-    const KUBEADM: &str = "\"kubeadmconfig\"";
+    const KUBEADM_CONFIG_KEY: &str = "\"kubeadmconfig\"";
     let mut open = vec![Vec::new()];
     for event in Parser::new_from_str(text) {
         let value = match event.ok()?.0 {
@@ -103,10 +103,10 @@ fn canonical_yaml(
             Event::MappingEnd => {
                 let parts: Vec<String> = open.pop()?;
                 let key = open.last()?.last();
-                let is_kubeadm = for_workers && key.is_some_and(|key| key == KUBEADM);
+                let is_kubeadm = for_workers && key.is_some_and(|key| key == KUBEADM_CONFIG_KEY);
                 let is_left_out = |field: &&[String]| match field {
                     [name, _] if is_kubeadm => CONTROL_PLANE_KEYS.contains(&name.as_str()),
-                    [name, value] => for_workers && name == KUBEADM && value == "{}",
+                    [name, value] => for_workers && name == KUBEADM_CONFIG_KEY && value == "{}",
                     _ => false,
                 };
                 let fields = parts.chunks(2).filter(|field| !is_left_out(field));
@@ -131,7 +131,7 @@ fn canonical_yaml(
 }
 
 /// Returns the canonical form of a plain YAML scalar that is null, a boolean or a number.
-fn value(word: &str) -> Option<String> {
+fn canonical_scalar(word: &str) -> Option<String> {
     match word {
         "" | "~" | "null" | "Null" | "NULL" => return Some("null".to_owned()),
         "true" | "True" | "TRUE" => return Some("true".to_owned()),
@@ -161,7 +161,7 @@ fn value(word: &str) -> Option<String> {
     whole.map(|number| number.to_string()).or_else(broken)
 }
 
-fn stored_value(word: &str) -> Option<String> {
+fn scalar_for_revision(word: &str) -> Option<String> {
     let is_value = matches!(word, "" | "~") || serde_json::from_str::<Value>(word).is_ok();
     is_value.then(|| word.to_owned())
 }

@@ -25,7 +25,7 @@ pub struct PackOverride {
 // Programs build `PackOverride` with struct literals, so it cannot have the field `patch` itself.
 #[data(Read)]
 #[serde(deny_unknown_fields)]
-#[read(check = has_values_or_patch)]
+#[read(check = require_values_or_patch)]
 #[cfg_attr(feature = "schema", schemars(rename = "PackOverride"))]
 pub(super) struct PackEntry {
     /// Name of the pack in the cluster profile.
@@ -33,18 +33,20 @@ pub(super) struct PackEntry {
     /// Version tag of the pack. Default: the version in the cluster profile.
     tag: Option<String>,
     /// YAML text that replaces the pack's whole `values.yaml`. Default: the profile's values.
-    #[read(with = values)]
+    #[read(with = read_pack_values)]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     values: Option<String>,
     /// Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key. All other
     /// text stays as it is. After an upgrade, the patch applies to the new version's values.
-    #[read(with = patch)]
+    #[read(with = read_patch)]
     #[cfg_attr(feature = "schema", schemars(with = "Option<BTreeMap<String, Patch>>"))]
     patch: Option<Patch>,
 }
 
 impl PackEntry {
-    pub(super) fn split(entries: Vec<Self>) -> (Vec<PackOverride>, BTreeMap<String, Patch>) {
+    pub(super) fn into_overrides_and_patches(
+        entries: Vec<Self>,
+    ) -> (Vec<PackOverride>, BTreeMap<String, Patch>) {
         let (mut packs, mut patches) = (Vec::new(), BTreeMap::new());
         for Self {
             name,
@@ -63,7 +65,7 @@ impl PackEntry {
         (packs, patches)
     }
 
-    pub(super) fn join(
+    pub(super) fn from_overrides_and_patches(
         packs: Vec<PackOverride>,
         mut patches: BTreeMap<String, Patch>,
     ) -> Vec<Self> {
@@ -88,21 +90,25 @@ impl PackEntry {
     }
 }
 
-fn has_values_or_patch(fields: &mut Fields<'_, '_>) {
-    if !fields.has("values") {
-        fields.need("patch");
+fn require_values_or_patch(fields: &mut Fields<'_, '_>) {
+    if !fields.has_field("values") {
+        fields.mark_required("patch");
     }
 }
 
 /// Reads the entries of `packs`. Only the first entry of a pack counts, so a second one cannot be combined with a patch.
-pub(super) fn pack_entries(node: &Node, path: &str, reader: &mut Reader) -> Option<Vec<PackEntry>> {
+pub(super) fn read_pack_entries(
+    node: &Node,
+    path: &str,
+    reader: &mut Reader,
+) -> Option<Vec<PackEntry>> {
     let entries = Vec::<PackEntry>::read(node, path, reader)?;
     let is_repeated = |name: &str| entries.iter().filter(|it| it.name == name).count() > 1;
     match entries
         .iter()
         .find(|it| it.patch.is_some() && is_repeated(&it.name))
     {
-        Some(entry) => reader.wrong_value(
+        Some(entry) => reader.report_invalid_value(
             node,
             path,
             &format!("lists \"{}\" twice", entry.name),
@@ -113,7 +119,7 @@ pub(super) fn pack_entries(node: &Node, path: &str, reader: &mut Reader) -> Opti
 }
 
 /// Reads pack values as a string, which preserves their comments and key order.
-pub(super) fn values(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
+pub(super) fn read_pack_values(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     let Value::String(text) = &node.value else {
         let message = format!("`values` must be a string, found {}", node.value.kind());
         let hint = "use `patch` to change single values, or write `values: |` and indent the pack's YAML below it";
@@ -123,7 +129,7 @@ pub(super) fn values(node: &Node, path: &str, reader: &mut Reader) -> Option<Str
     Some(text.clone())
 }
 
-pub(super) fn patch(node: &Node, path: &str, reader: &mut Reader) -> Option<Patch> {
+pub(super) fn read_patch(node: &Node, path: &str, reader: &mut Reader) -> Option<Patch> {
     if !matches!(node.value, Value::Map(_)) {
         let message = format!("`patch` must be a mapping, found {}", node.value.kind());
         reader.report(

@@ -13,7 +13,7 @@ use crate::{Code, Finding};
 
 /// Placeholders for required fields. They cause no findings elsewhere: sizes are minimal, there are no address ranges
 /// that could overlap, and the only host needs no proxy.
-fn placeholders() -> Node {
+fn required_field_placeholders() -> Node {
     let machines = json!({"resource_pool": "stand-in", "min_cpu": 1, "min_memory_mib": 1});
     Node::from_json(&json!({
         "schema_version": 1,
@@ -44,7 +44,7 @@ pub fn validate_parsable_fields<D>(
     read: impl Fn(&Node) -> Result<D, ReadErrors>,
     check: impl Fn(&D) -> Vec<Finding>,
 ) -> Vec<Finding> {
-    let placeholders = placeholders();
+    let placeholders = required_field_placeholders();
     let mut root = root.clone();
     let mut patched = BTreeSet::new();
     let mut remaining = errors.to_vec();

@@ -1,6 +1,6 @@
 //! Conversion of documents to the engine's specs, and of engine paths back to document paths.
 
-use super::template::{Template, inplace};
+use super::template::{Template, hash_in_place_settings};
 use super::{
     ClusterDocument, ControlPlaneDocument, Field, GatewayDocument, MachineRequirements,
     NetworkDocument, WorkerPoolDocument, reserved_for,
@@ -9,32 +9,32 @@ use crate::prelude::*;
 use crate::{ClusterSpec, Id, NetSpec, PcgSpec, PoolRole, PoolSpec};
 use ipnet::IpNet;
 
-pub(super) fn cluster(document: &ClusterDocument) -> ClusterSpec {
+pub(super) fn to_cluster_spec(document: &ClusterDocument) -> ClusterSpec {
     let mut spec = ClusterSpec::new(document.name.clone());
     spec.managed_by = document.managed_by;
     let account = document.cloud_account.as_ref();
     spec.pcg_id = account.map(|account| account.gateway.clone());
-    spec.network = network(&document.network);
+    spec.network = to_network_spec(&document.network);
     spec.allow_large_control_plane = document.control_plane.allow_large_control_plane;
-    spec.control_plane = Some(control_plane(document, &document.control_plane));
+    spec.control_plane = Some(to_control_plane_spec(document, &document.control_plane));
     let workers = document.workers.iter();
-    spec.workers = workers.map(|pool| worker(document, pool)).collect();
+    spec.workers = workers.map(|pool| to_worker_spec(document, pool)).collect();
     spec.update_order.clone_from(&document.update_order);
     spec
 }
 
-pub(super) fn gateway(document: &GatewayDocument) -> PcgSpec {
-    let template = Template::of_gateway(document);
+pub(super) fn to_gateway_spec(document: &GatewayDocument) -> PcgSpec {
+    let template = Template::from_gateway_document(document);
     let pool = PoolSpec::control_plane("gateway", document.size);
-    let pool = machines(&template, pool, &document.machines);
+    let pool = with_revision_and_requirements(&template, pool, &document.machines);
     let pool = pool.on_no_spare(document.on_no_spare);
     PcgSpec {
         managed_by: document.managed_by,
-        ..PcgSpec::new(&document.name, pool).network(network(&document.network))
+        ..PcgSpec::new(&document.name, pool).network(to_network_spec(&document.network))
     }
 }
 
-fn network(document: &NetworkDocument) -> NetSpec {
+fn to_network_spec(document: &NetworkDocument) -> NetSpec {
     let ipv6 = matches!(document.pod_cidr, Some(IpNet::V6(_)));
     NetSpec {
         subnet: document.machine_subnet.as_ref().map(subnet_id),
@@ -46,7 +46,7 @@ fn network(document: &NetworkDocument) -> NetSpec {
     }
 }
 
-fn control_plane(document: &ClusterDocument, pool: &ControlPlaneDocument) -> PoolSpec {
+fn to_control_plane_spec(document: &ClusterDocument, pool: &ControlPlaneDocument) -> PoolSpec {
     let of_nodes = pool.machines.of_nodes(pool.on_vm_hosts);
     PoolSpec {
         strategy: pool.rolling_update,
@@ -58,16 +58,20 @@ fn control_plane(document: &ClusterDocument, pool: &ControlPlaneDocument) -> Poo
         taints: pool.taints.clone(),
         reservation: reserved_for(&pool.name, pool.on_vm_hosts),
         allow_workloads: pool.allow_workloads,
-        inplace_revision: Some(inplace(&pool.labels, &pool.taints, pool.allow_workloads)),
-        ..machines(
-            &Template::of_cluster(document, &of_nodes, pool.on_vm_hosts),
+        inplace_revision: Some(hash_in_place_settings(
+            &pool.labels,
+            &pool.taints,
+            pool.allow_workloads,
+        )),
+        ..with_revision_and_requirements(
+            &Template::from_cluster_document(document, &of_nodes, pool.on_vm_hosts),
             PoolSpec::new(pool.name.clone(), PoolRole::ControlPlane, pool.size),
             &of_nodes,
         )
     }
 }
 
-fn worker(document: &ClusterDocument, pool: &WorkerPoolDocument) -> PoolSpec {
+fn to_worker_spec(document: &ClusterDocument, pool: &WorkerPoolDocument) -> PoolSpec {
     let of_nodes = pool.machines.of_nodes(pool.on_vm_hosts);
     PoolSpec {
         strategy: pool.rolling_update,
@@ -82,16 +86,20 @@ fn worker(document: &ClusterDocument, pool: &WorkerPoolDocument) -> PoolSpec {
         labels: pool.labels.clone(),
         taints: pool.taints.clone(),
         reservation: reserved_for(&pool.name, pool.on_vm_hosts),
-        inplace_revision: Some(inplace(&pool.labels, &pool.taints, false)),
-        ..machines(
-            &Template::of_cluster(document, &of_nodes, pool.on_vm_hosts),
+        inplace_revision: Some(hash_in_place_settings(&pool.labels, &pool.taints, false)),
+        ..with_revision_and_requirements(
+            &Template::from_cluster_document(document, &of_nodes, pool.on_vm_hosts),
             PoolSpec::new(pool.name.clone(), PoolRole::Worker, pool.size),
             &of_nodes,
         )
     }
 }
 
-fn machines(template: &Template, pool: PoolSpec, machines: &MachineRequirements) -> PoolSpec {
+fn with_revision_and_requirements(
+    template: &Template,
+    pool: PoolSpec,
+    machines: &MachineRequirements,
+) -> PoolSpec {
     PoolSpec {
         revision: template.revision(),
         k8s_version: template.kubernetes_version,

@@ -1,7 +1,7 @@
 //! The control-plane and worker pools of a cluster document.
 
 use super::MachineConditions;
-use super::machine_pools::MEMORY_TO_RUN_FROM_MIB;
+use super::machine_pools::IN_MEMORY_DEPLOY_MIN_MIB;
 use super::reader::{Fields, New, Read, Reader};
 use super::tree::{Node, Value};
 use crate::prelude::*;
@@ -10,7 +10,7 @@ use crate::{Code, Erase, Finding, ManagedBy, OnDrainDeadline, OnNoSpare, Pct, St
 /// Constraints for the MAAS machines of a node pool. A machine must meet all of them.
 #[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
-#[read(check = in_mib)]
+#[read(check = reject_other_memory_units)]
 pub struct MachineRequirements {
     /// MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool.
     pub resource_pool: String,
@@ -42,17 +42,17 @@ pub struct MachineRequirements {
 
 impl MachineRequirements {
     /// Checks whether the pool can use in-memory deployment with this back end.
-    pub(super) fn run_from_memory(&self, by: ManagedBy, pool: &str) -> Option<Finding> {
+    pub(super) fn check_in_memory_support(&self, by: ManagedBy, pool: &str) -> Option<Finding> {
         if by != ManagedBy::ClusterApi {
             let message = "`in_memory` is supported only with Cluster API";
             let finding = Finding::new(Code::Unsupported, format!("{pool}/in_memory"), message);
             return Some(finding.hint("remove `in_memory`, or set `managed_by: cluster_api`"));
         }
-        (self.min_memory_mib < MEMORY_TO_RUN_FROM_MIB).then(|| {
+        (self.min_memory_mib < IN_MEMORY_DEPLOY_MIN_MIB).then(|| {
             let mib = self.min_memory_mib;
             let message = format!("{mib} MiB is too little memory for in-memory deployment");
             let path = format!("{pool}/machines/min_memory_mib");
-            let hint = format!("set `min_memory_mib` to at least {MEMORY_TO_RUN_FROM_MIB}");
+            let hint = format!("set `min_memory_mib` to at least {IN_MEMORY_DEPLOY_MIN_MIB}");
             Finding::new(Code::SmallMemory, path, message).hint(hint)
         })
     }
@@ -69,7 +69,7 @@ impl MachineRequirements {
     }
 
     /// Warns about a value such as `min_memory_mib: 8`, which was probably meant as GiB.
-    pub(super) fn small_memory(&self, pool: &str) -> Option<Finding> {
+    pub(super) fn memory_unit_warning(&self, pool: &str) -> Option<Finding> {
         let mib = self.min_memory_mib;
         (1..256).contains(&mib).then(|| {
             let message =
@@ -138,7 +138,7 @@ impl Arch {
 pub struct ControlPlaneDocument {
     /// Name of the control-plane pool. With `managed_by: engine`, the pool's nodes are named `{name}-1`, `{name}-2` and
     /// so on. Default: `control-plane`.
-    #[serde(default = "control_plane_name")]
+    #[serde(default = "default_control_plane_name")]
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
     /// Number of control-plane nodes: 1, 3, 5 or 7.
@@ -167,7 +167,7 @@ pub struct ControlPlaneDocument {
     #[or_default]
     pub on_no_spare: OnNoSpare,
     /// Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900.
-    #[serde(default = "drain_deadline")]
+    #[serde(default = "default_drain_deadline_s")]
     pub drain_deadline_s: u32,
     /// Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
     /// node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
@@ -194,7 +194,10 @@ pub struct ControlPlaneDocument {
     /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. A value of 0
     /// disables the replacement of unhealthy nodes. Only Cluster API uses this field. Default: `40%`.
     // Omitted if it has the default value, so that stored documents and saved plans do not change.
-    #[serde(default = "max_unhealthy", skip_serializing_if = "is_max_unhealthy")]
+    #[serde(
+        default = "default_max_unhealthy",
+        skip_serializing_if = "is_default_max_unhealthy"
+    )]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub max_unhealthy: Pct,
 }
@@ -245,7 +248,7 @@ pub struct WorkerPoolDocument {
     pub on_no_spare: OnNoSpare,
     /// Maximum number of nodes that are replaced at the same time. Palette takes its limit from `rolling_update`
     /// instead of this field. Default: 1.
-    #[serde(default = "one")]
+    #[serde(default = "default_max_parallel")]
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
     pub max_parallel: u32,
     /// Minimum time between two node replacements, in seconds. Default: 0.
@@ -257,10 +260,10 @@ pub struct WorkerPoolDocument {
     pub skip_update: bool,
     /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
     /// API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field. Default: `40%`.
-    #[serde(default = "max_unhealthy")]
+    #[serde(default = "default_max_unhealthy")]
     pub max_unhealthy: Pct,
     /// Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900.
-    #[serde(default = "drain_deadline")]
+    #[serde(default = "default_drain_deadline_s")]
     pub drain_deadline_s: u32,
     /// Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
     /// node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
@@ -289,7 +292,7 @@ impl WorkerPoolDocument {
     }
 
     /// Validates `min_size`, `max_size` and `remove_first`, which are not part of the engine's spec.
-    pub(super) fn contradiction(&self, by: ManagedBy, index: usize) -> Option<Finding> {
+    pub(super) fn first_field_error(&self, by: ManagedBy, index: usize) -> Option<Finding> {
         let (field, message, hint) = match (self.min_size, self.max_size) {
             _ if by == ManagedBy::Engine && !self.remove_first.is_empty() => (
                 "remove_first",
@@ -322,10 +325,10 @@ impl WorkerPoolDocument {
     }
 }
 
-fn in_mib(f: &mut Fields<'_, '_>) {
+fn reject_other_memory_units(f: &mut Fields<'_, '_>) {
     for name in ["min_memory_gb", "min_memory_mb"] {
         let hint = "use `min_memory_mib` instead, such as `min_memory_mib: 16384` for 16 GiB";
-        f.refuse(name, "memory must be specified in MiB", hint);
+        f.reject_field(name, "memory must be specified in MiB", hint);
     }
 }
 
@@ -333,31 +336,31 @@ fn check_control_plane_fields(f: &mut Fields<'_, '_>) {
     for name in ["max_parallel", "node_repave_interval_s", "skip_update"] {
         let message = format!("`{name}` is allowed only in worker pools");
         let hint = "remove it from the control plane";
-        f.refuse(name, &message, hint);
+        f.reject_field(name, &message, hint);
     }
 }
 
 fn check_worker_fields(f: &mut Fields<'_, '_>) {
     let message = "`allow_workloads` is allowed only for the control plane";
     let hint = "remove it: worker nodes always run workloads";
-    f.refuse("allow_workloads", message, hint);
+    f.reject_field("allow_workloads", message, hint);
 }
 
-fn control_plane_name() -> String {
+fn default_control_plane_name() -> String {
     "control-plane".to_owned()
 }
-const fn drain_deadline() -> u32 {
+const fn default_drain_deadline_s() -> u32 {
     900
 }
-const fn one() -> u32 {
+const fn default_max_parallel() -> u32 {
     1
 }
-const fn max_unhealthy() -> Pct {
+const fn default_max_unhealthy() -> Pct {
     Pct::Percent(40)
 }
 #[allow(clippy::trivially_copy_pass_by_ref)]
-fn is_max_unhealthy(pct: &Pct) -> bool {
-    *pct == max_unhealthy()
+fn is_default_max_unhealthy(pct: &Pct) -> bool {
+    *pct == default_max_unhealthy()
 }
 #[derive(Read)]
 struct Custom {
@@ -390,9 +393,9 @@ impl Read for Pct {
             Value::Integer(_) => u32::read(node, path, reader).map(Self::Count),
             Value::String(text) => text.parse().ok().or_else(|| {
                 let what = "must be a count or a percentage";
-                reader.wrong_value(node, path, what, "use a value such as 5 or \"20%\"")
+                reader.report_invalid_value(node, path, what, "use a value such as 5 or \"20%\"")
             }),
-            _ => reader.wrong_type(node, path, "a count or a percentage"),
+            _ => reader.report_wrong_type(node, path, "a count or a percentage"),
         }
     }
 }

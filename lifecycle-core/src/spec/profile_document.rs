@@ -3,8 +3,10 @@
 use core::fmt;
 
 use super::ProfileScope;
-use super::cluster::{SCHEMA_VERSION, read_root, schema_version, this_version};
-use super::pack_overrides::{Patch, patch, values};
+use super::cluster::{
+    SCHEMA_VERSION, default_schema_version, read_document_root, read_schema_version,
+};
+use super::pack_overrides::{Patch, read_pack_values, read_patch};
 use super::reader::{Located, New, Read, Reader};
 use super::tree::Node;
 use crate::prelude::*;
@@ -19,8 +21,8 @@ use crate::{Code, Finding};
 pub struct ProfileDocument {
     /// Version of the document format, which must be 1. Default: 1.
     #[cfg_attr(feature = "schema", schemars(range(min = 1, max = 1)))]
-    #[serde(default = "this_version")]
-    #[read(with = schema_version, new = SCHEMA_VERSION)]
+    #[serde(default = "default_schema_version")]
+    #[read(with = read_schema_version, new = SCHEMA_VERSION)]
     pub schema_version: u32,
     /// Name of the cluster profile.
     pub name: String,
@@ -70,10 +72,10 @@ pub struct ProfilePack {
     /// that has this version.
     pub registry: Option<String>,
     /// YAML text that replaces the pack's whole `values.yaml`. Default: the values in the registry.
-    #[read(with = values)]
+    #[read(with = read_pack_values)]
     pub values: Option<String>,
     /// Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key.
-    #[read(with = patch)]
+    #[read(with = read_patch)]
     #[cfg_attr(feature = "schema", schemars(with = "Option<BTreeMap<String, Patch>>"))]
     pub patch: Option<Patch>,
     /// Kubernetes manifests that Palette applies with the pack. Default: none.
@@ -105,7 +107,7 @@ pub struct VariableDefinition {
     pub description: Option<String>,
     /// Format of the value: `string`, `number`, `boolean`, `ipv4`, `ipv4cidr`, `ipv6`, `version` or `base64`. Default:
     /// `string`.
-    #[read(with = variable_format)]
+    #[read(with = read_variable_format)]
     pub format: Option<String>,
     /// Value for clusters that set none.
     pub default_value: Option<String>,
@@ -131,7 +133,7 @@ pub struct VariableDefinition {
     pub multiline: bool,
 }
 
-fn variable_format(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
+fn read_variable_format(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     let formats = [
         "string", "number", "boolean", "ipv4", "ipv4cidr", "ipv6", "version", "base64",
     ];
@@ -172,7 +174,7 @@ impl ProfileDocument {
     /// # Errors
     /// Every unknown, missing and invalid field.
     pub fn read(root: &Node) -> Result<Self, Vec<Located<Finding>>> {
-        read_root(root)
+        read_document_root(root)
     }
 
     /// Validates the document without contacting Palette. The path of each finding is a JSON pointer into the document.
@@ -192,17 +194,17 @@ impl ProfileDocument {
             )
             .hint(format!("add a value after `{field}:`"))
         }));
-        findings.extend(repeated_names(
+        findings.extend(duplicate_name_findings(
             "/packs",
             self.packs.iter().map(|it| &it.name),
         ));
-        findings.extend(repeated_names(
+        findings.extend(duplicate_name_findings(
             "/variables",
             self.variables.iter().map(|it| &it.name),
         ));
         for (index, pack) in self.packs.iter().enumerate() {
             let path = format!("/packs/{index}");
-            findings.extend(repeated_names(
+            findings.extend(duplicate_name_findings(
                 &format!("{path}/manifests"),
                 pack.manifests.iter().map(|it| &it.name),
             ));
@@ -215,7 +217,10 @@ impl ProfileDocument {
     }
 }
 
-fn repeated_names<'a>(list: &str, names: impl Iterator<Item = &'a String>) -> Vec<Finding> {
+fn duplicate_name_findings<'a>(
+    list: &str,
+    names: impl Iterator<Item = &'a String>,
+) -> Vec<Finding> {
     let mut seen = BTreeSet::new();
     let repeated = names.enumerate().filter(|(_, name)| !seen.insert(*name));
     Vec::from_iter(repeated.map(|(index, name)| {

@@ -4,7 +4,7 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::pack_overrides::{PackEntry, PackOverride, Patch, pack_entries};
+use super::pack_overrides::{PackEntry, PackOverride, Patch, read_pack_entries};
 use super::reader::{Fields, New, Read, Reader};
 use super::tree::{Node, Value};
 use crate::Code;
@@ -102,7 +102,7 @@ pub enum VariableValue {
 #[serde(deny_unknown_fields)]
 pub struct SecretVariable {
     /// Name of the environment variable that holds the value.
-    #[read(with = environment_variable)]
+    #[read(with = read_env_variable_name)]
     pub env: String,
     /// Change this number to send a new value. Palette does not return secrets, so `apply` cannot compare them.
     /// Default: 1.
@@ -208,7 +208,7 @@ struct SerializedAddon {
     version: Option<String>,
     scope: Option<ProfileScope>,
     #[or_default]
-    #[read(with = pack_entries)]
+    #[read(with = read_pack_entries)]
     packs: Vec<PackEntry>,
     #[or_default]
     variables: BTreeMap<String, VariableValue>,
@@ -219,14 +219,14 @@ macro_rules! serialized_as {
     ($profile:ident, $serialized:ident, [$($field:ident),*]) => {
         impl From<$serialized> for $profile {
             fn from(profile: $serialized) -> Self {
-                let (packs, patches) = PackEntry::split(profile.packs);
+                let (packs, patches) = PackEntry::into_overrides_and_patches(profile.packs);
                 Self { packs, patches, $($field: profile.$field),* }
             }
         }
 
         impl From<$profile> for $serialized {
             fn from(profile: $profile) -> Self {
-                let packs = PackEntry::join(profile.packs, profile.patches);
+                let packs = PackEntry::from_overrides_and_patches(profile.packs, profile.patches);
                 Self { packs, $($field: profile.$field),* }
             }
         }
@@ -259,7 +259,9 @@ impl Read for ClusterProfile {
             uid: fields.optional("uid", Read::read),
             version: fields.optional("version", Read::read),
             scope: fields.optional("scope", Read::read),
-            packs: fields.optional("packs", pack_entries).unwrap_or_default(),
+            packs: fields
+                .optional("packs", read_pack_entries)
+                .unwrap_or_default(),
             variables: BTreeMap::new(),
             secret_variables: fields
                 .optional("secret_variables", Read::read)
@@ -274,7 +276,7 @@ impl Read for ClusterProfile {
             let message = format!("has \"{name}\" in both `variables` and `secret_variables`");
             fields.report(Code::DuplicateField, &message, "remove one of the two");
         }
-        check_identity(&mut fields);
+        check_name_or_uid(&mut fields);
         fields.finish();
         Some(Self::from(profile).with_mixed_variables(variables))
     }
@@ -290,7 +292,7 @@ impl Read for VariableValue {
 }
 
 /// Reads the add-on profiles, and rejects two entries that could mean the same profile.
-pub(super) fn addon_profiles(
+pub(super) fn read_addon_profiles(
     node: &Node,
     path: &str,
     reader: &mut Reader,
@@ -302,13 +304,18 @@ pub(super) fn addon_profiles(
         };
         if profiles[..index].iter().any(is_same) {
             let problem = format!("lists \"{}\" twice", profile.name);
-            return reader.wrong_value(node, path, &problem, "list each add-on profile only once");
+            return reader.report_invalid_value(
+                node,
+                path,
+                &problem,
+                "list each add-on profile only once",
+            );
         }
     }
     Some(profiles)
 }
 
-fn environment_variable(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
+fn read_env_variable_name(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     let name = String::read(node, path, reader)?;
     if !name.is_empty()
         && name
@@ -319,7 +326,7 @@ fn environment_variable(node: &Node, path: &str, reader: &mut Reader) -> Option<
     }
     // The message omits the value, which may be the secret itself.
     let hint = "use a name such as GRAFANA_PASSWORD, without `$`";
-    reader.wrong_value(
+    reader.report_invalid_value(
         node,
         path,
         "is not the name of an environment variable",
@@ -327,8 +334,8 @@ fn environment_variable(node: &Node, path: &str, reader: &mut Reader) -> Option<
     )
 }
 
-fn check_identity(f: &mut Fields<'_, '_>) {
-    let (code, message, hint) = match (f.has("name"), f.has("uid")) {
+fn check_name_or_uid(f: &mut Fields<'_, '_>) {
+    let (code, message, hint) = match (f.has_field("name"), f.has_field("uid")) {
         (false, false) => (
             Code::Required,
             "must have a `name` or a `uid`",
@@ -339,12 +346,12 @@ fn check_identity(f: &mut Fields<'_, '_>) {
             "must not have both a `name` and a `uid`",
             "remove `name` or `uid`",
         ),
-        (false, true) if f.has("version") => (
+        (false, true) if f.has_field("version") => (
             Code::Invalid,
             "must not have both a `uid` and a `version`",
             "remove `version`: the UID already identifies one version",
         ),
-        (false, true) if f.has("scope") => (
+        (false, true) if f.has_field("scope") => (
             Code::Invalid,
             "must not have both a `uid` and a `scope`",
             "remove `scope`: the UID already identifies one profile",

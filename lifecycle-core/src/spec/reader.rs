@@ -6,10 +6,10 @@ pub(crate) use call_definitions::{New, Read};
 use serde::Serialize;
 use untrusted_text::without_value;
 
-use crate::model::shown;
+use crate::model::sanitize_for_display;
 use crate::prelude::*;
 
-use super::tree::{Entry, Node, Position, Value, push};
+use super::tree::{Entry, Node, Position, Value, push_pointer_token};
 use crate::{Code, Finding};
 
 /// A value, usually a finding, together with the line and column that it refers to.
@@ -41,7 +41,7 @@ pub(crate) trait Read: Sized {
 }
 
 /// A function that parses one value.
-pub(crate) type ReadBy<T> = fn(&Node, &str, &mut Reader) -> Option<T>;
+pub(crate) type ReadFn<T> = fn(&Node, &str, &mut Reader) -> Option<T>;
 
 /// Collects the findings of one document.
 #[derive(Default)]
@@ -63,11 +63,19 @@ impl Reader {
     }
 
     /// Reports a type mismatch. The message omits the value, which may be a misplaced secret.
-    pub(crate) fn wrong_type<T>(&mut self, node: &Node, path: &str, expected: &str) -> Option<T> {
+    pub(crate) fn report_wrong_type<T>(
+        &mut self,
+        node: &Node,
+        path: &str,
+        expected: &str,
+    ) -> Option<T> {
         let hint = match &node.value {
             // YAML reads 1.30 as 1.3. A decimal number here is a version, not a secret, so it is safe to print.
             Value::Number(number) if expected.starts_with("a string") => {
-                format!("put the value in quotes: \"{}\"", shown(number))
+                format!(
+                    "put the value in quotes: \"{}\"",
+                    sanitize_for_display(number)
+                )
             }
             Value::Integer(_) | Value::Bool(_) if expected.starts_with("a string") => {
                 "put the value in quotes".to_string()
@@ -75,7 +83,7 @@ impl Reader {
             Value::String(text)
                 if expected == "an integer" && text.trim().parse::<i64>().is_ok() =>
             {
-                format!("remove the quotes around {}", shown(text))
+                format!("remove the quotes around {}", sanitize_for_display(text))
             }
             Value::String(text) if expected == "true or false" => {
                 match text.to_lowercase().as_str() {
@@ -86,21 +94,21 @@ impl Reader {
             }
             _ => String::new(),
         };
-        let (name, kind) = (name_of(path), node.value.kind());
+        let (name, kind) = (field_name_from_path(path), node.value.kind());
         let message = format!("{name} must be {expected}, found {kind}");
         self.report(node.position, Code::Type, path, message, hint);
         None
     }
 
     /// Reports an invalid value. The message is the field name followed by `what`.
-    pub(crate) fn wrong_value<T>(
+    pub(crate) fn report_invalid_value<T>(
         &mut self,
         node: &Node,
         path: &str,
         what: &str,
         hint: &str,
     ) -> Option<T> {
-        let message = format!("{} {what}", name_of(path));
+        let message = format!("{} {what}", field_name_from_path(path));
         self.report(node.position, Code::Invalid, path, message, hint);
         None
     }
@@ -121,7 +129,7 @@ impl Reader {
                 missing: Vec::new(),
                 refused: Vec::new(),
             }),
-            _ => self.wrong_type(node, path, "a mapping"),
+            _ => self.report_wrong_type(node, path, "a mapping"),
         }
     }
 
@@ -134,14 +142,14 @@ impl Reader {
     ) -> Option<T> {
         let names: Vec<&str> = words.iter().map(|(name, _)| *name).collect();
         let Value::String(text) = &node.value else {
-            return self.wrong_type(node, path, &format!("one of {}", names.join(", ")));
+            return self.report_wrong_type(node, path, &format!("one of {}", names.join(", ")));
         };
         if let Some((_, value)) = words.iter().find(|(name, _)| name == text) {
             return Some(value.clone());
         }
-        let hint = nearest(text, &names).map(|near| format!("did you mean `{near}`?"));
+        let hint = closest_known_name(text, &names).map(|near| format!("did you mean `{near}`?"));
         let what = format!("must be one of {}", names.join(", "));
-        self.wrong_value(node, path, &what, &hint.unwrap_or_default())
+        self.report_invalid_value(node, path, &what, &hint.unwrap_or_default())
     }
 }
 
@@ -158,51 +166,51 @@ pub(crate) struct Fields<'n, 'r> {
 
 impl<'n> Fields<'n, '_> {
     /// Returns the first entry with this name.
-    fn entry(&self, name: &str) -> Option<&'n Entry> {
+    fn find_entry(&self, name: &str) -> Option<&'n Entry> {
         let mut entries = self.entries.iter();
         entries.find(|e| super::canonical_name(&self.path, &e.key) == name)
     }
 
     /// Returns whether the field is present and not null.
-    pub(crate) fn has(&self, name: &str) -> bool {
-        self.value(name).is_some()
+    pub(crate) fn has_field(&self, name: &str) -> bool {
+        self.non_null_value(name).is_some()
     }
 
     /// Returns whether the field's value is the string `word`.
     pub(crate) fn has_value(&self, name: &str, word: &str) -> bool {
-        matches!(self.value(name), Some(Value::String(text)) if text == word)
+        matches!(self.non_null_value(name), Some(Value::String(text)) if text == word)
     }
 
-    fn value(&self, name: &str) -> Option<&'n Value> {
-        let value = &self.entry(name)?.value.value;
+    fn non_null_value(&self, name: &str) -> Option<&'n Value> {
+        let value = &self.find_entry(name)?.value.value;
         Some(value).filter(|value| **value != Value::Null)
     }
 
     /// Marks the field as required.
-    pub(crate) fn need(&mut self, name: &'static str) {
-        if !self.has(name) {
+    pub(crate) fn mark_required(&mut self, name: &'static str) {
+        if !self.has_field(name) {
             self.missing.push(name);
         }
     }
 
     /// Reports a finding about the whole mapping. The message is prefixed with the mapping's name.
     pub(crate) fn report(&mut self, code: Code, message: &str, hint: &str) {
-        let message = format!("{} {message}", name_of(&self.path));
+        let message = format!("{} {message}", field_name_from_path(&self.path));
         let position = self.node.position;
         self.reader
             .report(position, code, &self.path, message, hint);
     }
 
     /// Parses a required field.
-    pub(crate) fn required<T>(&mut self, name: &'static str, read: ReadBy<T>) -> Option<T> {
-        self.need(name);
+    pub(crate) fn required<T>(&mut self, name: &'static str, read: ReadFn<T>) -> Option<T> {
+        self.mark_required(name);
         self.optional(name, read)
     }
 
     /// Parses a field that may be missing or null.
-    pub(crate) fn optional<T>(&mut self, name: &'static str, read: ReadBy<T>) -> Option<T> {
+    pub(crate) fn optional<T>(&mut self, name: &'static str, read: ReadFn<T>) -> Option<T> {
         self.known.push(name);
-        let entry = self.entry(name)?;
+        let entry = self.find_entry(name)?;
         if entry.value.value == Value::Null {
             return None;
         }
@@ -210,7 +218,7 @@ impl<'n> Fields<'n, '_> {
     }
 
     /// Rejects a field with a specific message instead of reporting it as unknown.
-    pub(crate) fn refuse(&mut self, name: &'static str, message: &str, hint: &str) {
+    pub(crate) fn reject_field(&mut self, name: &'static str, message: &str, hint: &str) {
         self.refused.push(name);
         if let Some(entry) = self.entries.iter().find(|e| e.key == name) {
             let (path, message) = (self.path_of(name), message.to_owned());
@@ -232,13 +240,13 @@ impl<'n> Fields<'n, '_> {
         ] {
             let message = format!("`{name}` is not allowed in a document");
             let hint = "remove it, and set MAAS_URL, MAAS_API_KEY, PALETTE_URL and PALETTE_API_KEY in the environment";
-            self.refuse(name, &message, hint);
+            self.reject_field(name, &message, hint);
         }
     }
 
     fn path_of(&self, name: &str) -> String {
         let mut path = self.path.clone();
-        push(&mut path, name);
+        push_pointer_token(&mut path, name);
         path
     }
 
@@ -252,21 +260,21 @@ impl<'n> Fields<'n, '_> {
             let name = &*without_value(name);
             let path = self.path_of(name);
             let (code, message, hint) = if is_duplicate {
-                let message = format!("duplicate field {}", quoted(name));
+                let message = format!("duplicate field {}", quote_for_message(name));
                 (
                     Code::DuplicateField,
                     message,
                     "remove one of the two".to_owned(),
                 )
             } else if !self.known.contains(&name) && !self.refused.contains(&name) {
-                let near = nearest(name, &self.known);
+                let near = closest_known_name(name, &self.known);
                 let hint = match near {
                     _ if name.contains(':') => "add a space after the colon".to_owned(),
                     Some(near) => format!("did you mean `{near}`?"),
                     None => format!("use one of these fields: {}", self.known.join(", ")),
                 };
                 self.missing.retain(|missing| near != Some(*missing));
-                let message = format!("unknown field {}", quoted(name));
+                let message = format!("unknown field {}", quote_for_message(name));
                 (Code::UnknownField, message, hint)
             } else {
                 continue;
@@ -275,7 +283,7 @@ impl<'n> Fields<'n, '_> {
                 .report(entry.key_position, code, &path, message, hint);
         }
         for name in &self.missing {
-            let (position, message, hint) = match self.entry(name) {
+            let (position, message, hint) = match self.find_entry(name) {
                 Some(empty) => {
                     let message = format!("`{name}` has no value");
                     let hint = format!("add a value after `{name}:`");
@@ -298,7 +306,7 @@ impl Read for bool {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
         match node.value {
             Value::Bool(b) => Some(b),
-            _ => reader.wrong_type(node, path, "true or false"),
+            _ => reader.report_wrong_type(node, path, "true or false"),
         }
     }
 }
@@ -307,7 +315,7 @@ impl Read for String {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
         match &node.value {
             Value::String(s) => Some(s.clone()),
-            _ => reader.wrong_type(node, path, "a string"),
+            _ => reader.report_wrong_type(node, path, "a string"),
         }
     }
 }
@@ -317,11 +325,11 @@ macro_rules! read_integer {
         impl Read for $type {
             fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
                 let Value::Integer(n) = node.value else {
-                    return reader.wrong_type(node, path, "an integer");
+                    return reader.report_wrong_type(node, path, "an integer");
                 };
                 match Self::try_from(n) {
                     Ok(n) => Some(n),
-                    Err(_) => reader.wrong_value(node, path, &format!("must be between 0 and {}", Self::MAX), ""),
+                    Err(_) => reader.report_invalid_value(node, path, &format!("must be between 0 and {}", Self::MAX), ""),
                 }
             }
         }
@@ -331,19 +339,19 @@ read_integer!(u8, u32);
 
 impl<T: Read> Read for Vec<T> {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
-        list(node, path, reader, T::read)
+        read_list(node, path, reader, T::read)
     }
 }
 
 /// Parses every element of a list with `read`, continuing after errors.
-pub(crate) fn list<T>(
+pub(crate) fn read_list<T>(
     node: &Node,
     path: &str,
     reader: &mut Reader,
-    read: ReadBy<T>,
+    read: ReadFn<T>,
 ) -> Option<Vec<T>> {
     let Value::List(items) = &node.value else {
-        return reader.wrong_type(node, path, "a list");
+        return reader.report_wrong_type(node, path, "a list");
     };
     let items = items.iter().enumerate();
     let read: Vec<Option<T>> = items
@@ -355,15 +363,15 @@ pub(crate) fn list<T>(
 impl<T: Read> Read for BTreeMap<String, T> {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
         let Value::Map(entries) = &node.value else {
-            return reader.wrong_type(node, path, "a mapping");
+            return reader.report_wrong_type(node, path, "a mapping");
         };
         let mut map = Self::new();
         let before = reader.findings.len();
         for entry in entries {
             let mut path = path.to_string();
             match entry.value.value {
-                Value::Null => push(&mut path, &without_value(&entry.key)),
-                _ => push(&mut path, &entry.key),
+                Value::Null => push_pointer_token(&mut path, &without_value(&entry.key)),
+                _ => push_pointer_token(&mut path, &entry.key),
             }
             if let Some(value) = T::read(&entry.value, &path, reader)
                 && map.insert(entry.key.clone(), value).is_some()
@@ -372,7 +380,7 @@ impl<T: Read> Read for BTreeMap<String, T> {
                     entry.key_position,
                     Code::DuplicateField,
                     &path,
-                    format!("duplicate key {}", quoted(&entry.key)),
+                    format!("duplicate key {}", quote_for_message(&entry.key)),
                     "remove one of the two",
                 );
             }
@@ -382,7 +390,7 @@ impl<T: Read> Read for BTreeMap<String, T> {
 }
 
 /// Returns a field's name for messages: the last part of its path, with the index for a list element.
-pub(crate) fn name_of(path: &str) -> String {
+pub(crate) fn field_name_from_path(path: &str) -> String {
     let tokens: Vec<&str> = path.split('/').skip(1).collect();
     match tokens.as_slice() {
         [] => "the document".to_string(),
@@ -394,7 +402,7 @@ pub(crate) fn name_of(path: &str) -> String {
 }
 
 /// Parses a string with `FromStr`.
-pub(super) fn parsed<T: core::str::FromStr>(
+pub(super) fn read_from_str<T: core::str::FromStr>(
     node: &Node,
     path: &str,
     reader: &mut Reader,
@@ -402,28 +410,28 @@ pub(super) fn parsed<T: core::str::FromStr>(
     hint: &str,
 ) -> Option<T> {
     let value = String::read(node, path, reader)?.parse().ok();
-    value.or_else(|| reader.wrong_value(node, path, &format!("is not {what}"), hint))
+    value.or_else(|| reader.report_invalid_value(node, path, &format!("is not {what}"), hint))
 }
 
 /// Quotes a name from the document, truncated and without control characters.
-fn quoted(name: &str) -> String {
-    format!("`{}`", shown(name))
+fn quote_for_message(name: &str) -> String {
+    format!("`{}`", sanitize_for_display(name))
 }
 
 /// Returns the known name that is closest to a misspelled `name`.
-pub(crate) fn nearest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
+pub(crate) fn closest_known_name<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
     let name: Vec<char> = name.chars().take(64).collect();
     let allowed = (name.len() / 3).max(1);
     known
         .iter()
-        .map(|k| (distance(&name, &k.chars().collect::<Vec<_>>()), *k))
+        .map(|k| (edit_distance(&name, &k.chars().collect::<Vec<_>>()), *k))
         .filter(|(d, _)| *d <= allowed)
         .min()
         .map(|(_, k)| k)
 }
 
 /// Edit distance in which swapping two neighbours counts as one edit (optimal string alignment).
-fn distance(a: &[char], b: &[char]) -> usize {
+fn edit_distance(a: &[char], b: &[char]) -> usize {
     let mut before: Vec<usize> = Vec::new();
     let mut row: Vec<usize> = (0..=b.len()).collect();
     for i in 1..=a.len() {

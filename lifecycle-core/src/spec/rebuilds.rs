@@ -4,9 +4,9 @@ use serde_json::Value;
 
 use super::fields::{CLUSTER_FIELDS, Replaces};
 use super::normalize::{
-    is_synchronised, pack_values, ssh_key, stored_pack_values, worker_pack_values,
+    is_synchronised, pack_values, pack_values_for_revision, ssh_key, worker_pack_values,
 };
-use super::tree::push;
+use super::tree::push_pointer_token;
 use super::{ClusterDocument, VIRTUAL_DISK_GB};
 use crate::prelude::*;
 use crate::{Id, ManagedBy};
@@ -50,10 +50,10 @@ pub struct Rebuild {
 #[must_use]
 pub fn rebuilds(before: &ClusterDocument, after: &ClusterDocument) -> Vec<Rebuild> {
     let by = after.managed_by;
-    let (old_pools, new_pools) = (pools(before), pools(after));
+    let (old_pools, new_pools) = (locate_pools(before), locate_pools(after));
     let json = |document| serde_json::to_value(document).unwrap_or_default();
     let (before, after) = (json(before), json(after));
-    let rebuild = |pool: Pool<'_>| {
+    let rebuild = |pool: LocatedPool<'_>| {
         let mut old_pools = old_pools.iter();
         let old = old_pools.find(|old| {
             // Cluster API names a control plane differently from its pool.
@@ -62,7 +62,9 @@ pub fn rebuilds(before: &ClusterDocument, after: &ClusterDocument) -> Vec<Rebuil
         });
         let mut because = Vec::new();
         match old {
-            Some(old) => because.extend(differing(&before, old, &after, &pool, by)),
+            Some(old) => {
+                because.extend(changes_that_replace_nodes(&before, old, &after, &pool, by))
+            }
             None => because.push("/name".to_owned()),
         }
         if old.is_some() && pool.skips_updates {
@@ -84,22 +86,22 @@ pub fn rebuilds(before: &ClusterDocument, after: &ClusterDocument) -> Vec<Rebuil
 }
 
 /// A pool and its JSON pointer in the document.
-struct Pool<'d> {
+struct LocatedPool<'d> {
     name: &'d Id,
     place: String,
     is_control_plane: bool,
     skips_updates: bool,
 }
 
-fn pools(document: &ClusterDocument) -> Vec<Pool<'_>> {
-    let control_plane = Pool {
+fn locate_pools(document: &ClusterDocument) -> Vec<LocatedPool<'_>> {
+    let control_plane = LocatedPool {
         name: &document.control_plane.name,
         place: "/control_plane".to_owned(),
         is_control_plane: true,
         skips_updates: false,
     };
     let workers = document.workers.iter().enumerate();
-    let workers = workers.map(|(index, pool)| Pool {
+    let workers = workers.map(|(index, pool)| LocatedPool {
         name: &pool.name,
         place: format!("/workers/{index}"),
         is_control_plane: false,
@@ -109,11 +111,11 @@ fn pools(document: &ClusterDocument) -> Vec<Pool<'_>> {
 }
 
 /// Returns the changed fields that replace a pool's nodes. Paths of pool fields are relative to the pool.
-fn differing(
+fn changes_that_replace_nodes(
     before: &Value,
-    old: &Pool<'_>,
+    old: &LocatedPool<'_>,
     after: &Value,
-    new: &Pool<'_>,
+    new: &LocatedPool<'_>,
     by: ManagedBy,
 ) -> Vec<String> {
     let own = if new.is_control_plane {
@@ -134,17 +136,17 @@ fn differing(
     });
     let mut fields: BTreeSet<(&str, bool)> = fields.collect();
     // A virtual machine is created with the requested disk size, so changing the size replaces it.
-    if is_virtual(after, new) {
-        fields.insert((DISK, true));
+    if is_vm_pool(after, new) {
+        fields.insert((MIN_DISK_POINTER, true));
     }
     let mut found = Vec::new();
     for (field, is_of_pool) in fields {
-        let value = |document: &Value, pool: &Pool<'_>| {
+        let value = |document: &Value, pool: &LocatedPool<'_>| {
             let place = if is_of_pool { &*pool.place } else { "" };
             let value = document.pointer(&format!("{place}{field}"));
             let value = value.cloned().unwrap_or_default();
-            if field == DISK {
-                return disk(&value, is_virtual(document, pool), by);
+            if field == MIN_DISK_POINTER {
+                return stored_disk_size(&value, is_vm_pool(document, pool), by);
             }
             normalized_value(field, value, by, new.is_control_plane)
         };
@@ -157,7 +159,7 @@ fn differing(
                     found.push(field.to_owned());
                 }
             }
-            _ => differences(&now, &wanted, field, &mut found),
+            _ => collect_changed_paths(&now, &wanted, field, &mut found),
         }
     }
     found
@@ -178,15 +180,17 @@ fn normalized_value(field: &str, value: Value, by: ManagedBy, is_control_plane: 
     match (field, value) {
         ("/ssh_keys", Value::Array(keys)) if !by_text => {
             let keys = keys.iter().filter_map(Value::as_str);
-            in_order(keys.map(|key| Value::from(ssh_key(key))).collect())
+            sorted_unique_array(keys.map(|key| Value::from(ssh_key(key))).collect())
         }
-        ("/ntp_servers" | "/machines/tags", Value::Array(items)) if !by_text => in_order(items),
-        ("/machines/availability_zones", Value::Array(zones)) => in_order(zones),
+        ("/ntp_servers" | "/machines/tags", Value::Array(items)) if !by_text => {
+            sorted_unique_array(items)
+        }
+        ("/machines/availability_zones", Value::Array(zones)) => sorted_unique_array(zones),
         ("/cluster_profile/packs", Value::Array(packs)) => {
             let values_of = match (by, is_control_plane) {
                 (ManagedBy::Palette, true) => pack_values,
                 (ManagedBy::Palette, false) => worker_pack_values,
-                _ => stored_pack_values,
+                _ => pack_values_for_revision,
             };
             let packs = packs.into_iter().filter_map(|mut pack| {
                 pack["values"] = Value::from(values_of(pack["values"].as_str().unwrap_or("")));
@@ -201,14 +205,14 @@ fn normalized_value(field: &str, value: Value, by: ManagedBy, is_control_plane: 
                 pack["patch"] = Value::from(patch);
                 (!has_no_effect).then_some(pack)
             });
-            in_order(packs.collect())
+            sorted_unique_array(packs.collect())
         }
         ("/labels", Value::Object(labels)) => {
             let labels = labels.into_iter();
             Value::Object(labels.filter(|(key, _)| !is_synchronised(key)).collect())
         }
         ("/taints", Value::Array(taints)) => {
-            let is_meant = |taint: &Value| !is_control_plane || taint["key"] != OWN_TAINT;
+            let is_meant = |taint: &Value| !is_control_plane || taint["key"] != CONTROL_PLANE_TAINT;
             let taints = taints.into_iter().filter(is_meant).map(|mut taint| {
                 if taint["value"] == "" {
                     taint["value"] = Value::Null;
@@ -222,17 +226,17 @@ fn normalized_value(field: &str, value: Value, by: ManagedBy, is_control_plane: 
 }
 
 /// The taint that every control plane has unless it runs workloads.
-const OWN_TAINT: &str = "node-role.kubernetes.io/control-plane";
+const CONTROL_PLANE_TAINT: &str = "node-role.kubernetes.io/control-plane";
 
-const DISK: &str = "/machines/min_disk_gb";
+const MIN_DISK_POINTER: &str = "/machines/min_disk_gb";
 
-fn is_virtual(document: &Value, pool: &Pool<'_>) -> bool {
+fn is_vm_pool(document: &Value, pool: &LocatedPool<'_>) -> bool {
     let said = document.pointer(&format!("{}/on_vm_hosts", pool.place));
     said == Some(&Value::Bool(true))
 }
 
 /// Returns the disk size as the back end stores it. Palette stores whole GiB for physical machines.
-fn disk(gb: &Value, is_virtual: bool, by: ManagedBy) -> Value {
+fn stored_disk_size(gb: &Value, is_virtual: bool, by: ManagedBy) -> Value {
     let gb = gb.as_u64().unwrap_or(0);
     Value::from(match (is_virtual, gb) {
         (true, 0) => VIRTUAL_DISK_GB.into(),
@@ -242,14 +246,14 @@ fn disk(gb: &Value, is_virtual: bool, by: ManagedBy) -> Value {
 }
 
 /// Sorts and deduplicates a list whose order is irrelevant.
-fn in_order(mut items: Vec<Value>) -> Value {
+fn sorted_unique_array(mut items: Vec<Value>) -> Value {
     items.sort_by_cached_key(Value::to_string);
     items.dedup();
     Value::Array(items)
 }
 
 /// Adds the path of a changed field, or of its changed keys. Missing and empty values are equal.
-fn differences(now: &Value, wanted: &Value, path: &str, into: &mut Vec<String>) {
+fn collect_changed_paths(now: &Value, wanted: &Value, path: &str, into: &mut Vec<String>) {
     let is_empty_value = |value: &Value| match value {
         Value::Null | Value::Bool(false) => true,
         Value::String(text) => text.is_empty(),
@@ -269,7 +273,7 @@ fn differences(now: &Value, wanted: &Value, path: &str, into: &mut Vec<String>) 
         .filter(|name| now.get(*name) != wanted.get(*name))
     {
         let mut path = path.to_owned();
-        push(&mut path, name);
+        push_pointer_token(&mut path, name);
         into.push(path);
     }
 }

@@ -35,16 +35,16 @@ pub struct Repair {
     /// Suspend repairs while more than this number or percentage of the pool's machines are unreachable. Many
     /// unreachable machines suggest a network failure, which repairing the machines would not fix. The limit is never
     /// less than one machine. Default: `40%`.
-    #[serde(default = "some")]
+    #[serde(default = "default_max_unhealthy")]
     pub max_unhealthy: Pct,
     /// Kubernetes label (`key=value`) that you set on a node to have its machine restarted. palette-maas removes the
     /// label after the restart. An empty string disables restarts by label. Default:
     /// `nke.nvidia.com/reboot=requested-by-nvsentinel`.
-    #[serde(default = "restart_label")]
+    #[serde(default = "default_restart_label")]
     pub restart_label: String,
     /// Kubernetes label (`key=value`) that you set on a node to have its machine replaced. An empty string disables
     /// replacement by label. Default: `nke.nvidia.com/terminate=requested-by-nvsentinel`.
-    #[serde(default = "replace_label")]
+    #[serde(default = "default_replace_label")]
     pub replace_label: String,
     /// Move the pods and volumes of a failed machine to other nodes, by tainting its node as out of service once the BMC
     /// confirms that the machine is off. Fencing ignores PodDisruptionBudgets. It requires a `kubernetes` section, and
@@ -54,16 +54,16 @@ pub struct Repair {
     pub fence: bool,
 }
 
-fn some() -> Pct {
+fn default_max_unhealthy() -> Pct {
     Pct::Percent(40)
 }
 
 /// The default labels are those of NVSentinel's label provider.
-fn restart_label() -> String {
+fn default_restart_label() -> String {
     "nke.nvidia.com/reboot=requested-by-nvsentinel".to_owned()
 }
 
-fn replace_label() -> String {
+fn default_replace_label() -> String {
     "nke.nvidia.com/terminate=requested-by-nvsentinel".to_owned()
 }
 
@@ -74,9 +74,9 @@ impl Default for Repair {
             power_cycle_after_s: None,
             test_after_s: None,
             tests: Vec::new(),
-            max_unhealthy: some(),
-            restart_label: restart_label(),
-            replace_label: replace_label(),
+            max_unhealthy: default_max_unhealthy(),
+            restart_label: default_restart_label(),
+            replace_label: default_replace_label(),
             fence: false,
         }
     }
@@ -96,7 +96,7 @@ pub enum RepairStep {
 
 impl Repair {
     /// Returns the enabled steps, each with its delay in seconds.
-    fn steps(&self) -> impl Iterator<Item = (RepairStep, u32)> {
+    fn enabled_steps(&self) -> impl Iterator<Item = (RepairStep, u32)> {
         let steps = [
             (RepairStep::Restart, self.restart_after_s),
             (RepairStep::PowerCycle, self.power_cycle_after_s),
@@ -111,7 +111,7 @@ impl Repair {
     /// enabled.
     #[must_use]
     pub fn first_s(&self) -> Option<u32> {
-        self.steps().map(|(_, after_s)| after_s).min()
+        self.enabled_steps().map(|(_, after_s)| after_s).min()
     }
 
     /// Returns the step that follows those in `tried`, and its delay added to `since_ms`. Kept for backward
@@ -127,13 +127,15 @@ impl Repair {
         let is_fresh = |at_ms: &Millis| now_ms.saturating_sub(*at_ms) < TRIED_AGAIN_AFTER_MS;
         let latest = tried.iter().filter(|(_, at_ms)| is_fresh(at_ms));
         let latest = latest.map(|(step, _)| *step).max();
-        let mut left = self.steps().filter(|(step, _)| Some(*step) > latest);
+        let mut left = self
+            .enabled_steps()
+            .filter(|(step, _)| Some(*step) > latest);
         let (step, after_s) = left.next()?;
         Some((step, since_ms.saturating_add(ms_of(after_s))))
     }
 
     /// Returns the first invalid value or conflicting combination of fields.
-    pub(super) fn contradiction(&self, replace_after_s: Option<u32>) -> Option<Finding> {
+    pub(super) fn first_field_error(&self, replace_after_s: Option<u32>) -> Option<Finding> {
         let mut before: Option<(&str, u32)> = None;
         let steps = [
             ("repair/restart_after_s", self.restart_after_s),

@@ -5,7 +5,7 @@ use core::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use super::reader::{Read, Reader, parsed};
+use super::reader::{Read, Reader, read_from_str};
 use super::tree::Node;
 use crate::ValueError;
 use crate::prelude::*;
@@ -19,7 +19,7 @@ use crate::prelude::*;
 pub struct Schedule(String);
 
 /// Minimum value, maximum value and value names of each cron field.
-const FIELDS: [(u32, u32, &[&str]); 5] = [
+const CRON_FIELD_BOUNDS: [(u32, u32, &[&str]); 5] = [
     (0, 59, &[]),
     (0, 23, &[]),
     (1, 31, &[]),
@@ -41,7 +41,7 @@ impl Schedule {
     }
 }
 
-fn value(text: &str, (least, greatest, names): (u32, u32, &[&str])) -> Option<u32> {
+fn parse_cron_value(text: &str, (least, greatest, names): (u32, u32, &[&str])) -> Option<u32> {
     if let Some((value, _)) = (least..)
         .zip(names)
         .find(|(_, name)| name.eq_ignore_ascii_case(text))
@@ -53,19 +53,19 @@ fn value(text: &str, (least, greatest, names): (u32, u32, &[&str])) -> Option<u3
     value.filter(|n| (least..=greatest).contains(n))
 }
 
-fn is_field(text: &str, bounds: (u32, u32, &[&str])) -> bool {
+fn is_valid_cron_field(text: &str, bounds: (u32, u32, &[&str])) -> bool {
     text.split(',').all(|part| {
         let (range, step) = part
             .split_once('/')
             .map_or((part, None), |(range, step)| (range, Some(step)));
         let range_holds = range == "*"
             || match range.split_once('-') {
-                Some((from, to)) => value(from, bounds)
-                    .zip(value(to, bounds))
+                Some((from, to)) => parse_cron_value(from, bounds)
+                    .zip(parse_cron_value(to, bounds))
                     .is_some_and(|(from, to)| from <= to),
-                None => value(range, bounds).is_some(),
+                None => parse_cron_value(range, bounds).is_some(),
             };
-        range_holds && step.is_none_or(|s| value(s, (1, bounds.1.max(1), &[])).is_some())
+        range_holds && step.is_none_or(|s| parse_cron_value(s, (1, bounds.1.max(1), &[])).is_some())
     })
 }
 
@@ -74,8 +74,10 @@ impl FromStr for Schedule {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let fields: Vec<&str> = text.split_whitespace().collect();
-        let mut all = fields.iter().zip(FIELDS);
-        if fields.len() == FIELDS.len() && all.all(|(field, bounds)| is_field(field, bounds)) {
+        let mut all = fields.iter().zip(CRON_FIELD_BOUNDS);
+        if fields.len() == CRON_FIELD_BOUNDS.len()
+            && all.all(|(field, bounds)| is_valid_cron_field(field, bounds))
+        {
             Ok(Self(fields.join(" ")))
         } else {
             Err(ValueError {
@@ -109,7 +111,7 @@ impl fmt::Display for Schedule {
 impl Read for Schedule {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
         let hint = "use five fields (minute, hour, day of month, month, day of week), such as \"0 3 * * 0\"";
-        parsed(node, path, reader, "a valid cron expression", hint)
+        read_from_str(node, path, reader, "a valid cron expression", hint)
     }
 }
 

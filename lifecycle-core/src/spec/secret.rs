@@ -30,7 +30,7 @@ impl Read for SecretSource {
                     (None, Some(path)) => Some(Self::File(path)),
                     _ => {
                         let hint = "use `{env: NAME}` or `{file: PATH}`";
-                        reader.wrong_value(
+                        reader.report_invalid_value(
                             node,
                             path,
                             "must have exactly one of `env` and `file`",
@@ -43,7 +43,7 @@ impl Read for SecretSource {
             _ => {
                 let hint = "refer to the secret with `{env: NAME}`, `{file: PATH}` or `prompt`";
                 let what = "must not contain a secret in plain text";
-                reader.wrong_value(node, path, what, hint)
+                reader.report_invalid_value(node, path, what, hint)
             }
         }
     }

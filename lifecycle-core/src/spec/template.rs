@@ -5,7 +5,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::fields::{CLUSTER_FIELDS, Field, Replaces};
-use super::normalize::{ssh_key, stored_pack_values};
+use super::normalize::{pack_values_for_revision, ssh_key};
 use super::{ClusterDocument, ClusterProfile, GatewayDocument, MachineRequirements};
 use crate::prelude::*;
 use crate::{ManagedBy, Rev, Taint, Version, canonical_json};
@@ -27,7 +27,7 @@ pub(super) struct Template {
 
 /// Fields that every revision includes. Other node-replacing fields come from the field table, and are included only
 /// when set.
-const ALWAYS_INCLUDED: [&str; 5] = [
+const ALWAYS_HASHED_FIELDS: [&str; 5] = [
     "/image",
     "/kubernetes_version",
     "/cluster_profile",
@@ -35,10 +35,12 @@ const ALWAYS_INCLUDED: [&str; 5] = [
     "/ntp_servers",
 ];
 
-fn others(document: &ClusterDocument) -> BTreeMap<&'static str, Value> {
+fn other_node_replacing_fields(document: &ClusterDocument) -> BTreeMap<&'static str, Value> {
     let is_other = |field: &&Field| {
         field.replaces(document.managed_by) == Replaces::All
-            && !ALWAYS_INCLUDED.iter().any(|it| field.path.starts_with(it))
+            && !ALWAYS_HASHED_FIELDS
+                .iter()
+                .any(|it| field.path.starts_with(it))
     };
     let mut fields = CLUSTER_FIELDS.iter().filter(is_other).peekable();
     if fields.peek().is_none() {
@@ -56,7 +58,7 @@ fn others(document: &ClusterDocument) -> BTreeMap<&'static str, Value> {
 }
 
 impl Template {
-    pub(super) fn of_cluster(
+    pub(super) fn from_cluster_document(
         document: &ClusterDocument,
         machines: &MachineRequirements,
         on_vm_hosts: bool,
@@ -66,23 +68,23 @@ impl Template {
             kubernetes_version: document.kubernetes_version,
             cluster_profile: (document.cluster_profile.as_ref())
                 .filter(|_| document.managed_by != ManagedBy::ClusterApi)
-                .map(profile),
+                .map(normalize_profile),
             ssh_keys: document.ssh_keys.iter().map(|key| ssh_key(key)).collect(),
             ntp_servers: document.ntp_servers.iter().cloned().collect(),
-            machines: requirements(document.managed_by, machines),
+            machines: normalize_requirements(document.managed_by, machines),
             on_vm_hosts,
-            others: others(document),
+            others: other_node_replacing_fields(document),
         }
     }
 
-    pub(super) fn of_gateway(document: &GatewayDocument) -> Self {
+    pub(super) fn from_gateway_document(document: &GatewayDocument) -> Self {
         Self {
             image: None,
             kubernetes_version: document.kubernetes_version,
             cluster_profile: None,
             ssh_keys: document.ssh_keys.iter().map(|key| ssh_key(key)).collect(),
             ntp_servers: document.ntp_servers.iter().cloned().collect(),
-            machines: requirements(document.managed_by, &document.machines),
+            machines: normalize_requirements(document.managed_by, &document.machines),
             on_vm_hosts: false,
             others: BTreeMap::new(),
         }
@@ -94,10 +96,10 @@ impl Template {
 }
 
 /// Normalizes a cluster profile: pack values are made canonical, and packs are sorted by name.
-fn profile(profile: &ClusterProfile) -> ClusterProfile {
+fn normalize_profile(profile: &ClusterProfile) -> ClusterProfile {
     let mut profile = profile.clone();
     for pack in &mut profile.packs {
-        pack.values = stored_pack_values(&pack.values);
+        pack.values = pack_values_for_revision(&pack.values);
     }
     profile.packs.sort_by(|a, b| a.name.cmp(&b.name));
     profile
@@ -105,7 +107,7 @@ fn profile(profile: &ClusterProfile) -> ClusterProfile {
 
 /// Normalizes machine constraints. Zones are omitted for the engine, which checks each node's zone itself. Palette
 /// replaces the whole pool when its zones change.
-fn requirements(by: ManagedBy, machines: &MachineRequirements) -> MachineRequirements {
+fn normalize_requirements(by: ManagedBy, machines: &MachineRequirements) -> MachineRequirements {
     let mut machines = machines.clone();
     machines.spread_by = None;
     if by == ManagedBy::Engine {
@@ -126,7 +128,7 @@ struct InPlace<'a> {
     allow_workloads: bool,
 }
 
-pub(super) fn inplace(
+pub(super) fn hash_in_place_settings(
     labels: &BTreeMap<String, String>,
     taints: &[Taint],
     allow_workloads: bool,

@@ -149,11 +149,11 @@ impl Positions {
     #[must_use]
     pub fn of(root: &Node) -> Self {
         let mut positions = Self::default();
-        positions.collect(root, root.position, &mut String::new());
+        positions.collect_positions(root, root.position, &mut String::new());
         positions
     }
 
-    fn collect(&mut self, node: &Node, position: Option<Position>, path: &mut String) {
+    fn collect_positions(&mut self, node: &Node, position: Option<Position>, path: &mut String) {
         if let Some(position) = position {
             self.0.insert(path.clone(), position);
         }
@@ -161,20 +161,20 @@ impl Positions {
         match &node.value {
             Value::List(items) => {
                 for (index, item) in items.iter().enumerate() {
-                    push(path, &index.to_string());
-                    self.collect(item, item.position, path);
+                    push_pointer_token(path, &index.to_string());
+                    self.collect_positions(item, item.position, path);
                     path.truncate(length);
                 }
             }
             Value::Map(entries) => {
                 for entry in entries {
-                    push(path, super::canonical_name(path, &entry.key));
+                    push_pointer_token(path, super::canonical_name(path, &entry.key));
                     let position = if entry.value.value.is_container() {
                         entry.key_position
                     } else {
                         entry.value.position
                     };
-                    self.collect(&entry.value, position, path);
+                    self.collect_positions(&entry.value, position, path);
                     path.truncate(length);
                 }
             }
@@ -197,7 +197,7 @@ impl Positions {
 }
 
 /// Appends one reference token to a JSON pointer (RFC 6901).
-pub(crate) fn push(pointer: &mut String, token: &str) {
+pub(crate) fn push_pointer_token(pointer: &mut String, token: &str) {
     pointer.push('/');
     for c in token.chars() {
         match c {

@@ -1,14 +1,14 @@
 //! Validation of labels and taints against the Kubernetes syntax rules.
 
-use super::Path;
+use super::LazyJsonPointer;
 use crate::model::Findings;
 use crate::prelude::*;
 use crate::{Code, Finding, PoolSpec};
 
-const EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
+const TAINT_EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
 /// A name of up to 63 letters, digits, `-`, `_` and `.` that begins and ends with a letter or digit.
-fn is_name(text: &str) -> bool {
+fn is_valid_label_name(text: &str) -> bool {
     let inner = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_' | b'.');
     let edge = |b: Option<&u8>| b.is_some_and(u8::is_ascii_alphanumeric);
     let bytes = text.as_bytes();
@@ -29,22 +29,22 @@ fn is_subdomain(text: &str) -> bool {
     text.len() <= 253 && text.split('.').all(part)
 }
 
-fn is_key(text: &str) -> bool {
+fn is_valid_label_key(text: &str) -> bool {
     match text.split_once('/') {
-        Some((prefix, name)) => is_subdomain(prefix) && is_name(name),
-        None => is_name(text),
+        Some((prefix, name)) => is_subdomain(prefix) && is_valid_label_name(name),
+        None => is_valid_label_name(text),
     }
 }
 
-fn is_value(text: &str) -> bool {
-    text.is_empty() || is_name(text)
+fn is_valid_label_value(text: &str) -> bool {
+    text.is_empty() || is_valid_label_name(text)
 }
 
-fn syntax(what: &str, text: &str, path: String) -> Finding {
+fn invalid_syntax_finding(what: &str, text: &str, path: String) -> Finding {
     let text: String = text.chars().take(80).collect();
     let message = format!("{what} {text:?} is not valid in Kubernetes");
     let hint = "use up to 63 letters, digits, `-`, `_` and `.`, starting and ending with a letter or digit; a key may have a prefix such as `example.com/`";
-    Finding::full(
+    Finding::with_hint_and_args(
         Code::LabelSyntax,
         path,
         message,
@@ -53,36 +53,52 @@ fn syntax(what: &str, text: &str, path: String) -> Finding {
     )
 }
 
-pub(super) fn labels(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding>) {
+pub(super) fn validate_labels(
+    pool: &PoolSpec,
+    path: LazyJsonPointer<'_>,
+    findings: &mut Vec<Finding>,
+) {
     for (key, value) in &pool.labels {
-        let path = || format!("{path}/labels/{}", pointer_token(key));
-        if !is_key(key) {
-            findings.push(syntax("label key", key, path()));
+        let path = || format!("{path}/labels/{}", escape_pointer_token(key));
+        if !is_valid_label_key(key) {
+            findings.push(invalid_syntax_finding("label key", key, path()));
         }
-        if !is_value(value) {
-            findings.push(syntax("label value", value, path()));
+        if !is_valid_label_value(value) {
+            findings.push(invalid_syntax_finding("label value", value, path()));
         }
     }
 }
 
-pub(super) fn taints(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding>) {
+pub(super) fn validate_taints(
+    pool: &PoolSpec,
+    path: LazyJsonPointer<'_>,
+    findings: &mut Vec<Finding>,
+) {
     let mut seen = BTreeSet::new();
     for (index, taint) in pool.taints.iter().enumerate() {
         let path = format_args!("{path}/taints/{index}");
-        if !EFFECTS.contains(&taint.effect.as_str()) {
+        if !TAINT_EFFECTS.contains(&taint.effect.as_str()) {
             let effect: String = taint.effect.chars().take(80).collect();
             let message = format!("unknown taint effect {effect:?}");
-            let hint = format!("use one of {}", EFFECTS.join(", "));
+            let hint = format!("use one of {}", TAINT_EFFECTS.join(", "));
             let (path, args) = (format!("{path}/effect"), facts! {"effect": effect});
             findings.add(Code::TaintEffect, path, message, hint, args);
         }
-        if !is_key(&taint.key) {
-            findings.push(syntax("taint key", &taint.key, format!("{path}/key")));
+        if !is_valid_label_key(&taint.key) {
+            findings.push(invalid_syntax_finding(
+                "taint key",
+                &taint.key,
+                format!("{path}/key"),
+            ));
         }
         if let Some(value) = &taint.value
-            && !is_value(value)
+            && !is_valid_label_value(value)
         {
-            findings.push(syntax("taint value", value, format!("{path}/value")));
+            findings.push(invalid_syntax_finding(
+                "taint value",
+                value,
+                format!("{path}/value"),
+            ));
         }
         if !seen.insert((&taint.key, &taint.effect)) {
             let (key, effect) = (&taint.key, &taint.effect);

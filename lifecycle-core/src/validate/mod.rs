@@ -4,12 +4,12 @@ mod label;
 mod pool;
 mod version;
 
-pub(crate) use version::skew;
+pub(crate) use version::is_skew_allowed;
 
 /// The JSON pointer of a finding. It is only formatted if there is a finding.
-type Path<'a> = core::fmt::Arguments<'a>;
+type LazyJsonPointer<'a> = core::fmt::Arguments<'a>;
 
-use crate::model::{Findings, shown};
+use crate::model::{Findings, sanitize_for_display};
 use crate::network::range_findings;
 use crate::prelude::*;
 use crate::{
@@ -36,38 +36,38 @@ use crate::{
 /// ```
 #[must_use]
 pub fn validate(desired: &Desired) -> Vec<Finding> {
-    validate_under(desired, &Policy::default())
+    validate_with_policy(desired, &Policy::default())
 }
 
 /// Like [`validate`], but with the given policy.
-pub(crate) fn validate_under(desired: &Desired, policy: &Policy) -> Vec<Finding> {
+pub(crate) fn validate_with_policy(desired: &Desired, policy: &Policy) -> Vec<Finding> {
     let mut findings = Vec::new();
-    findings.extend(unknown_version(desired));
-    limits(desired, &policy.limits, &mut findings);
+    findings.extend(check_schema_version(desired));
+    validate_limits(desired, &policy.limits, &mut findings);
     let mut names = BTreeSet::new();
     for (index, spec) in desired.pcgs.iter().enumerate() {
         let path = format_args!("/pcgs/{index}");
-        name(&spec.id, path, &mut names, &mut findings);
-        gateway(&spec.id, &spec.pool, path, &mut findings);
+        validate_unique_name(&spec.id, path, &mut names, &mut findings);
+        validate_gateway(&spec.id, &spec.pool, path, &mut findings);
     }
     for (index, spec) in desired.clusters.iter().enumerate() {
         let path = format_args!("/clusters/{index}");
-        name(&spec.id, path, &mut names, &mut findings);
-        cluster(spec, path, &mut findings);
+        validate_unique_name(&spec.id, path, &mut names, &mut findings);
+        validate_cluster(spec, path, &mut findings);
     }
     findings.extend(range_findings(desired, &[], policy));
     findings
 }
 
 /// Reports a `schema_version` that this release does not support.
-pub(crate) fn unknown_version(desired: &Desired) -> Option<Finding> {
+pub(crate) fn check_schema_version(desired: &Desired) -> Option<Finding> {
     let version = desired.schema_version;
     (version != 1).then(|| {
         let message = format!(
             "`schema_version` {version} is not supported: this release supports only version 1"
         );
         let args = facts! {"field": "schema_version"};
-        Finding::full(
+        Finding::with_hint_and_args(
             Code::Unsupported,
             "/schema_version",
             message,
@@ -78,16 +78,16 @@ pub(crate) fn unknown_version(desired: &Desired) -> Option<Finding> {
 }
 
 /// Reports a count that exceeds a policy limit.
-pub(crate) fn over_limit(what: &str, had: u64, most: u32, path: &str) -> Option<Finding> {
+pub(crate) fn check_count_limit(what: &str, had: u64, most: u32, path: &str) -> Option<Finding> {
     (had > u64::from(most)).then(|| {
         let message = format!("too many {what}: found {had}, and the limit is {most}");
         let hint = "split the fleet into parts that stay within the limit";
         let args = facts! {"what": what, "count": had, "limit": most};
-        Finding::full(Code::Limit, path, message, hint, args)
+        Finding::with_hint_and_args(Code::Limit, path, message, hint, args)
     })
 }
 
-fn limits(desired: &Desired, limits: &Limits, findings: &mut Vec<Finding>) {
+fn validate_limits(desired: &Desired, limits: &Limits, findings: &mut Vec<Finding>) {
     let clusters = (desired.clusters.len() + desired.pcgs.len()) as u64;
     let nodes = desired.pools().map(|(_, pool)| u64::from(pool.size));
     let nodes = nodes.fold(0, u64::saturating_add);
@@ -96,51 +96,65 @@ fn limits(desired: &Desired, limits: &Limits, findings: &mut Vec<Finding>) {
         ("nodes", nodes, limits.nodes),
     ];
     for (what, had, most) in wanted {
-        findings.extend(over_limit(what, had, most, "/clusters"));
+        findings.extend(check_count_limit(what, had, most, "/clusters"));
     }
 }
 
-fn name<'a>(
+fn validate_unique_name<'a>(
     id: &'a str,
-    path: Path<'_>,
+    path: LazyJsonPointer<'_>,
     names: &mut BTreeSet<&'a str>,
     findings: &mut Vec<Finding>,
 ) {
-    well_formed(id, path, findings);
+    validate_name_syntax(id, path, findings);
     if !names.insert(id) {
-        let message = format!("the name \"{}\" is already in use", shown(id));
-        let (path, args) = (format!("{path}/id"), facts! {"name": shown(id)});
+        let message = format!(
+            "the name \"{}\" is already in use",
+            sanitize_for_display(id)
+        );
+        let (path, args) = (
+            format!("{path}/id"),
+            facts! {"name": sanitize_for_display(id)},
+        );
         let hint = "choose a name that no other cluster or gateway has";
         findings.add(Code::NameTaken, path, message, hint, args);
     }
 }
 
-fn well_formed(id: &str, path: Path<'_>, findings: &mut Vec<Finding>) {
+fn validate_name_syntax(id: &str, path: LazyJsonPointer<'_>, findings: &mut Vec<Finding>) {
     if !is_id(id) {
-        let message = format!("{:?} is not a valid name", shown(id));
-        let (path, args) = (format!("{path}/id"), facts! {"name": shown(id)});
+        let message = format!("{:?} is not a valid name", sanitize_for_display(id));
+        let (path, args) = (
+            format!("{path}/id"),
+            facts! {"name": sanitize_for_display(id)},
+        );
         let hint = "use 1 to 63 lowercase letters, digits and dashes";
         findings.add(Code::Invalid, path, message, hint, args);
     }
 }
 
-fn gateway(id: &str, spec: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding>) {
+fn validate_gateway(
+    id: &str,
+    spec: &PoolSpec,
+    path: LazyJsonPointer<'_>,
+    findings: &mut Vec<Finding>,
+) {
     let path = format_args!("{path}/pool");
-    well_formed(&spec.id, path, findings);
+    validate_name_syntax(&spec.id, path, findings);
     if !matches!(spec.size, 1 | 3) {
-        findings.push(gateway_size(spec.size, format!("{path}/size")));
+        findings.push(gateway_size_error(spec.size, format!("{path}/size")));
     }
-    role(spec, PoolRole::ControlPlane, path, findings);
-    pool::control_plane(id, spec, path, findings);
-    pool::any(spec, path, findings);
+    validate_pool_role(spec, PoolRole::ControlPlane, path, findings);
+    pool::validate_control_plane(id, spec, path, findings);
+    pool::validate_common_fields(spec, path, findings);
 }
 
 /// Returns the first error of one cluster, or of a gateway in cluster form.
 pub(crate) fn first_error(spec: &ClusterSpec, is_pcg: bool) -> Option<Finding> {
     let mut findings = Vec::new();
     match &spec.control_plane {
-        Some(pool) if is_pcg => gateway(&spec.id, pool, format_args!(""), &mut findings),
-        _ => cluster(spec, format_args!(""), &mut findings),
+        Some(pool) if is_pcg => validate_gateway(&spec.id, pool, format_args!(""), &mut findings),
+        _ => validate_cluster(spec, format_args!(""), &mut findings),
     }
     // Choose by code, not by position, and refer to pools by name, so that the result does not depend on the order of
     // pools.
@@ -157,13 +171,13 @@ pub(crate) fn first_error(spec: &ClusterSpec, is_pcg: bool) -> Option<Finding> {
 }
 
 /// Returns the error for a gateway size other than 1 or 3.
-pub(crate) fn gateway_size(size: u32, path: impl Into<String>) -> Finding {
+pub(crate) fn gateway_size_error(size: u32, path: impl Into<String>) -> Finding {
     let message = format!("a gateway must have 1 or 3 nodes, found {size}");
     let hint = "set `size` to 1, or to 3 for high availability";
-    Finding::full(Code::PcgSize, path, message, hint, facts! {"size": size})
+    Finding::with_hint_and_args(Code::PcgSize, path, message, hint, facts! {"size": size})
 }
 
-fn cluster(spec: &ClusterSpec, path: Path<'_>, findings: &mut Vec<Finding>) {
+fn validate_cluster(spec: &ClusterSpec, path: LazyJsonPointer<'_>, findings: &mut Vec<Finding>) {
     let priority = spec.priority;
     if priority > 9 {
         let message = format!("`priority` must be between 0 and 9, found {priority}");
@@ -179,39 +193,46 @@ fn cluster(spec: &ClusterSpec, path: Path<'_>, findings: &mut Vec<Finding>) {
     let mut names = BTreeSet::new();
     if let Some(pool) = &spec.control_plane {
         let path = format_args!("{path}/control_plane");
-        pool_name(spec, pool, path, &mut names, findings);
+        validate_pool_name(spec, pool, path, &mut names, findings);
     }
     for (i, pool) in spec.workers.iter().enumerate() {
         let path = format_args!("{path}/workers/{i}");
-        pool_name(spec, pool, path, &mut names, findings);
+        validate_pool_name(spec, pool, path, &mut names, findings);
     }
     if let Some(pool) = &spec.control_plane {
         let path = format_args!("{path}/control_plane");
-        role(pool, PoolRole::ControlPlane, path, findings);
+        validate_pool_role(pool, PoolRole::ControlPlane, path, findings);
         let cautious = spec.managed_by == ManagedBy::Palette && !spec.allow_large_control_plane;
-        pool::control_plane_size(pool, cautious, path, findings);
-        pool::control_plane(&spec.id, pool, path, findings);
-        pool::any(pool, path, findings);
+        pool::validate_control_plane_size(pool, cautious, path, findings);
+        pool::validate_control_plane(&spec.id, pool, path, findings);
+        pool::validate_common_fields(pool, path, findings);
     }
     for (index, pool) in spec.workers.iter().enumerate() {
         let path = format_args!("{path}/workers/{index}");
-        role(pool, PoolRole::Worker, path, findings);
-        pool::worker(pool, path, findings);
-        pool::any(pool, path, findings);
-        findings.extend(version::pool_skew(spec.control_plane.as_ref(), pool, path));
+        validate_pool_role(pool, PoolRole::Worker, path, findings);
+        pool::validate_worker_pool(pool, path, findings);
+        pool::validate_common_fields(pool, path, findings);
+        findings.extend(version::check_pool_version_skew(
+            spec.control_plane.as_ref(),
+            pool,
+            path,
+        ));
     }
 }
 
-fn pool_name<'a>(
+fn validate_pool_name<'a>(
     spec: &ClusterSpec,
     pool: &'a PoolSpec,
-    path: Path<'_>,
+    path: LazyJsonPointer<'_>,
     names: &mut BTreeSet<&'a str>,
     findings: &mut Vec<Finding>,
 ) {
-    well_formed(&pool.id, path, findings);
+    validate_name_syntax(&pool.id, path, findings);
     if !names.insert(&pool.id) {
-        let (cluster, name) = (shown(&spec.id), shown(&pool.id));
+        let (cluster, name) = (
+            sanitize_for_display(&spec.id),
+            sanitize_for_display(&pool.id),
+        );
         let message = format!("\"{cluster}\" has two pools named \"{name}\"");
         let (path, args) = (format!("{path}/id"), facts! {"pool": name});
         let hint = "give each pool a unique name";
@@ -219,7 +240,12 @@ fn pool_name<'a>(
     }
 }
 
-fn role(pool: &PoolSpec, expected: PoolRole, path: Path<'_>, findings: &mut Vec<Finding>) {
+fn validate_pool_role(
+    pool: &PoolSpec,
+    expected: PoolRole,
+    path: LazyJsonPointer<'_>,
+    findings: &mut Vec<Finding>,
+) {
     if pool.role != expected {
         let (what, role) = match expected {
             PoolRole::ControlPlane => ("a control-plane pool", "control_plane"),

@@ -1,15 +1,15 @@
 //! Validation of a pool's size, strategy and role-specific fields.
 
-use super::{Path, label};
-use crate::model::{Findings, counted, max_unhealthy};
+use super::{LazyJsonPointer, label};
+use crate::model::{Findings, count_with_noun, default_max_unhealthy};
 use crate::prelude::*;
 use crate::{Code, Finding, Pct, PoolSpec, Strategy};
 
 /// Checks that a control plane has 1, 3, 5 or 7 nodes. `cautious` also rejects 7, which Palette needs an opt-in for.
-pub(super) fn control_plane_size(
+pub(super) fn validate_control_plane_size(
     pool: &PoolSpec,
     cautious: bool,
-    path: Path<'_>,
+    path: LazyJsonPointer<'_>,
     findings: &mut Vec<Finding>,
 ) {
     let n = pool.size;
@@ -41,10 +41,10 @@ pub(super) fn control_plane_size(
 }
 
 /// Validates the settings of a control-plane or gateway pool.
-pub(super) fn control_plane(
+pub(super) fn validate_control_plane(
     cluster: &str,
     pool: &PoolSpec,
-    path: Path<'_>,
+    path: LazyJsonPointer<'_>,
     findings: &mut Vec<Finding>,
 ) {
     let (size, max_parallel) = (pool.size, pool.max_parallel);
@@ -75,7 +75,10 @@ pub(super) fn control_plane(
     let workers_only = [
         ("node_repave_interval_s", pool.node_repave_interval_s != 0),
         ("skip_update", pool.skip_update),
-        ("max_unhealthy", pool.max_unhealthy != max_unhealthy()),
+        (
+            "max_unhealthy",
+            pool.max_unhealthy != default_max_unhealthy(),
+        ),
     ];
     for (field, _) in workers_only.into_iter().filter(|(_, given)| *given) {
         let message = format!("`{field}` is allowed only in worker pools");
@@ -91,7 +94,11 @@ pub(super) fn control_plane(
 }
 
 /// Validates the settings of a worker pool.
-pub(super) fn worker(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding>) {
+pub(super) fn validate_worker_pool(
+    pool: &PoolSpec,
+    path: LazyJsonPointer<'_>,
+    findings: &mut Vec<Finding>,
+) {
     let mut invalid = |field: &str, message: &str, hint: &str| {
         let path = format!("{path}/{field}");
         findings.add(Code::Invalid, path, message, hint, facts! {});
@@ -111,22 +118,22 @@ pub(super) fn worker(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding
     } = pool.strategy
     {
         let path = format_args!("{path}/strategy");
-        custom(pool, max_surge, max_unavailable, path, findings);
+        validate_custom_strategy(pool, max_surge, max_unavailable, path, findings);
     }
     let path = format_args!("{path}/max_unhealthy");
-    percentage(pool.max_unhealthy, path, findings);
+    validate_percentage(pool.max_unhealthy, path, findings);
 }
 
-fn custom(
+fn validate_custom_strategy(
     pool: &PoolSpec,
     max_surge: Pct,
     max_unavailable: Pct,
-    path: Path<'_>,
+    path: LazyJsonPointer<'_>,
     findings: &mut Vec<Finding>,
 ) {
-    percentage(max_surge, format_args!("{path}/custom/max_surge"), findings);
+    validate_percentage(max_surge, format_args!("{path}/custom/max_surge"), findings);
     let unavailable = format_args!("{path}/custom/max_unavailable");
-    percentage(max_unavailable, unavailable, findings);
+    validate_percentage(max_unavailable, unavailable, findings);
     if max_surge.is_zero() && max_unavailable.is_zero() {
         let message = "`max_surge` and `max_unavailable` cannot both be 0";
         let hint = "set `max_surge` or `max_unavailable` to at least 1";
@@ -137,7 +144,7 @@ fn custom(
         return;
     }
     if max_surge.up(pool.size) == 0 && max_unavailable.down(pool.size) == 0 {
-        let nodes = counted(pool.size, "node", "nodes");
+        let nodes = count_with_noun(pool.size, "node", "nodes");
         let message = format!(
             "`max_surge` {max_surge} and `max_unavailable` {max_unavailable} of {nodes} both round to 0, so `max_unavailable` 1 is used"
         );
@@ -158,7 +165,7 @@ fn custom(
     }
 }
 
-fn percentage(value: Pct, path: Path<'_>, findings: &mut Vec<Finding>) {
+fn validate_percentage(value: Pct, path: LazyJsonPointer<'_>, findings: &mut Vec<Finding>) {
     if let Pct::Percent(percent @ 101..) = value {
         let message = format!("a percentage must be at most 100%, found {percent}%");
         let args = facts! {"percent": percent};
@@ -168,7 +175,11 @@ fn percentage(value: Pct, path: Path<'_>, findings: &mut Vec<Finding>) {
 }
 
 /// Validates the zones, tags, labels and taints of any pool.
-pub(super) fn any(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding>) {
+pub(super) fn validate_common_fields(
+    pool: &PoolSpec,
+    path: LazyJsonPointer<'_>,
+    findings: &mut Vec<Finding>,
+) {
     for (field, noun, values) in [("azs", "zone", &pool.azs), ("tags", "tag", &pool.tags)] {
         let mut seen = BTreeSet::new();
         for (index, value) in values.iter().enumerate() {
@@ -184,6 +195,6 @@ pub(super) fn any(pool: &PoolSpec, path: Path<'_>, findings: &mut Vec<Finding>) 
             findings.add(Code::Invalid, path, message, "remove this entry", facts! {});
         }
     }
-    label::labels(pool, path, findings);
-    label::taints(pool, path, findings);
+    label::validate_labels(pool, path, findings);
+    label::validate_taints(pool, path, findings);
 }

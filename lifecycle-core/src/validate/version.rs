@@ -1,23 +1,23 @@
 //! Kubernetes version skew between the control plane and the workers.
 
-use super::Path;
+use super::LazyJsonPointer;
 use crate::prelude::*;
 use crate::{Code, Finding, PoolSpec, Version};
 
 /// Returns whether the worker version is allowed: not newer than the control plane, and at most 3 minor versions older.
-pub(crate) fn skew(control_plane: Version, worker: Version) -> bool {
+pub(crate) fn is_skew_allowed(control_plane: Version, worker: Version) -> bool {
     worker.major == control_plane.major
         && worker.minor <= control_plane.minor
         && control_plane.minor - worker.minor <= 3
 }
 
-pub(super) fn pool_skew(
+pub(super) fn check_pool_version_skew(
     control_plane: Option<&PoolSpec>,
     pool: &PoolSpec,
-    path: Path<'_>,
+    path: LazyJsonPointer<'_>,
 ) -> Option<Finding> {
     let (control_plane, worker) = (control_plane?.k8s_version?, pool.k8s_version?);
-    if skew(control_plane, worker) {
+    if is_skew_allowed(control_plane, worker) {
         return None;
     }
     let name = pool.id.as_str();
@@ -27,5 +27,11 @@ pub(super) fn pool_skew(
     let hint = "use the control plane's version, or one up to 3 minor versions older";
     let args = facts! {"pool": name, "worker": worker.to_string(), "control_plane": control_plane.to_string()};
     let path = format!("{path}/k8s_version");
-    Some(Finding::full(Code::VersionSkew, path, message, hint, args))
+    Some(Finding::with_hint_and_args(
+        Code::VersionSkew,
+        path,
+        message,
+        hint,
+        args,
+    ))
 }

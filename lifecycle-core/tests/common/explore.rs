@@ -42,7 +42,7 @@ pub enum Fault {
 
 /// A user request that can occur once, in any state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ask {
+pub enum UserRequest {
     /// All clusters are deleted.
     Delete,
     /// All clusters are aborted.
@@ -60,7 +60,7 @@ pub struct Scope {
     pub world: World,
     pub faults: u32,
     pub kinds: &'static [Fault],
-    pub ask: Option<Ask>,
+    pub ask: Option<UserRequest>,
     /// Nodes that have permanently failed at the start.
     pub broken: Vec<(&'static str, &'static str)>,
     /// Memory is lost once, in any state.
@@ -89,22 +89,22 @@ impl Scope {
         }
     }
 
-    pub fn faults(mut self, n: u32, kinds: &'static [Fault]) -> Self {
+    pub fn with_faults(mut self, n: u32, kinds: &'static [Fault]) -> Self {
         (self.faults, self.kinds) = (n, kinds);
         self
     }
 
-    pub fn ask(mut self, ask: Ask) -> Self {
+    pub fn with_request(mut self, ask: UserRequest) -> Self {
         self.ask = Some(ask);
         self
     }
 
-    pub fn forget(mut self) -> Self {
+    pub fn with_memory_loss(mut self) -> Self {
         self.forget = true;
         self
     }
 
-    pub fn late(mut self) -> Self {
+    pub fn with_stale_observation(mut self) -> Self {
         self.late = true;
         self
     }
@@ -114,7 +114,7 @@ impl Scope {
         self
     }
 
-    pub fn exactly(mut self) -> Self {
+    pub fn with_exact_states(mut self) -> Self {
         self.exact = true;
         self
     }
@@ -137,7 +137,7 @@ impl Scope {
         title
     }
 
-    fn left(&self) -> RemainingEvents {
+    fn initial_event_budget(&self) -> RemainingEvents {
         RemainingEvents {
             faults: self.faults,
             ask: self.ask.is_some(),
@@ -146,12 +146,12 @@ impl Scope {
         }
     }
 
-    pub fn start(&self) -> State {
+    pub fn initial_state(&self) -> State {
         let mut sim = Simulation::new(self.world.clone(), Pace::P50);
         for (cluster, node) in &self.broken {
             sim.fail_node(cluster, node);
         }
-        State::new(sim, self.left(), self.exact)
+        State::new(sim, self.initial_event_budget(), self.exact)
     }
 
     /// Returns whether no fault has occurred yet.
@@ -163,7 +163,7 @@ impl Scope {
     fn external_events(&self, s: &State) -> Vec<Event> {
         let mut out = Vec::new();
         if s.left.faults > 0 {
-            self.failures(&s.sim.world, &mut out);
+            self.collect_fault_events(&s.sim.world, &mut out);
         }
         let o = &s.sim.world.observed;
         if o.etcd.values().any(|v| !v.reachable) {
@@ -190,7 +190,7 @@ impl Scope {
         out
     }
 
-    fn failures(&self, w: &World, out: &mut Vec<Event>) {
+    fn collect_fault_events(&self, w: &World, out: &mut Vec<Event>) {
         let o = &w.observed;
         let machine = |id: &Option<String>| {
             o.machines
@@ -245,7 +245,7 @@ impl Scope {
     }
 
     /// Returns every event that can occur next. `decide` is part of [`Event::Step`].
-    pub fn events(&self, s: &State) -> Vec<Event> {
+    pub fn possible_events(&self, s: &State) -> Vec<Event> {
         let outside = self.external_events(s);
         let mut out = Vec::with_capacity(2 * outside.len() + 2);
         out.push(Event::Step);
@@ -259,25 +259,30 @@ impl Scope {
     }
 
     /// Returns the state after an event, or `None` if nothing more can happen.
-    pub fn next(&self, s: &State, event: &Event) -> Option<State> {
+    pub fn successor_state(&self, s: &State, event: &Event) -> Option<State> {
         let d = matches!(event, Event::Step | Event::Late(_))
             .then(|| decide(&observed_world(&s.sim.world)));
-        self.after(s, event, d.as_ref())
+        self.successor_with_decision(s, event, d.as_ref())
     }
 
     /// Like `successor_state`, but takes the precomputed decision that `Step` and `Late` need.
-    fn after(&self, s: &State, event: &Event, d: Option<&Decision>) -> Option<State> {
+    fn successor_with_decision(
+        &self,
+        s: &State,
+        event: &Event,
+        d: Option<&Decision>,
+    ) -> Option<State> {
         let mut sim = s.sim.clone();
         let mut left = s.left;
         match event {
-            Event::Step => step(&mut sim, d?, MAX_WAIT_MS)?,
+            Event::Step => execute_or_advance(&mut sim, d?, MAX_WAIT_MS)?,
             Event::Late(fault) => {
                 left.late = false;
-                late(&mut sim, fault.as_deref(), d?)?;
+                step_on_stale_observation(&mut sim, fault.as_deref(), d?)?;
                 left.faults -= u32::from(fault.is_some());
             }
             Event::Asked(what) => {
-                ask(&mut sim.world, *what)?;
+                apply_request(&mut sim.world, *what)?;
                 left.ask = false;
             }
             Event::Forgets => {
@@ -313,7 +318,7 @@ pub enum Event {
     StaysOn(String, String),
     Takes(String, String),
     GivesBack(String, String),
-    Asked(Ask),
+    Asked(UserRequest),
     Forgets,
 }
 
@@ -420,17 +425,17 @@ fn observed_world(w: &World) -> Cow<'_, World> {
     Cow::Owned(w)
 }
 
-fn ask(w: &mut World, what: Ask) -> Option<()> {
+fn apply_request(w: &mut World, what: UserRequest) -> Option<()> {
     let now = w.now_ms;
     for c in &mut w.desired.clusters {
         match what {
-            Ask::Delete => c.delete_requested_ms = Some(now),
-            Ask::DeleteOne(id) if id == c.id => c.delete_requested_ms = Some(now),
-            Ask::Abort => c.abort_requested_ms = Some(now),
+            UserRequest::Delete => c.delete_requested_ms = Some(now),
+            UserRequest::DeleteOne(id) if id == c.id => c.delete_requested_ms = Some(now),
+            UserRequest::Abort => c.abort_requested_ms = Some(now),
             _ => {}
         }
     }
-    if what == Ask::DeleteGateway {
+    if what == UserRequest::DeleteGateway {
         let id = w.desired.pcgs.first()?.id.clone();
         let delete = Request::DeletePcg { id };
         w.desired = admit(&delete, w).ok()?.desired;
@@ -442,7 +447,7 @@ fn ask(w: &mut World, what: Ask) -> Option<()> {
 const MAX_WAIT_MS: Millis = 3_600_000;
 
 /// Executes a decision or advances time. Returns `None` if there is no action and nothing is scheduled.
-fn step(sim: &mut Simulation, d: &Decision, patience_ms: Millis) -> Option<()> {
+fn execute_or_advance(sim: &mut Simulation, d: &Decision, patience_ms: Millis) -> Option<()> {
     sim.world.memory.clone_from(&d.memory);
     if !d.actions.is_empty() {
         for a in &d.actions {
@@ -495,7 +500,11 @@ fn has_same_explanations(a: &Decision, b: &Decision) -> bool {
 
 /// Decides on the current observation of `sim` after the world has changed, through a fault or through decision `d`.
 /// Actions issued since that observation count as pending, as a real caller would report them.
-fn late(sim: &mut Simulation, fault: Option<&Event>, d: &Decision) -> Option<()> {
+fn step_on_stale_observation(
+    sim: &mut Simulation,
+    fault: Option<&Event>,
+    d: &Decision,
+) -> Option<()> {
     let mut view = sim.world.clone();
     let second;
     let d = if let Some(fault) = fault {
@@ -503,7 +512,7 @@ fn late(sim: &mut Simulation, fault: Option<&Event>, d: &Decision) -> Option<()>
         sim.world.memory.clone_from(&d.memory);
         d
     } else {
-        step(sim, d, 0)?;
+        execute_or_advance(sim, d, 0)?;
         for a in &d.actions {
             view.observed.pending.push(PendingAction {
                 action: a.clone(),
@@ -513,7 +522,7 @@ fn late(sim: &mut Simulation, fault: Option<&Event>, d: &Decision) -> Option<()>
         view.now_ms = sim.world.now_ms;
         view.memory.clone_from(&sim.world.memory);
         second = decide(&view);
-        invariants::check(&view, &second);
+        invariants::check_invariants(&view, &second);
         sim.world.memory.clone_from(&second.memory);
         &second
     };
@@ -522,7 +531,7 @@ fn late(sim: &mut Simulation, fault: Option<&Event>, d: &Decision) -> Option<()>
     }
     for a in &d.actions {
         if lifecycle_core::guard_holds(&sim.world, a).is_ok() {
-            invariants::check_executed(&sim.world, a);
+            invariants::check_executed_action(&sim.world, a);
         }
         sim.execute(a);
     }
@@ -538,14 +547,14 @@ struct RemainingEvents {
     late: bool,
 }
 
-type Key = (u64, u64);
+type StateKey = (u64, u64);
 
 /// A simulation and its remaining events. Two states are equal if their future behavior is the same.
 #[derive(Clone, Debug)]
 pub struct State {
     pub sim: Simulation,
     left: RemainingEvents,
-    key: Key,
+    key: StateKey,
 }
 
 /// Two differently seeded hashers that receive the same input.
@@ -560,7 +569,7 @@ impl Default for DoubleHasher {
 }
 
 impl DoubleHasher {
-    fn key(&self) -> Key {
+    fn key(&self) -> StateKey {
         (self.0.finish(), self.1.finish())
     }
 }
@@ -611,7 +620,7 @@ impl State {
                 &mut key,
             );
         } else {
-            key::walk(&sim, &mut key);
+            key::hash_simulation(&sim, &mut key);
         }
         left.hash(&mut key);
         let key = key.key();
@@ -619,7 +628,7 @@ impl State {
     }
 
     /// Asserts the invariants in this state, and returns its decision.
-    pub fn check(&self) -> Decision {
+    pub fn check_and_decide(&self) -> Decision {
         let w = &self.sim.world;
         let d = decide(&observed_world(w));
         if !w.observed.unread.is_empty() {
@@ -627,8 +636,8 @@ impl State {
             assert!(acts.is_none(), "3.5.2c on what was not read: {acts:?}");
             return d;
         }
-        invariants::check(w, &d);
-        invariants::planned(w, &d);
+        invariants::check_invariants(w, &d);
+        invariants::check_planned_address_peak(w, &d);
         // Check I-D1 and I-D2 on a sample: list order and a JSON round trip must not change the decision.
         if self.key.0.is_multiple_of(64) {
             let mut other: World = serde_json::from_str(&canonical_json(w).unwrap()).unwrap();
@@ -690,66 +699,66 @@ pub struct SearchResult {
 
 /// Explores every reachable state of a scope.
 pub fn search(scope: &Scope) -> SearchResult {
-    let start = scope.start();
-    let mut seen: HashMap<Key, u32, BuildHasherDefault<IdentityHasher>> = HashMap::default();
+    let start = scope.initial_state();
+    let mut seen: HashMap<StateKey, u32, BuildHasherDefault<IdentityHasher>> = HashMap::default();
     seen.insert(start.key, 0);
     let mut steps: Vec<Step> = Vec::new();
     let mut queue = VecDeque::from([start]);
     while let Some(s) = queue.pop_front() {
-        let d = s.check();
+        let d = s.check_and_decide();
         let here = steps.len();
-        steps.push(Step::end());
-        for event in scope.events(&s) {
-            let Some(next) = scope.after(&s, &event, Some(&d)) else {
+        steps.push(Step::terminal());
+        for event in scope.possible_events(&s) {
+            let Some(next) = scope.successor_with_decision(&s, &event, Some(&d)) else {
                 continue;
             };
             invariants::check_transition(&s.sim.world, &next.sim.world, event.is_engine_step());
             let new = u32::try_from(seen.len()).unwrap();
             let to = *seen.entry(next.key).or_insert(new);
             if event == Event::Step {
-                steps[here] = Step::to(to, next.sim.world.now_ms - s.sim.world.now_ms);
+                steps[here] = Step::to_state(to, next.sim.world.now_ms - s.sim.world.now_ms);
             }
             if to == new {
                 queue.push_back(next);
             }
         }
-        liveness::judge(scope, &s, &d, here, &mut steps[here]);
+        liveness::check_state_liveness(scope, &s, &d, here, &mut steps[here]);
     }
-    liveness::ends(scope, &steps)
+    liveness::check_final_states(scope, &steps)
 }
 
 /// The behavior that states with the same key must share: possible events and their results.
 #[derive(Debug, PartialEq)]
 struct StateBehavior {
     /// The kind of each event, and the key of the resulting state.
-    next: Vec<(String, Key)>,
+    next: Vec<(String, StateKey)>,
     verdict: Step,
 }
 
 /// Runs the exact search, and asserts that states with the same reduced key have the same successors and verdicts.
 /// Returns the numbers of exact and reduced states.
-pub fn compare(scope: &Scope) -> (usize, usize) {
-    let exact = scope.clone().exactly();
+pub fn compare_exact_and_reduced(scope: &Scope) -> (usize, usize) {
+    let exact = scope.clone().with_exact_states();
     let reduced = |s: &State| State::new(s.sim.clone(), s.left, false).key;
-    let mut kept: HashMap<Key, StateBehavior> = HashMap::new();
-    let start = exact.start();
+    let mut kept: HashMap<StateKey, StateBehavior> = HashMap::new();
+    let start = exact.initial_state();
     let mut seen = HashSet::from([start.key]);
     let mut queue = VecDeque::from([start]);
     while let Some(s) = queue.pop_front() {
-        let d = s.check();
+        let d = s.check_and_decide();
         let key = reduced(&s);
         let mut promise = StateBehavior {
             next: Vec::new(),
-            verdict: Step::end(),
+            verdict: Step::terminal(),
         };
-        for event in exact.events(&s) {
-            let Some(next) = exact.after(&s, &event, Some(&d)) else {
+        for event in exact.possible_events(&s) {
+            let Some(next) = exact.successor_with_decision(&s, &event, Some(&d)) else {
                 continue;
             };
             let to = reduced(&next);
             if event == Event::Step {
                 let ms = next.sim.world.now_ms - s.sim.world.now_ms;
-                promise.verdict = Step::to(u32::from(to != key), ms);
+                promise.verdict = Step::to_state(u32::from(to != key), ms);
             }
             promise.next.push((event.kind(), to));
             if seen.insert(next.key) {
@@ -758,7 +767,7 @@ pub fn compare(scope: &Scope) -> (usize, usize) {
         }
         promise.next.sort_unstable();
         // Index 0 stands for the state itself.
-        liveness::judge(scope, &s, &d, 0, &mut promise.verdict);
+        liveness::check_state_liveness(scope, &s, &d, 0, &mut promise.verdict);
         let known = kept.entry(key).or_insert_with(|| StateBehavior {
             next: promise.next.clone(),
             verdict: promise.verdict,

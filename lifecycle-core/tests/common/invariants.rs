@@ -8,35 +8,37 @@ use lifecycle_core::{
 };
 
 use super::scene::ClusterChecker;
-use super::terms::{Members, Phase, PoolCounts, View, clusters, find_machine};
+use super::terms::{
+    EtcdMembers, Phase, PoolCounts, QuorumState, clusters_and_gateways, find_machine,
+};
 
 /// Panics with the name of the invariant that a decision breaks.
-pub fn check(w: &World, d: &Decision) {
-    one_action_per_node(d);
+pub fn check_invariants(w: &World, d: &Decision) {
+    check_one_action_per_node(d);
     for a in &d.actions {
-        guarded(w, a);
+        check_action_guard(w, a);
     }
-    machines(w, d);
-    for (c, is_gateway) in &clusters(w) {
+    check_allocations(w, d);
+    for (c, is_gateway) in &clusters_and_gateways(w) {
         let own: Vec<&Action> = d
             .actions
             .iter()
             .filter(|a| a.cluster() == Some(&c.id))
             .collect();
-        let state = state_of(d, &c.id);
+        let state = reported_state(d, &c.id);
         if state.is_terminating() || state == State::Deleted {
-            terminating(c, state, &own);
+            check_terminating_cluster(c, state, &own);
             continue;
         }
         ClusterChecker::new(w, d, c, own).check(*is_gateway);
     }
-    addresses(w, d);
-    finished(w, d);
-    gateways(w, d);
-    explained(w, d);
+    check_free_addresses(w, d);
+    check_deletions(w, d);
+    check_gateways(w, d);
+    check_waits_are_explained(w, d);
 }
 
-pub fn state_of(d: &Decision, id: &str) -> State {
+pub fn reported_state(d: &Decision, id: &str) -> State {
     let status = d
         .status
         .clusters
@@ -46,7 +48,7 @@ pub fn state_of(d: &Decision, id: &str) -> State {
     status.state
 }
 
-fn one_action_per_node(d: &Decision) {
+fn check_one_action_per_node(d: &Decision) {
     let mut seen = BTreeSet::new();
     for a in d
         .actions
@@ -62,7 +64,7 @@ fn one_action_per_node(d: &Decision) {
 }
 
 /// 3.3: checks that the action has the guard that its verb requires.
-fn guarded(w: &World, a: &Action) {
+fn check_action_guard(w: &World, a: &Action) {
     let none = Guard::default();
     let g = a.guard.as_deref().unwrap_or(&none);
     let cluster = a.cluster().unwrap_or("");
@@ -119,7 +121,7 @@ fn guarded(w: &World, a: &Action) {
                 && g.power == Some(lifecycle_core::Power::Off)
         }
         Verb::PowerCycle { .. } => {
-            let stacked = clusters(w).iter().any(|(c, _)| {
+            let stacked = clusters_and_gateways(w).iter().any(|(c, _)| {
                 c.id == cluster
                     && c.etcd == Etcd::Stacked
                     && c.control_plane.as_ref().map(|p| p.id.as_str()) == a.pool()
@@ -134,8 +136,8 @@ fn guarded(w: &World, a: &Action) {
     assert!(holds, "3.3 its guard is not complete: {a:?}");
 }
 
-fn pool_of(w: &World, a: &Action) -> PoolSpec {
-    let (c, _) = clusters(w)
+fn pool_of_action(w: &World, a: &Action) -> PoolSpec {
+    let (c, _) = clusters_and_gateways(w)
         .into_iter()
         .find(|(c, _)| Some(c.id.as_str()) == a.cluster())
         .unwrap();
@@ -147,7 +149,7 @@ fn pool_of(w: &World, a: &Action) -> PoolSpec {
 }
 
 /// Returns whether the machine meets the pool's constraints.
-pub fn fits(m: &Machine, p: &PoolSpec) -> bool {
+pub fn meets_constraints(m: &Machine, p: &PoolSpec) -> bool {
     m.resource_pool == p.resource_pool
         && (p.azs.is_empty() || p.azs.contains(&m.zone))
         && m.cpu >= p.min_cpu
@@ -158,7 +160,7 @@ pub fn fits(m: &Machine, p: &PoolSpec) -> bool {
 }
 
 /// Returns the machines that have a pending Allocate action.
-pub fn being_allocated(w: &World) -> Vec<&str> {
+pub fn machines_being_allocated(w: &World) -> Vec<&str> {
     w.observed
         .pending
         .iter()
@@ -170,8 +172,8 @@ pub fn being_allocated(w: &World) -> Vec<&str> {
 }
 
 /// Checks the machine allocation invariants I-M1, I-M2 and I-M3.
-fn machines(w: &World, d: &Decision) {
-    let mut given: BTreeSet<&str> = being_allocated(w).into_iter().collect();
+fn check_allocations(w: &World, d: &Decision) {
+    let mut given: BTreeSet<&str> = machines_being_allocated(w).into_iter().collect();
     for a in &d.actions {
         let Verb::Allocate {
             system_id, zone, ..
@@ -191,7 +193,11 @@ fn machines(w: &World, d: &Decision) {
             "I-M3 quarantined {}",
             a.id
         );
-        assert!(fits(m, &pool_of(w, a)) && m.zone == *zone, "I-M2 {}", a.id);
+        assert!(
+            meets_constraints(m, &pool_of_action(w, a)) && m.zone == *zone,
+            "I-M2 {}",
+            a.id
+        );
     }
 }
 
@@ -204,7 +210,7 @@ pub fn is_quarantined(w: &World, d: &Decision, system_id: &str) -> bool {
 }
 
 /// I-L4 and 3.4: a Deleting or Aborting cluster creates no node, drains no node and removes no etcd member.
-fn terminating(c: &ClusterSpec, state: State, own: &[&Action]) {
+fn check_terminating_cluster(c: &ClusterSpec, state: State, own: &[&Action]) {
     for a in own {
         let creates = matches!(a.verb, Verb::Allocate { .. } | Verb::Deploy { .. });
         assert!(!creates, "I-L4 {}: {}", c.id, a.id);
@@ -226,8 +232,8 @@ fn terminating(c: &ClusterSpec, state: State, own: &[&Action]) {
 }
 
 /// I-M4: creations in progress never need more addresses than are free. I-A2 covers the node count of each pool.
-fn addresses(w: &World, d: &Decision) {
-    let all = clusters(w);
+fn check_free_addresses(w: &World, d: &Decision) {
+    let all = clusters_and_gateways(w);
     let subnet_of = |a: &Action| {
         let (c, _) = all
             .iter()
@@ -254,8 +260,8 @@ fn addresses(w: &World, d: &Decision) {
 
 /// I-M4, starting from an idle cluster: creations never exceed the peak address count of 3.9. A failed node keeps its
 /// address, in addition to its replacement's, until it is removed or recovers.
-pub fn planned(w: &World, d: &Decision) {
-    for (c, _) in &clusters(w) {
+pub fn check_planned_address_peak(w: &World, d: &Decision) {
+    for (c, _) in &clusters_and_gateways(w) {
         let own = |a: &&Action| a.cluster() == Some(&c.id);
         let created = |a: &&Action| matches!(a.verb, Verb::Allocate { .. });
         if !d.actions.iter().filter(own).any(|a| created(&a)) {
@@ -268,7 +274,7 @@ pub fn planned(w: &World, d: &Decision) {
             )
         };
         let lease = |m: &&Machine| {
-            let returning = super::terms::is_returning(m) || given_back(m);
+            let returning = super::terms::is_being_released(m) || given_back(m);
             let ours = m.owner.as_ref().is_some_and(|o| o.cluster == c.id);
             ours && (w.policy.lease_held_while_returning || !returning)
         };
@@ -277,8 +283,11 @@ pub fn planned(w: &World, d: &Decision) {
         let machines = w.observed.machines.iter().filter(lease);
         let endpoint = usize::from(c.control_plane.is_some());
         let in_use = machines.count() + creates.count() + endpoint;
-        let etcd = Members::of(w, c);
-        let pools: Vec<_> = c.pools().map(|p| PoolCounts::of(w, c, p, &etcd)).collect();
+        let etcd = EtcdMembers::from_world(w, c);
+        let pools: Vec<_> = c
+            .pools()
+            .map(|p| PoolCounts::from_world(w, c, p, &etcd))
+            .collect();
         let steady = pools.iter().map(|p| p.size).sum::<usize>() + endpoint;
         let surge = |cp: bool| {
             let list = pools.iter().filter(move |p| p.is_cp == cp);
@@ -316,7 +325,7 @@ fn unreleased_machines<'w>(w: &'w World, cluster: &'w str) -> impl Iterator<Item
 }
 
 /// Checks the deletion invariants I-L2 and I-L3.
-fn finished(w: &World, d: &Decision) {
+fn check_deletions(w: &World, d: &Decision) {
     for (id, o) in &w.observed.clusters {
         if o.state.as_deref() == Some("deleted") {
             assert!(
@@ -357,7 +366,7 @@ fn finished(w: &World, d: &Decision) {
 }
 
 /// Checks the gateway invariants I-L5 and I-L6.
-fn gateways(w: &World, d: &Decision) {
+fn check_gateways(w: &World, d: &Decision) {
     for g in &w.desired.pcgs {
         let users = || {
             w.desired
@@ -380,7 +389,7 @@ fn gateways(w: &World, d: &Decision) {
             "I-L5 {} is deleted before its clusters",
             g.id
         );
-        if !is_blocking(w, g) {
+        if !is_gateway_blocking(w, g) {
             continue;
         }
         for c in users() {
@@ -413,12 +422,15 @@ fn gateways(w: &World, d: &Decision) {
 }
 
 /// 3.4: returns whether the gateway blocks its clusters: it is Installing, Upgrading, Resizing, Deleting or unhealthy.
-fn is_blocking(w: &World, g: &lifecycle_core::PcgSpec) -> bool {
-    let Some((c, _)) = clusters(w).into_iter().find(|(c, _)| c.id == g.id) else {
+fn is_gateway_blocking(w: &World, g: &lifecycle_core::PcgSpec) -> bool {
+    let Some((c, _)) = clusters_and_gateways(w)
+        .into_iter()
+        .find(|(c, _)| c.id == g.id)
+    else {
         return false;
     };
-    let etcd = Members::of(w, &c);
-    let p = PoolCounts::of(w, &c, &g.pool, &etcd);
+    let etcd = EtcdMembers::from_world(w, &c);
+    let p = PoolCounts::from_world(w, &c, &g.pool, &etcd);
     let obs = w.observed.clusters.get(&g.id);
     let frozen = w
         .memory
@@ -426,7 +438,8 @@ fn is_blocking(w: &World, g: &lifecycle_core::PcgSpec) -> bool {
         .get(&format!("{}/{}", g.id, g.pool.id))
         .and_then(|m| m.rollout.as_ref())
         .is_some_and(|r| r.revision == g.pool.revision && r.frozen_ms.is_some());
-    let healthy = etcd.view == View::Good && p.nodes.iter().any(|x| x.phase == Phase::Active);
+    let healthy =
+        etcd.view == QuorumState::Good && p.nodes.iter().any(|x| x.phase == Phase::Active);
     g.delete_requested_ms.is_some()
         || obs.is_none_or(|o| o.provisioned_ms.is_none())
         || (!frozen && (p.outdated > 0 || (p.live != p.size && w.policy.queue_while_resizing)))
@@ -434,7 +447,7 @@ fn is_blocking(w: &World, g: &lifecycle_core::PcgSpec) -> bool {
 }
 
 /// I-D5: every unconverged cluster has an action, a wake-up or a request for operator action.
-fn explained(w: &World, d: &Decision) {
+fn check_waits_are_explained(w: &World, d: &Decision) {
     if !d.actions.is_empty() || d.next_wakeup_ms.is_some() || !w.observed.pending.is_empty() {
         return;
     }
@@ -468,23 +481,26 @@ fn explained(w: &World, d: &Decision) {
 }
 
 /// Returns a machine that two nodes or pending actions claim, if any.
-fn claimed_twice(w: &World) -> Option<&str> {
+fn find_machine_claimed_twice(w: &World) -> Option<&str> {
     let mut taken = BTreeSet::new();
     let owned = w.observed.nodes.iter().filter_map(|n| {
         let m = find_machine(w, n.system_id.as_deref()?)?;
         let o = m.owner.as_ref()?;
         (o.node.as_ref() == Some(&n.id) && o.cluster == n.cluster).then_some(m.system_id.as_str())
     });
-    let mut claims = being_allocated(w).into_iter().chain(owned);
+    let mut claims = machines_being_allocated(w).into_iter().chain(owned);
     claims.find(|id| !taken.insert(*id))
 }
 
 /// Checks the invariants between two consecutive worlds. `by_engine` means that no fault occurred between them.
 pub fn check_transition(before: &World, after: &World, by_engine: bool) {
-    if let Some(id) = claimed_twice(after) {
-        assert!(claimed_twice(before).is_some(), "I-M1 {id} has two nodes");
+    if let Some(id) = find_machine_claimed_twice(after) {
+        assert!(
+            find_machine_claimed_twice(before).is_some(),
+            "I-M1 {id} has two nodes"
+        );
     }
-    for (c, _) in &clusters(after) {
+    for (c, _) in &clusters_and_gateways(after) {
         let is = |w: &World| {
             let o = w.observed.clusters.get(&c.id);
             let deleted = o.is_some_and(|o| o.state.as_deref() == Some("deleted"));
@@ -504,8 +520,11 @@ pub fn check_transition(before: &World, after: &World, by_engine: bool) {
         if ending || deleted || !by_engine || c.etcd != Etcd::Stacked {
             continue;
         }
-        let (was, now) = (Members::of(before, c), Members::of(after, c));
-        let quorum = |m: &Members<'_>| !m.all.is_empty() && m.has_quorum();
+        let (was, now) = (
+            EtcdMembers::from_world(before, c),
+            EtcdMembers::from_world(after, c),
+        );
+        let quorum = |m: &EtcdMembers<'_>| !m.all.is_empty() && m.has_quorum();
         assert!(
             !quorum(&was) || quorum(&now),
             "I-Q2 {}: the engine took the majority: {:?} → {:?}",
@@ -535,8 +554,8 @@ pub fn is_terminating(w: &World, id: &str) -> bool {
 }
 
 /// Checks that an action decided on a stale observation is still safe in the actual world.
-pub fn check_executed(w: &World, a: &Action) {
-    let Some((c, _)) = clusters(w)
+pub fn check_executed_action(w: &World, a: &Action) {
+    let Some((c, _)) = clusters_and_gateways(w)
         .into_iter()
         .find(|(c, _)| Some(c.id.as_str()) == a.cluster())
     else {
@@ -545,11 +564,15 @@ pub fn check_executed(w: &World, a: &Action) {
     if is_terminating(w, &c.id) {
         return;
     }
-    let etcd = Members::of(w, &c);
+    let etcd = EtcdMembers::from_world(w, &c);
     match &a.verb {
         Verb::RemoveEtcdMember { member_id, .. } => {
             let m = etcd.all.iter().find(|m| m.member_id == *member_id).unwrap();
-            assert!(m.learner || etcd.safe_remove(Some(m)), "I-Q1 late {}", a.id);
+            assert!(
+                m.learner || etcd.can_remove_safely(Some(m)),
+                "I-Q1 late {}",
+                a.id
+            );
             assert!(m.learner || !etcd.has_learner(), "I-Q4 late {}", a.id);
         }
         Verb::Allocate { system_id, .. } => {
@@ -565,7 +588,7 @@ pub fn check_executed(w: &World, a: &Action) {
             let is_cp = cp.is_some_and(|p| {
                 Some(p.id.as_str()) == a.pool() && p.role == PoolRole::ControlPlane
             });
-            let member = a.node().and_then(|n| etcd.of_node(n));
+            let member = a.node().and_then(|n| etcd.member_of_node(n));
             assert!(
                 !is_cp || c.etcd != Etcd::Stacked || member.is_none(),
                 "I-Q5 late {}",
@@ -573,7 +596,11 @@ pub fn check_executed(w: &World, a: &Action) {
             );
         }
         Verb::Deploy { mode, .. } if *mode == DeployMode::Init => {
-            assert!(etcd.view == View::Uninitialised, "I-Q5 late {}", a.id);
+            assert!(
+                etcd.view == QuorumState::Uninitialised,
+                "I-Q5 late {}",
+                a.id
+            );
         }
         _ => {}
     }

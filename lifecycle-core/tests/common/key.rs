@@ -22,21 +22,21 @@ use lifecycle_core::{
     PendingAction, PoolMemory, PoolSpec, RolloutMemory, Simulation, Subnet, Verb, World,
 };
 
-use super::terms::is_returning;
+use super::terms::is_being_released;
 
-const FORCE_S: u32 = 900;
+const FORCE_DELETE_WAIT_S: u32 = 900;
 const HOUR_S: u32 = 3600;
-const ORPHAN_S: u32 = 120;
-const GHOST_S: u32 = 300;
-const UNSEEN_DRAIN_S: u32 = 300;
+const ORPHAN_GRACE_S: u32 = 120;
+const STALE_MEMBER_GRACE_S: u32 = 300;
+const UNKNOWN_ETCD_DRAIN_GRACE_S: u32 = 300;
 const DAY_MS: Millis = 86_400_000;
 
 /// Hashes everything that affects the simulation's future behavior.
-pub fn walk(sim: &Simulation, to: &mut impl Hasher) {
-    Walk::new(sim).all(to);
+pub fn hash_simulation(sim: &Simulation, to: &mut impl Hasher) {
+    KeyBuilder::new(sim).hash_state(to);
 }
 
-struct Walk<'w> {
+struct KeyBuilder<'w> {
     w: &'w World,
     sim: &'w Simulation,
     /// Sorted cluster and node names of all referenced nodes.
@@ -45,7 +45,7 @@ struct Walk<'w> {
     machines: Vec<u64>,
 }
 
-impl<'w> Walk<'w> {
+impl<'w> KeyBuilder<'w> {
     fn new(sim: &'w Simulation) -> Self {
         let w = &sim.world;
         let o = &w.observed;
@@ -73,29 +73,29 @@ impl<'w> Walk<'w> {
             names,
             machines: Vec::new(),
         };
-        walk.machines = o.machines.iter().map(|m| walk.machine(m)).collect();
+        walk.machines = o.machines.iter().map(|m| walk.hash_machine(m)).collect();
         walk
     }
 
-    fn name(&self, cluster: &str, node: &str) -> Option<usize> {
+    fn node_name_rank(&self, cluster: &str, node: &str) -> Option<usize> {
         let first = self.names.partition_point(|(c, _)| *c < cluster);
         let at = self.names.binary_search(&(cluster, node)).ok()?;
         Some(at - first)
     }
 
-    fn named(&self, system_id: &str) -> Option<u64> {
+    fn machine_hash_by_id(&self, system_id: &str) -> Option<u64> {
         let mut list = self.w.observed.machines.iter();
         let at = list.position(|m| m.system_id == system_id)?;
         self.machines.get(at).copied()
     }
 
     /// Returns the age of `t`, capped because no rule distinguishes ages above `threshold_s`.
-    fn age(&self, t: Millis, threshold_s: u32) -> Millis {
+    fn capped_age(&self, t: Millis, threshold_s: u32) -> Millis {
         (self.w.now_ms - t).min(i64::from(threshold_s) * 1000)
     }
 
     /// Returns the maximum time without progress before a rollout is suspended.
-    fn no_progress_s(&self, spec: Option<&PoolSpec>) -> u32 {
+    fn progress_deadline_s(&self, spec: Option<&PoolSpec>) -> u32 {
         let t = &self.w.policy.timings;
         let machines = self.w.observed.machines.iter();
         let most_gb = machines.map(|m| m.disk_gb.iter().sum()).max().unwrap_or(0);
@@ -106,30 +106,30 @@ impl<'w> Walk<'w> {
         3 * path.iter().map(|step| step.p90_s).sum::<u32>()
     }
 
-    fn spec(&self, cluster: &str) -> Option<&'w ClusterSpec> {
+    fn cluster_spec(&self, cluster: &str) -> Option<&'w ClusterSpec> {
         self.w.desired.clusters.iter().find(|c| c.id == cluster)
     }
 
     /// Looks up the pool of a cluster or gateway.
-    fn pool(&self, cluster: &str, pool: &str) -> Option<&'w PoolSpec> {
+    fn pool_spec(&self, cluster: &str, pool: &str) -> Option<&'w PoolSpec> {
         let gateways = || {
             let mut list = self.w.desired.pcgs.iter();
             list.find(|g| g.id == cluster).map(|g| &g.pool)
         };
-        let of_cluster = self.spec(cluster).and_then(|c| c.pool(pool));
+        let of_cluster = self.cluster_spec(cluster).and_then(|c| c.pool(pool));
         of_cluster.or_else(gateways)
     }
 
-    fn rollout(&self, cluster: &str, pool: &str) -> Option<&'w RolloutMemory> {
+    fn rollout_memory(&self, cluster: &str, pool: &str) -> Option<&'w RolloutMemory> {
         let key = format!("{cluster}/{pool}");
         self.w.memory.pools.get(&key)?.rollout.as_ref()
     }
 
-    fn all(&self, to: &mut impl Hasher) {
+    fn hash_state(&self, to: &mut impl Hasher) {
         for (cluster, name) in &self.names {
             (cluster, name.rsplit_once('-').map(|(pool, _)| pool)).hash(to);
         }
-        self.requests(to);
+        self.hash_requests(to);
         let Observed {
             as_of_ms,
             machines: _,
@@ -142,7 +142,7 @@ impl<'w> Walk<'w> {
             unread,
         } = &self.w.observed;
         unread.hash(to);
-        self.age(*as_of_ms, self.w.policy.observation_max_age_s)
+        self.capped_age(*as_of_ms, self.w.policy.observation_max_age_s)
             .hash(to);
         let mut machines = self.machines.clone();
         machines.sort_unstable();
@@ -151,13 +151,13 @@ impl<'w> Walk<'w> {
         nodes.sort_unstable_by_key(|n| (&n.cluster, n.created_ms, &n.id));
         nodes.len().hash(to);
         for n in nodes {
-            self.node(n, to);
+            self.hash_node(n, to);
         }
         for (c, view) in etcd {
-            self.etcd(c, view, to);
+            self.hash_etcd(c, view, to);
         }
         for (c, obs) in clusters {
-            self.cluster(c, obs, to);
+            self.hash_cluster(c, obs, to);
         }
         assert!(pcgs.is_empty(), "Palette's gateways are not searched");
         for s in subnets {
@@ -173,21 +173,21 @@ impl<'w> Walk<'w> {
         pending.len().hash(to);
         for p in pending {
             let PendingAction { action, issued_ms } = p;
-            self.verb(action, to);
+            self.hash_verb(action, to);
             // No action has a longer deadline.
             let most = self.w.policy.timings.deploy.deadline_s;
-            self.age(*issued_ms, most).hash(to);
+            self.capped_age(*issued_ms, most).hash(to);
         }
-        self.memory(to);
+        self.hash_memory(to);
         for (at, effect) in self.sim.to_come() {
             (at - self.w.now_ms).hash(to);
-            self.effect(effect, to);
+            self.hash_effect(effect, to);
         }
     }
 
     /// Hashes the requests made during the search.
-    fn requests(&self, to: &mut impl Hasher) {
-        let ages = |t: Option<Millis>| t.map(|t| self.age(t, FORCE_S));
+    fn hash_requests(&self, to: &mut impl Hasher) {
+        let ages = |t: Option<Millis>| t.map(|t| self.capped_age(t, FORCE_DELETE_WAIT_S));
         for c in &self.w.desired.clusters {
             let complete = self.w.observed.clusters.get(&c.id);
             let complete = complete.and_then(|o| o.provisioned_ms);
@@ -204,7 +204,7 @@ impl<'w> Walk<'w> {
         }
     }
 
-    fn machine(&self, m: &Machine) -> u64 {
+    fn hash_machine(&self, m: &Machine) -> u64 {
         let Machine {
             system_id,
             hostname: _,
@@ -230,27 +230,30 @@ impl<'w> Walk<'w> {
         let excluded = excluded.as_ref().map(|it| it.until_ms - self.w.now_ms);
         (excluded.filter(|left| *left > 0), reservation).hash(to);
         if let Some(o) = owner {
-            let node = o.node.as_deref().and_then(|n| self.name(&o.cluster, n));
+            let node = o
+                .node
+                .as_deref()
+                .and_then(|n| self.node_name_rank(&o.cluster, n));
             (&o.cluster, &o.pool, node).hash(to);
         }
         // The status timestamp matters only during a release.
         let t = &self.w.policy.timings;
         let erase = owner
             .as_ref()
-            .and_then(|o| self.pool(&o.cluster, o.pool.as_deref()?));
+            .and_then(|o| self.pool_spec(&o.cluster, o.pool.as_deref()?));
         let erase = t.erase(
             erase.map(|p| p.erase).unwrap_or_default(),
             disk_gb.iter().sum(),
         );
         let deadline_s = t.release.deadline_s + erase.deadline_s;
-        let back = status_since_ms.filter(|_| is_returning(m));
-        back.map(|t| self.age(t, deadline_s)).hash(to);
-        self.remembered(m, back, to);
+        let back = status_since_ms.filter(|_| is_being_released(m));
+        back.map(|t| self.capped_age(t, deadline_s)).hash(to);
+        self.hash_machine_memory(m, back, to);
         // Hash the references to this machine.
         let o = &self.w.observed;
         for n in &o.nodes {
             if n.system_id.as_ref() == Some(system_id) {
-                (&n.cluster, self.name(&n.cluster, &n.id)).hash(to);
+                (&n.cluster, self.node_name_rank(&n.cluster, &n.id)).hash(to);
             }
         }
         for p in &o.pending {
@@ -262,7 +265,7 @@ impl<'w> Walk<'w> {
                 p.action.verb.name().hash(to);
                 (
                     p.action.cluster(),
-                    self.name(
+                    self.node_name_rank(
                         p.action.cluster().unwrap_or(""),
                         p.action.node().unwrap_or(""),
                     ),
@@ -296,7 +299,7 @@ impl<'w> Walk<'w> {
     }
 
     /// Hashes the memory of a machine. `back` is the time when its release started.
-    fn remembered(&self, m: &Machine, back: Option<Millis>, to: &mut impl Hasher) {
+    fn hash_machine_memory(&self, m: &Machine, back: Option<Millis>, to: &mut impl Hasher) {
         let Some(k) = self.w.memory.machines.get(&m.system_id) else {
             return;
         };
@@ -322,17 +325,19 @@ impl<'w> Walk<'w> {
             .filter(|left| *left > 0)
             .hash(to);
         excluded.is_some().hash(to);
-        orphan_since_ms.map(|t| self.age(t, ORPHAN_S)).hash(to);
+        orphan_since_ms
+            .map(|t| self.capped_age(t, ORPHAN_GRACE_S))
+            .hash(to);
         // This memory is cleared once the machine is free.
-        if is_returning(m) {
-            (stuck, tries, tried_ms.map(|t| self.age(t, HOUR_S))).hash(to);
+        if is_being_released(m) {
+            (stuck, tries, tried_ms.map(|t| self.capped_age(t, HOUR_S))).hash(to);
             if back.is_none() {
                 returning_since_ms.map(|t| now - t).hash(to);
             }
         }
     }
 
-    fn node(&self, n: &Node, to: &mut impl Hasher) {
+    fn hash_node(&self, n: &Node, to: &mut impl Hasher) {
         let Node {
             id,
             cluster,
@@ -359,7 +364,7 @@ impl<'w> Walk<'w> {
             inplace_revision,
             drain,
         } = n;
-        (cluster, pool, self.name(cluster, id)).hash(to);
+        (cluster, pool, self.node_name_rank(cluster, id)).hash(to);
         (revision, zone, object, *ready as u8, cordoned).hash(to);
         k8s_version.map(|v| (v.major, v.minor, v.patch)).hash(to);
         (*maintenance as u8, endpoint_attached, inplace_revision).hash(to);
@@ -374,9 +379,9 @@ impl<'w> Walk<'w> {
         let machine = list
             .iter()
             .find(|m| Some(&m.system_id) == system_id.as_ref());
-        let leaves = machine.is_none_or(is_returning);
+        let leaves = machine.is_none_or(is_being_released);
         let (policy, t) = (&self.w.policy, &self.w.policy.timings);
-        let spec = self.pool(cluster, pool);
+        let spec = self.pool_spec(cluster, pool);
         let failures = || {
             let k = self.w.memory.machines.get(system_id.as_ref()?)?;
             Some(k.failures.iter())
@@ -386,15 +391,16 @@ impl<'w> Walk<'w> {
         if let Some(joined) = *joined_ms {
             // Hash the order relative to the rollout's last failure and suspension. The time matters only if pools wait
             // for it.
-            let r = self.rollout(cluster, pool);
+            let r = self.rollout_memory(cluster, pool);
             let after = |t: Option<Millis>| t.is_some_and(|t| joined > t);
             r.map(|r| (after(r.failed_ms), after(r.frozen_ms))).hash(to);
             // The next decision counts the last success as progress if it is later than the remembered progress.
             let key = format!("{cluster}/{pool}");
-            if r.is_some_and(|r| joined > r.last_progress_ms) && self.is_busy(&key) {
-                self.age(joined, self.no_progress_s(spec)).hash(to);
+            if r.is_some_and(|r| joined > r.last_progress_ms) && self.is_pool_busy(&key) {
+                self.capped_age(joined, self.progress_deadline_s(spec))
+                    .hash(to);
             }
-            self.age(joined, spec.map_or(0, |p| p.node_repave_interval_s))
+            self.capped_age(joined, spec.map_or(0, |p| p.node_repave_interval_s))
                 .hash(to);
             if r.is_some_and(|r| {
                 r.failed_machines.len() > 1 && Some(&r.revision) == revision.as_ref()
@@ -407,7 +413,11 @@ impl<'w> Walk<'w> {
                 + t.deploy.deadline_s
                 + t.join.deadline_s
                 + t.settle.deadline_s;
-            (self.age(*created_ms, most), failed_since(*created_ms)).hash(to);
+            (
+                self.capped_age(*created_ms, most),
+                failed_since(*created_ms),
+            )
+                .hash(to);
         }
         if !leaves {
             // The age matters until a Ready node has settled, and for a NotReady node that had joined.
@@ -417,7 +427,7 @@ impl<'w> Walk<'w> {
                 _ => None,
             };
             let seen = ready_since_ms.zip(threshold_s);
-            seen.map(|(t, s)| self.age(t, s)).hash(to);
+            seen.map(|(t, s)| self.capped_age(t, s)).hash(to);
         }
         (
             drain.by as u8,
@@ -434,21 +444,21 @@ impl<'w> Walk<'w> {
                 .map_or(0, |p| p.drain_deadline_s)
                 .max(policy.bad_drain_s);
             let threshold_s = if drain.state == DrainState::Done {
-                UNSEEN_DRAIN_S
+                UNKNOWN_ETCD_DRAIN_GRACE_S
             } else {
-                deadline_s.max(UNSEEN_DRAIN_S)
+                deadline_s.max(UNKNOWN_ETCD_DRAIN_GRACE_S)
             };
-            (self.age(started, threshold_s), failed_since(started)).hash(to);
+            (self.capped_age(started, threshold_s), failed_since(started)).hash(to);
         }
     }
 
-    fn etcd(&self, cluster: &str, view: &EtcdView, to: &mut impl Hasher) {
+    fn hash_etcd(&self, cluster: &str, view: &EtcdView, to: &mut impl Hasher) {
         let EtcdView {
             as_of_ms,
             reachable,
             members,
         } = view;
-        let age = self.age(*as_of_ms, self.w.policy.etcd_view_max_age_s);
+        let age = self.capped_age(*as_of_ms, self.w.policy.etcd_view_max_age_s);
         (cluster, age, reachable, members.len()).hash(to);
         for m in members {
             let EtcdMember {
@@ -461,9 +471,9 @@ impl<'w> Walk<'w> {
                 healthy,
                 leader,
             } = m;
-            let node = node.as_deref().map(|n| self.name(cluster, n));
+            let node = node.as_deref().map(|n| self.node_name_rank(cluster, n));
             (
-                self.name(cluster, name),
+                self.node_name_rank(cluster, name),
                 node,
                 peer_ips.len(),
                 learner,
@@ -474,7 +484,7 @@ impl<'w> Walk<'w> {
         }
     }
 
-    fn cluster(&self, id: &str, obs: &ClusterObs, to: &mut impl Hasher) {
+    fn hash_cluster(&self, id: &str, obs: &ClusterObs, to: &mut impl Hasher) {
         let ClusterObs {
             state,
             message,
@@ -501,7 +511,7 @@ impl<'w> Walk<'w> {
         }
     }
 
-    fn memory(&self, to: &mut impl Hasher) {
+    fn hash_memory(&self, to: &mut impl Hasher) {
         let Memory {
             v: _,
             // The clock of a search never goes back.
@@ -519,7 +529,11 @@ impl<'w> Walk<'w> {
                 doubted_since_ms,
             } = k;
             doubted_since_ms.is_some().hash(to);
-            (id, terminating_since_ms.map(|t| self.age(t, FORCE_S))).hash(to);
+            (
+                id,
+                terminating_since_ms.map(|t| self.capped_age(t, FORCE_DELETE_WAIT_S)),
+            )
+                .hash(to);
             if let Some(m) = mass_failure {
                 let MassFailure {
                     // Only compared with `resumed_ms`, and the search never resumes.
@@ -532,7 +546,11 @@ impl<'w> Walk<'w> {
             let members = self.w.observed.etcd.get(id);
             for m in members.iter().flat_map(|v| &v.members) {
                 if let Some(t) = ghosts.get(&m.member_id) {
-                    (self.name(id, &m.name), self.age(*t, GHOST_S)).hash(to);
+                    (
+                        self.node_name_rank(id, &m.name),
+                        self.capped_age(*t, STALE_MEMBER_GRACE_S),
+                    )
+                        .hash(to);
                 }
             }
         }
@@ -545,7 +563,7 @@ impl<'w> Walk<'w> {
                 rollout,
             } = k;
             let hold_s = self.w.policy.cancel_hold_s;
-            let cancelled = last_cancel_ms.map(|t| self.age(t, hold_s));
+            let cancelled = last_cancel_ms.map(|t| self.capped_age(t, hold_s));
             (
                 key,
                 reached,
@@ -567,14 +585,14 @@ impl<'w> Walk<'w> {
                 (
                     revision,
                     failures,
-                    failed_ms.map(|t| self.age(t, HOUR_S)),
+                    failed_ms.map(|t| self.capped_age(t, HOUR_S)),
                     frozen_ms.is_some(),
                 )
                     .hash(to);
                 // Each decision resets this while nothing is in progress. It is read again when a success ends a suspension.
-                if self.is_busy(key) {
-                    let pool = key.split_once('/').and_then(|(c, p)| self.pool(c, p));
-                    self.age(*last_progress_ms, self.no_progress_s(pool))
+                if self.is_pool_busy(key) {
+                    let pool = key.split_once('/').and_then(|(c, p)| self.pool_spec(c, p));
+                    self.capped_age(*last_progress_ms, self.progress_deadline_s(pool))
                         .hash(to);
                 }
             }
@@ -590,12 +608,12 @@ impl<'w> Walk<'w> {
             } = k;
             let grace_s = self.w.policy.grace_s;
             let hour = |t: &Option<Millis>| {
-                t.map(|t| self.age(t, HOUR_S))
+                t.map(|t| self.capped_age(t, HOUR_S))
                     .filter(|a| *a < i64::from(HOUR_S) * 1000)
             };
-            self.name(&n.cluster, &n.id).hash(to);
+            self.node_name_rank(&n.cluster, &n.id).hash(to);
             (
-                suspect_since_ms.map(|t| self.age(t, grace_s)),
+                suspect_since_ms.map(|t| self.capped_age(t, grace_s)),
                 hour(power_on_ms),
                 hour(power_cycle_ms),
             )
@@ -604,7 +622,7 @@ impl<'w> Walk<'w> {
     }
 
     /// Returns whether a node of this pool is being created or drained.
-    fn is_busy(&self, key: &str) -> bool {
+    fn is_pool_busy(&self, key: &str) -> bool {
         let o = &self.w.observed;
         let of_pool =
             |n: &&Node| key.split_once('/') == Some((n.cluster.as_str(), n.pool.as_str()));
@@ -614,9 +632,9 @@ impl<'w> Walk<'w> {
         o.nodes.iter().filter(of_pool).any(moves) || o.pending.iter().any(begun)
     }
 
-    fn verb(&self, a: &Action, to: &mut impl Hasher) {
+    fn hash_verb(&self, a: &Action, to: &mut impl Hasher) {
         let cluster = a.cluster().unwrap_or("");
-        let node = a.node().and_then(|n| self.name(cluster, n));
+        let node = a.node().and_then(|n| self.node_name_rank(cluster, n));
         (a.verb.name(), cluster, a.pool(), node).hash(to);
         match &a.verb {
             // Hashed with the machine, which also determines the zone.
@@ -631,16 +649,16 @@ impl<'w> Walk<'w> {
         }
     }
 
-    fn effect(&self, effect: &Effect, to: &mut impl Hasher) {
-        let name = |c: &str, n: &str| (c.to_owned(), self.name(c, n));
+    fn hash_effect(&self, effect: &Effect, to: &mut impl Hasher) {
+        let name = |c: &str, n: &str| (c.to_owned(), self.node_name_rank(c, n));
         match effect {
             Effect::Ends(a) => {
                 0.hash(to);
-                self.verb(a, to);
+                self.hash_verb(a, to);
             }
-            Effect::Deployed(id) => (1, self.named(id)).hash(to),
-            Effect::Erasing(id) => (2, self.named(id)).hash(to),
-            Effect::Back(id) => (3, self.named(id)).hash(to),
+            Effect::Deployed(id) => (1, self.machine_hash_by_id(id)).hash(to),
+            Effect::Erasing(id) => (2, self.machine_hash_by_id(id)).hash(to),
+            Effect::Back(id) => (3, self.machine_hash_by_id(id)).hash(to),
             Effect::Reports {
                 cluster,
                 node,

@@ -6,8 +6,13 @@ use lifecycle_core::{
 };
 
 use super::explore::{Scope, SearchResult, State as Reached};
-use super::invariants::{being_allocated, fits, is_quarantined, is_terminating, state_of};
-use super::terms::{Members, Phase, PoolCounts, View, clusters, is_outdated, is_stuck, target};
+use super::invariants::{
+    is_quarantined, is_terminating, machines_being_allocated, meets_constraints, reported_state,
+};
+use super::terms::{
+    EtcdMembers, Phase, PoolCounts, QuorumState, approved_target, clusters_and_gateways,
+    is_outdated, is_release_stuck,
+};
 
 /// The transition from a state when no external event occurs.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -23,7 +28,7 @@ pub struct Step {
 }
 
 impl Step {
-    pub fn end() -> Self {
+    pub fn terminal() -> Self {
         Self {
             to: None,
             ms: 0,
@@ -33,17 +38,23 @@ impl Step {
         }
     }
 
-    pub fn to(to: u32, ms: Millis) -> Self {
+    pub fn to_state(to: u32, ms: Millis) -> Self {
         Self {
             to: Some(to),
             ms,
-            ..Self::end()
+            ..Self::terminal()
         }
     }
 }
 
 /// Checks the liveness of the state with index `here`.
-pub fn judge(scope: &Scope, s: &Reached, d: &Decision, here: usize, step: &mut Step) {
+pub fn check_state_liveness(
+    scope: &Scope,
+    s: &Reached,
+    d: &Decision,
+    here: usize,
+    step: &mut Step,
+) {
     let w = &s.sim.world;
     let name = scope.title();
     check_queue_order(w, d);
@@ -63,14 +74,14 @@ pub fn judge(scope: &Scope, s: &Reached, d: &Decision, here: usize, step: &mut S
         .find(|a| !matches!(a.verb, Verb::Notify { .. }));
     assert!(acts.is_none(), "L2 {name}: does for ever: {acts:?}");
     step.well = true;
-    for (c, _) in &clusters(w) {
-        let state = state_of(d, &c.id);
+    for (c, _) in &clusters_and_gateways(w) {
+        let state = reported_state(d, &c.id);
         // A cluster cannot be reported as running while a source is unreadable.
         let is_unread = !w.observed.unread.is_empty();
         let told = d.status.clusters.get(&c.id);
         let is_told = told.is_some_and(|s| s.has(ConditionCode::ObservationStale));
         let settled = matches!(state, State::Running | State::Deleted) || (is_unread && is_told);
-        let Some(lacks) = unconverged(w, c) else {
+        let Some(lacks) = describe_drift(w, c) else {
             assert!(
                 settled,
                 "{name}: as desired, but {state:?}: {:?}",
@@ -104,7 +115,7 @@ pub fn judge(scope: &Scope, s: &Reached, d: &Decision, here: usize, step: &mut S
 }
 
 /// Describes how a cluster differs from its desired state. Returns `None` if it has converged.
-fn unconverged(w: &World, c: &ClusterSpec) -> Option<String> {
+fn describe_drift(w: &World, c: &ClusterSpec) -> Option<String> {
     let deleted = w
         .observed
         .clusters
@@ -116,11 +127,11 @@ fn unconverged(w: &World, c: &ClusterSpec) -> Option<String> {
     if is_terminating(w, &c.id) {
         return Some("not deleted yet".to_owned());
     }
-    let etcd = Members::of(w, c);
+    let etcd = EtcdMembers::from_world(w, c);
     for p in c.pools() {
-        let counted = PoolCounts::of(w, c, p, &etcd);
+        let counted = PoolCounts::from_world(w, c, p, &etcd);
         let as_desired = |x: &super::terms::NodeState<'_>| {
-            x.is_available() && !is_outdated(p, target(c, p), x)
+            x.is_available() && !is_outdated(p, approved_target(c, p), x)
                 || x.phase == Phase::Active && x.is_locked()
         };
         let active = counted.nodes.iter().filter(|x| as_desired(x)).count();
@@ -131,7 +142,7 @@ fn unconverged(w: &World, c: &ClusterSpec) -> Option<String> {
             ));
         }
     }
-    let is_member = etcd.view != View::Uninitialised;
+    let is_member = etcd.view != QuorumState::Uninitialised;
     let voters = etcd
         .all
         .iter()
@@ -189,7 +200,7 @@ fn check_blocking_reason(w: &World, d: &Decision, c: &ClusterSpec) -> Result<(),
     if given.is_empty() {
         return Err("no reason is given".to_owned());
     }
-    if let Some(lie) = given.iter().find(|k| !is_true(k.code, w, d, c)) {
+    if let Some(lie) = given.iter().find(|k| !condition_holds(k.code, w, d, c)) {
         return Err(format!("{:?} is not true", lie.code));
     }
     let told = d.explain.iter().any(|e| {
@@ -201,14 +212,17 @@ fn check_blocking_reason(w: &World, d: &Decision, c: &ClusterSpec) -> Result<(),
         .ok_or_else(|| "nobody is told what would help".to_owned())
 }
 
-fn is_true(code: ConditionCode, w: &World, d: &Decision, c: &ClusterSpec) -> bool {
-    let etcd = Members::of(w, c);
-    let pools: Vec<PoolCounts<'_>> = c.pools().map(|p| PoolCounts::of(w, c, p, &etcd)).collect();
+fn condition_holds(code: ConditionCode, w: &World, d: &Decision, c: &ClusterSpec) -> bool {
+    let etcd = EtcdMembers::from_world(w, c);
+    let pools: Vec<PoolCounts<'_>> = c
+        .pools()
+        .map(|p| PoolCounts::from_world(w, c, p, &etcd))
+        .collect();
     let mut machines = w.observed.machines.iter();
     let mut nodes = pools.iter().flat_map(|p| &p.nodes);
     match code {
-        ConditionCode::QuorumLost => etcd.view == View::Lost,
-        ConditionCode::EtcdUnknown => etcd.view == View::Unknown,
+        ConditionCode::QuorumLost => etcd.view == QuorumState::Lost,
+        ConditionCode::EtcdUnknown => etcd.view == QuorumState::Unknown,
         ConditionCode::MassFailure => {
             let joined: Vec<bool> = nodes
                 .filter(|x| x.is_joined())
@@ -217,12 +231,12 @@ fn is_true(code: ConditionCode, w: &World, d: &Decision, c: &ClusterSpec) -> boo
             let down = joined.iter().filter(|ready| !**ready).count();
             down >= 3 && (3 * down > joined.len())
         }
-        ConditionCode::CapacityShort => pools.iter().any(|p| is_short(w, d, p)),
+        ConditionCode::CapacityShort => pools.iter().any(|p| lacks_machines(w, d, p)),
         ConditionCode::MachineLocked => machines.any(|m| m.locked),
         ConditionCode::ReturnStuck => {
-            machines.any(|m| is_stuck(w, m, lifecycle_core::Erase::default()))
+            machines.any(|m| is_release_stuck(w, m, lifecycle_core::Erase::default()))
         }
-        ConditionCode::OutOfService => nodes.any(super::terms::NodeState::is_absent),
+        ConditionCode::OutOfService => nodes.any(super::terms::NodeState::is_out_of_service),
         ConditionCode::MayStillRun => nodes.any(|x| x.node.is_some_and(|n| n.object)),
         ConditionCode::Paused => c.paused,
         ConditionCode::Frozen => pools.iter().any(|p| {
@@ -249,10 +263,10 @@ fn nodes_without_replacement(p: &PoolCounts<'_>) -> usize {
 }
 
 /// Returns whether the pool needs more machines than are free. Its own machines count if it may drop below its size.
-fn is_short(w: &World, d: &Decision, p: &PoolCounts<'_>) -> bool {
-    let taken = being_allocated(w);
+fn lacks_machines(w: &World, d: &Decision, p: &PoolCounts<'_>) -> bool {
+    let taken = machines_being_allocated(w);
     let usable = |m: &&lifecycle_core::Machine| {
-        fits(m, p.spec) && !m.locked && !is_quarantined(w, d, &m.system_id)
+        meets_constraints(m, p.spec) && !m.locked && !is_quarantined(w, d, &m.system_id)
     };
     let free = w
         .observed
@@ -262,12 +276,12 @@ fn is_short(w: &World, d: &Decision, p: &PoolCounts<'_>) -> bool {
         .filter(|m| !taken.contains(&m.system_id.as_str()))
         .filter(usable)
         .count();
-    let lacking: usize = clusters(w)
+    let lacking: usize = clusters_and_gateways(w)
         .iter()
         .map(|(c, _)| {
-            let etcd = Members::of(w, c);
+            let etcd = EtcdMembers::from_world(w, c);
             let lacks = |p| {
-                let p = PoolCounts::of(w, c, p, &etcd);
+                let p = PoolCounts::from_world(w, c, p, &etcd);
                 p.size.saturating_sub(nodes_without_replacement(&p))
                     + usize::from(p.outdated > 0 && p.surge > 0)
             };
@@ -320,7 +334,7 @@ fn check_queue_order(w: &World, d: &Decision) {
             for id in given(later) {
                 let m = super::terms::find_machine(w, id).unwrap();
                 assert!(
-                    earlier.pools().all(|p| !fits(m, p)),
+                    earlier.pools().all(|p| !meets_constraints(m, p)),
                     "L4 {} starts before {} with {id}",
                     later.id,
                     earlier.id
@@ -332,8 +346,8 @@ fn check_queue_order(w: &World, d: &Decision) {
 
 /// Follows every state to its final state. Checks that fault-free paths have no cycle (L2), and measures their time
 /// (L1).
-pub fn ends(scope: &Scope, steps: &[Step]) -> SearchResult {
-    const FRESH: u32 = u32::MAX;
+pub fn check_final_states(scope: &Scope, steps: &[Step]) -> SearchResult {
+    const UNVISITED: u32 = u32::MAX;
     let name = scope.title();
     let mut found = SearchResult {
         states: steps.len(),
@@ -341,12 +355,12 @@ pub fn ends(scope: &Scope, steps: &[Step]) -> SearchResult {
     };
     // Time to converge from each state, or `None` if it does not converge.
     let mut left: Vec<Option<Millis>> = vec![None; steps.len()];
-    let mut path_of = vec![FRESH; steps.len()];
+    let mut path_of = vec![UNVISITED; steps.len()];
     let mut path = Vec::new();
     for start in 0..steps.len() {
         let mut at = start;
         path.clear();
-        while path_of[at] == FRESH {
+        while path_of[at] == UNVISITED {
             path_of[at] = u32::try_from(start).unwrap();
             path.push(at);
             match steps[at].to {
@@ -383,7 +397,7 @@ pub fn ends(scope: &Scope, steps: &[Step]) -> SearchResult {
 }
 
 /// L1: returns the time limit, which is three times the sum of all nodes' p90 replacement times.
-pub fn bound_ms(w: &World) -> Millis {
+pub fn convergence_limit_ms(w: &World) -> Millis {
     let t = &w.policy.timings;
     let path_s = |p: &lifecycle_core::PoolSpec| {
         let steps = [
@@ -399,7 +413,7 @@ pub fn bound_ms(w: &World) -> Millis {
         let once: u32 = steps.iter().map(|s| s.p90_s).sum();
         i64::from(once) * i64::from(p.size)
     };
-    let all = clusters(w);
+    let all = clusters_and_gateways(w);
     3000 * all
         .iter()
         .flat_map(|(c, _)| c.pools())

@@ -21,10 +21,10 @@ pub fn is_exhaustive_run() -> bool {
 
 /// The moment at which every test begins.
 pub const T0: i64 = 1_770_000_000_000;
-const BEFORE: i64 = T0 - 86_400_000;
+const DAY_AGO_MS: i64 = T0 - 86_400_000;
 
 /// A world with `n` free machines f1 … fn, all alike.
-pub fn world(free: u32) -> World {
+pub fn world_with_spares(free: u32) -> World {
     let mut w = World::new(T0);
     for i in 1..=free {
         w.observed
@@ -35,7 +35,7 @@ pub fn world(free: u32) -> World {
 }
 
 /// Adds a running cluster with up-to-date nodes. The last control-plane node is the etcd leader.
-pub fn add_running(w: &mut World, spec: ClusterSpec) {
+pub fn add_running_cluster(w: &mut World, spec: ClusterSpec) {
     let mut members = Vec::new();
     for pool in spec.pools() {
         for k in 1..=pool.size {
@@ -60,7 +60,7 @@ pub fn add_running(w: &mut World, spec: ClusterSpec) {
             n.zone = Some(zone);
             n.revision = Some(pool.revision.clone());
             n.k8s_version = pool.k8s_version;
-            n.created_ms = BEFORE + i64::from(k) * 1000;
+            n.created_ms = DAY_AGO_MS + i64::from(k) * 1000;
             n.joined_ms = Some(n.created_ms + 1_000_000);
             n.ready = Tri::True;
             n.ready_since_ms = n.joined_ms;
@@ -89,7 +89,7 @@ pub fn add_running(w: &mut World, spec: ClusterSpec) {
     }
     let obs = ClusterObs {
         initialized: true,
-        provisioned_ms: Some(BEFORE + 2_000_000),
+        provisioned_ms: Some(DAY_AGO_MS + 2_000_000),
         ..ClusterObs::default()
     };
     w.observed.clusters.insert(spec.id.clone(), obs);
@@ -97,7 +97,7 @@ pub fn add_running(w: &mut World, spec: ClusterSpec) {
 }
 
 /// Returns a mutable reference to the named pool.
-pub fn pool<'w>(w: &'w mut World, cluster: &str, pool: &str) -> &'w mut PoolSpec {
+pub fn pool_mut<'w>(w: &'w mut World, cluster: &str, pool: &str) -> &'w mut PoolSpec {
     let c = w
         .desired
         .clusters
@@ -112,7 +112,7 @@ pub fn pool<'w>(w: &'w mut World, cluster: &str, pool: &str) -> &'w mut PoolSpec
 }
 
 /// Returns a mutable reference to the machine with this system ID.
-pub fn machine_for<'w>(w: &'w mut World, system_id: &str) -> &'w mut Machine {
+pub fn machine_mut<'w>(w: &'w mut World, system_id: &str) -> &'w mut Machine {
     w.observed
         .machines
         .iter_mut()

@@ -4,9 +4,10 @@ use lifecycle_core::{
     MachineStatus, Maintenance, PoolSpec, Power, Strategy, Verb, World,
 };
 
-use super::invariants::{being_allocated, fits, is_quarantined};
+use super::invariants::{is_quarantined, machines_being_allocated, meets_constraints};
 use super::terms::{
-    Members, NodeState, Phase, PoolCounts, View, find_machine, is_returning, target,
+    EtcdMembers, NodeState, Phase, PoolCounts, QuorumState, approved_target, find_machine,
+    is_being_released,
 };
 
 /// A cluster that is not being deleted, and the actions decided for it.
@@ -14,15 +15,18 @@ pub struct ClusterChecker<'s> {
     w: &'s World,
     d: &'s Decision,
     c: &'s ClusterSpec,
-    etcd: Members<'s>,
+    etcd: EtcdMembers<'s>,
     pools: Vec<PoolCounts<'s>>,
     own: Vec<&'s Action>,
 }
 
 impl<'s> ClusterChecker<'s> {
     pub fn new(w: &'s World, d: &'s Decision, c: &'s ClusterSpec, own: Vec<&'s Action>) -> Self {
-        let etcd = Members::of(w, c);
-        let pools = c.pools().map(|p| PoolCounts::of(w, c, p, &etcd)).collect();
+        let etcd = EtcdMembers::from_world(w, c);
+        let pools = c
+            .pools()
+            .map(|p| PoolCounts::from_world(w, c, p, &etcd))
+            .collect();
         Self {
             w,
             d,
@@ -35,35 +39,35 @@ impl<'s> ClusterChecker<'s> {
 
     /// Checks all per-cluster invariants of 3.6.
     pub fn check(&self, is_gateway: bool) {
-        self.quorum();
-        self.one_operation();
+        self.check_quorum();
+        self.check_single_operation();
         self.check_single_init();
         self.check_unavailable_etcd();
         self.check_drain_cancellation();
         for p in &self.pools {
-            self.drains(p);
+            self.check_drains(p);
             self.check_removals(p);
             self.check_limits(p);
-            self.feasible(p);
+            self.check_replacement_is_feasible(p);
             self.check_suspension(p);
         }
         if !is_gateway {
-            self.versions();
+            self.check_version_skew();
         }
     }
 
-    fn cp(&self) -> Option<&PoolCounts<'s>> {
+    fn control_plane_pool(&self) -> Option<&PoolCounts<'s>> {
         self.pools.iter().find(|p| p.is_cp)
     }
 
-    fn in_pool<'p>(&'p self, p: &'p PoolSpec) -> impl Iterator<Item = &'p &'s Action> {
+    fn actions_in_pool<'p>(&'p self, p: &'p PoolSpec) -> impl Iterator<Item = &'p &'s Action> {
         self.own.iter().filter(|a| a.pool() == Some(&p.id))
     }
 
     /// Returns whether `x` can be removed safely, depending on the kind of etcd.
-    fn is_safe(&self, cp: &PoolCounts<'_>, x: &str) -> bool {
+    fn is_safe_to_remove(&self, cp: &PoolCounts<'_>, x: &str) -> bool {
         match self.c.etcd {
-            Etcd::Stacked => self.etcd.safe_remove(self.etcd.of_node(x)),
+            Etcd::Stacked => self.etcd.can_remove_safely(self.etcd.member_of_node(x)),
             Etcd::External => cp
                 .nodes
                 .iter()
@@ -73,10 +77,12 @@ impl<'s> ClusterChecker<'s> {
     }
 
     /// I-Q1, I-Q4, I-Q5, CP-5 and CP-6: checks the actions on etcd voters and learners.
-    fn quorum(&self) {
-        let Some(cp) = self.cp() else { return };
-        let safe = |x: &str| self.is_safe(cp, x);
-        for a in self.in_pool(cp.spec) {
+    fn check_quorum(&self) {
+        let Some(cp) = self.control_plane_pool() else {
+            return;
+        };
+        let safe = |x: &str| self.is_safe_to_remove(cp, x);
+        for a in self.actions_in_pool(cp.spec) {
             match &a.verb {
                 Verb::Drain { node, .. } => assert!(safe(node), "I-Q1 {}", a.id),
                 Verb::DetachEndpoint { node } => {
@@ -86,7 +92,7 @@ impl<'s> ClusterChecker<'s> {
                 Verb::MoveEtcdLeader { from, to } => {
                     assert!(safe(from), "I-Q1 {}", a.id);
                     assert!(!self.etcd.has_learner(), "I-Q4 {}", a.id);
-                    let heir = self.etcd.of_node(to);
+                    let heir = self.etcd.member_of_node(to);
                     assert!(
                         heir.is_some_and(|m| !m.learner && m.healthy.is_true()),
                         "3.4 no leader can be {to}: {}",
@@ -97,18 +103,18 @@ impl<'s> ClusterChecker<'s> {
                     let m = self.etcd.all.iter().find(|m| m.member_id == *member_id);
                     let m = m.unwrap();
                     if m.learner {
-                        let x = m.node.as_deref().and_then(|n| cp.find(n));
+                        let x = m.node.as_deref().and_then(|n| cp.find_node(n));
                         let failed =
                             x.is_none_or(|x| matches!(x.phase, Phase::Gone | Phase::Discarded));
                         assert!(failed, "CP-5 a learner that may still settle: {}", a.id);
                     } else {
-                        assert!(self.etcd.safe_remove(Some(m)), "I-Q1 {}", a.id);
+                        assert!(self.etcd.can_remove_safely(Some(m)), "I-Q1 {}", a.id);
                         assert!(!self.etcd.has_learner(), "I-Q4 {}", a.id);
                         let left = self.etcd.all.iter().filter(|k| !k.learner).count() - 1;
                         assert!(left >= 1, "I-Q5 the last member: {}", a.id);
                     }
                 }
-                Verb::Release { system_id, .. } => self.released(a, system_id),
+                Verb::Release { system_id, .. } => self.check_release(a, system_id),
                 _ => {}
             }
         }
@@ -116,14 +122,14 @@ impl<'s> ClusterChecker<'s> {
 
     /// I-Q5: a control-plane machine is released only if its node is not an etcd member. While etcd is unknown, the
     /// node must be too new to be a member. If the machine has no known node, the guard decides.
-    fn released(&self, a: &Action, system_id: &str) {
-        if self.c.etcd != Etcd::Stacked || self.etcd.view == View::Uninitialised {
+    fn check_release(&self, a: &Action, system_id: &str) {
+        if self.c.etcd != Etcd::Stacked || self.etcd.view == QuorumState::Uninitialised {
             return;
         }
         let machine = find_machine(self.w, system_id).unwrap();
         let owner = machine.owner.as_ref().and_then(|o| o.node.as_deref());
         let name = owner.or(a.node());
-        let x = self.cp().and_then(|cp| cp.find(name?));
+        let x = self.control_plane_pool().and_then(|cp| cp.find_node(name?));
         let unborn = x.is_none_or(|x| {
             !x.is_joined()
                 && matches!(
@@ -133,9 +139,9 @@ impl<'s> ClusterChecker<'s> {
                         | MachineStatus::FailedDeployment
                 )
         });
-        let member = name.and_then(|n| self.etcd.of_node(n));
+        let member = name.and_then(|n| self.etcd.member_of_node(n));
         assert!(
-            member.is_none() && (self.etcd.is_fresh() || unborn || is_returning(machine)),
+            member.is_none() && (self.etcd.is_fresh() || unborn || is_being_released(machine)),
             "I-Q5 released in view {:?}, member {member:?}, phase {:?}: {}",
             self.etcd.view,
             x.map(|x| x.phase),
@@ -145,8 +151,10 @@ impl<'s> ClusterChecker<'s> {
 
     /// I-Q3: at most one control-plane node operation and one membership change, including those that this decision
     /// starts.
-    fn one_operation(&self) {
-        let Some(cp) = self.cp() else { return };
+    fn check_single_operation(&self) {
+        let Some(cp) = self.control_plane_pool() else {
+            return;
+        };
         let is_member = |x: &NodeState<'_>| x.member.is_some();
         // CP-8: Leaving, Returning, Unwell and Discarded nodes count only while they are members that are being removed.
         let moving: Vec<&str> = cp
@@ -161,7 +169,7 @@ impl<'s> ClusterChecker<'s> {
             .collect();
         let mut started = Vec::new();
         let mut changes = 0;
-        for a in self.in_pool(cp.spec) {
+        for a in self.actions_in_pool(cp.spec) {
             match &a.verb {
                 Verb::Drain { .. } | Verb::Allocate { .. } => started.push(&a.id),
                 Verb::RemoveEtcdMember { .. } => changes += 1,
@@ -179,13 +187,15 @@ impl<'s> ClusterChecker<'s> {
 
     /// I-Q5: the control plane is initialized once, while no other control-plane node is live.
     fn check_single_init(&self) {
-        let Some(cp) = self.cp() else { return };
+        let Some(cp) = self.control_plane_pool() else {
+            return;
+        };
         for a in &self.own {
             let Verb::Deploy { node, mode, .. } = &a.verb else {
                 continue;
             };
             if a.pool() == Some(&cp.spec.id) {
-                let join = matches!(self.etcd.view, View::Good);
+                let join = matches!(self.etcd.view, QuorumState::Good);
                 assert!(
                     join || *mode == DeployMode::Init,
                     "3.5.3 joined in view {:?}: {}",
@@ -198,7 +208,7 @@ impl<'s> ClusterChecker<'s> {
             }
             let other = cp.nodes.iter().any(|x| x.id != *node && x.phase.is_live());
             assert!(
-                self.etcd.view == View::Uninitialised && !other,
+                self.etcd.view == QuorumState::Uninitialised && !other,
                 "I-Q5 founded twice: {}",
                 a.id
             );
@@ -207,13 +217,15 @@ impl<'s> ClusterChecker<'s> {
 
     /// CP-3, CP-4: no control-plane node is created, drained or removed while etcd is unreadable or has no quorum.
     fn check_unavailable_etcd(&self) {
-        let Some(cp) = self.cp() else { return };
-        if !matches!(self.etcd.view, View::Unknown | View::Lost) {
+        let Some(cp) = self.control_plane_pool() else {
+            return;
+        };
+        if !matches!(self.etcd.view, QuorumState::Unknown | QuorumState::Lost) {
             return;
         }
-        for a in self.in_pool(cp.spec) {
+        for a in self.actions_in_pool(cp.spec) {
             let lost_and_left =
-                self.etcd.view == View::Lost && matches!(a.verb, Verb::Release { .. });
+                self.etcd.view == QuorumState::Lost && matches!(a.verb, Verb::Release { .. });
             assert!(
                 lost_and_left
                     || !matches!(
@@ -234,10 +246,12 @@ impl<'s> ClusterChecker<'s> {
 
     /// CP-7: the drain of a Ready voter is cancelled when another member becomes unhealthy.
     fn check_drain_cancellation(&self) {
-        let Some(cp) = self.cp() else { return };
+        let Some(cp) = self.control_plane_pool() else {
+            return;
+        };
         let age_ms = self.w.now_ms.saturating_sub(self.w.observed.as_of_ms);
         let stale = age_ms > i64::from(self.w.policy.observation_max_age_s) * 1000;
-        if self.etcd.view != View::Good || self.c.etcd != Etcd::Stacked || stale {
+        if self.etcd.view != QuorumState::Good || self.c.etcd != Etcd::Stacked || stale {
             return;
         }
         for x in cp.nodes.iter().filter(|x| x.phase.is_draining()) {
@@ -246,7 +260,7 @@ impl<'s> ClusterChecker<'s> {
                 self.w.observed.pending.iter().any(|p| {
                     p.action.cluster() == Some(&self.c.id) && p.action.node() == Some(x.id)
                 });
-            let may_go = self.is_safe(cp, x.id) && self.etcd.are_others_healthy(x.id);
+            let may_go = self.is_safe_to_remove(cp, x.id) && self.etcd.are_others_healthy(x.id);
             if !counted || !x.is_ready() || pending || may_go {
                 continue;
             }
@@ -289,17 +303,21 @@ impl<'s> ClusterChecker<'s> {
 
     /// I-A1, I-A3: no node is drained twice or while locked. Voluntary drains keep the minimum availability, and need
     /// the other etcd members to be healthy.
-    fn drains(&self, p: &PoolCounts<'_>) {
+    fn check_drains(&self, p: &PoolCounts<'_>) {
         let mut left = p.available;
-        for a in self.in_pool(p.spec) {
+        for a in self.actions_in_pool(p.spec) {
             let Verb::Drain { node, .. } = &a.verb else {
                 continue;
             };
-            let x = p.find(node).unwrap();
+            let x = p.find_node(node).unwrap();
             let n = x.node.unwrap();
             assert!(n.drain.by == DrainBy::None, "I-A3 drained twice: {}", a.id);
             assert!(!x.is_locked(), "I-A3 locked: {}", a.id);
-            assert!(!x.is_absent(), "M-2 in an operator's hands: {}", a.id);
+            assert!(
+                !x.is_out_of_service(),
+                "M-2 in an operator's hands: {}",
+                a.id
+            );
             assert!(x.is_joined(), "3.5 drained before it joined: {}", a.id);
             if self.is_past_grace_period(p, x) {
                 continue;
@@ -335,7 +353,7 @@ impl<'s> ClusterChecker<'s> {
 
     /// Checks I-A1 at each removal step after the drain.
     fn check_removals(&self, p: &PoolCounts<'_>) {
-        for a in self.in_pool(p.spec) {
+        for a in self.actions_in_pool(p.spec) {
             let node = match &a.verb {
                 Verb::DetachEndpoint { node } | Verb::MoveEtcdLeader { from: node, .. } => {
                     Some(node.as_str())
@@ -343,7 +361,7 @@ impl<'s> ClusterChecker<'s> {
                 Verb::RemoveEtcdMember { .. } | Verb::Release { .. } => a.node(),
                 _ => None,
             };
-            let Some(x) = node.and_then(|n| p.find(n)) else {
+            let Some(x) = node.and_then(|n| p.find_node(n)) else {
                 continue;
             };
             if !x.phase.is_draining() {
@@ -382,14 +400,14 @@ impl<'s> ClusterChecker<'s> {
     /// I-A2: no creation exceeds the limits on nodes or machines, including machines that are being released.
     fn check_limits(&self, p: &PoolCounts<'_>) {
         let created = self
-            .in_pool(p.spec)
+            .actions_in_pool(p.spec)
             .filter(|a| matches!(a.verb, Verb::Allocate { .. }))
             .count();
         if created == 0 {
             return;
         }
         let surge = if p.outdated > 0 { p.surge } else { 0 };
-        let lost = self.lost(p);
+        let lost = self.count_unremovable_failed_workers(p);
         assert!(
             p.live - lost + created <= p.size + surge,
             "I-A2 {}/{}: {} live, {lost} of them lost, {created} created, size {} + {surge}",
@@ -410,7 +428,7 @@ impl<'s> ClusterChecker<'s> {
 
     /// W-c: counts failed workers that cannot be removed and so count as missing: during a mass failure, above
     /// `max_unhealthy`, or if their machines are not known to be off.
-    fn lost(&self, p: &PoolCounts<'_>) -> usize {
+    fn count_unremovable_failed_workers(&self, p: &PoolCounts<'_>) -> usize {
         let status = self.d.status.clusters.get(&self.c.id);
         let is_stopped = status.is_some_and(|s| {
             s.has(ConditionCode::MassFailure) || s.has(ConditionCode::CannotRemediate)
@@ -430,11 +448,13 @@ impl<'s> ClusterChecker<'s> {
     }
 
     /// 3.5.1: a pool drops below its size only if a free machine, or the node's own machine, can host the replacement.
-    fn feasible(&self, p: &PoolCounts<'_>) {
+    fn check_replacement_is_feasible(&self, p: &PoolCounts<'_>) {
         let usable = |m: &Machine| {
-            fits(m, p.spec) && !m.locked && !is_quarantined(self.w, self.d, &m.system_id)
+            meets_constraints(m, p.spec)
+                && !m.locked
+                && !is_quarantined(self.w, self.d, &m.system_id)
         };
-        let taken = being_allocated(self.w);
+        let taken = machines_being_allocated(self.w);
         let free = self.w.observed.machines.iter().any(|m| {
             m.status == MachineStatus::Ready
                 && m.owner.is_none()
@@ -446,11 +466,11 @@ impl<'s> ClusterChecker<'s> {
             .iter()
             .filter(|x| x.phase.is_live() && !x.phase.is_draining())
             .count();
-        for a in self.in_pool(p.spec) {
+        for a in self.actions_in_pool(p.spec) {
             let Verb::Drain { node, .. } = &a.verb else {
                 continue;
             };
-            let x = p.find(node).unwrap();
+            let x = p.find_node(node).unwrap();
             let below = staying <= p.size;
             staying -= 1;
             if !below || x.is_maintenance_requested || self.is_past_grace_period(p, x) {
@@ -472,7 +492,7 @@ impl<'s> ClusterChecker<'s> {
     /// I-A4: once a revision has failed too often, no further healthy old node is drained.
     fn check_suspension(&self, p: &PoolCounts<'_>) {
         let key = format!("{}/{}", self.c.id, p.spec.id);
-        let target = target(self.c, p.spec);
+        let target = approved_target(self.c, p.spec);
         let failing = self
             .d
             .memory
@@ -485,11 +505,11 @@ impl<'s> ClusterChecker<'s> {
         if !failing {
             return;
         }
-        for a in self.in_pool(p.spec) {
+        for a in self.actions_in_pool(p.spec) {
             let Verb::Drain { node, .. } = &a.verb else {
                 continue;
             };
-            let x = p.find(node).unwrap();
+            let x = p.find_node(node).unwrap();
             let old = x.node.and_then(|n| n.revision.as_deref()) != target;
             let must_go = x.is_maintenance_requested || self.is_past_grace_period(p, x);
             assert!(!old || must_go, "I-A4 frozen: {}", a.id);
@@ -497,7 +517,7 @@ impl<'s> ClusterChecker<'s> {
     }
 
     /// I-L7: the minor versions of all live nodes satisfy workers ≤ control plane ≤ workers + 3.
-    fn versions(&self) {
+    fn check_version_skew(&self) {
         // A drained control-plane node that etcd does not list is being removed, even while etcd is unreachable.
         let members = self.w.observed.etcd.get(&self.c.id).map(|v| &v.members);
         let is_member = |id: &str| {
@@ -518,7 +538,7 @@ impl<'s> ClusterChecker<'s> {
                 .filter_map(|x| Some(x.node?.k8s_version?.minor))
                 .collect()
         };
-        let Some(cp) = self.cp().map(minors) else {
+        let Some(cp) = self.control_plane_pool().map(minors) else {
             return;
         };
         for p in self.pools.iter().filter(|p| !p.is_cp) {

@@ -5,13 +5,13 @@ use lifecycle_core::{
 };
 
 use super::explore::Scope;
-use super::trace::place;
-use super::{T0, add_running, machine_for, pool, world};
+use super::trace::add_unjoined_node;
+use super::{T0, add_running_cluster, machine_mut, pool_mut, world_with_spares};
 
 pub const EXPAND: Strategy = Strategy::ExpandFirst;
 pub const CONTRACT: Strategy = Strategy::ContractFirst;
 
-fn named(strategy: Strategy) -> &'static str {
+fn strategy_name(strategy: Strategy) -> &'static str {
     if strategy == CONTRACT {
         "contract"
     } else {
@@ -20,15 +20,15 @@ fn named(strategy: Strategy) -> &'static str {
 }
 
 /// A control plane of `cp` nodes and `workers` workers, all outdated.
-pub fn rolling(cp: u32, workers: u32, strategy: Strategy, spares: u32) -> Scope {
-    let mut w = world(spares);
+pub fn cluster_rollout(cp: u32, workers: u32, strategy: Strategy, spares: u32) -> Scope {
+    let mut w = world_with_spares(spares);
     let mut spec = ClusterSpec::new("c").control_plane(PoolSpec::control_plane("cp", cp));
     if workers > 0 {
         spec = spec.worker(PoolSpec::worker("w", workers));
     }
-    add_running(&mut w, spec);
+    add_running_cluster(&mut w, spec);
     for id in ["cp", "w"].into_iter().take(1 + usize::from(workers > 0)) {
-        let p = pool(&mut w, "c", id);
+        let p = pool_mut(&mut w, "c", id);
         p.revision = "r2".into();
         p.strategy = strategy;
     }
@@ -37,24 +37,30 @@ pub fn rolling(cp: u32, workers: u32, strategy: Strategy, spares: u32) -> Scope 
     } else {
         format!("CP{cp}")
     };
-    Scope::new(format!("{size} {} spare {spares}", named(strategy)), w)
+    Scope::new(
+        format!("{size} {} spare {spares}", strategy_name(strategy)),
+        w,
+    )
 }
 
 /// A pool of `n` outdated workers, without a control plane.
-pub fn rolling_workers(n: u32, strategy: Strategy, spares: u32) -> Scope {
-    let mut w = world(spares);
-    add_running(
+pub fn worker_rollout(n: u32, strategy: Strategy, spares: u32) -> Scope {
+    let mut w = world_with_spares(spares);
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("c").worker(PoolSpec::worker("w", n)),
     );
-    let p = pool(&mut w, "c", "w");
+    let p = pool_mut(&mut w, "c", "w");
     p.revision = "r2".into();
     p.strategy = strategy;
-    Scope::new(format!("W{n} {} spare {spares}", named(strategy)), w)
+    Scope::new(
+        format!("W{n} {} spare {spares}", strategy_name(strategy)),
+        w,
+    )
 }
 
 /// Lets Expand First fall back to Contract First if no machine is free.
-pub fn falling_back(mut scope: Scope) -> Scope {
+pub fn with_fallback(mut scope: Scope) -> Scope {
     for c in &mut scope.world.desired.clusters {
         for p in c.control_plane.iter_mut().chain(&mut c.workers) {
             p.on_no_spare = OnNoSpare::FallbackContract;
@@ -65,17 +71,17 @@ pub fn falling_back(mut scope: Scope) -> Scope {
 }
 
 /// A control plane of 3 and one or two pools of 2 workers, all outdated.
-pub fn rolling_pools(pools: u32, spares: u32) -> Scope {
-    let mut scope = rolling(3, 2, EXPAND, spares);
+pub fn multi_pool_rollout(pools: u32, spares: u32) -> Scope {
+    let mut scope = cluster_rollout(3, 2, EXPAND, spares);
     if pools == 2 {
-        let mut w = world(spares);
+        let mut w = world_with_spares(spares);
         let spec = ClusterSpec::new("c")
             .control_plane(PoolSpec::control_plane("cp", 3))
             .worker(PoolSpec::worker("v", 2))
             .worker(PoolSpec::worker("w", 2));
-        add_running(&mut w, spec);
+        add_running_cluster(&mut w, spec);
         for id in ["cp", "v", "w"] {
-            pool(&mut w, "c", id).revision = "r2".into();
+            pool_mut(&mut w, "c", id).revision = "r2".into();
         }
         scope = Scope::new(format!("CP3+W2+W2 expand spare {spares}"), w);
     }
@@ -83,36 +89,48 @@ pub fn rolling_pools(pools: u32, spares: u32) -> Scope {
 }
 
 /// A control plane that is resized. With `replaced`, it also gets a new revision.
-pub fn resizing(from: u32, to: u32, strategy: Strategy, spares: u32, replaced: bool) -> Scope {
-    let mut scope = rolling(from, 0, strategy, spares);
-    let p = pool(&mut scope.world, "c", "cp");
+pub fn control_plane_resize(
+    from: u32,
+    to: u32,
+    strategy: Strategy,
+    spares: u32,
+    replaced: bool,
+) -> Scope {
+    let mut scope = cluster_rollout(from, 0, strategy, spares);
+    let p = pool_mut(&mut scope.world, "c", "cp");
     p.size = to;
     if !replaced {
         p.revision = "r1".into();
     }
     let also = if replaced { " and replaced" } else { "" };
-    scope.name = format!("CP{from}→{to}{also} {} spare {spares}", named(strategy));
+    scope.name = format!(
+        "CP{from}→{to}{also} {} spare {spares}",
+        strategy_name(strategy)
+    );
     scope
 }
 
 /// Two outdated three-node control planes that share one spare machine.
-pub fn sharing_a_spare(strategy: Strategy) -> Scope {
-    let mut w = world(1);
+pub fn clusters_sharing_a_spare(strategy: Strategy) -> Scope {
+    let mut w = world_with_spares(1);
     for id in ["b", "c"] {
-        add_running(
+        add_running_cluster(
             &mut w,
             ClusterSpec::new(id).control_plane(PoolSpec::control_plane("cp", 3)),
         );
-        let p = pool(&mut w, id, "cp");
+        let p = pool_mut(&mut w, id, "cp");
         p.revision = "r2".into();
         p.strategy = strategy;
     }
-    Scope::new(format!("CP3 and CP3 {} share a spare", named(strategy)), w)
+    Scope::new(
+        format!("CP3 and CP3 {} share a spare", strategy_name(strategy)),
+        w,
+    )
 }
 
 /// Two new clusters, with too few machines to create both.
-pub fn creating_two(sizes: [(u32, u32); 2], free: u32) -> Scope {
-    let mut w = world(free);
+pub fn two_cluster_creation(sizes: [(u32, u32); 2], free: u32) -> Scope {
+    let mut w = world_with_spares(free);
     for (i, (id, (cp, workers))) in ["b", "c"].into_iter().zip(sizes).enumerate() {
         let mut spec = ClusterSpec::new(id)
             .requested_ms(T0 - 1000 + i64::try_from(i).unwrap())
@@ -126,16 +144,16 @@ pub fn creating_two(sizes: [(u32, u32); 2], free: u32) -> Scope {
 }
 
 /// A gateway that is upgraded while one cluster behind it waits to be created and another runs.
-pub fn behind_a_gateway(spares: u32) -> Scope {
-    let mut w = world(spares);
-    add_running(
+pub fn clusters_behind_a_gateway(spares: u32) -> Scope {
+    let mut w = world_with_spares(spares);
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("b")
             .pcg("g")
             .control_plane(PoolSpec::control_plane("cp", 1)),
     );
     let gateway = PoolSpec::control_plane("cp", 1);
-    add_running(&mut w, ClusterSpec::new("g").control_plane(gateway.clone()));
+    add_running_cluster(&mut w, ClusterSpec::new("g").control_plane(gateway.clone()));
     w.desired.clusters.retain(|c| c.id != "g");
     let gateway = PcgSpec::new("g", gateway.revision("r2"));
     w.desired.pcgs.push(gateway.requested_ms(T0 - 5000));
@@ -152,20 +170,20 @@ pub fn behind_a_gateway(spares: u32) -> Scope {
 }
 
 /// A Kubernetes upgrade by one minor version, which replaces the nodes.
-pub fn upgrading(cp: u32, workers: u32, strategy: Strategy) -> Scope {
-    let mut scope = rolling(cp, workers, strategy, 1);
+pub fn kubernetes_upgrade(cp: u32, workers: u32, strategy: Strategy) -> Scope {
+    let mut scope = cluster_rollout(cp, workers, strategy, 1);
     for n in &mut scope.world.observed.nodes {
         n.k8s_version = Some(Version::new(1, 32, 4));
     }
     for id in ["cp", "w"] {
-        pool(&mut scope.world, "c", id).k8s_version = Some(Version::new(1, 33, 1));
+        pool_mut(&mut scope.world, "c", id).k8s_version = Some(Version::new(1, 33, 1));
     }
     scope.name = format!("{} to 1.33", scope.name);
     scope
 }
 
 /// Adds a subnet with `free` free addresses to the scope.
-pub fn short_of_addresses(mut scope: Scope, free: u32) -> Scope {
+pub fn with_free_addresses(mut scope: Scope, free: u32) -> Scope {
     scope.world.observed.subnets.push(Subnet {
         id: "s".into(),
         cidr: "10.0.0.0/24".parse().unwrap(),
@@ -181,14 +199,14 @@ pub fn short_of_addresses(mut scope: Scope, free: u32) -> Scope {
 }
 
 /// One machine of the cluster is locked in MAAS.
-pub fn locked(mut scope: Scope, system_id: &str) -> Scope {
-    machine_for(&mut scope.world, system_id).locked = true;
+pub fn with_locked_machine(mut scope: Scope, system_id: &str) -> Scope {
+    machine_mut(&mut scope.world, system_id).locked = true;
     scope.name = format!("{}, {system_id} locked", scope.name);
     scope
 }
 
 /// Switches the scope to external etcd.
-pub fn external(mut scope: Scope) -> Scope {
+pub fn with_external_etcd(mut scope: Scope) -> Scope {
     for c in &mut scope.world.desired.clusters {
         c.etcd = Etcd::External;
     }
@@ -209,8 +227,8 @@ pub fn with_endpoint(mut scope: Scope) -> Scope {
 }
 
 /// A cluster that is to be created.
-pub fn creating(cp: u32, workers: u32, free: u32) -> Scope {
-    let mut w = world(free);
+pub fn cluster_creation(cp: u32, workers: u32, free: u32) -> Scope {
+    let mut w = world_with_spares(free);
     let mut spec = ClusterSpec::new("c")
         .requested_ms(T0)
         .control_plane(PoolSpec::control_plane("cp", cp));
@@ -222,20 +240,20 @@ pub fn creating(cp: u32, workers: u32, free: u32) -> Scope {
 }
 
 /// Contract First on machines that no longer match the pool, so a drain would lose capacity.
-pub fn outgrown(workers: bool) -> Scope {
+pub fn rollout_on_undersized_machines(workers: bool) -> Scope {
     let mut scope = if workers {
-        rolling_workers(3, CONTRACT, 1)
+        worker_rollout(3, CONTRACT, 1)
     } else {
-        rolling(3, 0, CONTRACT, 1)
+        cluster_rollout(3, 0, CONTRACT, 1)
     };
-    pool(&mut scope.world, "c", if workers { "w" } else { "cp" }).min_cpu = 32;
+    pool_mut(&mut scope.world, "c", if workers { "w" } else { "cp" }).min_cpu = 32;
     scope.name = format!("{} outgrown", scope.name);
     scope
 }
 
 /// A kubelet has been down for a long time, but its etcd member is healthy.
 pub fn kubelet_down(strategy: Strategy) -> Scope {
-    let mut scope = rolling(3, 0, strategy, 1);
+    let mut scope = cluster_rollout(3, 0, strategy, 1);
     let n = &mut scope.world.observed.nodes[0];
     (n.ready, n.ready_since_ms) = (Tri::False, Some(T0 - 600_000));
     scope.name = format!("{} kubelet down", scope.name);
@@ -243,8 +261,8 @@ pub fn kubelet_down(strategy: Strategy) -> Scope {
 }
 
 /// A single control-plane node that is being replaced: two voters, of which the old one has failed.
-pub fn two_voters() -> Scope {
-    let mut scope = rolling(1, 0, EXPAND, 1);
+pub fn one_of_two_voters_failed() -> Scope {
+    let mut scope = cluster_rollout(1, 0, EXPAND, 1);
     let w = &mut scope.world;
     add_node(w, "cp-2", true);
     scope.broken = vec![("c", "cp-1")];
@@ -254,8 +272,8 @@ pub fn two_voters() -> Scope {
 
 /// A worker surge has taken the only spare machine before the control plane could ask for it.
 pub fn surge_holds_the_spare() -> Scope {
-    let mut scope = rolling(3, 2, EXPAND, 1);
-    place(
+    let mut scope = cluster_rollout(3, 2, EXPAND, 1);
+    add_unjoined_node(
         &mut scope.world,
         "c",
         "w",
@@ -263,14 +281,14 @@ pub fn surge_holds_the_spare() -> Scope {
         "f1",
         MachineStatus::Deploying,
     );
-    super::trace::node_of(&mut scope.world, "c", "w-3").created_ms = T0 - 60_000;
+    super::trace::node_mut(&mut scope.world, "c", "w-3").created_ms = T0 - 60_000;
     scope.name = format!("{}, held by a worker surge", scope.name);
     scope
 }
 
 /// A drained voter and a learner at the same time, which a caller can find after a restart.
-pub fn drain_beside_learner() -> Scope {
-    let mut scope = rolling(3, 0, CONTRACT, 1);
+pub fn drained_voter_and_learner() -> Scope {
+    let mut scope = cluster_rollout(3, 0, CONTRACT, 1);
     let w = &mut scope.world;
     add_node(w, "cp-4", false);
     w.observed.nodes[0].cordoned = true;
@@ -286,7 +304,7 @@ pub fn drain_beside_learner() -> Scope {
 
 /// A new control-plane node on the machine f1: a voter that has joined, or still a learner.
 fn add_node(w: &mut World, id: &str, joined: bool) {
-    let m = machine_for(w, "f1");
+    let m = machine_mut(w, "f1");
     m.status = MachineStatus::Deployed;
     m.power = lifecycle_core::Power::On;
     m.owner = Some(Owner {

@@ -8,7 +8,7 @@ use lifecycle_core::{
 };
 
 /// Returns all clusters, including gateways converted to cluster specs.
-pub fn clusters(w: &World) -> Vec<(Cow<'_, ClusterSpec>, bool)> {
+pub fn clusters_and_gateways(w: &World) -> Vec<(Cow<'_, ClusterSpec>, bool)> {
     let gateways = w.desired.pcgs.iter().map(|g| {
         let mut c = ClusterSpec::new(&g.id).control_plane(g.pool.clone());
         c.network.clone_from(&g.network);
@@ -21,7 +21,7 @@ pub fn clusters(w: &World) -> Vec<(Cow<'_, ClusterSpec>, bool)> {
 
 /// What is known about etcd's quorum (3.5.0).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum View {
+pub enum QuorumState {
     Uninitialised,
     Unknown,
     Lost,
@@ -96,7 +96,7 @@ impl NodeState<'_> {
     }
 
     /// Returns whether an operator has taken the node out of service.
-    pub fn is_absent(&self) -> bool {
+    pub fn is_out_of_service(&self) -> bool {
         let by_hand = |n: &Node| {
             let is_emptied = n.drain.by == DrainBy::Engine && n.drain.state == DrainState::Done;
             (self.is_maintenance_requested && (is_emptied || !n.ready.is_true()))
@@ -109,20 +109,20 @@ impl NodeState<'_> {
 
     /// Returns whether the node counts as available.
     pub fn is_available(&self) -> bool {
-        self.phase == Phase::Active && self.is_ready() && !self.is_absent()
+        self.phase == Phase::Active && self.is_ready() && !self.is_out_of_service()
     }
 }
 
 /// The observed etcd members of one cluster.
 #[derive(Clone, Debug)]
-pub struct Members<'w> {
+pub struct EtcdMembers<'w> {
     pub kind: Etcd,
-    pub view: View,
+    pub view: QuorumState,
     pub all: &'w [EtcdMember],
 }
 
-impl<'w> Members<'w> {
-    pub fn of(w: &'w World, c: &ClusterSpec) -> Self {
+impl<'w> EtcdMembers<'w> {
+    pub fn from_world(w: &'w World, c: &ClusterSpec) -> Self {
         let seen = w.observed.etcd.get(&c.id);
         let all = seen.map(|v| v.members.as_slice()).unwrap_or_default();
         let cp = c.control_plane.as_ref().map_or("", |p| p.id.as_str());
@@ -139,55 +139,55 @@ impl<'w> Members<'w> {
         let stranger = all.iter().any(|m| is_unknown_voter(w, c, m));
         let mut members = Self {
             kind: c.etcd,
-            view: View::Good,
+            view: QuorumState::Good,
             all,
         };
         members.view = if !initialized && !joined {
-            View::Uninitialised
+            QuorumState::Uninitialised
         } else if c.etcd != Etcd::Stacked {
-            View::Good
+            QuorumState::Good
         } else if !current || all.is_empty() || stranger {
-            View::Unknown
+            QuorumState::Unknown
         } else if !members.has_quorum() {
-            View::Lost
+            QuorumState::Lost
         } else {
-            View::Good
+            QuorumState::Good
         };
         members
     }
 
     pub fn is_fresh(&self) -> bool {
-        matches!(self.view, View::Lost | View::Good)
+        matches!(self.view, QuorumState::Lost | QuorumState::Good)
     }
 
-    fn voters(&self) -> usize {
+    fn voter_count(&self) -> usize {
         self.all.iter().filter(|m| !m.learner).count()
     }
 
-    fn healthy(&self) -> usize {
+    fn healthy_voter_count(&self) -> usize {
         let counts = |m: &&EtcdMember| !m.learner && m.healthy.is_true();
         self.all.iter().filter(counts).count()
     }
 
     /// Returns whether the healthy voters form a quorum.
     pub fn has_quorum(&self) -> bool {
-        self.healthy() > self.voters() / 2
+        self.healthy_voter_count() > self.voter_count() / 2
     }
 
     pub fn has_learner(&self) -> bool {
         self.all.iter().any(|m| m.learner)
     }
 
-    pub fn of_node(&self, node: &str) -> Option<&'w EtcdMember> {
+    pub fn member_of_node(&self, node: &str) -> Option<&'w EtcdMember> {
         self.all.iter().find(|m| m.node.as_deref() == Some(node))
     }
 
     /// Returns whether etcd has a quorum both before and after removing `x`, and keeps at least one voter.
-    pub fn safe_remove(&self, x: Option<&EtcdMember>) -> bool {
+    pub fn can_remove_safely(&self, x: Option<&EtcdMember>) -> bool {
         let m = usize::from(x.is_some_and(|m| !m.learner));
         let v = usize::from(x.is_some_and(|m| !m.learner && m.healthy.is_true()));
-        let left = self.voters() - m;
-        self.has_quorum() && left >= 1 && self.healthy() - v > left / 2
+        let left = self.voter_count() - m;
+        self.has_quorum() && left >= 1 && self.healthy_voter_count() - v > left / 2
     }
 
     /// Returns whether every member except this node's is a healthy voter.
@@ -229,7 +229,7 @@ pub fn find_machine<'w>(w: &'w World, system_id: &str) -> Option<&'w Machine> {
         .find(|m| m.system_id == system_id)
 }
 
-fn pending<'w>(w: &'w World, c: &ClusterSpec) -> impl Iterator<Item = &'w Action> {
+fn pending_actions<'w>(w: &'w World, c: &ClusterSpec) -> impl Iterator<Item = &'w Action> {
     let id = c.id.clone();
     w.observed
         .pending
@@ -239,7 +239,7 @@ fn pending<'w>(w: &'w World, c: &ClusterSpec) -> impl Iterator<Item = &'w Action
 }
 
 /// Returns whether the machine's status shows a release.
-pub fn is_returning(m: &Machine) -> bool {
+pub fn is_being_released(m: &Machine) -> bool {
     matches!(
         m.status,
         MachineStatus::Releasing
@@ -250,7 +250,7 @@ pub fn is_returning(m: &Machine) -> bool {
 }
 
 /// Returns whether a release has failed or missed its deadline. The machine then stays stuck until it is free.
-pub fn is_stuck(w: &World, m: &Machine, erase: Erase) -> bool {
+pub fn is_release_stuck(w: &World, m: &Machine, erase: Erase) -> bool {
     let t = &w.policy.timings;
     let total = m.disk_gb.iter().sum();
     let deadline_s = match m.status {
@@ -269,7 +269,12 @@ pub fn is_stuck(w: &World, m: &Machine, erase: Erase) -> bool {
 }
 
 impl<'w> PoolCounts<'w> {
-    pub fn of(w: &'w World, c: &'w ClusterSpec, spec: &'w PoolSpec, etcd: &Members<'w>) -> Self {
+    pub fn from_world(
+        w: &'w World,
+        c: &'w ClusterSpec,
+        spec: &'w PoolSpec,
+        etcd: &EtcdMembers<'w>,
+    ) -> Self {
         let is_cp = spec.role == PoolRole::ControlPlane;
         let stacked = is_cp && c.etcd == Etcd::Stacked;
         let mut nodes: Vec<NodeState<'w>> = Vec::new();
@@ -287,7 +292,7 @@ impl<'w> PoolCounts<'w> {
             let there = machine.filter(|m| !gone.contains(&m.status));
             let own = there.filter(|m| match &m.owner {
                 Some(o) => o.cluster == c.id && o.node.as_ref() == Some(&n.id),
-                None => is_returning(m),
+                None => is_being_released(m),
             });
             let recorded = |a: &Action| {
                 let joins = matches!(
@@ -300,19 +305,19 @@ impl<'w> PoolCounts<'w> {
                 joins && a.node() == Some(&n.id)
             };
             let mut x = NodeState {
-                joined: n.joined_ms.is_some() || pending(w, c).any(recorded),
+                joined: n.joined_ms.is_some() || pending_actions(w, c).any(recorded),
                 id: &n.id,
                 node: Some(n),
                 machine: own,
                 is_maintenance_requested: own
                     .is_some_and(|m| w.desired.maintenance.iter().any(|set| set.has(m))),
-                member: etcd.of_node(&n.id).filter(|_| stacked),
+                member: etcd.member_of_node(&n.id).filter(|_| stacked),
                 phase: Phase::Active,
             };
-            x.phase = phase(w, c, spec, etcd, stacked, &x, n);
+            x.phase = node_phase(w, c, spec, etcd, stacked, &x, n);
             nodes.push(x);
         }
-        for a in pending(w, c).filter(|a| a.pool() == Some(&spec.id)) {
+        for a in pending_actions(w, c).filter(|a| a.pool() == Some(&spec.id)) {
             if let Verb::Allocate { node, .. } = &a.verb
                 && !nodes.iter().any(|x| x.id == node)
             {
@@ -347,7 +352,12 @@ impl<'w> PoolCounts<'w> {
         };
         let holds = spec.hold_returning.unwrap_or(spec.erase != Erase::Secure);
         let is_held = |x: &&NodeState<'_>| match x.phase {
-            Phase::Returning => holds && !x.machine.is_some_and(|m| is_stuck(w, m, spec.erase)),
+            Phase::Returning => {
+                holds
+                    && !x
+                        .machine
+                        .is_some_and(|m| is_release_stuck(w, m, spec.erase))
+            }
             Phase::Gone => false,
             _ => true,
         };
@@ -360,11 +370,11 @@ impl<'w> PoolCounts<'w> {
             let known = nodes
                 .iter()
                 .any(|x| x.machine.is_some_and(|k| k.system_id == m.system_id));
-            holds && ours && !known && is_returning(m) && !is_stuck(w, m, spec.erase)
+            holds && ours && !known && is_being_released(m) && !is_release_stuck(w, m, spec.erase)
         });
-        let target = target(c, spec);
+        let target = approved_target(c, spec);
         let outdated = |x: &&NodeState<'_>| x.phase.is_live() && is_outdated(spec, target, x);
-        let absent = |x: &&NodeState<'_>| x.phase.is_live() && x.is_absent();
+        let absent = |x: &&NodeState<'_>| x.phase.is_live() && x.is_out_of_service();
         let absent = nodes.iter().filter(absent).count();
         Self {
             is_cp,
@@ -381,13 +391,13 @@ impl<'w> PoolCounts<'w> {
         }
     }
 
-    pub fn find(&self, node: &str) -> Option<&NodeState<'w>> {
+    pub fn find_node(&self, node: &str) -> Option<&NodeState<'w>> {
         self.nodes.iter().find(|x| x.id == node)
     }
 }
 
 /// Returns the approved target revision, if any.
-pub fn target<'w>(c: &ClusterSpec, p: &'w PoolSpec) -> Option<&'w str> {
+pub fn approved_target<'w>(c: &ClusterSpec, p: &'w PoolSpec) -> Option<&'w str> {
     if c.repave == Repave::Approved {
         Some(&p.revision)
     } else {
@@ -408,19 +418,19 @@ pub fn is_outdated(p: &PoolSpec, target: Option<&str>, x: &NodeState<'_>) -> boo
     let at_target = target.is_none_or(|t| n.revision.as_deref().is_none_or(|r| r == t));
     let in_zone = p.azs.is_empty() || p.azs.iter().any(|z| z == zone);
     let up_to_date = at_target && in_zone;
-    !(up_to_date || x.is_locked() || x.is_absent() || p.skip_update)
+    !(up_to_date || x.is_locked() || x.is_out_of_service() || p.skip_update)
 }
 
-fn is_past(w: &World, since: Option<Millis>, s: u32) -> bool {
+fn has_elapsed(w: &World, since: Option<Millis>, s: u32) -> bool {
     since.is_none_or(|t| w.now_ms.saturating_sub(t) >= i64::from(s) * 1000)
 }
 
 /// Derives the node's phase (3.4). The first matching rule wins.
-fn phase(
+fn node_phase(
     w: &World,
     c: &ClusterSpec,
     p: &PoolSpec,
-    etcd: &Members<'_>,
+    etcd: &EtcdMembers<'_>,
     stacked: bool,
     x: &NodeState<'_>,
     n: &Node,
@@ -428,10 +438,10 @@ fn phase(
     let Some(m) = x.machine else {
         return Phase::Gone;
     };
-    if is_returning(m) {
+    if is_being_released(m) {
         return Phase::Returning;
     }
-    let releasing = pending(w, c)
+    let releasing = pending_actions(w, c)
         .any(|a| matches!(&a.verb, Verb::Release { system_id, .. } if *system_id == m.system_id));
     let drain_ms = w
         .observed
@@ -443,7 +453,8 @@ fn phase(
         })
         .map(|p| p.issued_ms);
     // M-2: the engine does not drain a node that an operator has taken out of service.
-    let engine_drains = (n.drain.by == DrainBy::Engine || drain_ms.is_some()) && !x.is_absent();
+    let engine_drains =
+        (n.drain.by == DrainBy::Engine || drain_ms.is_some()) && !x.is_out_of_service();
     let drain_ms = n.drain.started_ms.or(drain_ms);
     let has_left = engine_drains && stacked && etcd.is_fresh() && x.member.is_none();
     if releasing || has_left {
@@ -453,12 +464,12 @@ fn phase(
     if !x.joined {
         let voter_well = member_well && x.member.is_some_and(|m| !m.learner);
         let settled = n.ready.is_true()
-            && is_past(w, n.ready_since_ms, w.policy.settle_s)
+            && has_elapsed(w, n.ready_since_ms, w.policy.settle_s)
             && (!stacked || (etcd.is_fresh() && voter_well));
         let t = &w.policy.timings;
         // A pending Deploy or Drain counts as running, although the node does not show it yet.
-        let deploys =
-            pending(w, c).any(|a| matches!(&a.verb, Verb::Deploy { node, .. } if *node == n.id));
+        let deploys = pending_actions(w, c)
+            .any(|a| matches!(&a.verb, Verb::Deploy { node, .. } if *node == n.id));
         let (step, deadline_s) = match m.status {
             MachineStatus::Allocated | MachineStatus::Reserved if !deploys => {
                 (Phase::Allocated, t.allocate.deadline_s)
@@ -475,7 +486,7 @@ fn phase(
                     + t.settle.deadline_s,
             ),
         };
-        let late = is_past(w, Some(n.created_ms), deadline_s);
+        let late = has_elapsed(w, Some(n.created_ms), deadline_s);
         let failed = m.status == MachineStatus::FailedDeployment || late;
         return if failed && !settled {
             Phase::Discarded
@@ -486,8 +497,8 @@ fn phase(
     let well = n.ready.is_true() && (!stacked || !etcd.is_fresh() || member_well);
     if engine_drains {
         let forced = p.on_drain_deadline == OnDrainDeadline::Force
-            && is_past(w, drain_ms, p.drain_deadline_s);
-        let cut_off = !well && is_past(w, drain_ms, w.policy.bad_drain_s);
+            && has_elapsed(w, drain_ms, p.drain_deadline_s);
+        let cut_off = !well && has_elapsed(w, drain_ms, w.policy.bad_drain_s);
         let done = n.drain.state == DrainState::Done;
         return if done || forced || cut_off {
             Phase::Drained

@@ -4,7 +4,7 @@ use lifecycle_core::{
     Owner, Pace, PcgSpec, PoolSpec, Power, Simulation, Tri, World, decide,
 };
 
-use super::{T0, add_running, machine_for};
+use super::{T0, add_running_cluster, machine_mut};
 
 /// A decision and the world in which it was taken.
 #[derive(Clone, Debug)]
@@ -20,15 +20,15 @@ impl TraceStep {
 }
 
 /// Runs up to `most` decisions, until nothing more can happen. `before_decision` can modify the simulation.
-pub fn run(
+pub fn run_trace(
     world: World,
     most: usize,
     before_decision: impl FnMut(&mut Simulation),
 ) -> Vec<TraceStep> {
-    run_on(Simulation::new(world, Pace::P50), most, before_decision)
+    trace_simulation(Simulation::new(world, Pace::P50), most, before_decision)
 }
 
-pub fn run_on(
+pub fn trace_simulation(
     mut sim: Simulation,
     most: usize,
     mut before_decision: impl FnMut(&mut Simulation),
@@ -57,12 +57,12 @@ pub fn run_on(
 }
 
 /// Returns only the first decision.
-pub fn first(world: World) -> TraceStep {
-    run(world, 1, |_| {}).remove(0)
+pub fn first_step(world: World) -> TraceStep {
+    run_trace(world, 1, |_| {}).remove(0)
 }
 
 /// Adds an unjoined, NotReady node whose machine has had the given status for twenty minutes.
-pub fn place(
+pub fn add_unjoined_node(
     w: &mut World,
     cluster: &str,
     pool: &str,
@@ -70,7 +70,7 @@ pub fn place(
     machine: &str,
     status: MachineStatus,
 ) {
-    let m = machine_for(w, machine);
+    let m = machine_mut(w, machine);
     m.status = status;
     m.power = Power::On;
     m.owner = Some(Owner {
@@ -80,7 +80,7 @@ pub fn place(
     });
     let mut n = Node::new(cluster, pool, node);
     n.system_id = Some(machine.into());
-    n.zone = Some(machine_for(w, machine).zone.clone());
+    n.zone = Some(machine_mut(w, machine).zone.clone());
     let mut clusters = w.desired.clusters.iter().filter(|c| c.id == cluster);
     let is_new = |c: &ClusterSpec| {
         let record = w.observed.clusters.get(&c.id);
@@ -95,16 +95,16 @@ pub fn place(
 }
 
 /// Like [`add_unjoined_node`], but the node has joined and is Ready.
-pub fn place_joined(w: &mut World, cluster: &str, pool: &str, node: &str, machine: &str) {
-    place(w, cluster, pool, node, machine, MachineStatus::Deployed);
-    let n = node_of(w, cluster, node);
+pub fn add_joined_node(w: &mut World, cluster: &str, pool: &str, node: &str, machine: &str) {
+    add_unjoined_node(w, cluster, pool, node, machine, MachineStatus::Deployed);
+    let n = node_mut(w, cluster, node);
     n.ready = Tri::True;
     n.ready_since_ms = Some(T0 - 100_000);
     n.joined_ms = Some(T0 - 40_000);
 }
 
 /// Adds an etcd member named after a node. The node does not have to exist.
-pub fn member(w: &mut World, cluster: &str, node: &str, learner: bool, healthy: Tri) {
+pub fn add_etcd_member(w: &mut World, cluster: &str, node: &str, learner: bool, healthy: Tri) {
     let view = w.observed.etcd.get_mut(cluster).unwrap();
     let there = w
         .observed
@@ -121,7 +121,7 @@ pub fn member(w: &mut World, cluster: &str, node: &str, learner: bool, healthy: 
     });
 }
 
-pub fn node_of<'w>(w: &'w mut World, cluster: &str, node: &str) -> &'w mut Node {
+pub fn node_mut<'w>(w: &'w mut World, cluster: &str, node: &str) -> &'w mut Node {
     w.observed
         .nodes
         .iter_mut()
@@ -130,8 +130,8 @@ pub fn node_of<'w>(w: &'w mut World, cluster: &str, node: &str) -> &'w mut Node 
 }
 
 /// Marks a node with a drain that the engine started a minute ago.
-pub fn drains(w: &mut World, cluster: &str, node: &str, state: DrainState) {
-    let n = node_of(w, cluster, node);
+pub fn set_drain_state(w: &mut World, cluster: &str, node: &str, state: DrainState) {
+    let n = node_mut(w, cluster, node);
     n.cordoned = true;
     n.drain = Drain {
         by: DrainBy::Engine,
@@ -143,8 +143,8 @@ pub fn drains(w: &mut World, cluster: &str, node: &str, state: DrainState) {
 }
 
 /// Removes a node and its machine.
-pub fn lose(w: &mut World, cluster: &str, node: &str) {
-    let system_id = node_of(w, cluster, node).system_id.clone().unwrap();
+pub fn remove_node_and_machine(w: &mut World, cluster: &str, node: &str) {
+    let system_id = node_mut(w, cluster, node).system_id.clone().unwrap();
     w.observed
         .nodes
         .retain(|n| n.cluster != cluster || n.id != node);
@@ -152,8 +152,8 @@ pub fn lose(w: &mut World, cluster: &str, node: &str) {
 }
 
 /// Marks a node as not ready for the given number of seconds.
-pub fn down(w: &mut World, cluster: &str, node: &str, seconds: i64) {
-    let n = node_of(w, cluster, node);
+pub fn mark_not_ready(w: &mut World, cluster: &str, node: &str, seconds: i64) {
+    let n = node_mut(w, cluster, node);
     (n.ready, n.ready_since_ms) = (Tri::False, Some(T0 - seconds * 1000));
     if let Some(v) = w.observed.etcd.get_mut(cluster) {
         for m in v
@@ -169,7 +169,7 @@ pub fn down(w: &mut World, cluster: &str, node: &str, seconds: i64) {
 /// Adds a running gateway.
 pub fn add_gateway(w: &mut World, id: &str, size: u32) {
     let pool = PoolSpec::control_plane("cp", size);
-    add_running(w, ClusterSpec::new(id).control_plane(pool.clone()));
+    add_running_cluster(w, ClusterSpec::new(id).control_plane(pool.clone()));
     w.desired.clusters.retain(|c| c.id != id);
     let gateway: PcgSpec = serde_json::from_value(serde_json::json!({
         "id": id, "requested_ms": 1, "pool": pool,

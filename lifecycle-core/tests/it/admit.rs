@@ -14,13 +14,13 @@ use lifecycle_core::{
 };
 use world::*;
 
-fn update(cluster: ClusterSpec) -> Request {
+fn update_request(cluster: ClusterSpec) -> Request {
     Request::Update {
         cluster: Box::new(cluster),
     }
 }
 
-fn create(cluster: ClusterSpec) -> Request {
+fn create_request(cluster: ClusterSpec) -> Request {
     Request::Create {
         cluster: Box::new(cluster),
         queue_if_short: false,
@@ -28,7 +28,7 @@ fn create(cluster: ClusterSpec) -> Request {
 }
 
 /// Returns the refusal, and asserts that it has a message and a hint.
-fn refused(world: &World, request: &Request) -> Refusal {
+fn expect_refusal(world: &World, request: &Request) -> Refusal {
     let refusal = admit(request, world).expect_err(&format!("{request:?} is accepted"));
     assert!(
         !refusal.message.is_empty() && !refusal.hint.is_empty(),
@@ -42,20 +42,20 @@ fn refused(world: &World, request: &Request) -> Refusal {
 }
 
 /// Returns the evidence line of a refusal that has this label.
-fn evidence(refusal: &Refusal, label: &str) -> Option<String> {
+fn evidence_line(refusal: &Refusal, label: &str) -> Option<String> {
     let mut lines = refusal.args.evidence().into_iter();
     lines.find_map(|(name, text)| (name == label).then_some(text))
 }
 
-fn code(world: &World, request: &Request) -> Code {
-    refused(world, request).code
+fn refusal_code(world: &World, request: &Request) -> Code {
+    expect_refusal(world, request).code
 }
 
-fn accepted(world: &World, request: &Request) -> Admission {
+fn expect_admission(world: &World, request: &Request) -> Admission {
     admit(request, world).unwrap_or_else(|refusal| panic!("{request:?}: {refusal}"))
 }
 
-fn warned(admission: &Admission) -> Vec<Code> {
+fn warning_codes(admission: &Admission) -> Vec<Code> {
     admission.warnings.iter().map(|w| w.code).collect()
 }
 
@@ -81,32 +81,41 @@ fn spec_cannot_set_request_only_fields() {
         spec.reuses_name = true;
         spec
     };
-    let (mut new, world) = (World::new(NOW), running());
-    free(&mut new, 5, 16);
-    let updated = changed(&world, |spec| spec.priority = 1);
+    let (mut new, world) = (World::new(NOW), running_world());
+    add_free_machines(&mut new, 5, 16);
+    let updated = changed_spec(&world, |spec| spec.priority = 1);
     for (world, request, spec) in [
-        (&new, create as fn(_) -> _, spec()),
-        (&world, update, updated),
+        (&new, create_request as fn(_) -> _, cluster_spec()),
+        (&world, update_request, updated),
     ] {
-        let plain = accepted(world, &request(spec.clone())).desired;
-        assert_eq!(accepted(world, &request(with_orders(spec))).desired, plain);
+        let plain = expect_admission(world, &request(spec.clone())).desired;
+        assert_eq!(
+            expect_admission(world, &request(with_orders(spec))).desired,
+            plain
+        );
     }
 }
 
 #[test]
 fn invalid_cluster_does_not_block_requests_for_others() {
-    let mut world = running();
-    let mut wrong = spec();
+    let mut world = running_world();
+    let mut wrong = cluster_spec();
     (wrong.id, wrong.priority) = ("c2".to_owned(), 10);
     world.desired.clusters.push(wrong);
-    accepted(&world, &update(changed(&world, |spec| spec.priority = 1)));
-    let invalid = changed(&world, |spec| spec.priority = 10);
-    assert_eq!(code(&world, &update(invalid)), Code::Invalid);
+    expect_admission(
+        &world,
+        &update_request(changed_spec(&world, |spec| spec.priority = 1)),
+    );
+    let invalid = changed_spec(&world, |spec| spec.priority = 10);
+    assert_eq!(
+        refusal_code(&world, &update_request(invalid)),
+        Code::Invalid
+    );
 }
 
 /// The expected outcome for a state and a request.
 #[derive(Debug, PartialEq)]
-enum Cell {
+enum AdmissionOutcome {
     Refused(Code),
     /// Accepted, nothing changes.
     NoOp,
@@ -118,22 +127,22 @@ enum Cell {
     Force,
 }
 
-fn cell(world: &World, request: &Request) -> Cell {
+fn admission_outcome(world: &World, request: &Request) -> AdmissionOutcome {
     let before = &world.desired.clusters[0];
     match admit(request, world) {
-        Err(refusal) => Cell::Refused(refusal.code),
+        Err(refusal) => AdmissionOutcome::Refused(refusal.code),
         Ok(admission) => {
             let after = &admission.desired.clusters[0];
             if after == before {
-                Cell::NoOp
+                AdmissionOutcome::NoOp
             } else if after.force_delete != before.force_delete {
-                Cell::Force
+                AdmissionOutcome::Force
             } else if after.delete_requested_ms != before.delete_requested_ms {
-                Cell::Delete
+                AdmissionOutcome::Delete
             } else if after.abort_requested_ms != before.abort_requested_ms {
-                Cell::Abort
+                AdmissionOutcome::Abort
             } else {
-                Cell::Taken
+                AdmissionOutcome::Taken
             }
         }
     }
@@ -141,7 +150,7 @@ fn cell(world: &World, request: &Request) -> Cell {
 
 #[test]
 fn admission_matches_the_state_request_table() {
-    use Cell::{Abort, Delete, NoOp, Refused, Taken};
+    use AdmissionOutcome::{Abort, Delete, NoOp, Refused, Taken};
     use Code::{
         AbortAlreadyProvisioned, DeleteNotProvisioned, Deleted, ForceNotDeleting, ForceTooEarly,
         Terminating,
@@ -149,7 +158,7 @@ fn admission_matches_the_state_request_table() {
     let rows = [
         (
             "pending",
-            pending(),
+            pending_world(),
             [
                 Taken,
                 Taken,
@@ -160,7 +169,7 @@ fn admission_matches_the_state_request_table() {
         ),
         (
             "provisioning",
-            provisioning(),
+            provisioning_world(),
             [
                 Taken,
                 Taken,
@@ -171,7 +180,7 @@ fn admission_matches_the_state_request_table() {
         ),
         (
             "running",
-            running(),
+            running_world(),
             [
                 Taken,
                 Taken,
@@ -182,7 +191,7 @@ fn admission_matches_the_state_request_table() {
         ),
         (
             "updating",
-            updating(),
+            updating_world(),
             [
                 Taken,
                 Taken,
@@ -193,7 +202,7 @@ fn admission_matches_the_state_request_table() {
         ),
         (
             "aborting",
-            aborting(),
+            aborting_world(),
             [
                 Refused(Terminating),
                 Refused(Terminating),
@@ -204,7 +213,7 @@ fn admission_matches_the_state_request_table() {
         ),
         (
             "deleting",
-            deleting(),
+            deleting_world(),
             [
                 Refused(Terminating),
                 Refused(Terminating),
@@ -215,7 +224,7 @@ fn admission_matches_the_state_request_table() {
         ),
         (
             "deleted",
-            deleted(),
+            deleted_world(),
             [
                 Refused(Deleted),
                 Refused(Deleted),
@@ -228,8 +237,10 @@ fn admission_matches_the_state_request_table() {
     let id = || "c1".to_owned();
     for (state, world, expected) in rows {
         let requests = [
-            update(changed(&world, |c| c.workers[0].revision = "r3".into())),
-            update(changed(&world, |c| c.workers[0].size = 3)),
+            update_request(changed_spec(&world, |c| {
+                c.workers[0].revision = "r3".into()
+            })),
+            update_request(changed_spec(&world, |c| c.workers[0].size = 3)),
             Request::Delete {
                 id: id(),
                 actor_role: Role::TenantAdmin,
@@ -245,17 +256,21 @@ fn admission_matches_the_state_request_table() {
             },
         ];
         for (request, expected) in requests.iter().zip(expected) {
-            assert_eq!(cell(&world, request), expected, "{state}: {request:?}");
+            assert_eq!(
+                admission_outcome(&world, request),
+                expected,
+                "{state}: {request:?}"
+            );
         }
     }
 }
 
 #[test]
 fn unknown_target_fails_with_not_found() {
-    let world = running();
+    let world = running_world();
     let id = || "nobody".to_owned();
     for request in [
-        update(ClusterSpec::new("nobody")),
+        update_request(ClusterSpec::new("nobody")),
         Request::Delete {
             id: id(),
             actor_role: Role::Other,
@@ -281,7 +296,11 @@ fn unknown_target_fails_with_not_found() {
             pool: Some("nobody".into()),
         },
     ] {
-        assert_eq!(code(&world, &request), Code::NotFound, "{request:?}");
+        assert_eq!(
+            refusal_code(&world, &request),
+            Code::NotFound,
+            "{request:?}"
+        );
     }
     for request in [
         Request::ResizePcg { id: id(), size: 3 },
@@ -292,20 +311,24 @@ fn unknown_target_fails_with_not_found() {
         },
         Request::DeletePcg { id: id() },
     ] {
-        assert_eq!(code(&world, &request), Code::PcgMissing, "{request:?}");
+        assert_eq!(
+            refusal_code(&world, &request),
+            Code::PcgMissing,
+            "{request:?}"
+        );
     }
 }
 
 #[test]
 fn pausing_and_resuming() {
-    let world = running();
-    let paused = accepted(&world, &Request::Pause { id: "c1".into() }).desired;
+    let world = running_world();
+    let paused = expect_admission(&world, &Request::Pause { id: "c1".into() }).desired;
     assert!(paused.clusters[0].paused);
     let mut world = World {
         desired: paused,
         ..world
     };
-    let resumed = accepted(
+    let resumed = expect_admission(
         &world,
         &Request::Resume {
             id: "c1".into(),
@@ -317,7 +340,7 @@ fn pausing_and_resuming() {
         (resumed.clusters[0].paused, resumed.clusters[0].resumed_ms),
         (false, Some(NOW))
     );
-    let one_pool = accepted(
+    let one_pool = expect_admission(
         &world,
         &Request::Resume {
             id: "c1".into(),
@@ -332,20 +355,22 @@ fn pausing_and_resuming() {
         ),
         (None, Some(NOW))
     );
-    let updated = accepted(
+    let updated = expect_admission(
         &world,
-        &update(changed(&world, |c| (c.paused, c.priority) = (false, 1))),
+        &update_request(changed_spec(&world, |c| {
+            (c.paused, c.priority) = (false, 1)
+        })),
     )
     .desired;
     assert!(updated.clusters[0].paused, "only a resume ends a pause");
     world.desired.clusters[0].delete_requested_ms = Some(NOW);
     assert_eq!(
-        code(&world, &Request::Pause { id: "c1".into() }),
+        refusal_code(&world, &Request::Pause { id: "c1".into() }),
         Code::Terminating
     );
     assert_eq!(
-        code(
-            &deleted(),
+        refusal_code(
+            &deleted_world(),
             &Request::Resume {
                 id: "c1".into(),
                 pool: None

@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::common::trace::{down, drains, node_of, place_joined};
-use crate::common::{self, add_running, world};
+use crate::common::trace::{add_joined_node, mark_not_ready, node_mut, set_drain_state};
+use crate::common::{self, add_running_cluster, world_with_spares};
 use lifecycle_core::planner::{InPlace, MachineDeployment, MachineSet, Targets, rolling_update};
 use lifecycle_core::{
     ClusterSpec, DrainState, Pct, PendingAction, Plan, Planner, PoolSpec, PreviewOptions, Strategy,
@@ -136,7 +136,7 @@ impl Controllers {
         }
     }
 
-    fn plan(&mut self) {
+    fn reconcile_deployment(&mut self) {
         self.targets = rolling_update(&self.d);
         self.d.new.wanted = self.targets.new;
         for (set, target) in self.d.old.iter_mut().zip(&self.targets.old) {
@@ -147,7 +147,7 @@ impl Controllers {
         }
     }
 
-    fn old_set(&mut self, at: usize) {
+    fn reconcile_old_set(&mut self, at: usize) {
         let set = &mut self.d.old[at];
         let down = set.present.saturating_sub(set.wanted);
         let moved = down.min(self.targets.moves);
@@ -161,7 +161,7 @@ impl Controllers {
         }
     }
 
-    fn new_set(&mut self) {
+    fn reconcile_new_set(&mut self) {
         let ended = std::mem::replace(&mut self.ending, std::mem::take(&mut self.counted));
         let moved = self.d.in_place.map_or(0, |i| i.moved);
         if let Some(i) = &mut self.d.in_place {
@@ -184,13 +184,13 @@ impl Controllers {
         self.d.new == all && self.d.old.iter().all(|s| s.present == 0)
     }
 
-    fn sets(&self) -> impl Iterator<Item = &MachineSet> {
+    fn machine_sets(&self) -> impl Iterator<Item = &MachineSet> {
         self.d.old.iter().chain([&self.d.new])
     }
 
-    fn show(&self) -> String {
+    fn format_replicas(&self) -> String {
         let sets: Vec<String> = self
-            .sets()
+            .machine_sets()
             .map(|s| format!("{}/{}", s.present, s.wanted))
             .collect();
         sets.join(" ")
@@ -202,14 +202,20 @@ fn model_reproduces_published_cluster_api_rollouts() {
     for case in &CASES {
         let mut c = Controllers::new(case);
         for (i, expected) in case.passes.iter().enumerate() {
-            c.plan();
-            assert_eq!(c.show(), *expected, "{}, pass {}", case.name(), i + 1);
+            c.reconcile_deployment();
+            assert_eq!(
+                c.format_replicas(),
+                *expected,
+                "{}, pass {}",
+                case.name(),
+                i + 1
+            );
             for at in 0..c.d.old.len() {
-                c.old_set(at);
+                c.reconcile_old_set(at);
             }
-            c.new_set();
+            c.reconcile_new_set();
         }
-        assert!(c.is_done(), "{}: {}", case.name(), c.show());
+        assert!(c.is_done(), "{}: {}", case.name(), c.format_replicas());
     }
 }
 
@@ -224,16 +230,16 @@ proptest! {
             let mut c = Controllers::new(case);
             for n in &order {
                 match usize::from(*n) % (c.d.old.len() + 2) {
-                    0 => c.plan(),
-                    1 => c.new_set(),
-                    at => c.old_set(at - 2),
+                    0 => c.reconcile_deployment(),
+                    1 => c.reconcile_new_set(),
+                    at => c.reconcile_old_set(at - 2),
                 }
-                let available: u32 = c.sets().map(|s| s.available).sum();
-                let wanted: u32 = c.sets().map(|s| s.wanted.max(s.present)).sum();
-                prop_assert!(case.resizes() || available >= case.size.saturating_sub(case.unavailable), "{}: {}", case.name(), c.show());
-                prop_assert!(case.resizes() || wanted <= case.size + case.surge, "{}: {}", case.name(), c.show());
+                let available: u32 = c.machine_sets().map(|s| s.available).sum();
+                let wanted: u32 = c.machine_sets().map(|s| s.wanted.max(s.present)).sum();
+                prop_assert!(case.resizes() || available >= case.size.saturating_sub(case.unavailable), "{}: {}", case.name(), c.format_replicas());
+                prop_assert!(case.resizes() || wanted <= case.size + case.surge, "{}: {}", case.name(), c.format_replicas());
             }
-            prop_assert!(c.is_done(), "{}: {}", case.name(), c.show());
+            prop_assert!(c.is_done(), "{}: {}", case.name(), c.format_replicas());
         }
     }
 }
@@ -273,22 +279,22 @@ fn unavailable_old_machines_go_first_and_never_block() {
 
 /// The cost of a rollout: peak machines, minimum availability, and machines created, removed or updated in place.
 #[derive(Debug)]
-struct Cost {
+struct RolloutCost {
     peak: u32,
     floor: u32,
     steps: usize,
 }
 
 /// Builds a world for the case, with workers at the old and new revisions and enough spares for the surge.
-fn on_machines(case: &Case) -> World {
-    let mut w = world(case.size + case.surge);
+fn world_for_case(case: &Case) -> World {
+    let mut w = world_with_spares(case.size + case.surge);
     let there: u32 = case.start.iter().sum();
     let mut spec = PoolSpec::worker("w", there).strategy(Strategy::Custom {
         max_surge: Pct::Count(case.surge),
         max_unavailable: Pct::Count(case.unavailable),
     });
     spec.max_parallel = case.surge.max(case.unavailable);
-    add_running(&mut w, ClusterSpec::new("c").worker(spec));
+    add_running_cluster(&mut w, ClusterSpec::new("c").worker(spec));
     w.policy.max_concurrent_deploys = 1000;
     let template = |set: usize| format!("v{}", set + 1);
     let sets = case.start.iter().enumerate();
@@ -300,7 +306,7 @@ fn on_machines(case: &Case) -> World {
             n.revision = Some(v);
         }
     }
-    let pool = common::pool(&mut w, "c", "w");
+    let pool = common::pool_mut(&mut w, "c", "w");
     let last = template(case.start.len() - 1);
     if case.in_place {
         pool.inplace_revision = Some(last);
@@ -311,7 +317,7 @@ fn on_machines(case: &Case) -> World {
     w
 }
 
-fn cost(plan: &Plan) -> Cost {
+fn plan_cost(plan: &Plan) -> RolloutCost {
     // A node that is relabelled and later removed counts only once.
     let actions = plan.steps.iter().flat_map(|s| &s.actions);
     let touched = actions.enumerate().filter_map(|(at, a)| match &a.verb {
@@ -323,7 +329,7 @@ fn cost(plan: &Plan) -> Cost {
         _ => None,
     });
     let touched: BTreeSet<(usize, &str)> = touched.collect();
-    Cost {
+    RolloutCost {
         peak: plan.peak_machines["c/w"],
         floor: plan.min_available["c/w"],
         steps: touched.len(),
@@ -331,28 +337,28 @@ fn cost(plan: &Plan) -> Cost {
 }
 
 /// Returns the cost of the published sequence.
-fn published(case: &Case) -> Cost {
+fn published_cost(case: &Case) -> RolloutCost {
     let mut c = Controllers::new(case);
     let start: u32 = case.start.iter().sum();
-    let mut cost = Cost {
+    let mut cost = RolloutCost {
         peak: start,
         floor: start,
         steps: 0,
     };
     while !c.is_done() {
-        c.plan();
+        c.reconcile_deployment();
         for at in 0..=c.d.old.len() {
-            let before: u32 = c.sets().map(|s| s.present).sum();
+            let before: u32 = c.machine_sets().map(|s| s.present).sum();
             let moved = c.d.in_place.map_or(0, |i| i.moved);
             if at < c.d.old.len() {
-                c.old_set(at);
+                c.reconcile_old_set(at);
             } else {
-                c.new_set();
+                c.reconcile_new_set();
             }
-            let present: u32 = c.sets().map(|s| s.present).sum();
+            let present: u32 = c.machine_sets().map(|s| s.present).sum();
             let moves = c.d.in_place.map_or(0, |i| i.moved) - moved;
             cost.peak = cost.peak.max(present);
-            cost.floor = cost.floor.min(c.sets().map(|s| s.available).sum());
+            cost.floor = cost.floor.min(c.machine_sets().map(|s| s.available).sum());
             cost.steps += usize::try_from(present.abs_diff(before) + moves).unwrap();
         }
     }
@@ -376,11 +382,11 @@ fn engine_rollout_costs_no_more_than_cluster_api() {
         "peak/floor/steps", "published", "Cluster API, timed", "engine"
     );
     for case in &CASES {
-        let w = on_machines(case);
-        let ours = cost(&by(&w, Planner::Engine));
-        let theirs = published(case);
-        let timed = (!case.in_place).then(|| cost(&by(&w, Planner::ClusterApi)));
-        let show = |c: &Cost| format!("{}/{}/{}", c.peak, c.floor, c.steps);
+        let w = world_for_case(case);
+        let ours = plan_cost(&by(&w, Planner::Engine));
+        let theirs = published_cost(case);
+        let timed = (!case.in_place).then(|| plan_cost(&by(&w, Planner::ClusterApi)));
+        let show = |c: &RolloutCost| format!("{}/{}/{}", c.peak, c.floor, c.steps);
         println!(
             "{:<55} {:>21} {:>21} {:>21}",
             case.name(),
@@ -409,7 +415,7 @@ fn engine_rollout_costs_no_more_than_cluster_api() {
 }
 
 /// Returns the IDs of Cluster API's first actions.
-fn begins(w: &World) -> Vec<String> {
+fn first_action_ids(w: &World) -> Vec<String> {
     let d = decide_by(Planner::ClusterApi, w);
     let all = d.actions.into_iter();
     all.filter(|a| !matches!(a.verb, Verb::Record { .. }))
@@ -420,45 +426,45 @@ fn begins(w: &World) -> Vec<String> {
 #[test]
 fn control_plane_deletion_preserves_quorum() {
     for (size, bad, expected) in [(3, 1, &["c/cp/cp-1/drain"][..]), (3, 2, &[])] {
-        let mut w = world(0);
+        let mut w = world_with_spares(0);
         let cp = PoolSpec::control_plane("cp", size);
-        add_running(&mut w, ClusterSpec::new("c").control_plane(cp));
+        add_running_cluster(&mut w, ClusterSpec::new("c").control_plane(cp));
         for k in 1..=bad {
             let id = format!("cp-{k}");
-            down(&mut w, "c", &id, 3000);
+            mark_not_ready(&mut w, "c", &id, 3000);
             let memory = w.memory.nodes.entry(format!("c/{id}")).or_default();
             memory.power_cycle_ms = Some(common::T0 - 1_200_000);
         }
-        assert_eq!(begins(&w), expected, "{bad} of {size}");
+        assert_eq!(first_action_ids(&w), expected, "{bad} of {size}");
     }
 }
 
 #[test]
 fn oldest_set_shrinks_first_starting_with_unavailable_machines() {
-    let mut w = world(0);
+    let mut w = world_with_spares(0);
     let pool = PoolSpec::worker("w", 4).strategy(Strategy::ContractFirst);
-    add_running(&mut w, ClusterSpec::new("c").worker(pool));
-    common::pool(&mut w, "c", "w").revision = "r3".into();
+    add_running_cluster(&mut w, ClusterSpec::new("c").worker(pool));
+    common::pool_mut(&mut w, "c", "w").revision = "r3".into();
     // The older template's name sorts last.
     for (k, revision) in [(1, "r1"), (2, "r1"), (3, "r0"), (4, "r0")] {
-        let n = node_of(&mut w, "c", &format!("w-{k}"));
+        let n = node_mut(&mut w, "c", &format!("w-{k}"));
         n.revision = Some(revision.into());
     }
-    assert_eq!(begins(&w), ["c/w/w-1/drain"]);
+    assert_eq!(first_action_ids(&w), ["c/w/w-1/drain"]);
     // An unavailable machine of the old set is removed before the available machines.
-    down(&mut w, "c", "w-2", 10);
-    assert_eq!(begins(&w), ["c/w/w-2/drain"]);
+    mark_not_ready(&mut w, "c", "w-2", 10);
+    assert_eq!(first_action_ids(&w), ["c/w/w-2/drain"]);
 }
 
 #[test]
 fn machine_with_pending_release_counts_until_release_starts() {
-    let mut w = world(2);
+    let mut w = world_with_spares(2);
     let pool = PoolSpec::worker("w", 3);
-    add_running(&mut w, ClusterSpec::new("c").worker(pool));
-    common::pool(&mut w, "c", "w").revision = "r2".into();
-    assert_eq!(begins(&w), ["c/w/w-4/allocate"]);
-    place_joined(&mut w, "c", "w", "w-4", "f1");
-    drains(&mut w, "c", "w-1", DrainState::Done);
+    add_running_cluster(&mut w, ClusterSpec::new("c").worker(pool));
+    common::pool_mut(&mut w, "c", "w").revision = "r2".into();
+    assert_eq!(first_action_ids(&w), ["c/w/w-4/allocate"]);
+    add_joined_node(&mut w, "c", "w", "w-4", "f1");
+    set_drain_state(&mut w, "c", "w-1", DrainState::Done);
     let mut actions = decide_by(Planner::ClusterApi, &w).actions.into_iter();
     let release = actions
         .find(|a| matches!(a.verb, Verb::Release { .. }))
@@ -468,5 +474,5 @@ fn machine_with_pending_release_counts_until_release_starts() {
         action: release,
         issued_ms: common::T0,
     });
-    assert_eq!(begins(&w), [""; 0], "four are there still");
+    assert_eq!(first_action_ids(&w), [""; 0], "four are there still");
 }

@@ -1,7 +1,7 @@
 //! Text output of plans, decisions, refusals and findings. The expected tables are in `snapshots`.
 #![allow(clippy::unwrap_used)]
 
-use crate::common::{T0, add_running, machine_for, pool, world};
+use crate::common::{T0, add_running_cluster, machine_mut, pool_mut, world_with_spares};
 use insta::assert_snapshot;
 use lifecycle_core::{
     ClusterSpec, Desired, MachineStatus, NetSpec, NetworkInput, OnNoSpare, PcgSpec, PoolSpec,
@@ -9,20 +9,20 @@ use lifecycle_core::{
     plan_network, preview, validate,
 };
 
-fn cluster(id: &str) -> ClusterSpec {
+fn cluster_spec(id: &str) -> ClusterSpec {
     ClusterSpec::new(id)
         .control_plane(PoolSpec::control_plane("cp", 3))
         .worker(PoolSpec::worker("w", 2))
 }
 
-fn rolling(free: u32) -> World {
-    let mut w = world(free);
-    add_running(&mut w, cluster("c1"));
-    pool(&mut w, "c1", "cp").revision = "r2".into();
+fn rollout_world(free: u32) -> World {
+    let mut w = world_with_spares(free);
+    add_running_cluster(&mut w, cluster_spec("c1"));
+    pool_mut(&mut w, "c1", "cp").revision = "r2".into();
     w
 }
 
-fn at(cidr: &str) -> NetSpec {
+fn network_with_pod_cidr(cidr: &str) -> NetSpec {
     NetSpec {
         subnet: Some("s1".into()),
         pod_cidr: cidr.parse().ok(),
@@ -42,18 +42,18 @@ fn subnet(free_ips: u32) -> Subnet {
 
 #[test]
 fn a_decision_that_acts() {
-    assert_snapshot!(decide(&rolling(1)));
+    assert_snapshot!(decide(&rollout_world(1)));
 }
 
 #[test]
 fn a_decision_of_a_fleet_that_waits() {
-    let mut w = rolling(0);
-    add_running(&mut w, cluster("c2"));
+    let mut w = rollout_world(0);
+    add_running_cluster(&mut w, cluster_spec("c2"));
     w.desired.clusters[1].paused = true;
-    pool(&mut w, "c2", "w").revision = "r2".into();
+    pool_mut(&mut w, "c2", "w").revision = "r2".into();
     w.desired
         .clusters
-        .push(cluster("c3").requested_ms(T0 - 1000));
+        .push(cluster_spec("c3").requested_ms(T0 - 1000));
     let gateway = PoolSpec::control_plane("gw", 1);
     w.desired.pcgs.push(PcgSpec::new("g1", gateway));
     w.memory.clock_hwm_ms = Some(T0 + 60_000);
@@ -62,21 +62,21 @@ fn a_decision_of_a_fleet_that_waits() {
 
 #[test]
 fn a_decision_to_delete() {
-    let mut w = rolling(1);
+    let mut w = rollout_world(1);
     w.desired.clusters[0].delete_requested_ms = Some(T0);
-    machine_for(&mut w, "c1-w-1").locked = true;
-    machine_for(&mut w, "c1-w-2").status = MachineStatus::FailedReleasing;
+    machine_mut(&mut w, "c1-w-1").locked = true;
+    machine_mut(&mut w, "c1-w-2").status = MachineStatus::FailedReleasing;
     assert_snapshot!(decide(&w));
 }
 
 #[test]
 fn a_decision_about_nothing() {
-    assert_snapshot!(decide(&world(0)));
+    assert_snapshot!(decide(&world_with_spares(0)));
 }
 
 #[test]
 fn an_action_and_an_explanation_in_a_line() {
-    let d = decide(&rolling(1));
+    let d = decide(&rollout_world(1));
     let lines: Vec<String> = d
         .actions
         .iter()
@@ -88,19 +88,19 @@ fn an_action_and_an_explanation_in_a_line() {
 
 #[test]
 fn a_plan_with_its_risks_and_alternatives() {
-    let mut w = rolling(0);
-    pool(&mut w, "c1", "cp").strategy = Strategy::ContractFirst;
+    let mut w = rollout_world(0);
+    pool_mut(&mut w, "c1", "cp").strategy = Strategy::ContractFirst;
     assert_snapshot!(preview(&w, None, &PreviewOptions::default()));
 }
 
 #[test]
 fn a_plan_that_does_not_come_to_its_end() {
-    assert_snapshot!(preview(&rolling(0), None, &PreviewOptions::default()));
+    assert_snapshot!(preview(&rollout_world(0), None, &PreviewOptions::default()));
 }
 
 #[test]
 fn refusals() {
-    let mut w = rolling(1);
+    let mut w = rollout_world(1);
     w.desired.clusters[0].delete_requested_ms = Some(T0 - 60_000);
     let early = Request::ForceDelete {
         id: "c1".into(),
@@ -108,7 +108,7 @@ fn refusals() {
         reason: String::new(),
     };
     let short = Request::Create {
-        cluster: Box::new(cluster("c2")),
+        cluster: Box::new(cluster_spec("c2")),
         queue_if_short: false,
     };
     let refusals = [early, short].map(|r| admit(&r, &w).unwrap_err().to_string());
@@ -117,7 +117,7 @@ fn refusals() {
 
 #[test]
 fn an_admission_with_a_warning() {
-    let w = rolling(0);
+    let w = rollout_world(0);
     let mut next = w.desired.clusters[0].clone();
     next.workers[0].revision = "r2".into();
     next.workers[0].on_no_spare = OnNoSpare::Wait;
@@ -129,7 +129,7 @@ fn an_admission_with_a_warning() {
 
 #[test]
 fn findings() {
-    let mut spec = cluster("c1").network(at("10.96.3.0/16"));
+    let mut spec = cluster_spec("c1").network(network_with_pod_cidr("10.96.3.0/16"));
     spec.workers[0].id = "cp".into();
     spec.control_plane.as_mut().unwrap().size = 4;
     let found = validate(&Desired {
@@ -144,8 +144,8 @@ fn findings() {
 fn an_address_plan() {
     let desired = Desired {
         clusters: vec![
-            cluster("c1").network(at("10.10.0.128/25")),
-            cluster("cluster-2").network(at("10.244.0.0/16")),
+            cluster_spec("c1").network(network_with_pod_cidr("10.10.0.128/25")),
+            cluster_spec("cluster-2").network(network_with_pod_cidr("10.244.0.0/16")),
         ],
         ..Desired::default()
     };
@@ -158,5 +158,5 @@ fn an_address_plan() {
 
 #[test]
 fn a_report_of_capacity() {
-    assert_snapshot!(check_capacity(&cluster("c2"), &rolling(4)));
+    assert_snapshot!(check_capacity(&cluster_spec("c2"), &rollout_world(4)));
 }

@@ -10,7 +10,7 @@ use lifecycle_core::{
 use serde_json::{Value as Json, json};
 
 /// Reads a gateway document that has a proxy, after applying `change` to its JSON.
-fn gateway(change: impl FnOnce(&mut Json)) -> Result<GatewayDocument, Vec<String>> {
+fn read_changed_gateway(change: impl FnOnce(&mut Json)) -> Result<GatewayDocument, Vec<String>> {
     let mut document = json!({
         "schema_version": 1, "name": "g", "domain": "lab.test", "size": 1,
         "machines": {"resource_pool": "default", "min_cpu": 4, "min_memory_mib": 8192, "min_disk_gb": 65},
@@ -36,7 +36,8 @@ fn name_suggestion_matches_only_likely_typos() {
         ("mni_disk_gb", Some("min_disk_gb")),
         ("flavour", None),
     ] {
-        let wrong = gateway(|document| document["machines"][name] = 1.into()).unwrap_err();
+        let wrong =
+            read_changed_gateway(|document| document["machines"][name] = 1.into()).unwrap_err();
         let hint = near.map_or("did you mean".to_owned(), |near| {
             format!("did you mean `{near}`?")
         });
@@ -62,7 +63,7 @@ fn no_proxy_matches_hosts_and_ranges() {
         ("http://[fe80::1]:5240/MAAS", false),
     ] {
         let access = json!({"url": url, "api_key": {"env": "KEY"}});
-        let document = gateway(|document| document["maas"] = access).unwrap();
+        let document = read_changed_gateway(|document| document["maas"] = access).unwrap();
         let findings = document.check();
         let is_told = findings.iter().any(|finding| finding.code == Code::NoProxy);
         assert_eq!(is_told, !is_direct, "{url}: {findings:?}");
@@ -73,7 +74,7 @@ fn no_proxy_matches_hosts_and_ranges() {
         ("192.168.1.0/24", false),
     ] {
         let network = json!({"machine_subnet": subnet});
-        let findings = gateway(|document| document["network"] = network)
+        let findings = read_changed_gateway(|document| document["network"] = network)
             .unwrap()
             .check();
         let is_told = findings.iter().any(|finding| finding.code == Code::NoProxy);

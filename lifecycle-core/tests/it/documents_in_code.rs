@@ -11,20 +11,20 @@ use lifecycle_core::{
 };
 use serde_json::json;
 
-fn machines() -> MachineRequirements {
+fn machine_requirements() -> MachineRequirements {
     MachineRequirements::new("prod", 8, 32_768)
 }
 
 #[test]
 fn built_cluster_document_matches_json() {
-    let workers = WorkerPoolDocument::new("workers", 3, machines().tags(["ssd"]))
+    let workers = WorkerPoolDocument::new("workers", 3, machine_requirements().tags(["ssd"]))
         .max_size(5)
         .max_unhealthy(Pct::Count(1))
         .labels([("role", "worker")]);
     let cluster = ClusterDocument::new(
         "edge",
         "maas",
-        ControlPlaneDocument::new(3, machines().availability_zones(["az1", "az2"])),
+        ControlPlaneDocument::new(3, machine_requirements().availability_zones(["az1", "az2"])),
     )
     .workers([workers])
     .kubernetes_version("1.33.4".parse().unwrap())
@@ -70,10 +70,11 @@ fn built_cluster_document_matches_json() {
 #[test]
 fn built_gateway_document_matches_json() {
     let key = SecretSource::Env("MAAS_API_KEY".to_owned());
-    let gateway = GatewayDocument::new("gateway", "maas", 1, machines().min_disk_gb(65))
-        .maas(MaasAccess::new("http://10.11.12.13:5240/MAAS", key).share_with_projects(true))
-        .proxy(Proxy::new("http://p:1", "http://p:1").no_proxy([".maas"]))
-        .ntp_servers(["10.0.0.1"]);
+    let gateway =
+        GatewayDocument::new("gateway", "maas", 1, machine_requirements().min_disk_gb(65))
+            .maas(MaasAccess::new("http://10.11.12.13:5240/MAAS", key).share_with_projects(true))
+            .proxy(Proxy::new("http://p:1", "http://p:1").no_proxy([".maas"]))
+            .ntp_servers(["10.0.0.1"]);
     let json = json!({
         "schema_version": 1, "name": "gateway", "domain": "maas", "size": 1,
         "maas": {

@@ -7,7 +7,7 @@ use lifecycle_core::spec::{CLUSTER_FIELDS, ClusterDocument, Replaces, rebuilds};
 use serde_json::{Value, json};
 
 /// Returns a document with two worker pools and every field set.
-fn whole(by: ManagedBy) -> Value {
+fn complete_document(by: ManagedBy) -> Value {
     let text = include_str!("../../../tests/fixtures/stored-revisions/revisions.json");
     let stored: Value = serde_json::from_str(text).unwrap();
     let clusters = stored["clusters"].as_array().unwrap().iter();
@@ -21,12 +21,12 @@ fn whole(by: ManagedBy) -> Value {
     document
 }
 
-fn read(document: &Value) -> ClusterDocument {
+fn read_document(document: &Value) -> ClusterDocument {
     serde_json::from_value(document.clone()).unwrap_or_else(|error| panic!("{error}"))
 }
 
 /// Returns a value for the field that differs from `value`.
-fn other(field: &str, value: &Value) -> Value {
+fn different_value(field: &str, value: &Value) -> Value {
     let name = field.rsplit('/').next().unwrap();
     match (name, value) {
         ("managed_by", _) => panic!("{field} changes the back end"),
@@ -71,10 +71,10 @@ fn other(field: &str, value: &Value) -> Value {
     }
 }
 
-fn edited(document: &Value, field: &str) -> ClusterDocument {
+fn with_field_changed(document: &Value, field: &str) -> ClusterDocument {
     let pointer = field.replace('*', "0");
     let mut document = document.clone();
-    let value = other(field, document.pointer(&pointer).unwrap_or(&Value::Null));
+    let value = different_value(field, document.pointer(&pointer).unwrap_or(&Value::Null));
     let (parent, name) = pointer.rsplit_once('/').unwrap();
     if let Some(strategy) = parent.strip_suffix("/custom") {
         let custom = json!({"max_surge": 1, "max_unavailable": 1});
@@ -91,10 +91,10 @@ fn edited(document: &Value, field: &str) -> ClusterDocument {
 #[test]
 fn field_changes_replace_the_nodes_in_the_field_table() {
     for by in [ManagedBy::Palette, ManagedBy::ClusterApi, ManagedBy::Engine] {
-        let document = whole(by);
-        let before = read(&document);
+        let document = complete_document(by);
+        let before = read_document(&document);
         for field in CLUSTER_FIELDS.iter().filter(|it| it.path != "/managed_by") {
-            let after = edited(&document, field.path);
+            let after = with_field_changed(&document, field.path);
             assert_ne!(before, after, "{}", field.path);
             let replaced = rebuilds(&before, &after).into_iter();
             let replaced = replaced.filter(|pool| pool.replaced && pool.pool != "arm");
@@ -129,11 +129,11 @@ fn field_changes_replace_the_nodes_in_the_field_table() {
 /// The engine compares revisions, and `rebuilds` compares fields. The two must agree.
 #[test]
 fn revisions_change_for_the_fields_that_replace_nodes() {
-    let document = whole(ManagedBy::Engine);
-    let before = read(&document).plan();
+    let document = complete_document(ManagedBy::Engine);
+    let before = read_document(&document).plan();
     for field in CLUSTER_FIELDS.iter().filter(|it| it.path != "/managed_by") {
-        let after = edited(&document, field.path);
-        let replaced = rebuilds(&read(&document), &after).into_iter();
+        let after = with_field_changed(&document, field.path);
+        let replaced = rebuilds(&read_document(&document), &after).into_iter();
         let replaced = replaced.filter(|pool| pool.replaced).map(|pool| pool.pool);
         let replaced: BTreeSet<String> = replaced.collect();
         let after = after.plan();
@@ -149,9 +149,9 @@ fn revisions_change_for_the_fields_that_replace_nodes() {
 #[test]
 fn engine_replaces_machines_in_a_removed_zone() {
     let document = |zones: &[&str]| {
-        let mut document = whole(ManagedBy::Engine);
+        let mut document = complete_document(ManagedBy::Engine);
         document["workers"][0]["machines"]["availability_zones"] = json!(zones);
-        read(&document)
+        read_document(&document)
     };
     for (before, after, replaced) in [
         (&["a", "b"][..], &["b", "a"][..], false),

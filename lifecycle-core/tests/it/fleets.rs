@@ -14,9 +14,9 @@ use lifecycle_core::{OnNoSpare, Pct, Strategy as Rollout};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use shape::{ClusterShape, PoolShape, Shape};
+use shape::{ClusterShape, FleetShape, PoolShape};
 
-fn pool(sizes: std::ops::RangeInclusive<u32>) -> impl Strategy<Value = PoolShape> {
+fn arbitrary_pool(sizes: std::ops::RangeInclusive<u32>) -> impl Strategy<Value = PoolShape> {
     let strategy = prop_oneof![
         3 => Just(Rollout::ExpandFirst),
         3 => Just(Rollout::ContractFirst),
@@ -47,15 +47,15 @@ fn pool(sizes: std::ops::RangeInclusive<u32>) -> impl Strategy<Value = PoolShape
         )
 }
 
-fn cluster(most: u32) -> impl Strategy<Value = ClusterShape> {
+fn arbitrary_cluster(most: u32) -> impl Strategy<Value = ClusterShape> {
     let cp = (
-        pool(1..=1),
+        arbitrary_pool(1..=1),
         prop_oneof![1 => Just(0_u32), 2 => Just(1), 6 => Just(3), 1 => Just(5)],
     )
         .prop_map(|(p, size)| PoolShape { size, ..p });
     (
         cp,
-        vec(pool(0..=most), 0..=2),
+        vec(arbitrary_pool(0..=most), 0..=2),
         0..=9_u8,
         proptest::option::of(0..2_usize),
         prop_oneof![3 => Just(true), 1 => Just(false)],
@@ -79,9 +79,12 @@ fn cluster(most: u32) -> impl Strategy<Value = ClusterShape> {
         })
 }
 
-fn shape(clusters: std::ops::RangeInclusive<usize>, most: u32) -> impl Strategy<Value = Shape> {
+fn arbitrary_fleet(
+    clusters: std::ops::RangeInclusive<usize>,
+    most: u32,
+) -> impl Strategy<Value = FleetShape> {
     (
-        vec(cluster(most), clusters),
+        vec(arbitrary_cluster(most), clusters),
         vec(prop_oneof![Just(1_u32), Just(3)], 0..=2),
         0..=8_u32,
         proptest::option::of(0..=6_u32),
@@ -89,7 +92,7 @@ fn shape(clusters: std::ops::RangeInclusive<usize>, most: u32) -> impl Strategy<
         any::<bool>(),
     )
         .prop_map(
-            |(clusters, gateways, spares, addresses, pools_rolling, leases_held)| Shape {
+            |(clusters, gateways, spares, addresses, pools_rolling, leases_held)| FleetShape {
                 clusters,
                 gateways,
                 spares,
@@ -100,7 +103,7 @@ fn shape(clusters: std::ops::RangeInclusive<usize>, most: u32) -> impl Strategy<
         )
 }
 
-fn event() -> impl Strategy<Value = Event> {
+fn arbitrary_event() -> impl Strategy<Value = Event> {
     let k = any::<u16>;
     prop_oneof![
         4 => k().prop_map(Event::Fails),
@@ -140,12 +143,12 @@ fn event() -> impl Strategy<Value = Event> {
 }
 
 /// Generates events, each with the number of steps that precede it.
-fn script(events: std::ops::Range<usize>) -> impl Strategy<Value = Vec<(u8, Event)>> {
-    vec((0..24_u8, event()), events)
+fn arbitrary_script(events: std::ops::Range<usize>) -> impl Strategy<Value = Vec<(u8, Event)>> {
+    vec((0..24_u8, arbitrary_event()), events)
 }
 
 /// Returns the p90 duration of a node's whole lifecycle, in milliseconds.
-fn path_ms(fleet: &Fleet) -> i64 {
+fn node_lifecycle_p90_ms(fleet: &Fleet) -> i64 {
     let t = &fleet.sim.world.policy.timings;
     let steps = [
         t.allocate, t.deploy, t.join, t.settle, t.drain, t.remove, t.release,
@@ -154,13 +157,13 @@ fn path_ms(fleet: &Fleet) -> i64 {
 }
 
 /// Maximum number of decisions during fault injection.
-const STEPS: usize = 2000;
+const MAX_STEPS: usize = 2000;
 
 /// Runs the script, stops the faults, and asserts that the fleet converges in time.
-fn play(shape: &Shape, script: &[(u8, Event)]) {
+fn run_script(shape: &FleetShape, script: &[(u8, Event)]) {
     let mut fleet = Fleet::new(shape);
     let mut steps = 0;
-    let mut most = fleet.size();
+    let mut most = fleet.node_count();
     for (gap, event) in script {
         for _ in 0..*gap {
             steps += 1;
@@ -168,17 +171,17 @@ fn play(shape: &Shape, script: &[(u8, Event)]) {
                 break;
             }
         }
-        if steps > STEPS {
+        if steps > MAX_STEPS {
             break;
         }
         fleet.apply_event(*event);
-        most = most.max(fleet.size());
+        most = most.max(fleet.node_count());
     }
     fleet.stop_faults();
     fleet.cancelled_drains.clear();
     let start = fleet.sim.world.now_ms;
-    let nodes = fleet.size();
-    let bound = 3 * i64::try_from(nodes).unwrap() * path_ms(&fleet);
+    let nodes = fleet.node_count();
+    let bound = 3 * i64::try_from(nodes).unwrap() * node_lifecycle_p90_ms(&fleet);
     loop {
         steps += 1;
         let moves = fleet.step();
@@ -195,12 +198,16 @@ fn play(shape: &Shape, script: &[(u8, Event)]) {
         }
         let often = fleet.cancelled_drains.iter().find(|(_, n)| **n > 1);
         assert!(often.is_none(), "L2 back and forth: {often:?}");
-        assert!(moves, "L1 nothing moves any more: {}", fleet.unfinished());
+        assert!(
+            moves,
+            "L1 nothing moves any more: {}",
+            fleet.describe_unconverged()
+        );
         assert!(
             took <= bound,
             "L1 not at its end after {} s: {}",
             bound / 1000,
-            fleet.unfinished()
+            fleet.describe_unconverged()
         );
     }
 }
@@ -226,7 +233,7 @@ fn upgrade_finishes_after_a_removed_control_plane_node_is_cordoned() {
         rolls: running,
     };
     let rolling = || cluster(pool(3, Rollout::ContractFirst, 1, true), true);
-    let shape = Shape {
+    let shape = FleetShape {
         clusters: vec![
             cluster(pool(3, Rollout::ExpandFirst, 0, true), false),
             ClusterShape {
@@ -260,7 +267,7 @@ fn upgrade_finishes_after_a_removed_control_plane_node_is_cordoned() {
         (22, Event::Cordons(51125)),
         (12, Event::Upgrade(24023)),
     ];
-    play(&shape, &script);
+    run_script(&shape, &script);
 }
 
 /// The clock jumps forward during a rollout, so the pool seems to have made no progress when its next node is due.
@@ -287,7 +294,7 @@ fn rollout_is_not_suspended_by_the_decision_that_drains_its_next_node() {
         ..pool(3, Rollout::ExpandFirst, 1)
     };
     let contracting = [1, 2].map(|max_parallel| pool(4, Rollout::ContractFirst, max_parallel));
-    let shape = Shape {
+    let shape = FleetShape {
         clusters: vec![
             cluster(
                 pool(1, Rollout::ExpandFirst, 1),
@@ -310,10 +317,10 @@ fn rollout_is_not_suspended_by_the_decision_that_drains_its_next_node() {
         (14, Event::Sees),
         (10, Event::GatewayGrows(102)),
     ];
-    play(&shape, &script);
+    run_script(&shape, &script);
 }
 
-fn config(cases: u32, proving: u32) -> ProptestConfig {
+fn proptest_settings(cases: u32, proving: u32) -> ProptestConfig {
     let proves = is_exhaustive_run();
     ProptestConfig {
         cases: if proves { proving } else { cases },
@@ -329,19 +336,19 @@ fn config(cases: u32, proving: u32) -> ProptestConfig {
 }
 
 proptest! {
-    #![proptest_config(config(60, 20_000))]
+    #![proptest_config(proptest_settings(60, 20_000))]
 
     #[test]
-    fn small_fleets_keep_invariants_and_converge(shape in shape(1..=3, 4), script in script(0..30)) {
-        play(&shape, &script);
+    fn small_fleets_keep_invariants_and_converge(shape in arbitrary_fleet(1..=3, 4), script in arbitrary_script(0..30)) {
+        run_script(&shape, &script);
     }
 }
 
 proptest! {
-    #![proptest_config(config(1, 100))]
+    #![proptest_config(proptest_settings(1, 100))]
 
     #[test]
-    fn large_fleets_keep_invariants_and_converge(shape in shape(8..=20, 14), script in script(140..220)) {
-        play(&shape.limited(), &script);
+    fn large_fleets_keep_invariants_and_converge(shape in arbitrary_fleet(8..=20, 14), script in arbitrary_script(140..220)) {
+        run_script(&shape.truncate_to_node_limit(), &script);
     }
 }

@@ -17,9 +17,13 @@ use crate::common::{invariants, is_exhaustive_run};
 use lifecycle_core::{Decision, State, Verdict, World};
 use replay::{Golden, Replay, statuses};
 
-fn play(golden: &Golden, arrange: impl Fn(&mut World), wipe_at: Option<usize>) -> Replay {
+fn replay_with_checks(
+    golden: &Golden,
+    arrange: impl Fn(&mut World),
+    wipe_at: Option<usize>,
+) -> Replay {
     replay::replay(golden, arrange, wipe_at, |w, d| {
-        invariants::check(w, d);
+        invariants::check_invariants(w, d);
         assert_all_explained(w, d);
     })
 }
@@ -92,7 +96,7 @@ fn assert_all_explained(w: &World, d: &Decision) {
 }
 
 /// Summarizes the final state, ignoring node names.
-fn end(r: &Replay) -> String {
+fn final_state_summary(r: &Replay) -> String {
     let states: Vec<_> = statuses(&r.last)
         .map(|(id, s)| {
             (
@@ -109,10 +113,10 @@ fn end(r: &Replay) -> String {
 }
 
 /// A named function that reorders a world's lists.
-type Arrangement = (&'static str, fn(&mut World));
+type Reordering = (&'static str, fn(&mut World));
 
-fn arrangements() -> Vec<Arrangement> {
-    fn reversed(w: &mut World) {
+fn reorderings() -> Vec<Reordering> {
+    fn reverse_lists(w: &mut World) {
         w.observed.machines.reverse();
         w.observed.nodes.reverse();
         w.observed.pending.reverse();
@@ -126,7 +130,7 @@ fn arrangements() -> Vec<Arrangement> {
             v.members.reverse();
         }
     }
-    fn rotated(w: &mut World) {
+    fn rotate_lists(w: &mut World) {
         let (m, n) = (w.observed.machines.len(), w.observed.nodes.len());
         let (c, p) = (w.desired.clusters.len(), w.observed.pending.len());
         w.desired.clusters.rotate_left(c / 2);
@@ -138,12 +142,12 @@ fn arrangements() -> Vec<Arrangement> {
             v.members.rotate_left(n / 2);
         }
     }
-    vec![("reversed", reversed), ("rotated", rotated)]
+    vec![("reversed", reverse_lists), ("rotated", rotate_lists)]
 }
 
-fn check(name: &str, golden: &Golden) -> Vec<String> {
+fn check_scenario(name: &str, golden: &Golden) -> Vec<String> {
     let mut wrong = Vec::new();
-    let r = play(golden, |_| {}, None);
+    let r = replay_with_checks(golden, |_| {}, None);
     if r.tokens != golden.expected {
         wrong.push(format!(
             "{name}: expected {}\n          got {}",
@@ -245,13 +249,13 @@ fn check(name: &str, golden: &Golden) -> Vec<String> {
             }
         }
     }
-    for (how, arrange) in arrangements() {
+    for (how, arrange) in reorderings() {
         // The order of findings follows the input order.
         let sorted = |mut list: Vec<String>| {
             list.sort();
             list
         };
-        let other = play(golden, arrange, None);
+        let other = replay_with_checks(golden, arrange, None);
         if other.bytes != r.bytes || sorted(other.answers) != sorted(r.answers.clone()) {
             wrong.push(format!(
                 "{name}: the answer depends on the order of the input ({how})"
@@ -260,12 +264,12 @@ fn check(name: &str, golden: &Golden) -> Vec<String> {
     }
     let every = if is_exhaustive_run() { 1 } else { 13 };
     for at in (0..r.bytes.len().min(60)).step_by(every) {
-        let wiped = play(golden, |_| {}, Some(at));
-        if !must.memory_matters && end(&wiped) != end(&r) {
+        let wiped = replay_with_checks(golden, |_| {}, Some(at));
+        if !must.memory_matters && final_state_summary(&wiped) != final_state_summary(&r) {
             wrong.push(format!(
                 "{name}: memory lost at step {at}: ends {} instead of {}",
-                end(&wiped),
-                end(&r)
+                final_state_summary(&wiped),
+                final_state_summary(&r)
             ));
             break;
         }
@@ -288,7 +292,7 @@ fn golden_scenarios() {
         let name = path.file_stem().unwrap().to_string_lossy().into_owned();
         let golden: Golden = serde_json::from_str(&fs::read_to_string(&path).unwrap())
             .unwrap_or_else(|e| panic!("{name}: {e}"));
-        let judged = std::panic::catch_unwind(|| check(&name, &golden));
+        let judged = std::panic::catch_unwind(|| check_scenario(&name, &golden));
         wrong.extend(judged.unwrap_or_else(|_| vec![format!("{name}: panicked, see above")]));
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));

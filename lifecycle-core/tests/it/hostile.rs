@@ -10,7 +10,7 @@ use lifecycle_core::{
 use proptest::prelude::*;
 use proptest::sample::select;
 
-fn id() -> impl Strategy<Value = String> {
+fn arbitrary_id() -> impl Strategy<Value = String> {
     select(vec![
         "c1",
         "c2",
@@ -26,7 +26,7 @@ fn id() -> impl Strategy<Value = String> {
     .prop_map(str::to_owned)
 }
 
-fn number() -> impl Strategy<Value = u32> {
+fn arbitrary_number() -> impl Strategy<Value = u32> {
     select(vec![
         0,
         1,
@@ -43,7 +43,7 @@ fn number() -> impl Strategy<Value = u32> {
     ])
 }
 
-fn time() -> impl Strategy<Value = i64> {
+fn arbitrary_time() -> impl Strategy<Value = i64> {
     const NOW: i64 = 1_770_000_000_000;
     select(vec![
         i64::MIN,
@@ -61,18 +61,21 @@ fn time() -> impl Strategy<Value = i64> {
     ])
 }
 
-fn version() -> impl Strategy<Value = Option<Version>> {
-    prop::option::of((number(), number(), number()).prop_map(|(a, b, c)| Version::new(a, b, c)))
+fn arbitrary_version() -> impl Strategy<Value = Option<Version>> {
+    prop::option::of(
+        (arbitrary_number(), arbitrary_number(), arbitrary_number())
+            .prop_map(|(a, b, c)| Version::new(a, b, c)),
+    )
 }
 
-fn pct() -> impl Strategy<Value = Pct> {
+fn arbitrary_count_or_percent() -> impl Strategy<Value = Pct> {
     prop_oneof![
-        number().prop_map(Pct::Count),
-        number().prop_map(Pct::Percent)
+        arbitrary_number().prop_map(Pct::Count),
+        arbitrary_number().prop_map(Pct::Percent)
     ]
 }
 
-fn net() -> impl Strategy<Value = Option<ipnet::IpNet>> {
+fn arbitrary_cidr() -> impl Strategy<Value = Option<ipnet::IpNet>> {
     let nets = [
         "0.0.0.0/0",
         "10.0.0.1/8",
@@ -86,14 +89,16 @@ fn net() -> impl Strategy<Value = Option<ipnet::IpNet>> {
     prop::option::of(select(nets.to_vec()).prop_map(|n| n.parse().unwrap()))
 }
 
-fn pool() -> impl Strategy<Value = PoolSpec> {
+fn arbitrary_pool() -> impl Strategy<Value = PoolSpec> {
     let rolling = prop_oneof![
         Just(Rolling::ExpandFirst),
         Just(Rolling::ContractFirst),
-        (pct(), pct()).prop_map(|(max_surge, max_unavailable)| Rolling::Custom {
-            max_surge,
-            max_unavailable
-        })
+        (arbitrary_count_or_percent(), arbitrary_count_or_percent()).prop_map(
+            |(max_surge, max_unavailable)| Rolling::Custom {
+                max_surge,
+                max_unavailable
+            }
+        )
     ];
     let role = select(vec![PoolRole::ControlPlane, PoolRole::Worker]);
     let rules = (
@@ -103,26 +108,33 @@ fn pool() -> impl Strategy<Value = PoolSpec> {
             OnNoSpare::FallbackContract,
             OnNoSpare::Refuse,
         ]),
-        number(),
-        pct(),
+        arbitrary_number(),
+        arbitrary_count_or_percent(),
         any::<bool>(),
     );
     let machines = (
         prop::collection::vec(select(vec!["z1", "z9", ""]), 0..3),
-        number(),
-        number(),
-        number(),
-        prop::option::of(id()),
+        arbitrary_number(),
+        arbitrary_number(),
+        arbitrary_number(),
+        prop::option::of(arbitrary_id()),
     );
     let rest = (
         select(vec!["r1", "r2", ""]),
-        version(),
+        arbitrary_version(),
         prop::option::of(select(vec!["r1", "r0"])),
-        version(),
-        prop::collection::btree_map(id(), id(), 0..2),
+        arbitrary_version(),
+        prop::collection::btree_map(arbitrary_id(), arbitrary_id(), 0..2),
     );
-    (id(), role, number(), rules, machines, rest).prop_map(
-        |(id, role, size, rules, machines, rest)| {
+    (
+        arbitrary_id(),
+        role,
+        arbitrary_number(),
+        rules,
+        machines,
+        rest,
+    )
+        .prop_map(|(id, role, size, rules, machines, rest)| {
             let mut pool = PoolSpec::new(id.clone(), role, size);
             (
                 pool.strategy,
@@ -156,18 +168,17 @@ fn pool() -> impl Strategy<Value = PoolSpec> {
                 Erase::None
             };
             pool
-        },
-    )
+        })
 }
 
-fn network() -> impl Strategy<Value = NetSpec> {
+fn arbitrary_network() -> impl Strategy<Value = NetSpec> {
     let vip = select(vec!["10.10.0.1", "0.0.0.0", "255.255.255.255", "::1"])
         .prop_map(|ip| ip.parse().unwrap());
     (
-        prop::option::of(id()),
+        prop::option::of(arbitrary_id()),
         prop::option::of(vip),
-        net(),
-        net(),
+        arbitrary_cidr(),
+        arbitrary_cidr(),
         any::<u8>(),
         any::<bool>(),
     )
@@ -183,12 +194,12 @@ fn network() -> impl Strategy<Value = NetSpec> {
         )
 }
 
-fn cluster() -> impl Strategy<Value = ClusterSpec> {
+fn arbitrary_cluster() -> impl Strategy<Value = ClusterSpec> {
     let stamps = (
-        time(),
-        prop::option::of(time()),
-        prop::option::of(time()),
-        prop::option::of(time()),
+        arbitrary_time(),
+        prop::option::of(arbitrary_time()),
+        prop::option::of(arbitrary_time()),
+        prop::option::of(arbitrary_time()),
     );
     let kinds = (
         select(vec![
@@ -201,11 +212,11 @@ fn cluster() -> impl Strategy<Value = ClusterSpec> {
         any::<u8>(),
     );
     (
-        id(),
-        prop::option::of(id()),
-        prop::option::of(pool()),
-        prop::collection::vec(pool(), 0..3),
-        network(),
+        arbitrary_id(),
+        prop::option::of(arbitrary_id()),
+        prop::option::of(arbitrary_pool()),
+        prop::collection::vec(arbitrary_pool(), 0..3),
+        arbitrary_network(),
         stamps,
         kinds,
     )
@@ -230,8 +241,8 @@ fn cluster() -> impl Strategy<Value = ClusterSpec> {
         )
 }
 
-fn gateway() -> impl Strategy<Value = PcgSpec> {
-    (cluster(), pool()).prop_map(|(c, pool)| PcgSpec {
+fn arbitrary_gateway() -> impl Strategy<Value = PcgSpec> {
+    (arbitrary_cluster(), arbitrary_pool()).prop_map(|(c, pool)| PcgSpec {
         id: c.id,
         managed_by: c.managed_by,
         requested_ms: c.requested_ms,
@@ -242,7 +253,7 @@ fn gateway() -> impl Strategy<Value = PcgSpec> {
     })
 }
 
-fn machine() -> impl Strategy<Value = Machine> {
+fn arbitrary_machine() -> impl Strategy<Value = Machine> {
     let status = select(vec![
         MachineStatus::Ready,
         MachineStatus::Deployed,
@@ -251,20 +262,23 @@ fn machine() -> impl Strategy<Value = Machine> {
         MachineStatus::Unknown,
     ]);
     let owner = prop::option::of(
-        (id(), prop::option::of(id()), prop::option::of(id())).prop_map(|(cluster, pool, node)| {
-            Owner {
+        (
+            arbitrary_id(),
+            prop::option::of(arbitrary_id()),
+            prop::option::of(arbitrary_id()),
+        )
+            .prop_map(|(cluster, pool, node)| Owner {
                 cluster,
                 pool,
                 node,
-            }
-        }),
+            }),
     );
     (
         select(vec!["m1", "m2", "m3", ""]),
         status,
         owner,
-        number(),
-        prop::option::of(time()),
+        arbitrary_number(),
+        prop::option::of(arbitrary_time()),
         any::<bool>(),
     )
         .prop_map(|(name, status, owner, n, since, locked)| {
@@ -282,14 +296,14 @@ fn machine() -> impl Strategy<Value = Machine> {
         })
 }
 
-fn node() -> impl Strategy<Value = Node> {
+fn arbitrary_node() -> impl Strategy<Value = Node> {
     (
-        id(),
-        id(),
-        id(),
+        arbitrary_id(),
+        arbitrary_id(),
+        arbitrary_id(),
         select(vec!["m1", "m2", "m9"]),
-        version(),
-        (time(), prop::option::of(time())),
+        arbitrary_version(),
+        (arbitrary_time(), prop::option::of(arbitrary_time())),
         select(vec![Tri::True, Tri::False, Tri::Unknown]),
     )
         .prop_map(
@@ -308,15 +322,15 @@ fn node() -> impl Strategy<Value = Node> {
         )
 }
 
-fn world() -> impl Strategy<Value = World> {
+fn arbitrary_world() -> impl Strategy<Value = World> {
     let desired = (
-        prop::collection::vec(cluster(), 0..4),
-        prop::collection::vec(gateway(), 0..3),
-        number(),
+        prop::collection::vec(arbitrary_cluster(), 0..4),
+        prop::collection::vec(arbitrary_gateway(), 0..3),
+        arbitrary_number(),
     );
     let member = (
-        id(),
-        id(),
+        arbitrary_id(),
+        arbitrary_id(),
         select(vec![Tri::True, Tri::False, Tri::Unknown]),
         any::<bool>(),
     )
@@ -327,22 +341,25 @@ fn world() -> impl Strategy<Value = World> {
             learner,
             ..EtcdMember::default()
         });
-    let etcd = (time(), any::<bool>(), prop::collection::vec(member, 0..4)).prop_map(
-        |(as_of_ms, reachable, members)| EtcdView {
+    let etcd = (
+        arbitrary_time(),
+        any::<bool>(),
+        prop::collection::vec(member, 0..4),
+    )
+        .prop_map(|(as_of_ms, reachable, members)| EtcdView {
             as_of_ms,
             reachable,
             members,
-        },
-    );
+        });
     let state = prop::option::of(
         select(vec!["deleted", "Deleting", "Running", "Error", "?"]).prop_map(str::to_owned),
     );
     let seen = (
         state.clone(),
         any::<bool>(),
-        prop::option::of(time()),
-        prop::option::of(time()),
-        prop::option::of(time()),
+        prop::option::of(arbitrary_time()),
+        prop::option::of(arbitrary_time()),
+        prop::option::of(arbitrary_time()),
     )
         .prop_map(
             |(state, initialized, provisioned_ms, deletion_started_ms, abort_started_ms)| {
@@ -356,21 +373,22 @@ fn world() -> impl Strategy<Value = World> {
                 }
             },
         );
-    let subnets = prop::collection::vec((id(), net(), number()), 0..3);
+    let subnets =
+        prop::collection::vec((arbitrary_id(), arbitrary_cidr(), arbitrary_number()), 0..3);
     let observed = (
-        prop::collection::vec(machine(), 0..5),
-        prop::collection::vec(node(), 0..6),
-        prop::collection::btree_map(id(), etcd, 0..3),
-        prop::collection::btree_map(id(), seen, 0..4),
-        prop::collection::btree_map(id(), (state, any::<bool>()), 0..2),
+        prop::collection::vec(arbitrary_machine(), 0..5),
+        prop::collection::vec(arbitrary_node(), 0..6),
+        prop::collection::btree_map(arbitrary_id(), etcd, 0..3),
+        prop::collection::btree_map(arbitrary_id(), seen, 0..4),
+        prop::collection::btree_map(arbitrary_id(), (state, any::<bool>()), 0..2),
         subnets,
     );
     let clocks = (
-        time(),
-        time(),
-        prop::option::of(time()),
-        prop::option::of(time()),
-        number(),
+        arbitrary_time(),
+        arbitrary_time(),
+        prop::option::of(arbitrary_time()),
+        prop::option::of(arbitrary_time()),
+        arbitrary_number(),
     );
     (desired, observed, clocks).prop_map(|((clusters, pcgs, n), observed, clocks)| {
         let mut world = World::new(clocks.0);
@@ -423,35 +441,36 @@ fn world() -> impl Strategy<Value = World> {
     })
 }
 
-fn request() -> impl Strategy<Value = Request> {
+fn arbitrary_request() -> impl Strategy<Value = Request> {
     let role = || select(vec![Role::TenantAdmin, Role::ProjectAdmin, Role::Other]);
     prop_oneof![
-        (cluster(), any::<bool>()).prop_map(|(c, queue_if_short)| Request::Create {
+        (arbitrary_cluster(), any::<bool>()).prop_map(|(c, queue_if_short)| Request::Create {
             cluster: Box::new(c),
             queue_if_short
         }),
-        cluster().prop_map(|c| Request::Update {
+        arbitrary_cluster().prop_map(|c| Request::Update {
             cluster: Box::new(c)
         }),
-        (id(), role()).prop_map(|(id, actor_role)| Request::Delete { id, actor_role }),
-        (id(), role()).prop_map(|(id, actor_role)| Request::Abort { id, actor_role }),
-        (id(), role()).prop_map(|(id, actor_role)| Request::ForceDelete {
+        (arbitrary_id(), role()).prop_map(|(id, actor_role)| Request::Delete { id, actor_role }),
+        (arbitrary_id(), role()).prop_map(|(id, actor_role)| Request::Abort { id, actor_role }),
+        (arbitrary_id(), role()).prop_map(|(id, actor_role)| Request::ForceDelete {
             id,
             actor_role,
             reason: String::new()
         }),
-        id().prop_map(|id| Request::Pause { id }),
-        (id(), prop::option::of(id())).prop_map(|(id, pool)| Request::Resume { id, pool }),
-        id().prop_map(|id| Request::ApproveRepave { id }),
-        id().prop_map(|id| Request::RevertRepave { id }),
-        gateway().prop_map(|g| Request::CreatePcg { pcg: Box::new(g) }),
-        (id(), number()).prop_map(|(id, size)| Request::ResizePcg { id, size }),
-        (id(), version()).prop_map(|(id, k8s_version)| Request::UpgradePcg {
+        arbitrary_id().prop_map(|id| Request::Pause { id }),
+        (arbitrary_id(), prop::option::of(arbitrary_id()))
+            .prop_map(|(id, pool)| Request::Resume { id, pool }),
+        arbitrary_id().prop_map(|id| Request::ApproveRepave { id }),
+        arbitrary_id().prop_map(|id| Request::RevertRepave { id }),
+        arbitrary_gateway().prop_map(|g| Request::CreatePcg { pcg: Box::new(g) }),
+        (arbitrary_id(), arbitrary_number()).prop_map(|(id, size)| Request::ResizePcg { id, size }),
+        (arbitrary_id(), arbitrary_version()).prop_map(|(id, k8s_version)| Request::UpgradePcg {
             id,
             revision: "r2".into(),
             k8s_version
         }),
-        id().prop_map(|id| Request::DeletePcg { id }),
+        arbitrary_id().prop_map(|id| Request::DeletePcg { id }),
     ]
 }
 
@@ -482,7 +501,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 512, ..ProptestConfig::default() })]
 
     #[test]
-    fn arbitrary_requests_do_not_panic(world in world(), request in request()) {
+    fn arbitrary_requests_do_not_panic(world in arbitrary_world(), request in arbitrary_request()) {
         for request in [retarget_request(request.clone(), &world), request] {
             match admit(&request, &world) {
                 Err(refusal) => {
@@ -505,7 +524,7 @@ proptest! {
     }
 
     #[test]
-    fn arbitrary_worlds_do_not_panic_in_validation_or_planning(world in world(), cluster in cluster()) {
+    fn arbitrary_worlds_do_not_panic_in_validation_or_planning(world in arbitrary_world(), cluster in arbitrary_cluster()) {
         for finding in validate(&world.desired) {
             prop_assert!(!finding.message.is_empty() && !finding.hint.is_empty(), "{finding:?}");
         }

@@ -23,7 +23,7 @@ fn time_limit(bytes: usize) -> Duration {
 
 fn assert_finishes_in_time(world: &[u8], request: &[u8]) {
     let start = Instant::now();
-    json_entry::everything(world, request);
+    json_entry::call_all_entry_points(world, request);
     let took = start.elapsed();
     assert!(
         took < time_limit(world.len()),
@@ -33,12 +33,12 @@ fn assert_finishes_in_time(world: &[u8], request: &[u8]) {
 }
 
 /// Returns a world with two updating clusters, a deleting cluster, a queued cluster, a gateway and a subnet.
-fn valid() -> World {
-    let mut w = worlds::rolling(3);
+fn valid_world() -> World {
+    let mut w = worlds::updating_fleet(3);
     w.desired.clusters[2].delete_requested_ms = Some(w.now_ms);
     w.desired
         .clusters
-        .extend(worlds::queued(1).desired.clusters);
+        .extend(worlds::queued_fleet(1).desired.clusters);
     w.desired.clusters[3].id = "waits".into();
     w.desired.clusters[3].pcg_id = Some("gateway".into());
     w.desired.clusters[3].network.subnet = Some("s1".into());
@@ -51,8 +51,8 @@ fn valid() -> World {
     w
 }
 
-fn requests() -> Vec<Value> {
-    let w = valid();
+fn sample_requests() -> Vec<Value> {
+    let w = valid_world();
     let cluster = serde_json::to_value(&w.desired.clusters[0]).unwrap();
     let request = |kind: &str, mut fields: Value| {
         fields["kind"] = kind.into();
@@ -103,11 +103,11 @@ fn extreme_values() -> impl Strategy<Value = Value> {
 }
 
 /// A document mutation: its position, its kind and the new value.
-type Change = (Index, u8, Value);
+type Mutation = (Index, u8, Value);
 
-fn corrupt(document: &mut Value, (at, what, value): &Change) {
+fn corrupt(document: &mut Value, (at, what, value): &Mutation) {
     let mut places = Vec::new();
-    collect(document, &mut String::new(), &mut places);
+    collect_json_pointers(document, &mut String::new(), &mut places);
     let place = &places[at.index(places.len())];
     let (parent, key) = place.rsplit_once('/').unwrap();
     let key = key.replace("~1", "/").replace("~0", "~");
@@ -131,13 +131,13 @@ fn corrupt(document: &mut Value, (at, what, value): &Change) {
 }
 
 /// Collects the JSON pointers of all nested values.
-fn collect(v: &Value, path: &mut String, places: &mut Vec<String>) {
+fn collect_json_pointers(v: &Value, path: &mut String, places: &mut Vec<String>) {
     let mut step = |key: &str, v: &Value| {
         let before = path.len();
         path.push('/');
         path.push_str(&key.replace('~', "~0").replace('/', "~1"));
         places.push(path.clone());
-        collect(v, path, places);
+        collect_json_pointers(v, path, places);
         path.truncate(before);
     };
     match v {
@@ -150,7 +150,7 @@ fn collect(v: &Value, path: &mut String, places: &mut Vec<String>) {
     }
 }
 
-fn changes() -> impl Strategy<Value = Vec<Change>> {
+fn arbitrary_mutations() -> impl Strategy<Value = Vec<Mutation>> {
     proptest::collection::vec((any::<Index>(), any::<u8>(), extreme_values()), 1..6)
 }
 
@@ -163,9 +163,9 @@ proptest! {
     }
 
     #[test]
-    fn corrupted_worlds_and_requests_do_not_panic(of_world in changes(), of_request in changes(), which in any::<Index>()) {
-        let requests = requests();
-        let mut world = serde_json::to_value(valid()).unwrap();
+    fn corrupted_worlds_and_requests_do_not_panic(of_world in arbitrary_mutations(), of_request in arbitrary_mutations(), which in any::<Index>()) {
+        let requests = sample_requests();
+        let mut world = serde_json::to_value(valid_world()).unwrap();
         let mut request = requests[which.index(requests.len())].clone();
         assert_finishes_in_time(world.to_string().as_bytes(), request.to_string().as_bytes());
         for change in &of_world {
@@ -183,7 +183,7 @@ proptest! {
 #[test]
 fn maximum_sizes_finish_quickly() {
     for size in [u32::MAX, u32::MAX - 1] {
-        let mut w = valid();
+        let mut w = valid_world();
         for p in w.desired.clusters.iter_mut().flat_map(|c| &mut c.workers) {
             (p.size, p.max_parallel) = (size, u32::MAX);
         }
@@ -196,9 +196,9 @@ fn maximum_sizes_finish_quickly() {
 /// Random mutation rarely hits the one field that can overflow, so this test tries every number.
 #[test]
 fn extreme_numbers_do_not_panic() {
-    let valid = serde_json::to_value(valid()).unwrap();
+    let valid = serde_json::to_value(valid_world()).unwrap();
     let mut places = Vec::new();
-    collect(&valid, &mut String::new(), &mut places);
+    collect_json_pointers(&valid, &mut String::new(), &mut places);
     places.retain(|place| valid.pointer(place).is_some_and(Value::is_number));
     assert!(places.len() > 100, "{}", places.len());
     if !is_exhaustive_run() {
@@ -206,7 +206,7 @@ fn extreme_numbers_do_not_panic() {
         let mut seen = HashSet::new();
         places.retain(|place| seen.insert(place.replace(|c: char| c.is_ascii_digit(), "")));
     }
-    let requests = requests();
+    let requests = sample_requests();
     for (i, place) in places.iter().enumerate() {
         let request = requests[i % requests.len()].to_string();
         for end in [json!(0), json!(u32::MAX), json!(i64::MAX), json!(i64::MIN)] {
@@ -223,7 +223,7 @@ fn deep_nesting_and_out_of_range_numbers_are_rejected() {
         assert!(serde_json::from_str::<World>(&text).is_err());
         assert_finishes_in_time(text.as_bytes(), text.as_bytes());
     }
-    let mut world = serde_json::to_value(valid()).unwrap();
+    let mut world = serde_json::to_value(valid_world()).unwrap();
     for n in [
         json!(-1),
         json!(u64::from(u32::MAX) + 1),

@@ -8,7 +8,7 @@ use lifecycle_core::{
 use serde::{Serialize, de::DeserializeOwned};
 
 /// Step limit for previews of malformed worlds.
-const STEPS: u32 = 12;
+const MAX_PREVIEW_STEPS: u32 = 12;
 
 /// Asserts that the value is unchanged by a JSON round trip.
 fn assert_round_trip<T: Serialize + DeserializeOwned + PartialEq>(value: &T) {
@@ -29,11 +29,11 @@ fn assert_has_message_and_hint(f: &Finding) {
 
 /// Runs `decide` with both planners, `validate` and `plan_network`, and also `admit` and `preview` if there is a
 /// request. Invalid input must cause a parse error, never a panic.
-pub fn everything(world: &[u8], request: &[u8]) {
+pub fn call_all_entry_points(world: &[u8], request: &[u8]) {
     let request = serde_json::from_slice::<Request>(request).ok();
     let Ok(world) = serde_json::from_slice::<World>(world) else {
         if let Ok(input) = serde_json::from_slice::<NetworkInput>(world) {
-            network(&input);
+            check_network_plan(&input);
         }
         if let Ok(desired) = serde_json::from_slice::<Desired>(world) {
             validate(&desired)
@@ -50,7 +50,7 @@ pub fn everything(world: &[u8], request: &[u8]) {
         }
         let options = PreviewOptions {
             planner: Some(planner),
-            max_steps: STEPS,
+            max_steps: MAX_PREVIEW_STEPS,
             alternatives: false,
         };
         let plan: Plan = preview(&world, request.as_ref(), &options);
@@ -71,14 +71,14 @@ pub fn everything(world: &[u8], request: &[u8]) {
         );
         assert_round_trip(&refusal);
     }
-    network(&NetworkInput {
+    check_network_plan(&NetworkInput {
         desired: world.desired,
         subnets: world.observed.subnets,
         policy: world.policy,
     });
 }
 
-fn network(input: &NetworkInput) {
+fn check_network_plan(input: &NetworkInput) {
     let plan = plan_network(input);
     plan.findings.iter().for_each(assert_has_message_and_hint);
     assert_round_trip(&plan);

@@ -8,25 +8,25 @@ use lifecycle_core::{
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-fn pool() -> Value {
+fn pool_json() -> Value {
     json!({"id": "cp", "role": "control_plane", "size": 1, "revision": "r1", "resource_pool": "default"})
 }
 
-fn cluster() -> Value {
+fn cluster_json() -> Value {
     let workers = json!({"id": "w", "role": "worker", "size": 4, "revision": "r1", "resource_pool": "default",
         "strategy": {"custom": {"max_surge": 1, "max_unavailable": "25%"}}, "taints": [{"key": "a", "effect": "NoSchedule"}]});
-    json!({"id": "c1", "requested_ms": 0, "control_plane": pool(), "workers": [workers], "network": {"pod_cidr": "10.244.0.0/16"}})
+    json!({"id": "c1", "requested_ms": 0, "control_plane": pool_json(), "workers": [workers], "network": {"pod_cidr": "10.244.0.0/16"}})
 }
 
-fn world() -> Value {
+fn world_json() -> Value {
     let machine = json!({"system_id": "m1", "hostname": "m1", "status": "ready", "zone": "z1", "resource_pool": "default", "arch": "amd64",
         "cpu": 8, "mem_mib": 1024, "disk_gb": [10], "weather": "fine"});
-    json!({"now_ms": 1_770_000_000_000_i64, "desired": {"clusters": [cluster()]},
+    json!({"now_ms": 1_770_000_000_000_i64, "desired": {"clusters": [cluster_json()]},
         "observed": {"as_of_ms": 1_770_000_000_000_i64, "machines": [machine]}})
 }
 
 /// Sets `value` at `place`, and returns the code, field and path of the refusal.
-fn refused<T: DeserializeOwned>(mut whole: Value, place: &str, value: Value) -> Refusal {
+fn refusal_for_value<T: DeserializeOwned>(mut whole: Value, place: &str, value: Value) -> Refusal {
     let (within, name) = place.rsplit_once('/').unwrap();
     whole.pointer_mut(within).unwrap()[name] = value;
     let refusal = read_json::<T>(&whole.to_string()).err().unwrap();
@@ -42,7 +42,7 @@ fn refused<T: DeserializeOwned>(mut whole: Value, place: &str, value: Value) -> 
 
 #[test]
 fn read_json_matches_serde() {
-    let whole = world();
+    let whole = world_json();
     let read: World = read_json(&whole.to_string()).unwrap();
     assert_eq!(read, serde_json::from_value(whole.clone()).unwrap());
     assert_eq!(unknown_field::<World>(&whole), None);
@@ -75,7 +75,7 @@ fn unknown_field_error_has_path_and_suggestion() {
             "did you mean `service_cidr`?",
         ),
     ] {
-        let refusal = refused::<World>(world(), place, json!(1));
+        let refusal = refusal_for_value::<World>(world_json(), place, json!(1));
         assert_eq!(refusal.code, Code::UnknownField, "{refusal}");
         assert_eq!(
             (refusal.args["path"].as_str(), &*refusal.hint),
@@ -87,17 +87,17 @@ fn unknown_field_error_has_path_and_suggestion() {
             "{refusal}"
         );
     }
-    let mut limits = world();
+    let mut limits = world_json();
     limits["policy"] = json!({"limits": {}});
-    let refusal = refused::<World>(limits, "/policy/limits/pods", json!(1));
+    let refusal = refusal_for_value::<World>(limits, "/policy/limits/pods", json!(1));
     assert_eq!(refusal.args["path"], "/policy/limits/pods");
 }
 
 #[test]
 fn request_errors_have_a_path() {
-    let create = || json!({"kind": "create", "cluster": cluster()});
+    let create = || json!({"kind": "create", "cluster": cluster_json()});
     let gateway =
-        json!({"kind": "create_pcg", "pcg": {"id": "g", "requested_ms": 0, "pool": pool()}});
+        json!({"kind": "create_pcg", "pcg": {"id": "g", "requested_ms": 0, "pool": pool_json()}});
     let resize = json!({"kind": "resize_pcg", "id": "g", "size": 3});
     for (request, place) in [
         (create(), "/cluster/workers/0/bogus"),
@@ -105,13 +105,13 @@ fn request_errors_have_a_path() {
         (gateway, "/pcg/pool/bogus"),
         (resize, "/sizes"),
     ] {
-        let refusal = refused::<Request>(request, place, json!(true));
+        let refusal = refusal_for_value::<Request>(request, place, json!(true));
         assert_eq!(
             (refusal.code, refusal.args["path"].as_str()),
             (Code::UnknownField, Some(place))
         );
     }
-    let later = refused::<Request>(create(), "/cluster/workers/0/partition", json!(2));
+    let later = refusal_for_value::<Request>(create(), "/cluster/workers/0/partition", json!(2));
     assert_eq!(later.code, Code::Unsupported);
 }
 
@@ -126,14 +126,15 @@ fn reserved_fields_are_unsupported() {
         ),
         ("/desired/clusters/0/workers/0/static_ips", "static_ips"),
     ] {
-        let refusal = refused::<World>(world(), place, json!([]));
+        let refusal = refusal_for_value::<World>(world_json(), place, json!([]));
         assert_eq!(
             (refusal.code, refusal.args["field"].as_str()),
             (Code::Unsupported, Some(field)),
             "{refusal}"
         );
     }
-    let refusal = refused::<PreviewOptions>(json!({}), "/worst_single_failure", json!(true));
+    let refusal =
+        refusal_for_value::<PreviewOptions>(json!({}), "/worst_single_failure", json!(true));
     assert_eq!(refusal.code, Code::Unsupported);
 }
 
@@ -163,7 +164,7 @@ fn invalid_value_error_has_code_and_path() {
         ("/desired/clusters/0", json!({"id": "c1"}), Code::Required),
         ("/observed/machines/0", json!({}), Code::Required),
     ] {
-        let mut whole = world();
+        let mut whole = world_json();
         let (within, name) = place.rsplit_once('/').unwrap();
         match whole.pointer_mut(within).unwrap() {
             Value::Array(list) => list[0] = value,
@@ -186,9 +187,9 @@ fn invalid_value_error_has_code_and_path() {
 
 #[test]
 fn json_functions_return_canonical_json_or_a_refusal() {
-    let whole = world().to_string();
-    let desired = world()["desired"].to_string();
-    let input = json!({"desired": world()["desired"]}).to_string();
+    let whole = world_json().to_string();
+    let desired = world_json()["desired"].to_string();
+    let input = json!({"desired": world_json()["desired"]}).to_string();
     let pause = r#"{"kind": "pause", "id": "c1"}"#;
     for text in [
         validate_json(&desired),

@@ -4,7 +4,7 @@ use lifecycle_core::{
     duration_text, preview,
 };
 
-const EVIDENCE: [&str; 2] = [
+const EXPECTED_EVIDENCE: [&str; 2] = [
     "requires: 4 CPUs, 8192 MiB memory, 100 GB disk, resource pool \"default\"\n",
     "excluded: 1 in another resource pool, 1 with too few CPUs\n",
 ];
@@ -34,7 +34,10 @@ fn refusal_prints_short_message_and_evidence() {
         text.starts_with("E_CAPACITY: not enough machines for pool \"cp\": need 3, found 2\n"),
         "{text}"
     );
-    assert!(EVIDENCE.iter().all(|line| text.contains(line)), "{text}");
+    assert!(
+        EXPECTED_EVIDENCE.iter().all(|line| text.contains(line)),
+        "{text}"
+    );
 }
 
 #[test]
@@ -46,7 +49,10 @@ fn halted_preview_prints_short_message_and_evidence() {
         text.contains("error: not enough machines for pool \"cp\": need 3, found 2 [E_CAPACITY]\n"),
         "{text}"
     );
-    assert!(EVIDENCE.iter().all(|line| text.contains(line)), "{text}");
+    assert!(
+        EXPECTED_EVIDENCE.iter().all(|line| text.contains(line)),
+        "{text}"
+    );
 }
 
 #[test]

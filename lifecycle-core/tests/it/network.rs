@@ -8,21 +8,21 @@ use lifecycle_core::{
 };
 use proptest::prelude::{Strategy as _, any, prop, prop_assert, prop_assert_eq, proptest};
 
-fn net(text: &str) -> IpNet {
+fn parse_cidr(text: &str) -> IpNet {
     text.parse().unwrap()
 }
 
 fn subnet(id: &str, cidr: &str, free_ips: u32) -> Subnet {
     Subnet {
         id: id.into(),
-        cidr: net(cidr),
+        cidr: parse_cidr(cidr),
         free_ips,
         gateway: None,
         reserved: Vec::new(),
     }
 }
 
-fn cluster(id: &str, control_plane: u32, workers: &[u32]) -> ClusterSpec {
+fn cluster_spec(id: &str, control_plane: u32, workers: &[u32]) -> ClusterSpec {
     let spec = ClusterSpec::new(id).control_plane(PoolSpec::control_plane("cp", control_plane));
     let spec = spec.network(NetSpec {
         subnet: Some("s1".into()),
@@ -33,7 +33,7 @@ fn cluster(id: &str, control_plane: u32, workers: &[u32]) -> ClusterSpec {
     })
 }
 
-fn plan(clusters: Vec<ClusterSpec>, subnets: Vec<Subnet>, policy: Policy) -> NetworkPlan {
+fn plan_addresses(clusters: Vec<ClusterSpec>, subnets: Vec<Subnet>, policy: Policy) -> NetworkPlan {
     plan_network(&NetworkInput {
         desired: Desired {
             clusters,
@@ -48,21 +48,21 @@ fn codes_and_paths(findings: &[Finding]) -> Vec<(Code, &str)> {
     findings.iter().map(|f| (f.code, f.path.as_str())).collect()
 }
 
-fn of(steady: u32, peak: u32) -> NetworkOwner {
+fn address_counts(steady: u32, peak: u32) -> NetworkOwner {
     NetworkOwner { steady, peak }
 }
 
 #[test]
 fn address_plan_for_eight_nodes_on_nine_free_addresses() {
     let on = |free_ips| {
-        plan(
-            vec![cluster("c1", 3, &[5])],
+        plan_addresses(
+            vec![cluster_spec("c1", 3, &[5])],
             vec![subnet("s1", "10.10.0.0/24", free_ips)],
             Policy::default(),
         )
     };
     let nine = on(9);
-    assert_eq!(nine.owners["c1"], of(9, 10));
+    assert_eq!(nine.owners["c1"], address_counts(9, 10));
     assert_eq!(
         (
             nine.subnets["s1"].steady,
@@ -89,9 +89,9 @@ fn address_plan_for_eight_nodes_on_nine_free_addresses() {
 #[test]
 fn peak_address_count_depends_on_strategy_and_policy() {
     let peak = |change: &dyn Fn(&mut ClusterSpec), policy: Policy| {
-        let mut spec = cluster("c1", 3, &[4, 10]);
+        let mut spec = cluster_spec("c1", 3, &[4, 10]);
         change(&mut spec);
-        plan(vec![spec], Vec::new(), policy).owners["c1"].peak
+        plan_addresses(vec![spec], Vec::new(), policy).owners["c1"].peak
     };
     let two_pools = || Policy {
         max_pools_rolling: 2,
@@ -152,18 +152,22 @@ fn address_plan_covers_gateways_and_machines_without_kubernetes() {
     });
     assert_eq!(
         (plan.owners["g1"], plan.owners["g3"], plan.owners["m"]),
-        (of(2, 3), of(4, 5), of(4, 5))
+        (
+            address_counts(2, 3),
+            address_counts(4, 5),
+            address_counts(4, 5)
+        )
     );
 }
 
 #[test]
 fn cluster_that_exhausts_a_subnet_is_reported() {
     let clusters = vec![
-        cluster("late", 3, &[]).requested_ms(9),
-        cluster("early", 3, &[]).requested_ms(1),
-        cluster("middle", 1, &[]).requested_ms(5),
+        cluster_spec("late", 3, &[]).requested_ms(9),
+        cluster_spec("early", 3, &[]).requested_ms(1),
+        cluster_spec("middle", 1, &[]).requested_ms(5),
     ];
-    let plan = plan(
+    let plan = plan_addresses(
         clusters,
         vec![subnet("s1", "10.10.0.0/24", 9)],
         Policy::default(),
@@ -177,9 +181,9 @@ fn cluster_that_exhausts_a_subnet_is_reported() {
 
 #[test]
 fn pools_may_live_in_subnets_of_their_own() {
-    let mut spec = cluster("c1", 3, &[5]);
+    let mut spec = cluster_spec("c1", 3, &[5]);
     spec.workers[0].subnet = Some("s2".into());
-    let plan = plan(
+    let plan = plan_addresses(
         vec![spec],
         vec![
             subnet("s1", "10.10.0.0/24", 100),
@@ -200,9 +204,9 @@ fn pools_may_live_in_subnets_of_their_own() {
 
 #[test]
 fn overlap_finding_names_both_ranges_and_their_intersection() {
-    let mut spec = cluster("c1", 3, &[]);
-    spec.network.pod_cidr = Some(net("192.168.0.0/16"));
-    let plan = plan(
+    let mut spec = cluster_spec("c1", 3, &[]);
+    spec.network.pod_cidr = Some(parse_cidr("192.168.0.0/16"));
+    let plan = plan_addresses(
         vec![spec],
         vec![subnet("s1", "192.168.10.0/24", 100)],
         Policy::default(),
@@ -227,10 +231,10 @@ fn overlap_finding_names_both_ranges_and_their_intersection() {
 }
 
 /// The codes for one cluster with these ranges on 10.10.0.0/24.
-fn codes(change: impl FnOnce(&mut NetSpec)) -> Vec<(Code, String)> {
-    let mut spec = cluster("c1", 3, &[5]);
+fn finding_codes(change: impl FnOnce(&mut NetSpec)) -> Vec<(Code, String)> {
+    let mut spec = cluster_spec("c1", 3, &[5]);
     change(&mut spec.network);
-    let plan = plan(
+    let plan = plan_addresses(
         vec![spec],
         vec![subnet("s1", "10.10.0.0/24", 100)],
         Policy::default(),
@@ -244,7 +248,7 @@ fn codes(change: impl FnOnce(&mut NetSpec)) -> Vec<(Code, String)> {
 #[test]
 fn an_endpoint_address_belongs_to_one_cluster_or_gateway() {
     let with_vip = |id: &str, vip: &str| {
-        let mut spec = cluster(id, 1, &[]);
+        let mut spec = cluster_spec(id, 1, &[]);
         spec.network.vip = vip.parse().ok();
         spec
     };
@@ -282,9 +286,9 @@ fn an_endpoint_address_belongs_to_one_cluster_or_gateway() {
 
 #[test]
 fn findings_have_numeric_arguments_and_correct_plurals() {
-    let mut spec = cluster("c1", 1, &[]);
-    spec.network.pod_cidr = Some(net("10.244.0.0/24"));
-    let small = plan(
+    let mut spec = cluster_spec("c1", 1, &[]);
+    spec.network.pod_cidr = Some(parse_cidr("10.244.0.0/24"));
+    let small = plan_addresses(
         vec![spec],
         vec![subnet("s1", "10.10.0.0/24", 1)],
         Policy::default(),
@@ -309,7 +313,7 @@ fn findings_have_numeric_arguments_and_correct_plurals() {
         subnet: Some("s1".into()),
         ..NetSpec::default()
     });
-    let none = plan(
+    let none = plan_addresses(
         vec![machines],
         vec![subnet("s1", "10.10.0.0/24", 0)],
         Policy::default(),
@@ -324,14 +328,14 @@ fn findings_have_numeric_arguments_and_correct_plurals() {
 fn invalid_ranges_and_addresses_are_reported() {
     let set = |field: &'static str, value: &'static str| {
         move |n: &mut NetSpec| match field {
-            "pods" => n.pod_cidr = Some(net(value)),
-            "services" => n.service_cidr = Some(net(value)),
+            "pods" => n.pod_cidr = Some(parse_cidr(value)),
+            "services" => n.service_cidr = Some(parse_cidr(value)),
             _ => n.vip = value.parse().ok(),
         }
     };
     let one = |code: Code, field: &str| vec![(code, field.to_owned())];
     assert_eq!(
-        codes(set("services", "10.10.0.0/25")),
+        finding_codes(set("services", "10.10.0.0/25")),
         one(Code::CidrOverlap, "service_cidr")
     );
     for reserved in [
@@ -342,30 +346,34 @@ fn invalid_ranges_and_addresses_are_reported() {
         "160.0.0.0/3",
     ] {
         assert!(
-            codes(set("pods", reserved)).contains(&(Code::CidrOverlap, "pod_cidr".to_owned())),
+            finding_codes(set("pods", reserved))
+                .contains(&(Code::CidrOverlap, "pod_cidr".to_owned())),
             "{reserved}"
         );
     }
     assert_eq!(
-        codes(set("services", "10.96.0.0/29")),
+        finding_codes(set("services", "10.96.0.0/29")),
         one(Code::CidrTooSmall, "service_cidr")
     );
     assert_eq!(
-        codes(set("services", "11.0.0.0/8")),
+        finding_codes(set("services", "11.0.0.0/8")),
         one(Code::Invalid, "service_cidr")
     );
-    assert_eq!(codes(set("services", "10.96.0.0/28")), []);
-    assert_eq!(codes(set("services", "fd00::/108")), []);
+    assert_eq!(finding_codes(set("services", "10.96.0.0/28")), []);
+    assert_eq!(finding_codes(set("services", "fd00::/108")), []);
     assert_eq!(
-        codes(set("services", "fd00::/107")),
+        finding_codes(set("services", "fd00::/107")),
         one(Code::Invalid, "service_cidr")
     );
-    assert_eq!(codes(set("vip", "10.10.0.250")), []);
+    assert_eq!(finding_codes(set("vip", "10.10.0.250")), []);
     for nobodys in ["10.10.0.0", "10.10.0.255"] {
-        assert_eq!(codes(set("vip", nobodys)), one(Code::Invalid, "vip"));
+        assert_eq!(
+            finding_codes(set("vip", nobodys)),
+            one(Code::Invalid, "vip")
+        );
     }
     assert_eq!(
-        codes(set("vip", "10.11.0.250")),
+        finding_codes(set("vip", "10.11.0.250")),
         one(Code::VipOutsideSubnet, "vip")
     );
     let vip_in = |field| {
@@ -375,26 +383,26 @@ fn invalid_ranges_and_addresses_are_reported() {
         }
     };
     assert_eq!(
-        codes(vip_in("services")),
+        finding_codes(vip_in("services")),
         [
             (Code::VipInCidr, "vip".to_owned()),
             (Code::VipOutsideSubnet, "vip".to_owned())
         ]
     );
-    assert_eq!(codes(vip_in("pods"))[0].0, Code::VipInCidr);
+    assert_eq!(finding_codes(vip_in("pods"))[0].0, Code::VipInCidr);
     // The peak is nine nodes. A /21 contains eight /24 blocks, and a /20 contains 16.
     assert_eq!(
-        codes(set("pods", "10.244.0.0/21")),
+        finding_codes(set("pods", "10.244.0.0/21")),
         one(Code::CidrTooSmall, "pod_cidr")
     );
-    assert_eq!(codes(set("pods", "10.244.0.0/20")), []);
+    assert_eq!(finding_codes(set("pods", "10.244.0.0/20")), []);
     assert_eq!(
-        codes(set("pods", "10.244.0.0/25")),
+        finding_codes(set("pods", "10.244.0.0/25")),
         one(Code::CidrTooSmall, "pod_cidr")
     );
-    assert_eq!(codes(set("pods", "fd00:1::/56")), []);
+    assert_eq!(finding_codes(set("pods", "fd00:1::/56")), []);
     assert_eq!(
-        codes(|n| (n.pod_cidr, n.node_mask) = (Some(net("10.244.0.0/16")), 33)),
+        finding_codes(|n| (n.pod_cidr, n.node_mask) = (Some(parse_cidr("10.244.0.0/16")), 33)),
         one(Code::Invalid, "node_mask")
     );
 }
@@ -402,10 +410,10 @@ fn invalid_ranges_and_addresses_are_reported() {
 #[test]
 fn default_pod_range_overlaps_common_machine_networks() {
     let with = |pods: Option<&str>, own: &str, other: &str| {
-        let mut spec = cluster("c1", 3, &[]);
-        spec.network.pod_cidr = pods.map(net);
+        let mut spec = cluster_spec("c1", 3, &[]);
+        spec.network.pod_cidr = pods.map(parse_cidr);
         codes_and_paths(
-            &plan(
+            &plan_addresses(
                 vec![spec],
                 vec![subnet("s1", own, 100), subnet("s2", other, 100)],
                 Policy::default(),
@@ -434,13 +442,14 @@ fn default_pod_range_overlaps_common_machine_networks() {
 #[test]
 fn pod_ranges_may_overlap_across_clusters_unless_routed() {
     let pods = |cidr: &str, routable_pods| {
-        let mut spec = cluster(&format!("c{}", cidr.len()), 3, &[]);
-        (spec.network.pod_cidr, spec.network.routable_pods) = (Some(net(cidr)), routable_pods);
+        let mut spec = cluster_spec(&format!("c{}", cidr.len()), 3, &[]);
+        (spec.network.pod_cidr, spec.network.routable_pods) =
+            (Some(parse_cidr(cidr)), routable_pods);
         spec
     };
     let judge = |a: ClusterSpec, mut b: ClusterSpec| {
         b.id = "other".into();
-        codes_and_paths(&plan(vec![a, b], Vec::new(), Policy::default()).findings)
+        codes_and_paths(&plan_addresses(vec![a, b], Vec::new(), Policy::default()).findings)
             .into_iter()
             .map(|(c, p)| (c, p.to_owned()))
             .collect::<Vec<_>>()
@@ -468,9 +477,9 @@ fn pod_ranges_may_overlap_across_clusters_unless_routed() {
 fn many_clusters_with_the_same_range_are_planned_in_reasonable_time() {
     let clusters = |shared: bool| {
         (0..10_000_u32).map(move |k| {
-            let mut spec = cluster(&format!("c{k}"), 3, &[2]);
+            let mut spec = cluster_spec(&format!("c{k}"), 3, &[2]);
             let (a, b) = if shared { (244, 0) } else { (k / 256, k % 256) };
-            spec.network.pod_cidr = Some(net(&format!(
+            spec.network.pod_cidr = Some(parse_cidr(&format!(
                 "10.{}.{b}.0/{}",
                 a % 256,
                 if shared { 16 } else { 24 }
@@ -479,7 +488,7 @@ fn many_clusters_with_the_same_range_are_planned_in_reasonable_time() {
             spec
         })
     };
-    let shared = plan(
+    let shared = plan_addresses(
         clusters(true).collect(),
         vec![subnet("s1", "172.20.0.0/16", 60_000)],
         Policy::default(),
@@ -492,7 +501,7 @@ fn many_clusters_with_the_same_range_are_planned_in_reasonable_time() {
             .count(),
         9_999
     );
-    let apart = plan(clusters(false).collect(), Vec::new(), Policy::default());
+    let apart = plan_addresses(clusters(false).collect(), Vec::new(), Policy::default());
     assert_eq!(codes_and_paths(&apart.findings), []);
 }
 
@@ -505,11 +514,11 @@ proptest! {
     #[test]
     fn every_overlap_is_reported_and_nothing_else(nets in prop::collection::vec((arbitrary_net(), any::<bool>()), 0..8)) {
         let clusters: Vec<ClusterSpec> = nets.iter().enumerate().map(|(k, (pods, routable))| {
-            let mut spec = cluster(&format!("c{k}"), 1, &[]);
+            let mut spec = cluster_spec(&format!("c{k}"), 1, &[]);
             (spec.network.pod_cidr, spec.network.node_mask, spec.network.routable_pods) = (Some(*pods), 32, *routable);
             spec
         }).collect();
-        let findings = plan(clusters, Vec::new(), Policy::default()).findings;
+        let findings = plan_addresses(clusters, Vec::new(), Policy::default()).findings;
         let overlap = |a: usize, b: usize| nets[a].0.contains(&nets[b].0) || nets[b].0.contains(&nets[a].0);
         let pairs: Vec<(usize, usize)> = (0..nets.len()).flat_map(|b| (0..b).map(move |a| (a, b))).filter(|(a, b)| overlap(*a, *b)).collect();
         let routed = pairs.iter().any(|(a, b)| nets[*a].1 || nets[*b].1);
@@ -526,10 +535,10 @@ proptest! {
 #[test]
 fn pod_range_that_exactly_fits_the_peak_is_enough() {
     let findings = |prefix: u8| {
-        let mut spec = cluster("c1", 3, &[]);
-        spec.network.pod_cidr = Some(net(&format!("10.244.0.0/{prefix}")));
+        let mut spec = cluster_spec("c1", 3, &[]);
+        spec.network.pod_cidr = Some(parse_cidr(&format!("10.244.0.0/{prefix}")));
         let subnets = vec![subnet("s1", "10.10.0.0/24", 100)];
-        let plan = plan(vec![spec], subnets, Policy::default());
+        let plan = plan_addresses(vec![spec], subnets, Policy::default());
         plan.findings.iter().map(|f| f.code).collect::<Vec<_>>()
     };
     // Three nodes plus one surge node. A /22 contains four /24 blocks.
@@ -546,11 +555,11 @@ fn the_endpoint_is_not_the_gateway_of_its_subnet() {
         ),
         ("10.10.0.2", vec![]),
     ] {
-        let mut spec = cluster("c1", 3, &[]);
+        let mut spec = cluster_spec("c1", 3, &[]);
         spec.network.vip = vip.parse().ok();
         let mut s1 = subnet("s1", "10.10.0.0/24", 100);
         s1.gateway = "10.10.0.1".parse().ok();
-        let plan = plan(vec![spec], vec![s1], Policy::default());
+        let plan = plan_addresses(vec![spec], vec![s1], Policy::default());
         assert_eq!(codes_and_paths(&plan.findings), expected, "{vip}");
     }
 }
@@ -559,10 +568,10 @@ fn the_endpoint_is_not_the_gateway_of_its_subnet() {
 fn pool_subnet_overrides_cluster_subnet() {
     // The control plane uses s2, the workers use s3, and the cluster's default is s1.
     let spec = |vip: &str, pods: &str| {
-        let mut spec = cluster("c1", 3, &[2]);
+        let mut spec = cluster_spec("c1", 3, &[2]);
         spec.control_plane.as_mut().unwrap().subnet = Some("s2".into());
         spec.workers[0].subnet = Some("s3".into());
-        (spec.network.vip, spec.network.pod_cidr) = (vip.parse().ok(), Some(net(pods)));
+        (spec.network.vip, spec.network.pod_cidr) = (vip.parse().ok(), Some(parse_cidr(pods)));
         spec
     };
     let codes = |vip: &str, pods: &str| {
@@ -570,7 +579,7 @@ fn pool_subnet_overrides_cluster_subnet() {
             let cidr = format!("10.{k}0.0.0/24");
             subnet(&format!("s{k}"), &cidr, 100)
         });
-        let plan = plan(vec![spec(vip, pods)], subnets.into(), Policy::default());
+        let plan = plan_addresses(vec![spec(vip, pods)], subnets.into(), Policy::default());
         plan.findings.iter().map(|f| f.code).collect::<Vec<_>>()
     };
     assert_eq!(codes("10.20.0.9", "10.244.0.0/16"), []);

@@ -3,7 +3,7 @@ use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::{ClusterDocument, rebuilds};
 use serde_json::json;
 
-fn document(values: &str, version: &str, skip_update: bool) -> ClusterDocument {
+fn cluster_document(values: &str, version: &str, skip_update: bool) -> ClusterDocument {
     let machines = json!({"resource_pool": "default", "min_cpu": 4, "min_memory_mib": 8192});
     serde_json::from_value(json!({
         "schema_version": 1, "name": "edge", "domain": "lab.test",
@@ -14,7 +14,7 @@ fn document(values: &str, version: &str, skip_update: bool) -> ClusterDocument {
     .unwrap()
 }
 
-fn replaced(before: &ClusterDocument, after: &ClusterDocument) -> Vec<bool> {
+fn replacement_per_pool(before: &ClusterDocument, after: &ClusterDocument) -> Vec<bool> {
     let rebuilds = rebuilds(before, after).into_iter();
     rebuilds.map(|pool| pool.replaced).collect()
 }
@@ -26,25 +26,43 @@ fn skipped_or_unaffected_pool_keeps_its_nodes() {
             "pack: {{a: 1}}\nkubeadmconfig:\n  apiServer:\n    extraArgs: {{profiling: '{profiling}'}}\n"
         )
     };
-    let before = document(&api("false"), "1.0.0", false);
+    let before = cluster_document(&api("false"), "1.0.0", false);
     for (after, expected) in [
-        (document(&api("true"), "1.0.0", false), [true, false]),
-        (document("pack: {a: 1}", "1.0.0", false), [true, false]),
-        (document("pack: {a: 2}", "1.0.0", false), [true, true]),
-        (document(&api("false"), "1.1.0", false), [true, true]),
-        (document(&api("false"), "1.1.0", true), [true, false]),
-        (document(&api("false"), "1.0.0", true), [false, false]),
+        (
+            cluster_document(&api("true"), "1.0.0", false),
+            [true, false],
+        ),
+        (
+            cluster_document("pack: {a: 1}", "1.0.0", false),
+            [true, false],
+        ),
+        (
+            cluster_document("pack: {a: 2}", "1.0.0", false),
+            [true, true],
+        ),
+        (
+            cluster_document(&api("false"), "1.1.0", false),
+            [true, true],
+        ),
+        (
+            cluster_document(&api("false"), "1.1.0", true),
+            [true, false],
+        ),
+        (
+            cluster_document(&api("false"), "1.0.0", true),
+            [false, false],
+        ),
     ] {
-        assert_eq!(replaced(&before, &after), expected, "{after:?}");
+        assert_eq!(replacement_per_pool(&before, &after), expected, "{after:?}");
     }
-    let skipped = document(&api("false"), "1.1.0", true);
-    let catches_up = document(&api("false"), "1.1.0", false);
-    assert_eq!(replaced(&skipped, &catches_up), [false, true]);
+    let skipped = cluster_document(&api("false"), "1.1.0", true);
+    let catches_up = cluster_document(&api("false"), "1.1.0", false);
+    assert_eq!(replacement_per_pool(&skipped, &catches_up), [false, true]);
     let mut larger = skipped.clone();
     larger.workers[0].machines.min_cpu = 8;
-    assert_eq!(replaced(&skipped, &larger), [false, true]);
+    assert_eq!(replacement_per_pool(&skipped, &larger), [false, true]);
     larger.managed_by = ManagedBy::Engine;
     let mut engine = skipped;
     engine.managed_by = ManagedBy::Engine;
-    assert_eq!(replaced(&engine, &larger), [false, false]);
+    assert_eq!(replacement_per_pool(&engine, &larger), [false, false]);
 }

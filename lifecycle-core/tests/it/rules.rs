@@ -18,13 +18,13 @@ mod told_by_host;
 mod unusable_machines;
 
 use crate::common::trace::TraceStep;
-use crate::common::{self, add_running, pool, world};
+use crate::common::{self, add_running_cluster, pool_mut, world_with_spares};
 use lifecycle_core::{Action, ClusterSpec, PoolSpec, Strategy, Verb, World};
 
 /// A control plane of `size`, all of revision r1 and up to date.
-fn control_plane(size: u32, free: u32) -> World {
-    let mut w = world(free);
-    add_running(
+fn control_plane_world(size: u32, free: u32) -> World {
+    let mut w = world_with_spares(free);
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("c").control_plane(PoolSpec::control_plane("cp", size)),
     );
@@ -32,9 +32,9 @@ fn control_plane(size: u32, free: u32) -> World {
 }
 
 /// A pool `w` of `size` up-to-date workers at revision r1, without a control plane.
-fn workers(size: u32, free: u32) -> World {
-    let mut w = world(free);
-    add_running(
+fn worker_world(size: u32, free: u32) -> World {
+    let mut w = world_with_spares(free);
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("c").worker(PoolSpec::worker("w", size)),
     );
@@ -43,11 +43,11 @@ fn workers(size: u32, free: u32) -> World {
 
 /// Starts a rollout by making all nodes of the pool outdated.
 fn start_rollout(w: &mut World, id: &str, strategy: Strategy) {
-    let p = pool(w, "c", id);
+    let p = pool_mut(w, "c", id);
     (p.revision, p.strategy) = ("r2".into(), strategy);
 }
 
-fn creates(a: &Action) -> bool {
+fn is_allocation(a: &Action) -> bool {
     matches!(a.verb, Verb::Allocate { .. })
 }
 
@@ -56,7 +56,7 @@ fn is_drain(a: &Action) -> bool {
 }
 
 /// The ids of a decision's actions, in order.
-fn ids(t: &TraceStep) -> Vec<&str> {
+fn all_action_ids(t: &TraceStep) -> Vec<&str> {
     t.decision.actions.iter().map(|a| a.id.as_str()).collect()
 }
 
@@ -70,7 +70,7 @@ fn action_times_s(trace: &[TraceStep], of: impl Fn(&Action) -> bool) -> Vec<i64>
 }
 
 /// Returns whether this rule asks for operator action.
-fn blocked(t: &TraceStep, rule: &str) -> bool {
+fn is_blocked_by_rule(t: &TraceStep, rule: &str) -> bool {
     t.decision
         .explain
         .iter()

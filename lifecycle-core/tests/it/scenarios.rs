@@ -22,8 +22,8 @@ mod workers;
 
 use std::collections::BTreeMap;
 
-use crate::common::trace::{TraceStep, first};
-use crate::common::{self, T0, add_running, pool, world};
+use crate::common::trace::{TraceStep, first_step};
+use crate::common::{self, T0, add_running_cluster, pool_mut, world_with_spares};
 use lifecycle_core::{
     ClusterSpec, Decision, MachineStatus, Owner, Pace, PoolSpec, Simulation, Strategy, Verb,
     Verdict, World, decide,
@@ -31,8 +31,8 @@ use lifecycle_core::{
 
 /// A cluster with `cp` control-plane nodes and `workers` workers at revision r1, and `free` free machines. Size 0 omits
 /// a pool.
-pub(crate) fn cluster(cp: u32, workers: u32, free: u32) -> World {
-    let mut w = world(free);
+pub(crate) fn cluster_world(cp: u32, workers: u32, free: u32) -> World {
+    let mut w = world_with_spares(free);
     let mut spec = ClusterSpec::new("c");
     if cp > 0 {
         spec = spec.control_plane(PoolSpec::control_plane("cp", cp));
@@ -40,7 +40,7 @@ pub(crate) fn cluster(cp: u32, workers: u32, free: u32) -> World {
     if workers > 0 {
         spec = spec.worker(PoolSpec::worker("w", workers));
     }
-    add_running(&mut w, spec);
+    add_running_cluster(&mut w, spec);
     let seen = w.observed.clusters.get_mut("c").unwrap();
     seen.update_started_ms = Some(T0);
     w
@@ -48,25 +48,25 @@ pub(crate) fn cluster(cp: u32, workers: u32, free: u32) -> World {
 
 /// Starts a rollout by making all nodes of the pool outdated.
 pub(crate) fn start_rollout(w: &mut World, id: &str, strategy: Strategy) {
-    let p = pool(w, "c", id);
+    let p = pool_mut(w, "c", id);
     (p.revision, p.strategy) = ("r2".into(), strategy);
 }
 
 /// Returns the first decision's action IDs in order, except for records and notifications.
 pub(crate) fn first_action_ids(w: &World) -> Vec<String> {
-    let t = first(w.clone());
-    common::invariants::check(w, &t.decision);
-    acts(&t)
+    let t = first_step(w.clone());
+    common::invariants::check_invariants(w, &t.decision);
+    step_action_ids(&t)
 }
 
-pub(crate) fn acts(t: &TraceStep) -> Vec<String> {
+pub(crate) fn step_action_ids(t: &TraceStep) -> Vec<String> {
     let told = |v: &Verb| matches!(v, Verb::Notify { .. } | Verb::Record { .. });
     let all = t.decision.actions.iter().filter(|a| !told(&a.verb));
     all.map(|a| a.id.clone()).collect()
 }
 
 pub(crate) fn first_decision(w: &World) -> Decision {
-    first(w.clone()).decision
+    first_step(w.clone()).decision
 }
 
 /// Returns the verdict and rule of the subject's explanation, ignoring explanations of actions.
@@ -78,11 +78,11 @@ pub(crate) fn verdict_and_rule(d: &Decision, subject: &str) -> Option<(Verdict, 
 }
 
 /// A token and a callback. The callback runs after the token appears, once the engine has no more immediate actions.
-pub(crate) type Event<'e> = (&'e str, &'e dyn Fn(&mut Simulation));
+pub(crate) type TokenCallback<'e> = (&'e str, &'e dyn Fn(&mut Simulation));
 
 /// The result of a completed run.
 #[derive(Debug, Default)]
-pub(crate) struct Story {
+pub(crate) struct CompletedRun {
     pub(crate) tokens: String,
     pub(crate) held_max: BTreeMap<String, u32>,
     pub(crate) available_min: BTreeMap<String, u32>,
@@ -92,15 +92,15 @@ pub(crate) struct Story {
 }
 
 /// Runs until nothing more can happen, and checks the invariants for every decision.
-pub(crate) fn story(world: World, events: &[Event<'_>]) -> Story {
+pub(crate) fn run_to_completion(world: World, events: &[TokenCallback<'_>]) -> CompletedRun {
     let mut sim = Simulation::new(world, Pace::P50);
-    let mut out = Story::default();
+    let mut out = CompletedRun::default();
     let mut events = events.to_vec();
     let mut tokens: Vec<String> = Vec::new();
     let (mut quiet, mut due) = (0, Vec::new());
     while quiet < 40 {
         let d = decide(&sim.world);
-        common::invariants::check(&sim.world, &d);
+        common::invariants::check_invariants(&sim.world, &d);
         for (id, s) in d.status.clusters.iter().chain(&d.status.pcgs) {
             for (pool, p) in &s.pools {
                 let key = format!("{id}/{pool}");
@@ -151,7 +151,7 @@ pub(crate) fn story(world: World, events: &[Event<'_>]) -> Story {
             out.last = d.clone();
             if !due.is_empty() {
                 due.drain(..)
-                    .for_each(|(_, happens): Event<'_>| happens(&mut sim));
+                    .for_each(|(_, happens): TokenCallback<'_>| happens(&mut sim));
                 continue;
             }
             quiet += 1;
@@ -177,8 +177,8 @@ pub(crate) fn story(world: World, events: &[Event<'_>]) -> Story {
 }
 
 /// Makes the cluster own a machine that has no node.
-pub(crate) fn owned(w: &mut World, system_id: &str, node: &str, status: MachineStatus) {
-    let m = common::machine_for(w, system_id);
+pub(crate) fn set_machine_owner(w: &mut World, system_id: &str, node: &str, status: MachineStatus) {
+    let m = common::machine_mut(w, system_id);
     m.status = status;
     m.owner = Some(Owner {
         cluster: "c".into(),

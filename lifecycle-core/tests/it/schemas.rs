@@ -10,17 +10,17 @@ use schemars::schema_for;
 use serde_json::{Value, json};
 
 /// Types that are also input, and omit fields to stay small.
-const ALSO_INPUT: &[&str] = &["Desired", "Memory", "Guard"];
+const TYPES_ALSO_USED_AS_INPUT: &[&str] = &["Desired", "Memory", "Guard"];
 
 /// Collects the optional fields, except for nullable fields.
-fn optional(place: &str, schema: &Value, all: &Value, found: &mut Vec<String>) {
+fn collect_optional_fields(place: &str, schema: &Value, all: &Value, found: &mut Vec<String>) {
     if !schema.is_object() {
         return;
     }
     if let Some(reference) = schema["$ref"].as_str() {
         let name = reference.rsplit('/').next().unwrap();
-        if !ALSO_INPUT.contains(&name) {
-            optional(name, &all["$defs"][name], all, found);
+        if !TYPES_ALSO_USED_AS_INPUT.contains(&name) {
+            collect_optional_fields(name, &all["$defs"][name], all, found);
         }
     }
     let required = schema["required"].as_array().cloned().unwrap_or_default();
@@ -34,15 +34,15 @@ fn optional(place: &str, schema: &Value, all: &Value, found: &mut Vec<String>) {
         if !nullable && !required.contains(&json!(name)) {
             found.push(format!("{place}.{name}"));
         }
-        optional(&format!("{place}.{name}"), field, all, found);
+        collect_optional_fields(&format!("{place}.{name}"), field, all, found);
     }
     for part in ["oneOf", "anyOf"] {
         for schema in schema[part].as_array().into_iter().flatten() {
-            optional(place, schema, all, found);
+            collect_optional_fields(place, schema, all, found);
         }
     }
     for part in ["items", "additionalProperties"] {
-        optional(place, &schema[part], all, found);
+        collect_optional_fields(place, &schema[part], all, found);
     }
 }
 
@@ -59,7 +59,7 @@ fn output_schemas_require_every_non_nullable_field() {
         schema_for!(Refusal),
     ] {
         let schema = schema.to_value();
-        optional(
+        collect_optional_fields(
             schema["title"].as_str().unwrap(),
             &schema,
             &schema,

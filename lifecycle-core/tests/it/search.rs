@@ -7,38 +7,41 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-use crate::common::explore::{Ask, Event, Fault, Scope, SearchResult, State, compare, search};
-use crate::common::liveness::bound_ms;
-use crate::common::scopes::{
-    CONTRACT, EXPAND, behind_a_gateway, creating, creating_two, external, falling_back,
-    kubelet_down, locked, resizing, rolling, rolling_pools, rolling_workers, sharing_a_spare,
-    short_of_addresses, two_voters, upgrading, with_endpoint,
+use crate::common::explore::{
+    Event, Fault, Scope, SearchResult, State, UserRequest, compare_exact_and_reduced, search,
 };
-use crate::common::{is_exhaustive_run, world};
+use crate::common::liveness::convergence_limit_ms;
+use crate::common::scopes::{
+    CONTRACT, EXPAND, cluster_creation, cluster_rollout, clusters_behind_a_gateway,
+    clusters_sharing_a_spare, control_plane_resize, kubelet_down, kubernetes_upgrade,
+    multi_pool_rollout, one_of_two_voters_failed, two_cluster_creation, with_endpoint,
+    with_external_etcd, with_fallback, with_free_addresses, with_locked_machine, worker_rollout,
+};
+use crate::common::{is_exhaustive_run, world_with_spares};
 use lifecycle_core::{ClusterSpec, Code, PoolSpec, Request, Strategy, admit};
 use stateright::{Checker, Model, Property};
 
-const NODE: &[Fault] = &[Fault::Node];
-const ANY: &[Fault] = &[Fault::Node, Fault::Creation];
+const NODE_FAULTS: &[Fault] = &[Fault::Node];
+const NODE_AND_CREATION_FAULTS: &[Fault] = &[Fault::Node, Fault::Creation];
 
 /// Returns one scope of each kind. Each takes a second or two in a debug build.
-fn small() -> Vec<Scope> {
+fn small_scopes() -> Vec<Scope> {
     vec![
-        rolling(1, 0, EXPAND, 1).faults(1, ANY),
-        rolling(3, 0, CONTRACT, 0).faults(1, NODE),
-        falling_back(rolling(3, 0, EXPAND, 0)),
-        rolling_workers(2, CONTRACT, 1).faults(1, ANY),
-        rolling_pools(1, 1),
-        resizing(3, 5, EXPAND, 2, false),
-        sharing_a_spare(EXPAND),
+        cluster_rollout(1, 0, EXPAND, 1).with_faults(1, NODE_AND_CREATION_FAULTS),
+        cluster_rollout(3, 0, CONTRACT, 0).with_faults(1, NODE_FAULTS),
+        with_fallback(cluster_rollout(3, 0, EXPAND, 0)),
+        worker_rollout(2, CONTRACT, 1).with_faults(1, NODE_AND_CREATION_FAULTS),
+        multi_pool_rollout(1, 1),
+        control_plane_resize(3, 5, EXPAND, 2, false),
+        clusters_sharing_a_spare(EXPAND),
         kubelet_down(CONTRACT),
-        creating(1, 1, 2).ask(Ask::Abort),
-        creating_two([(1, 1), (1, 1)], 3).ask(Ask::DeleteOne("b")),
-        rolling(1, 0, EXPAND, 1).faults(1, &[Fault::Blind, Fault::Return]),
-        rolling(1, 0, EXPAND, 1).forget(),
-        rolling(1, 0, EXPAND, 1).late(),
-        behind_a_gateway(2),
-        upgrading(1, 2, EXPAND),
+        cluster_creation(1, 1, 2).with_request(UserRequest::Abort),
+        two_cluster_creation([(1, 1), (1, 1)], 3).with_request(UserRequest::DeleteOne("b")),
+        cluster_rollout(1, 0, EXPAND, 1).with_faults(1, &[Fault::Blind, Fault::Return]),
+        cluster_rollout(1, 0, EXPAND, 1).with_memory_loss(),
+        cluster_rollout(1, 0, EXPAND, 1).with_stale_observation(),
+        clusters_behind_a_gateway(2),
+        kubernetes_upgrade(1, 2, EXPAND),
     ]
 }
 
@@ -49,14 +52,17 @@ fn control_plane_scopes() -> Vec<Scope> {
     for size in [1, 3, 5] {
         for spares in 0..3 {
             let mut three = vec![
-                rolling(size, 0, EXPAND, spares),
-                falling_back(rolling(size, 0, EXPAND, spares)),
+                cluster_rollout(size, 0, EXPAND, spares),
+                with_fallback(cluster_rollout(size, 0, EXPAND, spares)),
             ];
             if size > 1 {
-                three.push(rolling(size, 0, CONTRACT, spares));
+                three.push(cluster_rollout(size, 0, CONTRACT, spares));
             }
             for scope in three {
-                out.extend((0..3).map(|faults| scope.clone().faults(faults, ANY)));
+                out.extend(
+                    (0..3)
+                        .map(|faults| scope.clone().with_faults(faults, NODE_AND_CREATION_FAULTS)),
+                );
             }
         }
     }
@@ -69,8 +75,8 @@ fn worker_pool_scopes() -> Vec<Scope> {
     let mut out = Vec::new();
     for pools in [1, 2] {
         for spares in 0..3 {
-            let scope = rolling_pools(pools, spares);
-            out.extend((0..3).map(|faults| scope.clone().faults(faults, NODE)));
+            let scope = multi_pool_rollout(pools, spares);
+            out.extend((0..3).map(|faults| scope.clone().with_faults(faults, NODE_FAULTS)));
         }
     }
     assert_eq!(out.len(), 18);
@@ -83,86 +89,164 @@ fn other_scopes() -> Vec<Scope> {
     for (from, to) in [(3, 5), (5, 3), (3, 1)] {
         let spares = if to > from { 2 } else { 0 };
         for faults in 0..2 {
-            out.push(resizing(from, to, EXPAND, spares, false).faults(faults, ANY));
-            out.push(resizing(from, to, EXPAND, spares + 1, true).faults(faults, NODE));
+            out.push(
+                control_plane_resize(from, to, EXPAND, spares, false)
+                    .with_faults(faults, NODE_AND_CREATION_FAULTS),
+            );
+            out.push(
+                control_plane_resize(from, to, EXPAND, spares + 1, true)
+                    .with_faults(faults, NODE_FAULTS),
+            );
         }
     }
-    out.push(resizing(3, 5, CONTRACT, 2, true).faults(1, NODE));
+    out.push(control_plane_resize(3, 5, CONTRACT, 2, true).with_faults(1, NODE_FAULTS));
     for strategy in [EXPAND, CONTRACT] {
         for faults in 0..2 {
-            out.push(sharing_a_spare(strategy).faults(faults, NODE));
+            out.push(clusters_sharing_a_spare(strategy).with_faults(faults, NODE_FAULTS));
         }
         for faults in 0..3 {
-            out.push(kubelet_down(strategy).faults(faults, NODE));
+            out.push(kubelet_down(strategy).with_faults(faults, NODE_FAULTS));
         }
-        out.push(rolling(3, 0, strategy, 1).faults(1, &[Fault::Kubelet]));
-        out.push(rolling(3, 0, strategy, 1).faults(1, &[Fault::Spell]));
-        out.push(rolling(3, 0, strategy, 1).faults(1, &[Fault::Power]));
-        out.push(rolling(3, 0, strategy, 1).faults(2, &[Fault::Return]));
-        out.push(rolling(3, 0, strategy, 1).faults(1, &[Fault::Blind]));
-        out.push(rolling(3, 0, strategy, 1).faults(1, &[Fault::Unread, Fault::StaysOn]));
-        out.push(rolling(3, 0, strategy, 1).faults(1, &[Fault::Hand]));
-        out.push(with_endpoint(rolling(3, 0, strategy, 1)).faults(1, &[Fault::Node, Fault::Blind]));
-        out.push(external(rolling(3, 0, strategy, 1)).faults(1, NODE));
+        out.push(cluster_rollout(3, 0, strategy, 1).with_faults(1, &[Fault::Kubelet]));
+        out.push(cluster_rollout(3, 0, strategy, 1).with_faults(1, &[Fault::Spell]));
+        out.push(cluster_rollout(3, 0, strategy, 1).with_faults(1, &[Fault::Power]));
+        out.push(cluster_rollout(3, 0, strategy, 1).with_faults(2, &[Fault::Return]));
+        out.push(cluster_rollout(3, 0, strategy, 1).with_faults(1, &[Fault::Blind]));
+        out.push(
+            cluster_rollout(3, 0, strategy, 1).with_faults(1, &[Fault::Unread, Fault::StaysOn]),
+        );
+        out.push(cluster_rollout(3, 0, strategy, 1).with_faults(1, &[Fault::Hand]));
+        out.push(
+            with_endpoint(cluster_rollout(3, 0, strategy, 1))
+                .with_faults(1, &[Fault::Node, Fault::Blind]),
+        );
+        out.push(
+            with_external_etcd(cluster_rollout(3, 0, strategy, 1)).with_faults(1, NODE_FAULTS),
+        );
         for n in [2, 3] {
-            let pool = rolling_workers(n, strategy, 1);
-            out.push(pool.clone().faults(1, ANY));
-            out.push(pool.clone().faults(1, &[Fault::Unread, Fault::StaysOn]));
-            out.push(pool.clone().faults(1, &[Fault::Hand]));
-            out.push(pool.faults(1, &[Fault::Spell, Fault::Power, Fault::Return]));
+            let pool = worker_rollout(n, strategy, 1);
+            out.push(pool.clone().with_faults(1, NODE_AND_CREATION_FAULTS));
+            out.push(
+                pool.clone()
+                    .with_faults(1, &[Fault::Unread, Fault::StaysOn]),
+            );
+            out.push(pool.clone().with_faults(1, &[Fault::Hand]));
+            out.push(pool.with_faults(1, &[Fault::Spell, Fault::Power, Fault::Return]));
         }
-        out.push(upgrading(1, 2, strategy).faults(1, ANY));
+        out.push(kubernetes_upgrade(1, 2, strategy).with_faults(1, NODE_AND_CREATION_FAULTS));
     }
-    out.push(falling_back(rolling_workers(3, EXPAND, 0)).faults(1, ANY));
-    out.push(two_voters());
+    out.push(with_fallback(worker_rollout(3, EXPAND, 0)).with_faults(1, NODE_AND_CREATION_FAULTS));
+    out.push(one_of_two_voters_failed());
     for (sizes, free) in [
         ([(1, 1), (1, 1)], 3),
         ([(3, 0), (1, 0)], 3),
         ([(1, 0), (3, 0)], 3),
     ] {
-        out.push(creating_two(sizes, free).faults(1, ANY));
-        out.push(creating_two(sizes, free).ask(Ask::Abort));
-        out.push(creating_two(sizes, free).ask(Ask::DeleteOne("b")));
+        out.push(two_cluster_creation(sizes, free).with_faults(1, NODE_AND_CREATION_FAULTS));
+        out.push(two_cluster_creation(sizes, free).with_request(UserRequest::Abort));
+        out.push(two_cluster_creation(sizes, free).with_request(UserRequest::DeleteOne("b")));
     }
-    out.push(creating(3, 2, 5).faults(1, ANY));
-    out.push(short_of_addresses(creating(1, 2, 3), 4).must_converge());
-    out.push(short_of_addresses(creating(1, 2, 3), 3));
-    out.push(short_of_addresses(rolling(1, 2, EXPAND, 2), 1).faults(1, ANY));
+    out.push(cluster_creation(3, 2, 5).with_faults(1, NODE_AND_CREATION_FAULTS));
+    out.push(with_free_addresses(cluster_creation(1, 2, 3), 4).must_converge());
+    out.push(with_free_addresses(cluster_creation(1, 2, 3), 3));
+    out.push(
+        with_free_addresses(cluster_rollout(1, 2, EXPAND, 2), 1)
+            .with_faults(1, NODE_AND_CREATION_FAULTS),
+    );
     for free in [0, 2] {
-        out.push(behind_a_gateway(free).faults(1, NODE));
-        out.push(behind_a_gateway(free).ask(Ask::Delete));
-        out.push(behind_a_gateway(free).ask(Ask::DeleteGateway));
+        out.push(clusters_behind_a_gateway(free).with_faults(1, NODE_FAULTS));
+        out.push(clusters_behind_a_gateway(free).with_request(UserRequest::Delete));
+        out.push(clusters_behind_a_gateway(free).with_request(UserRequest::DeleteGateway));
     }
     out
 }
 
 /// Returns scopes in which a delete, an abort, memory loss or a one-step-old observation can occur in any state.
-fn interruptions() -> Vec<Scope> {
+fn interruption_scopes() -> Vec<Scope> {
     let mut out = Vec::new();
     for strategy in [EXPAND, CONTRACT] {
-        let cp_and_workers = || rolling(3, 2, strategy, 1);
-        out.push(cp_and_workers().ask(Ask::Delete).must_converge());
-        out.push(cp_and_workers().ask(Ask::Abort).must_converge());
-        out.push(cp_and_workers().forget().must_converge());
-        out.push(cp_and_workers().late().must_converge());
-        out.push(rolling(3, 0, strategy, 1).ask(Ask::Delete).faults(1, NODE));
-        out.push(rolling(3, 0, strategy, 1).forget().faults(1, NODE));
-        out.push(rolling(3, 0, strategy, 1).late().faults(1, ANY));
-        out.push(rolling(3, 0, strategy, 1).late().faults(1, &[Fault::Blind]));
-        out.push(rolling_workers(3, strategy, 1).forget().faults(1, ANY));
-        out.push(rolling_workers(3, strategy, 1).late().faults(1, ANY));
-        out.push(kubelet_down(strategy).late());
+        let cp_and_workers = || cluster_rollout(3, 2, strategy, 1);
+        out.push(
+            cp_and_workers()
+                .with_request(UserRequest::Delete)
+                .must_converge(),
+        );
+        out.push(
+            cp_and_workers()
+                .with_request(UserRequest::Abort)
+                .must_converge(),
+        );
+        out.push(cp_and_workers().with_memory_loss().must_converge());
+        out.push(cp_and_workers().with_stale_observation().must_converge());
+        out.push(
+            cluster_rollout(3, 0, strategy, 1)
+                .with_request(UserRequest::Delete)
+                .with_faults(1, NODE_FAULTS),
+        );
+        out.push(
+            cluster_rollout(3, 0, strategy, 1)
+                .with_memory_loss()
+                .with_faults(1, NODE_FAULTS),
+        );
+        out.push(
+            cluster_rollout(3, 0, strategy, 1)
+                .with_stale_observation()
+                .with_faults(1, NODE_AND_CREATION_FAULTS),
+        );
+        out.push(
+            cluster_rollout(3, 0, strategy, 1)
+                .with_stale_observation()
+                .with_faults(1, &[Fault::Blind]),
+        );
+        out.push(
+            worker_rollout(3, strategy, 1)
+                .with_memory_loss()
+                .with_faults(1, NODE_AND_CREATION_FAULTS),
+        );
+        out.push(
+            worker_rollout(3, strategy, 1)
+                .with_stale_observation()
+                .with_faults(1, NODE_AND_CREATION_FAULTS),
+        );
+        out.push(kubelet_down(strategy).with_stale_observation());
     }
-    out.push(rolling(1, 0, EXPAND, 1).late().faults(1, ANY));
-    out.push(rolling(1, 0, EXPAND, 1).forget().faults(1, ANY));
-    out.push(creating(3, 2, 5).late().must_converge());
-    out.push(creating(3, 2, 5).forget().must_converge());
-    out.push(creating(3, 2, 5).ask(Ask::Abort).must_converge());
-    out.push(creating(3, 2, 5).ask(Ask::Delete).must_converge());
-    out.push(creating(3, 0, 3).ask(Ask::Abort).faults(1, ANY));
-    out.push(locked(rolling(3, 2, EXPAND, 1), "c-w-1").ask(Ask::Delete));
-    out.push(sharing_a_spare(EXPAND).late());
-    out.push(sharing_a_spare(EXPAND).forget());
+    out.push(
+        cluster_rollout(1, 0, EXPAND, 1)
+            .with_stale_observation()
+            .with_faults(1, NODE_AND_CREATION_FAULTS),
+    );
+    out.push(
+        cluster_rollout(1, 0, EXPAND, 1)
+            .with_memory_loss()
+            .with_faults(1, NODE_AND_CREATION_FAULTS),
+    );
+    out.push(
+        cluster_creation(3, 2, 5)
+            .with_stale_observation()
+            .must_converge(),
+    );
+    out.push(cluster_creation(3, 2, 5).with_memory_loss().must_converge());
+    out.push(
+        cluster_creation(3, 2, 5)
+            .with_request(UserRequest::Abort)
+            .must_converge(),
+    );
+    out.push(
+        cluster_creation(3, 2, 5)
+            .with_request(UserRequest::Delete)
+            .must_converge(),
+    );
+    out.push(
+        cluster_creation(3, 0, 3)
+            .with_request(UserRequest::Abort)
+            .with_faults(1, NODE_AND_CREATION_FAULTS),
+    );
+    out.push(
+        with_locked_machine(cluster_rollout(3, 2, EXPAND, 1), "c-w-1")
+            .with_request(UserRequest::Delete),
+    );
+    out.push(clusters_sharing_a_spare(EXPAND).with_stale_observation());
+    out.push(clusters_sharing_a_spare(EXPAND).with_memory_loss());
     out
 }
 
@@ -171,34 +255,52 @@ fn interruptions() -> Vec<Scope> {
 fn extended_scopes() -> Vec<Scope> {
     let mut out = Vec::new();
     for strategy in [EXPAND, CONTRACT] {
-        out.push(rolling(3, 0, strategy, 1).faults(3, NODE));
-        out.push(rolling_workers(3, strategy, 1).faults(3, NODE));
-        out.push(rolling(7, 0, strategy, 1).faults(1, ANY));
-        out.push(rolling(3, 2, strategy, 1).faults(1, ANY));
-        out.push(rolling(3, 2, strategy, 1).ask(Ask::Delete).faults(1, NODE));
-        out.push(rolling(3, 2, strategy, 1).forget().faults(1, NODE));
-        out.push(rolling(3, 2, strategy, 1).late().faults(1, NODE));
-        out.push(rolling(3, 0, strategy, 1).faults(2, &[Fault::Power, Fault::Kubelet]));
-        out.push(rolling(3, 0, strategy, 1).faults(2, &[Fault::Node, Fault::Blind]));
-        out.push(resizing(5, 3, strategy, 1, true).faults(2, NODE));
+        out.push(cluster_rollout(3, 0, strategy, 1).with_faults(3, NODE_FAULTS));
+        out.push(worker_rollout(3, strategy, 1).with_faults(3, NODE_FAULTS));
+        out.push(cluster_rollout(7, 0, strategy, 1).with_faults(1, NODE_AND_CREATION_FAULTS));
+        out.push(cluster_rollout(3, 2, strategy, 1).with_faults(1, NODE_AND_CREATION_FAULTS));
+        out.push(
+            cluster_rollout(3, 2, strategy, 1)
+                .with_request(UserRequest::Delete)
+                .with_faults(1, NODE_FAULTS),
+        );
+        out.push(
+            cluster_rollout(3, 2, strategy, 1)
+                .with_memory_loss()
+                .with_faults(1, NODE_FAULTS),
+        );
+        out.push(
+            cluster_rollout(3, 2, strategy, 1)
+                .with_stale_observation()
+                .with_faults(1, NODE_FAULTS),
+        );
+        out.push(
+            cluster_rollout(3, 0, strategy, 1).with_faults(2, &[Fault::Power, Fault::Kubelet]),
+        );
+        out.push(cluster_rollout(3, 0, strategy, 1).with_faults(2, &[Fault::Node, Fault::Blind]));
+        out.push(control_plane_resize(5, 3, strategy, 1, true).with_faults(2, NODE_FAULTS));
     }
-    out.push(rolling(3, 2, CONTRACT, 1).faults(2, NODE));
-    out.push(falling_back(rolling(3, 2, EXPAND, 0)).faults(2, NODE));
-    out.push(creating(3, 2, 6).faults(2, ANY));
-    out.push(creating(3, 2, 5).ask(Ask::Abort).faults(1, ANY));
-    out.push(sharing_a_spare(EXPAND).faults(2, NODE));
-    out.push(behind_a_gateway(2).faults(2, NODE));
+    out.push(cluster_rollout(3, 2, CONTRACT, 1).with_faults(2, NODE_FAULTS));
+    out.push(with_fallback(cluster_rollout(3, 2, EXPAND, 0)).with_faults(2, NODE_FAULTS));
+    out.push(cluster_creation(3, 2, 6).with_faults(2, NODE_AND_CREATION_FAULTS));
+    out.push(
+        cluster_creation(3, 2, 5)
+            .with_request(UserRequest::Abort)
+            .with_faults(1, NODE_AND_CREATION_FAULTS),
+    );
+    out.push(clusters_sharing_a_spare(EXPAND).with_faults(2, NODE_FAULTS));
+    out.push(clusters_behind_a_gateway(2).with_faults(2, NODE_FAULTS));
     out
 }
 
-struct Row {
+struct ScopeReport {
     title: String,
     result: Result<SearchResult, String>,
     took: Duration,
 }
 
 /// Runs the scopes in order, two at a time.
-fn run_all(scopes: &[Scope]) -> Vec<Row> {
+fn run_all(scopes: &[Scope]) -> Vec<ScopeReport> {
     let next = Mutex::new(scopes.iter().enumerate());
     let rows = Mutex::new(Vec::new());
     let work = || {
@@ -209,12 +311,12 @@ fn run_all(scopes: &[Scope]) -> Vec<Row> {
                 let text = e.downcast_ref::<String>().cloned();
                 text.unwrap_or_else(|| "panicked".to_owned())
             });
-            let row = Row {
+            let row = ScopeReport {
                 title: scope.title(),
                 result: result.and_then(|found| check_liveness(scope, found)),
                 took: begun.elapsed(),
             };
-            print_uncaptured(&line(&row));
+            print_uncaptured(&format_report(&row));
             rows.lock().unwrap().push((i, row));
         }
     };
@@ -232,7 +334,7 @@ fn check_liveness(scope: &Scope, found: SearchResult) -> Result<SearchResult, St
     if found.well + found.explained + found.rounds == 0 {
         return Err("ends nowhere".to_owned());
     }
-    let most = bound_ms(&scope.world);
+    let most = convergence_limit_ms(&scope.world);
     if found.longest_ms > most {
         return Err(format!(
             "L1 takes {} of {} s",
@@ -251,14 +353,14 @@ fn print_uncaptured(text: &str) {
 }
 
 /// Returns this process's peak memory use, in MiB.
-fn peak_mib() -> Option<u64> {
+fn peak_memory_mib() -> Option<u64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find(|l| l.starts_with("VmHWM:"))?;
     let kib: u64 = line.split_whitespace().nth(1)?.parse().ok()?;
     Some(kib / 1024)
 }
 
-fn line(row: &Row) -> String {
+fn format_report(row: &ScopeReport) -> String {
     let s = row.took.as_secs_f64();
     match &row.result {
         Ok(f) => format!(
@@ -285,12 +387,12 @@ fn every_scope_is_safe_and_converges_or_explains_why_not() {
             control_plane_scopes(),
             worker_pool_scopes(),
             other_scopes(),
-            interruptions(),
+            interruption_scopes(),
             extended_scopes(),
         ]
         .concat()
     } else {
-        small()
+        small_scopes()
     };
     scopes.retain(|s| s.title().contains(&wanted));
     let begun = Instant::now();
@@ -303,12 +405,12 @@ fn every_scope_is_safe_and_converges_or_explains_why_not() {
         "{states} states in {} scopes, {spent:.0} s of work in {:.0} s, {} MiB at most",
         rows.len(),
         begun.elapsed().as_secs_f64(),
-        peak_mib().map_or("?".to_owned(), |n| n.to_string())
+        peak_memory_mib().map_or("?".to_owned(), |n| n.to_string())
     ));
     let red: Vec<String> = rows
         .iter()
         .filter(|r| r.result.is_err())
-        .map(line)
+        .map(format_report)
         .collect();
     assert!(red.is_empty(), "\n{}", red.join("\n"));
 }
@@ -322,7 +424,7 @@ fn contract_first_is_refused_for_a_single_node() {
             cluster: Box::new(spec.clone()),
             queue_if_short: true,
         };
-        let refusal = admit(&create, &world(spares + 1)).unwrap_err();
+        let refusal = admit(&create, &world_with_spares(spares + 1)).unwrap_err();
         assert_eq!(refusal.code, Code::CpContractSingle);
     }
 }
@@ -332,36 +434,40 @@ fn contract_first_is_refused_for_a_single_node() {
 fn the_reduction_changes_no_verdict() {
     let scopes = if is_exhaustive_run() {
         vec![
-            rolling(1, 0, EXPAND, 1).faults(2, ANY),
-            rolling(3, 0, EXPAND, 1).faults(1, ANY),
-            rolling(3, 0, CONTRACT, 1).faults(1, ANY),
-            rolling(3, 0, CONTRACT, 1).faults(1, &[Fault::Spell, Fault::Power]),
-            rolling(3, 0, EXPAND, 1).faults(1, &[Fault::Blind, Fault::Return]),
-            falling_back(rolling(3, 0, EXPAND, 0)).faults(1, ANY),
-            rolling_workers(2, CONTRACT, 1).faults(2, ANY),
-            rolling_workers(3, EXPAND, 1).faults(1, ANY),
-            rolling(3, 2, EXPAND, 1).faults(1, NODE),
-            resizing(3, 5, CONTRACT, 2, true).faults(1, NODE),
-            creating(3, 2, 5).faults(1, ANY),
-            creating(3, 2, 5).ask(Ask::Abort),
-            rolling(3, 2, EXPAND, 1).ask(Ask::Delete),
-            creating_two([(1, 1), (1, 1)], 3).ask(Ask::DeleteOne("b")),
-            sharing_a_spare(EXPAND),
-            rolling(3, 0, CONTRACT, 1).forget(),
-            rolling(1, 0, EXPAND, 1).late().faults(1, ANY),
-            kubelet_down(CONTRACT).faults(1, NODE),
-            upgrading(1, 2, EXPAND).faults(1, ANY),
-            behind_a_gateway(2).faults(1, NODE),
-            short_of_addresses(rolling(1, 2, EXPAND, 2), 1).faults(1, ANY),
-            rolling(3, 0, CONTRACT, 1).faults(2, ANY),
-            rolling_workers(3, CONTRACT, 1).faults(2, ANY),
-            sharing_a_spare(CONTRACT).faults(1, NODE),
+            cluster_rollout(1, 0, EXPAND, 1).with_faults(2, NODE_AND_CREATION_FAULTS),
+            cluster_rollout(3, 0, EXPAND, 1).with_faults(1, NODE_AND_CREATION_FAULTS),
+            cluster_rollout(3, 0, CONTRACT, 1).with_faults(1, NODE_AND_CREATION_FAULTS),
+            cluster_rollout(3, 0, CONTRACT, 1).with_faults(1, &[Fault::Spell, Fault::Power]),
+            cluster_rollout(3, 0, EXPAND, 1).with_faults(1, &[Fault::Blind, Fault::Return]),
+            with_fallback(cluster_rollout(3, 0, EXPAND, 0))
+                .with_faults(1, NODE_AND_CREATION_FAULTS),
+            worker_rollout(2, CONTRACT, 1).with_faults(2, NODE_AND_CREATION_FAULTS),
+            worker_rollout(3, EXPAND, 1).with_faults(1, NODE_AND_CREATION_FAULTS),
+            cluster_rollout(3, 2, EXPAND, 1).with_faults(1, NODE_FAULTS),
+            control_plane_resize(3, 5, CONTRACT, 2, true).with_faults(1, NODE_FAULTS),
+            cluster_creation(3, 2, 5).with_faults(1, NODE_AND_CREATION_FAULTS),
+            cluster_creation(3, 2, 5).with_request(UserRequest::Abort),
+            cluster_rollout(3, 2, EXPAND, 1).with_request(UserRequest::Delete),
+            two_cluster_creation([(1, 1), (1, 1)], 3).with_request(UserRequest::DeleteOne("b")),
+            clusters_sharing_a_spare(EXPAND),
+            cluster_rollout(3, 0, CONTRACT, 1).with_memory_loss(),
+            cluster_rollout(1, 0, EXPAND, 1)
+                .with_stale_observation()
+                .with_faults(1, NODE_AND_CREATION_FAULTS),
+            kubelet_down(CONTRACT).with_faults(1, NODE_FAULTS),
+            kubernetes_upgrade(1, 2, EXPAND).with_faults(1, NODE_AND_CREATION_FAULTS),
+            clusters_behind_a_gateway(2).with_faults(1, NODE_FAULTS),
+            with_free_addresses(cluster_rollout(1, 2, EXPAND, 2), 1)
+                .with_faults(1, NODE_AND_CREATION_FAULTS),
+            cluster_rollout(3, 0, CONTRACT, 1).with_faults(2, NODE_AND_CREATION_FAULTS),
+            worker_rollout(3, CONTRACT, 1).with_faults(2, NODE_AND_CREATION_FAULTS),
+            clusters_sharing_a_spare(CONTRACT).with_faults(1, NODE_FAULTS),
         ]
     } else {
-        small()
+        small_scopes()
     };
     for scope in scopes {
-        let (exact, reduced) = compare(&scope);
+        let (exact, reduced) = compare_exact_and_reduced(&scope);
         assert_eq!(search(&scope).states, reduced, "{}", scope.title());
         print_uncaptured(&format!(
             "{exact:>8} states are {reduced:>8} by what is read: {}",
@@ -372,27 +478,27 @@ fn the_reduction_changes_no_verdict() {
 
 /// Adapts a scope to stateright's model checker.
 #[derive(Clone)]
-struct Checked(Scope);
+struct StaterightModel(Scope);
 
-impl Model for Checked {
+impl Model for StaterightModel {
     type State = State;
     type Action = Event;
 
     fn init_states(&self) -> Vec<State> {
-        vec![self.0.start()]
+        vec![self.0.initial_state()]
     }
 
     fn actions(&self, s: &State, actions: &mut Vec<Event>) {
-        actions.extend(self.0.events(s));
+        actions.extend(self.0.possible_events(s));
     }
 
     fn next_state(&self, s: &State, event: Event) -> Option<State> {
-        self.0.next(s, &event)
+        self.0.successor_state(s, &event)
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
         vec![Property::always("3.6", |_, s: &State| {
-            s.check();
+            s.check_and_decide();
             true
         })]
     }
@@ -400,19 +506,21 @@ impl Model for Checked {
 
 #[test]
 fn stateright_finds_the_same_number_of_states() {
-    let mut scopes = small();
+    let mut scopes = small_scopes();
     if is_exhaustive_run() {
         scopes.extend([
-            rolling(1, 0, EXPAND, 1).faults(2, ANY),
-            rolling_workers(2, CONTRACT, 1).faults(2, NODE),
-            rolling(1, 0, EXPAND, 1).late().faults(1, ANY),
-            rolling(3, 0, EXPAND, 1).faults(2, NODE),
-            sharing_a_spare(CONTRACT).faults(1, NODE),
+            cluster_rollout(1, 0, EXPAND, 1).with_faults(2, NODE_AND_CREATION_FAULTS),
+            worker_rollout(2, CONTRACT, 1).with_faults(2, NODE_FAULTS),
+            cluster_rollout(1, 0, EXPAND, 1)
+                .with_stale_observation()
+                .with_faults(1, NODE_AND_CREATION_FAULTS),
+            cluster_rollout(3, 0, EXPAND, 1).with_faults(2, NODE_FAULTS),
+            clusters_sharing_a_spare(CONTRACT).with_faults(1, NODE_FAULTS),
         ]);
     }
     for scope in scopes {
         let own = search(&scope).states;
-        let checker = Checked(scope.clone()).checker().spawn_bfs().join();
+        let checker = StaterightModel(scope.clone()).checker().spawn_bfs().join();
         checker.assert_properties();
         assert_eq!(checker.unique_state_count(), own, "{}", scope.title());
         print_uncaptured(&format!(

@@ -35,13 +35,13 @@ fn every_situation_meets_its_expectations() {
         let text = fs::read_to_string(&path).unwrap();
         let judged = std::panic::catch_unwind(|| {
             let situation: Situation = serde_json::from_str(&text).unwrap();
-            let all = situation.ask();
+            let all = situation.run_calls();
             if env::var_os("SHOW").is_some() {
                 for asked in &all {
                     println!("{name}: {:#}", asked.answer.as_ref().unwrap_or_else(|e| e));
                 }
             }
-            situation.faults(&all)
+            situation.unmet_expectations(&all)
         });
         let faults = judged.unwrap_or_else(|_| vec!["panicked, see above".to_owned()]);
         wrong.extend(faults.iter().map(|fault| format!("{name}: {fault}")));

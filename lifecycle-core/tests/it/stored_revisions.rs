@@ -9,14 +9,14 @@ use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument, user
 use serde_json::{Value, json};
 
 /// Returns the documents of one kind, each with its stored revisions.
-fn stored(kind: &str) -> Vec<Value> {
+fn stored_documents(kind: &str) -> Vec<Value> {
     let text = include_str!("../../../tests/fixtures/stored-revisions/revisions.json");
     let mut stored: Value = serde_json::from_str(text).unwrap();
     serde_json::from_value(stored[kind].take()).unwrap()
 }
 
 /// Returns the node revision and the in-place revision of each pool, by name.
-fn revisions<'p>(pools: impl Iterator<Item = &'p PoolSpec>) -> Value {
+fn revisions_by_pool<'p>(pools: impl Iterator<Item = &'p PoolSpec>) -> Value {
     let revisions = pools.map(|pool| {
         let both = json!([pool.revision, pool.inplace_revision]);
         (pool.id.clone(), both)
@@ -26,14 +26,14 @@ fn revisions<'p>(pools: impl Iterator<Item = &'p PoolSpec>) -> Value {
 
 #[test]
 fn documents_of_clusters_and_gateways_keep_their_revisions() {
-    for stored in stored("clusters") {
+    for stored in stored_documents("clusters") {
         let document = ClusterDocument::read(&Node::from_json(&stored["document"])).unwrap();
-        let found = revisions(document.plan().pools());
+        let found = revisions_by_pool(document.plan().pools());
         assert_eq!(found, stored["revisions"], "{}", document.name);
     }
-    for stored in stored("gateways") {
+    for stored in stored_documents("gateways") {
         let document = GatewayDocument::read(&Node::from_json(&stored["document"])).unwrap();
-        let found = revisions(core::iter::once(&document.plan().pool));
+        let found = revisions_by_pool(core::iter::once(&document.plan().pool));
         assert_eq!(found, stored["revisions"], "{}", document.name);
     }
 }
@@ -41,7 +41,7 @@ fn documents_of_clusters_and_gateways_keep_their_revisions() {
 /// The expected revisions were computed at commit 06eedec.
 #[test]
 fn values_of_packs_in_rare_notations_keep_their_revisions() {
-    let mut stored = stored("clusters").into_iter();
+    let mut stored = stored_documents("clusters").into_iter();
     let stored = stored.find(|it| it["document"]["name"] == "pack-values");
     let mut document = stored.unwrap()["document"].take();
     for (values, revision) in [
@@ -62,7 +62,7 @@ fn values_of_packs_in_rare_notations_keep_their_revisions() {
 /// user data is formatted, but current revisions do not.
 #[test]
 fn machines_of_pools_keep_their_revisions() {
-    for stored in stored("pools") {
+    for stored in stored_documents("pools") {
         let document = PoolsDocument::read(&Node::from_json(&stored["document"])).unwrap();
         let texts = &stored["user_data"];
         let texts: BTreeMap<String, String> = serde_json::from_value(texts.clone()).unwrap();
@@ -80,7 +80,7 @@ fn machines_of_pools_keep_their_revisions() {
 
 #[test]
 fn revision_ignores_how_text_is_saved() {
-    let stored = stored("pools").into_iter();
+    let stored = stored_documents("pools").into_iter();
     let same = stored.filter(|it| {
         it["document"]["name"]
             .as_str()

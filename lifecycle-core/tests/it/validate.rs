@@ -6,18 +6,18 @@ use lifecycle_core::{
     Strategy, Taint, Version, validate,
 };
 
-fn cluster() -> ClusterSpec {
+fn valid_cluster() -> ClusterSpec {
     ClusterSpec::new("c1")
         .control_plane(PoolSpec::control_plane("cp", 3))
         .worker(PoolSpec::worker("w", 2))
 }
 
-fn gateway(size: u32) -> PcgSpec {
+fn gateway_spec(size: u32) -> PcgSpec {
     PcgSpec::new("g1", PoolSpec::control_plane("gw", size))
 }
 
 fn validate_changed(change: impl FnOnce(&mut ClusterSpec)) -> Vec<Finding> {
-    let mut spec = cluster();
+    let mut spec = valid_cluster();
     change(&mut spec);
     validate(&Desired {
         clusters: vec![spec],
@@ -39,11 +39,11 @@ fn codes_and_paths(findings: &[Finding]) -> Vec<(Code, &str)> {
     findings.iter().map(|f| (f.code, f.path.as_str())).collect()
 }
 
-fn cp(spec: &mut ClusterSpec) -> &mut PoolSpec {
+fn control_plane_mut(spec: &mut ClusterSpec) -> &mut PoolSpec {
     spec.control_plane.as_mut().unwrap()
 }
 
-fn custom(max_surge: Pct, max_unavailable: Pct) -> Strategy {
+fn custom_strategy(max_surge: Pct, max_unavailable: Pct) -> Strategy {
     Strategy::Custom {
         max_surge,
         max_unavailable,
@@ -55,7 +55,7 @@ fn valid_cluster_and_gateway_have_no_findings() {
     assert_eq!(validate_changed(|_| ()), []);
     assert_eq!(
         validate(&Desired {
-            pcgs: vec![gateway(1)],
+            pcgs: vec![gateway_spec(1)],
             ..Desired::default()
         }),
         []
@@ -74,7 +74,7 @@ fn control_plane_size_is_validated() {
         (9, Code::CpSizeTooLarge),
         (u32::MAX - 1, Code::CpSizeTooLarge),
     ] {
-        let findings = validate_changed(|c| cp(c).size = size);
+        let findings = validate_changed(|c| control_plane_mut(c).size = size);
         let about_size: Vec<_> = findings
             .iter()
             .filter(|f| f.code != Code::Limit)
@@ -91,12 +91,19 @@ fn control_plane_size_is_validated() {
         );
     }
     for size in [1, 3, 5, 7] {
-        assert_eq!(validate_changed(|c| cp(c).size = size), [], "{size}");
+        assert_eq!(
+            validate_changed(|c| control_plane_mut(c).size = size),
+            [],
+            "{size}"
+        );
     }
     let seven = |allowed| {
         validate_changed(move |c| {
-            (cp(c).size, c.managed_by, c.allow_large_control_plane) =
-                (7, ManagedBy::Palette, allowed);
+            (
+                control_plane_mut(c).size,
+                c.managed_by,
+                c.allow_large_control_plane,
+            ) = (7, ManagedBy::Palette, allowed);
         })
     };
     assert_eq!(
@@ -108,40 +115,43 @@ fn control_plane_size_is_validated() {
 
 #[test]
 fn each_error_has_its_code_and_path() {
-    type Change = fn(&mut ClusterSpec);
-    let rows: [(Change, Code, &str); 27] = [
+    type SpecChange = fn(&mut ClusterSpec);
+    let rows: [(SpecChange, Code, &str); 27] = [
         (
-            |c| (cp(c).size, cp(c).strategy) = (1, Strategy::ContractFirst),
+            |c| {
+                (control_plane_mut(c).size, control_plane_mut(c).strategy) =
+                    (1, Strategy::ContractFirst)
+            },
             Code::CpContractSingle,
             "/clusters/0/control_plane/strategy",
         ),
         (
-            |c| cp(c).strategy = custom(Pct::Count(1), Pct::Count(0)),
+            |c| control_plane_mut(c).strategy = custom_strategy(Pct::Count(1), Pct::Count(0)),
             Code::CpStrategy,
             "/clusters/0/control_plane/strategy",
         ),
         (
-            |c| cp(c).max_parallel = 2,
+            |c| control_plane_mut(c).max_parallel = 2,
             Code::CpStrategy,
             "/clusters/0/control_plane/max_parallel",
         ),
         (
-            |c| cp(c).skip_update = true,
+            |c| control_plane_mut(c).skip_update = true,
             Code::Invalid,
             "/clusters/0/control_plane/skip_update",
         ),
         (
-            |c| cp(c).node_repave_interval_s = 60,
+            |c| control_plane_mut(c).node_repave_interval_s = 60,
             Code::Invalid,
             "/clusters/0/control_plane/node_repave_interval_s",
         ),
         (
-            |c| cp(c).max_unhealthy = Pct::Count(2),
+            |c| control_plane_mut(c).max_unhealthy = Pct::Count(2),
             Code::Invalid,
             "/clusters/0/control_plane/max_unhealthy",
         ),
         (
-            |c| cp(c).role = PoolRole::Worker,
+            |c| control_plane_mut(c).role = PoolRole::Worker,
             Code::Invalid,
             "/clusters/0/control_plane/role",
         ),
@@ -166,22 +176,22 @@ fn each_error_has_its_code_and_path() {
             "/clusters/0/workers/0/max_unhealthy",
         ),
         (
-            |c| c.workers[0].strategy = custom(Pct::Count(0), Pct::Percent(0)),
+            |c| c.workers[0].strategy = custom_strategy(Pct::Count(0), Pct::Percent(0)),
             Code::SurgeAndUnavailableZero,
             "/clusters/0/workers/0/strategy",
         ),
         (
-            |c| c.workers[0].strategy = custom(Pct::Percent(0), Pct::Percent(10)),
+            |c| c.workers[0].strategy = custom_strategy(Pct::Percent(0), Pct::Percent(10)),
             Code::CustomRoundedToZero,
             "/clusters/0/workers/0/strategy",
         ),
         (
-            |c| c.workers[0].strategy = custom(Pct::Count(2), Pct::Count(0)),
+            |c| c.workers[0].strategy = custom_strategy(Pct::Count(2), Pct::Count(0)),
             Code::Unsupported,
             "/clusters/0/workers/0/strategy/custom/max_surge",
         ),
         (
-            |c| c.workers[0].strategy = custom(Pct::Count(0), Pct::Percent(100)),
+            |c| c.workers[0].strategy = custom_strategy(Pct::Count(0), Pct::Percent(100)),
             Code::Unsupported,
             "/clusters/0/workers/0/strategy/custom/max_unavailable",
         ),
@@ -218,22 +228,24 @@ fn each_error_has_its_code_and_path() {
             "/clusters/0/workers/0/taints/0/effect",
         ),
         (
-            |c| cp(c).taints = vec![taint("", "NoExecute")],
+            |c| control_plane_mut(c).taints = vec![taint("", "NoExecute")],
             Code::LabelSyntax,
             "/clusters/0/control_plane/taints/0/key",
         ),
         (
-            |c| cp(c).taints = vec![taint("a", "NoExecute"), taint("a", "NoExecute")],
+            |c| {
+                control_plane_mut(c).taints = vec![taint("a", "NoExecute"), taint("a", "NoExecute")]
+            },
             Code::Invalid,
             "/clusters/0/control_plane/taints/1",
         ),
         (
-            |c| versions(c, (1, 33, 0), (1, 34, 0)),
+            |c| set_k8s_versions(c, (1, 33, 0), (1, 34, 0)),
             Code::VersionSkew,
             "/clusters/0/workers/0/k8s_version",
         ),
         (
-            |c| versions(c, (1, 33, 0), (1, 29, 9)),
+            |c| set_k8s_versions(c, (1, 33, 0), (1, 29, 9)),
             Code::VersionSkew,
             "/clusters/0/workers/0/k8s_version",
         ),
@@ -243,11 +255,13 @@ fn each_error_has_its_code_and_path() {
         assert_eq!(codes_and_paths(&findings), [(code, path)], "{findings:?}");
     }
     assert_eq!(
-        validate_changed(|c| versions(c, (1, 33, 0), (1, 30, 0))),
+        validate_changed(|c| set_k8s_versions(c, (1, 33, 0), (1, 30, 0))),
         []
     );
     assert_eq!(
-        validate_changed(|c| c.workers[0].strategy = custom(Pct::Percent(50), Pct::Count(0))),
+        validate_changed(
+            |c| c.workers[0].strategy = custom_strategy(Pct::Percent(50), Pct::Count(0))
+        ),
         []
     );
     assert_eq!(validate_changed(|c| c.workers[0].size = 0), []);
@@ -261,8 +275,8 @@ fn taint(key: &str, effect: &str) -> Taint {
     }
 }
 
-fn versions(c: &mut ClusterSpec, control_plane: (u32, u32, u32), worker: (u32, u32, u32)) {
-    cp(c).k8s_version = Some(Version::new(
+fn set_k8s_versions(c: &mut ClusterSpec, control_plane: (u32, u32, u32), worker: (u32, u32, u32)) {
+    control_plane_mut(c).k8s_version = Some(Version::new(
         control_plane.0,
         control_plane.1,
         control_plane.2,
@@ -272,10 +286,10 @@ fn versions(c: &mut ClusterSpec, control_plane: (u32, u32, u32), worker: (u32, u
 
 #[test]
 fn clusters_and_gateways_share_one_namespace() {
-    let mut other = cluster();
+    let mut other = valid_cluster();
     other.id = "g1".into();
     let desired = Desired {
-        pcgs: vec![gateway(1)],
+        pcgs: vec![gateway_spec(1)],
         clusters: vec![other.clone(), other],
         ..Desired::default()
     };
@@ -292,7 +306,7 @@ fn clusters_and_gateways_share_one_namespace() {
 fn gateways_have_one_or_three_nodes() {
     for size in [0, 2, 4, 5, 7] {
         let findings = validate(&Desired {
-            pcgs: vec![gateway(size)],
+            pcgs: vec![gateway_spec(size)],
             ..Desired::default()
         });
         assert_eq!(
@@ -301,7 +315,7 @@ fn gateways_have_one_or_three_nodes() {
             "{size}"
         );
     }
-    let mut contracting = gateway(1);
+    let mut contracting = gateway_spec(1);
     contracting.pool.strategy = Strategy::ContractFirst;
     assert_eq!(
         codes_and_paths(&validate(&Desired {
@@ -375,7 +389,7 @@ fn findings_come_in_the_order_of_the_document_each_time() {
 fn control_plane_strategy_must_replace_exactly_one_node_at_a_time() {
     for n in [0, 2] {
         assert_eq!(
-            codes_and_paths(&validate_changed(|c| cp(c).max_parallel = n)),
+            codes_and_paths(&validate_changed(|c| control_plane_mut(c).max_parallel = n)),
             [(Code::CpStrategy, "/clusters/0/control_plane/max_parallel")],
             "{n}"
         );
@@ -386,7 +400,11 @@ fn control_plane_strategy_must_replace_exactly_one_node_at_a_time() {
 fn worker_with_another_major_version_is_rejected() {
     for worker in [(1, 33, 0), (3, 33, 0)] {
         assert_eq!(
-            codes_and_paths(&validate_changed(|c| versions(c, (2, 33, 0), worker))),
+            codes_and_paths(&validate_changed(|c| set_k8s_versions(
+                c,
+                (2, 33, 0),
+                worker
+            ))),
             [(Code::VersionSkew, "/clusters/0/workers/0/k8s_version")]
         );
     }

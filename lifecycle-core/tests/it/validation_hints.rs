@@ -5,7 +5,7 @@ use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument};
 use serde_json::{Value, json};
 
 /// Applies changes, given as an object of JSON pointers and values. `null` removes a field.
-fn apply(document: &mut Value, changes: &str) {
+fn apply_changes(document: &mut Value, changes: &str) {
     let changes: Value = changes.parse().unwrap();
     for (pointer, value) in changes.as_object().unwrap() {
         let (parent, name) = pointer.rsplit_once('/').unwrap();
@@ -27,12 +27,12 @@ fn assert_hints_work(valid: &Value, check: fn(&Node) -> Vec<Finding>, cases: &[[
     let mut failures = Vec::new();
     for [mistake, hint, fix] in cases {
         let mut document = valid.clone();
-        apply(&mut document, mistake);
+        apply_changes(&mut document, mistake);
         let before = check(&Node::from_json(&document));
         if !before.iter().any(|finding| finding.hint.contains(hint)) {
             failures.push(format!("{mistake} has no hint {hint:?}: {before:?}"));
         }
-        apply(&mut document, fix);
+        apply_changes(&mut document, fix);
         let after = check(&Node::from_json(&document));
         if !after.is_empty() {
             failures.push(format!("{fix} does not fix {mistake}: {after:?}"));

@@ -1,7 +1,7 @@
 //! Cluster API has one MachineDeployment for each zone of a pool, and updates them at the same time.
 use lifecycle_core::{Code, ManagedBy, RolloutOptions, Strategy, plan_rollout};
 
-fn three_zones(backend: ManagedBy, strategy: Strategy) -> RolloutOptions {
+fn three_zone_options(backend: ManagedBy, strategy: Strategy) -> RolloutOptions {
     RolloutOptions::new()
         .zones(["c", "a", "b"])
         .backend(backend)
@@ -16,7 +16,8 @@ fn each_zone_has_its_own_surge_and_unavailable_nodes() {
             (Strategy::ExpandFirst, (size + zones, size)),
             (Strategy::ContractFirst, (size, size - zones)),
         ] {
-            let plan = plan_rollout(size, &three_zones(ManagedBy::ClusterApi, strategy)).unwrap();
+            let plan =
+                plan_rollout(size, &three_zone_options(ManagedBy::ClusterApi, strategy)).unwrap();
             assert!(
                 plan.feasible && plan.risks.iter().all(|it| it.code == Code::BelowSize),
                 "{plan}"
@@ -39,7 +40,7 @@ fn each_zone_has_its_own_surge_and_unavailable_nodes() {
 fn zone_without_a_spare_machine_blocks_expand_first() {
     let plan = plan_rollout(
         3,
-        &three_zones(ManagedBy::ClusterApi, Strategy::ExpandFirst).spare_machines(2),
+        &three_zone_options(ManagedBy::ClusterApi, Strategy::ExpandFirst).spare_machines(2),
     )
     .unwrap();
     assert!(
@@ -50,7 +51,11 @@ fn zone_without_a_spare_machine_blocks_expand_first() {
 
 #[test]
 fn plan_states_its_assumption_about_palette() {
-    let plan = plan_rollout(3, &three_zones(ManagedBy::Palette, Strategy::ContractFirst)).unwrap();
+    let plan = plan_rollout(
+        3,
+        &three_zone_options(ManagedBy::Palette, Strategy::ContractFirst),
+    )
+    .unwrap();
     assert_eq!(plan.total_min_available, 2);
     assert!(plan.notes[0].starts_with("Assumes that Palette"), "{plan}");
 }

@@ -23,7 +23,7 @@ fn one_of<T: Clone + Debug + 'static>(values: &[T]) -> impl Strategy<Value = T> 
 }
 
 /// Half of the times are recent, so that the code behind each deadline is reached.
-fn time() -> impl Strategy<Value = Millis> {
+fn arbitrary_time() -> impl Strategy<Value = Millis> {
     let recent = [0, 1, 2, 4, 12, 40].map(|minutes| NOW_MS - minutes * MINUTE_MS);
     one_of(
         &[
@@ -41,11 +41,11 @@ fn time() -> impl Strategy<Value = Millis> {
     )
 }
 
-fn duration() -> impl Strategy<Value = Millis> {
+fn arbitrary_duration() -> impl Strategy<Value = Millis> {
     one_of(&[Millis::MIN, -1, 0, 0, MINUTE_MS, DAY_MS, Millis::MAX])
 }
 
-fn cause() -> impl Strategy<Value = (Step, Trigger)> {
+fn arbitrary_step_and_trigger() -> impl Strategy<Value = (Step, Trigger)> {
     use Step::*;
     let steps = [
         Restart, PowerCycle, Test, Redeploy, Replace, PowerOn, Release, MarkBroken,
@@ -65,7 +65,7 @@ fn short_id() -> impl Strategy<Value = String> {
     one_of(&["", "a", "b"]).prop_map(str::to_owned)
 }
 
-fn phase() -> impl Strategy<Value = Phase> {
+fn arbitrary_phase() -> impl Strategy<Value = Phase> {
     use Phase::*;
     one_of(&[
         Claimed,
@@ -82,11 +82,11 @@ fn phase() -> impl Strategy<Value = Phase> {
     ])
 }
 
-fn attempt() -> impl Strategy<Value = Attempt> {
+fn arbitrary_attempt() -> impl Strategy<Value = Attempt> {
     let parts = (
-        cause(),
-        phase(),
-        (time(), time(), time()),
+        arbitrary_step_and_trigger(),
+        arbitrary_phase(),
+        (arbitrary_time(), arbitrary_time(), arbitrary_time()),
         short_id(),
         of(short_id()),
         any::<bool>(),
@@ -115,8 +115,13 @@ fn attempt() -> impl Strategy<Value = Attempt> {
     )
 }
 
-fn shutdown() -> impl Strategy<Value = Shutdown> {
-    let parts = (cause(), time(), of(short_id()), any::<[bool; 3]>());
+fn arbitrary_shutdown() -> impl Strategy<Value = Shutdown> {
+    let parts = (
+        arbitrary_step_and_trigger(),
+        arbitrary_time(),
+        of(short_id()),
+        any::<[bool; 3]>(),
+    );
     parts.prop_map(
         |((step, trigger), at_ms, boot_id, [is_accepted, is_complete, has_tried_power_on])| {
             Shutdown {
@@ -132,28 +137,31 @@ fn shutdown() -> impl Strategy<Value = Shutdown> {
     )
 }
 
-fn incident() -> impl Strategy<Value = Incident> {
+fn arbitrary_incident() -> impl Strategy<Value = Incident> {
     let tried = btree_map(
         one_of(&[
             RepairStep::Restart,
             RepairStep::PowerCycle,
             RepairStep::Test,
         ]),
-        time(),
+        arbitrary_time(),
         0..3,
     );
     let times = (
-        of(time()),
-        of(time()),
-        of(time()),
-        of(time()),
-        of((time(), short_id())),
+        of(arbitrary_time()),
+        of(arbitrary_time()),
+        of(arbitrary_time()),
+        of(arbitrary_time()),
+        of((arbitrary_time(), short_id())),
     );
-    let work = (weighted(0.3, shutdown()), weighted(0.4, attempt()));
+    let work = (
+        weighted(0.3, arbitrary_shutdown()),
+        weighted(0.4, arbitrary_attempt()),
+    );
     let parts = (
         tried,
         times,
-        (duration(), duration()),
+        (arbitrary_duration(), arbitrary_duration()),
         any::<[bool; 2]>(),
         weighted(0.2, 0..2_i64),
         work,
@@ -189,7 +197,7 @@ fn incident() -> impl Strategy<Value = Incident> {
     )
 }
 
-fn membership() -> impl Strategy<Value = Membership> {
+fn arbitrary_membership() -> impl Strategy<Value = Membership> {
     use Membership::*;
     let others = [
         Joining,
@@ -203,7 +211,7 @@ fn membership() -> impl Strategy<Value = Membership> {
     weighted(0.3, one_of(&others)).prop_map(Option::unwrap_or_default)
 }
 
-fn action_report() -> impl Strategy<Value = ActionReport> {
+fn arbitrary_action_report() -> impl Strategy<Value = ActionReport> {
     use Action::*;
     let actions = [
         TakeOutOfService { drain: false },
@@ -221,20 +229,20 @@ fn action_report() -> impl Strategy<Value = ActionReport> {
         Outcome::Done,
         Outcome::Failed(String::new()),
     ];
-    (one_of(&actions), time(), one_of(&outcomes)).prop_map(|(action, started_ms, outcome)| {
-        ActionReport {
+    (one_of(&actions), arbitrary_time(), one_of(&outcomes)).prop_map(
+        |(action, started_ms, outcome)| ActionReport {
             action,
             started_ms,
             outcome,
-        }
-    })
+        },
+    )
 }
 
-fn machine() -> impl Strategy<Value = Machine> {
+fn arbitrary_machine() -> impl Strategy<Value = Machine> {
     let hardware = (
         one_of(&[Power::On, Power::Off, Power::Error]),
         weighted(0.3, one_of(&[Tests::Running, Tests::Failed])),
-        of(time()),
+        of(arbitrary_time()),
     );
     let node = (
         one_of(&[
@@ -246,16 +254,19 @@ fn machine() -> impl Strategy<Value = Machine> {
         of(short_id()),
         any::<[bool; 3]>(),
     );
-    let memory = (weighted(0.2, time()), of(action_report()));
+    let memory = (
+        weighted(0.2, arbitrary_time()),
+        of(arbitrary_action_report()),
+    );
     let protection = weighted(0.1, one_of(&[Blocker::Locked, Blocker::InMaintenance]));
     let parts = (
-        membership(),
+        arbitrary_membership(),
         of(short_id()),
         hardware,
         node,
         memory,
         protection,
-        incident(),
+        arbitrary_incident(),
     );
     parts.prop_map(
         |(
@@ -291,7 +302,7 @@ fn machine() -> impl Strategy<Value = Machine> {
     )
 }
 
-fn policy() -> impl Strategy<Value = Policy> {
+fn arbitrary_policy() -> impl Strategy<Value = Policy> {
     let delay = || of(one_of(&[0, 60, u32::MAX]));
     let limits = (
         one_of(&[Pct::Count(0), Pct::Percent(40), Pct::Percent(u32::MAX)]),
@@ -337,12 +348,12 @@ fn policy() -> impl Strategy<Value = Policy> {
     )
 }
 
-fn pool() -> impl Strategy<Value = Pool> {
+fn arbitrary_pool() -> impl Strategy<Value = Pool> {
     (
-        weighted(0.3, time()),
+        weighted(0.3, arbitrary_time()),
         prop::bool::weighted(0.1),
-        policy(),
-        vec(machine(), 1..5),
+        arbitrary_policy(),
+        vec(arbitrary_machine(), 1..5),
     )
         .prop_map(|(now_ms, is_paused, policy, mut machines)| {
             for (index, machine) in machines.iter_mut().enumerate() {
@@ -370,7 +381,7 @@ proptest! {
     })]
 
     #[test]
-    fn extreme_values_cause_no_panic_and_yield_a_storable_incident(pool in pool()) {
+    fn extreme_values_cause_no_panic_and_yield_a_storable_incident(pool in arbitrary_pool()) {
         let decision = decide(&pool);
         prop_assert_eq!(decision.machines.len(), pool.machines.len());
         for machine in decision.machines {
@@ -382,7 +393,7 @@ proptest! {
 
     #[test]
     fn decision_does_not_depend_on_the_order_of_the_machines(
-        (pool, machines) in pool().prop_flat_map(|pool| (Just(pool.clone()), Just(pool.machines).prop_shuffle())),
+        (pool, machines) in arbitrary_pool().prop_flat_map(|pool| (Just(pool.clone()), Just(pool.machines).prop_shuffle())),
     ) {
         let expected = decide(&pool);
         let mut shuffled = decide(&Pool { machines, ..pool });

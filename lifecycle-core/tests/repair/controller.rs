@@ -9,7 +9,7 @@ use lifecycle_core::repair::{
     ActionReport, Incident, MachineDecision, Membership, Policy, Pool, Retirement, Step, decide,
 };
 
-use crate::history::Evidence;
+use crate::history::UnhealthyTimeEvidence;
 use crate::invariants::{self, Violation};
 use crate::server::{Condition, Stage};
 use crate::world::World;
@@ -44,7 +44,7 @@ pub(crate) struct Task {
     pub(crate) observed: Incident,
     pub(crate) decision: MachineDecision,
     /// The checker's evidence, including the health check of this decision.
-    pub(crate) evidence: Evidence,
+    pub(crate) evidence: UnhealthyTimeEvidence,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

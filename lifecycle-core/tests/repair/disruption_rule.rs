@@ -5,7 +5,7 @@ use lifecycle_core::repair::{
 };
 
 #[derive(Clone, Copy, Debug)]
-enum Kind {
+enum MachineKind {
     Healthy,
     Unhealthy,
     Cordoned,
@@ -17,12 +17,12 @@ enum Kind {
     Halted,
 }
 
-use Kind::*;
+use MachineKind::*;
 
-const REPAIR: Option<Step> = None;
-const SERVICE: Option<Step> = Some(Step::Restart);
+const REPAIR_MODE: Option<Step> = None;
+const ROLLING_RESTART_MODE: Option<Step> = Some(Step::Restart);
 
-fn machine(system_id: &str, kind: Kind) -> Machine {
+fn machine(system_id: &str, kind: MachineKind) -> Machine {
     let mut machine = Machine {
         system_id: system_id.into(),
         ..Machine::default()
@@ -48,7 +48,12 @@ fn machine(system_id: &str, kind: Kind) -> Machine {
 }
 
 /// Returns a pool of two in which the restart of the first machine is requested.
-fn pool(service_step: Option<Step>, candidate: Kind, other: Kind, max_parallel: u32) -> Pool {
+fn two_machine_pool(
+    service_step: Option<Step>,
+    candidate: MachineKind,
+    other: MachineKind,
+    max_parallel: u32,
+) -> Pool {
     let candidate = Machine {
         requested_ms: Some(0),
         ..machine("a", candidate)
@@ -65,7 +70,7 @@ fn pool(service_step: Option<Step>, candidate: Kind, other: Kind, max_parallel: 
     }
 }
 
-fn blocker(pool: &Pool) -> Option<Blocker> {
+fn restart_blocker(pool: &Pool) -> Option<Blocker> {
     let decision = decide(pool).machines.remove(0);
     assert_eq!(
         decision.incident.attempt.is_some(),
@@ -74,7 +79,7 @@ fn blocker(pool: &Pool) -> Option<Blocker> {
     decision.blocker
 }
 
-const FULL: Option<Blocker> = Some(Blocker::MaxParallel {
+const MAX_PARALLEL_BLOCKER: Option<Blocker> = Some(Blocker::MaxParallel {
     unavailable: 1,
     limit: 1,
 });
@@ -82,35 +87,38 @@ const FULL: Option<Blocker> = Some(Blocker::MaxParallel {
 #[test]
 fn every_unavailable_machine_delays_the_restart_of_a_healthy_machine() {
     for other in [Cordoned, Locked, InMaintenance, Leaving, InService, Halted] {
-        for operation in [REPAIR, SERVICE] {
+        for operation in [REPAIR_MODE, ROLLING_RESTART_MODE] {
             assert_eq!(
-                blocker(&pool(operation, Healthy, other, 1)),
-                FULL,
+                restart_blocker(&two_machine_pool(operation, Healthy, other, 1)),
+                MAX_PARALLEL_BLOCKER,
                 "{other:?}"
             );
             assert_eq!(
-                blocker(&pool(operation, Healthy, other, 2)),
+                restart_blocker(&two_machine_pool(operation, Healthy, other, 2)),
                 None,
                 "{other:?}"
             );
         }
     }
-    assert_eq!(blocker(&pool(REPAIR, Healthy, Unhealthy, 1)), FULL);
+    assert_eq!(
+        restart_blocker(&two_machine_pool(REPAIR_MODE, Healthy, Unhealthy, 1)),
+        MAX_PARALLEL_BLOCKER
+    );
 }
 
 #[test]
 fn only_work_in_progress_delays_the_repair_of_an_unhealthy_machine() {
     for other in [Unhealthy, Cordoned, Locked, InMaintenance, Halted] {
         assert_eq!(
-            blocker(&pool(REPAIR, Unhealthy, other, 1)),
+            restart_blocker(&two_machine_pool(REPAIR_MODE, Unhealthy, other, 1)),
             None,
             "{other:?}"
         );
     }
     for other in [Leaving, InService] {
         assert_eq!(
-            blocker(&pool(REPAIR, Unhealthy, other, 1)),
-            FULL,
+            restart_blocker(&two_machine_pool(REPAIR_MODE, Unhealthy, other, 1)),
+            MAX_PARALLEL_BLOCKER,
             "{other:?}"
         );
     }
@@ -118,30 +126,44 @@ fn only_work_in_progress_delays_the_repair_of_an_unhealthy_machine() {
 
 #[test]
 fn cordoned_machines_do_not_block_each_other() {
-    assert_eq!(blocker(&pool(REPAIR, Cordoned, Cordoned, 1)), None);
-    assert_eq!(blocker(&pool(REPAIR, Cordoned, Unhealthy, 1)), FULL);
+    assert_eq!(
+        restart_blocker(&two_machine_pool(REPAIR_MODE, Cordoned, Cordoned, 1)),
+        None
+    );
+    assert_eq!(
+        restart_blocker(&two_machine_pool(REPAIR_MODE, Cordoned, Unhealthy, 1)),
+        MAX_PARALLEL_BLOCKER
+    );
 }
 
 #[test]
 fn rolling_restart_waits_for_an_unhealthy_machine_or_a_busy_cluster_despite_a_free_slot() {
     let waits = Some(Blocker::OthersUnhealthy);
-    assert_eq!(blocker(&pool(SERVICE, Healthy, Unhealthy, 5)), waits);
+    assert_eq!(
+        restart_blocker(&two_machine_pool(
+            ROLLING_RESTART_MODE,
+            Healthy,
+            Unhealthy,
+            5
+        )),
+        waits
+    );
     let busy = Pool {
         is_cluster_busy: true,
-        ..pool(SERVICE, Healthy, Healthy, 5)
+        ..two_machine_pool(ROLLING_RESTART_MODE, Healthy, Healthy, 5)
     };
-    assert_eq!(blocker(&busy), waits);
+    assert_eq!(restart_blocker(&busy), waits);
 }
 
 #[test]
 fn pause_stops_every_new_step() {
-    for operation in [REPAIR, SERVICE] {
+    for operation in [REPAIR_MODE, ROLLING_RESTART_MODE] {
         for candidate in [Healthy, Cordoned, Unhealthy] {
             let paused = Pool {
                 is_paused: true,
-                ..pool(operation, candidate, Healthy, 5)
+                ..two_machine_pool(operation, candidate, Healthy, 5)
             };
-            assert_eq!(blocker(&paused), Some(Blocker::Paused));
+            assert_eq!(restart_blocker(&paused), Some(Blocker::Paused));
         }
     }
 }

@@ -3,11 +3,11 @@
 use lifecycle_core::Millis;
 use lifecycle_core::repair::{Action, Outcome, Step, Trigger};
 
-use crate::server::{Condition, Server, Stage, System};
+use crate::server::{Condition, RunningSystem, Server, Stage};
 use crate::{DAY_MS, MINUTE_MS};
 
 /// The steps of a policy, in the order of escalation.
-pub(crate) const STEPS: [Step; 5] = [
+pub(crate) const ESCALATION_STEPS: [Step; 5] = [
     Step::Restart,
     Step::PowerCycle,
     Step::Test,
@@ -17,14 +17,14 @@ pub(crate) const STEPS: [Step; 5] = [
 
 /// An upper bound of the time that may count towards the waits of a machine's incident.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Evidence {
+pub(crate) struct UnhealthyTimeEvidence {
     pub(crate) unhealthy_ms: Millis,
     /// The time of the last health check, if it failed.
     pub(crate) checked_ms: Option<Millis>,
     pub(crate) was_paused: bool,
 }
 
-impl Evidence {
+impl UnhealthyTimeEvidence {
     /// Returns the evidence after a failed health check. `is_paused` means that no step could be tried.
     pub(crate) fn after_failed_check(self, is_paused: bool, now_ms: Millis) -> Self {
         let unhealthy_ms = match self.checked_ms.map(|at_ms| now_ms - at_ms) {
@@ -42,7 +42,7 @@ impl Evidence {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct History {
-    pub(crate) evidence: Evidence,
+    pub(crate) evidence: UnhealthyTimeEvidence,
     /// The step that has the machine out of service.
     pub(crate) current_step: Option<(Step, Trigger)>,
     /// The step that began last, even if it has ended.
@@ -130,7 +130,7 @@ impl History {
         // The user's test is indistinguishable from the test or power-on that a step was about to request.
         let is_mistakable = match self.current_step {
             Some((Step::Test, _)) => true,
-            _ => server.system == System::Off && self.last_step < Some(Step::Test),
+            _ => server.system == RunningSystem::Off && self.last_step < Some(Step::Test),
         };
         if let Some(step) = self.last_step.filter(|_| is_mistakable) {
             self.attempted[step as usize] = true;
@@ -140,19 +140,20 @@ impl History {
     /// Records a change of the machine that a repair caused, directly or after a delay.
     pub(crate) fn record_change(&mut self, before: &Server, after: &Server, now_ms: Millis) {
         let has_entered = |system| before.system != system && after.system == system;
-        if has_entered(System::Off)
-            && before.system != System::TestsEnded
+        if has_entered(RunningSystem::Off)
+            && before.system != RunningSystem::TestsEnded
             && let Some((step, trigger)) = self.powered_off_by
             && step < Step::Test
             && !matches!(trigger, Trigger::Label | Trigger::Service)
         {
             self.took_effect_ms[step as usize] = Some(now_ms);
         }
-        if has_entered(System::Testing) && self.current_step != Some((Step::Test, Trigger::Service))
+        if has_entered(RunningSystem::Testing)
+            && self.current_step != Some((Step::Test, Trigger::Service))
         {
             self.took_effect_ms[Step::Test as usize] = Some(now_ms);
         }
-        if has_entered(System::Booting) && after.stage == Stage::Deployed {
+        if has_entered(RunningSystem::Booting) && after.stage == Stage::Deployed {
             (self.powered_off_by, self.powered_on_ms) = (None, Some(now_ms));
         }
         match after.stage {

@@ -11,8 +11,8 @@ use lifecycle_core::repair::{
 };
 
 use crate::controller::{Request, Task};
-use crate::history::{Evidence, STEPS};
-use crate::server::{Condition, Stage, System};
+use crate::history::{ESCALATION_STEPS, UnhealthyTimeEvidence};
+use crate::server::{Condition, RunningSystem, Stage};
 use crate::world::World;
 use crate::{DRAIN_DEADLINE_MS, MINUTE_MS};
 
@@ -82,10 +82,10 @@ pub(crate) fn count_other_unavailable(world: &World<'_>, machine: usize) -> u32 
 }
 
 /// Returns the evidence against a machine after a health check at the current time.
-pub(crate) fn evidence_after_check(world: &World<'_>, machine: usize) -> Evidence {
+pub(crate) fn evidence_after_check(world: &World<'_>, machine: usize) -> UnhealthyTimeEvidence {
     let (server, history) = (&world.servers[machine], &world.histories[machine]);
     if server.is_healthy() || server.stage != Stage::Deployed {
-        return Evidence::default();
+        return UnhealthyTimeEvidence::default();
     }
     let is_between_steps = history.current_step.is_none();
     let is_paused = world.is_paused
@@ -244,7 +244,7 @@ fn check_fence(world: &World<'_>, task: &Task) -> Result<(), Violation> {
     let (server, decision) = (&world.servers[task.machine], &task.decision);
     if decision.action == Some(Action::Fence) {
         require(
-            world.scope.fences() && server.is_confirmed_off(),
+            world.scope.is_fencing_enabled() && server.is_confirmed_off(),
             "R-15: a node is fenced without a fresh answer from the BMC",
         )?;
         let is_tripped = count_unexplained_failures(world) > world.scope.max_unhealthy();
@@ -266,7 +266,7 @@ fn check_fence(world: &World<'_>, task: &Task) -> Result<(), Violation> {
             .is_some_and(|it| it.phase == Phase::Fencing)
     };
     let must_stay_off = server.has(Condition::StuckPod)
-        && server.system == System::Off
+        && server.system == RunningSystem::Off
         && world.now_ms - since_ms < 5 * MINUTE_MS;
     require(
         !must_stay_off || !is_fencing(&task.observed) || is_fencing(&decision.incident),
@@ -333,7 +333,8 @@ fn check_step(world: &World<'_>, controller: usize, task: &Task) -> Result<(), V
     let action = task.decision.action.unwrap_or(Action::RemoveFromPool);
     let is_part_of_step = match next.step {
         Step::Redeploy | Step::Replace => {
-            action == Action::RemoveFromPool || action == Action::CutPower && world.scope.fences()
+            action == Action::RemoveFromPool
+                || action == Action::CutPower && world.scope.is_fencing_enabled()
         }
         Step::Restart => matches!(
             action,
@@ -348,7 +349,7 @@ fn check_step(world: &World<'_>, controller: usize, task: &Task) -> Result<(), V
         "R-1: an action does not belong to the announced step",
     )?;
     require(
-        server.system != System::Testing || action == Action::PowerOn,
+        server.system != RunningSystem::Testing || action == Action::PowerOn,
         "R-4: a step interrupts running tests",
     )?;
 
@@ -409,7 +410,7 @@ fn check_disruption(
         Action::ShutDown | Action::CutPower => true,
         // MAAS cuts the power in order to start tests.
         Action::StartTests
-            if server.system == System::Running && !server.has(Condition::DeadBmc) =>
+            if server.system == RunningSystem::Running && !server.has(Condition::DeadBmc) =>
         {
             true
         }
@@ -495,8 +496,8 @@ fn check_automatic_step(
         !history.took_effect_today(step, world.now_ms),
         "once a day: an automatic step is repeated",
     )?;
-    let mut earlier = STEPS.iter().filter(|it| **it < step);
-    let skips_step = earlier.any(|it| world.scope.is_step_left(*it, server, history));
+    let mut earlier = ESCALATION_STEPS.iter().filter(|it| **it < step);
+    let skips_step = earlier.any(|it| world.scope.can_still_try_step(*it, server, history));
     require(
         !skips_step || server.stage == Stage::FailedToJoin,
         "R-2: an earlier step was not tried",

@@ -5,9 +5,9 @@
 
 use lifecycle_core::repair::{Retirement, Step, Trigger};
 
-use crate::history::STEPS;
+use crate::history::ESCALATION_STEPS;
 use crate::invariants::{Violation, count_other_unavailable, require};
-use crate::server::{Condition, Defect, Server, Stage, System};
+use crate::server::{Condition, Defect, RunningSystem, Server, Stage};
 use crate::world::World;
 
 /// Checks that no work is left that the controllers could do.
@@ -109,7 +109,7 @@ fn check_member(world: &World<'_>, machine: usize) -> Result<(), Violation> {
         "R-4: a repair never undoes its own cordon",
     )?;
 
-    let is_left_off = server.system == System::Off
+    let is_left_off = server.system == RunningSystem::Off
         && history.powered_off_by.is_some()
         && !history.was_tested_by_user;
     let must_stay_off =
@@ -172,9 +172,9 @@ fn check_member(world: &World<'_>, machine: usize) -> Result<(), Violation> {
             "liveness: a labelled machine is never restarted",
         );
     }
-    let has_step_left = STEPS
+    let has_step_left = ESCALATION_STEPS
         .iter()
-        .any(|step| scope.is_step_left(*step, server, history));
+        .any(|step| scope.can_still_try_step(*step, server, history));
     let is_excused = server.has(Cordon) || exceeds_max_unhealthy(world) || !has_step_left;
     require(
         server.is_healthy() || is_excused,

@@ -8,7 +8,7 @@ use crate::history::History;
 use crate::search::search;
 use crate::server::Condition::{self, *};
 use crate::server::Defect::*;
-use crate::server::{Equipment, Server};
+use crate::server::{Capabilities, Server};
 use crate::world::Fault::{self, *};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub(crate) enum Schedule {
 
 pub(crate) struct Scope {
     pub(crate) policy: Policy,
-    pub(crate) equipment: Equipment,
+    pub(crate) equipment: Capabilities,
     pub(crate) schedule: Schedule,
     /// For each controller, the step of the rolling restart that it runs in place of repairs.
     pub(crate) service_steps: [Option<Step>; 2],
@@ -32,15 +32,15 @@ pub(crate) struct Scope {
 }
 
 impl Scope {
-    fn repair(&self) -> &Repair {
+    fn repair_policy(&self) -> &Repair {
         self.policy
             .repair
             .as_ref()
             .expect("every scope has a repair policy")
     }
 
-    pub(crate) fn fences(&self) -> bool {
-        self.repair().fence
+    pub(crate) fn is_fencing_enabled(&self) -> bool {
+        self.repair_policy().fence
     }
 
     fn with_fencing(mut self) -> Self {
@@ -49,15 +49,15 @@ impl Scope {
     }
 
     pub(crate) fn max_unhealthy(&self) -> usize {
-        self.repair().max_unhealthy.down(3) as usize
+        self.repair_policy().max_unhealthy.down(3) as usize
     }
 
     /// Returns the wait before a step, if the policy has that step.
     pub(crate) fn delay_ms(&self, step: Step) -> Option<Millis> {
         let after_s = match step {
-            Step::Restart => self.repair().restart_after_s,
-            Step::PowerCycle => self.repair().power_cycle_after_s,
-            Step::Test => self.repair().test_after_s,
+            Step::Restart => self.repair_policy().restart_after_s,
+            Step::PowerCycle => self.repair_policy().power_cycle_after_s,
+            Step::Test => self.repair_policy().test_after_s,
             Step::Redeploy if !self.policy.redeploys_first => None,
             _ => self.policy.replace_after_s,
         };
@@ -73,7 +73,7 @@ impl Scope {
     }
 
     pub(crate) fn can_restart(&self, server: &Server, trigger: Trigger) -> bool {
-        let may_cut_power = self.repair().power_cycle_after_s.is_some()
+        let may_cut_power = self.repair_policy().power_cycle_after_s.is_some()
             || trigger != Trigger::Label
             || !server.is_healthy();
         self.equipment.has_power_control
@@ -82,7 +82,12 @@ impl Scope {
     }
 
     /// Whether an automatic step is configured and possible, and has not been tried.
-    pub(crate) fn is_step_left(&self, step: Step, server: &Server, history: &History) -> bool {
+    pub(crate) fn can_still_try_step(
+        &self,
+        step: Step,
+        server: &Server,
+        history: &History,
+    ) -> bool {
         let is_possible = match step {
             Step::Restart | Step::PowerCycle => self.can_restart(server, Trigger::Policy),
             Step::Test => self.equipment.has_power_control,
@@ -112,7 +117,7 @@ impl Scope {
                 max_parallel: 1,
                 ..Policy::default()
             },
-            equipment: Equipment {
+            equipment: Capabilities {
                 has_node: true,
                 has_power_control: true,
                 can_shut_down: true,
@@ -140,24 +145,24 @@ impl Scope {
     }
 }
 
-const ALL_STEPS: &[Step] = &crate::history::STEPS;
+const ALL_STEPS: &[Step] = &crate::history::ESCALATION_STEPS;
 const RESTART_THEN_REPLACE: &[Step] = &[Step::Restart, Step::Replace];
 const POWER_STEPS: &[Step] = &[Step::Restart, Step::PowerCycle];
 
-const CRASH: &[Fault] = &[Crash {
+const CRASH_FAULTS: &[Fault] = &[Crash {
     controller: 0,
     is_noticed: false,
 }];
-const NOTICED_CRASH: &[Fault] = &[Crash {
+const NOTICED_CRASH_FAULTS: &[Fault] = &[Crash {
     controller: 0,
     is_noticed: true,
 }];
-const GAPS: &[Fault] = &[
+const CONTROLLER_GAP_FAULTS: &[Fault] = &[
     Gap { minutes: 10 },
     Gap { minutes: 20 },
     Gap { minutes: 25 * 60 },
 ];
-const SECOND_CONTROLLER: &[Fault] = &[
+const SECOND_CONTROLLER_FAULTS: &[Fault] = &[
     Crash {
         controller: 1,
         is_noticed: false,
@@ -166,7 +171,7 @@ const SECOND_CONTROLLER: &[Fault] = &[
     Suspend { controller: 1 },
 ];
 
-fn on_first_machine(conditions: &[Condition]) -> Vec<Fault> {
+fn faults_on_first_machine(conditions: &[Condition]) -> Vec<Fault> {
     conditions
         .iter()
         .map(|condition| Begin(0, *condition))
@@ -176,13 +181,28 @@ fn on_first_machine(conditions: &[Condition]) -> Vec<Fault> {
 #[test]
 fn every_defect_is_repaired_or_replaced_despite_crashes_and_gaps() {
     let defects = [Hung, Frozen, CorruptSystem, BadHardware].map(|defect| Break(0, defect));
-    Scope::new(ALL_STEPS, &[], &[&defects, CRASH, NOTICED_CRASH, GAPS]).verify(2, 4);
+    Scope::new(
+        ALL_STEPS,
+        &[],
+        &[
+            &defects,
+            CRASH_FAULTS,
+            NOTICED_CRASH_FAULTS,
+            CONTROLLER_GAP_FAULTS,
+        ],
+    )
+    .verify(2, 4);
 }
 
 #[test]
 fn recovery_ends_the_incident() {
     let outage = [Begin(0, Outage)];
-    Scope::new(RESTART_THEN_REPLACE, &outage, &[&outage, CRASH, GAPS]).verify(2, 4);
+    Scope::new(
+        RESTART_THEN_REPLACE,
+        &outage,
+        &[&outage, CRASH_FAULTS, CONTROLLER_GAP_FAULTS],
+    )
+    .verify(2, 4);
 }
 
 #[test]
@@ -191,7 +211,7 @@ fn network_outage_does_not_count_towards_the_waits() {
     let mut scope = Scope::new(
         RESTART_THEN_REPLACE,
         &[Break(0, CorruptSystem)],
-        &[&faults, CRASH],
+        &[&faults, CRASH_FAULTS],
     );
     scope.policy.repair.as_mut().unwrap().max_unhealthy = Pct::Percent(40);
     scope.verify(1, 3);
@@ -199,42 +219,42 @@ fn network_outage_does_not_count_towards_the_waits() {
 
 #[test]
 fn user_activity_on_a_machine_suspends_automatic_repair() {
-    let faults = on_first_machine(&[Cordon, Maintenance, Lock, UserTest]);
+    let faults = faults_on_first_machine(&[Cordon, Maintenance, Lock, UserTest]);
     Scope::new(
         ALL_STEPS,
         &[Break(0, CorruptSystem)],
-        &[&faults, &[CordonAndPowerOff(0)], CRASH],
+        &[&faults, &[CordonAndPowerOff(0)], CRASH_FAULTS],
     )
     .verify(1, 3);
 }
 
 #[test]
 fn machine_with_bad_hardware_ends_broken() {
-    let faults = on_first_machine(&[UserTest, DeadBmc, DiskErasing, Maintenance]);
+    let faults = faults_on_first_machine(&[UserTest, DeadBmc, DiskErasing, Maintenance]);
     let steps = [Step::Restart, Step::Test, Step::Replace];
     Scope::new(
         &steps,
         &[Break(0, BadHardware)],
-        &[&faults, &[AllocateByOtherClient(0)], CRASH],
+        &[&faults, &[AllocateByOtherClient(0)], CRASH_FAULTS],
     )
     .verify(1, 3);
 }
 
 #[test]
 fn failed_redeployment_leads_to_replacement() {
-    let faults = on_first_machine(&[DeadBmc, Maintenance, Lock, SlowDrain, DiskErasing]);
+    let faults = faults_on_first_machine(&[DeadBmc, Maintenance, Lock, SlowDrain, DiskErasing]);
     let others = [Begin(1, RestartLabel)];
     Scope::new(
         &[Step::Redeploy, Step::Replace],
         &[Break(0, BadHardware)],
-        &[&faults, &others, CRASH, GAPS],
+        &[&faults, &others, CRASH_FAULTS, CONTROLLER_GAP_FAULTS],
     )
     .verify(2, 3);
 }
 
 #[test]
 fn slow_machine_is_powered_on_after_an_automatic_step() {
-    let faults = on_first_machine(&[
+    let faults = faults_on_first_machine(&[
         SlowShutdown,
         SlowBoot,
         DeadBmc,
@@ -242,12 +262,17 @@ fn slow_machine_is_powered_on_after_an_automatic_step() {
         Cordon,
         FailingHook,
     ]);
-    Scope::new(POWER_STEPS, &[Break(0, Hung)], &[&faults, CRASH, GAPS]).verify(2, 3);
+    Scope::new(
+        POWER_STEPS,
+        &[Break(0, Hung)],
+        &[&faults, CRASH_FAULTS, CONTROLLER_GAP_FAULTS],
+    )
+    .verify(2, 3);
 }
 
 #[test]
 fn restart_label_is_obeyed_until_it_is_withdrawn() {
-    let faults = on_first_machine(&[
+    let faults = faults_on_first_machine(&[
         Cordon,
         Outage,
         SlowShutdown,
@@ -259,14 +284,14 @@ fn restart_label_is_obeyed_until_it_is_withdrawn() {
     Scope::new(
         &[],
         &[Begin(0, RestartLabel)],
-        &[&faults, &[CordonAndPowerOff(0)], CRASH],
+        &[&faults, &[CordonAndPowerOff(0)], CRASH_FAULTS],
     )
     .verify(1, 3);
 }
 
 #[test]
 fn replace_label_is_obeyed_until_it_is_withdrawn() {
-    let faults = on_first_machine(&[
+    let faults = faults_on_first_machine(&[
         Cordon,
         Maintenance,
         Lock,
@@ -277,15 +302,20 @@ fn replace_label_is_obeyed_until_it_is_withdrawn() {
         RestartLabel,
     ]);
     let others = [Begin(1, RestartLabel), AllocateByOtherClient(0)];
-    Scope::new(&[], &[Begin(0, ReplaceLabel)], &[&faults, &others, CRASH]).verify(2, 3);
+    Scope::new(
+        &[],
+        &[Begin(0, ReplaceLabel)],
+        &[&faults, &others, CRASH_FAULTS],
+    )
+    .verify(2, 3);
 }
 
 #[test]
 fn impossible_restart_evicts_nothing() {
     let faults = [Begin(0, RestartLabel), Begin(0, Outage), Request(0)];
     for (has_power_control, can_shut_down) in [(true, false), (false, true)] {
-        let mut scope = Scope::new(&[Step::Restart], &[], &[&faults, CRASH]);
-        scope.equipment = Equipment {
+        let mut scope = Scope::new(&[Step::Restart], &[], &[&faults, CRASH_FAULTS]);
+        scope.equipment = Capabilities {
             has_node: true,
             has_power_control,
             can_shut_down,
@@ -296,7 +326,7 @@ fn impossible_restart_evicts_nothing() {
 
 #[test]
 fn named_machine_is_restarted_and_its_request_is_closed() {
-    let faults = on_first_machine(&[Cordon, DelayedShutdown, DeadBmc]);
+    let faults = faults_on_first_machine(&[Cordon, DelayedShutdown, DeadBmc]);
     let others = [
         Request(0),
         Break(0, Hung),
@@ -304,7 +334,11 @@ fn named_machine_is_restarted_and_its_request_is_closed() {
         Begin(1, Maintenance),
     ];
     for has_node in [true, false] {
-        let mut scope = Scope::new(POWER_STEPS, &[Request(0)], &[&faults, &others, CRASH]);
+        let mut scope = Scope::new(
+            POWER_STEPS,
+            &[Request(0)],
+            &[&faults, &others, CRASH_FAULTS],
+        );
         scope.equipment.has_node = has_node;
         scope.verify(1, 3);
     }
@@ -316,7 +350,7 @@ fn stuck_machine_blocks_no_other_repair() {
     let mut scope = Scope::new(
         RESTART_THEN_REPLACE,
         &initial,
-        &[&[Break(1, Hung), Begin(2, RestartLabel)], CRASH],
+        &[&[Break(1, Hung), Begin(2, RestartLabel)], CRASH_FAULTS],
     );
     scope.policy.repair.as_mut().unwrap().max_unhealthy = Pct::Count(1);
     scope.verify(2, 3);
@@ -330,7 +364,11 @@ fn redeployment_by_the_cluster_ends_the_incident() {
         Begin(0, ReplaceLabel),
         Break(1, Hung),
     ];
-    let mut scope = Scope::new(RESTART_THEN_REPLACE, &[Begin(0, Outage)], &[&faults, CRASH]);
+    let mut scope = Scope::new(
+        RESTART_THEN_REPLACE,
+        &[Begin(0, Outage)],
+        &[&faults, CRASH_FAULTS],
+    );
     scope.policy.is_managed = true;
     scope.verify(1, 3);
 }
@@ -342,7 +380,7 @@ fn two_controllers_escalate_repairs_like_a_single_controller() {
     let scope = Scope::new(
         &steps,
         &[Begin(0, Outage)],
-        &[&faults, CRASH, SECOND_CONTROLLER],
+        &[&faults, CRASH_FAULTS, SECOND_CONTROLLER_FAULTS],
     );
     Scope {
         schedule: Schedule::TwoControllers,
@@ -362,7 +400,7 @@ fn two_controllers_obey_a_restart_label() {
     let mut scope = Scope::new(
         &[],
         &[Begin(0, RestartLabel)],
-        &[&faults, CRASH, SECOND_CONTROLLER],
+        &[&faults, CRASH_FAULTS, SECOND_CONTROLLER_FAULTS],
     );
     scope.schedule = Schedule::TwoControllers;
     scope.verify(1, 3);
@@ -376,14 +414,14 @@ fn two_controllers_respect_max_parallel() {
         let mut scope = Scope::new(
             &[Step::Restart],
             &initial,
-            &[&faults, CRASH, SECOND_CONTROLLER],
+            &[&faults, CRASH_FAULTS, SECOND_CONTROLLER_FAULTS],
         );
         (scope.schedule, scope.policy.max_parallel) = (Schedule::TwoControllers, max_parallel);
         scope.verify(1, 3);
     }
 }
 
-const fn service(controller: usize, machine: usize) -> Fault {
+const fn rolling_restart_fault(controller: usize, machine: usize) -> Fault {
     Service {
         controller,
         machine,
@@ -399,7 +437,7 @@ fn ready_node_is_drained_although_its_machine_is_unhealthy() {
         Begin(0, Outage),
     ];
     let steps = [Step::Restart, Step::PowerCycle, Step::Test];
-    Scope::new(&steps, &[Begin(0, FailedCheck)], &[&faults, CRASH]).verify(1, 3);
+    Scope::new(&steps, &[Begin(0, FailedCheck)], &[&faults, CRASH_FAULTS]).verify(1, 3);
 }
 
 #[test]
@@ -417,7 +455,7 @@ fn pause_blocks_new_steps_but_allows_power_on() {
         Break(0, BadHardware),
     ] {
         let steps = [Step::Restart, Step::Test, Step::Redeploy, Step::Replace];
-        let mut scope = Scope::new(&steps, &[initial], &[&faults, CRASH]);
+        let mut scope = Scope::new(&steps, &[initial], &[&faults, CRASH_FAULTS]);
         scope.verify(1, 2);
         if initial == Begin(0, RestartLabel) {
             scope.schedule = Schedule::TwoControllers;
@@ -428,7 +466,7 @@ fn pause_blocks_new_steps_but_allows_power_on() {
 
 #[test]
 fn failed_or_interrupted_service_is_resumed_safely() {
-    let faults = on_first_machine(&[
+    let faults = faults_on_first_machine(&[
         SlowHook,
         FailingHook,
         SlowDrain,
@@ -439,7 +477,7 @@ fn failed_or_interrupted_service_is_resumed_safely() {
         Maintenance,
     ]);
     let others = [
-        service(0, 0),
+        rolling_restart_fault(0, 0),
         Uncordon(0),
         ReturnByHand(0),
         Pause,
@@ -448,7 +486,11 @@ fn failed_or_interrupted_service_is_resumed_safely() {
         Gap { minutes: 25 * 60 },
     ];
     for step in [Step::Restart, Step::Test] {
-        let mut scope = Scope::new(&[], &[service(0, 0)], &[&faults, &others, CRASH]);
+        let mut scope = Scope::new(
+            &[],
+            &[rolling_restart_fault(0, 0)],
+            &[&faults, &others, CRASH_FAULTS],
+        );
         scope.service_steps = [Some(step), None];
         scope.verify(2, 3);
     }
@@ -461,11 +503,15 @@ fn two_service_runs_respect_max_parallel_despite_slow_hooks_and_pauses() {
         Begin(1, SlowHook),
         Pause,
         Begin(2, Outage),
-        service(1, 0),
+        rolling_restart_fault(1, 0),
     ];
     for max_parallel in [1, 2] {
-        let initial = [service(0, 0), service(1, 1)];
-        let mut scope = Scope::new(&[], &initial, &[&faults, CRASH, SECOND_CONTROLLER]);
+        let initial = [rolling_restart_fault(0, 0), rolling_restart_fault(1, 1)];
+        let mut scope = Scope::new(
+            &[],
+            &initial,
+            &[&faults, CRASH_FAULTS, SECOND_CONTROLLER_FAULTS],
+        );
         scope.schedule = Schedule::TwoControllers;
         scope.service_steps = [Some(Step::Restart); 2];
         scope.policy.max_parallel = max_parallel;
@@ -485,8 +531,8 @@ fn service_and_repair_share_the_disruption_rule() {
     ];
     let mut scope = Scope::new(
         &[Step::Restart],
-        &[service(1, 0)],
-        &[&faults, CRASH, SECOND_CONTROLLER],
+        &[rolling_restart_fault(1, 0)],
+        &[&faults, CRASH_FAULTS, SECOND_CONTROLLER_FAULTS],
     );
     scope.schedule = Schedule::TwoControllers;
     scope.service_steps = [None, Some(Step::Restart)];
@@ -502,7 +548,7 @@ fn one_shot_runs_from_a_timer_escalate() {
         Begin(0, SlowShutdown),
         Begin(1, RestartLabel),
     ];
-    let scope = Scope::new(ALL_STEPS, &[], &[&defects, &faults, CRASH]);
+    let scope = Scope::new(ALL_STEPS, &[], &[&defects, &faults, CRASH_FAULTS]);
     Scope {
         schedule: Schedule::Timer,
         ..scope
@@ -520,18 +566,18 @@ fn all_kinds_of_faults_can_be_combined() {
         Begin(1, RestartLabel),
         Pause,
     ];
-    let faults = on_first_machine(&Condition::ALL);
+    let faults = faults_on_first_machine(&Condition::ALL);
     Scope::new(
         RESTART_THEN_REPLACE,
         &[Break(0, CorruptSystem)],
-        &[&faults, &others, CRASH, GAPS],
+        &[&faults, &others, CRASH_FAULTS, CONTROLLER_GAP_FAULTS],
     )
     .verify(1, 2);
 }
 
 #[test]
 fn node_is_fenced_only_while_its_machine_is_confirmed_off() {
-    let faults = on_first_machine(&[
+    let faults = faults_on_first_machine(&[
         Condition::FailingQuery,
         Condition::StuckPod,
         DeadBmc,
@@ -546,7 +592,7 @@ fn node_is_fenced_only_while_its_machine_is_confirmed_off() {
             &[
                 &faults,
                 &[Pause, ReturnByHand(0), Gap { minutes: 20 }],
-                CRASH,
+                CRASH_FAULTS,
             ],
         )
         .with_fencing()
@@ -556,12 +602,13 @@ fn node_is_fenced_only_while_its_machine_is_confirmed_off() {
 
 #[test]
 fn replacement_fences_before_the_release() {
-    let faults = on_first_machine(&[Condition::FailingQuery, Condition::StuckPod, DeadBmc, Lock]);
+    let faults =
+        faults_on_first_machine(&[Condition::FailingQuery, Condition::StuckPod, DeadBmc, Lock]);
     let initial = [Break(0, Frozen)];
     Scope::new(
         RESTART_THEN_REPLACE,
         &initial,
-        &[&faults, &[Begin(0, ReplaceLabel), Pause], CRASH],
+        &[&faults, &[Begin(0, ReplaceLabel), Pause], CRASH_FAULTS],
     )
     .with_fencing()
     .verify(1, 3);
@@ -573,7 +620,7 @@ fn two_controllers_finish_each_others_fence() {
     let mut scope = Scope::new(
         &[Step::Restart],
         &[Break(0, Hung)],
-        &[&faults, CRASH, SECOND_CONTROLLER],
+        &[&faults, CRASH_FAULTS, SECOND_CONTROLLER_FAULTS],
     )
     .with_fencing();
     scope.schedule = Schedule::TwoControllers;
@@ -594,10 +641,10 @@ fn closed_window_blocks_planned_drains_but_allows_repair_and_power_on() {
         Begin(0, ReplaceLabel),
         Request(0),
         Break(0, Hung),
-        service(0, 0),
+        rolling_restart_fault(0, 0),
     ] {
-        let mut scope = Scope::new(&[Step::Restart], &[initial], &[&faults, CRASH]);
-        scope.service_steps[0] = (initial == service(0, 0)).then_some(Step::Restart);
+        let mut scope = Scope::new(&[Step::Restart], &[initial], &[&faults, CRASH_FAULTS]);
+        scope.service_steps[0] = (initial == rolling_restart_fault(0, 0)).then_some(Step::Restart);
         scope.verify(2, 3);
     }
 }

@@ -10,7 +10,7 @@ use crate::state_key::state_key;
 use crate::world::{Event, World};
 
 /// A visited state. The state itself is not kept, because its events reproduce it.
-struct Node {
+struct VisitedState {
     /// The previous state and the event that followed it. Absent for the initial state.
     origin: Option<(usize, Event)>,
     /// The state after the default event.
@@ -21,7 +21,7 @@ struct Node {
 
 struct Search<'a> {
     scope: &'a Scope,
-    nodes: Vec<Node>,
+    nodes: Vec<VisitedState>,
     node_by_key: HashMap<u64, usize>,
     queue: VecDeque<(usize, World<'a>)>,
 }
@@ -43,7 +43,7 @@ pub(crate) fn search(scope: &Scope, max_faults: u32) -> usize {
     for faults in 1..=max_faults {
         for (node, world) in std::mem::take(&mut layer) {
             for fault in scope.faults.iter().filter(|fault| world.allows(**fault)) {
-                search.follow(node, &world, Event::Inject(*fault));
+                search.follow_event(node, &world, Event::Inject(*fault));
             }
             search.visit_queued(|state| layer.extend((faults < max_faults).then_some(state)));
         }
@@ -61,7 +61,7 @@ impl<'a> Search<'a> {
             .or_insert(new_node);
         if node == new_node {
             let goal = world.is_idle().then(|| check_goal(&world));
-            self.nodes.push(Node {
+            self.nodes.push(VisitedState {
                 origin,
                 default_successor: node,
                 goal,
@@ -71,10 +71,10 @@ impl<'a> Search<'a> {
         node
     }
 
-    fn follow(&mut self, node: usize, world: &World<'a>, event: Event) -> usize {
+    fn follow_event(&mut self, node: usize, world: &World<'a>, event: Event) -> usize {
         let mut next = world.clone();
         if let Err(violation) = next.apply(event) {
-            self.fail(violation, node, &next);
+            self.panic_with_trace(violation, node, &next);
         }
         self.insert(Some((node, event)), next)
     }
@@ -82,9 +82,10 @@ impl<'a> Search<'a> {
     /// Visits all states that the queued states reach without a fault, and passes each to `keep`.
     fn visit_queued(&mut self, mut keep: impl FnMut((usize, World<'a>))) {
         while let Some((node, world)) = self.queue.pop_front() {
-            self.nodes[node].default_successor = self.follow(node, &world, world.default_event());
+            self.nodes[node].default_successor =
+                self.follow_event(node, &world, world.default_event());
             for event in world.alternative_events() {
-                self.follow(node, &world, event);
+                self.follow_event(node, &world, event);
             }
             keep((node, world));
         }
@@ -118,7 +119,7 @@ impl<'a> Search<'a> {
             }
         }
         let (violation, node) = failure;
-        self.fail(violation, node, &self.replay(node).1);
+        self.panic_with_trace(violation, node, &self.replay(node).1);
     }
 
     /// Returns a description of the events that lead to a state, and that state.
@@ -130,7 +131,7 @@ impl<'a> Search<'a> {
         let (mut trace, mut world) = (String::new(), World::new(self.scope));
         let start_ms = world.now_ms;
         for event in events.into_iter().rev() {
-            if let Some(description) = describe(&world, event) {
+            if let Some(description) = describe_event(&world, event) {
                 let seconds = (world.now_ms - start_ms) / 1000;
                 writeln!(
                     trace,
@@ -145,7 +146,7 @@ impl<'a> Search<'a> {
         (trace, world)
     }
 
-    fn fail(&self, violation: Violation, node: usize, world: &World<'_>) -> ! {
+    fn panic_with_trace(&self, violation: Violation, node: usize, world: &World<'_>) -> ! {
         let mut report = self.replay(node).0;
         writeln!(report, "now_ms: {}", world.now_ms).unwrap();
         for machine in 0..3 {
@@ -168,7 +169,7 @@ impl<'a> Search<'a> {
 }
 
 /// Describes a change of the environment, a change of phase or an action. Returns `None` for other events.
-fn describe(world: &World<'_>, event: Event) -> Option<String> {
+fn describe_event(world: &World<'_>, event: Event) -> Option<String> {
     use crate::controller::Request;
     let Event::Run { controller } = event else {
         return (event != Event::AdvanceClock).then(|| format!("{event:?}"));

@@ -8,7 +8,7 @@ use lifecycle_core::{Millis, Power};
 
 /// The capabilities of the machines in a scope.
 #[derive(Clone, Copy)]
-pub(crate) struct Equipment {
+pub(crate) struct Capabilities {
     pub(crate) has_node: bool,
     pub(crate) has_power_control: bool,
     pub(crate) can_shut_down: bool,
@@ -101,7 +101,7 @@ pub(crate) enum Stage {
 
 /// The software that the machine runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum System {
+pub(crate) enum RunningSystem {
     Running,
     ShuttingDown,
     Off,
@@ -114,7 +114,7 @@ pub(crate) enum System {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Server {
     pub(crate) stage: Stage,
-    pub(crate) system: System,
+    pub(crate) system: RunningSystem,
     pub(crate) defect: Option<Defect>,
     /// One bit for each active [`Condition`].
     pub(crate) conditions: u32,
@@ -135,7 +135,7 @@ pub(crate) struct Server {
 impl Server {
     pub(crate) const HEALTHY: Self = Self {
         stage: Stage::Deployed,
-        system: System::Running,
+        system: RunningSystem::Running,
         defect: None,
         conditions: 0,
         has_failed_tests: false,
@@ -178,8 +178,8 @@ impl Server {
     }
 
     pub(crate) fn is_node_ready(&self) -> bool {
-        let is_up = self.system == System::Running
-            || self.system == System::ShuttingDown && self.has(Condition::DelayedShutdown);
+        let is_up = self.system == RunningSystem::Running
+            || self.system == RunningSystem::ShuttingDown && self.has(Condition::DelayedShutdown);
         is_up
             && self.stage == Stage::Deployed
             && self.defect.is_none()
@@ -188,7 +188,8 @@ impl Server {
     }
 
     pub(crate) fn is_confirmed_off(&self) -> bool {
-        self.system == System::Off && !self.has_any(&[Condition::DeadBmc, Condition::FailingQuery])
+        self.system == RunningSystem::Off
+            && !self.has_any(&[Condition::DeadBmc, Condition::FailingQuery])
     }
 
     pub(crate) const fn is_protected(&self) -> bool {
@@ -209,7 +210,12 @@ impl Server {
     }
 
     /// Returns the observation of the machine, without the fields that a controller holds in memory.
-    pub(crate) fn observe(&self, index: usize, stored: &Incident, equipment: Equipment) -> Machine {
+    pub(crate) fn observe(
+        &self,
+        index: usize,
+        stored: &Incident,
+        equipment: Capabilities,
+    ) -> Machine {
         let is_leaving = stored.leaving_step().is_some();
         let power_blocker = (!equipment.has_power_control).then_some(Blocker::NoPowerControl);
         Machine {
@@ -230,11 +236,11 @@ impl Server {
             power: match self.system {
                 _ if !equipment.has_power_control => Power::Unknown,
                 _ if self.has(Condition::DeadBmc) => Power::Error,
-                System::Off => Power::Off,
+                RunningSystem::Off => Power::Off,
                 _ => Power::On,
             },
             tests: match self.system {
-                System::Testing => Tests::Running,
+                RunningSystem::Testing => Tests::Running,
                 _ if self.has_failed_tests => Tests::Failed,
                 _ => Tests::Idle,
             },
@@ -279,7 +285,7 @@ impl Server {
     }
 
     /// Applies an action as MAAS and Kubernetes would.
-    pub(crate) fn execute(&mut self, action: Action, equipment: Equipment) -> Outcome {
+    pub(crate) fn execute(&mut self, action: Action, equipment: Capabilities) -> Outcome {
         use Action::{CutPower, MarkBroken, PowerOn, Release, ShutDown, StartTests};
         let needs_bmc = matches!(
             action,
@@ -303,15 +309,18 @@ impl Server {
                 self.has_pods &= !drain;
             }
             ShutDown if !equipment.can_shut_down => self.power_off(),
-            ShutDown if self.defect == Some(Defect::Frozen) || self.system == System::Off => {}
-            ShutDown => self.system = System::ShuttingDown,
+            ShutDown
+                if self.defect == Some(Defect::Frozen) || self.system == RunningSystem::Off => {}
+            ShutDown => self.system = RunningSystem::ShuttingDown,
             CutPower => self.power_off(),
             StartTests if self.has(Condition::DeadPowerSupply) => {
                 return Outcome::Failed("no power".into());
             }
             StartTests => self.start_tests(),
-            PowerOn if self.system == System::Off && !self.has(Condition::DeadPowerSupply) => {
-                self.system = System::Booting;
+            PowerOn
+                if self.system == RunningSystem::Off && !self.has(Condition::DeadPowerSupply) =>
+            {
+                self.system = RunningSystem::Booting;
             }
             // The caller records the time of the taint.
             PowerOn | Action::Fence => {}
@@ -352,7 +361,7 @@ impl Server {
     }
 
     /// Applies the release request of the rollout rules.
-    pub(crate) fn release(&mut self, step: Step, equipment: Equipment) {
+    pub(crate) fn release(&mut self, step: Step, equipment: Capabilities) {
         match step {
             Step::Replace => drop(self.execute(Action::Release, equipment)),
             _ if self.has(Condition::DeadBmc) => self.stage = Stage::ReleaseFailed,
@@ -368,7 +377,7 @@ impl Server {
             | 1 << Condition::SlowHook as u32;
         *self = Self {
             stage,
-            system: System::Off,
+            system: RunningSystem::Off,
             defect: self.defect.filter(|defect| *defect == Defect::BadHardware),
             conditions: self.conditions & lasting,
             has_failed_tests: false,
@@ -381,7 +390,7 @@ impl Server {
     }
 
     pub(crate) fn power_off(&mut self) {
-        self.system = System::Off;
+        self.system = RunningSystem::Off;
         self.defect = self
             .defect
             .filter(|it| !matches!(it, Defect::Hung | Defect::Frozen));
@@ -393,38 +402,38 @@ impl Server {
 
     pub(crate) fn start_tests(&mut self) {
         self.power_off();
-        (self.system, self.has_failed_tests) = (System::Testing, false);
+        (self.system, self.has_failed_tests) = (RunningSystem::Testing, false);
     }
 
     fn report_boot(&mut self) {
-        if self.is_node_ready() && self.system == System::Running {
+        if self.is_node_ready() && self.system == RunningSystem::Running {
             self.reported_boot_count = self.boot_count;
         }
     }
 
     /// Completes the current stage of a shutdown, boot, test, release or deployment, unless a condition delays it.
-    pub(crate) fn progress(&mut self, is_managed: bool, now_ms: Millis) {
+    pub(crate) fn complete_current_stage(&mut self, is_managed: bool, now_ms: Millis) {
         use Condition::{
             DeadBmc, DelayedShutdown, Lock, SlowBoot, SlowDrain, SlowShutdown, UserTest,
         };
         let is_bad = self.defect == Some(Defect::BadHardware);
         match self.system {
-            System::ShuttingDown if !self.has_any(&[SlowShutdown, DelayedShutdown]) => {
+            RunningSystem::ShuttingDown if !self.has_any(&[SlowShutdown, DelayedShutdown]) => {
                 self.power_off();
             }
-            System::Booting if !self.has(SlowBoot) => {
-                (self.system, self.boot_count) = (System::Running, self.boot_count + 1);
+            RunningSystem::Booting if !self.has(SlowBoot) => {
+                (self.system, self.boot_count) = (RunningSystem::Running, self.boot_count + 1);
             }
-            System::Testing if !self.has(UserTest) => {
-                (self.system, self.has_failed_tests) = (System::TestsEnded, is_bad);
+            RunningSystem::Testing if !self.has(UserTest) => {
+                (self.system, self.has_failed_tests) = (RunningSystem::TestsEnded, is_bad);
                 self.tests_ended_ms = Some(now_ms);
             }
-            System::TestsEnded => self.power_off(),
+            RunningSystem::TestsEnded => self.power_off(),
             _ => {}
         }
         match self.stage {
             Stage::Releasing => {
-                (self.stage, self.system) = (Stage::Joining, System::Booting);
+                (self.stage, self.system) = (Stage::Joining, RunningSystem::Booting);
                 self.installation += 1;
             }
             Stage::Joining if is_bad => self.stage = Stage::FailedToJoin,

@@ -14,14 +14,14 @@ use lifecycle_core::repair::{
 };
 
 use crate::controller::Controller;
-use crate::history::{Evidence, History, STEPS};
+use crate::history::{ESCALATION_STEPS, History, UnhealthyTimeEvidence};
 use crate::server::{Server, Stage};
 use crate::world::Fault;
 use crate::world::{POLL_MS, World};
 use crate::{DAY_MS, MINUTE_MS};
 
 pub(crate) fn state_key(world: &World<'_>) -> u64 {
-    let mut key = Key {
+    let mut key = KeyBuilder {
         world,
         bytes: Vec::with_capacity(256),
     };
@@ -38,13 +38,13 @@ pub(crate) fn state_key(world: &World<'_>) -> u64 {
     key.finish()
 }
 
-struct Key<'a> {
+struct KeyBuilder<'a> {
     world: &'a World<'a>,
     bytes: Vec<u8>,
 }
 
 /// Collects the bytes first, because hashing them at once is several times faster.
-impl Hasher for Key<'_> {
+impl Hasher for KeyBuilder<'_> {
     fn write(&mut self, bytes: &[u8]) {
         self.bytes.extend_from_slice(bytes);
     }
@@ -60,7 +60,7 @@ impl Hasher for Key<'_> {
     }
 }
 
-impl Key<'_> {
+impl KeyBuilder<'_> {
     fn add(&mut self, value: &impl std::hash::Hash) {
         value.hash(self);
     }
@@ -131,7 +131,7 @@ impl Key<'_> {
         ]);
     }
 
-    fn add_evidence(&mut self, evidence: &Evidence) {
+    fn add_evidence(&mut self, evidence: &UnhealthyTimeEvidence) {
         let uncounted_ms = self.uncounted_ms(evidence.checked_ms, evidence.was_paused);
         self.add_remaining(
             self.world.scope.longest_delay_ms() - evidence.unhealthy_ms - uncounted_ms,
@@ -152,7 +152,9 @@ impl Key<'_> {
             30,
         );
         self.add_flags(&history.attempted);
-        self.add_flags(&STEPS.map(|step| history.took_effect_today(step, self.world.now_ms)));
+        self.add_flags(
+            &ESCALATION_STEPS.map(|step| history.took_effect_today(step, self.world.now_ms)),
+        );
         self.add_flags(&[history.has_requested_step, history.was_tested_by_user]);
         self.bytes.push(history.power_on_count);
     }

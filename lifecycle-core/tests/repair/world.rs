@@ -10,7 +10,7 @@ use crate::controller::{Controller, Task, accept_tasks, plan_tasks, send_request
 use crate::history::History;
 use crate::invariants::Violation;
 use crate::scopes::{Schedule, Scope};
-use crate::server::{Condition, Defect, Server, Stage, System};
+use crate::server::{Condition, Defect, RunningSystem, Server, Stage};
 use crate::{DAY_MS, MINUTE_MS};
 
 /// The time between the rounds of an idle controller. It is just short enough to keep a lease.
@@ -195,7 +195,8 @@ impl<'a> World<'a> {
             Fault::NetworkOutage => true,
             // Assumption: a user does not undo a power-on whose record a second controller may be overwriting.
             Fault::CordonAndPowerOff(index)
-                if self.controllers.len() > 1 && self.servers[index].system == System::Booting =>
+                if self.controllers.len() > 1
+                    && self.servers[index].system == RunningSystem::Booting =>
             {
                 false
             }
@@ -214,7 +215,7 @@ impl<'a> World<'a> {
             Fault::Uncordon(index) => is_deployed(index) && self.servers[index].is_drained,
             Fault::ReturnByHand(index) => {
                 is_deployed(index)
-                    && self.servers[index].system == System::Off
+                    && self.servers[index].system == RunningSystem::Off
                     && self.stored[index].attempt.is_some()
             }
             Fault::Pause => !self.is_paused,
@@ -230,20 +231,20 @@ impl<'a> World<'a> {
         let server = &self.servers[index];
         let is_possible = match condition {
             Condition::SlowShutdown | Condition::DelayedShutdown => {
-                server.system == System::ShuttingDown
+                server.system == RunningSystem::ShuttingDown
             }
             Condition::DeadPowerSupply => {
-                server.stage == Stage::Deployed && server.system == System::Off
+                server.stage == Stage::Deployed && server.system == RunningSystem::Off
             }
             Condition::FailingQuery | Condition::StuckPod => {
-                self.scope.fences() && self.stored[index].attempt.is_some()
+                self.scope.is_fencing_enabled() && self.stored[index].attempt.is_some()
             }
-            Condition::SlowBoot => server.system == System::Booting,
+            Condition::SlowBoot => server.system == RunningSystem::Booting,
             Condition::SlowDrain | Condition::SlowHook | Condition::FailingHook => {
                 self.stored[index].attempt.is_some()
             }
             Condition::UserTest => {
-                server.stage == Stage::Deployed && server.system != System::Testing
+                server.stage == Stage::Deployed && server.system != RunningSystem::Testing
             }
             Condition::DeadBmc => server.stage != Stage::Forgotten,
             Condition::Maintenance | Condition::Lock | Condition::DiskErasing => matches!(
@@ -316,7 +317,7 @@ impl<'a> World<'a> {
             Fault::CordonAndPowerOff(index) => {
                 let server = &mut self.servers[index];
                 server.set(Condition::Cordon, true);
-                if server.system == System::Testing {
+                if server.system == RunningSystem::Testing {
                     server.tests_ended_ms = Some(self.now_ms);
                 }
                 server.power_off();
@@ -333,7 +334,7 @@ impl<'a> World<'a> {
             Fault::ReturnByHand(index) => {
                 let server = &mut self.servers[index];
                 server.uncordon();
-                (server.system, server.has_failed_tests) = (System::Booting, false);
+                (server.system, server.has_failed_tests) = (RunningSystem::Booting, false);
                 self.histories[index].powered_off_by = None;
             }
             Fault::Pause => self.is_paused = true,
@@ -341,7 +342,8 @@ impl<'a> World<'a> {
             Fault::RedeployByCluster(index) => {
                 let server = &mut self.servers[index];
                 server.erase(Stage::Deployed);
-                (server.system, server.installation) = (System::Booting, server.installation + 1);
+                (server.system, server.installation) =
+                    (RunningSystem::Booting, server.installation + 1);
                 self.histories[index] = History {
                     attempted: self.histories[index].attempted,
                     ..History::default()
@@ -437,7 +439,7 @@ impl<'a> World<'a> {
         let mut has_changed = false;
         for index in 0..3 {
             let before = self.servers[index];
-            self.servers[index].progress(self.scope.policy.is_managed, self.now_ms);
+            self.servers[index].complete_current_stage(self.scope.policy.is_managed, self.now_ms);
             has_changed |= self.record_change(index, &before);
         }
         has_changed

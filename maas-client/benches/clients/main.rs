@@ -9,14 +9,14 @@ mod with_maas_client;
 
 use std::process::{Command, Stdio};
 
-use region::Region;
+use region::MockRegion;
 use serde::{Deserialize, Serialize};
 use tokio::runtime::Runtime;
 
-const MACHINES: usize = 5_000;
+const MACHINE_COUNT: usize = 5_000;
 const ROUNDS: usize = 3;
-const KEY: &str = "consumer:token:secret";
-const ZONES: usize = 3;
+const API_KEY: &str = "consumer:token:secret";
+const ZONE_COUNT: usize = 3;
 
 /// The measurements that a client process reports.
 #[derive(Clone, Copy, Deserialize, Serialize)]
@@ -30,7 +30,7 @@ struct Cost {
 
 impl Cost {
     /// Takes the minimum of each measurement, because noise can only increase it.
-    fn min_each(self, other: Self) -> Self {
+    fn min_per_measurement(self, other: Self) -> Self {
         Self {
             count: self.count,
             wall: self.wall.min(other.wall),
@@ -41,7 +41,7 @@ impl Cost {
 }
 
 /// A client that lists all machines and reads four fields of each.
-struct Lister {
+struct BenchmarkedClient {
     name: &'static str,
     command: String,
     /// Target improvement factors over python-libmaas, as (CPU time, peak memory).
@@ -52,11 +52,11 @@ fn main() {
     let runtime = Runtime::new().unwrap();
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     if let [task, url, key, numbers @ ..] = &arguments[..] {
-        let cost = runtime.block_on(with_maas_client::run(task, url, key, numbers));
+        let cost = runtime.block_on(with_maas_client::measure_task(task, url, key, numbers));
         println!("{}", serde_json::to_string(&cost).unwrap());
         return;
     }
-    let region = runtime.block_on(Region::start(MACHINES));
+    let region = runtime.block_on(MockRegion::start(MACHINE_COUNT));
     bench_machine_list(&region);
     bench_small_calls(&region);
     bench_connection_reuse(&region);
@@ -75,11 +75,11 @@ fn current_executable() -> String {
 }
 
 /// Runs a client task in a separate process.
-fn run_client(command: &str, task: &str, region: &Region, numbers: &[usize]) -> Cost {
+fn run_client(command: &str, task: &str, region: &MockRegion, numbers: &[usize]) -> Cost {
     let mut words = command.split_whitespace();
     let out = Command::new(words.next().unwrap())
         .args(words)
-        .args([task, &region.url, KEY])
+        .args([task, &region.url, API_KEY])
         .args(numbers.iter().map(ToString::to_string))
         .stderr(Stdio::inherit())
         .output()
@@ -88,8 +88,8 @@ fn run_client(command: &str, task: &str, region: &Region, numbers: &[usize]) -> 
     serde_json::from_slice(&out.stdout).unwrap()
 }
 
-fn bench_machine_list(region: &Region) {
-    let lister = |name, command, target| Lister {
+fn bench_machine_list(region: &MockRegion) {
+    let lister = |name, command, target| BenchmarkedClient {
         name,
         command,
         target,
@@ -121,17 +121,19 @@ fn bench_machine_list(region: &Region) {
                 "machines"
             };
             let cost = run_client(&lister.command, task, region, &[]);
-            assert_eq!(cost.count, MACHINES, "{}", lister.name);
+            assert_eq!(cost.count, MACHINE_COUNT, "{}", lister.name);
             cost
         })
     };
     let mut costs = round();
     for _ in 1..ROUNDS {
         let more = round();
-        costs = std::array::from_fn(|index| costs[index].min_each(more[index]));
+        costs = std::array::from_fn(|index| costs[index].min_per_measurement(more[index]));
     }
 
-    println!("\nList {MACHINES} machines         wall  processor                      peak memory");
+    println!(
+        "\nList {MACHINE_COUNT} machines         wall  processor                      peak memory"
+    );
     let peer = costs[0];
     for (lister, cost) in listers.iter().zip(&costs) {
         let faster = peer.processor / cost.processor;
@@ -144,22 +146,22 @@ fn bench_machine_list(region: &Region) {
             cost.wall,
             cost.processor,
             cost.peak_kib / 1024,
-            missed_label(ok),
+            missed_target_label(ok),
         );
     }
 }
 
-fn missed_label(ok: bool) -> &'static str {
+fn missed_target_label(ok: bool) -> &'static str {
     if ok { "" } else { "   MISSED" }
 }
 
 /// Measures the throughput of small GET requests with a concurrency of 16.
-fn bench_small_calls(region: &Region) {
+fn bench_small_calls(region: &MockRegion) {
     const CALLS: usize = 1_600;
     const TARGET_SPEEDUP: f64 = 8.0;
     let per_second = |command: &str| {
         let cost = run_client(command, "zones", region, &[CALLS, 16]);
-        assert_eq!(cost.count, CALLS * ZONES);
+        assert_eq!(cost.count, CALLS * ZONE_COUNT);
         CALLS as f64 / cost.wall
     };
     let (libmaas, this) = (command_from_env("BENCH_LIBMAAS"), current_executable());
@@ -172,22 +174,22 @@ fn bench_small_calls(region: &Region) {
     println!(
         "\nSmall GETs per second, 16 at once: python-libmaas {peer:.0}, maas-client {ours:.0}: ×{:.1}, at least ×{TARGET_SPEEDUP}{}",
         ours / peer,
-        missed_label(ok)
+        missed_target_label(ok)
     );
 }
 
 /// Checks that sequential calls reuse a connection. hyper opens a second connection if the first is not yet back in its
 /// pool when the next call starts. After that, one of the two is always idle.
-fn bench_connection_reuse(region: &Region) {
+fn bench_connection_reuse(region: &MockRegion) {
     const CALLS: usize = 1_000;
     const MAX_CONNECTIONS: usize = 2;
-    let before = region.connections();
+    let before = region.connection_count();
     let cost = run_client(&current_executable(), "zones", region, &[CALLS, 1]);
-    assert_eq!(cost.count, CALLS * ZONES);
-    let opened = region.connections() - before;
+    assert_eq!(cost.count, CALLS * ZONE_COUNT);
+    let opened = region.connection_count() - before;
     let ok = opened <= MAX_CONNECTIONS;
     println!(
         "Connections that maas-client opens for {CALLS} calls one after another: {opened}, at most {MAX_CONNECTIONS}{}",
-        missed_label(ok)
+        missed_target_label(ok)
     );
 }

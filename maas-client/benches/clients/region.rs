@@ -16,12 +16,12 @@ use tokio::net::TcpListener;
 /// The JSON size of a machine with many NICs and disks, in bytes. The recorded machines have only two or three.
 const MACHINE_JSON_BYTES: usize = 45_000;
 
-pub(crate) struct Region {
+pub(crate) struct MockRegion {
     pub url: String,
     connections: Arc<AtomicUsize>,
 }
 
-impl Region {
+impl MockRegion {
     /// Listens on a free loopback port until the runtime shuts down.
     pub(crate) async fn start(machines: usize) -> Self {
         let connections = Arc::new(AtomicUsize::new(0));
@@ -29,9 +29,12 @@ impl Region {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let origin = format!("http://{}", listener.local_addr().unwrap());
         let responses = [
-            ("machines/", list(machines)),
-            ("zones/", indented(&recorded("091-get-zones_"))),
-            ("describe/", description(&origin).to_string().into()),
+            ("machines/", machine_list_response(machines)),
+            (
+                "zones/",
+                to_indented_json(&recorded_response_json("091-get-zones_")),
+            ),
+            ("describe/", api_description(&origin).to_string().into()),
         ];
         tokio::spawn(serve(listener, responses.into(), counted));
         Self {
@@ -41,7 +44,7 @@ impl Region {
     }
 
     /// How many connections were opened so far.
-    pub(crate) fn connections(&self) -> usize {
+    pub(crate) fn connection_count(&self) -> usize {
         self.connections.load(Ordering::Relaxed)
     }
 }
@@ -73,7 +76,7 @@ async fn serve(
     }
 }
 
-fn read(file: &str) -> Value {
+fn read_recording(file: &str) -> Value {
     let path = format!(
         "{}/../tests/recordings/{file}.json",
         env!("CARGO_MANIFEST_DIR")
@@ -81,12 +84,12 @@ fn read(file: &str) -> Value {
     serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap()
 }
 
-fn recorded(name: &str) -> Value {
-    read(&format!("maas-3.7.3/{name}"))["response"]["json"].take()
+fn recorded_response_json(name: &str) -> Value {
+    read_recording(&format!("maas-3.7.3/{name}"))["response"]["json"].take()
 }
 
 /// Serializes JSON with the indentation that MAAS uses.
-fn indented(value: &Value) -> Bytes {
+fn to_indented_json(value: &Value) -> Bytes {
     let mut text = Vec::new();
     let formatter = PrettyFormatter::with_indent(b"    ");
     let mut serializer = serde_json::Serializer::with_formatter(&mut text, formatter);
@@ -95,18 +98,18 @@ fn indented(value: &Value) -> Bytes {
 }
 
 /// Builds a machine list response in which each machine has a unique hostname and system ID.
-fn list(machines: usize) -> Bytes {
-    let mut list = recorded("001-machines-all-initial");
+fn machine_list_response(machines: usize) -> Bytes {
+    let mut list = recorded_response_json("001-machines-all-initial");
     let all = list.as_array_mut().unwrap();
     all.retain(|machine| machine["hostname"] == "node01");
     let id = all[0]["system_id"].as_str().unwrap().to_owned();
-    while indented(&list).len() < MACHINE_JSON_BYTES {
+    while to_indented_json(&list).len() < MACHINE_JSON_BYTES {
         for parts in ["interface_set", "blockdevice_set"] {
             let parts = list[0][parts].as_array_mut().unwrap();
             parts.push(parts[0].clone());
         }
     }
-    let text = String::from_utf8(indented(&list).into()).unwrap();
+    let text = String::from_utf8(to_indented_json(&list).into()).unwrap();
     let machine = text.trim_start_matches('[').trim_end_matches("\n]");
     let each = (0..machines).map(|number| {
         machine
@@ -122,9 +125,9 @@ fn list(machines: usize) -> Bytes {
 }
 
 /// Builds the API description from which python-libmaas generates its methods.
-fn description(origin: &str) -> Value {
+fn api_description(origin: &str) -> Value {
     let mut resources = Map::new();
-    for call in read("endpoints-3.7.3").as_array().unwrap() {
+    for call in read_recording("endpoints-3.7.3").as_array().unwrap() {
         let name = call["resource"].as_str().unwrap();
         let resource = resources
             .entry(name)

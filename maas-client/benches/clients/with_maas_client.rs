@@ -23,14 +23,14 @@ fn cpu_seconds() -> f64 {
     used.tv_sec as f64 + used.tv_nsec as f64 / 1e9
 }
 
-fn peak_kib() -> u64 {
+fn peak_memory_kib() -> u64 {
     let status = std::fs::read_to_string("/proc/self/status").unwrap();
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
     let digits = peak.unwrap().trim().trim_end_matches(" kB");
     digits.parse().unwrap()
 }
 
-pub(crate) async fn run(task: &str, url: &str, key: &str, numbers: &[String]) -> Cost {
+pub(crate) async fn measure_task(task: &str, url: &str, key: &str, numbers: &[String]) -> Cost {
     let numbers: Vec<usize> = numbers
         .iter()
         .map(|number| number.parse().unwrap())
@@ -74,6 +74,6 @@ pub(crate) async fn run(task: &str, url: &str, key: &str, numbers: &[String]) ->
         count,
         wall: wall.elapsed().as_secs_f64(),
         processor: cpu_seconds() - cpu_start,
-        peak_kib: peak_kib(),
+        peak_kib: peak_memory_kib(),
     }
 }

@@ -40,17 +40,17 @@ fn had_no_effect(error: &Error) -> bool {
 
 impl MachineHandle {
     /// Computes the result of `plan`.
-    pub(super) async fn differences(
+    pub(super) async fn plan_differences(
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<Difference>, Error> {
         let snapshot = Snapshot::read(&self.client, &self.system_id, description).await?;
-        let differences = snapshot.differences(description);
+        let differences = snapshot.plan_differences(description);
         differences.map_err(|error| error.with_operation("machine.plan"))
     }
 
     /// Applies the steps that `plan` shows. If a step fails, rolls back the earlier steps.
-    pub(super) async fn converge(
+    pub(super) async fn apply_with_rollback(
         &self,
         description: &MachineDescription,
         done: &mut Vec<String>,
@@ -60,7 +60,7 @@ impl MachineHandle {
         let mut seen = ChangeTracker::new(snapshot.machine());
         let (mut rounds, mut replans) = (0, 0);
         loop {
-            let steps = match snapshot.steps(description) {
+            let steps = match snapshot.plan_steps(description) {
                 Ok(steps) => steps,
                 Err(error) => {
                     return Err(self
@@ -99,7 +99,7 @@ impl MachineHandle {
                 StepsOutcome::Failed(error, step) => {
                     let step = step.as_deref();
                     if let Some(step) = step.filter(|_| !had_no_effect(&error)) {
-                        self.claim_possible_changes(&snapshot, description, step, &mut seen)
+                        self.attribute_uncertain_step(&snapshot, description, step, &mut seen)
                             .await;
                     }
                     let error = match step {
@@ -112,7 +112,7 @@ impl MachineHandle {
                 }
             }
             let mut next = Snapshot::read(&self.client, &self.system_id, description).await?;
-            seen.compare(next.machine());
+            seen.detect_external_changes(next.machine());
             next.inherit_deletions(snapshot);
             snapshot = next;
         }
@@ -128,12 +128,14 @@ impl MachineHandle {
     ) -> StepsOutcome {
         for step in steps {
             match self.get().await {
-                Ok(now) if seen.compare(&now) => return StepsOutcome::ConcurrentChange,
+                Ok(now) if seen.detect_external_changes(&now) => {
+                    return StepsOutcome::ConcurrentChange;
+                }
                 Ok(now) => snapshot.refresh_interfaces(&now),
                 Err(error) => return StepsOutcome::Failed(error, None),
             }
-            match snapshot.execute(&self.client, &step).await {
-                Ok(written) => seen.write(written),
+            match snapshot.execute_step(&self.client, &step).await {
+                Ok(written) => seen.record_write(written),
                 Err(error) => return StepsOutcome::Failed(error, Some(Box::new(step))),
             }
             done.push(step.what);
@@ -142,11 +144,13 @@ impl MachineHandle {
     }
 
     async fn has_concurrent_change(&self, seen: &mut ChangeTracker) -> bool {
-        self.get().await.is_ok_and(|now| seen.compare(&now))
+        self.get()
+            .await
+            .is_ok_and(|now| seen.detect_external_changes(&now))
     }
 
     /// Treats anything that a step with an unknown outcome may have changed as changed by this call.
-    async fn claim_possible_changes(
+    async fn attribute_uncertain_step(
         &self,
         snapshot: &Snapshot,
         description: &MachineDescription,
@@ -155,7 +159,7 @@ impl MachineHandle {
     ) {
         if let Ok(now) = Snapshot::read(&self.client, &self.system_id, description).await {
             let components = snapshot.affected_components(step).into_iter();
-            seen.claim_possible_changes(
+            seen.record_uncertain_write(
                 components.chain(now.affected_components(step)),
                 now.machine(),
             );
@@ -219,15 +223,15 @@ impl MachineHandle {
         let (mut is_over, mut rounds) = (false, 0);
         loop {
             let mut now = Snapshot::read(&self.client, &self.system_id, &original).await?;
-            seen.compare(now.machine());
+            seen.detect_external_changes(now.machine());
             let wanted = before.rollback_description_preserving(&now, seen.external_changes());
             if is_over || rounds == MAX_REPLANS {
-                let own = now.differences(&wanted)?;
-                let mut external_changes = now.differences(&original).unwrap_or_default();
+                let own = now.plan_differences(&wanted)?;
+                let mut external_changes = now.plan_differences(&original).unwrap_or_default();
                 external_changes.retain(|it| own.iter().all(|own| own.name != it.name));
                 return Ok((own, external_changes));
             }
-            let steps = now.steps(&wanted)?;
+            let steps = now.plan_steps(&wanted)?;
             let ended = self.run_steps(&mut now, seen, steps, done).await;
             is_over = !matches!(ended, StepsOutcome::ConcurrentChange);
             rounds += 1;
@@ -249,7 +253,7 @@ impl MachineHandle {
     /// or it would destroy something that it does not mention. [`StateConflict`](ErrorKind::StateConflict) if disks or
     /// interfaces differ but cannot be changed in the machine's current status.
     pub async fn plan(&self, description: &MachineDescription) -> Result<Vec<Difference>, Error> {
-        let differences = self.differences(description).await?;
+        let differences = self.plan_differences(description).await?;
         let found_by_name = differences.iter().flat_map(|it| &it.found_by_name);
         found_by_name.for_each(|disk| warn(disk));
         Ok(differences)
@@ -271,7 +275,7 @@ impl MachineHandle {
     /// and what still differs.
     pub async fn apply(&self, description: &MachineDescription) -> Result<Vec<String>, Error> {
         let mut steps = Vec::new();
-        let ended = self.converge(description, &mut steps).await;
+        let ended = self.apply_with_rollback(description, &mut steps).await;
         ended.map_err(|error| error.with_operation("machine.apply"))?;
         Ok(steps)
     }
@@ -289,7 +293,7 @@ impl MachineHandle {
             Some(Value::Object(mut fields)) => {
                 // Keep an empty tag list, because the description is complete.
                 let tags = fields.get("tags").cloned();
-                fields.values_mut().for_each(drop_empty);
+                fields.values_mut().for_each(remove_empty_values);
                 fields.retain(|_, value| !value.is_null() && *value != json!([]));
                 fields.extend(tags.map(|tags| ("tags".to_owned(), tags)));
                 Ok(fields)
@@ -305,8 +309,8 @@ impl MachineHandle {
     /// The same errors as [`MachineHandle::get`].
     #[rust_only]
     pub async fn description(&self) -> Result<MachineDescription, Error> {
-        let snapshot = Snapshot::whole(&self.client, &self.system_id).await?;
-        let mut description = snapshot.named_description();
+        let snapshot = Snapshot::read_full(&self.client, &self.system_id).await?;
+        let mut description = snapshot.to_portable_description();
         let tags = description.tags.get_or_insert_default();
         // The tag's name is meaningless, and another region would not have its kernel options.
         if let Some(place) = tags
@@ -328,7 +332,7 @@ impl MachineHandle {
 }
 
 /// Removes nulls, empty strings, empty collections and `false`.
-fn drop_empty(value: &mut Value) {
+fn remove_empty_values(value: &mut Value) {
     let has_content = |value: &Value| match value {
         Value::Null | Value::Bool(false) => false,
         Value::String(text) => !text.is_empty(),
@@ -338,10 +342,10 @@ fn drop_empty(value: &mut Value) {
     };
     match value {
         Value::Object(fields) => {
-            fields.values_mut().for_each(drop_empty);
+            fields.values_mut().for_each(remove_empty_values);
             fields.retain(|_, value| has_content(value));
         }
-        Value::Array(values) => values.iter_mut().for_each(drop_empty),
+        Value::Array(values) => values.iter_mut().for_each(remove_empty_values),
         _ => {}
     }
 }

@@ -91,7 +91,7 @@ impl Machines {
             let planned = self
                 .client
                 .machine(&machine.system_id)
-                .differences(description)
+                .plan_differences(description)
                 .await;
             let error = planned.as_ref().err();
             Planned {
@@ -126,7 +126,10 @@ impl Machines {
         let one = |machine: Machine| async move {
             let mut steps = Vec::new();
             let handle = self.client.machine(&machine.system_id);
-            let error = handle.converge(description, &mut steps).await.err();
+            let error = handle
+                .apply_with_rollback(description, &mut steps)
+                .await
+                .err();
             Applied {
                 system_id: machine.system_id,
                 hostname: machine.hostname,

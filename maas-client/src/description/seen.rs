@@ -31,7 +31,7 @@ pub(super) struct WriteEffect {
 }
 
 impl WriteEffect {
-    pub(super) fn one(component: Component, state: Option<String>) -> Self {
+    pub(super) fn for_component(component: Component, state: Option<String>) -> Self {
         Self {
             components: vec![(component, state)],
             side_effects: BTreeSet::new(),
@@ -130,7 +130,7 @@ impl ChangeTracker {
     }
 
     /// Records a write by this call.
-    pub(super) fn write(&mut self, written: WriteEffect) {
+    pub(super) fn record_write(&mut self, written: WriteEffect) {
         for (component, state) in written.components {
             match state {
                 Some(state) => drop(self.last.insert(component, state)),
@@ -141,7 +141,7 @@ impl ChangeTracker {
     }
 
     /// Compares the machine with its last state. Returns whether another process has changed it.
-    pub(super) fn compare(&mut self, machine: &Machine) -> bool {
+    pub(super) fn detect_external_changes(&mut self, machine: &Machine) -> bool {
         let now = machine_fingerprints(machine);
         let before = std::mem::replace(&mut self.last, now);
         let side_effects = std::mem::take(&mut self.side_effects);
@@ -162,7 +162,7 @@ impl ChangeTracker {
     }
 
     /// Attributes the next change of these parts to this call, whose write has an unknown outcome.
-    pub(super) fn claim_possible_changes(
+    pub(super) fn record_uncertain_write(
         &mut self,
         components: impl IntoIterator<Item = Component>,
         machine: &Machine,
@@ -183,7 +183,7 @@ impl ChangeTracker {
 }
 
 /// A device or interface that depends on disks or NICs.
-pub(super) struct Dependent {
+pub(super) struct HardwareDependent {
     /// The names of the backing disks or NICs.
     pub(super) by: BTreeSet<String>,
     /// Whether another process has changed the device or interface.
@@ -191,7 +191,7 @@ pub(super) struct Dependent {
 }
 
 /// Returns the disks or NICs that other processes changed, and all others that back the same device or interface.
-pub(super) fn externally_changed_hardware(dependents: &[Dependent]) -> BTreeSet<String> {
+pub(super) fn externally_changed_hardware(dependents: &[HardwareDependent]) -> BTreeSet<String> {
     let mut external_changes = BTreeSet::new();
     loop {
         let count = external_changes.len();

@@ -10,14 +10,16 @@ use super::{
     seen::Component,
     step::{Action, Difference, Step},
 };
-use crate::{Client, Machine, MachineFilter, MachineUpdate, PowerParameters, upload::hexadecimal};
+use crate::{
+    Client, Machine, MachineFilter, MachineUpdate, PowerParameters, upload::digest_to_hex,
+};
 
 /// The prefix of tags that hold kernel options.
 pub(super) const KERNEL_TAG_PREFIX: &str = "kernel-options-";
 
 /// Derives a tag name from kernel options, so that equal options share a tag.
-fn kernel_tag(options: &str) -> String {
-    let hash = hexadecimal(&digest(&SHA256, options.as_bytes()));
+fn kernel_options_tag_name(options: &str) -> String {
+    let hash = digest_to_hex(&digest(&SHA256, options.as_bytes()));
     format!("{KERNEL_TAG_PREFIX}{}", &hash[..16])
 }
 
@@ -67,7 +69,7 @@ fn changed_settings(
 
 /// The objects in the region that a description can refer to.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Region {
+pub(super) struct RegionObjects {
     zones: Option<Vec<String>>,
     pools: Option<Vec<String>>,
     domains: Option<Vec<String>>,
@@ -79,7 +81,7 @@ pub(super) struct Region {
     power: Option<PowerParameters>,
 }
 
-impl Region {
+impl RegionObjects {
     /// Reads the region objects that are needed to validate the requested changes.
     pub(super) async fn read(
         client: &Client,
@@ -124,12 +126,12 @@ impl Region {
     }
 
     /// The current power parameters.
-    pub(super) fn power(&self) -> Option<&PowerParameters> {
+    pub(super) fn current_power_parameters(&self) -> Option<&PowerParameters> {
         self.power.as_ref()
     }
 
     /// Rejects a name that MAAS would reject.
-    fn check(&self, name: &str, should: &str) -> Result<(), Error> {
+    fn validate_setting(&self, name: &str, should: &str) -> Result<(), Error> {
         let known = match name {
             "zone" => &self.zones,
             "pool" => &self.pools,
@@ -170,8 +172,8 @@ fn check_hostname(name: &str) -> Result<(), Error> {
 }
 
 /// Returns the desired tags of a machine.
-fn wanted_tags(
-    region: &Region,
+fn desired_tags(
+    region: &RegionObjects,
     machine: &Machine,
     wanted: &MachineDescription,
 ) -> Result<BTreeSet<String>, Error> {
@@ -195,7 +197,7 @@ fn wanted_tags(
     if let Some(options) = wanted.kernel_opts.as_deref() {
         tags.retain(|tag| !is_kernel(tag));
         if !options.is_empty() {
-            tags.insert(kernel_tag(options));
+            tags.insert(kernel_options_tag_name(options));
         }
     }
     tags.extend(given.iter().cloned());
@@ -215,7 +217,7 @@ fn wanted_tags(
 }
 
 /// Whether the machine already has the requested power parameters.
-fn power_parameters_match(region: &Region, wanted: &MachineDescription) -> bool {
+fn power_parameters_match(region: &RegionObjects, wanted: &MachineDescription) -> bool {
     let Some(wanted) = &wanted.power_parameters else {
         return true;
     };
@@ -225,15 +227,15 @@ fn power_parameters_match(region: &Region, wanted: &MachineDescription) -> bool 
 }
 
 /// Plans one step for all changed settings. MAAS applies them atomically.
-pub(super) fn steps(
-    region: &Region,
+pub(super) fn plan_setting_steps(
+    region: &RegionObjects,
     machine: &Machine,
     wanted: &MachineDescription,
 ) -> Result<Vec<Step>, Error> {
     let mut steps = Vec::new();
     let (mut differences, mut update) = (Vec::new(), MachineUpdate::new());
     for (name, is, should) in changed_settings(machine, wanted) {
-        region.check(name, &should)?;
+        region.validate_setting(name, &should)?;
         differences.push(Difference::new(name, Some(is), Some(should.clone())));
         match name {
             "hostname" => update.hostname = Some(should),
@@ -271,14 +273,14 @@ pub(super) fn steps(
 }
 
 /// Plans the steps that create, add and remove tags.
-pub(super) fn tag_steps(
-    region: &Region,
+pub(super) fn plan_tag_steps(
+    region: &RegionObjects,
     machine: &Machine,
     wanted: &MachineDescription,
 ) -> Result<Vec<Step>, Error> {
     let mut steps = Vec::new();
     let has: BTreeSet<String> = machine.tag_names.iter().cloned().collect();
-    let tags = wanted_tags(region, machine, wanted)?;
+    let tags = desired_tags(region, machine, wanted)?;
     let shown = |tags: &BTreeSet<String>| Some(tags.iter().cloned().collect::<Vec<_>>().join(", "));
     let mut push = |what: String, action| {
         steps.push(Step {
@@ -340,7 +342,7 @@ pub(super) fn preserve_external_changes(
     }
 }
 
-pub(super) fn describe(machine: &Machine) -> MachineDescription {
+pub(super) fn describe_settings(machine: &Machine) -> MachineDescription {
     let filled = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
     MachineDescription {
         hostname: Some(machine.hostname.clone()),

@@ -8,8 +8,8 @@ use super::{
     MachineDescription, describes_network, describes_storage,
     network::Network,
     seen::{Component, WriteEffect, externally_changed_hardware, setting_values as settings_of},
-    settings::{self, KERNEL_TAG_PREFIX, Region},
-    step::{Action, Difference, Step, differences},
+    settings::{self, KERNEL_TAG_PREFIX, RegionObjects},
+    step::{Action, Difference, Step, collect_differences},
     storage::{self, Storage},
 };
 use crate::{Client, Machine, NodeStatus, UpdateTagNodes};
@@ -18,7 +18,7 @@ use crate::{Client, Machine, NodeStatus, UpdateTagNodes};
 #[derive(Clone, Debug)]
 pub(super) struct Snapshot {
     machine: Machine,
-    region: Region,
+    region: RegionObjects,
     storage: Option<Storage>,
     network: Option<Network>,
 }
@@ -30,7 +30,7 @@ impl Snapshot {
         description: &MachineDescription,
     ) -> Result<Self, Error> {
         let machine = client.machine(system_id).get().await?;
-        let region = Region::read(client, &machine, description).await?;
+        let region = RegionObjects::read(client, &machine, description).await?;
         let removes = !description.remove.is_empty();
         let storage = if removes || describes_storage(description) {
             Some(Storage::read(client, &machine).await?)
@@ -51,32 +51,32 @@ impl Snapshot {
     }
 
     /// Reads the full configuration of a machine, including storage and network.
-    pub(super) async fn whole(client: &Client, system_id: &str) -> Result<Self, Error> {
+    pub(super) async fn read_full(client: &Client, system_id: &str) -> Result<Self, Error> {
         let machine = client.machine(system_id).get().await?;
         let nothing = MachineDescription::new();
         Ok(Self {
             storage: Some(Storage::read(client, &machine).await?),
             network: Some(Network::read(client, &machine, &nothing).await?),
-            region: Region::default(),
+            region: RegionObjects::default(),
             machine,
         })
     }
 
     /// Converts the snapshot to a description that restores it.
-    pub(super) fn description(&self) -> MachineDescription {
-        let mut description = settings::describe(&self.machine);
+    pub(super) fn to_description(&self) -> MachineDescription {
+        let mut description = settings::describe_settings(&self.machine);
         if let Some(storage) = &self.storage {
-            storage.describe(&mut description);
+            storage.add_to_description(&mut description);
         }
         if let Some(network) = &self.network {
-            network.describe(&mut description);
+            network.add_to_description(&mut description);
         }
         description
     }
 
     /// Converts the snapshot to a portable description, with names and VLAN tags instead of IDs.
-    pub(super) fn named_description(&self) -> MachineDescription {
-        let mut description = self.description();
+    pub(super) fn to_portable_description(&self) -> MachineDescription {
+        let mut description = self.to_description();
         if let Some(network) = &self.network {
             network.replace_ids_with_names(&mut description);
         }
@@ -85,8 +85,8 @@ impl Snapshot {
 
     /// Builds a description for a rollback, with power parameters and explicitly empty text and kernel options.
     pub(super) fn rollback_description(&self) -> MachineDescription {
-        let mut description = self.description();
-        description.power_parameters = self.region.power().cloned();
+        let mut description = self.to_description();
+        description.power_parameters = self.region.current_power_parameters().cloned();
         description.description = Some(self.machine.description.clone());
         description.min_hwe_kernel = Some(self.machine.min_hwe_kernel.clone().unwrap_or_default());
         let is_kernel = |tag: &String| tag.starts_with(KERNEL_TAG_PREFIX);
@@ -102,14 +102,14 @@ impl Snapshot {
         now: &Self,
         external_changes: &BTreeSet<Component>,
     ) -> MachineDescription {
-        let (mut wanted, mut is) = (self.rollback_description(), now.description());
+        let (mut wanted, mut is) = (self.rollback_description(), now.to_description());
         settings::preserve_external_changes(&mut wanted, &now.machine, external_changes);
         if let (Some(before), Some(now)) = (&self.storage, &now.storage) {
-            let mut dependents = before.dependents(external_changes);
-            dependents.extend(now.dependents(external_changes));
+            let mut dependents = before.hardware_dependents(external_changes);
+            dependents.extend(now.hardware_dependents(external_changes));
             let disks = externally_changed_hardware(&dependents);
-            before.retain(&mut wanted, |disk| !disks.contains(disk));
-            now.retain(&mut is, |disk| disks.contains(disk));
+            before.retain_devices_on_disks(&mut wanted, |disk| !disks.contains(disk));
+            now.retain_devices_on_disks(&mut is, |disk| disks.contains(disk));
             let boots = if external_changes.contains(&Component::BootDisk) {
                 now.boot_disk()
             } else {
@@ -124,11 +124,11 @@ impl Snapshot {
             wanted.bcaches.append(&mut is.bcaches);
         }
         if let (Some(before), Some(now)) = (&self.network, &now.network) {
-            let mut dependents = before.dependents(external_changes);
-            dependents.extend(now.dependents(external_changes));
+            let mut dependents = before.hardware_dependents(external_changes);
+            dependents.extend(now.hardware_dependents(external_changes));
             let nics = externally_changed_hardware(&dependents);
-            before.retain(&mut wanted, |nic| !nics.contains(nic));
-            now.retain(&mut is, |nic| nics.contains(nic));
+            before.retain_interfaces_on_nics(&mut wanted, |nic| !nics.contains(nic));
+            now.retain_interfaces_on_nics(&mut is, |nic| nics.contains(nic));
             let all = wanted.interfaces.get_or_insert_default();
             all.append(is.interfaces.get_or_insert_default());
             wanted.bonds.append(&mut is.bonds);
@@ -184,7 +184,9 @@ impl Snapshot {
             Action::Device(_, storage::Action::BootFrom) => vec![Component::BootDisk],
             Action::Device(name, _) => {
                 let storage = self.storage.as_ref();
-                storage.map(|it| it.device_stack(name)).unwrap_or_default()
+                storage
+                    .map(|it| it.device_and_ancestors(name))
+                    .unwrap_or_default()
             }
             Action::Interface(name, _) => {
                 let network = self.network.as_ref();
@@ -202,40 +204,42 @@ impl Snapshot {
     /// [`InvalidInput`](ErrorKind::InvalidInput) if MAAS would reject a step, or if a device or interface that the
     /// description omits would be deleted. [`StateConflict`](ErrorKind::StateConflict) if the machine's status forbids
     /// a step.
-    pub(super) fn steps(&self, description: &MachineDescription) -> Result<Vec<Step>, Error> {
-        let mut steps = settings::steps(&self.region, &self.machine, description)?;
+    pub(super) fn plan_steps(&self, description: &MachineDescription) -> Result<Vec<Step>, Error> {
+        let mut steps = settings::plan_setting_steps(&self.region, &self.machine, description)?;
         if let Some(storage) = &self.storage {
-            steps.extend(storage.steps(description)?);
+            steps.extend(storage.plan_steps(description)?);
         }
         if let Some(network) = &self.network {
-            steps.extend(network.steps(description)?);
+            steps.extend(network.plan_steps(description)?);
         }
         // Tags come last, because a rollback does not delete a newly created tag.
-        steps.extend(settings::tag_steps(
+        steps.extend(settings::plan_tag_steps(
             &self.region,
             &self.machine,
             description,
         )?);
-        self.check_status(&steps)?;
+        self.check_status_allows(&steps)?;
         Ok(steps)
     }
 
     /// Returns the planned steps, grouped by the difference that they resolve.
-    pub(super) fn differences(
+    pub(super) fn plan_differences(
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<Difference>, Error> {
-        let steps = self.steps(description)?;
+        let steps = self.plan_steps(description)?;
         let storage = self.storage.as_ref();
-        let found_by_name = storage.map(|it| it.found_by_name(description));
-        Ok(differences(
+        let found_by_name = storage.map(|it| it.name_only_selector_warnings(description));
+        Ok(collect_differences(
             steps,
-            &storage.map(Storage::wiped).unwrap_or_default(),
+            &storage
+                .map(Storage::disks_wiped_on_deploy)
+                .unwrap_or_default(),
             &found_by_name.transpose()?.unwrap_or_default(),
         ))
     }
 
-    fn check_status(&self, steps: &[Step]) -> Result<(), Error> {
+    fn check_status_allows(&self, steps: &[Step]) -> Result<(), Error> {
         use storage::Action::{Format, Mount, Unformat, Unmount};
         let status = &self.machine.status;
         for step in steps {
@@ -274,13 +278,14 @@ impl Snapshot {
     }
 
     /// Sends the request for one step.
-    pub(super) async fn execute(
+    pub(super) async fn execute_step(
         &mut self,
         client: &Client,
         step: &Step,
     ) -> Result<WriteEffect, Error> {
         let system_id = self.machine.system_id.as_str();
-        let tagged = |tag: &String, state| WriteEffect::one(Component::Tag(tag.clone()), state);
+        let tagged =
+            |tag: &String, state| WriteEffect::for_component(Component::Tag(tag.clone()), state);
         match &step.action {
             Action::Update(update) => {
                 let changed = client.machine(system_id).update(update).await?;

@@ -65,7 +65,7 @@ pub(super) enum Action {
 }
 
 /// Returns the differences that the steps resolve, without duplicates.
-pub(super) fn differences(
+pub(super) fn collect_differences(
     steps: Vec<Step>,
     wiped_disks: &[String],
     found_by_name: &[String],

@@ -18,10 +18,10 @@ use tokio::sync::Mutex;
 use super::{
     AfterFailure, AllocateOptions, DeployAny, DeployCheck, DeployOptions, Diagnosis, Machine,
     MachineFilter, Machines, NodeStatus, ReleaseOptions,
-    deployable::{DeployFacts as Facts, check},
+    deployable::{DeployFacts as Facts, check_deployable},
     no_match::format_names,
     owner_mark::{OPERATION_ANNOTATION, OwnerMark},
-    watch::{Changed, EventCursor, MAX_IDS_PER_REQUEST},
+    watch::{ChangedMachines, EventCursor, MAX_IDS_PER_REQUEST},
 };
 
 /// The default timeout for one deployment.
@@ -129,7 +129,7 @@ impl<'a> Batch<'a> {
         // The batch waits for all deployments together.
         deployment.wait = None;
         // Read the event position before listing machines, so that no change is missed.
-        let position = match EventCursor::now(client).await {
+        let position = match EventCursor::at_latest_event(client).await {
             // Some users lack permission to read events.
             Err(error) if error.kind() == ErrorKind::Forbidden => EventCursor::default(),
             position => position?,
@@ -189,7 +189,7 @@ impl<'a> Batch<'a> {
         let client = self.machines.client.clone();
         let stop = self.stop.clone().unwrap_or_default();
         let batch = Mutex::new(self);
-        let poll = || async { batch.lock().await.poll().await };
+        let poll = || async { batch.lock().await.poll_progress().await };
         let waiter = client.waiter(&options, subject);
         let waiter = waiter.waiting_for("the deployment");
         let stopped = async {
@@ -236,13 +236,13 @@ impl<'a> Batch<'a> {
         failures.map(|failure| failure.diagnosis.clone()).collect()
     }
 
-    async fn poll(&mut self) -> Result<Observation<()>, Error> {
+    async fn poll_progress(&mut self) -> Result<Observation<()>, Error> {
         let client = &self.machines.client;
         let (now, silent) = (
             client.clock().now(),
             client.clock().since(self.last_response_at),
         );
-        match self.round().await {
+        match self.run_round().await {
             Ok(()) => self.last_response_at = now,
             // Deployments survive a MAAS restart, so keep polling after a transient error.
             Err(error) => {
@@ -262,30 +262,30 @@ impl<'a> Batch<'a> {
                 state.push_str(&format!(", {count} {what}"));
             }
         }
-        if self.searching_since.is_some() && self.may_search() {
+        if self.searching_since.is_some() && self.may_wait_for_candidates() {
             state.push_str(", waiting for a free machine");
         }
         Ok(Observation::Pending { state })
     }
 
-    async fn round(&mut self) -> Result<(), Error> {
+    async fn run_round(&mut self) -> Result<(), Error> {
         let client = &self.machines.client;
         let (changed, position) = match self.position.next_changes(client).await {
             Err(error) if error.kind() == ErrorKind::Forbidden => {
-                (Changed::All, self.position.clone())
+                (ChangedMachines::All, self.position.clone())
             }
             followed => followed?,
         };
-        self.poll_active(&changed).await?;
+        self.poll_active_deployments(&changed).await?;
         match (changed, &mut self.freed) {
-            (Changed::These(ids), Some(freed)) => freed.extend(ids),
-            (Changed::All, freed) => *freed = None,
-            (Changed::These(_), None) => {}
+            (ChangedMachines::These(ids), Some(freed)) => freed.extend(ids),
+            (ChangedMachines::All, freed) => *freed = None,
+            (ChangedMachines::These(_), None) => {}
         }
         self.position = position;
         self.start_deployments().await?;
         if self.available_slots() > 0 {
-            self.search().await?;
+            self.find_new_candidates().await?;
             self.start_deployments().await?;
         } else {
             self.searching_since = None;
@@ -326,10 +326,11 @@ impl<'a> Batch<'a> {
     }
 
     fn can_continue(&self) -> bool {
-        self.available_slots() > 0 && (!self.candidates.is_empty() || self.may_search())
+        self.available_slots() > 0
+            && (!self.candidates.is_empty() || self.may_wait_for_candidates())
     }
 
-    fn may_search(&self) -> bool {
+    fn may_wait_for_candidates(&self) -> bool {
         let longest = self.options.free_timeout.or(self.wait.timeout);
         let longest = longest.unwrap_or_default();
         let clock = self.machines.client.clock();
@@ -347,7 +348,8 @@ impl<'a> Batch<'a> {
                 Some(tag) => {
                     let (id, name) = (machine.system_id.clone(), machine.hostname.clone());
                     if self.tried.insert(id, name).is_none() {
-                        self.skipped.push(DeployCheck::reserved(&machine, tag));
+                        self.skipped
+                            .push(DeployCheck::for_reserved_machine(&machine, tag));
                     }
                 }
                 None => self.candidates.push_back(machine),
@@ -359,8 +361,8 @@ impl<'a> Batch<'a> {
     }
 
     /// Looks for machines that have become free.
-    async fn search(&mut self) -> Result<(), Error> {
-        if !self.may_search() {
+    async fn find_new_candidates(&mut self) -> Result<(), Error> {
+        if !self.may_wait_for_candidates() {
             return Ok(());
         }
         let clock = self.machines.client.clock();
@@ -402,7 +404,7 @@ impl<'a> Batch<'a> {
     /// Starts as many deployments as the limits allow.
     async fn start_deployments(&mut self) -> Result<(), Error> {
         loop {
-            self.refresh().await?;
+            self.refresh_stale_candidates().await?;
             let chosen = self.select_candidates();
             if chosen.is_empty() {
                 return Ok(());
@@ -442,7 +444,7 @@ impl<'a> Batch<'a> {
     }
 
     /// Reads stale candidates again, because they may since have been reserved for a pool or repartitioned.
-    async fn refresh(&mut self) -> Result<(), Error> {
+    async fn refresh_stale_candidates(&mut self) -> Result<(), Error> {
         let clock = self.machines.client.clock();
         if self.available_slots() == 0
             || self.candidates.is_empty()
@@ -475,7 +477,7 @@ impl<'a> Batch<'a> {
                 continue;
             }
             let facts = self.facts.as_ref();
-            match facts.map(|facts| check(&candidate, &self.options.deployment, facts)) {
+            match facts.map(|facts| check_deployable(&candidate, &self.options.deployment, facts)) {
                 Some(unfit) if !unfit.deployable => self.skipped.push(unfit),
                 _ => chosen.push(candidate),
             }
@@ -486,12 +488,12 @@ impl<'a> Batch<'a> {
     async fn allocate_and_deploy(&self, candidate: Machine) -> AttemptOutcome {
         let client = &self.machines.client;
         // From here on the machine may be allocated, even if the call is interrupted.
-        client.track_pending(&candidate);
+        client.track_pending_cleanup(&candidate);
         // Never touch the machine until the allocation has succeeded.
         let machine = match self.allocate(&candidate.system_id).await {
             Ok(Some(machine)) => machine,
             nothing => {
-                client.clear_pending(&candidate);
+                client.clear_pending_cleanup(&candidate);
                 return match nothing {
                     Err(error) if is_transient_error(&error) => {
                         AttemptOutcome::RetryLater(candidate, error)
@@ -504,7 +506,7 @@ impl<'a> Batch<'a> {
         if let Some(tag) = self.options.machines.reserving_tag(&machine) {
             return match self.machines.release_reserved(&machine, tag).await {
                 Ok(()) => {
-                    client.clear_pending(&machine);
+                    client.clear_pending_cleanup(&machine);
                     AttemptOutcome::AllocatedElsewhere(machine.system_id)
                 }
                 Err(error) => AttemptOutcome::Fatal(error),
@@ -613,18 +615,18 @@ impl<'a> Batch<'a> {
             let hint = format!("release {}, which is still allocated", machine.hostname);
             return AttemptOutcome::Fatal(error.with_hint(hint));
         }
-        client.clear_pending(&machine);
+        client.clear_pending_cleanup(&machine);
         AttemptOutcome::Fatal(error)
     }
 
     /// Reads the machines whose status may have changed, and handles finished deployments.
-    async fn poll_active(&mut self, changed: &Changed) -> Result<(), Error> {
+    async fn poll_active_deployments(&mut self, changed: &ChangedMachines) -> Result<(), Error> {
         let clock = self.machines.client.clock().clone();
         let is_late =
             |active: &ActiveDeployment| clock.since(active.since) >= self.deploy_timeout();
         let has_changed = |machine: &Machine| match changed {
-            Changed::All => true,
-            Changed::These(ids) => ids.contains(&machine.system_id),
+            ChangedMachines::All => true,
+            ChangedMachines::These(ids) => ids.contains(&machine.system_id),
         };
         let is_due = |active: &&ActiveDeployment| {
             is_late(active) || !active.seen_deploying || has_changed(&active.machine)
@@ -708,7 +710,7 @@ impl<'a> Batch<'a> {
                 status_name: machine.status_name.clone(),
                 ..Diagnosis::default()
             },
-            _ => handle.diagnosis(&machine).await,
+            _ => handle.collect_diagnosis(&machine).await,
         };
         let mut after = Ok(());
         if !matches!(cause, FailureCause::OwnershipLost) {
@@ -777,7 +779,7 @@ impl<'a> Batch<'a> {
             }
         };
         match after {
-            Ok(()) => client.clear_pending(&machine),
+            Ok(()) => client.clear_pending_cleanup(&machine),
             Err(error) => {
                 diagnosis.reason = format!("{}; cleanup also failed: {error}", diagnosis.reason);
             }
@@ -817,7 +819,7 @@ impl<'a> Batch<'a> {
             return Error::new(kind, message);
         }
         if !self.skipped.is_empty() {
-            let reasons: Vec<_> = self.skipped.iter().map(reason).collect();
+            let reasons: Vec<_> = self.skipped.iter().map(format_fatal_problems).collect();
             let reasons = format_names(reasons.iter().map(String::as_str));
             let message = format!("{there}no other free machine can be deployed: {reasons}");
             return Error::new(self.error_kind_for_skipped(), message);
@@ -875,7 +877,7 @@ pub(super) fn is_transient_error(error: &Error) -> bool {
 }
 
 /// Formats the fatal problems of a machine as `hostname: problem, problem`.
-fn reason(check: &DeployCheck) -> String {
+fn format_fatal_problems(check: &DeployCheck) -> String {
     let fatal = check.problems.iter().filter(|problem| problem.fatal);
     let messages: Vec<_> = fatal.map(|problem| problem.message.as_str()).collect();
     format!("{}: {}", check.hostname, messages.join(", "))

@@ -708,7 +708,7 @@ impl MachineHandle {
         let answer = match written {
             // The POST had no effect. Retry with GET, which read-only operations require.
             Err(error) if error.message().starts_with("Unrecognised signature") => {
-                let query = op.and(fields);
+                let query = op.concat(fields);
                 self.client.call(Method::GET, &path, &query, None).await?
             }
             other => other?,

@@ -77,7 +77,10 @@ fn kernel_release_number(kernel: &str) -> Option<u32> {
 }
 
 /// The kernels that come with these images for an architecture.
-fn kernels_of<'a>(images: impl IntoIterator<Item = &'a BootResource>, arch: &str) -> Vec<&'a str> {
+fn available_kernels<'a>(
+    images: impl IntoIterator<Item = &'a BootResource>,
+    arch: &str,
+) -> Vec<&'a str> {
     let all = images
         .into_iter()
         .filter_map(|image| image.architecture.split_once('/'));
@@ -93,7 +96,7 @@ fn check_image(
 ) {
     let series = options.distro_series.as_deref();
     let series = series.unwrap_or(&facts.default_series);
-    let of_series = BootResource::named(&facts.images, series);
+    let of_series = BootResource::matching_images(&facts.images, series);
     let arch = |text: &str| text.split('/').next().unwrap_or_default().to_owned();
     let wanted = arch(&machine.architecture);
     let fitting: Vec<_> = of_series
@@ -112,7 +115,7 @@ fn check_image(
             format!("MAAS has no image \"{series}\" for {wanted}; available images: {known}");
         return problems.add(true, "image", message);
     }
-    let kernels = kernels_of(fitting.iter().map(|image| **image), &wanted);
+    let kernels = available_kernels(fitting.iter().map(|image| **image), &wanted);
     let is_ubuntu = fitting
         .iter()
         .any(|image| image.name.starts_with("ubuntu/"));
@@ -130,8 +133,10 @@ fn check_image(
     let base = fitting.iter().find_map(|image| image.base_image.as_deref());
     let offered = match base.filter(|base| !base.is_empty()) {
         _ if !kernels.is_empty() => kernels.clone(),
-        Some(base) => kernels_of(BootResource::named(&facts.images, base), &wanted),
-        None => kernels_of(&facts.images, &wanted),
+        Some(base) => {
+            available_kernels(BootResource::matching_images(&facts.images, base), &wanted)
+        }
+        None => available_kernels(&facts.images, &wanted),
     };
     if let Some(kernel) = named
         && !offered.is_empty()
@@ -251,7 +256,7 @@ fn check_state(machine: &Machine, facts: &DeployFacts, problems: &mut Problems) 
     }
 }
 
-pub(super) fn check(
+pub(super) fn check_deployable(
     machine: &Machine,
     options: &DeployOptions,
     facts: &DeployFacts,
@@ -264,14 +269,15 @@ pub(super) fn check(
     // MAAS always deploys a diskless machine in memory.
     let from_memory = options.ephemeral == Some(true) || machine.physicalblockdevice_set.is_empty();
     let series = options.distro_series.as_deref();
-    let images = BootResource::named(&facts.images, series.unwrap_or(&facts.default_series));
+    let images =
+        BootResource::matching_images(&facts.images, series.unwrap_or(&facts.default_series));
     // A missing image is reported separately.
     let (system, release) = images
         .first()
         .map_or(("ubuntu", ""), |image| image.system_and_release());
     if !from_memory {
         let indistinguishable_disks = disk_layout::indistinguishable_disks(machine);
-        let problems_of_layout = disk_layout::problems(machine, system, release);
+        let problems_of_layout = disk_layout::find_layout_problems(machine, system, release);
         for found in problems_of_layout
             .into_iter()
             .chain(indistinguishable_disks)
@@ -341,12 +347,12 @@ impl DeployFacts {
 
     /// Returns whether MAAS has an image with this name for any architecture.
     pub fn has_image(&self, series: &str) -> bool {
-        !BootResource::named(&self.images, series).is_empty()
+        !BootResource::matching_images(&self.images, series).is_empty()
     }
 
     /// Checks whether a machine can be deployed, using only the data already fetched.
     pub fn check(&self, machine: &Machine, options: &DeployOptions) -> DeployCheck {
-        check(machine, options, self)
+        check_deployable(machine, options, self)
     }
 }
 
@@ -365,7 +371,7 @@ impl Machines {
         let facts = DeployFacts::gather(&self.client, machines.iter()).await?;
         let checks = machines
             .iter()
-            .map(|machine| check(machine, &options.deployment, &facts));
+            .map(|machine| check_deployable(machine, &options.deployment, &facts));
         let odd = machines.unreadable().iter().map(|error| {
             let mut problems = Problems(Vec::new());
             problems.add(true, "unreadable", error.message());
@@ -378,7 +384,7 @@ impl Machines {
         for (machine, check) in machines.iter().zip(&mut checks) {
             if let Some(tag) = options.machines.reserving_tag(machine) {
                 check.deployable = false;
-                check.problems.push(DeployProblem::reserved(tag));
+                check.problems.push(DeployProblem::for_reservation_tag(tag));
             }
         }
         Ok(checks)

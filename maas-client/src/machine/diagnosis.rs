@@ -14,7 +14,7 @@ use crate::{Event, EventFilter, ResultType, ScriptResultFilter};
 /// Maximum number of bytes to keep from the end of a script's output.
 const MAX_OUTPUT_BYTES: usize = 2000;
 /// The text that MAAS reports instead of a reason when an installation fails.
-const LOG_REFERENCE: &str = "refer to the installation log";
+const SEE_INSTALL_LOG_TEXT: &str = "refer to the installation log";
 /// The installer's log, as MAAS names it.
 const INSTALLATION_LOG: &str = "install.log";
 /// The number of final log lines that show a failure: the command, its exit code and its output.
@@ -93,7 +93,7 @@ impl MachineHandle {
     /// # Errors
     /// The same errors as [`MachineHandle::get`].
     pub async fn diagnose(&self) -> Result<Diagnosis, Error> {
-        Ok(self.diagnosis(&self.get().await?).await)
+        Ok(self.collect_diagnosis(&self.get().await?).await)
     }
 
     /// Gets the log of the machine's most recent installation. The log is empty until the installer sends output.
@@ -122,7 +122,7 @@ impl MachineHandle {
 
 impl MachineHandle {
     /// Builds a diagnosis. Omits data that cannot be read, so that diagnosing a failure cannot itself fail.
-    pub(crate) async fn diagnosis(&self, machine: &Machine) -> Diagnosis {
+    pub(crate) async fn collect_diagnosis(&self, machine: &Machine) -> Diagnosis {
         let latest = EventFilter::new().system_id(&self.system_id).limit(5);
         let events = self.client.events();
         let results = self.client.script_results(&self.system_id);
@@ -152,7 +152,7 @@ impl MachineHandle {
                 (result.status.is_failed() || ended_badly) && !result.suppressed
             })
             .map(|result| FailedScript {
-                output: clean(&tail(&decode_output(result.output.as_deref()))),
+                output: clean(&output_tail(&decode_output(result.output.as_deref()))),
                 name: result.name,
                 status: result.status,
                 exit_status: result.exit_status,
@@ -163,7 +163,7 @@ impl MachineHandle {
             system_id: machine.system_id.clone(),
             hostname: machine.hostname.clone(),
             status_name: machine.status_name.clone(),
-            reason: reason(&clean(machine.reason().unwrap_or_default()), &failed),
+            reason: failure_reason(&clean(machine.reason().unwrap_or_default()), &failed),
             failed_scripts: failed,
             events,
             ..Diagnosis::default()
@@ -172,10 +172,12 @@ impl MachineHandle {
 }
 
 /// Returns the reason from MAAS, or the last log lines if that reason only refers to the log.
-fn reason(reported: &str, failed: &[FailedScript]) -> String {
+fn failure_reason(reported: &str, failed: &[FailedScript]) -> String {
     let logs = failed.iter().map(|script| last_lines(&script.output));
     match logs.into_iter().find(|lines| !lines.is_empty()) {
-        Some(lines) if reported.contains(LOG_REFERENCE) => format!("Installation failed: {lines}"),
+        Some(lines) if reported.contains(SEE_INSTALL_LOG_TEXT) => {
+            format!("Installation failed: {lines}")
+        }
         _ => reported.to_owned(),
     }
 }
@@ -193,7 +195,7 @@ fn decode_output(output: Option<&str>) -> String {
 }
 
 /// Returns at most the last `MAX_OUTPUT_BYTES` bytes of the text.
-fn tail(text: &str) -> String {
+fn output_tail(text: &str) -> String {
     let start = text.len().saturating_sub(MAX_OUTPUT_BYTES);
     let start = (start..text.len())
         .find(|at| text.is_char_boundary(*at))
@@ -234,7 +236,7 @@ mod tests {
         };
         let reported = "Installation failed (refer to the installation log for more information).";
         let mut diagnosis = Diagnosis {
-            reason: reason(reported, std::slice::from_ref(&log)),
+            reason: failure_reason(reported, std::slice::from_ref(&log)),
             failed_scripts: vec![log],
             ..Diagnosis::default()
         };
@@ -243,10 +245,10 @@ mod tests {
             "Installation failed: two | Command: ['apt-get', 'install'] | Exit code: 100 | Reason: - | Stderr: E: no package; \
              script /tmp/install.log failed (exit 1)"
         );
-        diagnosis.reason = reason(reported, &[]);
+        diagnosis.reason = failure_reason(reported, &[]);
         assert_eq!(diagnosis.reason, reported);
         assert_eq!(
-            reason("no DHCP answer", &diagnosis.failed_scripts),
+            failure_reason("no DHCP answer", &diagnosis.failed_scripts),
             "no DHCP answer"
         );
     }
@@ -254,7 +256,7 @@ mod tests {
     #[test]
     fn long_script_output_is_truncated_to_its_tail() {
         let long = format!("{}ü end", "x".repeat(3000));
-        let kept = tail(&decode_output(Some(&STANDARD.encode(long))));
+        let kept = output_tail(&decode_output(Some(&STANDARD.encode(long))));
         assert!(kept.len() <= MAX_OUTPUT_BYTES && kept.ends_with("ü end"));
         assert_eq!(decode_output(Some("no base64!")), "");
     }

@@ -78,7 +78,7 @@ fn is_on_bcache(machine: &Machine, device: &BlockDevice) -> Option<bool> {
 }
 
 /// Whether a disk has the partitions of an image of VMware ESXi.
-fn is_for_esxi(disk: &BlockDevice) -> bool {
+fn has_esxi_partitions(disk: &BlockDevice) -> bool {
     let mut partitions: Vec<_> = disk.partitions.iter().collect();
     partitions.sort_by_key(|partition| partition.id);
     disk.partition_table_type.as_deref() == Some("GPT")
@@ -98,7 +98,7 @@ fn problems_for_esxi(machine: &Machine) -> Option<LayoutProblem> {
         let filesystem = device.filesystem.as_ref();
         filesystem.is_some_and(|filesystem| filesystem.fstype == "vmfs6")
     });
-    let is_laid_out = machine.blockdevice_set.iter().any(is_for_esxi);
+    let is_laid_out = machine.blockdevice_set.iter().any(has_esxi_partitions);
     (is_laid_out && !has_datastore).then(|| {
         LayoutProblem::new(
             true,
@@ -110,7 +110,11 @@ fn problems_for_esxi(machine: &Machine) -> Option<LayoutProblem> {
 /// Finds disks that the installer cannot distinguish.
 pub(super) fn indistinguishable_disks(machine: &Machine) -> Option<LayoutProblem> {
     let disks = &machine.physicalblockdevice_set;
-    let has_double = |disk: &&BlockDevice| disks.iter().any(|other| disk.looks_like(other));
+    let has_double = |disk: &&BlockDevice| {
+        disks
+            .iter()
+            .any(|other| disk.is_indistinguishable_from(other))
+    };
     let names: Vec<_> = disks
         .iter()
         .filter(has_double)
@@ -126,7 +130,11 @@ pub(super) fn indistinguishable_disks(machine: &Machine) -> Option<LayoutProblem
 }
 
 /// Returns the problems with installing an OS release, such as `centos` and `centos70`.
-pub(super) fn problems(machine: &Machine, system: &str, release: &str) -> Vec<LayoutProblem> {
+pub(super) fn find_layout_problems(
+    machine: &Machine,
+    system: &str,
+    release: &str,
+) -> Vec<LayoutProblem> {
     if system == "esxi" {
         return problems_for_esxi(machine).into_iter().collect();
     }

@@ -183,7 +183,7 @@ impl EnsureMachine {
     /// The BMC address.
     fn bmc_address(&self) -> Option<PowerAddress> {
         let parameters = self.power_parameters.as_ref()?;
-        PowerAddress::read(parameters.expose("power_address")?)
+        PowerAddress::parse_address(parameters.expose("power_address")?)
     }
 
     /// Whether the requested hostname matches this machine.
@@ -232,7 +232,7 @@ impl EnsureMachine {
     /// so nothing else prevents two processes from adding the same machine.
     fn temporary_hostname(&self) -> Option<String> {
         let bmc_address = self.bmc_address().filter(|_| self.mac_addresses.is_empty());
-        bmc_address.map(|bmc_address| bmc_address.hostname())
+        bmc_address.map(|bmc_address| bmc_address.to_hostname())
     }
 }
 
@@ -363,7 +363,7 @@ impl Machines {
                 .commissioning_scripts
                 .clone_from(&wanted.commissioning_scripts);
             options.testing_scripts.clone_from(&wanted.testing_scripts);
-            self.client.track_pending(&found);
+            self.client.track_pending_cleanup(&found);
             let Err(error) = handle.commission(&options).await else {
                 return handle.wait_ready(wait).await;
             };
@@ -392,8 +392,12 @@ impl Machines {
         if let Some(parameters) = &wanted.power_parameters {
             let present = handle.power_parameters().await?;
             let differs = |(name, value): (&String, &Value)| {
-                let present = present.expose_all().get(name).map(text).unwrap_or_default();
-                let wanted = text(value);
+                let present = present
+                    .expose_all()
+                    .get(name)
+                    .map(power_parameter_to_string)
+                    .unwrap_or_default();
+                let wanted = power_parameter_to_string(value);
                 wanted.trim() != present.trim()
                     && !(name == "power_address" && is_same_bmc(&wanted, &present))
             };
@@ -560,11 +564,13 @@ impl Machines {
             .machine(&found.system_id)
             .power_parameters()
             .await?;
-        let present = present.expose("power_address").and_then(PowerAddress::read);
+        let present = present
+            .expose("power_address")
+            .and_then(PowerAddress::parse_address);
         let (Some(present), Some(bmc_address)) = (present, wanted.bmc_address()) else {
             return Ok(true);
         };
-        if present.likeness(&bmc_address) != AddressMatch::Other {
+        if present.compare_with(&bmc_address) != AddressMatch::Other {
             return Ok(true);
         }
         let names = format_machines(std::slice::from_ref(found));
@@ -622,14 +628,15 @@ fn match_power_parameters(
     wanted: &Map<String, Value>,
 ) -> (AddressMatch, bool) {
     let of = |parameters: &Map<String, Value>, name: &str| {
-        let value = parameters.get(name).map(text);
+        let value = parameters.get(name).map(power_parameter_to_string);
         value.filter(|value| !value.is_empty())
     };
-    let Some(there) = of(present, "power_address").and_then(|text| PowerAddress::read(&text))
+    let Some(there) =
+        of(present, "power_address").and_then(|text| PowerAddress::parse_address(&text))
     else {
         return (AddressMatch::Other, false);
     };
-    let (mut likeness, mut is_named) = (address.likeness(&there), false);
+    let (mut likeness, mut is_named) = (address.compare_with(&there), false);
     for name in MACHINE_SELECTOR_PARAMETERS {
         if let (Some(present), Some(wanted)) = (of(present, name), of(wanted, name)) {
             if !present.trim().eq_ignore_ascii_case(wanted.trim()) {
@@ -648,14 +655,17 @@ fn match_power_parameters(
 
 /// Whether two strings are the same BMC address.
 fn is_same_bmc(one: &str, other: &str) -> bool {
-    match (PowerAddress::read(one), PowerAddress::read(other)) {
+    match (
+        PowerAddress::parse_address(one),
+        PowerAddress::parse_address(other),
+    ) {
         (Some(one), Some(other)) => one == other,
         _ => false,
     }
 }
 
 /// Converts a power parameter to the string that MAAS stores.
-fn text(value: &Value) -> String {
+fn power_parameter_to_string(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
         Value::Null => String::new(),

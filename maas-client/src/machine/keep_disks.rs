@@ -27,7 +27,7 @@ impl MachineHandle {
         if let Err(error) = self
             .client
             .machines()
-            .allocate_unchecked(&self.allocation(&options))
+            .allocate_unchecked(&self.allocate_options_for(&options))
             .await
         {
             return Err(self.list_disks_again(&kept, error).await);
@@ -49,7 +49,7 @@ impl MachineHandle {
     }
 
     /// The deployment options that MAAS uses when it allocates the machine itself.
-    fn allocation(&self, deployment: &DeployOptions) -> AllocateOptions {
+    fn allocate_options_for(&self, deployment: &DeployOptions) -> AllocateOptions {
         let mut options = AllocateOptions::new().system_id(&self.system_id);
         options.agent_name.clone_from(&deployment.agent_name);
         options.bridge_all = deployment.bridge_all;
@@ -167,7 +167,10 @@ fn resolve_kept_disks(machine: &Machine, names: &[String]) -> Result<Vec<BlockDe
     let is_kept = |disk: &BlockDevice| kept.iter().any(|other| other.id == disk.id);
     let cleared = machine.physicalblockdevice_set.iter();
     for cleared in cleared.filter(|disk| !is_kept(disk)) {
-        if let Some(disk) = kept.iter().find(|disk| disk.looks_like(cleared)) {
+        if let Some(disk) = kept
+            .iter()
+            .find(|disk| disk.is_indistinguishable_from(cleared))
+        {
             return Err(Error::invalid_input(message![Suggestion::argument("keep_disks"), format!(": disks \"{}\" and \"{}\" of {} have the same model and serial number, so the installer could erase the wrong one", disk.name, cleared.name, machine.hostname)])
             .with_hint("configure the disk controller to report unique serial numbers, then commission the machine"));
         }
@@ -183,11 +186,11 @@ impl Machine {
     /// # Errors
     /// [`InvalidInput`](ErrorKind::InvalidInput) with the reason why the disk cannot be preserved.
     pub fn check_kept_disk(&self, disk: &BlockDevice) -> Result<(), Error> {
-        check(self, disk)
+        check_disk_can_be_kept(self, disk)
     }
 }
 
-fn check(machine: &Machine, disk: &BlockDevice) -> Result<(), Error> {
+fn check_disk_can_be_kept(machine: &Machine, disk: &BlockDevice) -> Result<(), Error> {
     let parts = disk.partitions.iter();
     let filesystems = parts
         .map(|part| (&part.filesystem, &part.used_for))

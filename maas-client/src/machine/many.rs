@@ -26,7 +26,7 @@ pub struct Outcome {
 }
 
 impl Outcome {
-    pub(crate) fn of<T>(system_id: String, ended: Result<T, Error>) -> Self {
+    pub(crate) fn from_result<T>(system_id: String, ended: Result<T, Error>) -> Self {
         let error = ended.err();
         Self {
             system_id,
@@ -39,7 +39,7 @@ impl Outcome {
 }
 
 impl Machines {
-    async fn each<T, F>(
+    async fn run_on_each_machine<T, F>(
         &self,
         system_ids: impl IntoMany<String>,
         act: impl Fn(MachineHandle) -> F,
@@ -49,7 +49,7 @@ impl Machines {
     {
         let one = |system_id: String| {
             let done = act(self.client.machine(&system_id));
-            async move { Outcome::of(system_id, done.await) }
+            async move { Outcome::from_result(system_id, done.await) }
         };
         // The client limits the number of concurrent requests.
         join_all(system_ids.into_many().into_iter().map(one)).await
@@ -68,7 +68,7 @@ impl Machines {
         options: &CommissionOptions,
     ) -> Result<Vec<Outcome>, Error> {
         let act = |machine: MachineHandle| async move { machine.commission(options).await };
-        Ok(self.each(system_ids, act).await)
+        Ok(self.run_on_each_machine(system_ids, act).await)
     }
 
     /// Runs hardware tests on several machines. A failure on one machine does not affect the others.
@@ -81,7 +81,7 @@ impl Machines {
         options: &TestOptions,
     ) -> Result<Vec<Outcome>, Error> {
         let act = |machine: MachineHandle| async move { machine.test(options).await };
-        Ok(self.each(system_ids, act).await)
+        Ok(self.run_on_each_machine(system_ids, act).await)
     }
 
     /// Starts deploying several machines independently.
@@ -94,7 +94,7 @@ impl Machines {
         options: &DeployOptions,
     ) -> Result<Vec<Outcome>, Error> {
         let act = |machine: MachineHandle| async move { machine.deploy(options).await };
-        Ok(self.each(system_ids, act).await)
+        Ok(self.run_on_each_machine(system_ids, act).await)
     }
 
     /// Releases several machines independently. For an all-or-nothing release, and a warning about cluster nodes, see
@@ -108,7 +108,7 @@ impl Machines {
         options: &ReleaseOptions,
     ) -> Result<Vec<Outcome>, Error> {
         let act = |machine: MachineHandle| async move { machine.release(options).await };
-        Ok(self.each(system_ids, act).await)
+        Ok(self.run_on_each_machine(system_ids, act).await)
     }
 
     /// Deletes several machines independently. A machine that no longer exists counts as a success.
@@ -124,7 +124,7 @@ impl Machines {
             let unchanged = matches!(deleted, Ok(false));
             Outcome {
                 unchanged,
-                ..Outcome::of(system_id, deleted)
+                ..Outcome::from_result(system_id, deleted)
             }
         };
         Ok(join_all(system_ids.into_many().into_iter().map(one)).await)

@@ -373,7 +373,7 @@ impl PowerParameters {
     /// Returns whether the parameter with this name is a secret. Follows the MAAS 3.7 power drivers, and treats unknown
     /// names as secrets.
     pub fn is_secret(name: &str) -> bool {
-        const SHOWN: [&str; 42] = [
+        const NON_SECRET_PARAMETERS: [&str; 42] = [
             "blade_id",
             "certificate",
             "cipher_suite_id",
@@ -417,24 +417,24 @@ impl PowerParameters {
             "uuid",
             "workaround_flags",
         ];
-        !SHOWN.contains(&name)
+        !NON_SECRET_PARAMETERS.contains(&name)
     }
 
-    fn masked(&self) -> BTreeMap<&str, &str> {
+    fn masked_parameters(&self) -> BTreeMap<&str, &str> {
         self.names().map(|name| (name, MASK)).collect()
     }
 }
 
 impl std::fmt::Debug for PowerParameters {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        self.masked().fmt(f)
+        self.masked_parameters().fmt(f)
     }
 }
 
 /// Serializes each value as `***`.
 impl Serialize for PowerParameters {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        self.masked().serialize(serializer)
+        self.masked_parameters().serialize(serializer)
     }
 }
 

@@ -140,7 +140,10 @@ impl Machines {
         {
             return reason.clone();
         }
-        let reason = self.explain(&constraints).await.unwrap_or_default();
+        let reason = self
+            .build_explanation(&constraints)
+            .await
+            .unwrap_or_default();
         *no_match_cache = Some((constraints, now, reason.clone()));
         reason
     }
@@ -164,8 +167,8 @@ impl Machines {
         })
     }
 
-    async fn explain(&self, constraints: &Value) -> Result<Option<String>, Error> {
-        let strict = self.strictest(constraints).await?;
+    async fn build_explanation(&self, constraints: &Value) -> Result<Option<String>, Error> {
+        let strict = self.explain_unmet_constraint(constraints).await?;
         let named = match constraints["agent_name"].as_str() {
             Some(name) => self.describe_agent_machines(name, &[]).await,
             None => None,
@@ -174,7 +177,7 @@ impl Machines {
         Ok((!reasons.is_empty()).then(|| reasons.join("; ")))
     }
 
-    async fn strictest(&self, constraints: &Value) -> Result<Option<String>, Error> {
+    async fn explain_unmet_constraint(&self, constraints: &Value) -> Result<Option<String>, Error> {
         let per_constraint = filter_per_constraint(constraints);
         for name in IDENTITY_CONSTRAINTS {
             let Some(filter) = per_constraint.get(name) else {
@@ -219,7 +222,9 @@ impl Machines {
 mod tests {
     use super::*;
 
-    fn per_constraint(constraints: &[(&str, &[&str])]) -> BTreeMap<String, BTreeSet<String>> {
+    fn matches_per_constraint(
+        constraints: &[(&str, &[&str])],
+    ) -> BTreeMap<String, BTreeSet<String>> {
         let names = |machines: &[&str]| machines.iter().map(|name| (*name).to_owned()).collect();
         let pairs = constraints
             .iter()
@@ -229,7 +234,7 @@ mod tests {
 
     #[test]
     fn explanation_lists_machines_that_match_if_one_constraint_is_dropped() {
-        let constraints = per_constraint(&[
+        let constraints = matches_per_constraint(&[
             ("tags", &["n1"]),
             ("zone", &["n2", "n3"]),
             ("pool", &["n1", "n2"]),
@@ -242,16 +247,20 @@ mod tests {
 
     #[test]
     fn names_the_strictest_constraint_if_dropping_one_is_not_enough() {
-        let constraints = per_constraint(&[("tags", &[]), ("min_cpu", &[]), ("zone", &["n2"])]);
+        let constraints =
+            matches_per_constraint(&[("tags", &[]), ("min_cpu", &[]), ("zone", &["n2"])]);
         assert!(
             explain_strictest(&constraints).starts_with("`min_cpu` excludes the most machines; ")
         );
         assert_eq!(
-            explain_strictest(&per_constraint(&[("tags", &["n1"]), ("zone", &["n1"])])),
+            explain_strictest(&matches_per_constraint(&[
+                ("tags", &["n1"]),
+                ("zone", &["n1"])
+            ])),
             "these machines have become available since the request: n1"
         );
         assert_eq!(
-            explain_strictest(&per_constraint(&[("tags", &[])])),
+            explain_strictest(&matches_per_constraint(&[("tags", &[])])),
             "no Ready machine matches `tags`"
         );
     }

@@ -15,7 +15,7 @@ use super::{
 use crate::{
     BlockDevice, CacheMode, Controller, Device, DiskConstraint, Domain, InterfaceConstraint,
     ResourcePool, Zone,
-    constraint::{disks, interfaces},
+    constraint::{format_disk_constraints, format_interface_constraints},
     form::CommaList,
     interface::mac_address,
 };
@@ -102,11 +102,11 @@ pub struct MachineFilter {
     pub min_memory_mib: Option<u64>,
     /// Only machines with disks that satisfy these constraints.
     #[wire("storage")]
-    #[written(disks)]
+    #[written(format_disk_constraints)]
     pub disk_constraints: Option<Vec<DiskConstraint>>,
     /// Only machines with network interfaces that satisfy these constraints.
     #[wire("interfaces")]
-    #[written(interfaces)]
+    #[written(format_interface_constraints)]
     pub interface_constraints: Option<Vec<InterfaceConstraint>>,
     /// Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to `disk_constraints`.
     pub storage: Option<String>,
@@ -188,11 +188,11 @@ pub struct AllocateOptions {
     pub not_pool: Option<Vec<String>>,
     /// Only machines with disks that satisfy these constraints. The first constraint is for the boot disk.
     #[wire("storage")]
-    #[written(disks)]
+    #[written(format_disk_constraints)]
     pub disk_constraints: Option<Vec<DiskConstraint>>,
     /// Only machines with network interfaces that satisfy these constraints.
     #[wire("interfaces")]
-    #[written(interfaces)]
+    #[written(format_interface_constraints)]
     pub interface_constraints: Option<Vec<InterfaceConstraint>>,
     /// Disk constraints in MAAS syntax, such as `root:50(ssd),data:400`. An alternative to `disk_constraints`.
     pub storage: Option<String>,
@@ -253,7 +253,7 @@ pub struct AllocateOptions {
 ///
 /// let options = DeployOptions::new().distro_series("jammy").user_data("#cloud-config\npackages: [jq]\n").wait(true);
 /// ```
-#[options(finish = user_data::check)]
+#[options(finish = user_data::validate_in_options)]
 pub struct DeployOptions {
     /// The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an uploaded image.
     pub distro_series: Option<String>,
@@ -335,7 +335,7 @@ pub struct ReleaseOptions {
 }
 
 /// Options for powering on a machine.
-#[options(finish = user_data::check)]
+#[options(finish = user_data::validate_in_options)]
 pub struct PowerOnOptions {
     /// The cloud-init user data, as plain text or bytes. Used if powering on deploys the machine.
     pub user_data: Option<UserData>,

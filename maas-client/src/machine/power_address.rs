@@ -26,7 +26,7 @@ pub(super) enum AddressMatch {
 
 impl PowerAddress {
     /// Reads an address; `None` if it is empty.
-    pub(super) fn read(text: &str) -> Option<Self> {
+    pub(super) fn parse_address(text: &str) -> Option<Self> {
         let text = text.trim();
         let location = text.split_once("://").map_or(text, |(_, rest)| rest);
         let authority = location.split(['/', '?', '#']).next().unwrap_or_default();
@@ -38,12 +38,12 @@ impl PowerAddress {
         let host = if host.is_empty() { text } else { host };
         let host = host.trim_end_matches('.').to_lowercase();
         (!host.is_empty()).then(|| Self {
-            host: ip(&host).map_or(host, |ip| ip.to_string()),
+            host: parse_canonical_ip(&host).map_or(host, |ip| ip.to_string()),
             port: port.filter(|port| !DEFAULT_PORTS.contains(port)),
         })
     }
 
-    pub(super) fn likeness(&self, other: &Self) -> AddressMatch {
+    pub(super) fn compare_with(&self, other: &Self) -> AddressMatch {
         let is_ip = |host: &str| host.parse::<IpAddr>().is_ok();
         let is_short_for = |short: &str, long: &str| {
             !short.contains(['.', ':'])
@@ -65,7 +65,7 @@ impl PowerAddress {
     }
 
     /// Derives a hostname from the address. Hostnames are unique in MAAS, so two processes cannot both add the machine.
-    pub(super) fn hostname(&self) -> String {
+    pub(super) fn to_hostname(&self) -> String {
         let host = match self.host.parse::<Ipv6Addr>() {
             // Expand `::`, which would become a double hyphen that some resolvers reject.
             Ok(ip) => ip.segments().map(|part| format!("{part:x}")).join("-"),
@@ -98,7 +98,7 @@ fn split_host_port(host: &str) -> (&str, Option<u16>) {
 }
 
 /// Parses an IP address, converting an IPv4-mapped IPv6 address to IPv4.
-fn ip(host: &str) -> Option<IpAddr> {
+fn parse_canonical_ip(host: &str) -> Option<IpAddr> {
     host.parse().ok().map(|ip: IpAddr| ip.to_canonical())
 }
 
@@ -106,10 +106,10 @@ fn ip(host: &str) -> Option<IpAddr> {
 mod tests {
     use super::*;
 
-    fn likeness(one: &str, other: &str) -> AddressMatch {
-        let read = |text| PowerAddress::read(text).unwrap();
-        let likeness = read(one).likeness(&read(other));
-        assert_eq!(read(other).likeness(&read(one)), likeness);
+    fn compare_addresses(one: &str, other: &str) -> AddressMatch {
+        let read = |text| PowerAddress::parse_address(text).unwrap();
+        let likeness = read(one).compare_with(&read(other));
+        assert_eq!(read(other).compare_with(&read(one)), likeness);
         likeness
     }
 
@@ -129,7 +129,11 @@ mod tests {
             ("10.0.0.9:6230", "10.0.0.9:6230"),
             ("qemu:///system", "QEMU:///system"),
         ] {
-            assert_eq!(likeness(one, other), AddressMatch::Same, "{one}, {other}");
+            assert_eq!(
+                compare_addresses(one, other),
+                AddressMatch::Same,
+                "{one}, {other}"
+            );
         }
     }
 
@@ -143,7 +147,11 @@ mod tests {
             ("10", "10.0.0.9"),
             ("fe80::1%eth0", "fe80::1%eth1"),
         ] {
-            assert_eq!(likeness(one, other), AddressMatch::Other, "{one}, {other}");
+            assert_eq!(
+                compare_addresses(one, other),
+                AddressMatch::Other,
+                "{one}, {other}"
+            );
         }
         for (one, other) in [
             ("10.0.0.9", "10.0.0.9:6230"),
@@ -151,12 +159,12 @@ mod tests {
             ("https://10.0.0.9:8443", "10.0.0.9"),
         ] {
             assert_eq!(
-                likeness(one, other),
+                compare_addresses(one, other),
                 AddressMatch::Ambiguous,
                 "{one}, {other}"
             );
         }
-        assert_eq!(PowerAddress::read("  "), None);
+        assert_eq!(PowerAddress::parse_address("  "), None);
     }
 
     #[test]
@@ -167,9 +175,18 @@ mod tests {
             ("https://BMC5.lab.test./", "bmc-bmc5-lab-test"),
             ("10.0.0.9:6230", "bmc-10-0-0-9-6230"),
         ] {
-            assert_eq!(PowerAddress::read(address).unwrap().hostname(), name);
+            assert_eq!(
+                PowerAddress::parse_address(address).unwrap().to_hostname(),
+                name
+            );
         }
         let long = format!("{}.test", "a".repeat(80));
-        assert_eq!(PowerAddress::read(&long).unwrap().hostname().len(), 63);
+        assert_eq!(
+            PowerAddress::parse_address(&long)
+                .unwrap()
+                .to_hostname()
+                .len(),
+            63
+        );
     }
 }

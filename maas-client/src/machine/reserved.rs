@@ -43,7 +43,7 @@ pub fn reserved_by<'a>(tags: &'a [impl AsRef<str>], named: &[&str]) -> Option<&'
 pub(crate) struct ReservedTagCache(Mutex<BTreeSet<String>>);
 
 impl ReservedTagCache {
-    fn tags(&self) -> MutexGuard<'_, BTreeSet<String>> {
+    fn lock_tags(&self) -> MutexGuard<'_, BTreeSet<String>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -65,18 +65,18 @@ impl MachineFilter {
 
 impl DeployCheck {
     /// Builds the failed check for a machine that is reserved for a pool.
-    pub(super) fn reserved(machine: &Machine, tag: &str) -> Self {
+    pub(super) fn for_reserved_machine(machine: &Machine, tag: &str) -> Self {
         Self {
             system_id: machine.system_id.clone(),
             hostname: machine.hostname.clone(),
-            problems: vec![DeployProblem::reserved(tag)],
+            problems: vec![DeployProblem::for_reservation_tag(tag)],
             ..Self::default()
         }
     }
 }
 
 impl DeployProblem {
-    pub(super) fn reserved(tag: &str) -> Self {
+    pub(super) fn for_reservation_tag(tag: &str) -> Self {
         Self {
             code: "reserved".to_owned(),
             message: format!(
@@ -102,7 +102,7 @@ impl Machines {
             return self.allocate_unchecked(options).await;
         }
         let named = tag_strs(options.tags.as_ref());
-        let mut known = self.client.reserved_tags().tags().clone();
+        let mut known = self.client.reserved_tags().lock_tags().clone();
         loop {
             known.retain(|tag| !named.contains(&&**tag));
             let mut wanted = options.clone();
@@ -114,7 +114,7 @@ impl Machines {
                 Ok(machine) => machine,
                 // A cached tag was deleted along with its pool.
                 Err(error) if !known.is_empty() && error.fields().contains_key("not_tags") => {
-                    self.client.reserved_tags().tags().clear();
+                    self.client.reserved_tags().lock_tags().clear();
                     known.clear();
                     continue;
                 }
@@ -169,7 +169,7 @@ impl Machines {
             .filter(|name| name.starts_with(RESERVING_TAG))
             .collect();
         tags.insert(seen.to_owned());
-        self.client.reserved_tags().tags().clone_from(&tags);
+        self.client.reserved_tags().lock_tags().clone_from(&tags);
         tags
     }
 }

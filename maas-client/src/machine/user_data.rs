@@ -28,7 +28,10 @@ impl UserData {
 }
 
 /// Checks the user data among the options of a call.
-pub(super) fn check(given: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<(), Problem> {
+pub(super) fn validate_in_options(
+    given: &Map<String, Value>,
+    _: &mut Map<String, Value>,
+) -> Result<(), Problem> {
     let find = |name: &str| given.get(name).filter(|value| !value.is_null());
     let (plain, encoded) = (find("user_data"), find("user_data_base64"));
     if plain.is_some() && encoded.is_some() {

@@ -8,9 +8,9 @@ use user_data_checks::Platform;
 /// Maximum size of decompressed data to inspect.
 const MAX_DECOMPRESSED_BYTES: u64 = 16 << 20;
 
-struct Std;
+struct StdPlatform;
 
-impl Platform for Std {
+impl Platform for StdPlatform {
     /// Decompresses gzip data as cloud-init does. Other data is returned unchanged.
     fn decompress(data: &[u8]) -> Cow<'_, [u8]> {
         let mut inner = Vec::new();
@@ -41,7 +41,7 @@ impl Platform for Std {
 /// assert!(problems[0].starts_with("has an error on line 3"));
 /// ```
 pub fn user_data_problems(data: impl AsRef<[u8]>) -> Vec<String> {
-    user_data_checks::problems::<Std>(data.as_ref())
+    user_data_checks::problems::<StdPlatform>(data.as_ref())
 }
 
 /// Returns why a machine must not be deployed with this user data, or `None` if it can be.
@@ -49,7 +49,7 @@ pub fn user_data_problems(data: impl AsRef<[u8]>) -> Vec<String> {
 /// The data is unusable if it does not fit into a MAAS request, or if it is meant as a cloud-config that cloud-init would skip. Other formats, such
 /// as Ignition, are accepted; [`user_data_problems`] lists warnings for them. The returned text continues the phrase "the user data".
 pub fn user_data_error(data: &str) -> Option<String> {
-    user_data_checks::error::<Std>(data)
+    user_data_checks::error::<StdPlatform>(data)
 }
 
 /// Returns why MAAS would reject this user data as too large, or `None` if it fits. The returned text continues the phrase "the user data".
@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     fn format_problem(data: &[u8]) -> Option<&'static str> {
-        user_data_checks::format_problem::<Std>(data)
+        user_data_checks::format_problem::<StdPlatform>(data)
     }
 
     #[test]

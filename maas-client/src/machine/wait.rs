@@ -39,7 +39,7 @@ impl MachineHandle {
     /// [`MachineHandle::get`].
     pub async fn wait_deployed(&self, options: &WaitOptions) -> Result<Machine, Error> {
         let began = AtomicBool::new(false);
-        self.wait("deployed", options, |status| deploy_verdict(status, &began))
+        self.wait_for_verdict("deployed", options, |status| deploy_verdict(status, &began))
             .await
     }
 
@@ -48,7 +48,7 @@ impl MachineHandle {
     /// # Errors
     /// The same errors as [`MachineHandle::wait_deployed`].
     pub async fn wait_ready(&self, options: &WaitOptions) -> Result<Machine, Error> {
-        self.wait("ready", options, |status| {
+        self.wait_for_verdict("ready", options, |status| {
             status_verdict(status, NodeStatus::Ready)
         })
         .await
@@ -63,7 +63,8 @@ impl MachineHandle {
     pub async fn wait_tested(&self, options: &WaitOptions) -> Result<Machine, Error> {
         let mut options = options.clone();
         options.timeout = options.timeout.or(Some(SLOW_OPERATION_TIMEOUT));
-        self.wait("tested", &options, test_verdict).await
+        self.wait_for_verdict("tested", &options, test_verdict)
+            .await
     }
 
     /// Waits until the machine has been released. Returns `None` if the machine no longer exists, as happens to a VM
@@ -79,10 +80,11 @@ impl MachineHandle {
             }
             other => other,
         };
-        let seen = match self.wait("released", options, erasing).await {
+        let seen = match self.wait_for_verdict("released", options, erasing).await {
             Ok(machine) if machine.status == NodeStatus::DiskErasing => {
                 let longer = options.clone().timeout(SLOW_OPERATION_TIMEOUT);
-                self.wait("released", &longer, release_verdict).await
+                self.wait_for_verdict("released", &longer, release_verdict)
+                    .await
             }
             other => other,
         };
@@ -103,7 +105,7 @@ impl MachineHandle {
         status: NodeStatus,
         options: &WaitOptions,
     ) -> Result<Machine, Error> {
-        self.wait(status.name(), options, |now| status_verdict(now, status))
+        self.wait_for_verdict(status.name(), options, |now| status_verdict(now, status))
             .await
     }
 
@@ -161,7 +163,7 @@ struct CachedMachine {
 }
 
 impl MachineHandle {
-    async fn wait(
+    async fn wait_for_verdict(
         &self,
         goal: &str,
         options: &WaitOptions,
@@ -174,13 +176,13 @@ impl MachineHandle {
         let seen: Mutex<Option<CachedMachine>> = Mutex::new(None);
         let diagnosis: Mutex<Option<Diagnosis>> = Mutex::new(None);
         let poll = || async {
-            let machine = self.poll(&seen).await?;
+            let machine = self.poll_machine(&seen).await?;
             let state = machine.status_name.clone();
             Ok(match verdict_on(machine.status) {
                 Verdict::Reached => Observation::Reached(machine),
                 Verdict::Pending => Observation::Pending { state },
                 Verdict::Failed => {
-                    *diagnosis.lock().await = Some(self.diagnosis(&machine).await);
+                    *diagnosis.lock().await = Some(self.collect_diagnosis(&machine).await);
                     // The reason becomes an evidence line, which keeps the message short.
                     let reason = String::new();
                     Observation::Failed { state, reason }
@@ -203,14 +205,14 @@ impl MachineHandle {
     }
 
     /// Returns the machine. It is read again only after a status change event, or when the cached copy is old.
-    async fn poll(&self, seen: &Mutex<Option<CachedMachine>>) -> Result<Machine, Error> {
+    async fn poll_machine(&self, seen: &Mutex<Option<CachedMachine>>) -> Result<Machine, Error> {
         let mut seen = seen.lock().await;
         // The handle may hold a hostname, but events use the system ID.
         let system_id = seen
             .as_ref()
             .map_or(&self.system_id, |seen| &seen.machine.system_id);
         // Some users lack permission to read events.
-        let change = self.client.last_change(system_id).await.ok();
+        let change = self.client.last_status_event_id(system_id).await.ok();
         if let (Some(seen), Some(change)) = (&*seen, change)
             && seen.change == change
             && self.client.clock().since(seen.at) < FULL_POLL_INTERVAL

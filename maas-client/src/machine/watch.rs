@@ -59,7 +59,7 @@ pub(super) struct EventCursor {
 }
 
 /// The machines to read again.
-pub(super) enum Changed {
+pub(super) enum ChangedMachines {
     /// All machines, because some changes produce no event.
     All,
     /// The system IDs of the machines whose status changed.
@@ -68,8 +68,8 @@ pub(super) enum Changed {
 
 impl EventCursor {
     /// Returns the current position. Machines that are read afterwards are at least as recent.
-    pub(super) async fn now(client: &Client) -> Result<Self, Error> {
-        let (event, _) = client.changed_since(i64::MAX).await?;
+    pub(super) async fn at_latest_event(client: &Client) -> Result<Self, Error> {
+        let (event, _) = client.nodes_changed_since(i64::MAX).await?;
         Ok(Self {
             event,
             full_poll: client.clock().now(),
@@ -77,8 +77,11 @@ impl EventCursor {
     }
 
     /// Returns the changes since this position, and the position to store after reading them.
-    pub(super) async fn next_changes(&self, client: &Client) -> Result<(Changed, Self), Error> {
-        let (event, changed) = client.changed_since(self.event).await?;
+    pub(super) async fn next_changes(
+        &self,
+        client: &Client,
+    ) -> Result<(ChangedMachines, Self), Error> {
+        let (event, changed) = client.nodes_changed_since(self.event).await?;
         let is_due = client.clock().since(self.full_poll) >= FULL_POLL_INTERVAL;
         let full_poll = if is_due {
             client.clock().now()
@@ -86,9 +89,9 @@ impl EventCursor {
             self.full_poll
         };
         let changed = if is_due {
-            Changed::All
+            ChangedMachines::All
         } else {
-            Changed::These(changed)
+            ChangedMachines::These(changed)
         };
         Ok((changed, Self { event, full_poll }))
     }
@@ -115,7 +118,11 @@ fn fingerprint(machine: &Machine) -> u64 {
 impl WatchState {
     /// Compares machines with their last known state. `asked` are the requested IDs, which are absent if they no longer
     /// match the filter.
-    fn compare(&mut self, machines: List<Machine>, asked: &HashSet<String>) -> Vec<MachineChange> {
+    fn detect_changes(
+        &mut self,
+        machines: List<Machine>,
+        asked: &HashSet<String>,
+    ) -> Vec<MachineChange> {
         let mut changes = Vec::new();
         // Do not report a machine as removed just because it could not be parsed.
         let mut gone = match machines.unreadable() {
@@ -164,12 +171,12 @@ impl Machines {
     /// # Errors
     /// Yields an error from [`Machines::list`] in place of an item, which ends the watch. If MAAS is unreachable, the
     /// watch retries for 15 minutes first.
-    #[paged_by(changes)]
+    #[paged_by(next_watch_page)]
     pub fn watch(&self, filter: &MachineFilter) -> Pager<MachineChange> {
         let (machines, filter) = (self.clone(), filter.clone());
         Pager::new(move |page| {
             let (machines, filter) = (machines.clone(), filter.clone());
-            async move { machines.changes(&filter, page).await }
+            async move { machines.next_watch_page(&filter, page).await }
         })
         .endless()
     }
@@ -177,19 +184,19 @@ impl Machines {
 
 impl Machines {
     /// Returns the next page of changes for the watch that the `page` token identifies.
-    async fn changes(
+    async fn next_watch_page(
         &self,
         filter: &MachineFilter,
         page: Option<String>,
     ) -> Result<Page<MachineChange>, Error> {
         let watched = page.and_then(|name| self.client.take_watch(&name));
         let (changes, watched) = match watched {
-            None => self.begin(filter).await?,
+            None => self.start_watch(filter).await?,
             Some(mut watched) => {
                 let mut polls = 0;
                 loop {
                     let clock = self.client.clock();
-                    let changes = match self.poll(filter, &mut watched).await {
+                    let changes = match self.poll_changes(filter, &mut watched).await {
                         Err(error)
                             if is_transient_error(&error)
                                 && clock.since(watched.last_response_at) < MAX_OUTAGE =>
@@ -215,41 +222,41 @@ impl Machines {
         })
     }
 
-    async fn begin(
+    async fn start_watch(
         &self,
         filter: &MachineFilter,
     ) -> Result<(Vec<MachineChange>, WatchState), Error> {
         // Read the event position before listing, so that a concurrent change may be duplicated but is never missed.
         let mut watched = WatchState {
-            position: EventCursor::now(&self.client).await?,
+            position: EventCursor::at_latest_event(&self.client).await?,
             known: HashMap::new(),
             last_response_at: self.client.clock().now(),
         };
         let machines = self.list(filter).await?;
-        let mut changes = watched.compare(machines, &HashSet::new());
+        let mut changes = watched.detect_changes(machines, &HashSet::new());
         for change in &mut changes {
             change.kind = ChangeKind::Present;
         }
         Ok((changes, watched))
     }
 
-    async fn poll(
+    async fn poll_changes(
         &self,
         filter: &MachineFilter,
         watched: &mut WatchState,
     ) -> Result<Vec<MachineChange>, Error> {
         let (changed, position) = watched.position.next_changes(&self.client).await?;
         let changes = match changed {
-            Changed::All => {
+            ChangedMachines::All => {
                 let known = watched.known.keys().cloned().collect();
-                watched.compare(self.list(filter).await?, &known)
+                watched.detect_changes(self.list(filter).await?, &known)
             }
-            Changed::These(changed) => {
+            ChangedMachines::These(changed) => {
                 let mut changes = Vec::new();
                 for ids in changed.chunks(MAX_IDS_PER_REQUEST) {
                     let some = filter.clone().restrict_to_ids(ids);
                     let ids = some.system_id.iter().flatten().cloned().collect();
-                    changes.extend(watched.compare(self.list(&some).await?, &ids));
+                    changes.extend(watched.detect_changes(self.list(&some).await?, &ids));
                 }
                 changes
             }

@@ -28,19 +28,19 @@ impl Transport for FixedResponse {
 }
 
 /// Returns a sample value for a required argument.
-fn sample(kind: &Type) -> Value {
+fn sample_value(kind: &Type) -> Value {
     match kind.required().0 {
         Type::Boolean => true.into(),
         Type::Integer | Type::Count | Type::Number => 7.into(),
         Type::Secrets | Type::Map(_) => json!({"sample": "sample"}),
-        Type::List(kind) => json!([sample(kind)]),
+        Type::List(kind) => json!([sample_value(kind)]),
         Type::Choice(choices) => choices().values[0].label.into(),
         _ => "sample".into(),
     }
 }
 
 /// Returns the name to invoke a call by, and sample arguments for it.
-pub(crate) fn sampled(call: &'static Definition) -> (String, Map<String, Value>) {
+pub(crate) fn sample_invocation(call: &'static Definition) -> (String, Map<String, Value>) {
     let is_it = |other: &Definition| (other.name, other.function) == (call.name, call.function);
     let class = maas_client::CALLS
         .iter()
@@ -57,7 +57,7 @@ pub(crate) fn sampled(call: &'static Definition) -> (String, Map<String, Value>)
         .filter(|argument| !matches!(argument.kind, Type::Record(_) | Type::Optional(_)));
     let arguments = keys
         .chain(needed)
-        .map(|field| (field.name.to_owned(), sample(&field.kind)));
+        .map(|field| (field.name.to_owned(), sample_value(&field.kind)));
     (format!("{class}.{}", call.function), arguments.collect())
 }
 
@@ -65,7 +65,7 @@ pub(crate) fn sampled(call: &'static Definition) -> (String, Map<String, Value>)
 pub(crate) fn receive(call: usize, status: u16, body: Vec<u8>) {
     let calls = operations(maas_client::CALLS).count();
     let (call, _) = operations(maas_client::CALLS).nth(call % calls).unwrap();
-    let (name, arguments) = sampled(call);
+    let (name, arguments) = sample_invocation(call);
     let maas = Client::builder("http://127.0.0.1:5240/MAAS")
         .api_key("consumer:token:secret".parse().unwrap())
         .retry(RetryPolicy::never())

@@ -11,18 +11,18 @@ use maas_client::{
 };
 use testbed::{Fault, FaultKind, Testbed};
 
-async fn testbed() -> (Testbed, Client) {
+async fn start_testbed() -> (Testbed, Client) {
     let testbed = Testbed::builder()
         .speed(2000.0)
         .seed(1)
         .start()
         .await
         .unwrap();
-    let client = client(&testbed, testbed.maas_api_key());
+    let client = client_with_key(&testbed, testbed.maas_api_key());
     (testbed, client)
 }
 
-fn client(testbed: &Testbed, key: &str) -> Client {
+fn client_with_key(testbed: &Testbed, key: &str) -> Client {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     Client::builder(testbed.maas_url())
         .api_key(key.parse().unwrap())
@@ -40,7 +40,7 @@ fn client(testbed: &Testbed, key: &str) -> Client {
 
 #[tokio::test]
 async fn a_machine_is_allocated_deployed_and_released() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     assert_eq!(maas.version().await.unwrap().major_minor(), Some((3, 7)));
     assert!(maas.whoami().await.unwrap().is_superuser);
 
@@ -115,7 +115,7 @@ async fn a_machine_is_allocated_deployed_and_released() {
 
 #[tokio::test]
 async fn a_failed_deployment_ends_the_wait_with_a_reason() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node22").await.unwrap();
     let handle = maas.machine(&machine.system_id);
     handle.deploy(&DeployOptions::new()).await.unwrap();
@@ -128,7 +128,7 @@ async fn a_failed_deployment_ends_the_wait_with_a_reason() {
 
 #[tokio::test]
 async fn wait_fails_when_deployment_is_aborted() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas
         .machines()
         .allocate(&AllocateOptions::new().pool("default"))
@@ -149,7 +149,7 @@ async fn wait_fails_when_deployment_is_aborted() {
 
 #[tokio::test]
 async fn unmatched_constraints_and_missing_objects_have_specific_error_kinds() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let error = maas
         .machines()
         .allocate(&AllocateOptions::new().min_cpu(1000))
@@ -181,7 +181,7 @@ async fn unmatched_constraints_and_missing_objects_have_specific_error_kinds() {
 
 #[tokio::test]
 async fn invalid_api_key_error_names_the_wrong_part() {
-    let (testbed, _) = testbed().await;
+    let (testbed, _) = start_testbed().await;
     let key = testbed.maas_api_key();
     let parts: Vec<_> = key.split(':').collect();
     for (key, part) in [
@@ -198,7 +198,7 @@ async fn invalid_api_key_error_names_the_wrong_part() {
             "third part",
         ),
     ] {
-        let error = client(&testbed, &key).whoami().await.unwrap_err();
+        let error = client_with_key(&testbed, &key).whoami().await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Unauthorized);
         assert!(error.message().contains(part), "{error}");
         assert!(!format!("{error:?}").contains(parts[2]));
@@ -208,7 +208,7 @@ async fn invalid_api_key_error_names_the_wrong_part() {
 
 #[tokio::test]
 async fn allocation_with_lost_response_is_found_by_agent_name() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let lost = Fault::new("POST", "/MAAS/api/2.0/machines/", FaultKind::Refuse)
         .op("allocate")
         .deed_done()
@@ -235,7 +235,7 @@ async fn allocation_with_lost_response_is_found_by_agent_name() {
 
 #[tokio::test]
 async fn database_conflict_and_truncated_list_are_retried() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let busy = FaultKind::Status {
         status: 409,
         retry_after: Some(0),
@@ -263,7 +263,7 @@ async fn database_conflict_and_truncated_list_are_retried() {
 
 #[tokio::test]
 async fn zone_is_created_updated_and_deleted() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let zones = maas.zones();
     let zone = zones
         .create("az9", &CreateZone::new().description("nine"))
@@ -313,7 +313,7 @@ async fn zone_is_created_updated_and_deleted() {
 
 #[tokio::test]
 async fn resource_pool_is_created_updated_and_deleted() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let pools = maas.resource_pools();
     assert_eq!(pools.get(0).await.unwrap().name, "default");
     let pool = pools
@@ -332,7 +332,7 @@ async fn resource_pool_is_created_updated_and_deleted() {
 
 #[tokio::test]
 async fn subnet_is_created_updated_and_deleted() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let subnets = maas.subnets();
     let by_network = subnets.get("10.10.0.0/24").await.unwrap();
     assert_eq!(
@@ -353,7 +353,7 @@ async fn subnet_is_created_updated_and_deleted() {
 
 #[tokio::test]
 async fn machine_update_requires_admin() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node01").await.unwrap();
     let update = MachineUpdate::new()
         .description(Patch::Clear)
@@ -370,7 +370,7 @@ async fn machine_update_requires_admin() {
         ),
         ("", "pool-a")
     );
-    let user = client(&testbed, testbed.maas_user_api_key());
+    let user = client_with_key(&testbed, testbed.maas_user_api_key());
     let error = user
         .machine(&machine.system_id)
         .update(&update)
@@ -441,7 +441,7 @@ async fn wrong_url_scheme_or_path_fails_with_hint() {
 
 #[tokio::test]
 async fn html_response_error_names_the_url_to_check() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let page = FaultKind::Status {
         status: 200,
         retry_after: None,

@@ -24,15 +24,15 @@ pub(crate) struct Request {
 
 impl Request {
     /// Returns the path relative to the API base, and the `op` parameter. `None` for a path outside the API.
-    pub(crate) fn target(&self) -> Option<(&str, Option<&str>)> {
+    pub(crate) fn api_path_and_op(&self) -> Option<(&str, Option<&str>)> {
         let (path, query) = self.path.split_once('?').unwrap_or((&self.path, ""));
         let op = query.split('&').find_map(|pair| pair.strip_prefix("op="));
         Some((path.strip_prefix("/MAAS/api/2.0/")?, op))
     }
 
     /// Finds the client call whose method, path and operation match this request.
-    pub(crate) fn call(&self) -> Option<(&'static Definition, &'static Operation)> {
-        let (path, op) = self.target()?;
+    pub(crate) fn matching_client_call(&self) -> Option<(&'static Definition, &'static Operation)> {
+        let (path, op) = self.api_path_and_op()?;
         operations(maas_client::CALLS)
             .filter(|(_, operation)| operation.method == self.method && operation.op == op)
             .filter(|(_, operation)| matches_template(operation.path, path))
@@ -68,7 +68,7 @@ pub(crate) struct Response {
 
 impl Response {
     /// Rebuilds the recorded HTTP response.
-    pub(crate) fn http(&self) -> http::Response<bytes::Bytes> {
+    pub(crate) fn to_http_response(&self) -> http::Response<bytes::Bytes> {
         let body = match (&self.json, &self.text) {
             (Some(json), _) => json.to_string(),
             (None, Some(text)) => text.clone(),
@@ -87,12 +87,12 @@ impl Response {
     }
 }
 
-pub(crate) fn recordings() -> PathBuf {
+pub(crate) fn recordings_dir() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../tests/recordings")
 }
 
 /// All exchanges, in the order in which they were made.
-pub(crate) fn exchanges() -> Vec<Exchange> {
+pub(crate) fn load_exchanges() -> Vec<Exchange> {
     let folders = [
         "maas-3.7.3",
         "maas-3.7.3-layouts",
@@ -101,7 +101,7 @@ pub(crate) fn exchanges() -> Vec<Exchange> {
     ];
     let mut files: Vec<_> = folders
         .iter()
-        .flat_map(|folder| fs::read_dir(recordings().join(folder)).unwrap())
+        .flat_map(|folder| fs::read_dir(recordings_dir().join(folder)).unwrap())
         .map(|entry| entry.unwrap().path())
         .filter(|path| {
             path.extension()

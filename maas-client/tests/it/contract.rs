@@ -65,15 +65,15 @@ const RENAMED_PARAMETERS: &[(&str, &str, &str)] = &[
     ("ip_address.reserve", "ip_address", "ip"),
 ];
 
-fn read<T: DeserializeOwned>(file: &str) -> T {
-    let file = common::recordings().join(file);
+fn read_recording<T: DeserializeOwned>(file: &str) -> T {
+    let file = common::recordings_dir().join(file);
     serde_json::from_slice(&fs::read(file).unwrap()).unwrap()
 }
 
-type Key = (String, String, Option<String>);
+type EndpointKey = (String, String, Option<String>);
 
 /// Builds a key from the method, path and operation. Drops placeholder names, which differ in the API description.
-fn key(method: &str, path: &str, op: Option<&str>) -> Key {
+fn endpoint_key(method: &str, path: &str, op: Option<&str>) -> EndpointKey {
     let mut shape = String::new();
     for part in path.split('?').next().unwrap().split('/') {
         shape.push('/');
@@ -82,23 +82,23 @@ fn key(method: &str, path: &str, op: Option<&str>) -> Key {
     (method.to_owned(), shape, op.map(str::to_owned))
 }
 
-fn endpoints() -> BTreeMap<Key, String> {
+fn load_maas_endpoints() -> BTreeMap<EndpointKey, String> {
     let both = ["3.7.3", "3.8.0a1"]
-        .map(|version| read::<Vec<Endpoint>>(&format!("endpoints-{version}.json")));
+        .map(|version| read_recording::<Vec<Endpoint>>(&format!("endpoints-{version}.json")));
     both.into_iter()
         .flatten()
         .map(|endpoint| {
             let path = endpoint.path.replacen("/MAAS/api/2.0/", "", 1);
-            let key = key(&endpoint.method, &path, endpoint.op.as_deref());
+            let key = endpoint_key(&endpoint.method, &path, endpoint.op.as_deref());
             (key, path)
         })
         .collect()
 }
 
-fn client_calls() -> BTreeMap<Key, (&'static Definition, &'static Operation)> {
+fn client_calls() -> BTreeMap<EndpointKey, (&'static Definition, &'static Operation)> {
     operations(maas_client::CALLS)
         .map(|(call, operation)| {
-            let key = key(operation.method, operation.path, operation.op);
+            let key = endpoint_key(operation.method, operation.path, operation.op);
             (key, (call, operation))
         })
         .collect()
@@ -106,7 +106,7 @@ fn client_calls() -> BTreeMap<Key, (&'static Definition, &'static Operation)> {
 
 #[test]
 fn every_maas_endpoint_has_a_client_method() {
-    let (endpoints, known) = (endpoints(), client_calls());
+    let (endpoints, known) = (load_maas_endpoints(), client_calls());
     assert_eq!(endpoints.len(), 385);
     let missing: Vec<_> = endpoints
         .iter()
@@ -147,9 +147,9 @@ fn sent_parameters(call: &Definition, operation: &Operation) -> BTreeSet<&'stati
 fn client_can_send_every_maas_parameter() {
     let known = client_calls();
     let mut missing = Vec::new();
-    for described in read::<Parameters>("parameters-3.7.3.json").calls {
+    for described in read_recording::<Parameters>("parameters-3.7.3.json").calls {
         let Endpoint { path, method, op } = &described.endpoint;
-        let Some((call, operation)) = known.get(&key(method, path, op.as_deref())) else {
+        let Some((call, operation)) = known.get(&endpoint_key(method, path, op.as_deref())) else {
             continue;
         };
         let sent = sent_parameters(call, operation);
@@ -192,12 +192,13 @@ fn storage_changes_require_admin() {
 fn every_recorded_request_field_is_supported() {
     let mut missing = BTreeSet::new();
     let mut seen = 0;
-    for exchange in common::exchanges() {
+    for exchange in common::load_exchanges() {
         let taken = exchange
             .response
             .as_ref()
             .is_some_and(|response| response.status < 300);
-        let Some((call, operation)) = exchange.request.call().filter(|_| taken) else {
+        let Some((call, operation)) = exchange.request.matching_client_call().filter(|_| taken)
+        else {
             continue;
         };
         let sent = sent_parameters(call, operation);

@@ -12,7 +12,7 @@ use wiremock::{
     matchers::{method, path},
 };
 
-use crate::wire::server;
+use crate::wire::start_mock_server;
 
 async fn mock_response(server: &MockServer, verb: &str, to: &str, response: ResponseTemplate) {
     let mock = Mock::given(method(verb)).and(path(format!("/MAAS/api/2.0/{to}")));
@@ -34,7 +34,7 @@ async fn last_request_body(server: &MockServer) -> String {
 /// rejects an update that omits the parent.
 #[tokio::test]
 async fn device_update_resends_parent() {
-    let (server, maas) = server().await;
+    let (server, maas) = start_mock_server().await;
     let device = json!({"system_id": "7fm3xm", "hostname": "nas", "parent": "p77gwg"});
     for verb in ["GET", "PUT"] {
         mock_json(&server, verb, "devices/7fm3xm/", device.clone()).await;
@@ -52,7 +52,7 @@ async fn device_update_resends_parent() {
 /// If the text is omitted, `DHCPSnippetForm` in `forms/dhcpsnippet.py` replaces the text with its ID.
 #[tokio::test]
 async fn dhcp_snippet_update_keeps_value_and_can_clear_subnet() {
-    let (server, maas) = server().await;
+    let (server, maas) = start_mock_server().await;
     let snippet = json!({"id": 1, "name": "a", "value": "option x;", "subnet": {"id": 3}});
     mock_json(&server, "GET", "dhcp-snippets/1/", snippet.clone()).await;
     mock_json(&server, "PUT", "dhcp-snippets/1/", snippet).await;
@@ -81,7 +81,7 @@ async fn dhcp_snippet_update_keeps_value_and_can_clear_subnet() {
 /// `BootSourceForm.clean_keyring_data` in `forms/__init__.py` cannot read the stored keyring.
 #[tokio::test]
 async fn boot_source_update_resends_stored_keyring() {
-    let (server, maas) = server().await;
+    let (server, maas) = start_mock_server().await;
     let source = json!({"id": 2, "url": "http://images/", "keyring_data": "YWJj"});
     mock_json(&server, "GET", "boot-sources/2/", source.clone()).await;
     mock_json(&server, "PUT", "boot-sources/2/", source).await;
@@ -100,7 +100,7 @@ async fn boot_source_update_resends_stored_keyring() {
 /// `OidcProvidersHandler.create` in `api/oidc_providers.py` fails if any of the checked fields is missing.
 #[tokio::test]
 async fn oidc_provider_creation_fills_in_defaults() {
-    let (server, maas) = server().await;
+    let (server, maas) = start_mock_server().await;
     mock_json(&server, "GET", "version/", json!({"version": "3.8.0"})).await;
     mock_json(
         &server,
@@ -127,7 +127,7 @@ async fn oidc_provider_creation_fills_in_defaults() {
 /// `separate_fqdn` in `models/dnsresource.py` looks for `_sip._tcp.lab` in the domain `test`.
 #[tokio::test]
 async fn srv_and_wildcard_records_use_longest_matching_domain() {
-    let (server, maas) = server().await;
+    let (server, maas) = start_mock_server().await;
     let domains = json!([{"id": 1, "name": "test"}, {"id": 2, "name": "lab.test"}]);
     mock_json(&server, "GET", "domains/", domains).await;
     mock_json(&server, "POST", "dnsresourcerecords/", json!({"id": 1})).await;
@@ -154,7 +154,7 @@ async fn srv_and_wildcard_records_use_longest_matching_domain() {
 
 #[tokio::test]
 async fn created_logical_volume_is_returned_with_all_fields() {
-    let (server, maas) = server().await;
+    let (server, maas) = start_mock_server().await;
     let half = json!({"id": 88, "name": "vg1-lv0", "size": 4_194_304});
     mock_json(&server, "POST", "nodes/8yhmne/volume-group/3/", half).await;
     let groups = maas.volume_groups("8yhmne");
@@ -173,7 +173,7 @@ async fn created_logical_volume_is_returned_with_all_fields() {
 /// `InterfaceHandler.update` in `api/interfaces.py` reads `parent` for a VLAN only.
 #[tokio::test]
 async fn interface_update_sends_parent_as_parents() {
-    let (server, maas) = server().await;
+    let (server, maas) = start_mock_server().await;
     mock_json(
         &server,
         "PUT",
@@ -188,7 +188,7 @@ async fn interface_update_sends_parent_as_parents() {
 
 #[tokio::test]
 async fn missing_and_duplicate_objects_are_not_reported_as_server_errors() {
-    let (server, maas) = server().await;
+    let (server, maas) = start_mock_server().await;
     for (verb, to, status, text) in [
         (
             "DELETE",

@@ -11,9 +11,9 @@ use maas_client::{
 };
 use testbed::{Fault, FaultKind, Testbed, maas::Timings};
 
-use crate::operations::client;
+use crate::operations::client_with_key;
 
-async fn region() -> (Testbed, Client) {
+async fn start_testbed() -> (Testbed, Client) {
     let mut timings = Timings::default();
     timings.deploy = Duration::from_secs(600);
     let testbed = Testbed::builder()
@@ -24,7 +24,7 @@ async fn region() -> (Testbed, Client) {
         .start()
         .await
         .unwrap();
-    let client = client(&testbed, testbed.maas_api_key());
+    let client = client_with_key(&testbed, testbed.maas_api_key());
     (testbed, client)
 }
 
@@ -34,7 +34,7 @@ fn deploy_options_for<const N: usize>(hostnames: [&str; N]) -> DeployAny {
         .deployment(DeployOptions::new().distro_series("jammy"))
 }
 
-async fn status(maas: &Client, hostname: &str) -> NodeStatus {
+async fn machine_status(maas: &Client, hostname: &str) -> NodeStatus {
     maas.machines().find(hostname).await.unwrap().status
 }
 
@@ -47,7 +47,7 @@ fn hostnames_in_details(error: &Error, part: &str) -> Vec<String> {
 }
 
 /// Returns the evidence of why no machine matches.
-fn reason(error: &maas_client::Error) -> String {
+fn no_match_evidence(error: &maas_client::Error) -> String {
     let mut evidence = error.evidence().iter();
     let reason = evidence.find(|(label, _)| label == "reason");
     reason.unwrap().1.to_string()
@@ -55,7 +55,7 @@ fn reason(error: &maas_client::Error) -> String {
 
 #[tokio::test]
 async fn a_machine_that_fails_is_replaced_and_an_undeployable_machine_is_skipped() {
-    let (testbed, maas) = region().await;
+    let (testbed, maas) = start_testbed().await;
     let bare = maas.machine(&maas.machines().find("node01").await.unwrap());
     let blank = StorageLayoutOptions::new();
     bare.set_storage_layout(StorageLayout::Blank, &blank)
@@ -86,8 +86,8 @@ async fn a_machine_that_fails_is_replaced_and_an_undeployable_machine_is_skipped
     assert_eq!(done.failed[0].reason, "no DHCP answer");
     assert_eq!(done.skipped[0].hostname, "node01");
     assert_eq!(done.skipped[0].problems[0].code, "root_filesystem");
-    assert_eq!(status(&maas, "node01").await, NodeStatus::Ready);
-    assert_eq!(status(&maas, "node02").await, NodeStatus::Broken);
+    assert_eq!(machine_status(&maas, "node01").await, NodeStatus::Ready);
+    assert_eq!(machine_status(&maas, "node02").await, NodeStatus::Broken);
 
     // Two rounds of deployments take 20 minutes. Machines are listed only after an event, or every two minutes.
     let requests = testbed.history().requests();
@@ -100,7 +100,7 @@ async fn a_machine_that_fails_is_replaced_and_an_undeployable_machine_is_skipped
 
 #[tokio::test]
 async fn timed_out_machine_is_released_instead_of_marked_broken() {
-    let (testbed, maas) = region().await;
+    let (testbed, maas) = start_testbed().await;
     testbed
         .region()
         .slow_deploy("node01", Duration::from_secs(7200));
@@ -123,14 +123,14 @@ async fn timed_out_machine_is_released_instead_of_marked_broken() {
     assert_eq!(error.details().unwrap()["missing"], 1);
     let late = maas.machine(&maas.machines().find("node01").await.unwrap());
     late.wait_released(&WaitOptions::new()).await.unwrap();
-    assert_eq!(status(&maas, "node01").await, NodeStatus::Ready);
-    assert_eq!(status(&maas, "node02").await, NodeStatus::Deployed);
+    assert_eq!(machine_status(&maas, "node01").await, NodeStatus::Ready);
+    assert_eq!(machine_status(&maas, "node02").await, NodeStatus::Deployed);
     testbed.stop().await;
 }
 
 #[tokio::test]
 async fn deployment_recovers_from_lost_responses() {
-    let (testbed, maas) = region().await;
+    let (testbed, maas) = start_testbed().await;
     for (operation, is_done) in [
         ("allocate", true),
         ("allocate", false),
@@ -159,7 +159,7 @@ async fn deployment_recovers_from_lost_responses() {
 
 #[tokio::test]
 async fn deployment_survives_maas_restart() {
-    let (testbed, maas) = region().await;
+    let (testbed, maas) = start_testbed().await;
     let unavailable = FaultKind::Status {
         status: 503,
         retry_after: None,
@@ -182,7 +182,7 @@ async fn deployment_survives_maas_restart() {
 
 #[tokio::test]
 async fn wait_continues_through_proxy_503_errors() {
-    let (testbed, maas) = region().await;
+    let (testbed, maas) = start_testbed().await;
     let wanted = AllocateOptions::new().hostname("node01");
     let machine = maas.machines().allocate(&wanted).await.unwrap();
     let handle = maas.machine(&machine);
@@ -203,7 +203,7 @@ async fn wait_continues_through_proxy_503_errors() {
 
 #[tokio::test]
 async fn watch_resumes_after_maas_restart() {
-    let (testbed, maas) = region().await;
+    let (testbed, maas) = start_testbed().await;
     let free = MachineFilter::new()
         .hostname("node01")
         .status(NodeStatus::Ready);
@@ -237,7 +237,7 @@ async fn watch_resumes_after_maas_restart() {
 
 #[tokio::test]
 async fn a_machine_that_another_user_allocates_is_replaced() {
-    let (testbed, maas) = region().await;
+    let (testbed, maas) = start_testbed().await;
     let taken = maas.machines().find("node01").await.unwrap().system_id;
     let region = testbed.region();
     let reallocation = async {
@@ -276,7 +276,7 @@ enum CompetingAction {
 
 #[tokio::test]
 async fn machine_reallocated_by_same_user_is_neither_returned_nor_released() {
-    let (testbed, maas) = region().await;
+    let (testbed, maas) = start_testbed().await;
     let own_name = deploy_options_for(["node01"]);
     let shared_name = own_name.clone().deployment(
         DeployOptions::new()
@@ -339,7 +339,7 @@ async fn machine_reallocated_by_same_user_is_neither_returned_nor_released() {
 
 #[tokio::test]
 async fn deployed_machines_are_found_by_agent_name() {
-    let (testbed, maas) = region().await;
+    let (testbed, maas) = start_testbed().await;
     let deployment = DeployOptions::new()
         .distro_series("jammy")
         .agent_name("fleet");
@@ -356,7 +356,7 @@ async fn deployed_machines_are_found_by_agent_name() {
         .agent_name("fleet");
     let of_one = maas.machines().allocate(&one).await.unwrap_err();
     for error in [error, of_one] {
-        let reason = reason(&error);
+        let reason = no_match_evidence(&error);
         assert!(
             reason.contains("is already set on node01 (Deployed), node02 (Deployed); "),
             "{error}"
@@ -368,7 +368,7 @@ async fn deployed_machines_are_found_by_agent_name() {
 
 #[tokio::test]
 async fn deployed_machine_reallocated_during_batch_is_replaced() {
-    let (testbed, maas) = region().await;
+    let (testbed, maas) = start_testbed().await;
     testbed
         .region()
         .slow_deploy("node02", Duration::from_secs(1800));
@@ -395,13 +395,13 @@ async fn deployed_machine_reallocated_during_batch_is_replaced() {
     let mut deployed: Vec<_> = done.machines.iter().map(|it| &*it.hostname).collect();
     deployed.sort_unstable();
     assert_eq!(deployed, ["node02", "node03"]);
-    assert_eq!(status(&maas, "node01").await, NodeStatus::Allocated);
+    assert_eq!(machine_status(&maas, "node01").await, NodeStatus::Allocated);
     testbed.stop().await;
 }
 
 #[tokio::test]
 async fn a_deployment_can_wait_for_a_machine_to_be_released() {
-    let (testbed, maas) = region().await;
+    let (testbed, maas) = start_testbed().await;
     let busy = maas
         .machines()
         .allocate(&AllocateOptions::new().hostname("node01"))
@@ -414,7 +414,7 @@ async fn a_deployment_can_wait_for_a_machine_to_be_released() {
         .await;
     let error = error.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NoMatchingMachine);
-    assert_eq!(reason(&error), "node01 is Allocated");
+    assert_eq!(no_match_evidence(&error), "node01 is Allocated");
 
     let patient = WaitOptions::new().timeout(Duration::from_secs(3600));
     let release = async {
@@ -432,7 +432,7 @@ async fn a_deployment_can_wait_for_a_machine_to_be_released() {
         .deploy_any(&deploy_options_for(["node99"]), &patient)
         .await;
     assert_eq!(
-        reason(&missing.unwrap_err()),
+        no_match_evidence(&missing.unwrap_err()),
         "no machine matches `hostname`"
     );
     assert!(testbed.clock().now().duration_since(began).as_secs() < 600);
@@ -450,7 +450,7 @@ async fn a_deployment_can_wait_for_a_machine_to_be_released() {
 
 #[tokio::test]
 async fn allocation_error_names_the_too_strict_constraint() {
-    let (testbed, _) = region().await;
+    let (testbed, _) = start_testbed().await;
     let maas = Client::builder(testbed.maas_url()).api_key(testbed.maas_api_key().parse().unwrap());
     let maas = maas.build().unwrap();
     let conditions = AllocateOptions::new()
@@ -459,7 +459,7 @@ async fn allocation_error_names_the_too_strict_constraint() {
         .zone("zone-a")
         .pool("pool-a");
     let error = maas.machines().allocate(&conditions).await.unwrap_err();
-    let first = reason(&error);
+    let first = no_match_evidence(&error);
     assert!(
         first.contains("node14 would match without `zone`"),
         "{error}"
@@ -468,7 +468,7 @@ async fn allocation_error_names_the_too_strict_constraint() {
     // The explanation is cached, so a retry sends only the allocation request.
     testbed.history().clear();
     let again = maas.machines().allocate(&conditions).await.unwrap_err();
-    assert_eq!(reason(&again), first);
+    assert_eq!(no_match_evidence(&again), first);
     assert_eq!(testbed.history().requests().len(), 1);
     testbed.stop().await;
 }

@@ -6,11 +6,11 @@ use maas_client::{
 };
 use serde_json::{Value, json};
 
-use crate::operations::testbed;
+use crate::operations::start_testbed;
 
 #[tokio::test]
 async fn describe_uses_names_and_omits_empty_values() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node02").await.unwrap();
     let own = machine.interface_set[0].vlan.as_ref().unwrap();
     let vlans = maas.vlans(own.fabric_id);
@@ -45,7 +45,7 @@ async fn describe_uses_names_and_omits_empty_values() {
 /// Applying a description in another region creates its tags with their kernel options. Existing tags are unchanged.
 #[tokio::test]
 async fn description_copies_tag_kernel_options_to_another_region() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let tags = maas.tags();
     let options = CreateTag::new().kernel_opts("iommu=pt");
     tags.create("passthrough", &options).await.unwrap();
@@ -55,7 +55,7 @@ async fn description_copies_tag_kernel_options_to_another_region() {
     let description = handle.description().await.unwrap();
     assert_eq!(handle.plan(&description).await.unwrap(), []);
 
-    let (other, there) = crate::operations::testbed().await;
+    let (other, there) = crate::operations::start_testbed().await;
     let machine = there.machine(&there.machines().find("node02").await.unwrap());
     machine.apply(&description).await.unwrap();
     let tag = there.tags().get("passthrough").await.unwrap();

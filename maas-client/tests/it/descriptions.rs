@@ -16,7 +16,7 @@ use proptest::{collection::vec, option, prelude::*, sample::select, test_runner:
 use testbed::Testbed;
 
 const GB: u64 = 1_000_000_000;
-const DEVICES: [&str; 9] = [
+const DEVICE_NAMES: [&str; 9] = [
     "sda",
     "sda-part1",
     "sda-part2",
@@ -28,7 +28,7 @@ const DEVICES: [&str; 9] = [
     "vg0-a",
 ];
 
-fn filesystem() -> impl Strategy<Value = FilesystemDescription> {
+fn arbitrary_filesystem() -> impl Strategy<Value = FilesystemDescription> {
     let place = select(vec!["/", "/srv", "/var", "/boot/efi", ""]);
     let fstype = select(vec!["ext4", "xfs", "fat32", "swap"]);
     (
@@ -44,7 +44,7 @@ fn filesystem() -> impl Strategy<Value = FilesystemDescription> {
         })
 }
 
-fn size() -> impl Strategy<Value = Option<u64>> {
+fn arbitrary_size() -> impl Strategy<Value = Option<u64>> {
     select(vec![
         None,
         None,
@@ -55,17 +55,20 @@ fn size() -> impl Strategy<Value = Option<u64>> {
     ])
 }
 
-fn disk(name: &'static str) -> impl Strategy<Value = DiskDescription> {
-    let partition = (size(), any::<bool>(), option::of(filesystem())).prop_map(
-        |(size, bootable, filesystem)| {
+fn arbitrary_disk(name: &'static str) -> impl Strategy<Value = DiskDescription> {
+    let partition = (
+        arbitrary_size(),
+        any::<bool>(),
+        option::of(arbitrary_filesystem()),
+    )
+        .prop_map(|(size, bootable, filesystem)| {
             let mut partition = PartitionDescription::new().bootable(bootable);
             (partition.size, partition.filesystem) = (size, filesystem);
             partition
-        },
-    );
+        });
     (
         vec(partition, 0..4),
-        option::weighted(0.2, filesystem()),
+        option::weighted(0.2, arbitrary_filesystem()),
         prop::bool::weighted(0.3),
     )
         .prop_map(move |(partitions, filesystem, boot)| {
@@ -78,15 +81,17 @@ fn disk(name: &'static str) -> impl Strategy<Value = DiskDescription> {
         })
 }
 
-fn devices(count: impl Into<prop::collection::SizeRange>) -> impl Strategy<Value = Vec<String>> {
-    vec(select(DEVICES.to_vec()).prop_map(str::to_owned), count)
+fn arbitrary_device_names(
+    count: impl Into<prop::collection::SizeRange>,
+) -> impl Strategy<Value = Vec<String>> {
+    vec(select(DEVICE_NAMES.to_vec()).prop_map(str::to_owned), count)
 }
 
-fn storage() -> impl Strategy<Value = MachineDescription> {
+fn arbitrary_storage() -> impl Strategy<Value = MachineDescription> {
     let raid = (
         select(vec![RaidLevel::Raid0, RaidLevel::Raid1, RaidLevel::Raid5]),
-        devices(1..4),
-        option::of(filesystem()),
+        arbitrary_device_names(1..4),
+        option::of(arbitrary_filesystem()),
     )
         .prop_map(|(level, devices, filesystem)| {
             let mut raid = RaidDescription::new()
@@ -97,28 +102,33 @@ fn storage() -> impl Strategy<Value = MachineDescription> {
             raid
         });
     let volume = |name| {
-        (size(), option::of(filesystem())).prop_map(move |(size, filesystem)| {
-            let mut volume = VolumeDescription::new().name(name);
-            (volume.size, volume.filesystem) = (size, filesystem);
-            volume
-        })
+        (arbitrary_size(), option::of(arbitrary_filesystem())).prop_map(
+            move |(size, filesystem)| {
+                let mut volume = VolumeDescription::new().name(name);
+                (volume.size, volume.filesystem) = (size, filesystem);
+                volume
+            },
+        )
     };
     let volumes = (option::of(volume("a")), option::of(volume("b")));
-    let group = (devices(1..3), volumes).prop_map(|(devices, (a, b))| {
+    let group = (arbitrary_device_names(1..3), volumes).prop_map(|(devices, (a, b))| {
         let volumes: Vec<_> = a.into_iter().chain(b).collect();
         VolumeGroupDescription::new()
             .name("vg0")
             .devices(devices)
             .volumes(volumes)
     });
-    let bcache = devices(2..=2).prop_map(|devices| {
+    let bcache = arbitrary_device_names(2..=2).prop_map(|devices| {
         BcacheDescription::new()
             .name("bcache0")
             .backing_device(devices[0].as_str())
             .cache_device(devices[1].as_str())
     });
     (
-        (option::of(disk("sda")), option::of(disk("sdb"))),
+        (
+            option::of(arbitrary_disk("sda")),
+            option::of(arbitrary_disk("sdb")),
+        ),
         option::weighted(0.3, raid),
         option::weighted(0.3, group),
         option::weighted(0.1, bcache),
@@ -139,7 +149,7 @@ fn storage() -> impl Strategy<Value = MachineDescription> {
 }
 
 /// Generates links to the simulated region's subnets. Two subnets share a VLAN, and the third is on another VLAN.
-fn links() -> impl Strategy<Value = Option<Vec<LinkDescription>>> {
+fn arbitrary_links() -> impl Strategy<Value = Option<Vec<LinkDescription>>> {
     let subnet = select(vec!["10.10.0.0/24", "10.20.0.0/24", "2001:db8::/64"]);
     let address = select(vec![
         None,
@@ -166,15 +176,20 @@ fn links() -> impl Strategy<Value = Option<Vec<LinkDescription>>> {
     option::of(vec(link, 0..3))
 }
 
-fn network(vlans: Vec<i64>) -> impl Strategy<Value = MachineDescription> {
+fn arbitrary_network(vlans: Vec<i64>) -> impl Strategy<Value = MachineDescription> {
     let vlan = select(vlans);
     let mtu = || option::weighted(0.2, select(vec![1400_u32, 1500, 9000]));
     let nic = |name| {
-        (option::weighted(0.4, vlan.clone()), mtu(), links()).prop_map(move |(vlan, mtu, links)| {
-            let mut nic = InterfaceDescription::new().name(name);
-            (nic.vlan, nic.mtu, nic.links) = (vlan, mtu, links);
-            nic
-        })
+        (
+            option::weighted(0.4, vlan.clone()),
+            mtu(),
+            arbitrary_links(),
+        )
+            .prop_map(move |(vlan, mtu, links)| {
+                let mut nic = InterfaceDescription::new().name(name);
+                (nic.vlan, nic.mtu, nic.links) = (vlan, mtu, links);
+                nic
+            })
     };
     let parents = select(vec![
         vec!["eth0", "eth1"],
@@ -182,18 +197,18 @@ fn network(vlans: Vec<i64>) -> impl Strategy<Value = MachineDescription> {
         vec!["eth0"],
         vec!["br0"],
     ]);
-    let bond = (parents, mtu(), links()).prop_map(|(parents, mtu, links)| {
+    let bond = (parents, mtu(), arbitrary_links()).prop_map(|(parents, mtu, links)| {
         let mut bond = BondDescription::new().name("bond0").parents(parents);
         (bond.mtu, bond.links) = (mtu, links);
         bond
     });
     let below = || select(vec!["eth0", "eth1", "bond0", "br0"]);
-    let tagged = (below(), vlan.clone(), links()).prop_map(|(parent, vlan, links)| {
+    let tagged = (below(), vlan.clone(), arbitrary_links()).prop_map(|(parent, vlan, links)| {
         let mut tagged = VlanDescription::new().parent(parent).vlan(vlan);
         tagged.links = links;
         tagged
     });
-    let bridge = (below(), links()).prop_map(|(parent, links)| {
+    let bridge = (below(), arbitrary_links()).prop_map(|(parent, links)| {
         let mut bridge = BridgeDescription::new().name("br0").parent(parent);
         bridge.links = links;
         bridge
@@ -216,7 +231,7 @@ fn network(vlans: Vec<i64>) -> impl Strategy<Value = MachineDescription> {
         })
 }
 
-fn settings() -> impl Strategy<Value = MachineDescription> {
+fn arbitrary_settings() -> impl Strategy<Value = MachineDescription> {
     let tags = vec(select(vec!["ssd", "database", "with space"]), 0..3);
     let gone = vec(select(vec!["gpu", "rack1", "database"]), 0..2);
     (
@@ -339,7 +354,7 @@ impl Fixture {
     }
 
     /// Applies the descriptions to one machine in sequence, and returns how many were accepted.
-    async fn run(
+    async fn apply_and_verify(
         &self,
         layout: &StorageLayout,
         descriptions: &[MachineDescription],
@@ -394,7 +409,7 @@ impl Fixture {
 }
 
 /// Runs the property test. Requires some descriptions to be accepted, so that it cannot pass vacuously.
-fn check(strategy: impl Strategy<Value = MachineDescription>) {
+fn run_property_test(strategy: impl Strategy<Value = MachineDescription>) {
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let fixture = runtime.block_on(Fixture::start());
     let layouts = select(vec![
@@ -411,7 +426,10 @@ fn check(strategy: impl Strategy<Value = MachineDescription>) {
     };
     let outcome =
         TestRunner::new(config).run(&(layouts, vec(strategy, 1..4)), |(layout, descriptions)| {
-            accepted.set(accepted.get() + runtime.block_on(fixture.run(&layout, &descriptions))?);
+            accepted.set(
+                accepted.get()
+                    + runtime.block_on(fixture.apply_and_verify(&layout, &descriptions))?,
+            );
             Ok(())
         });
     if let Err(error) = outcome {
@@ -426,7 +444,7 @@ fn check(strategy: impl Strategy<Value = MachineDescription>) {
 
 #[test]
 fn storage_description_is_fully_applied_or_changes_nothing() {
-    check(storage());
+    run_property_test(arbitrary_storage());
 }
 
 #[test]
@@ -448,10 +466,10 @@ fn network_description_is_fully_applied_or_changes_nothing() {
             .map(|vlan| vlan.id)
             .collect()
     });
-    check(network(vlans));
+    run_property_test(arbitrary_network(vlans));
 }
 
 #[test]
 fn settings_description_is_fully_applied_or_changes_nothing() {
-    check(settings());
+    run_property_test(arbitrary_settings());
 }

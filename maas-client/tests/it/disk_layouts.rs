@@ -8,11 +8,11 @@ use maas_client::{
     ReleaseOptions, StorageLayout, StorageLayoutOptions, UploadOptions, WaitOptions,
 };
 
-use crate::common::recordings;
-use crate::operations::testbed;
+use crate::common::recordings_dir;
+use crate::operations::start_testbed;
 
 /// Uploads a VMware ESXi image and tags a disk as an SSD for bcache. Returns the machine's system ID.
-async fn prepare(maas: &Client) -> String {
+async fn set_up_esxi_image_and_ssd(maas: &Client) -> String {
     let mut image = tempfile::NamedTempFile::new().unwrap();
     image.write_all(b"an image").unwrap();
     let (images, options) = (maas.boot_resources(), UploadOptions::new());
@@ -31,10 +31,10 @@ async fn deploy_with_layout(maas: &Client, layout: StorageLayout, system: &str) 
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
     let none = StorageLayoutOptions::new();
     handle.set_storage_layout(layout, &none).await.unwrap();
-    deploy(maas, system).await
+    deploy_and_list_problems(maas, system).await
 }
 
-async fn deploy(maas: &Client, system: &str) -> Vec<String> {
+async fn deploy_and_list_problems(maas: &Client, system: &str) -> Vec<String> {
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
     let deployment = DeployOptions::new().distro_series(system);
     let options = DeployAny::new()
@@ -59,8 +59,8 @@ async fn deploy(maas: &Client, system: &str) -> Vec<String> {
 
 #[tokio::test]
 async fn storage_layout_unsupported_by_os_is_rejected() {
-    let (testbed, maas) = testbed().await;
-    prepare(&maas).await;
+    let (testbed, maas) = start_testbed().await;
+    set_up_esxi_image_and_ssd(&maas).await;
     let fits: [&str; 0] = [];
     for (layout, system, expected) in [
         (StorageLayout::Flat, "jammy", &fits[..]),
@@ -86,8 +86,8 @@ async fn storage_layout_unsupported_by_os_is_rejected() {
 
 #[tokio::test]
 async fn layout_without_datastore_or_boot_mount_is_rejected() {
-    let (testbed, maas) = testbed().await;
-    let handle = maas.machine(prepare(&maas).await);
+    let (testbed, maas) = start_testbed().await;
+    let handle = maas.machine(set_up_esxi_image_and_ssd(&maas).await);
     let none = StorageLayoutOptions::new();
 
     let layout = StorageLayout::Vmfs7;
@@ -95,7 +95,10 @@ async fn layout_without_datastore_or_boot_mount_is_rejected() {
     let datastores = maas.vmfs_datastores(handle.system_id());
     let datastore = &datastores.list().await.unwrap()[0];
     datastores.delete(datastore.id).await.unwrap();
-    assert_eq!(deploy(&maas, "esxi/7.0").await, ["storage"]);
+    assert_eq!(
+        deploy_and_list_problems(&maas, "esxi/7.0").await,
+        ["storage"]
+    );
 
     let layout = StorageLayout::Bcache;
     handle.set_storage_layout(layout, &none).await.unwrap();
@@ -108,21 +111,21 @@ async fn layout_without_datastore_or_boot_mount_is_rejected() {
     let boot = boot.unwrap();
     let of_disk = maas.partitions(handle.system_id(), boot.device_id);
     of_disk.unmount(boot.id).await.unwrap();
-    assert_eq!(deploy(&maas, "jammy").await, ["storage"]);
+    assert_eq!(deploy_and_list_problems(&maas, "jammy").await, ["storage"]);
     testbed.stop().await;
 }
 
 /// Machine pools check a machine before they release it, so a deployed machine of a real MAAS must not look defective.
 #[tokio::test]
 async fn recorded_deployed_machine_fails_only_the_status_check() {
-    let (_testbed, maas) = testbed().await;
+    let (_testbed, maas) = start_testbed().await;
     let facts = DeployFacts::gather(&maas, []).await.unwrap();
     for name in [
         "maas-3.7.3/567-set-workload-annotations.json",
         "maas-3.7.3/586-machine-custom-deployed.json",
         "maas-3.7.3-more/303-machine-deployed.json",
     ] {
-        let recorded = std::fs::read(recordings().join(name)).unwrap();
+        let recorded = std::fs::read(recordings_dir().join(name)).unwrap();
         let recorded: serde_json::Value = serde_json::from_slice(&recorded).unwrap();
         let machine: Machine =
             serde_json::from_value(recorded["response"]["json"].clone()).unwrap();

@@ -6,9 +6,9 @@ use maas_client::{
 };
 use testbed::{Fault, FaultKind};
 
-use crate::operations::{client, testbed};
+use crate::operations::{client_with_key, start_testbed};
 
-fn guest(number: u32) -> EnsureMachine {
+fn guest_vm_options(number: u32) -> EnsureMachine {
     let name = format!("guest{number}");
     EnsureMachine::new()
         .architecture("amd64")
@@ -24,22 +24,23 @@ fn guest(number: u32) -> EnsureMachine {
 
 #[tokio::test]
 async fn machines_sharing_a_bmc_are_distinguished() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
-    let first = machines.ensure(&guest(1), &wait).await.unwrap();
-    let second = machines.ensure(&guest(2), &wait).await.unwrap();
+    let first = machines.ensure(&guest_vm_options(1), &wait).await.unwrap();
+    let second = machines.ensure(&guest_vm_options(2), &wait).await.unwrap();
     assert_ne!(first.system_id, second.system_id);
     assert_eq!(
         (second.hostname.as_str(), second.unchanged),
         ("guest2", false)
     );
     // If the MAC address is unknown, the BMC address and `power_id` identify the machine.
-    let mut other_mac = guest(2);
+    let mut other_mac = guest_vm_options(2);
     other_mac.mac_addresses = vec!["52:54:00:ab:00:99".to_owned()];
     let same = machines.ensure(&other_mac, &wait).await.unwrap();
     assert_eq!((&same.system_id, same.unchanged), (&second.system_id, true));
-    let mut both = guest(1);
-    both.mac_addresses.append(&mut guest(2).mac_addresses);
+    let mut both = guest_vm_options(1);
+    both.mac_addresses
+        .append(&mut guest_vm_options(2).mac_addresses);
     let error = machines.ensure(&both, &wait).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::InvalidInput);
     assert!(error.message().contains("guest1, guest2"), "{error}");
@@ -48,10 +49,10 @@ async fn machines_sharing_a_bmc_are_distinguished() {
 
 #[tokio::test]
 async fn ensure_updates_hostname_and_power_settings() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
-    let made = machines.ensure(&guest(1), &wait).await.unwrap();
-    let corrected = guest(1)
+    let made = machines.ensure(&guest_vm_options(1), &wait).await.unwrap();
+    let corrected = guest_vm_options(1)
         .hostname("db1")
         .power_type("ipmi")
         .power_parameters(PowerParameters::new().with("power_address", "10.250.0.7"));
@@ -82,7 +83,7 @@ async fn ensure_updates_hostname_and_power_settings() {
 
 #[tokio::test]
 async fn ipmi_machine_is_enlisted_without_mac_addresses() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let power = PowerParameters::new().with("power_address", "10.250.0.12");
     let wanted = EnsureMachine::new()
         .architecture("amd64")
@@ -104,16 +105,28 @@ async fn ipmi_machine_is_enlisted_without_mac_addresses() {
 
 #[tokio::test]
 async fn non_admin_ensure_fails_before_making_changes() {
-    let (testbed, maas) = testbed().await;
-    let user = client(&testbed, testbed.maas_user_api_key());
+    let (testbed, maas) = start_testbed().await;
+    let user = client_with_key(&testbed, testbed.maas_user_api_key());
     let wait = WaitOptions::new();
-    let error = user.machines().ensure(&guest(1), &wait).await.unwrap_err();
+    let error = user
+        .machines()
+        .ensure(&guest_vm_options(1), &wait)
+        .await
+        .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Forbidden, "{error}");
     assert!(maas.machines().find("guest1").await.is_err());
-    let made = maas.machines().ensure(&guest(1), &wait).await.unwrap();
-    let there = user.machines().ensure(&guest(1), &wait).await.unwrap();
+    let made = maas
+        .machines()
+        .ensure(&guest_vm_options(1), &wait)
+        .await
+        .unwrap();
+    let there = user
+        .machines()
+        .ensure(&guest_vm_options(1), &wait)
+        .await
+        .unwrap();
     assert_eq!((&there.system_id, there.unchanged), (&made.system_id, true));
-    let renamed = guest(1).hostname("other");
+    let renamed = guest_vm_options(1).hostname("other");
     let error = user.machines().ensure(&renamed, &wait).await.unwrap_err();
     assert!(
         error.message().contains("update the machine's hostname"),
@@ -130,7 +143,7 @@ fn machine_with_bmc(address: &str) -> EnsureMachine {
         .power_parameters(PowerParameters::new().with("power_address", address))
 }
 
-async fn deployed(maas: &Client, machine: &Machine) -> Machine {
+async fn deploy_and_wait(maas: &Client, machine: &Machine) -> Machine {
     let handle = maas.machine(machine);
     handle.deploy(&DeployOptions::new()).await.unwrap();
     handle.wait_deployed(&WaitOptions::new()).await.unwrap()
@@ -138,7 +151,7 @@ async fn deployed(maas: &Client, machine: &Machine) -> Machine {
 
 #[tokio::test]
 async fn deployed_machine_is_found_by_equivalent_bmc_address() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     for (as_added, as_listed) in [
         ("2001:db8::a1", "2001:DB8::A1"),
@@ -151,7 +164,7 @@ async fn deployed_machine_is_found_by_equivalent_bmc_address() {
             .ensure(&machine_with_bmc(as_added), &wait)
             .await
             .unwrap();
-        let in_use = deployed(&maas, &there).await;
+        let in_use = deploy_and_wait(&maas, &there).await;
         testbed.history().clear();
         let again = machines
             .ensure(&machine_with_bmc(as_listed), &wait)
@@ -173,7 +186,7 @@ async fn deployed_machine_is_found_by_equivalent_bmc_address() {
 
 #[tokio::test]
 async fn ambiguous_bmc_error_lists_matching_machines() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     for (name, address) in [("one", "10.250.13.9"), ("other", "https://10.250.13.9")] {
         let power = PowerParameters::new().with("power_address", address);
@@ -206,7 +219,7 @@ async fn ambiguous_bmc_error_lists_matching_machines() {
 
 #[tokio::test]
 async fn concurrent_ensure_by_bmc_creates_one_machine() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     // Delay creation so that every caller finishes its lookup first.
     let slow = FaultKind::Delay { ms: 300 };
@@ -241,7 +254,7 @@ async fn concurrent_ensure_by_bmc_creates_one_machine() {
 
 #[tokio::test]
 async fn duplicate_hostname_leaves_no_temporary_machine() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     let before = machines.list(&MachineFilter::new()).await.unwrap().len();
     let taken = machine_with_bmc("10.250.13.7").hostname("node01");
@@ -254,7 +267,7 @@ async fn duplicate_hostname_leaves_no_temporary_machine() {
 
 #[tokio::test]
 async fn placeholder_serial_number_matches_no_machine() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     // Every simulated machine reports this placeholder.
     let wanted = machine_with_bmc("10.250.13.6").serial("Unknown");
@@ -268,7 +281,7 @@ async fn placeholder_serial_number_matches_no_machine() {
 /// Inventory rows get copied, and blades share the serial number of their chassis.
 #[tokio::test]
 async fn machine_with_different_nics_is_not_mistaken_for_deployed_machine() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     let line = |name: &str, mac: &str, address: &str| {
         machine_with_bmc(address)
@@ -278,7 +291,7 @@ async fn machine_with_different_nics_is_not_mistaken_for_deployed_machine() {
     let (mac, other_mac) = ("0c:c4:7a:00:01:01", "0C-C4-7A-00-01-02");
     let first = line("srv1", mac, "10.250.41.1");
     let in_use = machines.ensure(&first, &wait).await.unwrap();
-    let in_use = deployed(&maas, &in_use).await;
+    let in_use = deploy_and_wait(&maas, &in_use).await;
     let before = machines.list(&MachineFilter::new()).await.unwrap().len();
     // Simulated machines have no serial number, so inject a list response that has one.
     let with_serial = |after: u32| {
@@ -348,7 +361,7 @@ async fn machine_with_different_nics_is_not_mistaken_for_deployed_machine() {
 
 #[tokio::test]
 async fn concurrent_ensure_by_mac_address_creates_one_machine() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
     // One process adds the machine before the others look up its BMC address.
     let slow = FaultKind::Delay { ms: 200 };

@@ -9,9 +9,9 @@ use maas_client::{
 };
 use serde_json::{Value, json};
 
-use crate::operations::testbed;
+use crate::operations::start_testbed;
 
-async fn call(maas: &Client, name: &str, arguments: Value) -> Result<(), Error> {
+async fn invoke_by_name(maas: &Client, name: &str, arguments: Value) -> Result<(), Error> {
     let Value::Object(arguments) = arguments else {
         panic!("the arguments of {name} must be an object");
     };
@@ -21,7 +21,7 @@ async fn call(maas: &Client, name: &str, arguments: Value) -> Result<(), Error> 
 
 #[tokio::test]
 async fn correcting_the_arguments_as_hinted_resolves_the_error() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let node12 = maas.machines().find("node12").await.unwrap().system_id;
     let disk = |disk: Value| json!({"system_id": node12, "disks": [disk]});
     let filesystem = |fstype: &str, path: &str| json!({"fstype": fstype, "mount_point": path});
@@ -80,11 +80,11 @@ async fn correcting_the_arguments_as_hinted_resolves_the_error() {
     ];
     let mut failures = Vec::new();
     for (name, failing, hint, corrected) in rows {
-        match call(&maas, name, failing.clone()).await {
+        match invoke_by_name(&maas, name, failing.clone()).await {
             Err(error) if error.to_string().contains(hint) => {}
             other => failures.push(format!("{name} {failing} lacks the hint {hint}: {other:?}")),
         }
-        if let Err(error) = call(&maas, name, corrected.clone()).await {
+        if let Err(error) = invoke_by_name(&maas, name, corrected.clone()).await {
             failures.push(format!("{name} {corrected} still fails: {error}"));
         }
     }
@@ -94,7 +94,7 @@ async fn correcting_the_arguments_as_hinted_resolves_the_error() {
 
 #[tokio::test]
 async fn decoding_base64_user_data_resolves_the_warning() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let deploy = async |hostname: &str, user_data: &str| -> Vec<String> {
         let machine = maas.machine(&maas.machines().find(hostname).await.unwrap());
         let (sender, warnings) = mpsc::channel();
@@ -117,7 +117,7 @@ async fn decoding_base64_user_data_resolves_the_warning() {
 
 #[tokio::test]
 async fn diagnose_explains_a_failed_wait() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machine(&maas.machines().find("node22").await.unwrap());
     machine.deploy(&DeployOptions::new()).await.unwrap();
     let error = machine

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use crate::{any_answer, common};
 
-fn client(transport: RecordedTransport) -> Client {
+fn replay_client(transport: RecordedTransport) -> Client {
     Client::builder("http://127.0.0.1:5240/MAAS")
         .api_key("aaaa:bbbb:cccc".parse().unwrap())
         .retry(RetryPolicy::never())
@@ -72,7 +72,12 @@ async fn error_names_invalid_argument() {
             "`parents`",
         ),
     ] {
-        let error = invoke(client(RecordedTransport::new()), call, call_args(arguments)).await;
+        let error = invoke(
+            replay_client(RecordedTransport::new()),
+            call,
+            call_args(arguments),
+        )
+        .await;
         let error = error.unwrap_err();
         assert_eq!(error.code(), "INVALID_INPUT", "{call}: {error}");
         assert!(error.message().contains(place), "{call}: {error}");
@@ -83,16 +88,19 @@ async fn error_names_invalid_argument() {
 #[tokio::test]
 async fn error_lists_fields_rejected_by_maas() {
     let mut seen = 0;
-    for exchange in common::exchanges() {
+    for exchange in common::load_exchanges() {
         let Some(response) = exchange.response.filter(|response| response.status == 400) else {
             continue;
         };
         let Some(Value::Object(refused)) = &response.json else {
             continue;
         };
-        let transport =
-            RecordedTransport::new().on_response("GET", "/MAAS/api/2.0/zones/", response.http());
-        let error = client(transport).zones().list().await.unwrap_err();
+        let transport = RecordedTransport::new().on_response(
+            "GET",
+            "/MAAS/api/2.0/zones/",
+            response.to_http_response(),
+        );
+        let error = replay_client(transport).zones().list().await.unwrap_err();
         assert_eq!(error.status(), Some(400), "{}: {error}", exchange.name);
         let named: Vec<_> = error.fields().keys().collect();
         assert_eq!(
@@ -115,7 +123,7 @@ async fn malformed_response_error_includes_json_path() {
     let whole = json!([machine, broken, machine]).to_string();
     let list = |body: String| async move {
         let transport = RecordedTransport::new().on("GET", "/MAAS/api/2.0/machines/", 200, body);
-        client(transport)
+        replay_client(transport)
             .machines()
             .list(&MachineFilter::new())
             .await
@@ -147,7 +155,7 @@ async fn oversized_request_hint_states_the_limit() {
             .body("<html></html>".into())
             .unwrap();
         let transport = RecordedTransport::new().on_response("GET", "/MAAS/api/2.0/zones/", page);
-        let error = client(transport).zones().list().await.unwrap_err();
+        let error = replay_client(transport).zones().list().await.unwrap_err();
         assert_eq!(error.code(), "BAD_REQUEST");
         assert!(error.hint().unwrap().contains(fits), "{error}");
     }
@@ -159,7 +167,7 @@ fn constraints_reject_reserved_characters() {
         .disk_constraints(vec![DiskConstraint::new().label("a:b").min_size_gb(5.0)])
         .interface_constraints(vec![InterfaceConstraint::new().label("nic0")]);
     let future = async {
-        let maas = client(RecordedTransport::new());
+        let maas = replay_client(RecordedTransport::new());
         maas.machines().allocate(&options).await.unwrap_err()
     };
     let error = tokio::runtime::Builder::new_current_thread()
@@ -171,7 +179,7 @@ fn constraints_reject_reserved_characters() {
 
 /// Generates random bytes, or recorded responses that are corrupted or truncated.
 fn corrupted_responses() -> impl Strategy<Value = Vec<u8>> {
-    let recorded: Vec<Vec<u8>> = common::exchanges()
+    let recorded: Vec<Vec<u8>> = common::load_exchanges()
         .into_iter()
         .filter_map(|exchange| exchange.response?.json)
         .map(|json| json.to_string().into_bytes())

@@ -10,7 +10,7 @@ use maas_client::{
 
 use testbed::{Fault, FaultKind};
 
-use crate::operations::{client, testbed};
+use crate::operations::{client_with_key, start_testbed};
 
 fn options_keeping_disk(disk: &str) -> DeployOptions {
     DeployOptions::new()
@@ -18,19 +18,19 @@ fn options_keeping_disk(disk: &str) -> DeployOptions {
         .keep_disks([disk])
 }
 
-fn disks(machine: &Machine) -> Vec<&str> {
+fn disk_names(machine: &Machine) -> Vec<&str> {
     let disks = machine.physicalblockdevice_set.iter();
     disks.map(|disk| disk.name.as_str()).collect()
 }
 
 #[tokio::test]
 async fn kept_disk_is_removed_from_maas_and_survives_deployment() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
-    assert_eq!(disks(&handle.get().await.unwrap()), ["sda", "sdb"]);
+    assert_eq!(disk_names(&handle.get().await.unwrap()), ["sda", "sdb"]);
     let begun = handle.deploy(&options_keeping_disk("sdb")).await.unwrap();
     assert_eq!(
-        (begun.status, disks(&begun)),
+        (begun.status, disk_names(&begun)),
         (NodeStatus::Deploying, vec!["sda"])
     );
     handle.wait_deployed(&WaitOptions::new()).await.unwrap();
@@ -50,7 +50,7 @@ async fn kept_disk_is_removed_from_maas_and_survives_deployment() {
 
 #[tokio::test]
 async fn machine_allocated_by_another_process_is_not_deployed() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
     // The other process allocates the machine after the disk record is deleted, but before this client allocates it.
     let slow = FaultKind::Delay { ms: 600 };
@@ -72,7 +72,7 @@ async fn machine_allocated_by_another_process_is_not_deployed() {
 
 #[tokio::test]
 async fn rejected_keep_disks_deployment_leaves_machine_ready_with_all_disks() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
     for (disk, said) in [
         ("sda", "the OS is installed on it"),
@@ -85,7 +85,7 @@ async fn rejected_keep_disks_deployment_leaves_machine_ready_with_all_disks() {
         assert_eq!(error.kind(), ErrorKind::InvalidInput, "{error}");
         assert!(error.message().contains(said), "{error}");
     }
-    let user = client(&testbed, testbed.maas_user_api_key());
+    let user = client_with_key(&testbed, testbed.maas_user_api_key());
     let own = user.machine(handle.system_id());
     let error = own.deploy(&options_keeping_disk("sdb")).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Forbidden, "{error}");
@@ -111,7 +111,7 @@ async fn rejected_keep_disks_deployment_leaves_machine_ready_with_all_disks() {
     assert!(error.message().contains("vg0"), "{error}");
     let machine = handle.get().await.unwrap();
     assert_eq!(
-        (machine.status, disks(&machine)),
+        (machine.status, disk_names(&machine)),
         (NodeStatus::Ready, vec!["sda", "sdb"])
     );
     testbed.stop().await;
@@ -119,7 +119,7 @@ async fn rejected_keep_disks_deployment_leaves_machine_ready_with_all_disks() {
 
 #[tokio::test]
 async fn deploy_any_rejects_keep_disks_and_releases_the_machine() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let wanted = DeployAny::new()
         .machines(MachineFilter::new().hostname(["node12"]))
         .deployment(options_keeping_disk("sdb"))
@@ -132,7 +132,7 @@ async fn deploy_any_rejects_keep_disks_and_releases_the_machine() {
     let released = handle.wait_released(&wait).await;
     let machine = released.unwrap().unwrap();
     assert_eq!(
-        (machine.status, disks(&machine)),
+        (machine.status, disk_names(&machine)),
         (NodeStatus::Ready, vec!["sda", "sdb"])
     );
     testbed.stop().await;
@@ -140,7 +140,7 @@ async fn deploy_any_rejects_keep_disks_and_releases_the_machine() {
 
 #[tokio::test]
 async fn a_machine_that_another_process_allocated_meanwhile_is_not_released() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
     let late = Fault::new("POST", "*/machines/*", FaultKind::Delay { ms: 500 });
     testbed.faults().inject(late);
@@ -174,7 +174,7 @@ async fn storage_problems(maas: &Client, wanted: &DeployAny) -> Vec<String> {
 /// wipe.
 #[tokio::test]
 async fn keep_disks_rejects_duplicate_model_and_serial() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
     let devices = maas.block_devices(handle.system_id());
     let one = DeployAny::new()
@@ -193,7 +193,7 @@ async fn keep_disks_rejects_duplicate_model_and_serial() {
     assert!(error.message().contains("\"sdb\" and \"sda\""), "{error}");
     let machine = handle.get().await.unwrap();
     assert_eq!(
-        (machine.status, disks(&machine)),
+        (machine.status, disk_names(&machine)),
         (NodeStatus::Ready, vec!["sda", "sdb"])
     );
     let problems = storage_problems(&maas, &one).await;

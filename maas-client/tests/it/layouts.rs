@@ -10,12 +10,12 @@ use maas_client::{
 use serde_json::{Value, json};
 use testbed::{Fault, FaultKind};
 
-use crate::common::{Exchange, exchanges};
-use crate::operations::{client, testbed};
+use crate::common::{Exchange, load_exchanges};
+use crate::operations::{client_with_key, start_testbed};
 
 const MACHINE_PATH: &str = "/MAAS/api/2.0/machines/csgrfs/";
 
-fn filesystem(fstype: &str, place: &str) -> FilesystemDescription {
+fn mounted_filesystem(fstype: &str, place: &str) -> FilesystemDescription {
     FilesystemDescription::new()
         .fstype(fstype)
         .mount_point(place)
@@ -37,7 +37,7 @@ fn replay_client(transport: RecordedTransport) -> Client {
 }
 
 /// Returns a handle for a recorded machine with these fields overridden.
-fn machine_with(all: &[Exchange], fields: &Value) -> MachineHandle {
+fn recorded_machine_with(all: &[Exchange], fields: &Value) -> MachineHandle {
     let mut machine = recorded_response(all, "machine-node01", "machines/p77gwg/").clone();
     for (name, value) in fields.as_object().unwrap() {
         machine[name] = value.clone();
@@ -68,7 +68,7 @@ fn machine_with(all: &[Exchange], fields: &Value) -> MachineHandle {
 
 #[tokio::test]
 async fn partitions_are_matched_by_number_not_response_order() {
-    let all = exchanges();
+    let all = load_exchanges();
     let disks = all.iter().filter(|it| it.name == "disk");
     let disks: Vec<_> = disks
         .map(|it| it.response.as_ref().unwrap().json.as_ref().unwrap())
@@ -77,7 +77,7 @@ async fn partitions_are_matched_by_number_not_response_order() {
     assert_ne!(paths(disks[0]), paths(disks[1]), "the order has changed");
     for disk in disks {
         let fields = json!({ "blockdevice_set": [disk], "boot_disk": disk });
-        let machine = machine_with(&all, &fields);
+        let machine = recorded_machine_with(&all, &fields);
         let described = machine.description().await.unwrap();
         let partitions = &described.disks.unwrap()[0].partitions;
         let places = partitions.iter().map(|partition| {
@@ -87,7 +87,7 @@ async fn partitions_are_matched_by_number_not_response_order() {
         assert_eq!(places.collect::<Vec<_>>(), ["/one", "/two", "/three"]);
         // Reformat the second partition, which has ID 216.
         let [first, second, third] =
-            [None, Some(filesystem("ext4", "/two")), None].map(|filesystem| {
+            [None, Some(mounted_filesystem("ext4", "/two")), None].map(|filesystem| {
                 let mut partition = PartitionDescription::new().size(9_999_220_736);
                 partition.filesystem = filesystem;
                 partition
@@ -105,10 +105,10 @@ async fn partitions_are_matched_by_number_not_response_order() {
 
 #[tokio::test]
 async fn unpartitioned_disk_returns_empty_partition_list() {
-    let all = exchanges();
+    let all = load_exchanges();
     let is_it = |it: &&Exchange| it.name == "partitions-of-a-disk-without-any";
     let found = all.iter().find(is_it).unwrap();
-    let response = found.response.as_ref().unwrap().http();
+    let response = found.response.as_ref().unwrap().to_http_response();
     let transport = RecordedTransport::new().on_response("GET", &found.request.path, response);
     let partitions = replay_client(transport)
         .partitions("p77gwg", 2)
@@ -116,7 +116,7 @@ async fn unpartitioned_disk_returns_empty_partition_list() {
         .await;
     assert!(partitions.unwrap().is_empty());
     // The simulated region behaves the same way.
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node12").await.unwrap();
     let partitions = maas.partitions(&machine, "sdb").list().await.unwrap();
     assert!(partitions.is_empty());
@@ -126,9 +126,9 @@ async fn unpartitioned_disk_returns_empty_partition_list() {
 /// For a DHCP link, MAAS reports the subnet in which commissioning discovered an address.
 #[tokio::test]
 async fn dhcp_link_with_subnet_discovered_on_another_vlan_is_up_to_date() {
-    let all = exchanges();
+    let all = load_exchanges();
     let nic = recorded_response(&all, "dhcp-wanted-on-subnet-1", "op=link_subnet");
-    let machine = machine_with(&all, &json!({ "interface_set": [nic] }));
+    let machine = recorded_machine_with(&all, &json!({ "interface_set": [nic] }));
     let described = machine.describe().await.unwrap();
     assert_eq!(
         described["interfaces"][0]["links"],
@@ -143,7 +143,7 @@ async fn dhcp_link_with_subnet_discovered_on_another_vlan_is_up_to_date() {
 /// MAAS reports the discovered IPv4 subnet even if the DHCP link is for IPv6.
 #[tokio::test]
 async fn ipv6_dhcp_link_is_up_to_date_after_apply() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
     let dhcp = json!({ "mode": "dhcp", "subnet": "2001:db8::/64" });
     let auto = json!({ "mode": "auto", "subnet": "10.10.0.0/24" });
@@ -162,7 +162,7 @@ async fn ipv6_dhcp_link_is_up_to_date_after_apply() {
 /// An interface without an explicit MTU inherits the MTU of a VLAN interface that is created on it.
 #[tokio::test]
 async fn plan_includes_mtu_affected_by_new_vlan() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
     let bond = json!({ "bonds": [{ "name": "bond0", "parents": ["eth0", "eth1"] }] });
     let bond = serde_json::from_value(bond).unwrap();
@@ -182,7 +182,7 @@ async fn plan_includes_mtu_affected_by_new_vlan() {
 /// When a new bridge moves a bond to another VLAN, the bond's members move too.
 #[tokio::test]
 async fn plan_includes_bond_members_that_change_vlan() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
     let bond = json!({ "bonds": [{ "name": "bond0", "parents": ["eth1"] }] });
     let bond = serde_json::from_value(bond).unwrap();
@@ -200,7 +200,7 @@ async fn plan_includes_bond_members_that_change_vlan() {
 /// because a description cannot change the cabling.
 #[tokio::test]
 async fn bridge_without_address_moves_to_vlan_of_new_parent() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
     let on = |nic: &str| {
         let bridge = json!({ "bridges": [{ "name": "br0", "parent": nic }] });
@@ -223,7 +223,7 @@ async fn bridge_without_address_moves_to_vlan_of_new_parent() {
     testbed.stop().await;
 }
 
-async fn disk(machine: &MachineHandle, name: &str) -> maas_client::BlockDevice {
+async fn fetch_disk(machine: &MachineHandle, name: &str) -> maas_client::BlockDevice {
     let disks = machine.get().await.unwrap().physicalblockdevice_set;
     disks.into_iter().find(|disk| disk.name == name).unwrap()
 }
@@ -243,8 +243,11 @@ async fn machine_with_similar_disks(maas: &Client) -> MachineHandle {
 }
 
 /// Swaps two disk names, as commissioning does when the kernel detects disks in another order.
-async fn swap_names(maas: &Client, machine: &MachineHandle) {
-    let [one, two] = [disk(machine, "sdc").await.id, disk(machine, "sdd").await.id];
+async fn swap_disk_names(maas: &Client, machine: &MachineHandle) {
+    let [one, two] = [
+        fetch_disk(machine, "sdc").await.id,
+        fetch_disk(machine, "sdd").await.id,
+    ];
     let disks = maas.block_devices(machine.system_id());
     for (id, name) in [(one, "sdx"), (two, "sdc"), (one, "sdd")] {
         let options = UpdateBlockDevice::new().name(name);
@@ -254,10 +257,10 @@ async fn swap_names(maas: &Client, machine: &MachineHandle) {
 
 #[tokio::test]
 async fn disk_is_matched_by_hardware_identity_after_rename() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = machine_with_similar_disks(&maas).await;
     let data = |disk: DiskDescription| {
-        let disk = disk.filesystem(filesystem("xfs", "/srv"));
+        let disk = disk.filesystem(mounted_filesystem("xfs", "/srv"));
         MachineDescription::new().disks([disk])
     };
     // Device names are unstable, so `plan` warns and suggests a stable selector.
@@ -273,8 +276,8 @@ async fn disk_is_matched_by_hardware_identity_after_rename() {
     assert!(planned[0].name == "sdc" && planned[0].found_by_name.is_empty());
     machine.apply(&by_serial).await.unwrap();
     let described = machine.description().await.unwrap();
-    swap_names(&maas, &machine).await;
-    assert_eq!(disk(&machine, "sdd").await.serial.unwrap(), "S-ONE");
+    swap_disk_names(&maas, &machine).await;
+    assert_eq!(fetch_disk(&machine, "sdd").await.serial.unwrap(), "S-ONE");
     for description in [&by_serial, &described] {
         assert_eq!(machine.plan(description).await.unwrap(), []);
     }
@@ -323,12 +326,12 @@ async fn disk_is_matched_by_hardware_identity_after_rename() {
     testbed.stop().await;
 }
 
-fn volumes() -> MachineDescription {
+fn lvm_description() -> MachineDescription {
     let volume = |name: &str, place: &str| {
         VolumeDescription::new()
             .name(name)
             .size(10_000_000_000)
-            .filesystem(filesystem("ext4", place))
+            .filesystem(mounted_filesystem("ext4", place))
     };
     MachineDescription::new()
         .tags(["database"])
@@ -341,8 +344,8 @@ fn volumes() -> MachineDescription {
 /// Two clients apply the same description concurrently. If either succeeds, the machine must end up matching it.
 #[tokio::test]
 async fn concurrent_applies_do_not_undo_each_other() {
-    let (testbed, maas) = testbed().await;
-    let wanted = volumes();
+    let (testbed, maas) = start_testbed().await;
+    let wanted = lvm_description();
     let mut finished = 0;
     for seed in 0..30 {
         testbed.reset();
@@ -350,7 +353,7 @@ async fn concurrent_applies_do_not_undo_each_other() {
         let fault = Fault::new("*", "/MAAS/*", late).probability(0.4);
         testbed.faults().inject(fault);
         let program = |delay: u64| {
-            let maas = client(&testbed, testbed.maas_api_key());
+            let maas = client_with_key(&testbed, testbed.maas_api_key());
             let wanted = &wanted;
             async move {
                 tokio::time::sleep(Duration::from_millis(delay)).await;
@@ -374,12 +377,14 @@ async fn concurrent_applies_do_not_undo_each_other() {
 /// A failed apply rolls back its own steps and keeps changes by other processes.
 #[tokio::test]
 async fn rollback_preserves_changes_by_other_processes() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = machine_with_similar_disks(&maas).await;
     let before = machine.get().await.unwrap();
-    let wanted = volumes().zone("zone-b").disks([DiskDescription::new()
-        .name("sdd")
-        .partitions([PartitionDescription::new()])]);
+    let wanted = lvm_description()
+        .zone("zone-b")
+        .disks([DiskDescription::new()
+            .name("sdd")
+            .partitions([PartitionDescription::new()])]);
     let refused = FaultKind::Status {
         status: 400,
         retry_after: None,
@@ -420,8 +425,14 @@ async fn rollback_preserves_changes_by_other_processes() {
     assert_eq!(after.pool.unwrap().name, "pool-b", "{error}");
     assert_eq!(after.zone, before.zone, "{error}");
     assert_eq!(after.tag_names, before.tag_names, "{error}");
-    assert!(disk(&machine, "sdc").await.filesystem.is_some(), "{error}");
-    assert!(disk(&machine, "sdd").await.partitions.is_empty(), "{error}");
+    assert!(
+        fetch_disk(&machine, "sdc").await.filesystem.is_some(),
+        "{error}"
+    );
+    assert!(
+        fetch_disk(&machine, "sdd").await.partitions.is_empty(),
+        "{error}"
+    );
     let said = "rollback: the previous configuration was restored, except for changes by another process: ";
     assert!(error.to_string().contains(said), "{error}");
     testbed.stop().await;

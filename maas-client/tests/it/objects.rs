@@ -10,13 +10,13 @@ use maas_client::{
 use serde_json::{Value, json};
 
 /// Adds the type tags of `T` to a JSON object.
-fn object<T: Recorded>(mut fields: Value) -> Value {
+fn with_type_tags<T: Recorded>(mut fields: Value) -> Value {
     fields[KIND] = T::record().kinds().into();
     fields
 }
 
 /// Invokes a call against a closed port, so that any request that is sent fails with `CONNECT`.
-async fn call(name: &str, given: Value) -> Error {
+async fn invoke_expecting_error(name: &str, given: Value) -> Error {
     let client = Client::builder("http://127.0.0.1:9/MAAS")
         .api_key("aaaa:bbbb:cccc".parse().unwrap())
         .retry(maas_client::RetryPolicy::never())
@@ -33,13 +33,13 @@ async fn call(name: &str, given: Value) -> Error {
 
 #[tokio::test]
 async fn object_of_wrong_type_is_rejected_before_sending() {
-    let pool = object::<ResourcePool>(json!({"id": 1, "name": "default"}));
-    let vlan = object::<Vlan>(json!({"id": 5001}));
-    let device = object::<Device>(json!({"system_id": "abcdef"}));
+    let pool = with_type_tags::<ResourcePool>(json!({"id": 1, "name": "default"}));
+    let vlan = with_type_tags::<Vlan>(json!({"id": 5001}));
+    let device = with_type_tags::<Device>(json!({"system_id": "abcdef"}));
     for (name, given, said) in [
         (
             "BootSources.delete",
-            json!({"boot_source": object::<BootSourceSelection>(json!({"id": 1}))}),
+            json!({"boot_source": with_type_tags::<BootSourceSelection>(json!({"id": 1}))}),
             "`boot_source` is a BootSourceSelection; expected a BootSource",
         ),
         (
@@ -63,7 +63,7 @@ async fn object_of_wrong_type_is_rejected_before_sending() {
             "`interface_constraints[0].subnet` is a Vlan; expected a Subnet",
         ),
     ] {
-        let error = call(name, given).await;
+        let error = invoke_expecting_error(name, given).await;
         assert_eq!(error.kind(), ErrorKind::InvalidInput, "{error}");
         assert!(error.message().contains(said), "{error}");
     }
@@ -75,32 +75,32 @@ async fn object_of_compatible_type_is_accepted() {
     for (name, given) in [
         (
             "Machines.get",
-            json!({"system_id": object::<Outcome>(node.clone())}),
+            json!({"system_id": with_type_tags::<Outcome>(node.clone())}),
         ),
         (
             "Devices.list",
-            json!({"system_id": [object::<Device>(node.clone())]}),
+            json!({"system_id": [with_type_tags::<Device>(node.clone())]}),
         ),
         (
             "Machines.get",
-            json!({"system_id": object::<Reference>(node.clone())}),
+            json!({"system_id": with_type_tags::<Reference>(node.clone())}),
         ),
         (
             "Nodes.get",
-            json!({"system_id": object::<Device>(node.clone())}),
+            json!({"system_id": with_type_tags::<Device>(node.clone())}),
         ),
         (
             "RackControllers.get",
-            json!({"system_id": object::<Machine>(node.clone())}),
+            json!({"system_id": with_type_tags::<Machine>(node.clone())}),
         ),
         ("Interfaces.list", json!({"system_id": "abcdef"})),
         ("Zones.get", json!({"zone": {"name": "default"}})),
         (
             "Machines.list",
-            json!({"interface_constraints": [{"label": "a", "subnet": object::<Subnet>(json!({"id": 1}))}]}),
+            json!({"interface_constraints": [{"label": "a", "subnet": with_type_tags::<Subnet>(json!({"id": 1}))}]}),
         ),
     ] {
-        let error = call(name, given).await;
+        let error = invoke_expecting_error(name, given).await;
         assert_eq!(error.kind(), ErrorKind::Connect, "{name}: {error}");
     }
 }
@@ -109,13 +109,18 @@ async fn object_of_compatible_type_is_accepted() {
 fn handle_key_is_extracted_and_type_checked() {
     let fabric = json!({"id": 3, "name": "lab"});
     for (class, name, given, key) in [
-        ("Vlans", "fabric", object::<Fabric>(fabric), json!("3")),
+        (
+            "Vlans",
+            "fabric",
+            with_type_tags::<Fabric>(fabric),
+            json!("3"),
+        ),
         ("Vlans", "fabric", json!(3), json!("3")),
         ("Vlans", "fabric", json!("lab"), json!("lab")),
         (
             "BootSourceSelections",
             "boot_source",
-            object::<BootSource>(json!({"id": 7})),
+            with_type_tags::<BootSource>(json!({"id": 7})),
             json!(7),
         ),
         (
@@ -127,13 +132,13 @@ fn handle_key_is_extracted_and_type_checked() {
         (
             "Partitions",
             "device",
-            object::<BlockDevice>(json!({"id": 9, "name": "sda"})),
+            with_type_tags::<BlockDevice>(json!({"id": 9, "name": "sda"})),
             json!("9"),
         ),
         (
             "Interfaces",
             "system_id",
-            object::<Controller>(json!({"system_id": "a"})),
+            with_type_tags::<Controller>(json!({"system_id": "a"})),
             json!("a"),
         ),
     ] {
@@ -147,13 +152,13 @@ fn handle_key_is_extracted_and_type_checked() {
         (
             "Vlans",
             "fabric",
-            object::<Zone>(json!({"id": 1})),
+            with_type_tags::<Zone>(json!({"id": 1})),
             "is a Zone; expected a Fabric",
         ),
         (
             "MachineHandle",
             "system_id",
-            object::<Device>(json!({"system_id": "a"})),
+            with_type_tags::<Device>(json!({"system_id": "a"})),
             "is a Device",
         ),
         (
@@ -177,8 +182,8 @@ fn handle_key_is_extracted_and_type_checked() {
 #[tokio::test]
 async fn palette_maas_zone_is_accepted_only_as_a_zone() {
     let zone = json!({"name": "az1", KIND: ["palette_client::MaasZone"]});
-    let taken = call("Machines.list", json!({"zone": zone})).await;
+    let taken = invoke_expecting_error("Machines.list", json!({"zone": zone})).await;
     assert_eq!(taken.kind(), ErrorKind::Connect, "{taken}");
-    let refused = call("Machines.list", json!({"pool": zone})).await;
+    let refused = invoke_expecting_error("Machines.list", json!({"pool": zone})).await;
     assert_eq!(refused.kind(), ErrorKind::InvalidInput, "{refused}");
 }

@@ -18,18 +18,18 @@ use maas_client::{
 use serde_json::json;
 use testbed::{Fault, FaultKind, Testbed};
 
-pub(crate) async fn testbed() -> (Testbed, Client) {
+pub(crate) async fn start_testbed() -> (Testbed, Client) {
     let testbed = Testbed::builder()
         .speed(2000.0)
         .seed(1)
         .start()
         .await
         .unwrap();
-    let client = client(&testbed, testbed.maas_api_key());
+    let client = client_with_key(&testbed, testbed.maas_api_key());
     (testbed, client)
 }
 
-pub(crate) fn client(testbed: &Testbed, key: &str) -> Client {
+pub(crate) fn client_with_key(testbed: &Testbed, key: &str) -> Client {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     Client::builder(testbed.maas_url())
         .api_key(key.parse().unwrap())
@@ -45,7 +45,7 @@ pub(crate) fn client(testbed: &Testbed, key: &str) -> Client {
         .unwrap()
 }
 
-fn filesystem(fstype: &str, place: &str) -> FilesystemDescription {
+fn mounted_filesystem(fstype: &str, place: &str) -> FilesystemDescription {
     FilesystemDescription::new()
         .fstype(fstype)
         .mount_point(place)
@@ -53,13 +53,13 @@ fn filesystem(fstype: &str, place: &str) -> FilesystemDescription {
 
 #[tokio::test]
 async fn applying_a_description_is_idempotent() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node12").await.unwrap();
     let handle = maas.machine(&machine);
     let boot = PartitionDescription::new()
         .size(536_870_912)
         .bootable(true)
-        .filesystem(filesystem("fat32", "/boot/efi"));
+        .filesystem(mounted_filesystem("fat32", "/boot/efi"));
     let wanted = MachineDescription::new()
         .zone("zone-b")
         .description("made so")
@@ -82,10 +82,10 @@ async fn applying_a_description_is_idempotent() {
                 VolumeDescription::new()
                     .name("root")
                     .size(50_000_000_000)
-                    .filesystem(filesystem("ext4", "/")),
+                    .filesystem(mounted_filesystem("ext4", "/")),
                 VolumeDescription::new()
                     .name("srv")
-                    .filesystem(filesystem("xfs", "/srv")),
+                    .filesystem(mounted_filesystem("xfs", "/srv")),
             ])])
         .interfaces(vec![
             InterfaceDescription::new().name("eth0").vlan(5001),
@@ -132,7 +132,7 @@ async fn applying_a_description_is_idempotent() {
 
 #[tokio::test]
 async fn new_description_replaces_existing_storage_layout() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
     let flat = handle.description().await.unwrap();
     let mirrored = MachineDescription::new()
@@ -141,7 +141,7 @@ async fn new_description_replaces_existing_storage_layout() {
                 PartitionDescription::new()
                     .size(536_870_912)
                     .bootable(true)
-                    .filesystem(filesystem("fat32", "/boot/efi")),
+                    .filesystem(mounted_filesystem("fat32", "/boot/efi")),
                 PartitionDescription::new().size(40_000_000_000),
             ]),
             DiskDescription::new()
@@ -152,7 +152,7 @@ async fn new_description_replaces_existing_storage_layout() {
             .name("md0")
             .level(RaidLevel::Raid1)
             .devices(["sda-part2", "sdb-part1"])
-            .filesystem(filesystem("ext4", "/"))]);
+            .filesystem(mounted_filesystem("ext4", "/"))]);
     handle.apply(&mirrored).await.unwrap();
     assert_eq!(handle.plan(&mirrored).await.unwrap(), []);
     handle.apply(&flat).await.unwrap();
@@ -163,7 +163,7 @@ async fn new_description_replaces_existing_storage_layout() {
 
 #[tokio::test]
 async fn infeasible_description_is_rejected_with_details() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
     let disks = |disk: DiskDescription| MachineDescription::new().disks(vec![disk]);
     let large = disks(
@@ -204,7 +204,7 @@ async fn infeasible_description_is_rejected_with_details() {
 
 #[tokio::test]
 async fn ensure_is_idempotent() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let power = PowerParameters::new()
         .with("power_address", "10.250.0.1")
         .with("power_user", "root")
@@ -238,7 +238,7 @@ async fn ensure_is_idempotent() {
 
 #[tokio::test]
 async fn deploy_any_tries_next_machine_after_failure() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     testbed
         .region()
         .fail_next_deploy("node01", "no DHCP answer");
@@ -269,7 +269,7 @@ async fn deploy_any_tries_next_machine_after_failure() {
 
 #[tokio::test]
 async fn rejected_allocation_or_deployment_leaves_machine_ready() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let wanted = |series| {
         DeployAny::new()
             .machines(MachineFilter::new().hostname("node01"))
@@ -300,7 +300,7 @@ async fn rejected_allocation_or_deployment_leaves_machine_ready() {
 
 #[tokio::test]
 async fn check_deployment_predicts_maas_rejections() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
     let blank = StorageLayoutOptions::new();
     handle
@@ -395,7 +395,7 @@ async fn check_deployment_predicts_maas_rejections() {
 
 #[tokio::test]
 async fn watch_reports_existing_machines_then_changes() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let filter = MachineFilter::new().hostname(["node01", "node02"]);
     let mut watch = maas.machines().watch(&filter);
     for _ in 0..2 {
@@ -421,7 +421,7 @@ async fn watch_reports_existing_machines_then_changes() {
 
 #[tokio::test]
 async fn bulk_operations_report_an_outcome_per_machine() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let ids = ["p77gwg", "zzzzzz", "gfgygt"];
     let outcomes = maas
         .machines()
@@ -442,7 +442,7 @@ async fn bulk_operations_report_an_outcome_per_machine() {
 
 #[tokio::test]
 async fn tagging_nonexistent_machines_fails() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let tags = maas.tags();
     let add = |ids: &[&str]| UpdateTagNodes::new().add(ids.to_vec());
     assert_eq!(
@@ -492,7 +492,7 @@ async fn tagging_nonexistent_machines_fails() {
 
 #[tokio::test]
 async fn call_succeeds_if_object_is_already_in_requested_state() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let deployed = maas.machine("gfgygt");
     assert!(!deployed.lock(None).await.unwrap().unchanged);
     let again = deployed.lock(None).await.unwrap();
@@ -512,7 +512,7 @@ async fn call_succeeds_if_object_is_already_in_requested_state() {
 
 #[tokio::test]
 async fn image_upload_is_chunked_and_idempotent() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let content: Vec<u8> = (0_u32..1_300_000).flat_map(u32::to_le_bytes).collect();
     let mut file = tempfile::NamedTempFile::new().unwrap();
     file.write_all(&content).unwrap();
@@ -574,7 +574,7 @@ async fn image_upload_is_chunked_and_idempotent() {
 
 #[tokio::test]
 async fn password_login_returns_api_key() {
-    let (testbed, _) = testbed().await;
+    let (testbed, _) = start_testbed().await;
     let guest = Client::builder(testbed.maas_url()).build().unwrap();
     let error = guest.whoami().await.unwrap_err();
     assert!(error.hint().unwrap().contains("log_in"), "{error}");
@@ -583,7 +583,7 @@ async fn password_login_returns_api_key() {
         .log_in("user1", &password, Some("laptop"))
         .await
         .unwrap();
-    let maas = client(&testbed, key.expose());
+    let maas = client_with_key(&testbed, key.expose());
     assert_eq!(maas.whoami().await.unwrap().username, "user1");
     let keys = maas.api_keys().list().await.unwrap();
     let laptop = keys.iter().find(|key| key.name == "laptop").unwrap();
@@ -602,7 +602,7 @@ async fn password_login_returns_api_key() {
 
 #[tokio::test]
 async fn machines_are_filtered_by_typed_disk_constraints() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let filter = MachineFilter::new()
         .status(NodeStatus::Ready)
         .disk_constraints(vec![
@@ -617,11 +617,11 @@ async fn machines_are_filtered_by_typed_disk_constraints() {
 }
 
 /// A machine with a system disk and a data disk that both have a filesystem.
-async fn machine_with_data(maas: &Client) -> maas_client::MachineHandle {
+async fn machine_with_data_disk(maas: &Client) -> maas_client::MachineHandle {
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
     let data = DiskDescription::new()
         .name("sdb")
-        .filesystem(filesystem("xfs", "/srv"));
+        .filesystem(mounted_filesystem("xfs", "/srv"));
     let wanted = MachineDescription::new().disks(vec![data]);
     handle.apply(&wanted).await.unwrap();
     handle
@@ -629,8 +629,8 @@ async fn machine_with_data(maas: &Client) -> maas_client::MachineHandle {
 
 #[tokio::test]
 async fn apply_preserves_configuration_that_description_omits() {
-    let (testbed, maas) = testbed().await;
-    let handle = machine_with_data(&maas).await;
+    let (testbed, maas) = start_testbed().await;
+    let handle = machine_with_data_disk(&maas).await;
     let mounted = || async {
         let machine = handle.get().await.unwrap();
         let disks = machine.blockdevice_set.iter();
@@ -691,15 +691,15 @@ async fn apply_preserves_configuration_that_description_omits() {
 
 #[tokio::test]
 async fn failed_step_rolls_back_earlier_steps() {
-    let (testbed, maas) = testbed().await;
-    let handle = machine_with_data(&maas).await;
+    let (testbed, maas) = start_testbed().await;
+    let handle = machine_with_data_disk(&maas).await;
     let before = handle.describe().await.unwrap();
     let wanted = MachineDescription::new().zone("zone-b").disks(vec![
         DiskDescription::new().name("sda").partitions([
             PartitionDescription::new()
                 .size(40_000_000_000)
-                .filesystem(filesystem("xfs", "/")),
-            PartitionDescription::new().filesystem(filesystem("ext4", "/var")),
+                .filesystem(mounted_filesystem("xfs", "/")),
+            PartitionDescription::new().filesystem(mounted_filesystem("ext4", "/var")),
         ]),
     ]);
     let broken = FaultKind::Status {
@@ -726,7 +726,7 @@ async fn failed_step_rolls_back_earlier_steps() {
 
 #[tokio::test]
 async fn destructive_apply_each_requires_a_filter() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let description = |text| serde_json::from_str(text).unwrap();
     let disks = description(
         r#"{"disks": [{"name": "sda", "partitions": [{"filesystem": {"fstype": "xfs", "mount_point": "/"}}]}]}"#,
@@ -765,7 +765,7 @@ async fn destructive_apply_each_requires_a_filter() {
 
 #[tokio::test]
 async fn wait_for_hardware_tests_reports_failed_scripts_with_reason() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let region = testbed.region();
     region.fail_test("node01", "memtester", "bit 3 is stuck\n", None);
     let options = TestOptions::new().testing_scripts(["memtester"]).wait(true);
@@ -782,7 +782,7 @@ async fn wait_for_hardware_tests_reports_failed_scripts_with_reason() {
 
 #[tokio::test]
 async fn waiting_for_manual_power_fails_immediately() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(&maas.machines().find("node04").await.unwrap());
     let options = WaitOptions::new();
     let waiting = handle.wait_power(PowerState::On, &options);

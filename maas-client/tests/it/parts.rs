@@ -2,11 +2,11 @@
 
 use maas_client::CreateVlanOptions;
 
-use crate::operations::testbed;
+use crate::operations::start_testbed;
 
 #[tokio::test]
 async fn child_accessor_lists_resources_and_exposes_their_calls() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machine(&maas.machines().find("node02").await.unwrap());
     let (cards, disks) = tokio::try_join!(machine.interfaces(), machine.block_devices()).unwrap();
     let card = machine.interfaces().get(&*cards[0].name).await.unwrap();

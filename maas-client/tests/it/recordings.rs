@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::common::{self, Exchange, exchanges};
+use crate::common::{self, Exchange, load_exchanges};
 use maas_client::{
     Client, Clock, ErrorKind, Machine, MachineFilter, Method, NodeStatus, PowerParameters,
     RecordedTransport, RetryPolicy,
@@ -122,7 +122,7 @@ fn check_lossless(name: &str, kind: &Type, sent: &Value) -> Option<String> {
 }
 
 /// Collects all machine objects in a response, at any depth.
-fn machines_in(value: &Value, found: &mut Vec<Value>) {
+fn collect_machines(value: &Value, found: &mut Vec<Value>) {
     match value {
         Value::Object(object)
             if object.get("node_type") == Some(&json!(0))
@@ -130,8 +130,12 @@ fn machines_in(value: &Value, found: &mut Vec<Value>) {
         {
             found.push(value.clone());
         }
-        Value::Object(object) => object.values().for_each(|value| machines_in(value, found)),
-        Value::Array(array) => array.iter().for_each(|value| machines_in(value, found)),
+        Value::Object(object) => object
+            .values()
+            .for_each(|value| collect_machines(value, found)),
+        Value::Array(array) => array
+            .iter()
+            .for_each(|value| collect_machines(value, found)),
         _ => {}
     }
 }
@@ -140,12 +144,12 @@ fn machines_in(value: &Value, found: &mut Vec<Value>) {
 fn every_recorded_machine_is_read_without_loss() {
     let mut count = 0;
     let mut statuses = BTreeMap::new();
-    for exchange in exchanges() {
+    for exchange in load_exchanges() {
         let Some(json) = exchange.response.and_then(|response| response.json) else {
             continue;
         };
         let mut machines = Vec::new();
-        machines_in(&json, &mut machines);
+        collect_machines(&json, &mut machines);
         for sent in machines {
             assert_eq!(check_lossless(&exchange.name, &Machine::TYPE, &sent), None);
             let machine: Machine = serde_json::from_value(sent.clone()).unwrap();
@@ -183,7 +187,7 @@ fn every_recorded_machine_is_read_without_loss() {
 fn every_recorded_response_is_read_without_loss() {
     let mut calls = BTreeSet::new();
     let mut problems = Vec::new();
-    for exchange in exchanges() {
+    for exchange in load_exchanges() {
         let Some(json) = exchange
             .response
             .as_ref()
@@ -196,7 +200,7 @@ fn every_recorded_response_is_read_without_loss() {
         if exchange.request.path.contains("callback=") {
             continue;
         }
-        let Some((call, operation)) = exchange.request.call() else {
+        let Some((call, operation)) = exchange.request.matching_client_call() else {
             continue;
         };
         let meant = operation.answer.map_or(json, |part| &json[part]);
@@ -210,8 +214,8 @@ fn every_recorded_response_is_read_without_loss() {
     assert!(calls.len() > 180, "{}", calls.len());
 }
 
-async fn send(exchange: &Exchange) -> Result<(), maas_client::Error> {
-    let response = exchange.response.as_ref().unwrap().http();
+async fn replay_exchange(exchange: &Exchange) -> Result<(), maas_client::Error> {
+    let response = exchange.response.as_ref().unwrap().to_http_response();
     let transport = RecordedTransport::new().on_response(
         &exchange.request.method,
         &exchange.request.path,
@@ -244,14 +248,14 @@ async fn send(exchange: &Exchange) -> Result<(), maas_client::Error> {
 #[tokio::test]
 async fn every_recorded_refusal_is_classified() {
     let mut table = Vec::new();
-    for exchange in exchanges() {
+    for exchange in load_exchanges() {
         let recorded = |response: &common::Response| response.status >= 400;
         if !exchange.response.as_ref().is_some_and(recorded)
             || !exchange.request.path.starts_with("/MAAS/api/2.0/")
         {
             continue;
         }
-        let error = send(&exchange).await.unwrap_err();
+        let error = replay_exchange(&exchange).await.unwrap_err();
         let shown = format!("{error} {error:?}");
         assert!(
             !shown.contains("adminTokenSecret"),
@@ -289,7 +293,7 @@ async fn every_recorded_refusal_is_classified() {
 
 #[tokio::test]
 async fn one_malformed_machine_does_not_fail_the_list() {
-    let all = exchanges()
+    let all = load_exchanges()
         .into_iter()
         .find(|exchange| exchange.name == "machines-all-initial")
         .unwrap();
@@ -324,7 +328,7 @@ async fn one_malformed_machine_does_not_fail_the_list() {
 #[test]
 fn secret_power_parameters_match_maas_driver_metadata() {
     let name = "op=describe_power_types";
-    let exchanges = exchanges();
+    let exchanges = load_exchanges();
     let mut exchanges = exchanges.iter();
     let described = exchanges.find(|it| it.name.contains(name)).unwrap();
     let drivers = described.response.as_ref().unwrap().json.as_ref().unwrap();

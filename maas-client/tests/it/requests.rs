@@ -254,18 +254,18 @@ async fn every_operation_sends_what_the_api_wants() {
 }
 
 /// Returns a sample value of a type, as the language bindings would pass it.
-fn sample(kind: &Type) -> Value {
+fn sample_value(kind: &Type) -> Value {
     match kind.required().0 {
         Type::Boolean => true.into(),
         Type::Integer | Type::Count | Type::Number => 7.into(),
         Type::Time => "2026-01-31T12:00:00Z".into(),
         Type::Secrets => json!({"power_address": "10.0.0.1"}),
-        Type::Map(kind) => json!({"sample": sample(kind)}),
-        Type::List(kind) => json!([sample(kind)]),
+        Type::Map(kind) => json!({"sample": sample_value(kind)}),
+        Type::List(kind) => json!([sample_value(kind)]),
         Type::Record(record) => {
             let fields = record().fields.iter();
             fields
-                .map(|field| (field.name.to_owned(), sample(&field.kind)))
+                .map(|field| (field.name.to_owned(), sample_value(&field.kind)))
                 .collect()
         }
         Type::Choice(choices) => choices().values[0].label.into(),
@@ -295,7 +295,7 @@ fn every_argument_is_sent() {
         };
         let given: Map<String, Value> = keys
             .chain(fields())
-            .map(|field| (field.name.to_owned(), sample(&field.kind)))
+            .map(|field| (field.name.to_owned(), sample_value(&field.kind)))
             .collect();
         let request = call
             .request(operation, CallArgs::from(given))

@@ -5,12 +5,12 @@ use maas_client::{
     NodeStatus, UpdateTagNodes, WaitOptions,
 };
 
-use crate::operations::testbed;
+use crate::operations::start_testbed;
 
-const TAG: &str = "palette-maas_lab_storage";
+const RESERVATION_TAG: &str = "palette-maas_lab_storage";
 
 /// Adds a pool's reservation tag to machines.
-async fn reserve(maas: &Client, tag: &str, hostnames: &[&str]) {
+async fn add_reservation_tag(maas: &Client, tag: &str, hostnames: &[&str]) {
     maas.tags().create(tag, &CreateTag::new()).await.unwrap();
     let filter = MachineFilter::new().hostname(hostnames);
     let machines = maas.machines().list(&filter).await.unwrap();
@@ -21,12 +21,12 @@ async fn reserve(maas: &Client, tag: &str, hostnames: &[&str]) {
 
 #[tokio::test]
 async fn allocation_skips_machines_reserved_for_a_pool() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let any = AllocateOptions::new().zone("zone-a");
     let dry = any.clone().dry_run(true);
     let cheapest = maas.machines().allocate(&dry).await.unwrap();
-    reserve(&maas, TAG, &[&cheapest.hostname]).await;
-    reserve(&maas, "palette-maas_lab_gone", &[]).await;
+    add_reservation_tag(&maas, RESERVATION_TAG, &[&cheapest.hostname]).await;
+    add_reservation_tag(&maas, "palette-maas_lab_gone", &[]).await;
 
     let other = maas.machines().allocate(&any).await.unwrap();
     assert_ne!(other.system_id, cheapest.system_id);
@@ -43,7 +43,7 @@ async fn allocation_skips_machines_reserved_for_a_pool() {
 
     // A caller that selects the reserved machine explicitly gets it.
     for named in [
-        AllocateOptions::new().tags(TAG),
+        AllocateOptions::new().tags(RESERVATION_TAG),
         AllocateOptions::new().hostname(&cheapest.hostname),
         AllocateOptions::new().system_id(&cheapest.system_id),
     ] {
@@ -57,15 +57,15 @@ async fn allocation_skips_machines_reserved_for_a_pool() {
 
 #[tokio::test]
 async fn error_explains_that_all_free_machines_are_reserved() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let gpus = MachineFilter::new().tags("gpu").status(NodeStatus::Ready);
     let free = maas.machines().list(&gpus).await.unwrap();
     let names: Vec<_> = free.iter().map(|it| &*it.hostname).collect();
-    reserve(&maas, TAG, &names).await;
+    add_reservation_tag(&maas, RESERVATION_TAG, &names).await;
     let wanted = AllocateOptions::new().tags("gpu");
     let error = maas.machines().allocate(&wanted).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NoMatchingMachine, "{error}");
-    assert!(error.hint().unwrap().contains(TAG), "{error}");
+    assert!(error.hint().unwrap().contains(RESERVATION_TAG), "{error}");
 
     let deployment = DeployAny::new()
         .machines(MachineFilter::new().tags("gpu"))
@@ -86,7 +86,7 @@ async fn error_explains_that_all_free_machines_are_reserved() {
     };
     assert!(is_reserved("reserved"), "{checks:#?}");
 
-    let named = deployment.machines(MachineFilter::new().tags(["gpu", TAG]));
+    let named = deployment.machines(MachineFilter::new().tags(["gpu", RESERVATION_TAG]));
     let done = maas.machines().deploy_any(&named, &wait).await.unwrap();
     assert!(names.contains(&&*done.machine.hostname));
     testbed.stop().await;

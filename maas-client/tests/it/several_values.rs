@@ -6,11 +6,11 @@ use maas_client::{
 };
 use serde_json::json;
 
-use crate::operations::testbed;
+use crate::operations::start_testbed;
 
 #[tokio::test]
 async fn dns_resources_and_settings_store_all_list_values() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let names = maas.dns_resources();
     let domain = maas.domains().list().await.unwrap().complete().unwrap();
     let fqdn = format!("two.{}", domain[0].name);
@@ -43,7 +43,7 @@ async fn dns_resources_and_settings_store_all_list_values() {
 
 #[tokio::test]
 async fn duplicate_user_or_ssh_key_fails_with_already_exists() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let password = Secret::new("pw");
     let error = maas
         .users()
@@ -61,7 +61,7 @@ async fn duplicate_user_or_ssh_key_fails_with_already_exists() {
 
 #[tokio::test]
 async fn vlan_is_resolved_by_vid_or_id() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node02").await.unwrap();
     let fabric = machine.interface_set[0].vlan.as_ref().unwrap().fabric_id;
     let made = maas
@@ -96,7 +96,7 @@ async fn vlan_is_resolved_by_vid_or_id() {
 
 #[tokio::test]
 async fn maas_chooses_the_address_of_a_static_link() {
-    let (testbed, maas) = testbed().await;
+    let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node04").await.unwrap();
     let subnet = maas.subnets().list().await.unwrap().complete().unwrap();
     let vlan = machine.interface_set[0].vlan.as_ref().unwrap().id;

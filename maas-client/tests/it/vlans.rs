@@ -4,7 +4,7 @@ use maas_client::{MachineFilter, Patch, UpdateVlan};
 use serde_json::json;
 use testbed::Testbed;
 
-use crate::operations::client;
+use crate::operations::client_with_key;
 
 #[tokio::test]
 async fn one_vlan_update_clears_both_rack_controllers() {
@@ -18,7 +18,7 @@ async fn one_vlan_update_clears_both_rack_controllers() {
     ]);
     let testbed = Testbed::builder().objects([("rackcontrollers/", racks)]);
     let testbed = testbed.start().await.unwrap();
-    let maas = client(&testbed, testbed.maas_api_key());
+    let maas = client_with_key(&testbed, testbed.maas_api_key());
     let vlans = maas.vlans("fabric-lab");
     let both = UpdateVlan::new()
         .primary_rack("rackaa")
@@ -46,7 +46,7 @@ async fn one_vlan_update_clears_both_rack_controllers() {
 #[tokio::test]
 async fn dhcp_can_be_enabled_on_a_vlan_of_a_healthy_region() {
     let testbed = Testbed::builder().healthy(true).start().await.unwrap();
-    let maas = client(&testbed, testbed.maas_api_key());
+    let maas = client_with_key(&testbed, testbed.maas_api_key());
     let racks = maas.rack_controllers().list(&MachineFilter::new()).await;
     let racks = racks.unwrap();
     let rack = racks.iter().next().unwrap().system_id.clone();

@@ -21,7 +21,7 @@ use wiremock::{
 
 const SECRET: &str = "topSecretTopSecret0123456789";
 
-fn builder(url: &str) -> ClientBuilder {
+fn client_builder(url: &str) -> ClientBuilder {
     Client::builder(url)
         .api_key(
             format!("consumerKey0:tokenKey0123:{SECRET}")
@@ -31,9 +31,11 @@ fn builder(url: &str) -> ClientBuilder {
         .retry(RetryPolicy::default().base_delay(Duration::from_millis(1)))
 }
 
-pub(crate) async fn server() -> (MockServer, Client) {
+pub(crate) async fn start_mock_server() -> (MockServer, Client) {
     let server = MockServer::start().await;
-    let client = builder(&format!("{}/MAAS", server.uri())).build().unwrap();
+    let client = client_builder(&format!("{}/MAAS", server.uri()))
+        .build()
+        .unwrap();
     (server, client)
 }
 
@@ -55,7 +57,7 @@ fn response_sequence(responses: impl Into<Vec<ResponseTemplate>>) -> ResponseSeq
     ResponseSequence(std::sync::Mutex::new(responses.into()))
 }
 
-fn response(status: u16) -> ResponseTemplate {
+fn response_with_status(status: u16) -> ResponseTemplate {
     ResponseTemplate::new(status)
 }
 
@@ -67,8 +69,8 @@ fn oauth_parameter(request: &Request, name: &str) -> String {
 
 #[tokio::test]
 async fn each_attempt_is_signed_afresh_and_retry_after_is_honoured() {
-    let (server, client) = server().await;
-    let busy = response(409)
+    let (server, client) = start_mock_server().await;
+    let busy = response_with_status(409)
         .insert_header("Retry-After", "1")
         .set_body_raw(
             "<html><head><title>Conflict error</title></head></html>",
@@ -81,7 +83,7 @@ async fn each_attempt_is_signed_afresh_and_retry_after_is_honoured() {
         .respond_with(response_sequence([
             busy.clone(),
             busy,
-            response(200).set_body_json(json!({"system_id": "p77gwg"})),
+            response_with_status(200).set_body_json(json!({"system_id": "p77gwg"})),
         ]))
         .mount(&server)
         .await;
@@ -108,10 +110,10 @@ async fn each_attempt_is_signed_afresh_and_retry_after_is_honoured() {
 
 #[tokio::test]
 async fn database_conflict_is_retried_but_state_conflict_is_not() {
-    let (server, client) = server().await;
+    let (server, client) = start_mock_server().await;
     Mock::given(path("/MAAS/api/2.0/machines/a/"))
         .respond_with(
-            response(409)
+            response_with_status(409)
                 .insert_header("Retry-After", "0")
                 .set_body_raw("<html></html>", "text/html"),
         )
@@ -120,7 +122,8 @@ async fn database_conflict_is_retried_but_state_conflict_is_not() {
         .await;
     Mock::given(path("/MAAS/api/2.0/machines/b/"))
         .respond_with(
-            response(409).set_body_string("Can't deploy a machine that is in the 'Deployed' state"),
+            response_with_status(409)
+                .set_body_string("Can't deploy a machine that is in the 'Deployed' state"),
         )
         .expect(1)
         .mount(&server)
@@ -148,9 +151,9 @@ async fn database_conflict_is_retried_but_state_conflict_is_not() {
 
 #[tokio::test]
 async fn gateway_timeout_retries_get_and_reports_unknown_outcome_for_post() {
-    let (server, client) = server().await;
+    let (server, client) = start_mock_server().await;
     Mock::given(any())
-        .respond_with(response(504).set_body_raw(
+        .respond_with(response_with_status(504).set_body_raw(
             "<html><title>504 Gateway Time-out</title></html>",
             "text/html",
         ))
@@ -182,10 +185,11 @@ async fn gateway_timeout_retries_get_and_reports_unknown_outcome_for_post() {
 
 #[tokio::test]
 async fn post_is_not_retried_after_503_without_retry_after() {
-    let (server, client) = server().await;
+    let (server, client) = start_mock_server().await;
     Mock::given(any())
         .respond_with(
-            response(503).set_body_string("No rack controllers can access the BMC of node node24"),
+            response_with_status(503)
+                .set_body_string("No rack controllers can access the BMC of node node24"),
         )
         .expect(1)
         .mount(&server)
@@ -210,9 +214,9 @@ async fn get_is_retried_regardless_of_proxy_error_body() {
             "<html><body><h1>503 Service Unavailable</h1></body></html>",
             "{\"message\": \"no route\"}",
         ] {
-            let (server, client) = server().await;
-            let away = response(status).set_body_string(body);
-            let back = response(200).set_body_json(json!([]));
+            let (server, client) = start_mock_server().await;
+            let away = response_with_status(status).set_body_string(body);
+            let back = response_with_status(200).set_body_json(json!([]));
             Mock::given(method("GET"))
                 .respond_with(response_sequence([away.clone(), away, back]))
                 .expect(3)
@@ -226,9 +230,9 @@ async fn get_is_retried_regardless_of_proxy_error_body() {
 
 #[tokio::test]
 async fn a_redirect_is_not_followed_and_names_the_url_to_configure() {
-    let (server, client) = server().await;
+    let (server, client) = start_mock_server().await;
     Mock::given(method("POST"))
-        .respond_with(response(301).insert_header(
+        .respond_with(response_with_status(301).insert_header(
             "Location",
             "https://maas.example.com:5443/MAAS/api/2.0/machines/?op=allocate",
         ))
@@ -251,7 +255,7 @@ async fn a_redirect_is_not_followed_and_names_the_url_to_configure() {
 }
 
 fn expired_timestamp_response(server_now: i64) -> ResponseTemplate {
-    response(401).set_body_raw(
+    response_with_status(401).set_body_raw(
         format!("Authorization Error: 'Expired timestamp: given 1 and now {server_now} has a greater difference than threshold 300'"),
         "text/html",
     )
@@ -262,11 +266,14 @@ async fn clock_skew_is_corrected_once_for_all_calls() {
     let server = MockServer::start().await;
     let clock = Clock::manual("2026-11-22T09:00:00Z".parse().unwrap());
     let now = clock.now().as_second();
-    let client = builder(&server.uri()).wall_clock(clock).build().unwrap();
+    let client = client_builder(&server.uri())
+        .wall_clock(clock)
+        .build()
+        .unwrap();
     Mock::given(path("/MAAS/api/2.0/zones/"))
         .respond_with(response_sequence([
             expired_timestamp_response(now + 4000),
-            response(200).set_body_json(json!([])),
+            response_with_status(200).set_body_json(json!([])),
         ]))
         .mount(&server)
         .await;
@@ -284,7 +291,7 @@ async fn clock_skew_is_corrected_once_for_all_calls() {
 
 #[tokio::test]
 async fn persistent_timestamp_rejection_fails_with_clock_skew() {
-    let (server, client) = server().await;
+    let (server, client) = start_mock_server().await;
     Mock::given(any())
         .respond_with(expired_timestamp_response(4_000_000_000))
         .expect(2)
@@ -297,10 +304,10 @@ async fn persistent_timestamp_rejection_fails_with_clock_skew() {
 
 #[tokio::test]
 async fn unauthorized_error_keeps_reason_and_omits_secrets() {
-    let (server, client) = server().await;
+    let (server, client) = start_mock_server().await;
     let body = "Authorization Error: 'Invalid signature. Expected signature base string: &anotherRealSecret00'";
     Mock::given(any())
-        .respond_with(response(401).set_body_raw(body, "text/html"))
+        .respond_with(response_with_status(401).set_body_raw(body, "text/html"))
         .mount(&server)
         .await;
     let error = client.whoami().await.unwrap_err();
@@ -314,10 +321,10 @@ async fn unauthorized_error_keeps_reason_and_omits_secrets() {
 
 #[tokio::test]
 async fn secret_echoed_by_maas_is_redacted() {
-    let (server, client) = server().await;
+    let (server, client) = start_mock_server().await;
     Mock::given(any())
         .respond_with(
-            response(500)
+            response_with_status(500)
                 .insert_header("X-Echo", SECRET)
                 .set_body_string(format!("KeyError: '{SECRET}'")),
         )
@@ -336,13 +343,15 @@ async fn secret_echoed_by_maas_is_redacted() {
 
 #[tokio::test]
 async fn sent_and_received_passwords_are_redacted_from_later_errors() {
-    let (server, client) = server().await;
+    let (server, client) = start_mock_server().await;
     Mock::given(method("GET"))
-        .respond_with(response(200).set_body_json(json!({"power_pass": "readPassword1"})))
+        .respond_with(
+            response_with_status(200).set_body_json(json!({"power_pass": "readPassword1"})),
+        )
         .mount(&server)
         .await;
     Mock::given(method("PUT"))
-        .respond_with(response(400).set_body_json(
+        .respond_with(response_with_status(400).set_body_json(
             json!({"power_parameters": ["sentPassword1 is too short, readPassword1 was better"]}),
         ))
         .mount(&server)
@@ -364,10 +373,10 @@ async fn sent_and_received_passwords_are_redacted_from_later_errors() {
 
 #[tokio::test]
 async fn version_is_requested_without_credentials() {
-    let (server, client) = server().await;
+    let (server, client) = start_mock_server().await;
     Mock::given(path("/MAAS/api/2.0/version/"))
         .respond_with(
-            response(200)
+            response_with_status(200)
                 .set_body_json(json!({"version": "3.7.3", "subversion": "", "capabilities": []})),
         )
         .mount(&server)
@@ -382,13 +391,13 @@ async fn version_is_requested_without_credentials() {
 
 #[tokio::test]
 async fn user_data_is_sent_as_base64_and_never_printed() {
-    let (server, client) = server().await;
+    let (server, client) = start_mock_server().await;
     Mock::given(body_string(
         "distro_series=jammy&user_data=I2Nsb3VkLWNvbmZpZwp0b2tlbjogw7w%3D",
     ))
     .and(header("content-type", "application/x-www-form-urlencoded"))
     .and(header_exists("user-agent"))
-    .respond_with(response(200).set_body_json(json!({"status": 9})))
+    .respond_with(response_with_status(200).set_body_json(json!({"status": 9})))
     .mount(&server)
     .await;
     let options = DeployOptions::new()
@@ -421,7 +430,7 @@ const COMPLETE_RESPONSE: &str = "HTTP/1.1 200 OK\r\nContent-Type: application/js
 #[tokio::test]
 async fn truncated_list_response_is_retried() {
     let url = scripted_tcp_server(vec![TRUNCATED_RESPONSE, COMPLETE_RESPONSE]).await;
-    let client = builder(&url).build().unwrap();
+    let client = client_builder(&url).build().unwrap();
     let list = client.machines().list(&MachineFilter::new()).await.unwrap();
     assert_eq!(
         (
@@ -447,7 +456,7 @@ async fn stalled_error_body_does_not_block_the_caller() {
             open.push(socket);
         }
     });
-    let client = builder(&url)
+    let client = client_builder(&url)
         .timeout(Duration::from_millis(300))
         .build()
         .unwrap();
@@ -464,7 +473,7 @@ async fn stalled_error_body_does_not_block_the_caller() {
 #[tokio::test]
 async fn truncated_allocate_or_release_response_has_unknown_outcome() {
     let url = scripted_tcp_server(vec![TRUNCATED_RESPONSE]).await;
-    let client = builder(&url).build().unwrap();
+    let client = client_builder(&url).build().unwrap();
     let error = client
         .machines()
         .allocate(&AllocateOptions::new())
@@ -477,7 +486,7 @@ async fn truncated_allocate_or_release_response_has_unknown_outcome() {
 
     // A release is not retried, because another user may have allocated the machine by then.
     let url = scripted_tcp_server(vec![TRUNCATED_RESPONSE]).await;
-    let client = builder(&url).build().unwrap();
+    let client = client_builder(&url).build().unwrap();
     let error = client
         .machine("a")
         .release(&ReleaseOptions::new())
@@ -494,7 +503,7 @@ async fn closed_port_fails_with_connection_error() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}/MAAS", listener.local_addr().unwrap());
     drop(listener);
-    let client = builder(&url).build().unwrap();
+    let client = client_builder(&url).build().unwrap();
     let error = client
         .machines()
         .allocate(&AllocateOptions::new())
@@ -504,7 +513,7 @@ async fn closed_port_fails_with_connection_error() {
 }
 
 fn machine_response(status: NodeStatus) -> ResponseTemplate {
-    response(200).set_body_json(json!({
+    response_with_status(200).set_body_json(json!({
         "system_id": "a", "status": status.number(), "status_name": status.label(),
         "status_message": null, "error_description": "",
     }))
@@ -513,7 +522,7 @@ fn machine_response(status: NodeStatus) -> ResponseTemplate {
 async fn server_with_statuses(statuses: &[NodeStatus]) -> (MockServer, Client) {
     let server = MockServer::start().await;
     let clock = Clock::manual("2026-11-22T09:00:00Z".parse().unwrap());
-    let client = builder(&server.uri()).clock(clock).build().unwrap();
+    let client = client_builder(&server.uri()).clock(clock).build().unwrap();
     Mock::given(path("/MAAS/api/2.0/machines/a/"))
         .respond_with(response_sequence(
             statuses
@@ -527,7 +536,7 @@ async fn server_with_statuses(statuses: &[NodeStatus]) -> (MockServer, Client) {
     Mock::given(path("/MAAS/api/2.0/events/"))
         .and(query_param("op", "query"))
         .and(query_param("id", "a"))
-        .respond_with(response(200).set_body_json(events))
+        .respond_with(response_with_status(200).set_body_json(events))
         .mount(&server)
         .await;
     (server, client)
@@ -606,11 +615,11 @@ async fn wait_timeout_reports_last_status() {
 #[tokio::test]
 async fn machine_deleted_during_release_counts_as_released() {
     let server = MockServer::start().await;
-    let client = builder(&server.uri())
+    let client = client_builder(&server.uri())
         .clock(Clock::manual("2026-11-22T09:00:00Z".parse().unwrap()))
         .build()
         .unwrap();
-    let gone = response(404).set_body_string("No Machine matches the given query.");
+    let gone = response_with_status(404).set_body_string("No Machine matches the given query.");
     Mock::given(path("/MAAS/api/2.0/machines/a/"))
         .respond_with(response_sequence([
             machine_response(NodeStatus::Releasing),
@@ -630,16 +639,16 @@ async fn machine_deleted_during_release_counts_as_released() {
 
 #[tokio::test]
 async fn multiple_filter_values_are_rejected_for_old_maas_versions() {
-    let (server, client) = server().await;
+    let (server, client) = start_mock_server().await;
     Mock::given(path("/MAAS/api/2.0/version/"))
         .respond_with(
-            response(200)
+            response_with_status(200)
                 .set_body_json(json!({"version": "3.2.9", "subversion": "", "capabilities": []})),
         )
         .mount(&server)
         .await;
     Mock::given(path("/MAAS/api/2.0/machines/"))
-        .respond_with(response(200).set_body_json(json!([])))
+        .respond_with(response_with_status(200).set_body_json(json!([])))
         .mount(&server)
         .await;
     let machines = client.machines();

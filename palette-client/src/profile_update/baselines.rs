@@ -9,36 +9,36 @@ use pack_values::{Deviations, Values};
 use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 
-use crate::pack_lookup::if_available;
+use crate::pack_lookup::ignore_permanent_error;
 use crate::{Client, ClusterHandle, ClusterProfileTemplate};
 
-const ANNOTATION: &str = "palette-maas/baselines";
+const BASELINES_ANNOTATION: &str = "palette-maas/baselines";
 /// Maximum annotation size. Palette documents no limit, and Kubernetes allows 256 KiB for all annotations of an object.
-const MAX_BYTES: usize = 128 << 10;
+const MAX_ANNOTATION_BYTES: usize = 128 << 10;
 
 /// Each pack's differences from the registry defaults, keyed by the profile's `UID@REVISION` and then by pack name.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Baselines(BTreeMap<String, BTreeMap<String, String>>);
 
-fn key(profile: &ClusterProfileTemplate) -> String {
+fn profile_revision_key(profile: &ClusterProfileTemplate) -> String {
     format!("{}@{}", profile.uid, profile.version)
 }
 
 impl Baselines {
     pub(super) fn from_annotations(annotations: &BTreeMap<String, String>) -> Self {
         annotations
-            .get(ANNOTATION)
+            .get(BASELINES_ANNOTATION)
             .and_then(|it| serde_json::from_str(it).ok())
             .unwrap_or_default()
     }
 
     /// Returns how a pack differs from the registry defaults, or `None` if this profile revision has no baseline.
-    pub(super) fn deviations(
+    pub(super) fn pack_deviations(
         &self,
         profile: &ClusterProfileTemplate,
         pack: &str,
     ) -> Option<Deviations> {
-        let packs = self.0.get(&key(profile))?;
+        let packs = self.0.get(&profile_revision_key(profile))?;
         Some(Deviations::parse(
             packs.get(pack).map_or("", String::as_str),
         ))
@@ -52,7 +52,7 @@ impl Baselines {
                 let [defaults, values] =
                     [&defaults, &pack.values].map(|it| Values::parse(it).unwrap_or_default());
                 let mut deviations = Deviations::between(&defaults, &values);
-                let manifests = if_available(
+                let manifests = ignore_permanent_error(
                     client
                         .cluster_profile(&profile.uid)
                         .published_manifests(pack)
@@ -64,7 +64,7 @@ impl Baselines {
                 if deviations != Deviations::default() {
                     baselines
                         .0
-                        .entry(key(profile))
+                        .entry(profile_revision_key(profile))
                         .or_default()
                         .insert(pack.name.clone(), deviations.to_string());
                 }
@@ -73,10 +73,10 @@ impl Baselines {
         Ok(baselines)
     }
 
-    fn to_text(&self) -> Option<String> {
+    fn to_annotation_value(&self) -> Option<String> {
         serde_json::to_string(self)
             .ok()
-            .filter(|it| !self.0.is_empty() && it.len() <= MAX_BYTES)
+            .filter(|it| !self.0.is_empty() && it.len() <= MAX_ANNOTATION_BYTES)
     }
 }
 
@@ -87,8 +87,10 @@ impl Client {
         &self,
         profiles: &[ClusterProfileTemplate],
     ) -> Result<Option<(String, String)>, Error> {
-        let text = Baselines::compute(self, profiles).await?.to_text();
-        Ok(text.map(|text| (ANNOTATION.to_owned(), text)))
+        let text = Baselines::compute(self, profiles)
+            .await?
+            .to_annotation_value();
+        Ok(text.map(|text| (BASELINES_ANNOTATION.to_owned(), text)))
     }
 }
 
@@ -102,14 +104,20 @@ impl ClusterHandle {
         }
         let cluster = self.get().await?;
         let stored = Baselines::from_annotations(&cluster.metadata.annotations);
-        for key in cluster.spec.profiles.iter().map(key) {
+        for key in cluster.spec.profiles.iter().map(profile_revision_key) {
             if let Some(record) = stored.0.get(&key) {
                 baselines.0.entry(key).or_insert_with(|| record.clone());
             }
         }
-        if let Some(text) = baselines.to_text().filter(|_| baselines != stored) {
+        if let Some(text) = baselines
+            .to_annotation_value()
+            .filter(|_| baselines != stored)
+        {
             // Updates also work without a baseline, so continue if Palette rejects the annotation.
-            if_available(self.set_own_annotation(ANNOTATION, Some(&text)).await)?;
+            ignore_permanent_error(
+                self.set_own_annotation(BASELINES_ANNOTATION, Some(&text))
+                    .await,
+            )?;
         }
         Ok(())
     }

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::{ClusterHandle, ClusterProfileHandle, ManifestOptions, Pack};
 
-pub(super) fn items(list: &Value) -> impl Iterator<Item = &Value> {
+pub(super) fn array_items(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().into_iter().flatten()
 }
 
@@ -19,8 +19,9 @@ impl ClusterHandle {
         }
         let path = format!("/v1/spectroclusters/{}/profiles/packs/manifests", self.uid);
         let response = self.client.call(Method::GET, &path, &[], None).await?;
-        let packs = items(&response["profiles"]).flat_map(|it| items(&it["spec"]["packs"]));
-        let all = Vec::from_iter(packs.flat_map(|it| items(&it["spec"]["manifests"])));
+        let packs =
+            array_items(&response["profiles"]).flat_map(|it| array_items(&it["spec"]["packs"]));
+        let all = Vec::from_iter(packs.flat_map(|it| array_items(&it["spec"]["manifests"])));
         let manifests = pack.manifests.iter().map(|manifest| {
             let found = all
                 .iter()

@@ -46,7 +46,7 @@ impl<'a> PendingUpdates<'a> {
         })
     }
 
-    pub(crate) fn request_for_all(&self) -> PackUpdatesOptions {
+    pub(crate) fn accept_all_request(&self) -> PackUpdatesOptions {
         let mut request = PackUpdatesOptions::new()
             .profiles(self.offered.iter().map(ClusterProfileTemplate::to_update));
         request.notification_uid = self.notices.notification_uid(&self.offered);
@@ -59,21 +59,22 @@ impl<'a> PendingUpdates<'a> {
         self.handle.send_pack_updates(&request).await
     }
 
-    fn attached(&self, uid: &str) -> Option<&ClusterProfileTemplate> {
+    fn find_attached_profile(&self, uid: &str) -> Option<&ClusterProfileTemplate> {
         self.cluster.spec.profiles.iter().find(|it| it.uid == uid)
     }
 
     /// Completes each requested profile with all of its packs, and each pack with the cluster's overrides.
     async fn add_overrides(&self, request: &mut PackUpdatesOptions) -> Result<(), Error> {
         if request.profiles.is_empty() {
-            request.profiles = self.request_for_all().profiles;
+            request.profiles = self.accept_all_request().profiles;
         }
         // The caller may have identified the cluster by name.
         let cluster = &self.handle.client.cluster(&self.cluster.metadata.uid);
         let baselines = Baselines::from_annotations(&self.cluster.metadata.annotations);
         for requested in &mut request.profiles {
             let offered = self.offered.iter().find(|it| it.uid == requested.uid);
-            let Some((profile, attached)) = offered.zip(self.attached(&requested.uid)) else {
+            let Some((profile, attached)) = offered.zip(self.find_attached_profile(&requested.uid))
+            else {
                 continue;
             };
             let mut omitted = profile.to_update().packs;
@@ -90,13 +91,13 @@ impl<'a> PendingUpdates<'a> {
                     profile,
                     current,
                     offered,
-                    deviations: baselines.deviations(attached, &pack.name),
+                    deviations: baselines.pack_deviations(attached, &pack.name),
                 };
                 if pack.values.as_ref().is_none_or(|it| *it == offered.values) {
-                    pack.values = update.values().await?;
+                    pack.values = update.values_to_send().await?;
                 }
                 if pack.manifests.is_empty() {
-                    pack.manifests = update.manifests().await?;
+                    pack.manifests = update.manifests_to_send().await?;
                 }
             }
         }
@@ -113,11 +114,11 @@ impl ClusterHandle {
     #[doc(hidden)]
     pub async fn describe_profile_updates(&self) -> Result<Vec<String>, Error> {
         let pending = PendingUpdates::fetch(self).await?;
-        let mut request = pending.request_for_all();
+        let mut request = pending.accept_all_request();
         Box::pin(pending.add_overrides(&mut request)).await?;
         let mut lines = Vec::new();
         for (offered, requested) in pending.offered.iter().zip(&request.profiles) {
-            let Some(attached) = pending.attached(&offered.uid) else {
+            let Some(attached) = pending.find_attached_profile(&offered.uid) else {
                 continue;
             };
             lines.push(format!("{} {}", offered.name, offered.profile_version));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use sdk_transport::Error;
 
-use crate::pack_lookup::if_available;
+use crate::pack_lookup::ignore_permanent_error;
 use crate::{ClusterHandle, ClusterProfileTemplate, Notification, NotificationFilter};
 
 /// The open notifications of a cluster.
@@ -15,7 +15,7 @@ impl ClusterHandle {
     /// Reads the cluster's open notifications, if the API key may.
     #[doc(hidden)]
     pub async fn update_notices(&self) -> Result<UpdateNotices, Error> {
-        let open = if_available(
+        let open = ignore_permanent_error(
             self.notifications(&NotificationFilter::open())
                 .collect_all()
                 .await,
@@ -37,15 +37,16 @@ impl UpdateNotices {
     ) -> bool {
         (1..published.version).contains(&copy.version)
             || pack_versions(copy) != pack_versions(published)
-            || self.0.iter().any(|it| mentions(it, &copy.uid))
+            || self.0.iter().any(|it| mentions_profile(it, &copy.uid))
     }
 
     /// Returns the notification that accepting these updates resolves.
     pub(super) fn notification_uid(&self, updates: &[ClusterProfileTemplate]) -> Option<String> {
-        let matching = self
-            .0
-            .iter()
-            .find(|notification| updates.iter().any(|it| mentions(notification, &it.uid)));
+        let matching = self.0.iter().find(|notification| {
+            updates
+                .iter()
+                .any(|it| mentions_profile(notification, &it.uid))
+        });
         Some(matching.or(self.0.first())?.metadata.uid.clone())
     }
 }
@@ -68,7 +69,7 @@ fn pack_versions(profile: &ClusterProfileTemplate) -> BTreeSet<(&String, &String
 }
 
 /// Whether a notification concerns this profile. Its events have each edited profile's UID in their keys or values.
-fn mentions(notification: &Notification, profile_uid: &str) -> bool {
+fn mentions_profile(notification: &Notification, profile_uid: &str) -> bool {
     let events = notification
         .action
         .iter()

@@ -7,16 +7,16 @@ use pack_values::{Baseline, Deviations, Values};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use serde_json::Value;
 
-use super::manifests::items;
-use crate::pack_lookup::if_available;
+use super::manifests::array_items;
+use crate::pack_lookup::ignore_permanent_error;
 use crate::{
     ClusterHandle, ClusterProfileTemplate, ManifestOptions, Pack, ProfileType, has_masked_value,
 };
 
 /// Pack values that an update preserves, because the pod and service CIDRs of a running cluster cannot change.
-const CLUSTER_KEYS: &[&str] = &["podCIDR", "serviceClusterIpRange"];
+const PRESERVED_CLUSTER_KEYS: &[&str] = &["podCIDR", "serviceClusterIpRange"];
 /// Pack values that an update preserves on a gateway, which also needs its proxy settings to reach Palette.
-const GATEWAY_KEYS: &[&str] = &[
+const PRESERVED_GATEWAY_KEYS: &[&str] = &[
     "podCIDR",
     "serviceClusterIpRange",
     "httpProxy",
@@ -36,16 +36,16 @@ pub(super) struct PackUpdate<'a> {
 
 impl PackUpdate<'_> {
     /// Returns the pack values to send, or `None` to use the profile's values. Masked secrets are never sent.
-    pub(super) async fn values(&self) -> Result<Option<String>, Error> {
+    pub(super) async fn values_to_send(&self) -> Result<Option<String>, Error> {
         let (current, offered) = (&self.current.values, &self.offered.values);
         if current == offered && !has_masked_value(current) {
             return Ok(Some(offered.clone()).filter(|it| !it.is_empty()));
         }
-        let config = self.fetch_config().await?;
-        let is_overridden = any_is_set(config.iter(), "isValuesOverridden");
+        let config = self.fetch_override_flags().await?;
+        let is_overridden = any_has_flag_set(config.iter(), "isValuesOverridden");
         if current.is_empty() || offered.is_empty() {
             return match is_overridden {
-                Some(true) => Err(self.conflict("Palette does not return the values")),
+                Some(true) => Err(self.conflict_error("Palette does not return the values")),
                 _ => Ok(None),
             };
         }
@@ -58,32 +58,32 @@ impl PackUpdate<'_> {
                     .await?
             }
         };
-        let merged = match self.merge(&defaults) {
+        let merged = match self.merge_overrides(&defaults) {
             Ok(merged) => merged,
             Err(pack_values::Error::Unreadable { .. }) if is_overridden == Some(false) => {
                 offered.clone()
             }
-            Err(error) => return Err(self.conflict(error)),
+            Err(error) => return Err(self.conflict_error(error)),
         };
         let may_have_own_password = is_overridden == Some(true) && has_masked_value(current);
         match has_masked_value(&merged) {
             false => Ok(Some(merged)),
             true if merged == *offered && !may_have_own_password => Ok(None),
-            true => Err(self.conflict(
+            true => Err(self.conflict_error(
                 "Palette masks a password, so the cluster's values cannot be sent again",
             )),
         }
     }
 
-    fn merge(&self, defaults: &str) -> Result<String, pack_values::Error> {
+    fn merge_overrides(&self, defaults: &str) -> Result<String, pack_values::Error> {
         let baseline = Baseline::new(
             Values::parse(defaults).unwrap_or_default(),
             self.deviations.clone().unwrap_or_default(),
         );
         let fixed = if self.profile.kind == Some(ProfileType::System) {
-            GATEWAY_KEYS
+            PRESERVED_GATEWAY_KEYS
         } else {
-            CLUSTER_KEYS
+            PRESERVED_CLUSTER_KEYS
         };
         baseline.merge(
             &Values::parse(&self.current.values)?,
@@ -93,14 +93,14 @@ impl PackUpdate<'_> {
     }
 
     /// Merges the update's manifests with the cluster-specific manifests. Empty if the cluster has no such manifests.
-    pub(super) async fn manifests(&self) -> Result<Vec<ManifestOptions>, Error> {
+    pub(super) async fn manifests_to_send(&self) -> Result<Vec<ManifestOptions>, Error> {
         let current = self.cluster.pack_manifests(self.current).await?;
         if current.is_empty() {
             return Ok(current);
         }
         let profile = self.cluster.client.cluster_profile(&self.profile.uid);
         let mut offered = profile.published_manifests(self.offered).await?;
-        let config = self.fetch_config().await?;
+        let config = self.fetch_override_flags().await?;
         let was_published = |manifest: &ManifestOptions| {
             self.deviations
                 .as_ref()?
@@ -108,18 +108,18 @@ impl PackUpdate<'_> {
         };
         let mut own = Vec::new();
         for manifest in current {
-            let references = config.iter().flat_map(|it| items(&it["manifests"]));
+            let references = config.iter().flat_map(|it| array_items(&it["manifests"]));
             let copies = references.filter(|it| {
                 it["name"] == *manifest.name
                     && it["parentUid"].as_str().is_some_and(|uid| !uid.is_empty())
             });
             let is_inherited = was_published(&manifest)
-                .unwrap_or(any_is_set(copies, "isOverridden") == Some(false));
+                .unwrap_or(any_has_flag_set(copies, "isOverridden") == Some(false));
             match offered.iter().find(|it| it.name == manifest.name) {
                 _ if is_inherited => {}
                 Some(update) if update.content == manifest.content => {}
                 Some(update) if was_published(update) != Some(true) => {
-                    return Err(self.conflict(format!(
+                    return Err(self.conflict_error(format!(
                         "an override and the update both change manifest \"{}\"",
                         manifest.name
                     )));
@@ -132,7 +132,7 @@ impl PackUpdate<'_> {
     }
 
     /// Reads Palette's own flags for overridden values and manifests, as a list of `v1PackConfigSpec`.
-    async fn fetch_config(&self) -> Result<Vec<Value>, Error> {
+    async fn fetch_override_flags(&self) -> Result<Vec<Value>, Error> {
         let pack = String::from_iter(url::form_urlencoded::byte_serialize(
             self.current.name.as_bytes(),
         ))
@@ -141,19 +141,19 @@ impl PackUpdate<'_> {
             "/v1/spectroclusters/{}/profiles/{}/packs/{pack}/config",
             self.cluster.uid, self.profile.uid
         );
-        let response = if_available(
+        let response = ignore_permanent_error(
             self.cluster
                 .client
                 .call(Method::GET, &path, &[], None)
                 .await,
         )?
         .unwrap_or_default();
-        Ok(items(&response["items"])
+        Ok(array_items(&response["items"])
             .map(|it| it["spec"].clone())
             .collect())
     }
 
-    fn conflict(&self, reason: impl Display) -> Error {
+    fn conflict_error(&self, reason: impl Display) -> Error {
         let message = format!(
             "cannot update pack \"{}\" of profile \"{}\": {reason}",
             self.current.name, self.profile.name
@@ -169,6 +169,6 @@ impl PackUpdate<'_> {
 }
 
 /// Returns whether the flag is true in any object, or `None` if no object has the flag.
-fn any_is_set<'a>(objects: impl Iterator<Item = &'a Value>, flag: &str) -> Option<bool> {
+fn any_has_flag_set<'a>(objects: impl Iterator<Item = &'a Value>, flag: &str) -> Option<bool> {
     objects.filter_map(|it| it[flag].as_bool()).max()
 }

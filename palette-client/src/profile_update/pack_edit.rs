@@ -26,7 +26,7 @@ pub(crate) async fn edit_pack(
             .await?;
         if options.values.is_none() && !current.values.is_empty() {
             let defaults = client.default_pack_values(&current.pack_uid).await?;
-            pack.values = merge(&defaults, &current.values, &pack.values)
+            pack.values = merge_onto_new_defaults(&defaults, &current.values, &pack.values)
                 .map_err(|it| failure(ErrorKind::StateConflict, it.to_string()))?;
         }
     }
@@ -49,7 +49,7 @@ pub(crate) async fn edit_pack(
     Ok(pack)
 }
 
-fn merge(
+fn merge_onto_new_defaults(
     old_defaults: &str,
     current: &str,
     new_defaults: &str,

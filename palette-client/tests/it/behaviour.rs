@@ -26,18 +26,18 @@ use palette_client::{
 };
 use testbed::{Fault, FaultKind, Testbed, palette::GatewayState};
 
-async fn testbed() -> (Testbed, Client) {
+async fn start_testbed() -> (Testbed, Client) {
     let testbed = Testbed::builder()
         .speed(1500.0)
         .seed(1)
         .start()
         .await
         .unwrap();
-    let client = client(&testbed, &testbed.palette().api_key());
+    let client = client_with_key(&testbed, &testbed.palette().api_key());
     (testbed, client)
 }
 
-fn client(testbed: &Testbed, key: &str) -> Client {
+fn client_with_key(testbed: &Testbed, key: &str) -> Client {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     Client::builder(testbed.palette_url())
         .api_key(key)
@@ -110,7 +110,7 @@ fn wait_options() -> WaitOptions {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cluster_lifecycle_from_account_creation_to_deletion() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     assert!(!palette.whoami().await.unwrap().tenant_uid.is_empty());
     let projects = palette.projects().list().await.unwrap();
     assert_eq!(projects[0].metadata.name, testbed.palette().project_name());
@@ -215,7 +215,7 @@ async fn cluster_lifecycle_from_account_creation_to_deletion() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn repave_waits_for_approval() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
     let old = cluster.profiles().await.unwrap();
     let kubernetes = old[0]
@@ -258,7 +258,7 @@ async fn repave_waits_for_approval() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cluster_pack_values_override_profile_values() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let account = create_account(&testbed, &palette).await;
     let uid = profile_uid(&testbed, &palette, "1.0.0").await;
     let template = palette.cluster_profile(&uid).get().await.unwrap();
@@ -285,7 +285,7 @@ async fn cluster_pack_values_override_profile_values() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn rejected_requests_report_error_kind_and_cause() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let expect = |result: Result<(), Error>, kind: ErrorKind, part: &str| {
         let error = result.unwrap_err();
         assert_eq!(error.kind(), kind, "{error}");
@@ -295,7 +295,10 @@ async fn rejected_requests_report_error_kind_and_cause() {
             "{error:?}"
         );
     };
-    let wrong = client(&testbed, "wrong-key").whoami().await.map(drop);
+    let wrong = client_with_key(&testbed, "wrong-key")
+        .whoami()
+        .await
+        .map(drop);
     expect(wrong, ErrorKind::Unauthorized, "API key");
     let missing = palette
         .cluster("6650d1cb0e5a3e2f4b7f0a11")
@@ -344,7 +347,7 @@ async fn rejected_requests_report_error_kind_and_cause() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn lost_response_does_not_duplicate_create_or_fail_delete() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let account = create_account(&testbed, &palette).await;
     let options = cluster_options(&testbed, &palette, &account).await;
     let drop_response = |method: &str, path: &str| {
@@ -372,7 +375,7 @@ async fn lost_response_does_not_duplicate_create_or_fail_delete() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn concurrent_requests_stay_under_rate_limits() {
-    let (testbed, _) = testbed().await;
+    let (testbed, _) = start_testbed().await;
     testbed.palette().set_rate_limits(true);
     let send_burst = |client: &Client| {
         let requests: Vec<_> = (0..100).map(|_| client.clone()).collect();
@@ -422,7 +425,7 @@ fn futures_are_send() {
 
 #[tokio::test]
 async fn html_response_fails_with_url_hint() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let page = FaultKind::Status {
         status: 200,
         retry_after: None,

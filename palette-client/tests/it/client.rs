@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 const CLUSTER_PATH: &str = "/v1/spectroclusters/u1";
 const OVERVIEW_PATH: &str = "/v1/dashboard/spectroclusters/u1/overview";
 
-fn from_vars(vars: &[(&str, &str)]) -> Result<Client, Error> {
+fn client_from_vars(vars: &[(&str, &str)]) -> Result<Client, Error> {
     ClientBuilder::from_vars(|name| {
         let found = vars.iter().find(|(key, _)| *key == name);
         found.map(|(_, value)| (*value).to_owned())
@@ -40,19 +40,19 @@ fn palette_variables_fall_back_to_spectrocloud_aliases() {
             ("PALETTE_PROJECT", " "),
         ],
     ] {
-        let shown = format!("{:?}", from_vars(vars).unwrap());
+        let shown = format!("{:?}", client_from_vars(vars).unwrap());
         assert!(shown.contains("https://palette.example.com/\""), "{shown}");
         assert!(
             shown.contains("tenant") && !shown.contains("key1"),
             "{shown}"
         );
     }
-    let error = from_vars(&[("PALETTE_URL", "https://x")]).unwrap_err();
+    let error = client_from_vars(&[("PALETTE_URL", "https://x")]).unwrap_err();
     assert_eq!(
         error.message(),
         "missing from the environment: PALETTE_API_KEY"
     );
-    let error = from_vars(&[]).unwrap_err();
+    let error = client_from_vars(&[]).unwrap_err();
     assert!(error.message().contains("PALETTE_URL and PALETTE_API_KEY"));
 }
 
@@ -91,7 +91,7 @@ fn invalid_builder_options_are_rejected_with_a_reason() {
     }
 }
 
-fn client(transport: RecordedTransport) -> Client {
+fn replay_client(transport: RecordedTransport) -> Client {
     Client::builder("http://127.0.0.1:1")
         .api_key("key1")
         .clock(Clock::manual("2026-01-01T00:00:00Z".parse().unwrap()))
@@ -102,7 +102,7 @@ fn client(transport: RecordedTransport) -> Client {
 
 #[tokio::test]
 async fn inputs_are_checked_before_anything_is_sent() {
-    let client = client(RecordedTransport::new());
+    let client = replay_client(RecordedTransport::new());
     let missing = ClusterOptions::new("c1", "", "maas");
     let nested = ClusterOptions::new("c1", "a", "maas")
         .node_pools([NodePoolOptions::default().name("cp").resource_pool("rp")]);
@@ -160,7 +160,7 @@ async fn waiting_ends_when_the_cluster_is_running_and_healthy() {
     let recorded = seen.clone();
     let options = WaitOptions::new()
         .on_progress(move |progress| recorded.lock().unwrap().push(progress.state.clone()));
-    let overview = client(transport)
+    let overview = replay_client(transport)
         .cluster("u1")
         .wait_running_and_healthy(&options)
         .await
@@ -192,7 +192,7 @@ async fn wait_fails_with_reason_on_error_pending_repave_or_deletion() {
             200,
             cluster_json(state, extra_status),
         );
-        let error = client(transport)
+        let error = replay_client(transport)
             .cluster("u1")
             .wait_running_and_healthy(&WaitOptions::new())
             .await
@@ -203,7 +203,7 @@ async fn wait_fails_with_reason_on_error_pending_repave_or_deletion() {
 }
 
 async fn wait_deleted(transport: RecordedTransport) -> Result<(), Error> {
-    let cluster = client(transport).cluster("u1");
+    let cluster = replay_client(transport).cluster("u1");
     cluster.wait_deleted(&WaitOptions::new()).await
 }
 
@@ -239,7 +239,7 @@ async fn wait_deleted_accepts_palette_404_but_not_router_404() {
 async fn raw_call_accepts_only_absolute_paths() {
     let transport =
         RecordedTransport::new().on("GET", "/v1/audits?limit=1", 200, r#"{"items":[]}"#);
-    let client = client(transport);
+    let client = replay_client(transport);
     let response = client.call(http::Method::GET, "/v1/audits", &[("limit", "1")], None);
     assert_eq!(response.await.unwrap(), json!({"items": []}));
     let error = client

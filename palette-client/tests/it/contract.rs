@@ -13,7 +13,7 @@ use std::{
 
 use answers::{Comparison, ResponseVariant, generate_response};
 use bytes::Bytes;
-use operations::{Exercise, exercises};
+use operations::{OperationSample, operation_samples};
 use palette_client::{
     Client, Error, ErrorKind,
     definition::{Answer, Api, Type},
@@ -22,19 +22,19 @@ use sdk_transport::{BodyStream, Transport, TransportError};
 use serde_json::{Value, json};
 use spec::{RecordedRequest, RequestContract, spec};
 
-const PROJECT: &str = "6650d1cb0e5a3e2f4b7f0a11";
+const PROJECT_UID: &str = "6650d1cb0e5a3e2f4b7f0a11";
 const RANDOM_RUNS: u64 = 48;
 
 /// A transport that records requests and returns a fixed response.
 #[derive(Debug)]
-struct Recorder {
+struct RecordingTransport {
     sent: Mutex<Vec<RecordedRequest>>,
     status: u16,
     answer: Bytes,
 }
 
 #[async_trait::async_trait]
-impl Transport for Recorder {
+impl Transport for RecordingTransport {
     async fn send(
         &self,
         request: http::Request<Bytes>,
@@ -63,7 +63,7 @@ impl Transport for Recorder {
 
 /// Calls one operation. Returns the decoded result, the generated response and the recorded requests.
 async fn run_operation(
-    exercise: &Exercise,
+    exercise: &OperationSample,
     given: Value,
     variant: ResponseVariant,
 ) -> (Result<Value, Error>, Value, Vec<RecordedRequest>) {
@@ -79,14 +79,14 @@ async fn run_operation(
         Value::String(text) => Bytes::from(text.clone()),
         answer => Bytes::from(answer.to_string()),
     };
-    let recorder = Arc::new(Recorder {
+    let recorder = Arc::new(RecordingTransport {
         sent: Mutex::default(),
         status,
         answer: bytes,
     });
     let client = Client::builder("http://palette.invalid")
         .api_key("key-of-the-contract")
-        .project(PROJECT)
+        .project(PROJECT_UID)
         .no_rate_limits()
         .shared_transport(recorder.clone())
         .build()
@@ -126,18 +126,18 @@ fn answer_to_json(answer: Answer) -> Result<Value, Error> {
     }
 }
 
-impl Exercise {
+impl OperationSample {
     /// Returns the operation's method and its path template as written in the specification.
     fn method_and_template(&self) -> (&'static str, &'static str) {
         let path = self.operation.path.split('?').next().unwrap();
-        (self.operation.method, spec().template(path))
+        (self.operation.method, spec().cached_path_template(path))
     }
 }
 
 #[tokio::test]
 async fn every_request_matches_the_specification() {
     let mut problems = BTreeMap::new();
-    for exercise in exercises() {
+    for exercise in operation_samples() {
         let (method, template) = exercise.method_and_template();
         let name = exercise.call.name;
         let contract = RequestContract::new(method, template);
@@ -255,7 +255,7 @@ fn random_text(random: &mut fastrand::Rng) -> String {
 async fn every_response_is_decoded_without_data_loss() {
     let mut problems = BTreeMap::new();
     let mut comparison = Comparison::default();
-    for exercise in exercises() {
+    for exercise in operation_samples() {
         let call = exercise.call;
         for variant in ResponseVariant::ALL {
             let (result, answer, _) =
@@ -309,7 +309,7 @@ async fn unsent_request_fields_match_the_allowlist() {
     let spec = spec();
     let mut bodies = Vec::new();
     let mut written = BTreeSet::new();
-    for exercise in exercises() {
+    for exercise in operation_samples() {
         let (method, template) = exercise.method_and_template();
         let Some(schema) = spec.body_schema(method, template) else {
             continue;
@@ -347,7 +347,7 @@ fn collect_written_fields(
     body: &Value,
     written: &mut BTreeSet<String>,
 ) {
-    let (owner, schema) = spec().resolve(owner, schema);
+    let (owner, schema) = spec().resolve_ref(owner, schema);
     for item in body.as_array().into_iter().flatten() {
         collect_written_fields(&schema["items"], owner, item, written);
     }
@@ -367,7 +367,7 @@ fn collect_unsent_fields(
     written: &BTreeSet<String>,
     unsent: &mut BTreeSet<String>,
 ) {
-    let (owner, schema) = spec().resolve(owner, schema);
+    let (owner, schema) = spec().resolve_ref(owner, schema);
     if let Some(items) = schema.get("items") {
         collect_unsent_fields(items, owner, written, unsent);
     }
@@ -383,7 +383,7 @@ fn collect_unsent_fields(
 
 #[tokio::test]
 async fn validator_rejects_malformed_requests() {
-    let table = exercises();
+    let table = operation_samples();
     let create = table
         .iter()
         .find(|exercise| exercise.call.name == "cluster.create")

@@ -14,14 +14,14 @@ use wiremock::{
     matchers::{body_partial_json, header, method, path, query_param},
 };
 
-const KEY: &str = "marked-palette-key";
+const PALETTE_KEY: &str = "marked-palette-key";
 const MAAS_KEY: &str = "marked:maas:secret";
-const PROJECT: &str = "6650d1cb0e5a3e2f4b7f0a11";
+const PROJECT_UID: &str = "6650d1cb0e5a3e2f4b7f0a11";
 
-fn client(server: &MockServer) -> Client {
+fn client_for_server(server: &MockServer) -> Client {
     Client::builder(server.uri())
-        .api_key(KEY)
-        .project(PROJECT)
+        .api_key(PALETTE_KEY)
+        .project(PROJECT_UID)
         .retry(RetryPolicy::default().base_delay(Duration::from_millis(1)))
         .timeout(Duration::from_millis(500))
         .build()
@@ -47,14 +47,14 @@ async fn create_is_retried_after_429() {
         .mount(&server)
         .await;
     create()
-        .and(header("ApiKey", KEY))
-        .and(header("ProjectUid", PROJECT))
+        .and(header("ApiKey", PALETTE_KEY))
+        .and(header("ProjectUid", PROJECT_UID))
         .respond_with(ResponseTemplate::new(201).set_body_json(json!({"uid": "u1"})))
         .expect(1)
         .mount(&server)
         .await;
     let log = ResponseLog::default();
-    let client = client(&server).with_response_log(log.clone());
+    let client = client_for_server(&server).with_response_log(log.clone());
     assert_eq!(
         client.clusters().create(&cluster_options()).await.unwrap(),
         "u1"
@@ -72,7 +72,11 @@ async fn http_500_with_error_code_is_classified_by_code_and_not_retried() {
         .expect(1)
         .mount(&server)
         .await;
-    let error = client(&server).cluster("u1").get().await.unwrap_err();
+    let error = client_for_server(&server)
+        .cluster("u1")
+        .get()
+        .await
+        .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound);
     assert_eq!(error.server_code(), Some("ResourceNotFound"));
     assert_eq!(error.reference(), Some("ref-7"));
@@ -92,7 +96,7 @@ async fn get_is_retried_after_proxy_502_and_reports_page_title() {
         .expect(4)
         .mount(&server)
         .await;
-    let error = client(&server).whoami().await.unwrap_err();
+    let error = client_for_server(&server).whoami().await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Unavailable);
     assert_eq!(error.attempts(), 4);
     assert!(error.to_string().contains("502 Bad Gateway"), "{error}");
@@ -111,7 +115,7 @@ async fn timed_out_create_is_not_retried() {
         .expect(1)
         .mount(&server)
         .await;
-    let error = client(&server)
+    let error = client_for_server(&server)
         .clusters()
         .create(&cluster_options())
         .await
@@ -133,7 +137,11 @@ async fn search_post_is_retried_after_503() {
         .respond_with(ResponseTemplate::new(200).set_body_json(json!({"items": null})))
         .mount(&server)
         .await;
-    let error = client(&server).clusters().find("c1").await.unwrap_err();
+    let error = client_for_server(&server)
+        .clusters()
+        .find("c1")
+        .await
+        .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound, "{error}");
     // Spectro Cloud's own clients also exclude virtual and deleted clusters.
     let requests = server.received_requests().await.unwrap();
@@ -168,8 +176,16 @@ async fn retried_delete_treats_404_as_success() {
         )
         .mount(&server)
         .await;
-    client(&server).cluster("u1").delete().await.unwrap();
-    let error = client(&server).cluster("u1").delete().await.unwrap_err();
+    client_for_server(&server)
+        .cluster("u1")
+        .delete()
+        .await
+        .unwrap();
+    let error = client_for_server(&server)
+        .cluster("u1")
+        .delete()
+        .await
+        .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound);
 }
 
@@ -183,7 +199,7 @@ async fn redirect_fails_and_reports_the_target() {
         .expect(1)
         .mount(&server)
         .await;
-    let error = client(&server)
+    let error = client_for_server(&server)
         .clusters()
         .create(&cluster_options())
         .await
@@ -195,8 +211,8 @@ async fn redirect_fails_and_reports_the_target() {
 #[tokio::test]
 async fn errors_redact_secrets() {
     let server = MockServer::start().await;
-    let echo = json!({"code": "InvalidAccount", "message": format!("bad {MAAS_KEY} for {KEY}"),
-                      "details": {"apiKey": MAAS_KEY, "key": KEY}});
+    let echo = json!({"code": "InvalidAccount", "message": format!("bad {MAAS_KEY} for {PALETTE_KEY}"),
+                      "details": {"apiKey": MAAS_KEY, "key": PALETTE_KEY}});
     for status in [400, 401, 404, 500] {
         server.reset().await;
         Mock::given(method("POST"))
@@ -204,7 +220,7 @@ async fn errors_redact_secrets() {
             .mount(&server)
             .await;
         let credentials = MaasCredentials::new("http://maas:5240/MAAS", MAAS_KEY);
-        let client = client(&server);
+        let client = client_for_server(&server);
         let errors = [
             client
                 .gateway("g1")
@@ -237,15 +253,23 @@ async fn decode_error_names_the_field_and_redacts_secrets() {
         .up_to_n_times(1)
         .mount(&server)
         .await;
-    let error = client(&server).cluster("u1").get().await.unwrap_err();
+    let error = client_for_server(&server)
+        .cluster("u1")
+        .get()
+        .await
+        .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Decode);
     assert!(error.message().contains("metadata.uid"), "{error}");
     assert_eq!(error.operation(), Some("cluster.get"));
     Mock::given(method("GET"))
-        .respond_with(ResponseTemplate::new(200).set_body_json(json!({"metadata": KEY})))
+        .respond_with(ResponseTemplate::new(200).set_body_json(json!({"metadata": PALETTE_KEY})))
         .mount(&server)
         .await;
-    let error = client(&server).cluster("u1").get().await.unwrap_err();
+    let error = client_for_server(&server)
+        .cluster("u1")
+        .get()
+        .await
+        .unwrap_err();
     assert!(!format!("{error:?}").contains("marked"), "{error:?}");
 }
 
@@ -272,7 +296,7 @@ async fn list_fetches_all_pages_and_reports_invalid_items_separately() {
         .expect(1)
         .mount(&server)
         .await;
-    let all = client(&server)
+    let all = client_for_server(&server)
         .cloud_accounts()
         .list(&Default::default())
         .collect_all()
@@ -292,13 +316,13 @@ async fn project_name_is_resolved_once_and_omitted_from_tenant_requests() {
     Mock::given(path("/v1/dashboard/projects/metadata"))
         .and(query_param("name", "lab"))
         .respond_with(ResponseTemplate::new(200).set_body_json(
-            json!({"items": [{"metadata": {"name": "lab-2", "uid": "no"}}, {"metadata": {"name": "lab", "uid": PROJECT}}]}),
+            json!({"items": [{"metadata": {"name": "lab-2", "uid": "no"}}, {"metadata": {"name": "lab", "uid": PROJECT_UID}}]}),
         ))
         .expect(1)
         .mount(&server)
         .await;
     Mock::given(path("/v1/spectroclusters/u1"))
-        .and(header("ProjectUid", PROJECT))
+        .and(header("ProjectUid", PROJECT_UID))
         .respond_with(ResponseTemplate::new(200).set_body_json(json!({})))
         .expect(2)
         .mount(&server)
@@ -307,7 +331,7 @@ async fn project_name_is_resolved_once_and_omitted_from_tenant_requests() {
         .respond_with(ResponseTemplate::new(200).set_body_json(json!({})))
         .mount(&server)
         .await;
-    let lab = client(&server).project("lab");
+    let lab = client_for_server(&server).project("lab");
     lab.cluster("u1").get().await.unwrap();
     lab.cluster("u1").get().await.unwrap();
     lab.gateway("g1").get().await.unwrap();
@@ -323,7 +347,7 @@ async fn project_name_is_resolved_once_and_omitted_from_tenant_requests() {
         .respond_with(ResponseTemplate::new(200).set_body_json(json!({"items": null})))
         .mount(&server)
         .await;
-    let error = client(&server)
+    let error = client_for_server(&server)
         .project("nowhere")
         .cluster("u1")
         .get()
@@ -355,12 +379,12 @@ async fn node_pool_resize_preserves_unknown_fields() {
         .expect(1)
         .mount(&server)
         .await;
-    client(&server)
+    client_for_server(&server)
         .node_pool("cc1", "workers")
         .resize(3)
         .await
         .unwrap();
-    let error = client(&server)
+    let error = client_for_server(&server)
         .node_pool("cc1", "nowhere")
         .resize(3)
         .await

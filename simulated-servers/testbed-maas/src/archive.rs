@@ -12,7 +12,7 @@ fn crc32(bytes: &[u8]) -> u32 {
     !crc
 }
 
-fn with_crc(mut bytes: Vec<u8>) -> Vec<u8> {
+fn append_crc32(mut bytes: Vec<u8>) -> Vec<u8> {
     let crc = crc32(&bytes);
     bytes.extend(crc.to_le_bytes());
     bytes
@@ -39,7 +39,7 @@ fn tar_header(name: &str, size: usize) -> [u8; 512] {
 }
 
 /// Encodes a number as an xz variable-length integer.
-fn multibyte(mut number: usize) -> Vec<u8> {
+fn encode_xz_varint(mut number: usize) -> Vec<u8> {
     let mut bytes = Vec::new();
     while number >= 0x80 {
         bytes.push((number & 0x7f) as u8 | 0x80);
@@ -49,7 +49,7 @@ fn multibyte(mut number: usize) -> Vec<u8> {
     bytes
 }
 
-fn padded(mut bytes: Vec<u8>) -> Vec<u8> {
+fn pad_to_four_bytes(mut bytes: Vec<u8>) -> Vec<u8> {
     bytes.resize(bytes.len().next_multiple_of(4), 0);
     bytes
 }
@@ -64,9 +64,9 @@ pub(crate) fn tar_xz<'c>(files: impl Iterator<Item = (String, &'c [u8])>) -> Vec
     }
     tar.extend([0; 1024]);
     let no_check = [0, 0];
-    let mut xz = [b"\xfd7zXZ\0".as_slice(), &with_crc(no_check.to_vec())].concat();
+    let mut xz = [b"\xfd7zXZ\0".as_slice(), &append_crc32(no_check.to_vec())].concat();
     // An eight-byte block header, with LZMA2 as the only filter.
-    let mut block = with_crc(vec![2, 0, 0x21, 1, 0x16, 0, 0, 0]);
+    let mut block = append_crc32(vec![2, 0, 0x21, 1, 0x16, 0, 0, 0]);
     for (index, chunk) in tar.chunks(0x1_0000).enumerate() {
         let length = u16::try_from(chunk.len() - 1).unwrap_or(u16::MAX);
         block.push(if index == 0 { 1 } else { 2 });
@@ -74,9 +74,14 @@ pub(crate) fn tar_xz<'c>(files: impl Iterator<Item = (String, &'c [u8])>) -> Vec
         block.extend(chunk);
     }
     block.push(0);
-    let index = [vec![0, 1], multibyte(block.len()), multibyte(tar.len())].concat();
-    let index = with_crc(padded(index));
-    xz.extend(padded(block));
+    let index = [
+        vec![0, 1],
+        encode_xz_varint(block.len()),
+        encode_xz_varint(tar.len()),
+    ]
+    .concat();
+    let index = append_crc32(pad_to_four_bytes(index));
+    xz.extend(pad_to_four_bytes(block));
     let size = u32::try_from(index.len() / 4 - 1).unwrap_or(u32::MAX);
     xz.extend(&index);
     let footer = [size.to_le_bytes().as_slice(), &no_check].concat();

@@ -5,7 +5,7 @@ use super::oauth::User;
 use super::reply::Reply;
 
 /// The last value of a parameter.
-pub(crate) fn last<'a>(pairs: &'a [(String, String)], name: &str) -> Option<&'a str> {
+pub(crate) fn last_value<'a>(pairs: &'a [(String, String)], name: &str) -> Option<&'a str> {
     pairs
         .iter()
         .rev()
@@ -14,7 +14,7 @@ pub(crate) fn last<'a>(pairs: &'a [(String, String)], name: &str) -> Option<&'a 
 }
 
 /// All values of a parameter.
-pub(crate) fn all<'a>(pairs: &'a [(String, String)], name: &str) -> Vec<&'a str> {
+pub(crate) fn all_values<'a>(pairs: &'a [(String, String)], name: &str) -> Vec<&'a str> {
     pairs
         .iter()
         .filter(|(key, _)| key == name)
@@ -35,12 +35,12 @@ pub(crate) struct Call {
 
 impl Call {
     /// The first placeholder's value.
-    pub(crate) fn id(&self) -> &str {
+    pub(crate) fn path_id(&self) -> &str {
         self.arguments.first().map_or("", String::as_str)
     }
 
     /// The value of the placeholder at this index.
-    pub(crate) fn argument(&self, place: usize) -> &str {
+    pub(crate) fn path_argument(&self, place: usize) -> &str {
         self.arguments.get(place).map_or("", String::as_str)
     }
 
@@ -56,7 +56,7 @@ impl Call {
     }
 
     /// Returns the authenticated user, or 403 if the user is not an admin.
-    pub(crate) fn admin(&self) -> Result<&User, Reply> {
+    pub(crate) fn require_admin(&self) -> Result<&User, Reply> {
         self.user().and_then(|user| {
             if user.admin {
                 Ok(user)
@@ -67,17 +67,17 @@ impl Call {
     }
 
     /// Parses a boolean form field in any spelling that MAAS accepts.
-    pub(crate) fn flag(&self, name: &str) -> Result<bool, Reply> {
-        flag(name, self.form.get(name))
+    pub(crate) fn form_flag(&self, name: &str) -> Result<bool, Reply> {
+        parse_flag(name, self.form.get(name))
     }
 
     /// Parses a boolean query parameter.
     pub(crate) fn query_flag(&self, name: &str) -> Result<bool, Reply> {
-        flag(name, last(&self.query, name))
+        parse_flag(name, last_value(&self.query, name))
     }
 }
 
-fn flag(name: &str, text: Option<&str>) -> Result<bool, Reply> {
+fn parse_flag(name: &str, text: Option<&str>) -> Result<bool, Reply> {
     let Some(text) = text else {
         return Ok(false);
     };
@@ -92,6 +92,6 @@ fn flag(name: &str, text: Option<&str>) -> Result<bool, Reply> {
 }
 
 /// Parses a checkbox value: any non-empty text except "false" is true, including "0".
-pub(crate) fn form_bool(text: &str) -> bool {
+pub(crate) fn parse_checkbox(text: &str) -> bool {
     !text.is_empty() && !text.eq_ignore_ascii_case("false")
 }

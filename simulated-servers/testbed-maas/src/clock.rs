@@ -25,11 +25,11 @@ const UNAWAITED_TIMER_TIMEOUT: Duration = Duration::from_millis(100);
 /// The simulated clock. Clones are cheap, share the same time, and are safe to use from many tasks.
 #[derive(Clone, Debug)]
 pub struct SimClock {
-    inner: Arc<Inner>,
+    inner: Arc<ClockInner>,
 }
 
 #[derive(Debug)]
-struct Inner {
+struct ClockInner {
     state: Mutex<State>,
     changed: watch::Sender<u64>,
 }
@@ -58,7 +58,7 @@ impl State {
         ))
     }
 
-    fn rebase(&mut self, now: i64) {
+    fn reset_origin(&mut self, now: i64) {
         self.base = now;
         self.origin = Instant::now();
     }
@@ -96,7 +96,7 @@ impl SimClock {
     pub fn new(start: Timestamp, speed: f64) -> Result<Self, TestbedError> {
         check_speed(speed)?;
         Ok(Self {
-            inner: Arc::new(Inner {
+            inner: Arc::new(ClockInner {
                 state: Mutex::new(State {
                     base: start.as_microsecond(),
                     origin: Instant::now(),
@@ -114,7 +114,7 @@ impl SimClock {
     /// Returns the current simulated time.
     #[must_use]
     pub fn now(&self) -> Timestamp {
-        timestamp(self.now_micros())
+        timestamp_from_micros(self.now_micros())
     }
 
     /// Returns the current simulated time in milliseconds since the Unix epoch.
@@ -143,12 +143,12 @@ impl SimClock {
 
     /// Pauses the clock. While it is paused, only [`advance`](Self::advance) moves it.
     pub fn pause(&self) {
-        self.change(|state| state.paused = true);
+        self.update_state(|state| state.paused = true);
     }
 
     /// Resumes the clock after a pause.
     pub fn resume(&self) {
-        self.change(|state| state.paused = false);
+        self.update_state(|state| state.paused = false);
     }
 
     /// Sets the clock's speed, in simulated seconds per real second.
@@ -157,7 +157,7 @@ impl SimClock {
     /// [`TestbedError::InvalidSpeed`] if `speed` is not a positive finite number.
     pub fn set_speed(&self, speed: f64) -> Result<(), TestbedError> {
         check_speed(speed)?;
-        self.change(|state| state.speed = speed);
+        self.update_state(|state| state.speed = speed);
         Ok(())
     }
 
@@ -190,7 +190,7 @@ impl SimClock {
 
     /// Waits until the simulated time reaches `deadline`, given in microseconds since the Unix epoch.
     pub fn sleep_until_micros(&self, deadline: i64) -> impl Future<Output = ()> + Send + 'static {
-        let registration = self.register(deadline, false);
+        let registration = self.register_timer(deadline, false);
         async move {
             let clock = &registration.clock;
             if let Some(is_awaited) = clock.state().sleepers.get_mut(&registration.key) {
@@ -199,7 +199,7 @@ impl SimClock {
             let mut changed = clock.inner.changed.subscribe();
             loop {
                 changed.mark_unchanged();
-                let (due, wait) = clock.wait_for(deadline);
+                let (due, wait) = clock.check_deadline(deadline);
                 if due {
                     return;
                 }
@@ -220,7 +220,7 @@ impl SimClock {
     /// `deadline` is in microseconds since the Unix epoch.
     #[must_use]
     pub fn hold_at_micros(&self, deadline: i64) -> Registration {
-        self.register(deadline, true)
+        self.register_timer(deadline, true)
     }
 
     /// Advances the clock by `duration`, firing timers in deadline order.
@@ -242,7 +242,7 @@ impl SimClock {
             };
             let Some(timer) = next else { break };
             self.jump_to(timer.0);
-            self.wait_for_owner(timer).await;
+            self.wait_until_timer_handled(timer).await;
         }
         self.jump_to(target);
     }
@@ -250,17 +250,17 @@ impl SimClock {
     /// Resets the simulated time to `start`. The speed, the paused state and the deadlines of pending timers do not
     /// change.
     pub fn restart(&self, start: Timestamp) {
-        self.change(|state| state.rebase(start.as_microsecond()));
+        self.update_state(|state| state.reset_origin(start.as_microsecond()));
     }
 
     fn jump_to(&self, instant: i64) {
-        self.change(|state| {
+        self.update_state(|state| {
             let now = state.now().max(instant);
-            state.rebase(now);
+            state.reset_origin(now);
         });
     }
 
-    async fn wait_for_owner(&self, timer: (i64, u64)) {
+    async fn wait_until_timer_handled(&self, timer: (i64, u64)) {
         // Measure real time, because a paused Tokio clock would not advance during this loop.
         let started = std::time::Instant::now();
         loop {
@@ -281,7 +281,7 @@ impl SimClock {
         }
     }
 
-    fn register(&self, deadline: i64, is_awaited: bool) -> Registration {
+    fn register_timer(&self, deadline: i64, is_awaited: bool) -> Registration {
         let mut state = self.state();
         let key = (deadline, state.next_id);
         state.next_id += 1;
@@ -294,7 +294,7 @@ impl SimClock {
     }
 
     /// Returns whether `deadline` has passed, and the real time that remains (`None` while the clock is paused).
-    fn wait_for(&self, deadline: i64) -> (bool, Option<Duration>) {
+    fn check_deadline(&self, deadline: i64) -> (bool, Option<Duration>) {
         let state = self.state();
         let left = deadline.saturating_sub(state.now());
         if left <= 0 {
@@ -308,11 +308,11 @@ impl SimClock {
         (false, Some(Duration::from_secs_f64(seconds)))
     }
 
-    fn change(&self, change: impl FnOnce(&mut State)) {
+    fn update_state(&self, change: impl FnOnce(&mut State)) {
         {
             let mut state = self.state();
             let now = state.now();
-            state.rebase(now);
+            state.reset_origin(now);
             change(&mut state);
             if let Some(file) = &state.file {
                 // The write can fail because the file is removed when the servers stop.
@@ -354,7 +354,7 @@ impl Notice {
 
     /// Wakes the background task.
     pub fn give(&self) {
-        if let Some(holds) = &mut *self.holds() {
+        if let Some(holds) = &mut *self.lock_clock_guards() {
             holds.push(self.clock.hold_at_micros(self.clock.now_micros()));
         }
         self.given.notify_one();
@@ -370,10 +370,12 @@ impl Notice {
     /// Drop them after the task has handled the signal and set its next timer.
     #[must_use]
     pub fn take(&self) -> Vec<Registration> {
-        self.holds().replace(Vec::new()).unwrap_or_default()
+        self.lock_clock_guards()
+            .replace(Vec::new())
+            .unwrap_or_default()
     }
 
-    fn holds(&self) -> MutexGuard<'_, Option<Vec<Registration>>> {
+    fn lock_clock_guards(&self) -> MutexGuard<'_, Option<Vec<Registration>>> {
         self.holds.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -392,7 +394,7 @@ fn seconds_to_micros(seconds: f64) -> i64 {
 }
 
 /// The instant `micros` microseconds after the Unix epoch, clamped to what a timestamp can hold.
-pub(crate) fn timestamp(micros: i64) -> Timestamp {
+pub(crate) fn timestamp_from_micros(micros: i64) -> Timestamp {
     Timestamp::from_microsecond(micros).unwrap_or(if micros < 0 {
         Timestamp::MIN
     } else {

@@ -2,28 +2,28 @@
 
 use std::collections::HashMap;
 
-use super::call::{Call, form_bool};
-use super::fields::Fields;
-use super::network::{Kind as InterfaceKind, Mode, Network};
+use super::call::{Call, parse_checkbox};
+use super::fields::FormValidator;
+use super::network::{Kind as InterfaceKind, LinkMode, Network};
 use super::node::Node;
 use super::reply::{HandlerResult, Reply};
 use super::sequence::Sequences;
 use super::state::State;
 use super::status::Status;
-use super::storage::{Backing, FileSystemSlots, GroupKind, PartOf, Storage};
+use super::storage::{DeviceBacking, FileSystemSlots, GroupKind, Membership, Storage};
 
 /// Returns why the source's storage cannot be cloned to the destination.
 fn storage_mismatch(source: &Node, destination: &Node) -> Option<String> {
     let (from, to) = (
-        source.text("architecture"),
-        destination.text("architecture"),
+        source.text_field("architecture"),
+        destination.text_field("architecture"),
     );
     if from != to {
         return Some(format!("node architectures do not match ({to} != {from})"));
     }
     let (from, to) = (
-        source.text("bios_boot_method"),
-        destination.text("bios_boot_method"),
+        source.text_field("bios_boot_method"),
+        destination.text_field("bios_boot_method"),
     );
     if from != to {
         return Some(format!("node boot methods do not match ({to} != {from})"));
@@ -55,22 +55,24 @@ fn interface_mismatch(source: &Node, destination: &Node) -> Option<String> {
         .then(|| "destination node physical interfaces do not match source".to_owned())
 }
 
-pub(crate) fn clone(state: &mut State, call: &Call) -> HandlerResult {
+pub(crate) fn clone_machine_configuration(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?;
-    let mut fields = Fields::new(&call.form)?;
-    let is_set = |field: &str| call.form.get(field).is_some_and(form_bool);
+    let mut fields = FormValidator::new(&call.form)?;
+    let is_set = |field: &str| call.form.get(field).is_some_and(parse_checkbox);
     let (storage, interfaces) = (is_set("storage"), is_set("interfaces"));
-    let source = fields.required("source").and_then(|id| state.position(id));
+    let source = fields
+        .required_text("source")
+        .and_then(|id| state.node_index(id));
     let source =
         source.filter(|at| state.nodes[*at].is_machine() && state.nodes[*at].is_visible_to(user));
-    if let (None, Some(id)) = (source, fields.text("source")) {
-        fields.not_a_choice("source", id);
+    if let (None, Some(id)) = (source, fields.trimmed_text("source")) {
+        fields.reject_invalid_choice("source", id);
     }
     if source.is_none() {
         // MAAS checks the source twice, so it reports a second error.
         fields.reject("source", "This field is required.");
     }
-    let wanted = call.form.all("destinations");
+    let wanted = call.form.get_all("destinations");
     let ids: Vec<&str> = wanted
         .iter()
         .flat_map(|ids| ids.split(','))
@@ -87,7 +89,7 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> HandlerResult {
                 && node.is_machine()
                 && matches!(node.status(), Status::Ready | Status::FailedTesting)
         };
-        let Some(at) = state.position(id).filter(is_free) else {
+        let Some(at) = state.node_index(id).filter(is_free) else {
             let place = index + 1;
             fields.reject(
                 "destinations",
@@ -99,7 +101,7 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> HandlerResult {
             continue;
         };
         let node = &state.nodes[at];
-        let label = node.label();
+        let label = node.id_and_hostname();
         if source.system_id() == *id {
             let message = format!("Source machine {label} cannot be a destination machine.");
             fields.reject("destinations", message);
@@ -156,8 +158,8 @@ impl Storage {
             if let Some(own) = &mut formatted.own {
                 own.uuid = sequences.uuid();
                 own.part_of = own.part_of.map(|part_of| match part_of {
-                    PartOf::Group(id) => PartOf::Group(group_ids[&id]),
-                    PartOf::CacheSet(id) => PartOf::CacheSet(set_ids[&id]),
+                    Membership::Group(id) => Membership::Group(group_ids[&id]),
+                    Membership::CacheSet(id) => Membership::CacheSet(set_ids[&id]),
                 });
             }
         };
@@ -170,7 +172,7 @@ impl Storage {
                 partition.uuid = sequences.uuid();
                 renumber(&mut partition.formatted, sequences);
             }
-            if let Backing::Group { group, uuid } = &mut copy.backing {
+            if let DeviceBacking::Group { group, uuid } = &mut copy.backing {
                 *group = group_ids[group];
                 *uuid = sequences.uuid();
                 copy.id = sequences.next("blockdevice");
@@ -214,8 +216,8 @@ impl Network {
             for link in &mut copy.links {
                 link.id = sequences.next("link");
                 link.address = None;
-                if link.mode == Mode::Static {
-                    link.mode = Mode::Auto;
+                if link.mode == LinkMode::Static {
+                    link.mode = LinkMode::Auto;
                 }
             }
             if let Some(own) = ids.get(&theirs.id).and_then(|id| self.interface_mut(*id)) {

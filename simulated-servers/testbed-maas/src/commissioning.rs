@@ -6,8 +6,8 @@ use std::time::Duration;
 use serde_json::Value;
 
 use super::event::Level;
-use super::fields::Fields;
-use super::network::Mode;
+use super::fields::FormValidator;
+use super::network::LinkMode;
 use super::node::HardwareFault;
 use super::power_failure::BMC_FAILED_EVENT;
 use super::power_type;
@@ -16,11 +16,11 @@ use super::script_run::{
     ABORTED, COMMISSIONING, DEFAULT_TEST, FAILED, INSTALLATION, PASSED, Script, TESTING,
     combined_status,
 };
-use super::state::{Action, State};
+use super::state::{State, TimerAction};
 use super::status::Status;
 use super::storage::layout;
 
-fn names(scripts: &str) -> impl Iterator<Item = &str> {
+fn split_script_names(scripts: &str) -> impl Iterator<Item = &str> {
     scripts
         .split(',')
         .map(str::trim)
@@ -29,13 +29,13 @@ fn names(scripts: &str) -> impl Iterator<Item = &str> {
 
 /// The testing scripts selected for a run.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Tests {
+pub(crate) struct TestSelection {
     scripts: Vec<Arc<Script>>,
     /// The disks to test. `None` means all disks.
     disks: Option<Vec<u64>>,
 }
 
-impl Tests {
+impl TestSelection {
     /// The tests that MAAS runs by default.
     pub(crate) fn default_selection(state: &State) -> Self {
         let scripts = state.scripts().into_iter();
@@ -48,28 +48,28 @@ impl Tests {
     }
 
     /// Reads the tests that a form selects by name or tag. With `may_be_none`, `none` selects no tests.
-    pub(crate) fn read(
+    pub(crate) fn from_fields(
         state: &State,
         at: Option<usize>,
-        fields: &mut Fields<'_>,
+        fields: &mut FormValidator<'_>,
         may_be_none: bool,
     ) -> Self {
         let Some(wanted) = fields.form.get("testing_scripts").map(str::trim) else {
             return Self::default_selection(state);
         };
         if wanted.is_empty() {
-            fields.not_a_choice("testing_scripts", wanted);
+            fields.reject_invalid_choice("testing_scripts", wanted);
         }
         let mut this = Self::default();
         let scripts = state.scripts();
-        for name in names(wanted).filter(|name| !may_be_none || *name != "none") {
+        for name in split_script_names(wanted).filter(|name| !may_be_none || *name != "none") {
             let tests = scripts.iter().filter(|script| script.kind == TESTING);
             let found: Vec<_> = tests
                 .filter(|script| script.matches_selector(name))
                 .cloned()
                 .collect();
             if found.is_empty() {
-                fields.not_a_choice("testing_scripts", name);
+                fields.reject_invalid_choice("testing_scripts", name);
             }
             this.scripts.extend(found);
         }
@@ -77,7 +77,10 @@ impl Tests {
         this.scripts.dedup_by_key(|script| script.id);
         for script in &this.scripts {
             let field = format!("{}_storage", script.name);
-            let Some(wanted) = fields.text(&field).filter(|wanted| *wanted != "all") else {
+            let Some(wanted) = fields
+                .trimmed_text(&field)
+                .filter(|wanted| *wanted != "all")
+            else {
                 continue;
             };
             let disks = at
@@ -92,7 +95,7 @@ impl Tests {
                 .map(|(id, ..)| id)
                 .collect();
             if found.is_empty() {
-                fields.not_a_choice(&field, wanted);
+                fields.reject_invalid_choice(&field, wanted);
             }
             this.disks = Some(found);
         }
@@ -103,7 +106,7 @@ impl Tests {
 /// The first of these commissioning scripts that does not exist.
 pub(crate) fn unknown_commissioning_script<'s>(state: &State, scripts: &'s str) -> Option<&'s str> {
     let known = state.scripts();
-    names(scripts).find(|name| {
+    split_script_names(scripts).find(|name| {
         !known
             .iter()
             .any(|script| script.kind == COMMISSIONING && script.matches_selector(name))
@@ -119,7 +122,7 @@ pub(crate) struct SkippedSteps {
     pub(crate) power: bool,
 }
 
-impl Tests {
+impl TestSelection {
     /// Whether any test overwrites disks.
     pub(crate) fn are_destructive(&self) -> bool {
         self.scripts.iter().any(|script| script.is_destructive)
@@ -132,7 +135,7 @@ impl Tests {
 }
 
 impl State {
-    fn start_tests(&mut self, at: usize, tests: &Tests) {
+    fn queue_test_scripts(&mut self, at: usize, tests: &TestSelection) {
         if tests.scripts.is_empty() {
             // MAAS consumes a script set ID even without tests.
             self.sequences.next("result");
@@ -144,11 +147,17 @@ impl State {
     }
 
     /// Starts commissioning, which rediscovers the network and storage configuration.
-    pub(crate) fn commission(&mut self, at: usize, user: &str, tests: &Tests, skip: SkippedSteps) {
-        self.user_event(at, "User starting node commissioning", user, "");
-        self.event(at, Level::Info, "Commissioning", "", None);
+    pub(crate) fn commission(
+        &mut self,
+        at: usize,
+        user: &str,
+        tests: &TestSelection,
+        skip: SkippedSteps,
+    ) {
+        self.log_user_event(at, "User starting node commissioning", user, "");
+        self.log_event(at, Level::Info, "Commissioning", "", None);
         let commissioning = self.start_scripts(at, COMMISSIONING, |_| true, None);
-        self.start_tests(at, tests);
+        self.queue_test_scripts(at, tests);
         self.set_status(at, Status::Commissioning);
         let machine = &mut self.nodes[at];
         machine.set("owner", user);
@@ -160,33 +169,33 @@ impl State {
         if !skip.storage {
             machine.storage.clear();
         }
-        let lasts = self.spread(self.timings.commissioning);
-        self.schedule(at, Duration::ZERO, Action::PowerOn);
-        self.schedule(at, lasts, Action::CommissioningEnds);
+        let lasts = self.jittered_duration(self.timings.commissioning);
+        self.schedule(at, Duration::ZERO, TimerAction::PowerOn);
+        self.schedule(at, lasts, TimerAction::CommissioningEnds);
     }
 
-    pub(crate) fn commissioning_ends(&mut self, at: usize) {
+    pub(crate) fn finish_commissioning(&mut self, at: usize) {
         if self.nodes[at].hardware_fault == HardwareFault::Fails {
-            self.end_scripts(at, COMMISSIONING, FAILED);
+            self.finish_script_set(at, COMMISSIONING, FAILED);
             self.resolve_pending_scripts(at, TESTING, ABORTED);
-            self.event(at, Level::Info, "Failed commissioning", "", None);
+            self.log_event(at, Level::Info, "Failed commissioning", "", None);
             self.set_status(at, Status::FailedCommissioning);
             self.nodes[at].set("owner", Value::Null);
-            self.schedule(at, Duration::ZERO, Action::PowerOff);
+            self.schedule(at, Duration::ZERO, TimerAction::PowerOff);
             return;
         }
-        self.end_scripts(at, COMMISSIONING, PASSED);
+        self.finish_script_set(at, COMMISSIONING, PASSED);
         self.discover_configuration(at);
         if !self.nodes[at].has_tests_left() {
-            self.event(at, Level::Info, "Ready", "", None);
+            self.log_event(at, Level::Info, "Ready", "", None);
             self.set_status(at, Status::Ready);
             self.shut_down(at);
             return;
         }
         self.set_status(at, Status::Testing);
         self.wipe_tested_disks(at);
-        let lasts = self.spread(self.timings.testing);
-        self.schedule(at, lasts, Action::TestingEnds);
+        let lasts = self.jittered_duration(self.timings.testing);
+        self.schedule(at, lasts, TimerAction::TestingEnds);
     }
 
     /// Discovers the hardware and applies the default network and storage configuration.
@@ -209,7 +218,7 @@ impl State {
     /// Schedules a power-off, unless the machine must stay on for SSH.
     fn shut_down(&mut self, at: usize) {
         if !self.nodes[at].skipped.power {
-            self.schedule(at, self.timings.shutdown, Action::PowerOff);
+            self.schedule(at, self.timings.shutdown, TimerAction::PowerOff);
         }
     }
 
@@ -218,7 +227,7 @@ impl State {
     fn shut_down_after_tests(&mut self, at: usize) {
         let node = &self.nodes[at];
         if node.previous == Status::Deployed && !node.skipped.power {
-            self.end_test_system(at);
+            self.schedule_test_system_power_off(at);
         } else {
             self.shut_down(at);
         }
@@ -227,20 +236,24 @@ impl State {
     /// Applies the default storage layout, as commissioning does.
     pub(crate) fn restore_storage(&mut self, at: usize) {
         let name = self.setting_text("default_storage_layout");
-        layout::set_default(&mut self.nodes[at].storage, &name, &mut self.sequences);
+        layout::apply_default_layout(&mut self.nodes[at].storage, &name, &mut self.sequences);
     }
 
     /// Applies the default network configuration, as commissioning does.
     pub(crate) fn restore_network(&mut self, at: usize) {
         let subnets = self.subnets();
-        let mode = Mode::named(&self.setting_text("default_boot_interface_link_type"));
+        let mode = LinkMode::from_name(&self.setting_text("default_boot_interface_link_type"));
         let network = &mut self.nodes[at].network;
-        network.restore(mode.unwrap_or(Mode::Auto), &subnets, &mut self.sequences);
-        self.assign_addresses(at, Mode::Static);
+        network.restore_commissioned_interfaces(
+            mode.unwrap_or(LinkMode::Auto),
+            &subnets,
+            &mut self.sequences,
+        );
+        self.assign_addresses(at, LinkMode::Static);
     }
 
     /// Reverts an operation that failed to start. Restores the previous status, but keeps the owner.
-    pub(crate) fn revert_start(&mut self, at: usize, user: &str) {
+    pub(crate) fn revert_failed_start(&mut self, at: usize, user: &str) {
         let node = &self.nodes[at];
         let (from, previous) = (node.status(), node.previous);
         let owner = node.owner().map(str::to_owned);
@@ -249,7 +262,7 @@ impl State {
             from.label().to_uppercase(),
             previous.label().to_uppercase()
         );
-        self.event(at, Level::Warning, BMC_FAILED_EVENT, &description, None);
+        self.log_event(at, Level::Warning, BMC_FAILED_EVENT, &description, None);
         self.set_status(at, previous);
         self.nodes[at].set("owner", owner);
         for kind in [COMMISSIONING, TESTING, INSTALLATION] {
@@ -258,12 +271,12 @@ impl State {
     }
 
     /// Starts testing. Afterwards, a machine that was on is restarted, and any other machine is powered off.
-    pub(crate) fn test(&mut self, at: usize, user: &str, tests: &Tests) {
-        self.nodes[at].was_on = self.nodes[at].is_on();
+    pub(crate) fn begin_testing(&mut self, at: usize, user: &str, tests: &TestSelection) {
+        self.nodes[at].was_on = self.nodes[at].is_reported_on();
         self.cut_power(at);
-        self.start_tests(at, tests);
-        self.user_event(at, "User starting node testing", user, "");
-        self.event(at, Level::Info, "Testing", "", None);
+        self.queue_test_scripts(at, tests);
+        self.log_user_event(at, "User starting node testing", user, "");
+        self.log_event(at, Level::Info, "Testing", "", None);
         self.set_status(at, Status::Testing);
         if self.nodes[at].owner().is_none() {
             self.nodes[at].set("owner", user);
@@ -271,18 +284,18 @@ impl State {
         if self.nodes[at].power_action_error().is_none() {
             self.wipe_tested_disks(at);
         }
-        let lasts = self.spread(self.timings.testing);
-        self.schedule(at, Duration::ZERO, Action::PowerOn);
-        self.schedule(at, lasts, Action::TestingEnds);
+        let lasts = self.jittered_duration(self.timings.testing);
+        self.schedule(at, Duration::ZERO, TimerAction::PowerOn);
+        self.schedule(at, lasts, TimerAction::TestingEnds);
     }
 
     /// Finishes testing. If the tests pass, a healthy previous status is restored. Any other becomes Ready or New,
     /// without an owner.
-    pub(crate) fn testing_ends(&mut self, at: usize) {
-        self.end_scripts(at, TESTING, PASSED);
-        let tests = self.nodes[at].current_set(TESTING);
+    pub(crate) fn finish_testing(&mut self, at: usize) {
+        self.finish_script_set(at, TESTING, PASSED);
+        let tests = self.nodes[at].current_script_set(TESTING);
         if tests.is_some_and(|set| combined_status(&set.results) == FAILED) {
-            self.event(at, Level::Error, "Failed testing", "", None);
+            self.log_event(at, Level::Error, "Failed testing", "", None);
             self.set_status(at, Status::FailedTesting);
             // The machine boots from the network and has no work to do, so it powers off.
             self.shut_down_after_tests(at);
@@ -302,8 +315,8 @@ impl State {
     }
 
     pub(crate) fn override_failed_testing(&mut self, at: usize, user: &str, comment: &str) {
-        self.user_event(at, "User overrode 'Failed testing' status", user, comment);
-        let is_deployed = !self.nodes[at].text("osystem").is_empty();
+        self.log_user_event(at, "User overrode 'Failed testing' status", user, comment);
+        let is_deployed = !self.nodes[at].text_field("osystem").is_empty();
         let next = if is_deployed {
             Status::Deployed
         } else {
@@ -333,17 +346,17 @@ impl State {
         if status == Status::Commissioning {
             self.nodes[at].set("owner", Value::Null);
         }
-        self.user_event(at, kind, user, comment);
-        self.event(at, Level::Info, aborted_event, "", None);
+        self.log_user_event(at, kind, user, comment);
+        self.log_event(at, Level::Info, aborted_event, "", None);
         // Invalidate the timers of the aborted operation.
         self.nodes[at].status_generation += 1;
-        self.schedule(at, Duration::ZERO, Action::AbortEnds);
+        self.schedule(at, Duration::ZERO, TimerAction::AbortEnds);
         Ok(())
     }
 
     /// Finishes an abort by powering the machine off first. Requested settings, such as the OS and addresses, are kept.
-    pub(crate) fn abort_ends(&mut self, at: usize) {
-        self.fire(at, Action::PowerOff);
+    pub(crate) fn finish_abort(&mut self, at: usize) {
+        self.run_timer_action(at, TimerAction::PowerOff);
         let (scripts, next): (&[u64], Status) = match self.nodes[at].status() {
             Status::Deploying => (&[INSTALLATION], Status::Allocated),
             // The machine must be commissioned again, regardless of its previous status.
@@ -362,25 +375,25 @@ impl State {
     }
 
     pub(crate) fn enter_rescue_mode(&mut self, at: usize, user: &str) {
-        self.user_event(at, "User starting rescue mode", user, "");
+        self.log_user_event(at, "User starting rescue mode", user, "");
         self.cut_power(at);
         self.set_status(at, Status::EnteringRescueMode);
         // The caller replaces any previous owner.
         self.nodes[at].set("owner", user);
-        self.event(at, Level::Info, "Entering rescue mode", "", None);
-        let lasts = self.spread(self.timings.rescue);
-        self.schedule(at, Duration::ZERO, Action::PowerOn);
-        self.schedule(at, lasts, Action::RescueModeEntered);
+        self.log_event(at, Level::Info, "Entering rescue mode", "", None);
+        let lasts = self.jittered_duration(self.timings.rescue);
+        self.schedule(at, Duration::ZERO, TimerAction::PowerOn);
+        self.schedule(at, lasts, TimerAction::RescueModeEntered);
     }
 
     pub(crate) fn exit_rescue_mode(&mut self, at: usize, user: &str) -> Result<(), Reply> {
         let node = &self.nodes[at];
         let previous = node.previous;
-        let is_manual = !power_type::is_queryable(node.text("power_type"));
+        let is_manual = !power_type::is_queryable(node.text_field("power_type"));
         if is_manual && !Status::ExitingRescueMode.can_transition_to(previous) {
-            return Err(self.invalid_transition(Status::ExitingRescueMode, previous));
+            return Err(self.invalid_transition_error(Status::ExitingRescueMode, previous));
         }
-        self.user_event(at, "User stopping rescue mode", user, "");
+        self.log_user_event(at, "User stopping rescue mode", user, "");
         self.set_status(at, Status::ExitingRescueMode);
         if is_manual {
             // MAAS cannot query the power state, so it assumes that the power action succeeded.
@@ -390,25 +403,25 @@ impl State {
             self.set_status(at, previous);
             return Ok(());
         }
-        let lasts = self.spread(self.timings.rescue_exit);
-        self.schedule(at, lasts, Action::RescueModeLeft);
+        let lasts = self.jittered_duration(self.timings.rescue_exit);
+        self.schedule(at, lasts, TimerAction::RescueModeLeft);
         Ok(())
     }
 
     /// Returns the error for an invalid transition. MAAS logs an event and rolls it back, which consumes an event ID.
-    pub(crate) fn invalid_transition(&mut self, from: Status, to: Status) -> Reply {
+    pub(crate) fn invalid_transition_error(&mut self, from: Status, to: Status) -> Reply {
         self.skip_event_id();
         let (from, to) = (from.label(), to.label());
         Reply::error(409, &format!("Invalid transition: {from} -> {to}."))
     }
 
-    pub(crate) fn rescue_mode_left(&mut self, at: usize) {
+    pub(crate) fn finish_exiting_rescue_mode(&mut self, at: usize) {
         let previous = self.nodes[at].previous;
-        self.event(at, Level::Info, "Exited rescue mode", "", None);
+        self.log_event(at, Level::Info, "Exited rescue mode", "", None);
         self.set_status(at, previous);
         if previous != Status::Deployed {
             self.nodes[at].set("owner", Value::Null);
-            self.schedule(at, Duration::ZERO, Action::PowerOff);
+            self.schedule(at, Duration::ZERO, TimerAction::PowerOff);
         }
     }
 }

@@ -17,23 +17,23 @@ impl State {
         let present = machines.count();
         let is_free = |node: &&Node| {
             let is_usual = node.hardware_fault == HardwareFault::None
-                && HardwareFault::of(node.hostname()) != HardwareFault::Frozen;
+                && HardwareFault::for_hostname(node.hostname()) != HardwareFault::Frozen;
             node.is_machine() && is_usual && node.status() == Status::Ready
         };
         let originals: Vec<Node> = self.nodes.iter().filter(is_free).cloned().collect();
         for (original, number) in originals.iter().cycle().zip(present + 1..=wanted) {
-            let copy = self.copy(original, number);
+            let copy = self.copy_machine(original, number);
             self.nodes.push(copy);
         }
         if wanted > RECORDED_SUBNET_CAPACITY {
-            for subnet in self.all_mut(&SUBNET) {
+            for subnet in self.objects_of_mut(&SUBNET) {
                 let cidr = subnet["cidr"].as_str().unwrap_or_default();
                 subnet["cidr"] = cidr.replace(".0.0/24", ".0.0/16").into();
             }
         }
     }
 
-    fn copy(&mut self, original: &Node, number: usize) -> Node {
+    fn copy_machine(&mut self, original: &Node, number: usize) -> Node {
         let mut node = original.clone();
         node.set("system_id", self.new_system_id());
         node.set("hostname", format!("node{number:05}"));

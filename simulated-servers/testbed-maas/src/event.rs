@@ -5,12 +5,12 @@ use std::borrow::Cow;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use super::call::{Call, all, last};
+use super::call::{Call, all_values, last_value};
 use super::mac_address;
 use super::node::{Kind, Node};
 use super::reply::{HandlerResult, Reply};
 use super::state::State;
-use crate::clock::timestamp;
+use crate::clock::timestamp_from_micros;
 
 /// The levels by name, from the least to the most important.
 const LEVELS: [(&str, u8); 6] = [
@@ -64,20 +64,26 @@ pub(crate) struct Event {
 }
 
 impl Event {
-    fn number(&self) -> i64 {
+    fn id_as_i64(&self) -> i64 {
         i64::try_from(self.id).unwrap_or(i64::MAX)
     }
 }
 
 impl State {
     /// Logs a user action with its comment: `(admin) - comment`.
-    pub(crate) fn user_event(&mut self, at: usize, kind: &'static str, user: &str, comment: &str) {
+    pub(crate) fn log_user_event(
+        &mut self,
+        at: usize,
+        kind: &'static str,
+        user: &str,
+        comment: &str,
+    ) {
         let description = if comment.is_empty() {
             format!("({user})")
         } else {
             format!("({user}) - {comment}")
         };
-        self.event(at, Level::Debug, kind, &description, Some(user));
+        self.log_event(at, Level::Debug, kind, &description, Some(user));
     }
 
     /// Consumes an event ID, as MAAS does when it rolls back the event of a failed request.
@@ -86,7 +92,7 @@ impl State {
     }
 
     /// Logs a machine event. At `INFO` and above, the event also becomes the machine's status message.
-    pub(crate) fn event(
+    pub(crate) fn log_event(
         &mut self,
         at: usize,
         level: Level,
@@ -108,7 +114,7 @@ impl State {
         self.events.push(Event {
             id: self.last_event,
             level: level.name().into(),
-            created: stamp(self.now),
+            created: format_event_time(self.now),
             kind: kind.into(),
             description: description.to_owned(),
             node: machine.system_id().to_owned(),
@@ -119,10 +125,10 @@ impl State {
 }
 
 /// `GET events/?op=query`
-pub(crate) fn query(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn query_events(state: &State, call: &Call) -> HandlerResult {
     let user = call.user()?;
     let query = &call.query;
-    let number = |name: &str| match last(query, name).map(|text| text.trim().parse::<i64>()) {
+    let number = |name: &str| match last_value(query, name).map(|text| text.trim().parse::<i64>()) {
         None => Ok(None),
         Some(Ok(number)) => Ok(Some(number)),
         Some(Err(_)) => {
@@ -140,7 +146,7 @@ pub(crate) fn query(state: &State, call: &Call) -> HandlerResult {
     }
     let limit = usize::try_from(limit).unwrap_or(usize::MAX);
     let is_wanted_node = node_filter(state, query)?;
-    let level = last(query, "level").unwrap_or("INFO");
+    let level = last_value(query, "level").unwrap_or("INFO");
     let Some((_, threshold)) = LEVELS.iter().find(|(name, _)| *name == level) else {
         let message = format!("Unrecognised log level: {level}");
         return Err(Reply::error(400, &message));
@@ -158,10 +164,10 @@ pub(crate) fn query(state: &State, call: &Call) -> HandlerResult {
             .iter()
             .any(|(name, rank)| *name == event.level && rank >= threshold),
     };
-    let owner = last(query, "owner");
+    let owner = last_value(query, "owner");
     let is_wanted = |event: &&Event| {
         // Deleting a node also deletes its events.
-        let node = state.position(&event.node).map(|at| &state.nodes[at]);
+        let node = state.node_index(&event.node).map(|at| &state.nodes[at]);
         owner.is_none_or(|owner| event.username == owner)
             && is_wanted_level(event)
             && node.is_some_and(|node| node.is_visible_to(user) && is_wanted_node(node))
@@ -170,27 +176,27 @@ pub(crate) fn query(state: &State, call: &Call) -> HandlerResult {
     // With `after`, return the oldest matching events, so that a polling client misses none.
     let page: Vec<&Event> = match (after, before) {
         (Some(after), _) => {
-            let newer = matching.filter(|event| event.number() > after);
+            let newer = matching.filter(|event| event.id_as_i64() > after);
             let mut page: Vec<&Event> = newer.take(limit).collect();
             page.reverse();
             page
         }
         (None, before) => matching
             .rev()
-            .filter(|event| before.is_none_or(|before| event.number() < before))
+            .filter(|event| before.is_none_or(|before| event.id_as_i64() < before))
             .take(limit)
             .collect(),
     };
     // Always link to the next page, because new events may arrive.
-    let newest = page.first().map(|event| event.number());
+    let newest = page.first().map(|event| event.id_as_i64());
     let next = newest.or_else(|| before.map(|before| before - 1));
-    let oldest = page.last().map(|event| event.number());
+    let oldest = page.last().map(|event| event.id_as_i64());
     let previous = oldest.or_else(|| after.map(|after| after + 1));
     Ok(Reply::json(&json!({
         "count": page.len(),
         "events": page,
-        "next_uri": uri(call, next.map(|after| ("after", after))),
-        "prev_uri": previous.map(|before| uri(call, Some(("before", before)))),
+        "next_uri": pagination_uri(call, next.map(|after| ("after", after))),
+        "prev_uri": previous.map(|before| pagination_uri(call, Some(("before", before)))),
     })))
 }
 
@@ -199,10 +205,10 @@ fn node_filter<'a>(
     state: &'a State,
     query: &'a [(String, String)],
 ) -> Result<impl Fn(&Node) -> bool + 'a, Reply> {
-    let macs = all(query, "mac_address");
+    let macs = all_values(query, "mac_address");
     let wrong = macs.iter().copied();
     let wrong: Vec<&str> = wrong
-        .filter(|mac| mac_address::normalised(mac).is_none())
+        .filter(|mac| mac_address::normalize(mac).is_none())
         .collect();
     if !wrong.is_empty() {
         let message = format!("Invalid MAC address(es): {}", wrong.join(", "));
@@ -210,14 +216,14 @@ fn node_filter<'a>(
     }
     let any = |wanted: &[&str], own: &str| wanted.is_empty() || wanted.contains(&own);
     let (ids, hostnames, domains) = (
-        all(query, "id"),
-        all(query, "hostname"),
-        all(query, "domain"),
+        all_values(query, "id"),
+        all_values(query, "hostname"),
+        all_values(query, "domain"),
     );
     let (zone, pool, agent) = (
-        last(query, "zone"),
-        last(query, "pool"),
-        last(query, "agent_name"),
+        last_value(query, "zone"),
+        last_value(query, "pool"),
+        last_value(query, "agent_name"),
     );
     Ok(move |node: &Node| {
         node.kind != Kind::Device
@@ -245,13 +251,13 @@ const PAGINATION_PARAMS: [&str; 10] = [
     "owner",
 ];
 
-fn uri(call: &Call, bound: Option<(&str, i64)>) -> String {
+fn pagination_uri(call: &Call, bound: Option<(&str, i64)>) -> String {
     let mut query = url::form_urlencoded::Serializer::new(String::new());
     let mut names: Vec<&str> = Vec::new();
     for (name, _) in &call.query {
         if PAGINATION_PARAMS.contains(&name.as_str()) && !names.contains(&name.as_str()) {
             // A repeated parameter keeps only its last value.
-            query.append_pair(name, last(&call.query, name).unwrap_or_default());
+            query.append_pair(name, last_value(&call.query, name).unwrap_or_default());
             names.push(name);
         }
     }
@@ -262,8 +268,8 @@ fn uri(call: &Call, bound: Option<(&str, i64)>) -> String {
 }
 
 /// Formats an event timestamp in UTC, without a zone: `Sun, 22 Nov. 2026 09:34:35`.
-pub(crate) fn stamp(micros: i64) -> String {
-    timestamp(micros)
+pub(crate) fn format_event_time(micros: i64) -> String {
+    timestamp_from_micros(micros)
         .strftime("%a, %d %b. %Y %H:%M:%S")
         .to_string()
 }

@@ -7,14 +7,14 @@ use super::reply::Reply;
 use super::storage::size;
 
 /// A form and the validation errors found so far.
-pub(crate) struct Fields<'a> {
+pub(crate) struct FormValidator<'a> {
     pub(crate) form: &'a Form,
     errors: Map<String, Value>,
 }
 
-impl<'a> Fields<'a> {
+impl<'a> FormValidator<'a> {
     pub(crate) fn new(form: &'a Form) -> Result<Self, Reply> {
-        form.check_kind()?;
+        form.check_content_type()?;
         Ok(Self {
             form,
             errors: Map::new(),
@@ -39,7 +39,7 @@ impl<'a> Fields<'a> {
     }
 
     /// Returns the trimmed value, or `None` if it is missing or empty.
-    pub(crate) fn text(&self, field: &str) -> Option<&'a str> {
+    pub(crate) fn trimmed_text(&self, field: &str) -> Option<&'a str> {
         self.form
             .get(field)
             .map(str::trim)
@@ -47,8 +47,8 @@ impl<'a> Fields<'a> {
     }
 
     /// Returns the value, and records an error if it is missing.
-    pub(crate) fn required(&mut self, field: &str) -> Option<&'a str> {
-        let text = self.text(field);
+    pub(crate) fn required_text(&mut self, field: &str) -> Option<&'a str> {
+        let text = self.trimmed_text(field);
         if text.is_none() {
             self.reject(field, "This field is required.");
         }
@@ -56,7 +56,7 @@ impl<'a> Fields<'a> {
     }
 
     /// Records an invalid choice. Only the first invalid value of a field is reported.
-    pub(crate) fn not_a_choice(&mut self, field: &str, value: &str) {
+    pub(crate) fn reject_invalid_choice(&mut self, field: &str, value: &str) {
         if self.has_field_error(field) {
             return;
         }
@@ -67,18 +67,22 @@ impl<'a> Fields<'a> {
     }
 
     /// Reads an optional field whose value must be in `known`.
-    pub(crate) fn choice(&mut self, field: &str, known: &[&'static str]) -> Option<&'static str> {
-        let value = self.text(field)?;
+    pub(crate) fn read_choice(
+        &mut self,
+        field: &str,
+        known: &[&'static str],
+    ) -> Option<&'static str> {
+        let value = self.trimmed_text(field)?;
         let found = known.iter().find(|known| **known == value).copied();
         if found.is_none() {
-            self.not_a_choice(field, value);
+            self.reject_invalid_choice(field, value);
         }
         found
     }
 
     /// Reads an optional text field and checks its maximum length.
-    pub(crate) fn short(&mut self, field: &str, most: usize) -> Option<&'a str> {
-        let text = self.text(field)?;
+    pub(crate) fn text_with_max_length(&mut self, field: &str, most: usize) -> Option<&'a str> {
+        let text = self.trimmed_text(field)?;
         let length = text.chars().count();
         if length > most {
             let message =
@@ -89,8 +93,8 @@ impl<'a> Fields<'a> {
     }
 
     /// Reads an optional version 4 UUID, with or without dashes.
-    pub(crate) fn uuid(&mut self, field: &str) -> Option<String> {
-        let text = self.text(field)?;
+    pub(crate) fn read_uuid(&mut self, field: &str) -> Option<String> {
+        let text = self.trimmed_text(field)?;
         let length = text.chars().count();
         for (is_invalid, bound) in [(length < 32, "least 32"), (length > 36, "most 36")] {
             if is_invalid {
@@ -111,8 +115,8 @@ impl<'a> Fields<'a> {
     }
 
     /// Reads an optional size in bytes, and checks that it is between `least` and `most`.
-    pub(crate) fn bytes(&mut self, field: &str, least: u64, most: u64) -> Option<u64> {
-        let text = self.text(field)?;
+    pub(crate) fn read_byte_size(&mut self, field: &str, least: u64, most: u64) -> Option<u64> {
+        let text = self.trimmed_text(field)?;
         let is_negative = text
             .strip_prefix('-')
             .is_some_and(|text| size::parse(text).is_some());

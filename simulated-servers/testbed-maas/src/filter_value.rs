@@ -2,13 +2,13 @@
 
 use serde_json::Value;
 
-use super::machine_filter::{NodePredicate, Purpose};
+use super::machine_filter::{ConstraintPurpose, NodePredicate};
 use super::network::Network;
 use super::node::Node;
 use super::node_device::PciDevice;
 use super::object::subnet;
 use super::reply::Reply;
-use super::state::{State, is_number};
+use super::state::{State, equals_parsed_integer};
 /// An invalid constraint: either a field error or a complete error response.
 pub(crate) enum ConstraintError {
     Field(String),
@@ -16,7 +16,7 @@ pub(crate) enum ConstraintError {
 }
 
 impl ConstraintError {
-    pub(super) fn unknown() -> Self {
+    pub(super) fn unknown_constraint() -> Self {
         Self::Field("No such constraint.".to_owned())
     }
 
@@ -29,20 +29,20 @@ impl ConstraintError {
     }
 }
 
-pub(super) fn is_negatable(name: &str, plain: &str, purpose: Purpose) -> bool {
+pub(super) fn is_negatable(name: &str, plain: &str, purpose: ConstraintPurpose) -> bool {
     let with_in = name.starts_with("not_in_");
     match plain {
         "zone" | "pool" => with_in,
         "tags" | "subnets" | "vlans" | "fabrics" | "fabric_classes" | "arch" | "owner"
         | "power_state" | "pod" | "pod_type" | "deployment_target" | "link_speed" => !with_in,
         "hostname" | "id" | "system_id" | "domain" | "agent_name" | "mac_address" | "status" => {
-            !with_in && purpose == Purpose::List
+            !with_in && purpose == ConstraintPurpose::List
         }
         _ => false,
     }
 }
 
-pub(super) fn field_in(
+pub(super) fn field_is_one_of(
     values: Vec<String>,
     field: impl Fn(&Node) -> String + 'static,
 ) -> NodePredicate {
@@ -50,22 +50,22 @@ pub(super) fn field_in(
 }
 
 /// The IDs of the objects with these names.
-pub(super) fn ids_named(known: &[Value], names: &[&str]) -> Vec<u64> {
+pub(super) fn ids_for_names(known: &[Value], names: &[&str]) -> Vec<u64> {
     let named = known
         .iter()
         .filter(|object| names.iter().any(|name| object["name"] == *name));
     named.filter_map(|object| object["id"].as_u64()).collect()
 }
 
-pub(super) fn not_a_choice(value: &str) -> ConstraintError {
+pub(super) fn invalid_choice_error(value: &str) -> ConstraintError {
     ConstraintError::Field(format!(
         "Select a valid choice. {value} is not one of the available choices."
     ))
 }
 
-pub(super) fn choices(values: &[&str], known: &[&str]) -> Result<(), ConstraintError> {
+pub(super) fn validate_choices(values: &[&str], known: &[&str]) -> Result<(), ConstraintError> {
     match values.iter().find(|value| !known.contains(value)) {
-        Some(bad) => Err(not_a_choice(bad)),
+        Some(bad) => Err(invalid_choice_error(bad)),
         None => Ok(()),
     }
 }
@@ -78,7 +78,7 @@ pub(super) fn unknown_names<'v>(known: &[Value], values: &[&'v str]) -> Vec<&'v 
         .collect()
 }
 
-pub(super) fn least(values: &[&str]) -> Option<f64> {
+pub(super) fn smallest_number(values: &[&str]) -> Option<f64> {
     let numbers: Option<Vec<f64>> = values
         .iter()
         .map(|value| value.trim().parse::<f64>().ok())
@@ -86,7 +86,7 @@ pub(super) fn least(values: &[&str]) -> Option<f64> {
     numbers?.into_iter().reduce(f64::min)
 }
 
-pub(super) fn python_float(number: f64) -> String {
+pub(super) fn format_python_float(number: f64) -> String {
     if number.fract() == 0.0 {
         format!("{number:.1}")
     } else {
@@ -100,7 +100,7 @@ pub(super) fn parse_device_constraint(
 ) -> Result<Vec<(String, String)>, ConstraintError> {
     let pairs = text.split(',').map(|pair| {
         let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
-        if PciDevice::KEYS.contains(&key) {
+        if PciDevice::CONSTRAINT_KEYS.contains(&key) {
             return Ok((key.to_owned(), value.to_owned()));
         }
         // MAAS's message lacks the closing quote.
@@ -112,7 +112,7 @@ pub(super) fn parse_device_constraint(
 }
 
 /// The IDs of the subnets or VLANs that a machine is linked to.
-pub(super) fn linked<'m>(
+pub(super) fn linked_subnet_or_vlan_ids<'m>(
     network: &'m Network,
     key: &'static str,
 ) -> Box<dyn Iterator<Item = u64> + 'm> {
@@ -129,13 +129,13 @@ pub(super) fn linked<'m>(
 }
 
 /// The subnets or VLANs that a specifier such as `name:lab-ten` or `cidr:10.0.0.0/24` names.
-pub(super) fn specified(
+pub(super) fn resolve_specifier_ids(
     state: &State,
     plain: &str,
     specifier: &str,
 ) -> Result<Vec<u64>, ConstraintError> {
     let ids: Vec<u64> = if plain == "subnets" {
-        subnet::specified(state, specifier)
+        subnet::subnets_for_specifier(state, specifier)
             .into_iter()
             .filter_map(|subnet| subnet["id"].as_u64())
             .collect()
@@ -151,11 +151,11 @@ pub(super) fn specified(
             .vlan_values()
             .filter(|vlan| match kind {
                 "name" => vlan["name"] == wanted,
-                "vid" => is_number(&vlan["vid"], wanted),
+                "vid" => equals_parsed_integer(&vlan["vid"], wanted),
                 "fabric" => vlan["fabric"] == wanted,
                 "space" => vlan["space"] == wanted,
-                "id" => is_number(&vlan["id"], wanted),
-                _ => is_number(&vlan["vid"], wanted) || vlan["name"] == wanted,
+                "id" => equals_parsed_integer(&vlan["id"], wanted),
+                _ => equals_parsed_integer(&vlan["vid"], wanted) || vlan["name"] == wanted,
             })
             .filter_map(|vlan| vlan["id"].as_u64())
             .collect()

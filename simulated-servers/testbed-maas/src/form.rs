@@ -5,7 +5,7 @@ use bytes::Bytes;
 use futures_util::FutureExt;
 use serde_json::Value;
 
-use super::call::{all, last};
+use super::call::{all_values, last_value};
 use super::reply::Reply;
 
 /// The form fields and uploaded files of a request body.
@@ -52,8 +52,8 @@ impl Form {
                 kind: FormKind::Form,
             }),
             "multipart/form-data" => Self::multipart(content_type, body.clone())
-                .ok_or_else(|| Reply::handler_text(400, "Bad Request")),
-            "application/json" => Self::json(body),
+                .ok_or_else(|| Reply::plain_text(400, "Bad Request")),
+            "application/json" => Self::parse_json(body),
             _ => Ok(Self {
                 files: vec![(String::new(), body.clone())],
                 kind: FormKind::Other,
@@ -62,9 +62,9 @@ impl Form {
         }
     }
 
-    fn json(body: &[u8]) -> Result<Self, Reply> {
+    fn parse_json(body: &[u8]) -> Result<Self, Reply> {
         let Ok(Value::Object(object)) = serde_json::from_slice(body) else {
-            return Err(Reply::handler_text(400, "Bad Request"));
+            return Err(Reply::plain_text(400, "Bad Request"));
         };
         let text = |value: Value| match value {
             Value::String(text) => text,
@@ -127,7 +127,7 @@ impl Form {
     }
 
     /// Rejects an unsupported content type with an empty error object, as MAAS's forms do.
-    pub(crate) fn check_kind(&self) -> Result<(), Reply> {
+    pub(crate) fn check_content_type(&self) -> Result<(), Reply> {
         if self.kind == FormKind::Other {
             return Err(Reply::form_errors(&serde_json::json!({})));
         }
@@ -136,18 +136,18 @@ impl Form {
 
     /// The last value of a field, which overrides earlier values.
     pub(crate) fn get(&self, name: &str) -> Option<&str> {
-        last(&self.fields, name)
+        last_value(&self.fields, name)
     }
 
     /// Returns the last value of a required field, or 400 if it is missing.
-    pub(crate) fn needed(&self, name: &str) -> Result<&str, Reply> {
+    pub(crate) fn required_value(&self, name: &str) -> Result<&str, Reply> {
         self.get(name)
             .ok_or_else(|| Reply::error(400, &format!("No provided {name}!")))
     }
 
     /// All values of a field.
-    pub(crate) fn all(&self, name: &str) -> Vec<&str> {
-        all(&self.fields, name)
+    pub(crate) fn get_all(&self, name: &str) -> Vec<&str> {
+        all_values(&self.fields, name)
     }
 }
 

@@ -7,7 +7,7 @@ use super::node::Node;
 use super::sequence::Sequences;
 use super::state::State;
 use super::status::Status;
-use super::storage::{Backing, BlockDevice, FileSystemSlots};
+use super::storage::{BlockDevice, DeviceBacking, FileSystemSlots};
 
 /// A physical disk of a simulated machine, and whether its data was wiped.
 ///
@@ -59,13 +59,13 @@ impl HardwareDisk {
     }
 
     /// Whether a block device is this disk. Like MAAS, compares the serial number or the path.
-    fn is_same(&self, other: &BlockDevice) -> bool {
+    fn is_same_disk(&self, other: &BlockDevice) -> bool {
         match (&self.found.backing, &other.backing) {
             (
-                Backing::Disk {
+                DeviceBacking::Disk {
                     serial, id_path, ..
                 },
-                Backing::Disk {
+                DeviceBacking::Disk {
                     serial: other_serial,
                     id_path: other_path,
                     ..
@@ -81,13 +81,13 @@ impl HardwareDisk {
 
 impl Node {
     /// Matches a block device that an admin created to a disk that was deleted from MAAS, or else adds a new disk.
-    pub(crate) fn plug_in(&mut self, device: &BlockDevice) {
+    pub(crate) fn attach_disk(&mut self, device: &BlockDevice) {
         let storage = &self.storage;
         let mut forgotten = self
             .disks
             .iter_mut()
             .filter(|disk| storage.device(disk.found.id).is_none());
-        match forgotten.find(|disk| disk.is_same(device)) {
+        match forgotten.find(|disk| disk.is_same_disk(device)) {
             Some(disk) => disk.found.id = device.id,
             None => self.disks.push(HardwareDisk::new(device)),
         }
@@ -112,7 +112,12 @@ impl Node {
 
 impl State {
     /// Marks the matching disks as wiped, unless they already are.
-    fn wipe(&mut self, at: usize, by: &str, should_wipe: impl Fn(&Node, u64) -> bool) {
+    fn wipe_matching_disks(
+        &mut self,
+        at: usize,
+        by: &str,
+        should_wipe: impl Fn(&Node, u64) -> bool,
+    ) {
         let now = self.now.div_euclid(1000);
         let mut disks = std::mem::take(&mut self.nodes[at].disks);
         for disk in &mut disks {
@@ -127,18 +132,18 @@ impl State {
     pub(crate) fn wipe_disks(&mut self, at: usize) {
         let node = &self.nodes[at];
         match node.status() {
-            Status::Deploying if !node.flag("ephemeral_deploy") => {
+            Status::Deploying if !node.bool_field("ephemeral_deploy") => {
                 let by = format!(
                     "deployment of {}/{}",
-                    node.text("osystem"),
-                    node.text("distro_series")
+                    node.text_field("osystem"),
+                    node.text_field("distro_series")
                 );
                 // The installer clears only the disks that MAAS knows.
-                self.wipe(at, &by, |node, id| node.storage.device(id).is_some());
+                self.wipe_matching_disks(at, &by, |node, id| node.storage.device(id).is_some());
             }
-            Status::DiskErasing => self.wipe(at, "disk erasing", |_, _| true),
+            Status::DiskErasing => self.wipe_matching_disks(at, "disk erasing", |_, _| true),
             Status::Releasing if node.has_pending_wipe() => {
-                self.wipe(at, "disk erasing", |_, _| true);
+                self.wipe_matching_disks(at, "disk erasing", |_, _| true);
             }
             _ => {}
         }
@@ -147,7 +152,7 @@ impl State {
     /// Wipes the disks on which destructive tests run.
     pub(crate) fn wipe_tested_disks(&mut self, at: usize) {
         for (test, disk) in self.nodes[at].destructive_tests() {
-            self.wipe(at, &format!("test {test}"), |_, id| id == disk);
+            self.wipe_matching_disks(at, &format!("test {test}"), |_, id| id == disk);
         }
     }
 
@@ -155,8 +160,8 @@ impl State {
         let node = &self.nodes[at];
         let rendered = node.disks.iter().map(|disk| {
             let serial = match &disk.found.backing {
-                Backing::Disk { serial, .. } => serial.clone(),
-                Backing::Group { .. } => String::new(),
+                DeviceBacking::Disk { serial, .. } => serial.clone(),
+                DeviceBacking::Group { .. } => String::new(),
             };
             Disk {
                 name: disk.found.name.clone(),
@@ -189,7 +194,7 @@ impl super::Region {
     /// # Errors
     /// [`RegionError`] if no machine has this hostname.
     pub fn disks(&self, hostname: &str) -> Result<Vec<Disk>, RegionError> {
-        self.on_machine_named(hostname, |state, at| state.disks(at))
+        self.with_machine_named(hostname, |state, at| state.disks(at))
     }
 
     /// Writes new data to all of the machine's disks. [`disks`](Self::disks) then reports whether this data survives.
@@ -197,7 +202,7 @@ impl super::Region {
     /// # Errors
     /// [`RegionError`] if no machine has this hostname.
     pub fn fill_disks(&self, hostname: &str) -> Result<Vec<Disk>, RegionError> {
-        self.on_machine_named(hostname, |state, at| {
+        self.with_machine_named(hostname, |state, at| {
             for disk in &mut state.nodes[at].disks {
                 disk.wiped = None;
             }
@@ -210,7 +215,7 @@ impl super::Region {
     /// # Errors
     /// [`RegionError`] if no machine has this hostname.
     pub fn set_serial(&self, hostname: &str, serial: &str) -> Result<Vec<Disk>, RegionError> {
-        self.on_machine_named(hostname, |state, at| {
+        self.with_machine_named(hostname, |state, at| {
             let node = &mut state.nodes[at];
             let mut info = node
                 .own
@@ -228,7 +233,7 @@ impl super::Region {
                     .into_iter()
                     .chain([&mut disk.found])
                 {
-                    if let Backing::Disk { serial, .. } = &mut device.backing {
+                    if let DeviceBacking::Disk { serial, .. } = &mut device.backing {
                         serial.clone_from(&value);
                     }
                 }
@@ -237,7 +242,7 @@ impl super::Region {
         })
     }
 
-    pub(crate) fn on_machine_named<T>(
+    pub(crate) fn with_machine_named<T>(
         &self,
         hostname: &str,
         act: impl FnOnce(&mut State, usize) -> T,

@@ -6,10 +6,10 @@ use super::filter_value::ConstraintError;
 use super::network::Interface;
 use super::node::Node;
 use super::object::kinds::{SPACE, SUBNET};
-use super::object::space::UNDEFINED;
+use super::object::space::UNDEFINED_SPACE;
 use super::object::subnet;
 use super::reply::Reply;
-use super::state::{State, is_number};
+use super::state::{State, equals_parsed_integer};
 
 /// One disk of a storage constraint.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,12 +23,12 @@ pub(crate) struct DiskConstraint {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct InterfaceConstraint {
     pub(crate) label: String,
-    pub(crate) conditions: Vec<Condition>,
+    pub(crate) conditions: Vec<InterfaceCondition>,
 }
 
 /// One `key=value` condition of an interface constraint. Any of its values may match.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Condition {
+pub(crate) struct InterfaceCondition {
     key: String,
     negated: bool,
     values: Vec<String>,
@@ -54,16 +54,18 @@ const INTERFACE_KEYS: [&str; 15] = [
     "link_speed",
 ];
 
-impl Condition {
+impl InterfaceCondition {
     /// Resolves `values` to VLAN or subnet IDs.
-    fn resolve(&mut self, state: &State) {
+    fn resolve_network_ids(&mut self, state: &State) {
         let is_requested = |object: &Value, wanted: &str| match self.key.as_str() {
-            "fabric" => object["fabric"] == wanted || is_number(&object["fabric_id"], wanted),
+            "fabric" => {
+                object["fabric"] == wanted || equals_parsed_integer(&object["fabric_id"], wanted)
+            }
             "space" => object["space"] == wanted,
             "subnet_cidr" => object["cidr"] == wanted,
-            "vid" => is_number(&object["vid"], wanted),
-            "vlan" => is_number(&object["vid"], wanted) || object["name"] == wanted,
-            _ => object["name"] == wanted || is_number(&object["id"], wanted),
+            "vid" => equals_parsed_integer(&object["vid"], wanted),
+            "vlan" => equals_parsed_integer(&object["vid"], wanted) || object["name"] == wanted,
+            _ => object["name"] == wanted || equals_parsed_integer(&object["id"], wanted),
         };
         let is_any = |object: &&Value| {
             self.values
@@ -77,7 +79,7 @@ impl Condition {
                 .filter_map(|vlan| vlan["id"].as_u64())
                 .collect(),
             "subnet" | "subnet_cidr" => state
-                .all(&SUBNET)
+                .objects_of(&SUBNET)
                 .iter()
                 .filter(is_any)
                 .filter_map(|subnet| subnet["id"].as_u64())
@@ -87,9 +89,9 @@ impl Condition {
     }
 
     /// The subnet ID and IP address that this condition requests for a new VM.
-    pub(crate) fn address(&self, state: &State) -> Option<(u64, String)> {
+    pub(crate) fn requested_address(&self, state: &State) -> Option<(u64, String)> {
         let wanted = self.values.first().filter(|_| self.key == "ip")?;
-        let subnet = subnet::containing_address(state, wanted)?["id"].as_u64()?;
+        let subnet = subnet::subnet_containing(state, wanted)?["id"].as_u64()?;
         Some((subnet, wanted.clone()))
     }
 
@@ -103,16 +105,18 @@ impl Condition {
         match self.key.as_str() {
             "ip" => {
                 let subnets = state.subnets();
-                let wanted = self.address(state).and_then(|(id, _)| subnets.get(&id));
+                let wanted = self
+                    .requested_address(state)
+                    .and_then(|(id, _)| subnets.get(&id));
                 wanted.is_some_and(|facts| Some(facts.vlan) == interface.vlan)
             }
             "mode" => true,
-            _ => self.fits(host, interface),
+            _ => self.matches_interface(host, interface),
         }
     }
 
     /// Whether the interface satisfies this condition.
-    pub(crate) fn fits(&self, machine: &Node, interface: &Interface) -> bool {
+    pub(crate) fn matches_interface(&self, machine: &Node, interface: &Interface) -> bool {
         let any = |fits: &dyn Fn(&str) -> bool| self.values.iter().any(|wanted| fits(wanted));
         let fits = match self.key.as_str() {
             "fabric" | "space" | "vlan" | "vid" => {
@@ -212,7 +216,7 @@ pub(crate) fn parse_interfaces(
                 return Err(ConstraintError::Field(message));
             }
             labels.push(label);
-            let mut wanted: Vec<Condition> = Vec::new();
+            let mut wanted: Vec<InterfaceCondition> = Vec::new();
             for condition in conditions.split(',') {
                 let (key, value) = condition.split_once('=').ok_or_else(|| malformed(condition))?;
                 let (plain, negated) = key
@@ -226,7 +230,7 @@ pub(crate) fn parse_interfaces(
                     let message = "The only valid value for 'mode' is 'unconfigured'.";
                     return Err(ConstraintError::Request(Reply::error(400, message)));
                 }
-                if plain == "space" && value != UNDEFINED {
+                if plain == "space" && value != UNDEFINED_SPACE {
                     state.resolve_path(&SPACE, &[value.to_owned()]).map_err(ConstraintError::Request)?;
                 }
                 match wanted
@@ -234,7 +238,7 @@ pub(crate) fn parse_interfaces(
                     .find(|known| known.key == plain && known.negated == negated)
                 {
                     Some(known) => known.values.push(value.to_owned()),
-                    None => wanted.push(Condition {
+                    None => wanted.push(InterfaceCondition {
                         key: plain.to_owned(),
                         negated,
                         values: vec![value.to_owned()],
@@ -244,7 +248,7 @@ pub(crate) fn parse_interfaces(
             }
             wanted
                 .iter_mut()
-                .for_each(|condition| condition.resolve(state));
+                .for_each(|condition| condition.resolve_network_ids(state));
             Ok(InterfaceConstraint {
                 label: label.to_owned(),
                 conditions: wanted,

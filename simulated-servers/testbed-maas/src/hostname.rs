@@ -3,7 +3,7 @@
 use super::state::State;
 
 /// Returns why a hostname, with or without a domain, is invalid.
-pub(crate) fn refusal(name: &str) -> Option<String> {
+pub(crate) fn hostname_error(name: &str) -> Option<String> {
     let host = name.split('.').next().unwrap_or_default();
     if name.chars().count() > 255 {
         return Some("Hostname is too long.  Maximum allowed is 255 characters.".to_owned());
@@ -30,8 +30,12 @@ pub(crate) fn refusal(name: &str) -> Option<String> {
 }
 
 /// Validates a node's hostname. The node may keep its current hostname.
-pub(crate) fn check(state: &State, name: &str, own: Option<&str>) -> Result<(), String> {
-    if let Some(refusal) = refusal(name) {
+pub(crate) fn validate_hostname(
+    state: &State,
+    name: &str,
+    own: Option<&str>,
+) -> Result<(), String> {
+    if let Some(refusal) = hostname_error(name) {
         return Err(refusal);
     }
     let host = name.split('.').next().unwrap_or_default();

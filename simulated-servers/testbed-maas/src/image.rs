@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::object::kinds::BOOT_RESOURCE;
 use super::reply::Reply;
 use super::state::State;
-use super::storage::layout::invalid_choice;
+use super::storage::layout::invalid_choice_message;
 
 /// An image that can be deployed: operating system, series and kernel.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,13 +15,13 @@ pub(crate) struct Image {
     pub(crate) kernel: String,
 }
 
-fn text<'v>(value: &'v Value, field: &str) -> &'v str {
+fn string_field<'v>(value: &'v Value, field: &str) -> &'v str {
     value[field].as_str().unwrap_or_default()
 }
 
 /// The `os/series` name of an image. A name without an OS gets the prefix `custom/`.
 fn full_name(resource: &Value) -> String {
-    let name = text(resource, "name");
+    let name = string_field(resource, "name");
     if name.contains('/') {
         name.to_owned()
     } else {
@@ -39,36 +39,36 @@ impl State {
     }
 
     /// The kernels with which a machine is commissioned.
-    pub(crate) fn kernels(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn commissioning_kernels(&self) -> impl Iterator<Item = &str> {
         let base = self.base_image();
-        let images = self.all(&BOOT_RESOURCE).iter();
-        let images = images.filter(move |image| text(image, "name") == base);
-        images.filter_map(|image| Some(text(image, "architecture").split_once('/')?.1))
+        let images = self.objects_of(&BOOT_RESOURCE).iter();
+        let images = images.filter(move |image| string_field(image, "name") == base);
+        images.filter_map(|image| Some(string_field(image, "architecture").split_once('/')?.1))
     }
 
     /// Whether some image has this kernel.
     pub(crate) fn has_kernel(&self, kernel: &str) -> bool {
-        let mut images = self.all(&BOOT_RESOURCE).iter();
+        let mut images = self.objects_of(&BOOT_RESOURCE).iter();
         images.any(|image| {
-            let (_, own) = text(image, "architecture")
+            let (_, own) = string_field(image, "architecture")
                 .split_once('/')
                 .unwrap_or_default();
-            let mut supported = text(image, "subarches").split(',');
+            let mut supported = string_field(image, "subarches").split(',');
             own == kernel || supported.any(|name| name == kernel)
         })
     }
 
     /// The image with this name for an architecture.
-    fn resource(&self, name: &str, architecture: &str) -> Option<&Value> {
-        let mut resources = self.all(&BOOT_RESOURCE).iter();
+    fn find_boot_resource(&self, name: &str, architecture: &str) -> Option<&Value> {
+        let mut resources = self.objects_of(&BOOT_RESOURCE).iter();
         resources.find(|resource| {
             full_name(resource) == name
-                && text(resource, "architecture").split('/').next() == Some(architecture)
+                && string_field(resource, "architecture").split('/').next() == Some(architecture)
         })
     }
 
     /// Resolves a series, full name, version or OS name to an image name.
-    fn named_image(&self, wanted: &str) -> Option<String> {
+    fn resolve_image_name(&self, wanted: &str) -> Option<String> {
         if wanted.is_empty() {
             return Some(format!(
                 "{}/{}",
@@ -82,13 +82,14 @@ impl State {
             .split_once('/')
             .map_or((None, wanted), |(system, series)| (Some(system), series));
         let mut newest: Option<String> = None;
-        for resource in self.all(&BOOT_RESOURCE) {
+        for resource in self.objects_of(&BOOT_RESOURCE) {
             let name = full_name(resource);
             let (system, series) = name.split_once('/').unwrap_or_default();
             if series.is_empty() || of_system.is_some_and(|wanted| wanted != system) {
                 continue;
             }
-            if series == wanted || text(resource, "title").split(' ').next() == Some(wanted) {
+            if series == wanted || string_field(resource, "title").split(' ').next() == Some(wanted)
+            {
                 return Some(name);
             }
             let is_close = system == wanted || (system != "ubuntu" && series.starts_with(wanted));
@@ -100,7 +101,7 @@ impl State {
     }
 
     /// Selects the image and kernel for an architecture, or returns MAAS's error.
-    pub(crate) fn image(
+    pub(crate) fn select_image(
         &self,
         architecture: &str,
         series: &str,
@@ -108,15 +109,19 @@ impl State {
         least: &str,
     ) -> Result<Image, Reply> {
         let short = architecture.split('/').next().unwrap_or_default();
-        let Some(name) = self.named_image(series) else {
-            let mut known: Vec<String> = self.all(&BOOT_RESOURCE).iter().map(full_name).collect();
+        let Some(name) = self.resolve_image_name(series) else {
+            let mut known: Vec<String> = self
+                .objects_of(&BOOT_RESOURCE)
+                .iter()
+                .map(full_name)
+                .collect();
             known.push(String::new());
             known.sort_unstable();
             known.dedup();
-            let message = invalid_choice("distro_series", series, known.into_iter());
+            let message = invalid_choice_message("distro_series", series, known.into_iter());
             return Err(Reply::field_error("distro_series", &message));
         };
-        let Some(resource) = self.resource(&name, short) else {
+        let Some(resource) = self.find_boot_resource(&name, short) else {
             let message =
                 format!("Deployment operating system {name} is unavailable for {architecture}.");
             return Err(Reply::error(400, &message));
@@ -129,8 +134,8 @@ impl State {
             resource["base_image"].as_str().unwrap_or(&fallback)
         };
         let own = self
-            .resource(base, short)
-            .map(|base| text(base, "architecture"));
+            .find_boot_resource(base, short)
+            .map(|base| string_field(base, "architecture"));
         let own = own
             .and_then(|own| own.split_once('/'))
             .map_or("", |(_, kernel)| kernel);

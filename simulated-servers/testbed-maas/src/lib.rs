@@ -69,7 +69,7 @@ pub use self::error::TestbedError;
 pub use self::form::Form;
 pub use self::hardware::Disk;
 pub use self::leftover::Leftover;
-use self::lifecycle::Deployment;
+use self::lifecycle::DeployOptions;
 use self::object::{virtual_machine, vm_host};
 pub use self::power::PowerCut;
 use self::release::Erasure;
@@ -92,7 +92,7 @@ pub const USER2_KEY: &str =
 /// Maximum number of machines in a region. Each machine uses about 80 kB of memory after it has been listed.
 pub const MOST_MACHINES: usize = 25_000;
 
-fn check_size(machines: usize) -> Result<(), TestbedError> {
+fn check_machine_count(machines: usize) -> Result<(), TestbedError> {
     if machines > MOST_MACHINES {
         return Err(TestbedError::TooManyMachines(machines));
     }
@@ -143,12 +143,12 @@ impl From<Reply> for RegionError {
 
 /// Publishes machine status transitions to subscribers and background tasks.
 #[derive(Clone)]
-pub(crate) struct Changes {
+pub(crate) struct ChangePublisher {
     sender: broadcast::Sender<MachineChange>,
     notices: Arc<Mutex<Vec<Arc<Notice>>>>,
 }
 
-impl Default for Changes {
+impl Default for ChangePublisher {
     fn default() -> Self {
         Self {
             sender: broadcast::Sender::new(4096),
@@ -157,7 +157,7 @@ impl Default for Changes {
     }
 }
 
-impl Changes {
+impl ChangePublisher {
     pub(crate) fn publish(&self, change: MachineChange) {
         // There may be no subscribers.
         let _listeners = self.sender.send(change);
@@ -166,12 +166,12 @@ impl Changes {
 
     /// Wakes all background tasks that watch the machines.
     pub(crate) fn notify(&self) {
-        for notice in self.notices().iter() {
+        for notice in self.lock_notices().iter() {
             notice.give();
         }
     }
 
-    fn notices(&self) -> MutexGuard<'_, Vec<Arc<Notice>>> {
+    fn lock_notices(&self) -> MutexGuard<'_, Vec<Arc<Notice>>> {
         self.notices.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -179,14 +179,14 @@ impl Changes {
 /// A simulated MAAS region. Clones share the same state.
 #[derive(Clone)]
 pub struct Region {
-    inner: Arc<Inner>,
+    inner: Arc<RegionInner>,
 }
 
-struct Inner {
+struct RegionInner {
     clock: SimClock,
     beginning: Beginning,
     state: Mutex<State>,
-    changes: Changes,
+    changes: ChangePublisher,
     rescheduled: Arc<Notice>,
 }
 
@@ -205,8 +205,8 @@ impl Region {
     /// [`TestbedError`] if an extra object's path is not a MAAS list endpoint, or if there are too many machines.
     pub fn new(clock: SimClock, beginning: Beginning) -> Result<Self, TestbedError> {
         let saved = beginning.region.list("machines/").map_or(0, <[_]>::len);
-        check_size(saved.max(beginning.machines))?;
-        let changes = Changes::default();
+        check_machine_count(saved.max(beginning.machines))?;
+        let changes = ChangePublisher::default();
         let rescheduled = Arc::new(Notice::new(clock.clone()));
         let state = State::from_inventory(
             clock.now_micros(),
@@ -215,7 +215,7 @@ impl Region {
             Arc::clone(&rescheduled),
         )?;
         Ok(Self {
-            inner: Arc::new(Inner {
+            inner: Arc::new(RegionInner {
                 clock,
                 beginning,
                 state: Mutex::new(state),
@@ -232,7 +232,7 @@ impl Region {
             let mut held = None;
             loop {
                 let clock_guards = region.inner.rescheduled.take();
-                let due = region.state().next_due();
+                let due = region.state().next_timer_deadline();
                 drop(held.replace(due.map(|due| region.inner.clock.hold_at_micros(due))));
                 drop(clock_guards);
                 let timer = async {
@@ -272,7 +272,7 @@ impl Region {
     #[must_use]
     pub fn answer(&self, parts: &http::request::Parts, body: &Bytes) -> Response<Bytes> {
         let mut state = self.state();
-        let mut response = *route::answer(&mut state, parts, body).0;
+        let mut response = *route::handle_request(&mut state, parts, body).0;
         if let Some(cut) = state.power_cut.take() {
             response.extensions_mut().insert(cut);
         }
@@ -310,14 +310,14 @@ impl Region {
         state
     }
 
-    fn on_machine<T>(
+    fn with_machine<T>(
         &self,
         system_id: &str,
         act: impl FnOnce(&mut State, usize) -> Result<T, Reply>,
     ) -> Result<T, RegionError> {
         let mut state = self.state();
         let at = state
-            .position(system_id)
+            .node_index(system_id)
             .ok_or_else(|| Reply::not_found("Machine"))?;
         Ok(act(&mut state, at)?)
     }
@@ -345,7 +345,7 @@ impl Region {
     #[must_use]
     pub fn machine(&self, system_id: &str) -> Option<MachineSummary> {
         let state = self.state();
-        let node = &state.nodes[state.position(system_id)?];
+        let node = &state.nodes[state.node_index(system_id)?];
         node.is_machine().then(|| state.summary(node))
     }
 
@@ -366,7 +366,7 @@ impl Region {
 
     /// Wakes a background task on every status transition, and whenever a deployed machine is powered on or off.
     pub fn tell_of_changes(&self, notice: Arc<Notice>) {
-        self.inner.changes.notices().push(notice);
+        self.inner.changes.lock_notices().push(notice);
     }
 
     /// Allocates a Ready machine to `owner` (a user of the region, such as `admin`), as `op=allocate` does.
@@ -379,7 +379,7 @@ impl Region {
         owner: &str,
         agent_name: &str,
     ) -> Result<MachineSummary, RegionError> {
-        self.on_machine(system_id, |state, at| {
+        self.with_machine(system_id, |state, at| {
             if state.nodes[at].status() != status::Status::Ready {
                 return Err(Reply::error(
                     409,
@@ -411,7 +411,7 @@ impl Region {
         annotations: &[(&str, &str)],
     ) -> Result<MachineSummary, RegionError> {
         let mut state = self.state();
-        let at = virtual_machine::compose_for(&mut state, vm_host, wanted)?;
+        let at = virtual_machine::compose_on_host(&mut state, vm_host, wanted)?;
         let node = &mut state.nodes[at];
         let annotations = annotations.iter();
         let annotations = annotations.map(|(key, value)| ((*key).to_owned(), (*value).into()));
@@ -424,7 +424,7 @@ impl Region {
     /// # Errors
     /// [`RegionError`] if there is no such machine.
     pub fn remove(&self, system_id: &str) -> Result<(), RegionError> {
-        self.on_machine(system_id, |state, at| {
+        self.with_machine(system_id, |state, at| {
             state.nodes.remove(at);
             Ok(())
         })
@@ -435,8 +435,8 @@ impl Region {
     /// # Errors
     /// [`RegionError`] if there is no such machine.
     pub fn make_vm_host(&self, system_id: &str, name: &str) -> Result<(), RegionError> {
-        self.on_machine(system_id, |state, at| {
-            vm_host::make(state, at, "lxd", name);
+        self.with_machine(system_id, |state, at| {
+            vm_host::register_machine_as_host(state, at, "lxd", name);
             Ok(())
         })
     }
@@ -446,7 +446,7 @@ impl Region {
     /// # Errors
     /// [`RegionError`] if there is no such machine.
     pub fn end_vm_host(&self, system_id: &str) -> Result<(), RegionError> {
-        self.on_machine(system_id, |state, at| {
+        self.with_machine(system_id, |state, at| {
             vm_host::delete_hosts_on(state, at, true)
         })
     }
@@ -462,7 +462,7 @@ impl Region {
         system_id: &str,
         annotations: impl IntoIterator<Item = (&'a str, &'a str)>,
     ) -> Result<MachineSummary, RegionError> {
-        self.on_machine(system_id, |state, at| {
+        self.with_machine(system_id, |state, at| {
             state.annotate(at, annotations)?;
             Ok(state.summary(&state.nodes[at]))
         })
@@ -477,11 +477,11 @@ impl Region {
         system_id: &str,
         distro_series: &str,
     ) -> Result<MachineSummary, RegionError> {
-        self.on_machine(system_id, |state, at| {
+        self.with_machine(system_id, |state, at| {
             let owner = state.nodes[at].owner().unwrap_or("admin").to_owned();
-            let deployment = Deployment {
+            let deployment = DeployOptions {
                 series: distro_series.to_owned(),
-                ..Deployment::default()
+                ..DeployOptions::default()
             };
             state.deploy(at, &owner, &deployment)?;
             Ok(state.summary(&state.nodes[at]))
@@ -493,7 +493,7 @@ impl Region {
     /// # Errors
     /// [`RegionError`] if there is no such machine.
     pub fn disable_swap(&self, system_id: &str) -> Result<(), RegionError> {
-        self.on_machine(system_id, |state, at| {
+        self.with_machine(system_id, |state, at| {
             state.nodes[at].set("swap_size", 0);
             Ok(())
         })
@@ -506,7 +506,7 @@ impl Region {
     /// # Errors
     /// [`RegionError`] if the machine's status does not allow it, or if its BMC fails.
     pub fn release(&self, system_id: &str, erase: bool) -> Result<MachineSummary, RegionError> {
-        self.release_after(
+        self.release_with_erasure(
             system_id,
             if erase { Erasure::Quick } else { Erasure::None },
         )
@@ -517,15 +517,15 @@ impl Region {
     /// # Errors
     /// [`RegionError`] if the machine's status does not allow it, or if its BMC fails.
     pub fn release_erased(&self, system_id: &str) -> Result<MachineSummary, RegionError> {
-        self.release_after(system_id, Erasure::Full)
+        self.release_with_erasure(system_id, Erasure::Full)
     }
 
-    fn release_after(
+    fn release_with_erasure(
         &self,
         system_id: &str,
         erasure: Erasure,
     ) -> Result<MachineSummary, RegionError> {
-        self.on_machine(system_id, |state, at| {
+        self.with_machine(system_id, |state, at| {
             let node = &mut state.nodes[at];
             // Recorded machines never change state, but Palette's first gateway runs on one of them and releases it.
             if node.hardware_fault == node::HardwareFault::Frozen {
@@ -547,7 +547,7 @@ impl Region {
     /// # Errors
     /// [`RegionError`] if there is no such machine.
     pub fn set_power(&self, system_id: &str, on: bool) -> Result<MachineSummary, RegionError> {
-        self.on_machine(system_id, |state, at| {
+        self.with_machine(system_id, |state, at| {
             state.nodes[at].set("power_state", if on { "on" } else { "off" });
             state.nodes[at].bmc.unreported = None;
             state.record_power_change(at, on);
@@ -564,7 +564,7 @@ impl Region {
         system_id: &str,
         reason: &str,
     ) -> Result<MachineSummary, RegionError> {
-        self.on_machine(system_id, |state, at| {
+        self.with_machine(system_id, |state, at| {
             state.fail_deployment(at, reason)?;
             Ok(state.summary(&state.nodes[at]))
         })

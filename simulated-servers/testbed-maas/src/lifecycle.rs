@@ -7,20 +7,20 @@ use serde_json::{Map, Value};
 use super::MachineChange;
 use super::event::Level;
 use super::image::Image;
-use super::network::Mode;
+use super::network::LinkMode;
 use super::node::HardwareFault;
-use super::object::address::iso;
+use super::object::address::format_iso8601;
 use super::object::ranges::free_address;
 use super::object::vm_host;
 use super::reply::Reply;
 use super::script_run::{COMMISSIONING, FAILED, INSTALLATION, PASSED, TESTING};
-use super::state::{Action, State};
+use super::state::{State, TimerAction};
 use super::status::Status;
-use super::storage::issues::Installation;
+use super::storage::issues::DeploymentTarget;
 
 /// The options of a deployment.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Deployment {
+pub(crate) struct DeployOptions {
     /// The image, such as `jammy`, `ubuntu/jammy`, `22.04` or `custom/golden`. Empty selects the region's default.
     pub(crate) series: String,
     pub(crate) hwe_kernel: String,
@@ -41,7 +41,7 @@ const KEY_ALPHABET: &[u8] = b"abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23
 const POWER_ATTEMPTS: u32 = 7;
 
 /// How often a deployed machine reports its hardware, in seconds.
-const SYNC_INTERVAL: u64 = 900;
+const HARDWARE_SYNC_INTERVAL_SECS: u64 = 900;
 
 impl State {
     /// Moves a node to another status, and notifies all listeners if it is a machine.
@@ -82,30 +82,30 @@ impl State {
             to: to.label(),
             at_ms: self.now.div_euclid(1000),
         };
-        self.event(at, Level::Debug, "Node changed status", &description, None);
+        self.log_event(at, Level::Debug, "Node changed status", &description, None);
         // There may be no subscribers.
         self.changes.publish(change);
     }
 
     /// Returns a random duration around `median`.
-    pub(crate) fn spread(&mut self, median: Duration) -> Duration {
+    pub(crate) fn jittered_duration(&mut self, median: Duration) -> Duration {
         let deviation = self.timings.spread.clamp(0.0, 1.0) * (2.0 * self.rng.f64() - 1.0);
         median.mul_f64(1.0 + deviation)
     }
 
     /// Schedules `act` after a duration that varies around `median`.
-    pub(crate) fn after(&mut self, at: usize, median: Duration, act: Action) {
-        let duration = self.spread(median);
+    pub(crate) fn schedule_with_jitter(&mut self, at: usize, median: Duration, act: TimerAction) {
+        let duration = self.jittered_duration(median);
         self.schedule(at, duration, act);
     }
 
     /// Allocates a Ready machine to a user.
     pub(crate) fn allocate(&mut self, at: usize, user: &str, agent_name: &str, comment: &str) {
-        self.user_event(at, "User acquiring node", user, comment);
+        self.log_user_event(at, "User acquiring node", user, comment);
         self.nodes[at].set("owner", user);
         self.set_status(at, Status::Allocated);
         let machine = &mut self.nodes[at];
-        machine.storage.acquire();
+        machine.storage.acquire_file_systems();
         agent_name.clone_into(&mut machine.agent_name);
     }
 
@@ -137,7 +137,7 @@ impl State {
         &mut self,
         at: usize,
         user: &str,
-        deployment: &Deployment,
+        deployment: &DeployOptions,
     ) -> Result<(), Reply> {
         let status = self.nodes[at].status();
         if !matches!(status, Status::Ready | Status::Allocated) {
@@ -150,15 +150,20 @@ impl State {
             ));
         }
         let node = &self.nodes[at];
-        let (architecture, series) = (node.text("architecture"), &deployment.series);
+        let (architecture, series) = (node.text_field("architecture"), &deployment.series);
         let kernel = &deployment.hwe_kernel;
-        let image = match node.text("hwe_kernel") {
-            "" => self.image(architecture, series, kernel, node.text("min_hwe_kernel"))?,
+        let image = match node.text_field("hwe_kernel") {
+            "" => self.select_image(
+                architecture,
+                series,
+                kernel,
+                node.text_field("min_hwe_kernel"),
+            )?,
             // After an aborted deployment, the machine keeps its kernel, and a new kernel is accepted without
             // validation.
             own => Image {
                 kernel: if kernel.is_empty() { own } else { kernel }.to_owned(),
-                ..self.image(architecture, series, "", "")?
+                ..self.select_image(architecture, series, "", "")?
             },
         };
         let agent_name = deployment.agent_name.as_deref().unwrap_or_default();
@@ -170,7 +175,7 @@ impl State {
         // A diskless machine is always deployed to memory.
         let ephemeral = deployment.ephemeral || node.storage.disks().next().is_none();
         self.check_deployable(at, ephemeral, &image.osystem, &image.series)?;
-        self.check_reachable(at, ephemeral)?;
+        self.check_bmc_reachable(at, ephemeral)?;
         let node = &self.nodes[at];
         if status == Status::Ready {
             node.storage.check_acquirable()?;
@@ -187,11 +192,14 @@ impl State {
         machine.set("osystem", image.osystem);
         machine.set("distro_series", image.series);
         machine.set("hwe_kernel", image.kernel);
-        let least = machine.text("min_hwe_kernel").to_owned();
+        let least = machine.text_field("min_hwe_kernel").to_owned();
         machine.set("min_hwe_kernel", least);
         machine.set("ephemeral_deploy", ephemeral);
         machine.set("enable_hw_sync", deployment.hw_sync);
-        machine.set("sync_interval", deployment.hw_sync.then_some(SYNC_INTERVAL));
+        machine.set(
+            "sync_interval",
+            deployment.hw_sync.then_some(HARDWARE_SYNC_INTERVAL_SECS),
+        );
         machine.set("enable_kernel_crash_dump", deployment.kernel_crash_dump);
         machine.vm_hosts.clone_from(&deployment.vm_hosts);
         self.start_deployment(at, user, ephemeral, &deployment.comment)
@@ -206,16 +214,16 @@ impl State {
         series: &str,
     ) -> Result<(), Reply> {
         let node = &self.nodes[at];
-        if !node.network.is_usable() {
+        if !node.network.has_usable_link() {
             return Err(Reply::model_field_error(
                 "network",
                 "Node must be configured to use a network",
             ));
         }
-        let issues = node.storage.issues(&Installation {
+        let issues = node.storage.deployment_issues(&DeploymentTarget {
             system,
             series,
-            is_arm64: node.text("architecture").starts_with("arm64/"),
+            is_arm64: node.text_field("architecture").starts_with("arm64/"),
             in_use: node.is_in_use(),
         });
         if ephemeral || issues.is_empty() {
@@ -225,9 +233,10 @@ impl State {
     }
 
     /// Checks that the machine has a power type and that a rack controller can reach its BMC.
-    pub(crate) fn check_reachable(&mut self, at: usize, ephemeral: bool) -> Result<(), Reply> {
+    pub(crate) fn check_bmc_reachable(&mut self, at: usize, ephemeral: bool) -> Result<(), Reply> {
         let node = &self.nodes[at];
-        if node.hardware_fault != HardwareFault::NoRack && !node.text("power_type").is_empty() {
+        if node.hardware_fault != HardwareFault::NoRack && !node.text_field("power_type").is_empty()
+        {
             return Ok(());
         }
         let message = format!(
@@ -242,10 +251,10 @@ impl State {
     }
 
     /// Checks that the subnet of each unassigned automatic link has a free address.
-    fn check_addresses(&self, at: usize) -> Result<(), Reply> {
+    fn check_addresses_available(&self, at: usize) -> Result<(), Reply> {
         let links = self.nodes[at].network.links();
         let mut subnets = links
-            .filter(|link| link.mode == Mode::Auto && link.address.is_none())
+            .filter(|link| link.mode == LinkMode::Auto && link.address.is_none())
             .filter_map(|link| link.subnet);
         let Some(full) = subnets.find(|subnet| free_address(self, *subnet).is_none()) else {
             return Ok(());
@@ -255,7 +264,7 @@ impl State {
             "No more IPs available in subnet: {}.",
             cidr.unwrap_or_default()
         );
-        Err(Reply::late_error(503, &message))
+        Err(Reply::post_commit_error(503, &message))
     }
 
     /// Starts a deployment, for `op=deploy` and for `op=power_on` on an Allocated machine.
@@ -270,39 +279,43 @@ impl State {
         self.check_deployable(
             at,
             ephemeral,
-            node.text("osystem"),
-            node.text("distro_series"),
+            node.text_field("osystem"),
+            node.text_field("distro_series"),
         )?;
-        self.check_reachable(at, ephemeral)?;
-        self.user_event(at, "User starting deployment", user, comment);
+        self.check_bmc_reachable(at, ephemeral)?;
+        self.log_user_event(at, "User starting deployment", user, comment);
         self.set_status(at, Status::Deploying);
-        self.event(at, Level::Info, "Deploying", "", None);
+        self.log_event(at, Level::Info, "Deploying", "", None);
         if !ephemeral {
             let result = self.start_scripts(at, INSTALLATION, |_| true, None);
             self.nodes[at].set("current_installation_result_id", result);
         }
-        if let Err(refusal) = self.check_addresses(at) {
-            self.revert_start(at, user);
+        if let Err(refusal) = self.check_addresses_available(at) {
+            self.revert_failed_start(at, user);
             return Err(refusal);
         }
-        let mut key = |length| self.sequences.text(KEY_ALPHABET, length);
+        let mut key = |length| self.sequences.random_string(KEY_ALPHABET, length);
         self.nodes[at].token = Some((key(18), key(18), key(32)));
-        self.schedule(at, Duration::ZERO, Action::AddressesAssigned);
+        self.schedule(at, Duration::ZERO, TimerAction::AddressesAssigned);
         if self.nodes[at].hardware_fault == HardwareFault::PowerFails {
-            self.schedule(at, self.timings.power * POWER_ATTEMPTS, Action::PowerFailed);
+            self.schedule(
+                at,
+                self.timings.power * POWER_ATTEMPTS,
+                TimerAction::PowerFailed,
+            );
             return Ok(());
         }
-        self.after(at, self.timings.power, Action::PowerOn);
+        self.schedule_with_jitter(at, self.timings.power, TimerAction::PowerOn);
         let order = self.deploy_overrides.get(self.nodes[at].hostname());
         let lasts = order.and_then(|order| order.lasts);
         match lasts {
-            Some(lasts) => self.schedule(at, lasts, Action::DeploymentEnds),
-            None => self.after(at, self.timings.deploy, Action::DeploymentEnds),
+            Some(lasts) => self.schedule(at, lasts, TimerAction::DeploymentEnds),
+            None => self.schedule_with_jitter(at, self.timings.deploy, TimerAction::DeploymentEnds),
         }
         Ok(())
     }
 
-    fn deployment_ends(&mut self, at: usize) {
+    fn finish_deployment(&mut self, at: usize) {
         // A test can make the deployment finish before the machine is powered on.
         self.wipe_disks(at);
         let hostname = self.nodes[at].hostname().to_owned();
@@ -317,31 +330,32 @@ impl State {
             })
         });
         if let Some(reason) = reason {
-            self.fail(at, Status::FailedDeployment, &reason);
+            self.mark_failed(at, Status::FailedDeployment, &reason);
             return;
         }
         let node = &self.nodes[at];
-        let parts = ["osystem", "distro_series", "architecture"].map(|field| node.text(field));
+        let parts =
+            ["osystem", "distro_series", "architecture"].map(|field| node.text_field(field));
         let image = format!("deployed {}", parts.join("/"));
-        self.event(at, Level::Info, "Image Deployed", &image, None);
-        vm_host::register(self, at);
+        self.log_event(at, Level::Info, "Image Deployed", &image, None);
+        vm_host::register_requested_hosts(self, at);
         self.resolve_pending_scripts(at, INSTALLATION, PASSED);
         self.set_status(at, Status::Deployed);
-        self.event(at, Level::Info, "Deployed", "", None);
-        self.schedule(at, self.timings.disk_boot, Action::BootsFromDisk);
-        self.hardware_synced(at);
+        self.log_event(at, Level::Info, "Deployed", "", None);
+        self.schedule(at, self.timings.disk_boot, TimerAction::BootsFromDisk);
+        self.record_hardware_sync(at);
     }
 
     /// Records a hardware sync and schedules the next.
-    fn hardware_synced(&mut self, at: usize) {
-        if !self.nodes[at].flag("enable_hw_sync") {
+    fn record_hardware_sync(&mut self, at: usize) {
+        if !self.nodes[at].bool_field("enable_hw_sync") {
             return;
         }
-        let interval = Duration::from_secs(SYNC_INTERVAL);
-        self.schedule(at, interval, Action::HardwareSynced);
+        let interval = Duration::from_secs(HARDWARE_SYNC_INTERVAL_SECS);
+        self.schedule(at, interval, TimerAction::HardwareSynced);
         let next = self.now + i64::try_from(interval.as_micros()).unwrap_or_default();
-        self.nodes[at].set("last_sync", iso(self.now));
-        self.nodes[at].set("next_sync", iso(next));
+        self.nodes[at].set("last_sync", format_iso8601(self.now));
+        self.nodes[at].set("next_sync", format_iso8601(next));
     }
 
     /// Fails a deployment that is in progress.
@@ -353,13 +367,13 @@ impl State {
                 &format!("The machine is {}, not Deploying", status.label()),
             ));
         }
-        self.fail(at, Status::FailedDeployment, reason);
+        self.mark_failed(at, Status::FailedDeployment, reason);
         Ok(())
     }
 
     /// Marks a machine and its pending scripts as failed.
-    pub(crate) fn fail(&mut self, at: usize, to: Status, reason: &str) {
-        self.event(at, Level::Error, "Marking node failed", reason, None);
+    pub(crate) fn mark_failed(&mut self, at: usize, to: Status, reason: &str) {
+        self.log_event(at, Level::Error, "Marking node failed", reason, None);
         for kind in [COMMISSIONING, TESTING, INSTALLATION] {
             self.resolve_pending_scripts(at, kind, FAILED);
         }
@@ -368,46 +382,46 @@ impl State {
     }
 
     /// Runs the action of a machine's timer.
-    pub(crate) fn fire(&mut self, at: usize, act: Action) {
+    pub(crate) fn run_timer_action(&mut self, at: usize, act: TimerAction) {
         let works = self.nodes[at].hardware_fault != HardwareFault::PowerFails;
         match act {
-            Action::PowerOn | Action::PowerOff if !works => {}
-            Action::PowerOn => {
+            TimerAction::PowerOn | TimerAction::PowerOff if !works => {}
+            TimerAction::PowerOn => {
                 self.set_power(at, true);
                 self.wipe_disks(at);
             }
-            Action::PowerOff => self.set_power(at, false),
-            Action::PowerQueried => self.query_power_periodically(at),
-            Action::TestSystemOff => self.test_system_off(at),
-            Action::BootsFromDisk => self.nodes[at].set("netboot", false),
-            Action::HardwareSynced => {
+            TimerAction::PowerOff => self.set_power(at, false),
+            TimerAction::PowerQueried => self.query_power_periodically(at),
+            TimerAction::TestSystemOff => self.power_off_test_system(at),
+            TimerAction::BootsFromDisk => self.nodes[at].set("netboot", false),
+            TimerAction::HardwareSynced => {
                 self.nodes[at].discover_disks(&mut self.sequences);
-                self.hardware_synced(at);
+                self.record_hardware_sync(at);
             }
-            Action::PowerFailed => self.power_failed(at),
-            Action::AddressesAssigned => self.assign_addresses(at, Mode::Auto),
-            Action::DeploymentEnds => self.deployment_ends(at),
-            Action::ReleaseScriptsEnd => self.release_scripts_end(at),
-            Action::ReleaseEnds => self.release_ends(at),
-            Action::ReleaseTimedOut => self.release_timed_out(at),
-            Action::CommissioningEnds => self.commissioning_ends(at),
-            Action::TestingEnds => self.testing_ends(at),
-            Action::AbortEnds => self.abort_ends(at),
-            Action::RescueModeEntered => {
-                self.event(at, Level::Info, "Rescue mode", "", None);
+            TimerAction::PowerFailed => self.handle_power_on_failure(at),
+            TimerAction::AddressesAssigned => self.assign_addresses(at, LinkMode::Auto),
+            TimerAction::DeploymentEnds => self.finish_deployment(at),
+            TimerAction::ReleaseScriptsEnd => self.finish_release_scripts(at),
+            TimerAction::ReleaseEnds => self.finish_release(at),
+            TimerAction::ReleaseTimedOut => self.handle_release_timeout(at),
+            TimerAction::CommissioningEnds => self.finish_commissioning(at),
+            TimerAction::TestingEnds => self.finish_testing(at),
+            TimerAction::AbortEnds => self.finish_abort(at),
+            TimerAction::RescueModeEntered => {
+                self.log_event(at, Level::Info, "Rescue mode", "", None);
                 self.set_status(at, Status::RescueMode);
             }
-            Action::RescueModeLeft => self.rescue_mode_left(at),
-            Action::Removed => {
+            TimerAction::RescueModeLeft => self.finish_exiting_rescue_mode(at),
+            TimerAction::Removed => {
                 let node = self.nodes.remove(at);
-                self.remember_hardware(node);
+                self.remember_deleted_machine(node);
             }
         }
     }
 
     /// Fails a release that timed out. The region caused this change, so it does not count as a leftover.
-    fn release_timed_out(&mut self, at: usize) {
-        self.fail(
+    fn handle_release_timeout(&mut self, at: usize) {
+        self.mark_failed(
             at,
             Status::FailedReleasing,
             "Machine operation 'Releasing' timed out after 5 minutes.",
@@ -417,9 +431,9 @@ impl State {
     }
 
     /// Fails a deployment because the machine could not be powered on.
-    fn power_failed(&mut self, at: usize) {
+    fn handle_power_on_failure(&mut self, at: usize) {
         if self.nodes[at].status() == Status::Deploying {
-            self.fail(
+            self.mark_failed(
                 at,
                 Status::FailedDeployment,
                 "Power on for the node failed: simulated power failure",
@@ -428,7 +442,7 @@ impl State {
     }
 
     /// Gives every link of this mode an address of its subnet.
-    pub(crate) fn assign_addresses(&mut self, at: usize, mode: Mode) {
+    pub(crate) fn assign_addresses(&mut self, at: usize, mode: LinkMode) {
         let wanted = |link: &&super::network::Link| link.mode == mode && link.address.is_none();
         let links = self.nodes[at].network.links().filter(wanted);
         let links: Vec<(u64, u64)> = links

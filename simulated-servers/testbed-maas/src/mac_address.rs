@@ -1,7 +1,7 @@
 //! Normalizes MAC addresses to the format that MAAS uses.
 
 /// Normalizes a MAC address to six lowercase, colon-separated octets.
-pub(crate) fn normalised(text: &str) -> Option<String> {
+pub(crate) fn normalize(text: &str) -> Option<String> {
     let text = text.trim().to_ascii_lowercase();
     let separator = [':', '-', '.']
         .into_iter()
@@ -36,6 +36,6 @@ pub(crate) fn normalised(text: &str) -> Option<String> {
 }
 
 /// MAAS's error message for an invalid MAC address.
-pub(crate) fn refusal(text: &str) -> String {
+pub(crate) fn invalid_mac_message(text: &str) -> String {
     format!("'{text}' is not a valid MAC address.")
 }

@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value, json};
 
 use super::filter_value::{
-    ConstraintError, choices, field_in, ids_named, is_negatable, least, linked, not_a_choice,
-    parse_device_constraint, python_float, specified, unknown_names,
+    ConstraintError, field_is_one_of, format_python_float, ids_for_names, invalid_choice_error,
+    is_negatable, linked_subnet_or_vlan_ids, parse_device_constraint, resolve_specifier_ids,
+    smallest_number, unknown_names, validate_choices,
 };
 use super::hardware_filter::{
     DiskConstraint, InterfaceConstraint, parse_interfaces, parse_storage,
@@ -21,7 +22,7 @@ use super::storage::{BlockDevice, FileSystemSlots, Volume};
 
 /// Whether constraints filter a machine list or an allocation. A few parameter names differ between the two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Purpose {
+pub(crate) enum ConstraintPurpose {
     List,
     Allocate,
 }
@@ -51,10 +52,10 @@ pub(crate) struct Constraints {
 }
 
 /// The tag that makes a storage constraint match partitions.
-const PARTITION: &str = "partition";
+const PARTITION_TAG: &str = "partition";
 
 /// The identifier of a disk or partition in an allocation response.
-fn key(volume: Volume) -> Value {
+fn volume_identifier(volume: Volume) -> Value {
     match volume {
         Volume::Device(id) => id.into(),
         Volume::Partition(id) => format!("partition:{id}").into(),
@@ -65,7 +66,7 @@ fn key(volume: Volume) -> Value {
 fn matching_interfaces(wanted: &InterfaceConstraint, node: &Node) -> Vec<u64> {
     let fit = node.network.interfaces.iter().filter(|interface| {
         let mut conditions = wanted.conditions.iter();
-        conditions.all(|condition| condition.fits(node, interface))
+        conditions.all(|condition| condition.matches_interface(node, interface))
     });
     fit.map(|interface| interface.id).collect()
 }
@@ -75,7 +76,7 @@ impl Constraints {
     pub(crate) fn parse(
         state: &State,
         pairs: &[(String, String)],
-        purpose: Purpose,
+        purpose: ConstraintPurpose,
     ) -> Result<Self, Reply> {
         let mut given: Vec<(&str, Vec<&str>)> = Vec::new();
         for (name, value) in pairs {
@@ -94,18 +95,18 @@ impl Constraints {
         let mut resolved = BTreeMap::new();
         for (name, values) in given {
             let is_option = match purpose {
-                Purpose::List => {
+                ConstraintPurpose::List => {
                     name == "op"
                         || name == "format"
                         || name == "callback"
                         || name.starts_with("oauth_")
                 }
-                Purpose::Allocate => ALLOCATE_OPTIONS.contains(&name),
+                ConstraintPurpose::Allocate => ALLOCATE_OPTIONS.contains(&name),
             };
             if is_option {
                 continue;
             }
-            match this.add(state, name, &values, purpose) {
+            match this.add_constraint(state, name, &values, purpose) {
                 Ok(text) => {
                     resolved.insert(name.to_owned(), text);
                 }
@@ -133,7 +134,7 @@ impl Constraints {
     }
 
     /// Builds `constraints_by_type`, which maps each label to the IDs of the matching disks or interfaces.
-    pub(crate) fn by_type(&self, machine: &Node) -> Value {
+    pub(crate) fn constraints_by_type(&self, machine: &Node) -> Value {
         let mut by_type = Map::new();
         let mut insert = |name: &str, found: Map<String, Value>| {
             if !found.is_empty() {
@@ -141,7 +142,8 @@ impl Constraints {
             }
         };
         let disks = self.match_storage(machine).into_iter().flatten();
-        let disks = disks.filter_map(|(label, volume)| Some((label?, json!([key(volume)]))));
+        let disks =
+            disks.filter_map(|(label, volume)| Some((label?, json!([volume_identifier(volume)]))));
         insert("storage", disks.collect());
         let interfaces = self.match_interfaces(machine).into_iter().flatten();
         let interfaces = interfaces.map(|(label, ids)| (label, json!(ids)));
@@ -158,7 +160,7 @@ impl Constraints {
             if let Some(found) = self.match_storage(node) {
                 let found = found.into_iter();
                 let found = found.filter_map(|(label, volume)| {
-                    let key = key(volume);
+                    let key = volume_identifier(volume);
                     let key = key.as_str().map_or_else(|| key.to_string(), str::to_owned);
                     Some((key, Value::from(label?)))
                 });
@@ -184,7 +186,7 @@ impl Constraints {
         };
         let mut found: Vec<(Option<String>, Volume)> = Vec::new();
         for (index, wanted) in self.storage.iter().enumerate() {
-            let tags = wanted.tags.iter().filter(|tag| *tag != PARTITION);
+            let tags = wanted.tags.iter().filter(|tag| *tag != PARTITION_TAG);
             let tags: Vec<&String> = tags.collect();
             let fits = |size: u64, own: &[String]| {
                 #[allow(clippy::cast_precision_loss)]
@@ -192,7 +194,7 @@ impl Constraints {
                 is_large && tags.iter().all(|tag| own.contains(tag))
             };
             let mut fitting: Vec<(u64, Volume)> = Vec::new();
-            if wanted.tags.iter().any(|tag| tag == PARTITION) {
+            if wanted.tags.iter().any(|tag| tag == PARTITION_TAG) {
                 let partitions = devices.iter().flat_map(BlockDevice::partitions);
                 let usable = partitions.filter(|partition| match index {
                     0 => is_root(&partition.formatted),
@@ -229,12 +231,12 @@ impl Constraints {
     }
 
     /// Adds one constraint and returns its normalized value.
-    fn add(
+    fn add_constraint(
         &mut self,
         state: &State,
         name: &str,
         values: &[&str],
-        purpose: Purpose,
+        purpose: ConstraintPurpose,
     ) -> Result<String, ConstraintError> {
         let (plain, negated) = match name
             .strip_prefix("not_in_")
@@ -244,7 +246,7 @@ impl Constraints {
             None => (name, false),
         };
         if negated && !is_negatable(name, plain, purpose) {
-            return Err(ConstraintError::unknown());
+            return Err(ConstraintError::unknown_constraint());
         }
         let owned = || {
             values
@@ -260,15 +262,20 @@ impl Constraints {
                     "cpu_speed" => ("cpu_speed", "Invalid CPU speed: number required."),
                     _ => ("cpu_count", "Invalid CPU count: number required."),
                 };
-                let least =
-                    least(values).ok_or_else(|| ConstraintError::Field(message.to_owned()))?;
-                self.tests
-                    .push(Box::new(move |machine| machine.number(field) >= least));
-                return Ok(python_float(least));
+                let least = smallest_number(values)
+                    .ok_or_else(|| ConstraintError::Field(message.to_owned()))?;
+                self.tests.push(Box::new(move |machine| {
+                    machine.number_field(field) >= least
+                }));
+                return Ok(format_python_float(least));
             }
-            ("name", Purpose::Allocate) => {
+            ("name", ConstraintPurpose::Allocate) => {
                 // An FQDN must match both the hostname and the domain.
-                let domain = |name: &str| ids_named(state.all(&DOMAIN), &[name]).first().copied();
+                let domain = |name: &str| {
+                    ids_for_names(state.objects_of(&DOMAIN), &[name])
+                        .first()
+                        .copied()
+                };
                 let names: Vec<(String, Option<u64>)> = values
                     .iter()
                     .map(|name| match name.split_once('.') {
@@ -286,18 +293,18 @@ impl Constraints {
                     })
                 })
             }
-            ("hostname", Purpose::List) => {
-                field_in(owned(), |machine| machine.hostname().to_owned())
+            ("hostname", ConstraintPurpose::List) => {
+                field_is_one_of(owned(), |machine| machine.hostname().to_owned())
             }
-            ("system_id", _) | ("id", Purpose::List) => {
-                field_in(owned(), |machine| machine.system_id().to_owned())
+            ("system_id", _) | ("id", ConstraintPurpose::List) => {
+                field_is_one_of(owned(), |machine| machine.system_id().to_owned())
             }
-            ("domain", Purpose::List) => {
-                let ids = ids_named(state.all(&DOMAIN), values);
+            ("domain", ConstraintPurpose::List) => {
+                let ids = ids_for_names(state.objects_of(&DOMAIN), values);
                 Box::new(move |machine| ids.contains(&machine.domain))
             }
-            ("agent_name", Purpose::List) => {
-                field_in(owned(), |machine| machine.agent_name.clone())
+            ("agent_name", ConstraintPurpose::List) => {
+                field_is_one_of(owned(), |machine| machine.agent_name.clone())
             }
             ("owner", _) => {
                 let is_user = |name: &&&str| state.user(name).is_some();
@@ -306,16 +313,18 @@ impl Constraints {
                         "No such owner: '{unknown}'."
                     )));
                 }
-                field_in(owned(), |machine| {
+                field_is_one_of(owned(), |machine| {
                     machine.owner().unwrap_or_default().to_owned()
                 })
             }
             ("power_state", _) => {
-                choices(values, &["on", "off", "unknown", "error"])?;
-                field_in(owned(), |machine| machine.text("power_state").to_owned())
+                validate_choices(values, &["on", "off", "unknown", "error"])?;
+                field_is_one_of(owned(), |machine| {
+                    machine.text_field("power_state").to_owned()
+                })
             }
             ("deployment_target", _) => {
-                choices(values, &["disk", "memory"])?;
+                validate_choices(values, &["disk", "memory"])?;
                 let targets = owned();
                 let text = targets.iter().map(|target| match target.as_str() {
                     "memory" => "True",
@@ -323,7 +332,7 @@ impl Constraints {
                 });
                 let text = text.collect::<Vec<_>>().join(",");
                 self.tests.push(Box::new(move |machine| {
-                    let target = if machine.flag("ephemeral_deploy") {
+                    let target = if machine.bool_field("ephemeral_deploy") {
                         "memory"
                     } else {
                         "disk"
@@ -333,17 +342,22 @@ impl Constraints {
                 }));
                 return Ok(text);
             }
-            ("status", Purpose::List) => {
+            ("status", ConstraintPurpose::List) => {
                 let mut statuses = Vec::new();
                 for value in values {
-                    statuses.push(Status::from_filter(value).ok_or_else(|| not_a_choice(value))?);
+                    statuses.push(
+                        Status::from_filter_name(value)
+                            .ok_or_else(|| invalid_choice_error(value))?,
+                    );
                 }
                 Box::new(move |machine| statuses.contains(&machine.status()))
             }
-            ("mac_address", Purpose::List) => {
-                let is_mac = |mac: &&&str| mac_address::normalised(mac).is_some();
+            ("mac_address", ConstraintPurpose::List) => {
+                let is_mac = |mac: &&&str| mac_address::normalize(mac).is_some();
                 if let Some(bad) = values.iter().find(|mac| !is_mac(mac)) {
-                    return Err(ConstraintError::Field(mac_address::refusal(bad)));
+                    return Err(ConstraintError::Field(mac_address::invalid_mac_message(
+                        bad,
+                    )));
                 }
                 // MAC addresses match only in their stored format.
                 let macs = owned();
@@ -351,9 +365,9 @@ impl Constraints {
             }
             ("zone" | "pool", _) => {
                 let (known, field) = if plain == "zone" {
-                    (state.all(&ZONE), "zone")
+                    (state.objects_of(&ZONE), "zone")
                 } else {
-                    (state.all(&POOL), "pool")
+                    (state.objects_of(&POOL), "pool")
                 };
                 let missing: Vec<&str> = unknown_names(known, values);
                 if !missing.is_empty() {
@@ -362,7 +376,7 @@ impl Constraints {
                         missing.join(", ")
                     )));
                 }
-                let (ids, is_zone) = (ids_named(known, values), plain == "zone");
+                let (ids, is_zone) = (ids_for_names(known, values), plain == "zone");
                 Box::new(move |machine| {
                     let own = if is_zone {
                         Some(machine.zone)
@@ -372,7 +386,7 @@ impl Constraints {
                     own.is_some_and(|own| ids.contains(&own))
                 })
             }
-            ("arch", _) => self.architecture(state, values)?,
+            ("arch", _) => self.architecture_predicate(state, values)?,
             ("tags", _) => {
                 let tags: Vec<String> = values
                     .iter()
@@ -381,7 +395,7 @@ impl Constraints {
                     .map(str::to_owned)
                     .collect();
                 let names: Vec<&str> = tags.iter().map(String::as_str).collect();
-                let missing: Vec<String> = unknown_names(state.all(&TAG), &names)
+                let missing: Vec<String> = unknown_names(state.objects_of(&TAG), &names)
                     .iter()
                     .map(|tag| format!("'{tag}'"))
                     .collect();
@@ -408,7 +422,7 @@ impl Constraints {
                     .filter(|vlan| values.iter().any(|wanted| vlan["fabric"] == *wanted));
                 let ids: Vec<u64> = vlans.filter_map(|vlan| vlan["id"].as_u64()).collect();
                 Box::new(move |machine| {
-                    linked(&machine.network, "vlan").any(|id| ids.contains(&id))
+                    linked_subnet_or_vlan_ids(&machine.network, "vlan").any(|id| ids.contains(&id))
                 })
             }
             // No fabric of the region has a class.
@@ -416,7 +430,7 @@ impl Constraints {
             ("subnets" | "vlans", _) => {
                 let mut ids = Vec::new();
                 for value in values {
-                    ids.extend(specified(state, plain, value)?);
+                    ids.extend(resolve_specifier_ids(state, plain, value)?);
                 }
                 ids.sort_unstable();
                 ids.dedup();
@@ -427,7 +441,7 @@ impl Constraints {
                     _ => ("vlan", false),
                 };
                 self.tests.push(Box::new(move |machine| {
-                    let own: Vec<u64> = linked(&machine.network, key).collect();
+                    let own: Vec<u64> = linked_subnet_or_vlan_ids(&machine.network, key).collect();
                     let mut wanted = ids.iter();
                     match needs_all {
                         true => wanted.all(|id| own.contains(id)),
@@ -437,7 +451,7 @@ impl Constraints {
                 return Ok(text.join(","));
             }
             ("link_speed", _) if !negated => {
-                let least = least(values).ok_or_else(|| {
+                let least = smallest_number(values).ok_or_else(|| {
                     ConstraintError::Field("Invalid link speed: number required.".into())
                 })?;
                 #[allow(clippy::cast_precision_loss)]
@@ -470,28 +484,30 @@ impl Constraints {
                     self.tests.push(Box::new(move |machine| {
                         machine.devices.iter().any(|device| {
                             let mut wanted = wanted.iter();
-                            wanted.all(|(key, value)| device.is(&machine.network, key, value))
+                            wanted.all(|(key, value)| {
+                                device.matches_constraint(&machine.network, key, value)
+                            })
                         })
                     }));
                 }
                 return Ok(text);
             }
-            ("pod", _) => field_in(owned(), |machine| {
+            ("pod", _) => field_is_one_of(owned(), |machine| {
                 let host = machine.own.get("pod");
                 let name = host.and_then(|host| host["name"].as_str());
                 name.unwrap_or_default().to_owned()
             }),
-            ("pod_type", _) => field_in(owned(), |machine| {
-                let kind = machine.text("power_type");
+            ("pod_type", _) => field_is_one_of(owned(), |machine| {
+                let kind = machine.text_field("power_type");
                 if machine.is_virtual() { kind } else { "" }.to_owned()
             }),
-            ("simple_status", Purpose::List) => {
+            ("simple_status", ConstraintPurpose::List) => {
                 return Err(ConstraintError::Request(Reply::error(
                     500,
                     include_str!("../inventory/simple_status.txt"),
                 )));
             }
-            _ => return Err(ConstraintError::unknown()),
+            _ => return Err(ConstraintError::unknown_constraint()),
         };
         self.tests.push(if negated {
             Box::new(move |machine| !test(machine))
@@ -501,7 +517,7 @@ impl Constraints {
         Ok(text)
     }
 
-    fn architecture(
+    fn architecture_predicate(
         &self,
         state: &State,
         values: &[&str],
@@ -509,10 +525,10 @@ impl Constraints {
         let mut known: Vec<String> = state
             .nodes
             .iter()
-            .map(|machine| machine.text("architecture").to_owned())
+            .map(|machine| machine.text_field("architecture").to_owned())
             .chain(
                 state
-                    .all(&BOOT_RESOURCE)
+                    .objects_of(&BOOT_RESOURCE)
                     .iter()
                     .filter_map(|image| image["architecture"].as_str().map(str::to_owned)),
             )
@@ -534,7 +550,7 @@ impl Constraints {
             wanted.push((value.to_owned(), is_wildcard));
         }
         Ok(Box::new(move |machine| {
-            let architecture = machine.text("architecture");
+            let architecture = machine.text_field("architecture");
             wanted.iter().any(|(value, is_wildcard)| {
                 architecture == value
                     || (*is_wildcard && architecture.split('/').next() == Some(value.as_str()))

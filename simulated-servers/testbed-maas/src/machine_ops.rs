@@ -2,14 +2,14 @@
 
 use serde_json::{Map, Value, json};
 
-use super::call::{Call, form_bool};
-use super::commissioning::{SkippedSteps, Tests, unknown_commissioning_script};
-use super::fields::Fields;
-use super::lifecycle::Deployment;
-use super::machine_filter::{Constraints, Purpose};
+use super::call::{Call, parse_checkbox};
+use super::commissioning::{SkippedSteps, TestSelection, unknown_commissioning_script};
+use super::fields::FormValidator;
+use super::lifecycle::DeployOptions;
+use super::machine_filter::{ConstraintPurpose, Constraints};
 use super::node::Node;
 use super::node_form::UNCONFIGURED_POWER_TYPE;
-use super::node_ops::rendered;
+use super::node_ops::node_response;
 use super::node_view::NodeView;
 use super::object::virtual_machine::compose_for_allocation;
 use super::object::vm_host;
@@ -19,12 +19,12 @@ use super::script_run::RELEASE;
 use super::state::State;
 use super::status::Status;
 
-fn comment(call: &Call) -> &str {
+fn request_comment(call: &Call) -> &str {
     call.form.get("comment").unwrap_or_default()
 }
 
 /// Returns the bridge parameters if the request needs a bridge on every interface.
-fn bridge_all(call: &Call) -> Result<Option<Map<String, Value>>, Reply> {
+fn requested_bridge_params(call: &Call) -> Result<Option<Map<String, Value>>, Reply> {
     let kind = call.form.get("bridge_type").unwrap_or("standard");
     if !["standard", "ovs"].contains(&kind) {
         // MAAS does not substitute the placeholder.
@@ -32,8 +32,8 @@ fn bridge_all(call: &Call) -> Result<Option<Map<String, Value>>, Reply> {
             "'%(value)s' is not a valid bridge_type.  It should be one of: 'standard', 'ovs'.";
         return Err(Reply::field_error("bridge_type", message));
     }
-    let is_host = call.flag("install_kvm")? || call.flag("register_vmhost")?;
-    let (wanted, stp) = (call.flag("bridge_all")?, call.flag("bridge_stp")?);
+    let is_host = call.form_flag("install_kvm")? || call.form_flag("register_vmhost")?;
+    let (wanted, stp) = (call.form_flag("bridge_all")?, call.form_flag("bridge_stp")?);
     let delay: u64 = match call.form.get("bridge_fd").map(str::parse) {
         None => 0,
         Some(Ok(delay)) => delay,
@@ -49,11 +49,12 @@ fn bridge_all(call: &Call) -> Result<Option<Map<String, Value>>, Reply> {
 /// Handles `op=allocate`: allocates the free machine with the lowest cost that meets the constraints.
 pub(crate) fn allocate(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?.clone();
-    let constraints = Constraints::parse(state, &call.form.fields, Purpose::Allocate)?;
-    let dry_run = call.flag("dry_run")?;
-    let bridge = bridge_all(call)?;
-    let cost =
-        |at: usize| state.nodes[at].number("cpu_count") + state.nodes[at].number("memory") / 1024.0;
+    let constraints = Constraints::parse(state, &call.form.fields, ConstraintPurpose::Allocate)?;
+    let dry_run = call.form_flag("dry_run")?;
+    let bridge = requested_bridge_params(call)?;
+    let cost = |at: usize| {
+        state.nodes[at].number_field("cpu_count") + state.nodes[at].number_field("memory") / 1024.0
+    };
     let chosen = (0..state.nodes.len())
         .filter(|at| {
             let node = &state.nodes[*at];
@@ -65,10 +66,10 @@ pub(crate) fn allocate(state: &mut State, call: &Call) -> HandlerResult {
         _ => chosen,
     };
     let Some(at) = chosen else {
-        return Err(Reply::error(409, &no_match(call, &constraints)));
+        return Err(Reply::error(409, &no_match_message(call, &constraints)));
     };
-    let mut by_type = constraints.by_type(&state.nodes[at]);
-    if call.flag("verbose")? {
+    let mut by_type = constraints.constraints_by_type(&state.nodes[at]);
+    if call.form_flag("verbose")? {
         let (disks, interfaces) = constraints.verbose_matches(&state.nodes);
         by_type["verbose_storage"] = disks;
         by_type["verbose_interfaces"] = interfaces;
@@ -76,19 +77,19 @@ pub(crate) fn allocate(state: &mut State, call: &Call) -> HandlerResult {
     if !dry_run {
         state.nodes[at].storage.check_acquirable()?;
         let agent_name = call.form.get("agent_name").unwrap_or_default();
-        state.allocate(at, &user.name, agent_name, comment(call));
+        state.allocate(at, &user.name, agent_name, request_comment(call));
         if let Some(bridge) = &bridge {
             state.nodes[at]
                 .network
                 .bridge_all(bridge, &mut state.sequences);
         }
     }
-    let mut answer = json!(state.rendered(at));
+    let mut answer = json!(state.node_view_at(at));
     answer["constraints_by_type"] = by_type;
     Ok(Reply::json(&answer))
 }
 
-fn no_match(call: &Call, constraints: &Constraints) -> String {
+fn no_match_message(call: &Call, constraints: &Constraints) -> String {
     if let Some(system_id) = call.form.get("system_id") {
         return format!("No machine with system ID {system_id} available.");
     }
@@ -97,7 +98,7 @@ fn no_match(call: &Call, constraints: &Constraints) -> String {
     }
     let mut given: Vec<(&str, Vec<String>)> = Vec::new();
     for (name, value) in &call.form.fields {
-        let value = python_string(value);
+        let value = python_repr(value);
         match given.iter_mut().find(|(known, _)| known == name) {
             Some((_, values)) => values.push(value),
             None => given.push((name, vec![value])),
@@ -105,7 +106,7 @@ fn no_match(call: &Call, constraints: &Constraints) -> String {
     }
     let given: Vec<String> = given
         .into_iter()
-        .map(|(name, values)| format!("({}, [{}])", python_string(name), values.join(", ")))
+        .map(|(name, values)| format!("({}, [{}])", python_repr(name), values.join(", ")))
         .collect();
     format!(
         "No available machine matches constraints: [{}] (resolved to \"{}\")",
@@ -115,7 +116,7 @@ fn no_match(call: &Call, constraints: &Constraints) -> String {
 }
 
 /// Quotes a string as Python's `repr` does.
-fn python_string(text: &str) -> String {
+fn python_repr(text: &str) -> String {
     if text.contains('\'') && !text.contains('"') {
         format!("\"{text}\"")
     } else {
@@ -127,17 +128,17 @@ pub(crate) fn deploy(state: &mut State, call: &Call, at: usize) -> HandlerResult
     let user = call.user()?.clone();
     let mut vm_hosts = Vec::new();
     for (flag, kind) in [("install_kvm", "virsh"), ("register_vmhost", "lxd")] {
-        if call.flag(flag)? {
+        if call.form_flag(flag)? {
             vm_hosts.push(kind);
         }
     }
     let is_host = !vm_hosts.is_empty();
-    let ephemeral = call.flag("ephemeral_deploy")?;
+    let ephemeral = call.form_flag("ephemeral_deploy")?;
     if is_host && !user.admin {
         // The typo is in MAAS's message.
         return Err(Reply::error(403, "Only administratros can deploy VM hosts"));
     }
-    if call.flag("install_rackd")? {
+    if call.form_flag("install_rackd")? {
         let message =
             "Deploying a machine as a rackd has been disabled and it's not supported anymore.";
         return Err(Reply::error(400, message));
@@ -149,32 +150,32 @@ pub(crate) fn deploy(state: &mut State, call: &Call, at: usize) -> HandlerResult
         ));
     }
     let text = |name: &str| call.form.get(name).unwrap_or_default().to_owned();
-    let deployment = Deployment {
+    let deployment = DeployOptions {
         series: text("distro_series"),
         hwe_kernel: text("hwe_kernel"),
         ephemeral,
-        bridge: bridge_all(call)?,
+        bridge: requested_bridge_params(call)?,
         comment: text("comment"),
         agent_name: call.form.get("agent_name").map(str::to_owned),
-        hw_sync: call.flag("enable_hw_sync")?,
-        kernel_crash_dump: call.flag("enable_kernel_crash_dump")?,
+        hw_sync: call.form_flag("enable_hw_sync")?,
+        kernel_crash_dump: call.form_flag("enable_kernel_crash_dump")?,
         vm_hosts,
     };
     state.deploy(at, &user.name, &deployment)?;
-    rendered(state, at)
+    node_response(state, at)
 }
 
 /// Reads a checkbox field. Any non-empty value except "false" is true.
-fn is_set(call: &Call, name: &str) -> bool {
+fn is_checkbox_set(call: &Call, name: &str) -> bool {
     let text = call.form.get(name).map(str::to_ascii_lowercase);
-    text.is_some_and(|text| form_bool(&text))
+    text.is_some_and(|text| parse_checkbox(&text))
 }
 
 /// Returns how the request asks for the disks to be erased. Either method implies `erase` (`ReleaseForm.clean`).
 fn requested_erasure(call: &Call, scripts: &[&str]) -> Erasure {
-    if is_set(call, "quick_erase") || is_set(call, "secure_erase") {
+    if is_checkbox_set(call, "quick_erase") || is_checkbox_set(call, "secure_erase") {
         Erasure::Quick
-    } else if is_set(call, "erase") || scripts.contains(&WIPE_SCRIPT) {
+    } else if is_checkbox_set(call, "erase") || scripts.contains(&WIPE_SCRIPT) {
         Erasure::Full
     } else {
         Erasure::None
@@ -182,8 +183,8 @@ fn requested_erasure(call: &Call, scripts: &[&str]) -> Erasure {
 }
 
 /// Validates and returns the requested release scripts, as names or tags.
-fn release_scripts<'c>(state: &State, call: &'c Call) -> Result<Vec<&'c str>, Reply> {
-    let mut fields = Fields::new(&call.form)?;
+fn requested_release_scripts<'c>(state: &State, call: &'c Call) -> Result<Vec<&'c str>, Reply> {
+    let mut fields = FormValidator::new(&call.form)?;
     let wanted = call.form.get("scripts").unwrap_or_default();
     let wanted = wanted
         .split(',')
@@ -195,7 +196,7 @@ fn release_scripts<'c>(state: &State, call: &'c Call) -> Result<Vec<&'c str>, Re
             .iter()
             .any(|script| script.kind == RELEASE && script.matches_selector(name))
         {
-            fields.not_a_choice("scripts", name);
+            fields.reject_invalid_choice("scripts", name);
         }
     }
     fields.finish()?;
@@ -204,28 +205,28 @@ fn release_scripts<'c>(state: &State, call: &'c Call) -> Result<Vec<&'c str>, Re
 
 pub(crate) fn release(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
-    let scripts = release_scripts(state, call)?;
+    let scripts = requested_release_scripts(state, call)?;
     let erasure = requested_erasure(call, &scripts);
     if state.nodes[at].status().is_releasable() {
-        vm_host::delete_hosts_on(state, at, is_set(call, "force"))?;
+        vm_host::delete_hosts_on(state, at, is_checkbox_set(call, "force"))?;
     }
-    state.release(at, &user, erasure, &scripts, comment(call))?;
-    rendered(state, at)
+    state.release(at, &user, erasure, &scripts, request_comment(call))?;
+    node_response(state, at)
 }
 
 /// Resolves the `machines` field to node indexes. Fails if any system ID is unknown.
 fn selected_machines(state: &State, call: &Call) -> Result<Vec<usize>, Reply> {
-    let ids = call.form.all("machines");
+    let ids = call.form.get_all("machines");
     let unknown: Vec<&str> = ids
         .iter()
         .copied()
-        .filter(|id| state.position(id).is_none())
+        .filter(|id| state.node_index(id).is_none())
         .collect();
     if !unknown.is_empty() {
         let message = format!("Unknown machine(s): {}.", unknown.join(", "));
         return Err(Reply::error(400, &message));
     }
-    Ok(ids.iter().filter_map(|id| state.position(id)).collect())
+    Ok(ids.iter().filter_map(|id| state.node_index(id)).collect())
 }
 
 /// Fails with 403 if the user lacks permission for any of the machines.
@@ -257,7 +258,7 @@ pub(crate) fn release_many(state: &mut State, call: &Call) -> HandlerResult {
     chosen.sort_unstable_by(|a, b| b.cmp(a));
     chosen.dedup();
     check_permission(state, &chosen, "release", |node| {
-        !node.flag("locked") && node.is_visible_to(&user)
+        !node.bool_field("locked") && node.is_visible_to(&user)
     })?;
     let wrong: Vec<String> = chosen
         .iter()
@@ -275,7 +276,13 @@ pub(crate) fn release_many(state: &mut State, call: &Call) -> HandlerResult {
     for at in chosen {
         if state.nodes[at].status() != Status::Ready {
             // MAAS commits all releases before the first power action can fail.
-            outcome = outcome.and(state.release(at, &user.name, Erasure::None, &[], comment(call)));
+            outcome = outcome.and(state.release(
+                at,
+                &user.name,
+                Erasure::None,
+                &[],
+                request_comment(call),
+            ));
             released.push(state.nodes[at].system_id().to_owned());
         }
     }
@@ -286,7 +293,7 @@ pub(crate) fn release_many(state: &mut State, call: &Call) -> HandlerResult {
 pub(crate) fn lock(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     let node = &state.nodes[at];
-    if node.flag("locked") {
+    if node.bool_field("locked") {
         return Err(Reply::error(409, "Machine is already locked"));
     }
     if !matches!(node.status(), Status::Deployed | Status::Deploying) {
@@ -294,19 +301,19 @@ pub(crate) fn lock(state: &mut State, call: &Call, at: usize) -> HandlerResult {
         let message = "Can't lock, node is not deployed or deploying";
         return Err(Reply::error(409, message));
     }
-    state.user_event(at, "User locking node", &user, comment(call));
+    state.log_user_event(at, "User locking node", &user, request_comment(call));
     state.nodes[at].set("locked", true);
-    rendered(state, at)
+    node_response(state, at)
 }
 
 pub(crate) fn unlock(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
-    if !state.nodes[at].flag("locked") {
+    if !state.nodes[at].bool_field("locked") {
         return Err(Reply::error(409, "Machine is not locked"));
     }
-    state.user_event(at, "User unlocking node", &user, comment(call));
+    state.log_user_event(at, "User unlocking node", &user, request_comment(call));
     state.nodes[at].set("locked", false);
-    rendered(state, at)
+    node_response(state, at)
 }
 
 /// Only the owner can mark a machine Broken. Admins are not exempt.
@@ -322,7 +329,7 @@ pub(crate) fn mark_broken(state: &mut State, call: &Call, at: usize) -> HandlerR
         .flatten()
         .find(|text| !text.is_empty());
     state.mark_broken(at, &user, reason.unwrap_or_default())?;
-    rendered(state, at)
+    node_response(state, at)
 }
 
 pub(crate) fn mark_fixed(state: &mut State, call: &Call, at: usize) -> HandlerResult {
@@ -334,18 +341,18 @@ pub(crate) fn mark_fixed(state: &mut State, call: &Call, at: usize) -> HandlerRe
             "Can't mark a non-broken node as 'Ready'.",
         ));
     }
-    state.mark_fixed(at, &user, comment(call));
-    rendered(state, at)
+    state.mark_fixed(at, &user, request_comment(call));
+    node_response(state, at)
 }
 
 /// The statuses in which users may commission a machine, and those in which they may test it (`node_action.py`).
-const COMMISSIONABLE: &[Status] = &[
+const COMMISSIONABLE_STATUSES: &[Status] = &[
     Status::New,
     Status::FailedCommissioning,
     Status::Ready,
     Status::Broken,
 ];
-const TESTABLE: &[Status] = &[
+const TESTABLE_STATUSES: &[Status] = &[
     Status::FailedCommissioning,
     Status::New,
     Status::Ready,
@@ -365,10 +372,16 @@ const TESTABLE: &[Status] = &[
 ];
 
 /// Rejects an action if the status does not allow it, or if the node lacks a required NIC.
-fn check_available(state: &State, at: usize, act: &str, when: &[Status]) -> Result<(), Reply> {
+fn check_action_available(
+    state: &State,
+    at: usize,
+    act: &str,
+    when: &[Status],
+) -> Result<(), Reply> {
     let node = &state.nodes[at];
     let has_nics = !node.network.interfaces.is_empty();
-    let can_discover_nics = when == COMMISSIONABLE && node.text("power_type") == "ipmi";
+    let can_discover_nics =
+        when == COMMISSIONABLE_STATUSES && node.text_field("power_type") == "ipmi";
     if (!node.is_machine() || when.contains(&node.status())) && (has_nics || can_discover_nics) {
         return Ok(());
     }
@@ -378,45 +391,47 @@ fn check_available(state: &State, at: usize, act: &str, when: &[Status]) -> Resu
 
 pub(crate) fn commission(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
-    check_available(state, at, "Commission", COMMISSIONABLE)?;
-    if state.nodes[at].text("power_type").is_empty() {
+    check_action_available(state, at, "Commission", COMMISSIONABLE_STATUSES)?;
+    if state.nodes[at].text_field("power_type").is_empty() {
         return Err(Reply::error(500, UNCONFIGURED_POWER_TYPE));
     }
-    let mut fields = Fields::new(&call.form)?;
+    let mut fields = FormValidator::new(&call.form)?;
     if let Some(bad) = unknown_commissioning_script(
         state,
-        fields.text("commissioning_scripts").unwrap_or_default(),
+        fields
+            .trimmed_text("commissioning_scripts")
+            .unwrap_or_default(),
     ) {
-        fields.not_a_choice("commissioning_scripts", bad);
+        fields.reject_invalid_choice("commissioning_scripts", bad);
     }
-    let tests = Tests::read(state, Some(at), &mut fields, true);
+    let tests = TestSelection::from_fields(state, Some(at), &mut fields, true);
     fields.finish()?;
     let skip = SkippedSteps {
-        networking: is_set(call, "skip_networking"),
-        storage: is_set(call, "skip_storage"),
-        power: is_set(call, "enable_ssh"),
+        networking: is_checkbox_set(call, "skip_networking"),
+        storage: is_checkbox_set(call, "skip_storage"),
+        power: is_checkbox_set(call, "enable_ssh"),
     };
     state.commission(at, &user, &tests, skip);
-    confirm_start(state, at, &user)
+    contact_bmc_or_revert(state, at, &user)
 }
 
 /// Contacts the BMC after the status change is committed. On failure, reverts the status but keeps the owner.
-fn confirm_start(state: &mut State, at: usize, user: &str) -> HandlerResult {
+fn contact_bmc_or_revert(state: &mut State, at: usize, user: &str) -> HandlerResult {
     if let Err(error) = state.contact_bmc(at) {
-        state.revert_start(at, user);
+        state.revert_failed_start(at, user);
         return Err(error);
     }
-    rendered(state, at)
+    node_response(state, at)
 }
 
-pub(crate) fn test(state: &mut State, call: &Call, at: usize) -> HandlerResult {
+pub(crate) fn test_machine(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
-    check_available(state, at, "Test", TESTABLE)?;
-    let mut fields = Fields::new(&call.form)?;
-    let tests = Tests::read(state, Some(at), &mut fields, false);
+    check_action_available(state, at, "Test", TESTABLE_STATUSES)?;
+    let mut fields = FormValidator::new(&call.form)?;
+    let tests = TestSelection::from_fields(state, Some(at), &mut fields, false);
     fields.finish()?;
     let node = &state.nodes[at];
-    if node.is_machine() && node.text("power_type").is_empty() {
+    if node.is_machine() && node.text_field("power_type").is_empty() {
         return Err(Reply::error(500, UNCONFIGURED_POWER_TYPE));
     }
     if tests.are_destructive() && node.is_deployed() {
@@ -427,12 +442,12 @@ pub(crate) fn test(state: &mut State, call: &Call, at: usize) -> HandlerResult {
         let message = "Unable to run destructive test while deployed!";
         return Err(Reply::field_error("__all__", message));
     }
-    state.nodes[at].skipped.power = is_set(call, "enable_ssh");
-    state.test(at, &user, &tests);
-    let answer = confirm_start(state, at, &user);
+    state.nodes[at].skipped.power = is_checkbox_set(call, "enable_ssh");
+    state.begin_testing(at, &user, &tests);
+    let answer = contact_bmc_or_revert(state, at, &user);
     if answer.is_err() && tests.need_network() {
         // MAAS releases the addresses that it would have claimed for the scripts, even if a running system uses them.
-        state.nodes[at].network.release();
+        state.nodes[at].network.undo_allocation();
     }
     answer
 }
@@ -444,15 +459,15 @@ pub(crate) fn override_failed_testing(state: &mut State, call: &Call, at: usize)
         let message = "Unable to override node status. Node is not in 'Failed testing' status.";
         return Err(Reply::error(409, message));
     }
-    state.override_failed_testing(at, &user, comment(call));
-    rendered(state, at)
+    state.override_failed_testing(at, &user, request_comment(call));
+    node_response(state, at)
 }
 
 /// `op=abort` responds before the status changes.
 pub(crate) fn abort(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
-    state.abort(at, &user, comment(call))?;
-    rendered(state, at)
+    state.abort(at, &user, request_comment(call))?;
+    node_response(state, at)
 }
 
 fn check_transition(state: &mut State, at: usize, next: Status) -> Result<(), Reply> {
@@ -460,7 +475,7 @@ fn check_transition(state: &mut State, at: usize, next: Status) -> Result<(), Re
     if status.can_transition_to(next) {
         Ok(())
     } else {
-        Err(state.invalid_transition(status, next))
+        Err(state.invalid_transition_error(status, next))
     }
 }
 
@@ -468,14 +483,14 @@ pub(crate) fn rescue_mode(state: &mut State, call: &Call, at: usize) -> HandlerR
     let user = call.user()?.name.clone();
     check_transition(state, at, Status::EnteringRescueMode)?;
     state.enter_rescue_mode(at, &user);
-    rendered(state, at)
+    node_response(state, at)
 }
 
 pub(crate) fn exit_rescue_mode(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     check_transition(state, at, Status::ExitingRescueMode)?;
     state.exit_rescue_mode(at, &user)?;
-    rendered(state, at)
+    node_response(state, at)
 }
 
 /// Responds with the credentials of the machine's agent, or null if the machine was never deployed.
@@ -495,11 +510,11 @@ pub(crate) fn get_curtin_config(state: &mut State, _call: &Call, at: usize) -> H
         let message = format!("Machine {} is not in a deployment state.", node.hostname());
         return Err(Reply::error(400, &message));
     }
-    let kernel = node.text("hwe_kernel");
+    let kernel = node.text_field("hwe_kernel");
     let config = format!(
         "install:\n  log_file: /tmp/install.log\nkernel:\n  mapping: {{}}\n  package: linux-{kernel}\npower_state:\n  mode: reboot\n"
     );
-    Ok(Reply::content("text/plain", config.into()))
+    Ok(Reply::with_content_type("text/plain", config.into()))
 }
 
 /// Handles `op=accept`, which commissions enlisted machines.
@@ -519,29 +534,29 @@ pub(crate) fn accept(state: &mut State, call: &Call) -> HandlerResult {
         let message = format!("Cannot accept node enlistment: node {id} is in state {status}.");
         return Err(Reply::error(409, &message));
     }
-    commission_new(state, &user.name, &chosen)
+    commission_new_machines(state, &user.name, &chosen)
 }
 
 pub(crate) fn accept_all(state: &mut State, call: &Call) -> HandlerResult {
-    let user = call.admin()?.name.clone();
+    let user = call.require_admin()?.name.clone();
     let machines = (0..state.nodes.len()).filter(|at| state.nodes[*at].is_machine());
     let machines: Vec<usize> = machines.collect();
-    commission_new(state, &user, &machines)
+    commission_new_machines(state, &user, &machines)
 }
 
-fn commission_new(state: &mut State, user: &str, chosen: &[usize]) -> HandlerResult {
+fn commission_new_machines(state: &mut State, user: &str, chosen: &[usize]) -> HandlerResult {
     let is_new = |at: &&usize| state.nodes[**at].status() == Status::New;
     let new: Vec<usize> = chosen.iter().filter(is_new).copied().collect();
     if new
         .iter()
-        .any(|at| state.nodes[*at].text("power_type").is_empty())
+        .any(|at| state.nodes[*at].text_field("power_type").is_empty())
     {
         return Err(Reply::error(500, UNCONFIGURED_POWER_TYPE));
     }
-    let tests = Tests::default_selection(state);
+    let tests = TestSelection::default_selection(state);
     for at in &new {
         state.commission(*at, user, &tests, SkippedSteps::default());
     }
-    let accepted: Vec<NodeView<'_>> = new.iter().map(|at| state.rendered(*at)).collect();
+    let accepted: Vec<NodeView<'_>> = new.iter().map(|at| state.node_view_at(*at)).collect();
     Ok(Reply::json(&accepted))
 }

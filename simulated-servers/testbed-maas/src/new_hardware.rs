@@ -6,13 +6,13 @@ use super::hardware::HardwareDisk;
 use super::network::{Interface, Kind, Nic};
 use super::node::Node;
 use super::node_device::PciDevice;
-use super::recorded::firmware;
+use super::recorded::infer_firmware;
 use super::state::State;
-use super::storage::{Backing, BlockDevice, FileSystemSlots};
+use super::storage::{BlockDevice, DeviceBacking, FileSystemSlots};
 
-const CORES: u64 = 4;
-const MEMORY_MIB: u64 = 8192;
-const DISKS: [(&str, u64, &[&str]); 2] = [
+const DEFAULT_CORES: u64 = 4;
+const DEFAULT_MEMORY_MIB: u64 = 8192;
+const DEFAULT_DISKS: [(&str, u64, &[&str]); 2] = [
     ("sda", 200_000_000_000, &["ssd", "sata"]),
     ("sdb", 500_000_000_000, &["rotary", "7200rpm", "sata"]),
 ];
@@ -20,14 +20,14 @@ const DISKS: [(&str, u64, &[&str]); 2] = [
 const DEFAULT_NIC_COUNT: usize = 2;
 
 /// Creates a physical disk that MAAS has not discovered yet.
-pub(crate) fn disk(name: &str, size: u64, tags: &[&str]) -> HardwareDisk {
+pub(crate) fn new_disk(name: &str, size: u64, tags: &[&str]) -> HardwareDisk {
     HardwareDisk::new(&BlockDevice {
         id: 0,
         name: name.to_owned(),
         size,
         block_size: 512,
         tags: tags.iter().map(|tag| (*tag).to_owned()).collect(),
-        backing: Backing::Disk {
+        backing: DeviceBacking::Disk {
             model: String::new(),
             serial: String::new(),
             id_path: format!("/dev/{name}"),
@@ -41,7 +41,7 @@ pub(crate) fn disk(name: &str, size: u64, tags: &[&str]) -> HardwareDisk {
 
 impl State {
     /// Saves a deleted machine, so that it has the same hardware if it is added to MAAS again.
-    pub(crate) fn remember_hardware(&mut self, node: Node) {
+    pub(crate) fn remember_deleted_machine(&mut self, node: Node) {
         if node.is_machine() && !node.disks.is_empty() && !node.is_virtual() {
             self.removed.push(node);
         }
@@ -61,15 +61,15 @@ impl State {
     /// Fills in the hardware details that were not specified when the machine was added.
     pub(crate) fn discover_hardware(&mut self, at: usize) {
         let node = &self.nodes[at];
-        let is_described = node.initial_state.is_some() && node.number("cpu_count") > 0.0;
+        let is_described = node.initial_state.is_some() && node.number_field("cpu_count") > 0.0;
         if !self.timings.has_racks || is_described {
             return;
         }
         let known = self.take_removed_machine(at);
         self.discover_nics(at, known.as_ref());
         let node = &mut self.nodes[at];
-        for (field, fallback) in [("cpu_count", CORES), ("memory", MEMORY_MIB)] {
-            if node.number(field) == 0.0 {
+        for (field, fallback) in [("cpu_count", DEFAULT_CORES), ("memory", DEFAULT_MEMORY_MIB)] {
+            if node.number_field(field) == 0.0 {
                 let found = known.as_ref().and_then(|known| known.own.get(field));
                 node.set(field, found.cloned().unwrap_or_else(|| fallback.into()));
             }
@@ -78,22 +78,25 @@ impl State {
             ("architecture", "amd64/generic"),
             ("bios_boot_method", "uefi"),
         ] {
-            if node.text(field).is_empty() {
-                let found = known.as_ref().map(|known| known.text(field));
+            if node.text_field(field).is_empty() {
+                let found = known.as_ref().map(|known| known.text_field(field));
                 node.set(field, found.unwrap_or(fallback));
             }
         }
-        node.storage.firmware = firmware(node.text("architecture"), node.text("bios_boot_method"));
+        node.storage.firmware = infer_firmware(
+            node.text_field("architecture"),
+            node.text_field("bios_boot_method"),
+        );
         #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
-        let cores: Vec<u64> = (0..node.number("cpu_count") as u64).collect();
+        let cores: Vec<u64> = (0..node.number_field("cpu_count") as u64).collect();
         let memory = node.own.get("memory").cloned().unwrap_or_default();
         let numa = json!([{ "index": 0, "cores": cores, "memory": memory, "hugepages_set": [] }]);
         node.set("numanode_set", numa);
         if node.disks.is_empty() {
             node.disks = match known {
                 Some(known) => known.disks,
-                None => DISKS
-                    .map(|(name, size, tags)| disk(name, size, tags))
+                None => DEFAULT_DISKS
+                    .map(|(name, size, tags)| new_disk(name, size, tags))
                     .into(),
             };
         }
@@ -112,7 +115,7 @@ impl State {
         if node.network.interfaces.is_empty() {
             for place in 0..DEFAULT_NIC_COUNT {
                 let id = self.sequences.next("interface");
-                let mac = self.sequences.mac("52:54:00");
+                let mac = self.sequences.random_mac("52:54:00");
                 let nic = Interface::new(id, format!("eth{place}"), Kind::Physical, mac);
                 node.network.interfaces.push(nic.mark_commissioned());
             }

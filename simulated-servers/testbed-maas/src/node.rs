@@ -41,12 +41,12 @@ impl Kind {
     }
 
     /// The model name in 404 messages.
-    pub(crate) fn noun(self) -> &'static str {
+    pub(crate) fn model_name(self) -> &'static str {
         ["Machine", "Device", "RackController", "RegionController"][self as usize]
     }
 
     /// The API collection for this node type, such as `machines`.
-    pub(crate) fn family(self) -> &'static str {
+    pub(crate) fn api_collection(self) -> &'static str {
         [
             "machines",
             "devices",
@@ -55,8 +55,10 @@ impl Kind {
         ][self as usize]
     }
 
-    pub(crate) fn from_family(family: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|kind| kind.family() == family)
+    pub(crate) fn from_api_collection(family: &str) -> Option<Self> {
+        Self::ALL
+            .into_iter()
+            .find(|kind| kind.api_collection() == family)
     }
 }
 
@@ -76,7 +78,7 @@ pub(crate) enum HardwareFault {
 }
 
 impl HardwareFault {
-    pub(crate) fn of(hostname: &str) -> Self {
+    pub(crate) fn for_hostname(hostname: &str) -> Self {
         match hostname {
             "node22" => Self::Fails,
             "node23" => Self::PowerFails,
@@ -133,28 +135,28 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(crate) fn text(&self, field: &str) -> &str {
+    pub(crate) fn text_field(&self, field: &str) -> &str {
         self.own
             .get(field)
             .and_then(Value::as_str)
             .unwrap_or_default()
     }
 
-    pub(crate) fn number(&self, field: &str) -> f64 {
+    pub(crate) fn number_field(&self, field: &str) -> f64 {
         self.own
             .get(field)
             .and_then(Value::as_f64)
             .unwrap_or_default()
     }
 
-    pub(crate) fn flag(&self, field: &str) -> bool {
+    pub(crate) fn bool_field(&self, field: &str) -> bool {
         self.own
             .get(field)
             .and_then(Value::as_bool)
             .unwrap_or_default()
     }
 
-    pub(crate) fn list(&self, field: &str) -> &[Value] {
+    pub(crate) fn list_field(&self, field: &str) -> &[Value] {
         self.own
             .get(field)
             .and_then(Value::as_array)
@@ -166,15 +168,15 @@ impl Node {
     }
 
     pub(crate) fn system_id(&self) -> &str {
-        self.text("system_id")
+        self.text_field("system_id")
     }
 
     pub(crate) fn hostname(&self) -> &str {
-        self.text("hostname")
+        self.text_field("hostname")
     }
 
     /// Formats the node for error messages: `abc123 (node01)`.
-    pub(crate) fn label(&self) -> String {
+    pub(crate) fn id_and_hostname(&self) -> String {
         format!("{} ({})", self.system_id(), self.hostname())
     }
 
@@ -205,7 +207,7 @@ impl Node {
     }
 
     pub(crate) fn has_tag(&self, tag: &str) -> bool {
-        self.list("tag_names").iter().any(|name| name == tag)
+        self.list_field("tag_names").iter().any(|name| name == tag)
     }
 
     /// Whether an interface has this MAC address, compared without normalization.
@@ -222,13 +224,13 @@ impl Node {
     }
 
     /// Whether the power state that MAAS stores is `on`.
-    pub(crate) fn is_on(&self) -> bool {
-        self.text("power_state") == "on"
+    pub(crate) fn is_reported_on(&self) -> bool {
+        self.text_field("power_state") == "on"
     }
 
     /// Whether the hardware is powered on, regardless of the power state that MAAS stores.
-    pub(crate) fn has_power(&self) -> bool {
-        self.bmc.unreported.unwrap_or_else(|| self.is_on())
+    pub(crate) fn is_physically_on(&self) -> bool {
+        self.bmc.unreported.unwrap_or_else(|| self.is_reported_on())
     }
 
     pub(crate) fn storage_view(&self) -> StorageView<'_> {

@@ -22,7 +22,7 @@ pub(crate) struct PciDevice {
 
 impl PciDevice {
     /// The keys of the `devices` allocation constraint.
-    pub(crate) const KEYS: [&str; 5] = [
+    pub(crate) const CONSTRAINT_KEYS: [&str; 5] = [
         "vendor_id",
         "product_id",
         "vendor_name",
@@ -31,7 +31,7 @@ impl PciDevice {
     ];
 
     /// Whether the device's value for `key` equals `wanted`.
-    pub(crate) fn is(&self, network: &Network, key: &str, wanted: &str) -> bool {
+    pub(crate) fn matches_constraint(&self, network: &Network, key: &str, wanted: &str) -> bool {
         let nic = network.interface(self.interface).map(|found| &found.nic);
         let name = match key {
             "vendor_id" => return wanted == VENDOR,
@@ -55,7 +55,7 @@ impl PciDevice {
     }
 }
 
-fn rendered(state: &State, at: usize, device: &PciDevice) -> Value {
+fn render_pci_device(state: &State, at: usize, device: &PciDevice) -> Value {
     let view = state.network_view(at);
     let interface = view.network.interface(device.interface);
     let nic = interface
@@ -67,7 +67,7 @@ fn rendered(state: &State, at: usize, device: &PciDevice) -> Value {
         "vendor_id": VENDOR, "product_id": PRODUCT, "vendor_name": nic.vendor, "product_name": nic.product,
         "commissioning_driver": DRIVER, "bus_number": slot, "device_number": 0,
         "pci_address": format!("0000:{slot:04}:00.0"), "numa_node": nic.numa_node, "physical_blockdevice": null,
-        "physical_interface": interface.map(|interface| view.interface(interface)),
+        "physical_interface": interface.map(|interface| view.render_interface(interface)),
         "resource_uri": format!("/MAAS/api/2.0/nodes/{system_id}/devices/{id}/"),
     })
 }
@@ -76,20 +76,20 @@ pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> HandlerResult 
     let devices = state.nodes[at].devices.iter();
     Ok(Reply::json(
         &devices
-            .map(|device| rendered(state, at, device))
+            .map(|device| render_pci_device(state, at, device))
             .collect::<Vec<_>>(),
     ))
 }
 
-fn find(state: &State, call: &Call, at: usize) -> Result<usize, Reply> {
+fn find_device_index(state: &State, call: &Call, at: usize) -> Result<usize, Reply> {
     let mut devices = state.nodes[at].devices.iter();
-    let place = devices.position(|device| device.id.to_string() == call.argument(1));
+    let place = devices.position(|device| device.id.to_string() == call.path_argument(1));
     place.ok_or_else(|| Reply::not_found("NodeDevice"))
 }
 
 pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let place = find(state, call, at)?;
-    Ok(Reply::json(&rendered(
+    let place = find_device_index(state, call, at)?;
+    Ok(Reply::json(&render_pci_device(
         state,
         at,
         &state.nodes[at].devices[place],
@@ -97,7 +97,7 @@ pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> HandlerResult {
 }
 
 pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let place = find(state, call, at)?;
+    let place = find_device_index(state, call, at)?;
     state.nodes[at].devices.remove(place);
     Ok(Reply::deleted())
 }

@@ -2,18 +2,18 @@
 
 use serde_json::{Map, Value, json};
 
-use super::call::{Call, form_bool};
-use super::commissioning::{SkippedSteps, Tests};
-use super::fields::Fields;
+use super::call::{Call, parse_checkbox};
+use super::commissioning::{SkippedSteps, TestSelection};
+use super::fields::FormValidator;
 use super::network::{self, Interface, Nic};
 use super::node::{Kind, Node};
-use super::node_ops::rendered;
+use super::node_ops::node_response;
 use super::object::kinds::{BOOT_RESOURCE, DOMAIN, POOL, VM_HOST, ZONE};
 use super::reply::{HandlerResult, Reply};
 use super::sequence::Sequences;
-use super::state::{State, is_number};
+use super::state::{State, equals_parsed_integer};
 use super::status::Status;
-use super::storage::layout::invalid_choice;
+use super::storage::layout::invalid_choice_message;
 use super::storage::size;
 use super::{hostname, mac_address, power_type, recorded, script_run};
 
@@ -22,23 +22,27 @@ pub(crate) const INVALID_CHOICE: &str =
     "Select a valid choice. That choice is not one of the available choices.";
 
 /// The recorded response for a machine that was created with only MAC addresses.
-const NEW_MACHINE: &str = include_str!("../inventory/new_machine.json");
+const NEW_MACHINE_JSON: &str = include_str!("../inventory/new_machine.json");
 
 /// The characters used in system IDs.
-const ALPHABET: &[u8] = b"4678abcdefghkmnpqrstwxy3";
+const SYSTEM_ID_ALPHABET: &[u8] = b"4678abcdefghkmnpqrstwxy3";
 
 /// Reads `architecture/subarchitecture`. MAAS adds the default subarchitecture only for a new machine.
-fn architecture(state: &State, fields: &mut Fields<'_>, is_new: bool) -> Option<String> {
-    let text = fields.text("architecture")?;
+fn read_architecture(
+    state: &State,
+    fields: &mut FormValidator<'_>,
+    is_new: bool,
+) -> Option<String> {
+    let text = fields.trimmed_text("architecture")?;
     let full = match text.split_once('/') {
         Some(_) => text.to_owned(),
         None if !is_new => text.to_owned(),
         None => format!(
             "{text}/{}",
-            fields.text("subarchitecture").unwrap_or("generic")
+            fields.trimmed_text("subarchitecture").unwrap_or("generic")
         ),
     };
-    let resources = state.all(&BOOT_RESOURCE).iter();
+    let resources = state.objects_of(&BOOT_RESOURCE).iter();
     let mut known: Vec<String> = resources
         .filter_map(|resource| resource["architecture"].as_str()?.split('/').next())
         .map(|name| format!("{name}/generic"))
@@ -48,32 +52,32 @@ fn architecture(state: &State, fields: &mut Fields<'_>, is_new: bool) -> Option<
     if !known.contains(&full) {
         fields.reject(
             "architecture",
-            invalid_choice("architecture", &full, known.into_iter()),
+            invalid_choice_message("architecture", &full, known.into_iter()),
         );
     }
     Some(full)
 }
 
 /// The ID of the generic object with this name.
-fn named(known: &[Value], name: &str) -> Option<u64> {
+fn find_id_by_name(known: &[Value], name: &str) -> Option<u64> {
     let found = known.iter().find(|value| value["name"] == name);
     found.and_then(|value| value["id"].as_u64())
 }
 
 /// Resolves a domain's ID or name to its ID.
-fn domain(state: &State, wanted: &str) -> Option<u64> {
-    let domains = state.all(&DOMAIN);
+fn resolve_domain_id(state: &State, wanted: &str) -> Option<u64> {
+    let domains = state.objects_of(&DOMAIN);
     let numbered = domains
         .iter()
-        .find(|domain| is_number(&domain["id"], wanted));
+        .find(|domain| equals_parsed_integer(&domain["id"], wanted));
     numbered
         .and_then(|domain| domain["id"].as_u64())
-        .or_else(|| named(domains, wanted))
+        .or_else(|| find_id_by_name(domains, wanted))
 }
 
 /// Validated node settings from a form, not yet applied.
 #[derive(Default)]
-struct Settings {
+struct NodeSettings {
     own: Vec<(&'static str, Value)>,
     zone: Option<u64>,
     pool: Option<u64>,
@@ -81,30 +85,31 @@ struct Settings {
     power: Option<(String, Value)>,
 }
 
-impl Settings {
-    fn read(
+impl NodeSettings {
+    fn from_fields(
         state: &State,
         call: &Call,
         node: Option<&Node>,
         kind: Kind,
-        fields: &mut Fields<'_>,
+        fields: &mut FormValidator<'_>,
     ) -> Result<Self, Reply> {
         let mut this = Self::default();
         let mut own = |field: &'static str, value: Value| this.own.push((field, value));
         // Non-admins can only create machines, and with fewer fields.
         let is_full = kind != Kind::Machine || call.user.as_ref().is_some_and(|user| user.admin);
         if let Some(name) = fields
-            .text("hostname")
+            .trimmed_text("hostname")
             .filter(|_| !node.is_some_and(Node::is_controller))
         {
-            match hostname::check(state, name, node.map(Node::system_id)) {
+            match hostname::validate_hostname(state, name, node.map(Node::system_id)) {
                 Err(refusal) => fields.reject("hostname", refusal),
                 Ok(()) => {
                     let (host, domain) = name
                         .split_once('.')
                         .map_or((name, None), |(host, domain)| (host, Some(domain)));
                     own("hostname", host.into());
-                    this.domain = domain.and_then(|domain| named(state.all(&DOMAIN), domain));
+                    this.domain = domain
+                        .and_then(|domain| find_id_by_name(state.objects_of(&DOMAIN), domain));
                     if domain.is_some() && this.domain.is_none() {
                         // The typo is in MAAS's message.
                         fields.reject("hostname", "Nonexistant domain.");
@@ -115,13 +120,16 @@ impl Settings {
         if let Some(text) = call.form.get("description").filter(|_| is_full) {
             own("description", text.into());
         }
-        if let Some(parent) = fields.text("parent").filter(|_| kind == Kind::Device) {
-            if state.position(parent).is_none() {
+        if let Some(parent) = fields
+            .trimmed_text("parent")
+            .filter(|_| kind == Kind::Device)
+        {
+            if state.node_index(parent).is_none() {
                 fields.reject("parent", INVALID_CHOICE);
             }
             own("parent", parent.into());
         } else if let Some(device) = node.filter(|node| node.kind == Kind::Device)
-            && !device.text("parent").is_empty()
+            && !device.text_field("parent").is_empty()
             && call.form.get("parent").is_none()
         {
             // MAAS defaults the field to the parent's database ID, which then fails the lookup.
@@ -129,23 +137,26 @@ impl Settings {
         }
         let is_machine = kind == Kind::Machine;
         if is_machine {
-            if let Some(architecture) = architecture(state, fields, node.is_none()) {
+            if let Some(architecture) = read_architecture(state, fields, node.is_none()) {
                 own("architecture", architecture.into());
             }
             // Any update turns a null kernel into an empty string.
-            let kernel = node.map_or("", |node| node.text("min_hwe_kernel"));
+            let kernel = node.map_or("", |node| node.text_field("min_hwe_kernel"));
             own(
                 "min_hwe_kernel",
                 call.form.get("min_hwe_kernel").unwrap_or(kernel).into(),
             );
-            let wanted = fields.text("min_hwe_kernel").unwrap_or_default();
+            let wanted = fields.trimmed_text("min_hwe_kernel").unwrap_or_default();
             if !wanted.is_empty() && !state.has_kernel(wanted) {
                 fields.reject(
                     "min_hwe_kernel",
                     format!("No kernel matches \">={wanted}\" requirement."),
                 );
             }
-            if fields.text("disable_ipv4").is_some_and(form_bool) {
+            if fields
+                .trimmed_text("disable_ipv4")
+                .is_some_and(parse_checkbox)
+            {
                 let message = "If specified, disable_ipv4 must be False.";
                 fields.reject("disable_ipv4", message);
             }
@@ -156,29 +167,29 @@ impl Settings {
                 }
                 own("swap_size", bytes.into());
             }
-            if let Some(text) = fields.text("is_dpu") {
-                own("is_dpu", form_bool(text).into());
-                let of_node = node.map_or("", |node| node.text("architecture"));
-                let architecture = fields.text("architecture").unwrap_or(of_node);
-                if form_bool(text) && !architecture.starts_with("arm64") {
+            if let Some(text) = fields.trimmed_text("is_dpu") {
+                own("is_dpu", parse_checkbox(text).into());
+                let of_node = node.map_or("", |node| node.text_field("architecture"));
+                let architecture = fields.trimmed_text("architecture").unwrap_or(of_node);
+                if parse_checkbox(text) && !architecture.starts_with("arm64") {
                     let message = "Invalid DPU architecture provided. Only 'arm64' architecture is supported.";
                     fields.reject("__all__", message);
                 }
             }
             for field in ["cpu_count", "memory"].into_iter().filter(|_| is_full) {
-                match fields.text(field).map(str::parse::<u64>) {
+                match fields.trimmed_text(field).map(str::parse::<u64>) {
                     Some(Ok(number)) => own(field, number.into()),
                     Some(Err(_)) => fields.reject(field, "Enter a whole number."),
                     None => {}
                 }
             }
         }
-        if let Some(name) = fields.text("domain") {
+        if let Some(name) = fields.trimmed_text("domain") {
             let is_controller = node.is_some_and(Node::is_controller);
             this.domain = if is_controller {
-                named(state.all(&DOMAIN), name)
+                find_id_by_name(state.objects_of(&DOMAIN), name)
             } else {
-                domain(state, name)
+                resolve_domain_id(state, name)
             };
             match this.domain {
                 None if is_controller => fields.reject("domain", INVALID_CHOICE),
@@ -187,18 +198,18 @@ impl Settings {
             }
         }
         for (field, known, slot) in [
-            ("zone", state.all(&ZONE), &mut this.zone),
-            ("pool", state.all(&POOL), &mut this.pool),
+            ("zone", state.objects_of(&ZONE), &mut this.zone),
+            ("pool", state.objects_of(&POOL), &mut this.pool),
         ] {
-            if let Some(name) = fields.text(field).filter(|_| is_full) {
-                *slot = named(known, name);
+            if let Some(name) = fields.trimmed_text(field).filter(|_| is_full) {
+                *slot = find_id_by_name(known, name);
                 if slot.is_none() {
                     fields.reject(field, INVALID_CHOICE);
                 }
             }
         }
         if kind != Kind::Device {
-            this.power = power_type::read(call, node, fields)?;
+            this.power = power_type::read_type_and_parameters(call, node, fields)?;
         }
         Ok(this)
     }
@@ -212,7 +223,7 @@ impl Settings {
         node.domain = self.domain.unwrap_or(node.domain);
         if let Some((name, parameters)) = self.power {
             // BMCs share an ID sequence with VM hosts.
-            if !name.is_empty() && name != node.text("power_type") {
+            if !name.is_empty() && name != node.text_field("power_type") {
                 sequences.next(VM_HOST.store);
             }
             node.set("power_type", name);
@@ -223,8 +234,8 @@ impl Settings {
 
 pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
-    let mut fields = Fields::new(&call.form)?;
-    let settings = Settings::read(state, call, Some(node), node.kind, &mut fields)?;
+    let mut fields = FormValidator::new(&call.form)?;
+    let settings = NodeSettings::from_fields(state, call, Some(node), node.kind, &mut fields)?;
     fields.finish()?;
     settings.apply(&mut state.nodes[at], &mut state.sequences);
     if call.form.get("hostname") == Some("") && !state.nodes[at].is_controller() {
@@ -232,20 +243,20 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
         let name = state.new_hostname();
         state.nodes[at].set("hostname", name);
     }
-    rendered(state, at)
+    node_response(state, at)
 }
 
 /// Returns a new node's normalized, deduplicated MAC addresses. Rejects addresses that are in use.
-fn mac_addresses(state: &State, fields: &mut Fields<'_>, needed: bool) -> Vec<String> {
+fn read_mac_addresses(state: &State, fields: &mut FormValidator<'_>, needed: bool) -> Vec<String> {
     let mut macs: Vec<String> = Vec::new();
-    let given = fields.form.all("mac_addresses");
+    let given = fields.form.get_all("mac_addresses");
     if given.is_empty() && needed {
         fields.reject("mac_addresses", "This field is required.");
     }
     let mut refusals = Vec::new();
     for text in &given {
-        match mac_address::normalised(text) {
-            None => refusals.push(mac_address::refusal(text)),
+        match mac_address::normalize(text) {
+            None => refusals.push(mac_address::invalid_mac_message(text)),
             Some(mac) if !macs.contains(&mac) => macs.push(mac),
             Some(_) => {}
         }
@@ -275,35 +286,35 @@ fn mac_addresses(state: &State, fields: &mut Fields<'_>, needed: bool) -> Vec<St
 
 /// Handles `POST machines/` and `POST devices/`. By default, a machine that an admin adds is commissioned at once.
 pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResult {
-    let mut fields = Fields::new(&call.form)?;
+    let mut fields = FormValidator::new(&call.form)?;
     let is_machine = kind == Kind::Machine;
-    let power_type = fields.text("power_type").unwrap_or_default();
+    let power_type = fields.trimmed_text("power_type").unwrap_or_default();
     // Architecture and MAC addresses are optional for IPMI machines, which their BMC identifies, and for deployed
     // machines without a power type.
-    let is_deployed = fields.text("deployed").is_some_and(form_bool);
+    let is_deployed = fields.trimmed_text("deployed").is_some_and(parse_checkbox);
     let is_needed = power_type != "ipmi" && !(is_deployed && power_type.is_empty());
     if is_machine && is_needed {
-        fields.required("architecture");
+        fields.required_text("architecture");
     }
-    let kernel = fields.text("min_hwe_kernel").filter(|_| is_machine);
+    let kernel = fields.trimmed_text("min_hwe_kernel").filter(|_| is_machine);
     if kernel.is_some_and(|name| !name.contains("hwe-") && !name.contains("ga-")) {
         let message = "min_hwe_kernel must start with \"hwe-\" or \"ga-\"";
         return Err(Reply::error(400, message));
     }
-    let macs = mac_addresses(state, &mut fields, is_needed);
+    let macs = read_mac_addresses(state, &mut fields, is_needed);
     if is_machine && !["", "ipmi"].contains(&power_type) && macs.is_empty() {
         let message = format!("Can't set power type to {power_type} without network interfaces");
         fields.reject("power_type", message);
     }
-    let settings = Settings::read(state, call, None, kind, &mut fields)?;
+    let settings = NodeSettings::from_fields(state, call, None, kind, &mut fields)?;
     fields.finish()?;
     // Invalid testing scripts prevent commissioning, but the machine is still created.
-    let mut of_commissioning = Fields::new(&call.form)?;
-    let tests = Tests::read(state, None, &mut of_commissioning, true);
+    let mut of_commissioning = FormValidator::new(&call.form)?;
+    let tests = TestSelection::from_fields(state, None, &mut of_commissioning, true);
     let admin = call.user.as_ref().is_some_and(|user| user.admin);
     let is_deployed = is_machine && admin && is_deployed;
     let wants_commissioning =
-        !is_machine || call.form.get("commission").is_none() || call.flag("commission")?;
+        !is_machine || call.form.get("commission").is_none() || call.form_flag("commission")?;
     let commission = is_machine
         && admin
         && wants_commissioning
@@ -320,11 +331,13 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResul
     let mut node = state.new_node(kind, &macs);
     let has_domain = settings.domain.is_some();
     settings.apply(&mut node, &mut state.sequences);
-    node.storage.firmware =
-        recorded::firmware(node.text("architecture"), node.text("bios_boot_method"));
+    node.storage.firmware = recorded::infer_firmware(
+        node.text_field("architecture"),
+        node.text_field("bios_boot_method"),
+    );
     if kind == Kind::Device {
         node.set("owner", call.user()?.name.clone());
-        let parent = state.position(node.text("parent"));
+        let parent = state.node_index(node.text_field("parent"));
         if let Some(parent) = parent.filter(|_| !has_domain) {
             node.domain = state.nodes[parent].domain;
         }
@@ -345,7 +358,7 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResul
     if call.user.is_none() {
         return Ok(Reply::json(&anonymous_view(state, at)));
     }
-    rendered(state, at)
+    node_response(state, at)
 }
 
 /// MAAS's error message for a power action on a machine without a power type.
@@ -354,7 +367,7 @@ pub(crate) const UNCONFIGURED_POWER_TYPE: &str =
 
 /// Renders an enlisted machine for an anonymous caller: few fields, and no URIs for its domain and zone.
 fn anonymous_view(state: &State, at: usize) -> Value {
-    const SHOWN: [&str; 14] = [
+    const ANONYMOUS_FIELDS: [&str; 14] = [
         "architecture",
         "domain",
         "fqdn",
@@ -370,9 +383,9 @@ fn anonymous_view(state: &State, at: usize) -> Value {
         "system_id",
         "zone",
     ];
-    let mut json = json!(state.rendered(at));
+    let mut json = json!(state.node_view_at(at));
     if let Some(json) = json.as_object_mut() {
-        json.retain(|name, _| SHOWN.contains(&name.as_str()));
+        json.retain(|name, _| ANONYMOUS_FIELDS.contains(&name.as_str()));
     }
     for field in ["domain", "zone"] {
         if let Some(object) = json[field].as_object_mut() {
@@ -383,9 +396,9 @@ fn anonymous_view(state: &State, at: usize) -> Value {
 }
 
 /// The default API fields of a new node.
-pub(crate) fn blank(kind: Kind) -> Map<String, Value> {
+pub(crate) fn default_node_fields(kind: Kind) -> Map<String, Value> {
     if kind == Kind::Machine {
-        return serde_json::from_str(NEW_MACHINE).unwrap_or_default();
+        return serde_json::from_str(NEW_MACHINE_JSON).unwrap_or_default();
     }
     let mut blank = json!({ "tag_names": [], "owner": null, "node_type": kind.code() });
     if kind == Kind::Device {
@@ -398,8 +411,8 @@ impl State {
     /// Generates an unused system ID.
     pub(crate) fn new_system_id(&mut self) -> String {
         loop {
-            let id = self.sequences.text(ALPHABET, 6);
-            if self.position(&id).is_none() {
+            let id = self.sequences.random_string(SYSTEM_ID_ALPHABET, 6);
+            if self.node_index(&id).is_none() {
                 return id;
             }
         }
@@ -408,7 +421,7 @@ impl State {
     /// Creates a node with default fields and one interface per MAC address.
     pub(crate) fn new_node(&mut self, kind: Kind, macs: &[String]) -> Node {
         let system_id = self.new_system_id();
-        let mut node = recorded::node(blank(kind));
+        let mut node = recorded::parse_node(default_node_fields(kind));
         node.initial_state = None;
         node.zone = 1;
         node.pool = (kind == Kind::Machine).then_some(0);

@@ -2,8 +2,8 @@
 
 use serde_json::{Map, Value, json};
 
-use super::call::{Call, all, last};
-use super::machine_filter::{Constraints, Purpose};
+use super::call::{Call, all_values, last_value};
+use super::machine_filter::{ConstraintPurpose, Constraints};
 use super::node::{Kind, Node};
 use super::object::kinds::{BOOT_RESOURCE, ZONE};
 use super::reply::{HandlerResult, Reply};
@@ -19,7 +19,7 @@ pub(crate) fn dispatch(
     method: &str,
     op: Option<&str>,
 ) -> HandlerResult {
-    let kind = Kind::from_family(family);
+    let kind = Kind::from_api_collection(family);
     match (method, op) {
         ("GET", None) => list(state, call, kind),
         ("GET", Some("list_allocated")) => list_allocated(state, call),
@@ -27,16 +27,16 @@ pub(crate) fn dispatch(
         ("GET", Some("is_action_in_progress")) => is_action_in_progress(state, call),
         ("GET", Some("power_parameters")) => power_parameters(state, call, kind),
         ("GET", Some("describe_power_types")) => {
-            call.admin()?;
-            Ok(Reply::json(&*power_type::DESCRIPTION))
+            call.require_admin()?;
+            Ok(Reply::json(&*power_type::POWER_TYPE_DESCRIPTIONS))
         }
         ("POST", None) => node_form::create(state, call, kind.unwrap_or(Kind::Machine)),
         ("POST", Some("set_zone")) => set_zone(state, call),
         ("POST", Some("import_boot_images")) => {
-            call.admin()?;
-            Ok(Reply::handler_text(202, "Accepted"))
+            call.require_admin()?;
+            Ok(Reply::plain_text(202, "Accepted"))
         }
-        ("POST", Some("clone")) => clone::clone(state, call),
+        ("POST", Some("clone")) => clone::clone_machine_configuration(state, call),
         ("POST", Some("add_chassis")) => add_chassis(state, call),
         ("POST", Some("allocate")) => machine_ops::allocate(state, call),
         ("POST", Some("release")) => machine_ops::release_many(state, call),
@@ -47,15 +47,15 @@ pub(crate) fn dispatch(
 }
 
 /// Responds with the nodes that match `keep`.
-fn rendered(state: &State, keep: impl Fn(&Node) -> bool) -> Reply {
+fn node_list_response(state: &State, keep: impl Fn(&Node) -> bool) -> Reply {
     let nodes = state.nodes.iter().filter(|node| keep(node));
-    state.list(nodes)
+    state.node_list_reply(nodes)
 }
 
 fn list(state: &State, call: &Call, kind: Option<Kind>) -> HandlerResult {
     let user = call.user()?;
-    let constraints = Constraints::parse(state, &call.query, Purpose::List)?;
-    Ok(rendered(state, |node| {
+    let constraints = Constraints::parse(state, &call.query, ConstraintPurpose::List)?;
+    Ok(node_list_response(state, |node| {
         kind.is_none_or(|kind| kind == node.kind)
             && node.is_visible_to(user)
             && constraints.matches(node)
@@ -65,8 +65,8 @@ fn list(state: &State, call: &Call, kind: Option<Kind>) -> HandlerResult {
 /// Handles `op=list_allocated`: lists the caller's machines, optionally filtered by system ID.
 fn list_allocated(state: &State, call: &Call) -> HandlerResult {
     let user = call.user()?;
-    let ids = all(&call.query, "id");
-    Ok(rendered(state, |node| {
+    let ids = all_values(&call.query, "id");
+    Ok(node_list_response(state, |node| {
         node.status() == Status::Allocated
             && node.owner() == Some(&user.name)
             && (ids.is_empty() || ids.contains(&node.system_id()))
@@ -74,10 +74,10 @@ fn list_allocated(state: &State, call: &Call) -> HandlerResult {
 }
 
 /// Returns the nodes with the query's MAC address, after normalizing it.
-fn with_mac<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, Reply> {
-    let mac = last(&call.query, "mac_address")
+fn nodes_with_mac<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, Reply> {
+    let mac = last_value(&call.query, "mac_address")
         .ok_or_else(|| Reply::error(400, "No provided mac_address!"))?;
-    let mac = mac_address::normalised(mac).unwrap_or_default();
+    let mac = mac_address::normalize(mac).unwrap_or_default();
     Ok(state
         .nodes
         .iter()
@@ -86,7 +86,7 @@ fn with_mac<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, Reply> {
 }
 
 fn is_registered(state: &State, call: &Call) -> HandlerResult {
-    let known = with_mac(state, call)?;
+    let known = nodes_with_mac(state, call)?;
     Ok(Reply::json(
         &known.iter().any(|node| node.status() != Status::Retired),
     ))
@@ -94,13 +94,13 @@ fn is_registered(state: &State, call: &Call) -> HandlerResult {
 
 fn is_action_in_progress(state: &State, call: &Call) -> HandlerResult {
     let works = |node: &&Node| matches!(node.status(), Status::Commissioning | Status::Deploying);
-    Ok(Reply::json(&with_mac(state, call)?.iter().any(works)))
+    Ok(Reply::json(&nodes_with_mac(state, call)?.iter().any(works)))
 }
 
 /// Handles `op=power_parameters`. Only admins may call it, because the response contains secrets.
 fn power_parameters(state: &State, call: &Call, kind: Option<Kind>) -> HandlerResult {
-    call.admin()?;
-    let ids = all(&call.query, "id");
+    call.require_admin()?;
+    let ids = all_values(&call.query, "id");
     let found: Map<String, Value> = state
         .nodes
         .iter()
@@ -112,22 +112,22 @@ fn power_parameters(state: &State, call: &Call, kind: Option<Kind>) -> HandlerRe
 }
 
 fn set_zone(state: &mut State, call: &Call) -> HandlerResult {
-    call.admin()?;
+    call.require_admin()?;
     let name = call.form.get("zone").unwrap_or_default();
     if name.is_empty() {
         return Err(Reply::field_error("zone", "This field is required."));
     }
-    let mut zones = state.all(&ZONE).iter();
+    let mut zones = state.objects_of(&ZONE).iter();
     let zone = zones
         .find(|zone| zone["name"] == name)
         .and_then(|zone| zone["id"].as_u64());
     let zone = zone.ok_or_else(|| Reply::field_error("zone", node_form::INVALID_CHOICE))?;
-    let ids = call.form.all("nodes");
+    let ids = call.form.get_all("nodes");
     if ids.is_empty() {
         return Err(Reply::field_error("system_id", "No node selected."));
     }
     // One unknown ID fails the whole request.
-    let places: Option<Vec<usize>> = ids.into_iter().map(|id| state.position(id)).collect();
+    let places: Option<Vec<usize>> = ids.into_iter().map(|id| state.node_index(id)).collect();
     let places = places.ok_or_else(|| {
         let message = "Some of the given system ids are invalid system ids.";
         Reply::field_error("system_id", message)
@@ -140,7 +140,7 @@ fn set_zone(state: &mut State, call: &Call) -> HandlerResult {
 
 /// Handles `op=add_chassis`, which fails because no rack controller is connected.
 fn add_chassis(state: &State, call: &Call) -> HandlerResult {
-    const TYPES: [&str; 11] = [
+    const CHASSIS_TYPES: [&str; 11] = [
         "recs_box",
         "ucsm",
         "mscm",
@@ -153,10 +153,10 @@ fn add_chassis(state: &State, call: &Call) -> HandlerResult {
         "powerkvm",
         "seamicro15k",
     ];
-    call.admin()?;
+    call.require_admin()?;
     let kind = call.required_field("chassis_type")?;
-    if !TYPES.contains(&kind) {
-        let known = TYPES.join("; ");
+    if !CHASSIS_TYPES.contains(&kind) {
+        let known = CHASSIS_TYPES.join("; ");
         let message = format!("Invalid chassis_type: Value must be one of: {known} (not '{kind}')");
         return Err(Reply::error(400, &message));
     }
@@ -183,7 +183,7 @@ fn add_chassis(state: &State, call: &Call) -> HandlerResult {
 
 /// The boot images that a rack controller reports, which are the region's images.
 pub(crate) fn boot_images(state: &State) -> Value {
-    let images = state.all(&BOOT_RESOURCE).iter().filter_map(|resource| {
+    let images = state.objects_of(&BOOT_RESOURCE).iter().filter_map(|resource| {
         let (architecture, subarchitecture) = resource["architecture"].as_str()?.split_once('/')?;
         let mut subarchitectures = vec![subarchitecture];
         subarchitectures.extend(resource["subarches"].as_str().into_iter().flat_map(|names| names.split(',')));

@@ -4,44 +4,44 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::event::Level;
-use super::fields::Fields;
+use super::fields::FormValidator;
 use super::node::Kind;
 use super::object::vm_host;
 use super::reply::{HandlerResult, Reply};
 use super::script_run::{COMMISSIONING, PASSED};
-use super::state::{Action, State};
+use super::state::{State, TimerAction};
 use super::status::Status;
 use super::storage::{FileSystem, file_system, layout};
 use super::{node_list, power_type};
 
 /// Responds with the node's current state.
-pub(crate) fn rendered(state: &State, at: usize) -> HandlerResult {
-    Ok(state.render(at))
+pub(crate) fn node_response(state: &State, at: usize) -> HandlerResult {
+    Ok(state.node_reply(at))
 }
 
 pub(crate) fn read(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
-    rendered(state, at)
+    node_response(state, at)
 }
 
 pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     vm_host::delete_hosts_on(state, at, call.query_flag("force")?)?;
     let node = state.nodes.remove(at);
-    state.remember_hardware(node);
+    state.remember_deleted_machine(node);
     Ok(Reply::deleted())
 }
 
 /// `op=details`: the LLDP and lshw output of the last commissioning, in BSON. Null for a script that has not passed.
-pub(crate) fn details(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
-    const NULL: u8 = 10;
-    const BINARY: u8 = 5;
-    let set = state.nodes[at].current_set(COMMISSIONING);
+pub(crate) fn commissioning_details(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
+    const BSON_NULL: u8 = 10;
+    const BSON_BINARY: u8 = 5;
+    let set = state.nodes[at].current_script_set(COMMISSIONING);
     let passed = set.into_iter().flat_map(|set| &set.results);
     let passed = passed.filter(|result| result.status == PASSED);
     let passed: Vec<&str> = passed.map(|result| result.script.name.as_str()).collect();
     let mut body = vec![0; 4];
     for (name, script) in [("lldp", "maas-capture-lldpd"), ("lshw", "maas-lshw")] {
         let has_run = passed.contains(&script);
-        body.push(if has_run { BINARY } else { NULL });
+        body.push(if has_run { BSON_BINARY } else { BSON_NULL });
         body.extend(name.as_bytes());
         body.push(0);
         if has_run {
@@ -52,7 +52,7 @@ pub(crate) fn details(state: &mut State, _call: &Call, at: usize) -> HandlerResu
     body.push(0);
     let length = u32::try_from(body.len()).unwrap_or(0);
     body[..4].copy_from_slice(&length.to_le_bytes());
-    Ok(Reply::content("application/bson", body.into()))
+    Ok(Reply::with_content_type("application/bson", body.into()))
 }
 
 pub(crate) fn power_parameters(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
@@ -60,8 +60,8 @@ pub(crate) fn power_parameters(state: &mut State, _call: &Call, at: usize) -> Ha
 }
 
 /// Whether MAAS cannot query this power type, as with `manual`.
-fn is_manual(state: &State, at: usize) -> bool {
-    !power_type::is_queryable(state.nodes[at].text("power_type"))
+fn has_manual_power(state: &State, at: usize) -> bool {
+    !power_type::is_queryable(state.nodes[at].text_field("power_type"))
 }
 
 pub(crate) fn query_power_state(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
@@ -70,11 +70,11 @@ pub(crate) fn query_power_state(state: &mut State, _call: &Call, at: usize) -> H
         return Err(Reply::error(status, &message));
     }
     state.query_power(at);
-    if is_manual(state, at) {
+    if has_manual_power(state, at) {
         state.nodes[at].set("power_state", "unknown");
     }
     Ok(Reply::json(
-        &json!({ "state": state.nodes[at].text("power_state") }),
+        &json!({ "state": state.nodes[at].text_field("power_state") }),
     ))
 }
 
@@ -90,48 +90,48 @@ pub(crate) fn power_on(state: &mut State, call: &Call, at: usize) -> HandlerResu
     let comment = call.form.get("comment").unwrap_or_default();
     if node.status() == Status::Allocated {
         // Powering on an Allocated machine deploys it.
-        let is_ephemeral = node.flag("ephemeral_deploy");
+        let is_ephemeral = node.bool_field("ephemeral_deploy");
         state.start_deployment(at, &user, is_ephemeral, comment)?;
     } else {
         // A machine that runs from memory is powered on by the deployment workflow, after the response.
         let redeploys = runs_from_memory(state, at);
         if redeploys {
-            state.check_reachable(at, true)?;
+            state.check_bmc_reachable(at, true)?;
         }
-        state.user_event(at, "User powering up node", &user, comment);
+        state.log_user_event(at, "User powering up node", &user, comment);
         if redeploys {
-            state.event(at, Level::Info, "Deploying", "", None);
+            state.log_event(at, Level::Info, "Deploying", "", None);
         } else {
             state.contact_bmc(at)?;
         }
-        state.cut_power_by_start(at);
-        state.schedule(at, std::time::Duration::ZERO, Action::PowerOn);
+        state.record_cut_for_power_on(at);
+        state.schedule(at, std::time::Duration::ZERO, TimerAction::PowerOn);
     }
-    rendered(state, at)
+    node_response(state, at)
 }
 
 /// Whether a deployed machine is reinstalled each time it is powered on. Its status does not change.
 fn runs_from_memory(state: &State, at: usize) -> bool {
     let node = &state.nodes[at];
-    node.status() == Status::Deployed && node.flag("ephemeral_deploy")
+    node.status() == Status::Deployed && node.bool_field("ephemeral_deploy")
 }
 
 pub(crate) fn power_off(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     let comment = call.form.get("comment").unwrap_or_default();
-    state.user_event(at, "User powering down node", &user, comment);
+    state.log_user_event(at, "User powering down node", &user, comment);
     state.contact_bmc(at)?;
-    if is_manual(state, at) {
+    if has_manual_power(state, at) {
         // MAAS has no power control for this machine.
         return Ok(Reply::json(&Value::Null));
     }
-    state.cut_power_by_stop(at, call.form.get("stop_mode"));
-    state.schedule(at, std::time::Duration::ZERO, Action::PowerOff);
-    rendered(state, at)
+    state.record_cut_for_power_off(at, call.form.get("stop_mode"));
+    state.schedule(at, std::time::Duration::ZERO, TimerAction::PowerOff);
+    node_response(state, at)
 }
 
 /// Maximum length of an annotation key, in characters.
-const MAX_KEY: usize = 255;
+const MAX_ANNOTATION_KEY_LENGTH: usize = 255;
 
 /// `op=set_workload_annotations`, formerly `op=set_owner_data`.
 pub(crate) fn annotate(state: &mut State, call: &Call, at: usize) -> HandlerResult {
@@ -155,13 +155,14 @@ pub(crate) fn annotate(state: &mut State, call: &Call, at: usize) -> HandlerResu
         return Err(Reply::error(500, "Invalid character in key name"));
     }
     let mut lengths = pairs.iter().map(|(key, _)| key.chars().count());
-    if let Some(length) = lengths.find(|length| *length > MAX_KEY) {
-        let message =
-            format!("Ensure this value has at most {MAX_KEY} characters (it has {length}).");
+    if let Some(length) = lengths.find(|length| *length > MAX_ANNOTATION_KEY_LENGTH) {
+        let message = format!(
+            "Ensure this value has at most {MAX_ANNOTATION_KEY_LENGTH} characters (it has {length})."
+        );
         return Err(Reply::model_field_error("key", &message));
     }
     state.annotate(at, pairs)?;
-    rendered(state, at)
+    node_response(state, at)
 }
 
 pub(crate) fn list_boot_images(state: &mut State, _call: &Call, _at: usize) -> HandlerResult {
@@ -169,7 +170,7 @@ pub(crate) fn list_boot_images(state: &mut State, _call: &Call, _at: usize) -> H
 }
 
 pub(crate) fn import_boot_images(_state: &mut State, _call: &Call, _at: usize) -> HandlerResult {
-    Ok(Reply::handler_text(202, "Accepted"))
+    Ok(Reply::plain_text(202, "Accepted"))
 }
 
 pub(crate) fn restore_network(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
@@ -177,12 +178,12 @@ pub(crate) fn restore_network(state: &mut State, _call: &Call, at: usize) -> Han
     if state.nodes[at].is_machine() {
         state.restore_network(at);
     }
-    rendered(state, at)
+    node_response(state, at)
 }
 
 pub(crate) fn restore_storage(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     state.restore_storage(at);
-    rendered(state, at)
+    node_response(state, at)
 }
 
 pub(crate) fn restore_default(state: &mut State, call: &Call, at: usize) -> HandlerResult {
@@ -191,23 +192,28 @@ pub(crate) fn restore_default(state: &mut State, call: &Call, at: usize) -> Hand
 }
 
 pub(crate) fn set_storage_layout(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    layout::set(
+    layout::apply_requested_layout(
         &mut state.nodes[at].storage,
         &call.form,
         &mut state.sequences,
     )?;
-    rendered(state, at)
+    node_response(state, at)
 }
 
 /// File systems that need no device.
-const SPECIAL: [&str; 2] = ["ramfs", "tmpfs"];
+const SPECIAL_FILE_SYSTEMS: [&str; 2] = ["ramfs", "tmpfs"];
 
 pub(crate) fn mount_special(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let mut fields = Fields::new(&call.form)?;
-    let point = file_system::mount_point(&mut fields).unwrap_or_default();
-    fields.required("fstype");
-    let fstype = fields.choice("fstype", &SPECIAL).unwrap_or_default();
-    let options = fields.text("mount_options").unwrap_or_default().to_owned();
+    let mut fields = FormValidator::new(&call.form)?;
+    let point = file_system::read_mount_point(&mut fields).unwrap_or_default();
+    fields.required_text("fstype");
+    let fstype = fields
+        .read_choice("fstype", &SPECIAL_FILE_SYSTEMS)
+        .unwrap_or_default();
+    let options = fields
+        .trimmed_text("mount_options")
+        .unwrap_or_default()
+        .to_owned();
     fields.finish()?;
     let node = &mut state.nodes[at];
     let in_use = node.is_in_use();
@@ -216,12 +222,12 @@ pub(crate) fn mount_special(state: &mut State, call: &Call, at: usize) -> Handle
     special.mount_point = Some(point);
     special.mount_options = Some(options);
     node.storage.special.push((special, in_use));
-    rendered(state, at)
+    node_response(state, at)
 }
 
 pub(crate) fn unmount_special(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let mut fields = Fields::new(&call.form)?;
-    let point = file_system::mount_point(&mut fields);
+    let mut fields = FormValidator::new(&call.form)?;
+    let point = file_system::read_mount_point(&mut fields);
     let special = &mut state.nodes[at].storage.special;
     let place = special
         .iter()
@@ -236,10 +242,10 @@ pub(crate) fn unmount_special(state: &mut State, call: &Call, at: usize) -> Hand
     if let Some(place) = place {
         special.remove(place);
     }
-    rendered(state, at)
+    node_response(state, at)
 }
 
 pub(crate) fn clear_default_gateways(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     state.nodes[at].network.gateway_links = [None, None];
-    rendered(state, at)
+    node_response(state, at)
 }

@@ -11,7 +11,7 @@ use super::reply::Reply;
 use super::state::State;
 
 /// The code and name fields for script statuses, in the order of [`Node::result_codes`].
-pub(crate) const RESULTS: [(&str, &str); 8] = [
+pub(crate) const SCRIPT_STATUS_FIELDS: [(&str, &str); 8] = [
     ("commissioning_status", "commissioning_status_name"),
     ("testing_status", "testing_status_name"),
     ("cpu_test_status", "cpu_test_status_name"),
@@ -23,7 +23,7 @@ pub(crate) const RESULTS: [(&str, &str); 8] = [
 ];
 
 /// Fields that are derived from others.
-const DERIVED: [&str; 25] = [
+const DERIVED_FIELDS: [&str; 25] = [
     "agent_name",
     "bcaches",
     "blockdevice_set",
@@ -53,11 +53,11 @@ const DERIVED: [&str; 25] = [
 
 /// Whether a field is computed instead of stored.
 pub(crate) fn is_derived(field: &str) -> bool {
-    DERIVED.contains(&field) || RESULTS.iter().any(|(_, name)| *name == field)
+    DERIVED_FIELDS.contains(&field) || SCRIPT_STATUS_FIELDS.iter().any(|(_, name)| *name == field)
 }
 
 /// The name of a script's result.
-pub(crate) fn result_name(code: i64) -> &'static str {
+pub(crate) fn script_status_name(code: i64) -> &'static str {
     match code {
         0 => "Pending",
         1 => "Running",
@@ -98,20 +98,23 @@ impl Serialize for NodeView<'_> {
             }
         }
         if node.kind != Kind::Device {
-            for ((field, name), code) in RESULTS.into_iter().zip(node.result_codes()) {
+            for ((field, name), code) in SCRIPT_STATUS_FIELDS
+                .into_iter()
+                .zip(node.script_status_codes())
+            {
                 map.serialize_entry(field, &code)?;
-                map.serialize_entry(name, result_name(code))?;
+                map.serialize_entry(name, script_status_name(code))?;
             }
         }
-        let network = state.network_of(node);
+        let network = state.network_view_of(node);
         map.serialize_entry("node_type", &node.kind.code())?;
         map.serialize_entry("node_type_name", node.kind.label())?;
         map.serialize_entry("fqdn", &state.fqdn(node))?;
         map.serialize_entry("zone", &state.zone(node.zone))?;
         map.serialize_entry("domain", &state.domain(node.domain))?;
-        map.serialize_entry("interface_set", &network.interfaces())?;
+        map.serialize_entry("interface_set", &network.render_interfaces())?;
         map.serialize_entry("ip_addresses", &node.network.addresses())?;
-        let (family, id) = (node.kind.family(), node.system_id());
+        let (family, id) = (node.kind.api_collection(), node.system_id());
         map.serialize_entry(
             "resource_uri",
             &format_args!("/MAAS/api/2.0/{family}/{id}/"),
@@ -126,47 +129,48 @@ impl Serialize for NodeView<'_> {
             map.serialize_entry("pool", &node.pool.and_then(|id| state.pool(id)))?;
             map.serialize_entry(
                 "boot_interface",
-                &boot_interface.map(|own| network.interface(own)),
+                &boot_interface.map(|own| network.render_interface(own)),
             )?;
             map.serialize_entry("default_gateways", &network.default_gateways())?;
-            node.storage_view().write::<S>(&mut map)?;
+            node.storage_view()
+                .serialize_storage_fields::<S>(&mut map)?;
         }
         map.end()
     }
 }
 
-fn by_id(values: &[Value], id: u64) -> Option<&Value> {
+fn find_by_id(values: &[Value], id: u64) -> Option<&Value> {
     values.iter().find(|value| value["id"] == id)
 }
 
 /// Lookups of the objects that nodes refer to.
 impl State {
     pub(crate) fn zone(&self, id: u64) -> Option<&Value> {
-        by_id(self.all(&ZONE), id)
+        find_by_id(self.objects_of(&ZONE), id)
     }
 
     pub(crate) fn pool(&self, id: u64) -> Option<&Value> {
-        by_id(self.all(&POOL), id)
+        find_by_id(self.objects_of(&POOL), id)
     }
 
     pub(crate) fn domain(&self, id: u64) -> Option<&Value> {
-        by_id(self.all(&DOMAIN), id)
+        find_by_id(self.objects_of(&DOMAIN), id)
     }
 
     pub(crate) fn vlan(&self, id: u64) -> Option<&Value> {
-        by_id(self.all(&VLAN), id)
+        find_by_id(self.objects_of(&VLAN), id)
     }
 
     pub(crate) fn vlan_values(&self) -> impl Iterator<Item = &Value> {
-        self.all(&VLAN).iter()
+        self.objects_of(&VLAN).iter()
     }
 
     pub(crate) fn subnet(&self, id: u64) -> Option<&Value> {
-        by_id(self.all(&SUBNET), id)
+        find_by_id(self.objects_of(&SUBNET), id)
     }
 
     pub(crate) fn subnets(&self) -> Subnets {
-        let subnets = self.all(&SUBNET).iter();
+        let subnets = self.objects_of(&SUBNET).iter();
         let facts = |subnet: &Value| {
             let facts = SubnetInfo {
                 vlan: subnet["vlan"]["id"].as_u64()?,
@@ -200,7 +204,7 @@ impl State {
         format!("{}.{}", node.hostname(), self.domain_name(node))
     }
 
-    pub(crate) fn network_of<'a>(&'a self, node: &'a Node) -> NetworkView<'a> {
+    pub(crate) fn network_view_of<'a>(&'a self, node: &'a Node) -> NetworkView<'a> {
         NetworkView {
             network: &node.network,
             system_id: node.system_id(),
@@ -209,10 +213,10 @@ impl State {
     }
 
     pub(crate) fn network_view(&self, at: usize) -> NetworkView<'_> {
-        self.network_of(&self.nodes[at])
+        self.network_view_of(&self.nodes[at])
     }
 
-    pub(crate) fn rendered(&self, at: usize) -> NodeView<'_> {
+    pub(crate) fn node_view_at(&self, at: usize) -> NodeView<'_> {
         NodeView {
             state: self,
             node: &self.nodes[at],
@@ -220,27 +224,27 @@ impl State {
     }
 
     /// Responds with the node's current state.
-    pub(crate) fn render(&self, at: usize) -> Reply {
+    pub(crate) fn node_reply(&self, at: usize) -> Reply {
         let mut text = Vec::new();
-        self.write(&self.nodes[at], &mut text);
-        Reply::json_text(text)
+        self.write_node_json(&self.nodes[at], &mut text);
+        Reply::serialized_json(text)
     }
 
     /// Responds with a list of these nodes.
-    pub(crate) fn list<'s>(&'s self, nodes: impl Iterator<Item = &'s Node>) -> Reply {
+    pub(crate) fn node_list_reply<'s>(&'s self, nodes: impl Iterator<Item = &'s Node>) -> Reply {
         let mut list = vec![b'['];
         for node in nodes {
             if list.len() > 1 {
                 list.push(b',');
             }
-            self.write(node, &mut list);
+            self.write_node_json(node, &mut list);
         }
         list.push(b']');
-        Reply::json_text(list)
+        Reply::serialized_json(list)
     }
 
     /// Appends the node's JSON. The JSON is cached, because serializing thousands of nodes is slow.
-    fn write(&self, node: &Node, out: &mut Vec<u8>) {
+    fn write_node_json(&self, node: &Node, out: &mut Vec<u8>) {
         self.serialized_nodes.set(self.serialized_nodes.get() + 1);
         let changes = self.nodes.changes + self.store.changes;
         let mut rendered = node.rendered.borrow_mut();
@@ -255,7 +259,7 @@ impl State {
 
     /// Whether the address is reserved by a user, or is linked or discovered on any node.
     pub(crate) fn is_address_taken(&self, address: &str) -> bool {
-        let mut reserved = self.all(&ADDRESS).iter();
+        let mut reserved = self.objects_of(&ADDRESS).iter();
         let nodes = self.nodes.iter();
         reserved.any(|reserved| reserved["ip"] == address)
             || nodes

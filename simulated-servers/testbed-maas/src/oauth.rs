@@ -10,7 +10,7 @@ use ring::hmac;
 use super::reply::Reply;
 
 /// Maximum age of a request's timestamp, in seconds. Any future timestamp is accepted.
-const THRESHOLD: i64 = 300;
+const MAX_TIMESTAMP_AGE_SECS: i64 = 300;
 
 /// A user who can sign requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub(crate) struct User {
 
 /// A MAAS API key: consumer key, token key and token secret. The consumer secret is always empty.
 #[derive(Clone, Debug)]
-pub(crate) struct Key {
+pub(crate) struct ApiKey {
     pub(crate) user: String,
     /// The display name of the key.
     pub(crate) name: String,
@@ -30,9 +30,9 @@ pub(crate) struct Key {
     pub(crate) secret: String,
 }
 
-impl Key {
+impl ApiKey {
     /// MAAS's default name for a key.
-    pub(crate) const NAME: &str = "MAAS consumer";
+    pub(crate) const DEFAULT_NAME: &str = "MAAS consumer";
 }
 
 /// Nonces seen, with the wall time at which each arrived.
@@ -41,9 +41,10 @@ pub(crate) struct Nonces(HashMap<(String, String, String), i64>);
 
 impl Nonces {
     /// Returns whether the nonce is new for this consumer and token, and stores it until its timestamp expires.
-    fn is_new(&mut self, consumer: &str, token: &str, nonce: &str, now: i64) -> bool {
+    fn insert_if_new(&mut self, consumer: &str, token: &str, nonce: &str, now: i64) -> bool {
         if self.0.len() > 10_000 {
-            self.0.retain(|_, seen| now - *seen <= 2 * THRESHOLD);
+            self.0
+                .retain(|_, seen| now - *seen <= 2 * MAX_TIMESTAMP_AGE_SECS);
         }
         self.0
             .insert(
@@ -65,18 +66,18 @@ pub(crate) struct SignedRequest<'r> {
 }
 
 /// Percent-encodes all characters except the unreserved ones.
-fn escape(text: &str) -> String {
-    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+fn percent_encode(text: &str) -> String {
+    const ESCAPED_CHARACTERS: &AsciiSet = &NON_ALPHANUMERIC
         .remove(b'-')
         .remove(b'.')
         .remove(b'_')
         .remove(b'~');
-    utf8_percent_encode(text, ESCAPED).to_string()
+    utf8_percent_encode(text, ESCAPED_CHARACTERS).to_string()
 }
 
 impl SignedRequest<'_> {
     /// Builds the HMAC signature base string, with one value per parameter.
-    fn base(&self, header: &HashMap<String, String>) -> String {
+    fn signature_base_string(&self, header: &HashMap<String, String>) -> String {
         // A repeated query parameter uses its first non-empty value. A repeated form field uses its last.
         let query = self
             .query
@@ -89,28 +90,31 @@ impl SignedRequest<'_> {
             .chain(query.map(|(name, value)| (name, value)));
         let signed: BTreeMap<String, String> = all
             .filter(|(name, _)| *name != "oauth_signature")
-            .map(|(name, value)| (escape(name), escape(value)))
+            .map(|(name, value)| (percent_encode(name), percent_encode(value)))
             .collect();
         let parameters: Vec<String> = signed
             .iter()
             .map(|(name, value)| format!("{name}={value}"))
             .collect();
-        let (url, parameters) = (escape(&self.url), escape(&parameters.join("&")));
+        let (url, parameters) = (
+            percent_encode(&self.url),
+            percent_encode(&parameters.join("&")),
+        );
         format!("{}&{url}&{parameters}", self.method)
     }
 }
 
 /// Returns the signing key, `Ok(None)` if OAuth parameters are missing, or an error response if they are invalid.
-pub(crate) fn check<'k>(
+pub(crate) fn verify_signature<'k>(
     authorization: Option<&str>,
     signed: &SignedRequest<'_>,
-    keys: &'k [Key],
+    keys: &'k [ApiKey],
     nonces: &mut Nonces,
     now: i64,
-) -> Result<Option<&'k Key>, Reply> {
+) -> Result<Option<&'k ApiKey>, Reply> {
     let from_header = authorization.map(header_parameters);
     let parameters = match from_header {
-        Some(parameters) if is_complete(&parameters) => {
+        Some(parameters) if has_required_params(&parameters) => {
             // MAAS detects the scheme in any case, but parses only `OAuth`.
             if !authorization.is_some_and(|value| value.starts_with("OAuth ")) {
                 return Err(Reply::error(
@@ -122,7 +126,7 @@ pub(crate) fn check<'k>(
         }
         _ => {
             let parameters: HashMap<String, String> = signed.query.iter().cloned().collect();
-            if !is_complete(&parameters) {
+            if !has_required_params(&parameters) {
                 return Ok(None);
             }
             parameters
@@ -163,20 +167,20 @@ pub(crate) fn check<'k>(
             &format!("invalid literal for int() with base 10: '{given}'"),
         ));
     };
-    if now - timestamp > THRESHOLD {
+    if now - timestamp > MAX_TIMESTAMP_AGE_SECS {
         return reject(format!(
-            "Expired timestamp: given {timestamp} and now {now} has a greater difference than threshold {THRESHOLD}"
+            "Expired timestamp: given {timestamp} and now {now} has a greater difference than threshold {MAX_TIMESTAMP_AGE_SECS}"
         ));
     }
     let nonce = parameter("oauth_nonce");
-    if !nonces.is_new(consumer, token, nonce, now) {
+    if !nonces.insert_if_new(consumer, token, nonce, now) {
         return reject(format!("Nonce already used: {nonce}"));
     }
-    let secrets = format!("&{}", escape(&key.secret));
+    let secrets = format!("&{}", percent_encode(&key.secret));
     let (text, signature) = if method == "PLAINTEXT" {
         (secrets.clone(), secrets)
     } else {
-        let text = signed.base(&parameters);
+        let text = signed.signature_base_string(&parameters);
         let secrets = hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, secrets.as_bytes());
         let signature = STANDARD.encode(hmac::sign(&secrets, text.as_bytes()));
         (text, signature)
@@ -198,7 +202,7 @@ const REQUIRED_PARAMS: [&str; 6] = [
     "oauth_nonce",
 ];
 
-fn is_complete(parameters: &HashMap<String, String>) -> bool {
+fn has_required_params(parameters: &HashMap<String, String>) -> bool {
     REQUIRED_PARAMS
         .iter()
         .all(|name| parameters.contains_key(*name))

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use super::power_type;
-use super::state::{Action, State};
+use super::state::{State, TimerAction};
 use crate::{Region, RegionError};
 
 /// A response extension that holds the hostname of a deployed machine that the request powered off without a shutdown.
@@ -37,28 +37,30 @@ impl State {
     pub(crate) fn cut_power(&mut self, at: usize) {
         let node = &self.nodes[at];
         let is_switched = node.bmc_error().is_none();
-        if is_switched && node.is_deployed() && node.has_power() {
+        if is_switched && node.is_deployed() && node.is_physically_on() {
             self.power_cut = Some(PowerCut(node.hostname().to_owned()));
         }
     }
 
     /// Records a power cut for `op=power_off`, unless the machine shuts down gracefully.
-    pub(crate) fn cut_power_by_stop(&mut self, at: usize, stop_mode: Option<&str>) {
-        if stop_mode != Some("soft") || self.nodes[at].text("power_type") != SOFT_OFF_POWER_TYPE {
+    pub(crate) fn record_cut_for_power_off(&mut self, at: usize, stop_mode: Option<&str>) {
+        if stop_mode != Some("soft")
+            || self.nodes[at].text_field("power_type") != SOFT_OFF_POWER_TYPE
+        {
             self.cut_power(at);
         }
     }
 
     /// Records a power cut for `op=power_on`, if the driver power-cycles a running machine.
-    pub(crate) fn cut_power_by_start(&mut self, at: usize) {
-        if POWER_CYCLING_TYPES.contains(&self.nodes[at].text("power_type")) {
+    pub(crate) fn record_cut_for_power_on(&mut self, at: usize) {
+        if POWER_CYCLING_TYPES.contains(&self.nodes[at].text_field("power_type")) {
             self.cut_power(at);
         }
     }
 
     /// Powers a machine on or off through MAAS, which stores the new state at once.
     pub(crate) fn set_power(&mut self, at: usize, is_on: bool) {
-        self.store_power(at, is_on);
+        self.store_power_state(at, is_on);
         self.record_power_change(at, is_on);
     }
 
@@ -77,7 +79,7 @@ impl State {
             Ok(interval) => {
                 let wait = interval - since_query.rem_euclid(interval);
                 let wait = Duration::from_micros(wait.unsigned_abs());
-                self.schedule(at, wait, Action::PowerQueried);
+                self.schedule(at, wait, TimerAction::PowerQueried);
             }
             // The interval is longer than any simulation.
             Err(_) => {}
@@ -87,38 +89,38 @@ impl State {
     /// Queries the BMC and stores the result.
     pub(crate) fn query_power(&mut self, at: usize) {
         let node = &self.nodes[at];
-        let is_queryable = power_type::is_queryable(node.text("power_type"));
+        let is_queryable = power_type::is_queryable(node.text_field("power_type"));
         match node.bmc.unreported.filter(|_| is_queryable) {
-            Some(is_on) => self.store_power(at, is_on),
+            Some(is_on) => self.store_power_state(at, is_on),
             None => self.nodes[at].bmc.queried = self.now,
         }
     }
 
     /// Stores a power state. MAAS releases the automatic addresses of a machine that goes off in a status that does not
     /// need them (`release_auto_ips` in `models/signals/nodes.py`).
-    fn store_power(&mut self, at: usize, is_on: bool) {
+    fn store_power_state(&mut self, at: usize, is_on: bool) {
         let node = &mut self.nodes[at];
-        let was_off = node.text("power_state") == "off";
+        let was_off = node.text_field("power_state") == "off";
         let state = match is_on {
-            _ if !power_type::is_queryable(node.text("power_type")) => "unknown",
+            _ if !power_type::is_queryable(node.text_field("power_type")) => "unknown",
             true => "on",
             false => "off",
         };
         node.set("power_state", state);
         (node.bmc.unreported, node.bmc.queried) = (None, self.now);
-        if !was_off && state == "off" && !node.status().needs_addresses() {
-            node.network.release();
+        if !was_off && state == "off" && !node.status().keeps_addresses_when_off() {
+            node.network.undo_allocation();
         }
     }
 
     /// Schedules the ephemeral test system to power off shortly after it reports its results (`compose_preseed.py`).
-    pub(crate) fn end_test_system(&mut self, at: usize) {
+    pub(crate) fn schedule_test_system_power_off(&mut self, at: usize) {
         self.nodes[at].bmc.is_shutting_down = true;
-        self.schedule(at, self.timings.test_shutdown, Action::TestSystemOff);
+        self.schedule(at, self.timings.test_shutdown, TimerAction::TestSystemOff);
     }
 
     /// The test system powers off, unless the machine has been power-cycled since.
-    pub(crate) fn test_system_off(&mut self, at: usize) {
+    pub(crate) fn power_off_test_system(&mut self, at: usize) {
         if self.nodes[at].bmc.is_shutting_down {
             self.set_power_out_of_band(at, false);
         }
@@ -157,7 +159,7 @@ impl Region {
     /// # Errors
     /// [`RegionError`] if no machine has this hostname.
     pub fn press_power_button(&self, hostname: &str, on: bool) -> Result<(), RegionError> {
-        self.on_machine_named(hostname, |state, at| state.set_power_out_of_band(at, on))
+        self.with_machine_named(hostname, |state, at| state.set_power_out_of_band(at, on))
     }
 
     /// Makes MAAS query the BMC of a machine now, so that its stored power state is current.
@@ -165,7 +167,7 @@ impl Region {
     /// # Errors
     /// [`RegionError`] if no machine has this system ID.
     pub fn query_power(&self, system_id: &str) -> Result<(), RegionError> {
-        self.on_machine(system_id, |state, at| {
+        self.with_machine(system_id, |state, at| {
             state.query_power(at);
             Ok(())
         })

@@ -19,7 +19,7 @@ const DRIVER_ERROR: &str = "simulated power failure";
 impl Node {
     /// Whether MAAS powers this node on and off itself (`get_effective_power_info`).
     pub(crate) fn has_power_control(&self) -> bool {
-        !matches!(self.text("power_type"), "" | "manual")
+        !matches!(self.text_field("power_type"), "" | "manual")
     }
 
     /// Returns the HTTP status and message with which every call to the BMC fails, or `None` if the BMC works.
@@ -50,7 +50,7 @@ impl State {
             return Ok(());
         };
         self.record_bmc_error(at, &message);
-        Err(Reply::late_error(status, &message))
+        Err(Reply::post_commit_error(status, &message))
     }
 
     /// Records a failed call to the BMC. A call that fails in the power driver leaves no record.
@@ -59,13 +59,13 @@ impl State {
             return;
         }
         // MAAS asks every rack controller for the power state first, and none responds (`power_query_all`).
-        self.forget_power_state(at, "unknown");
+        self.invalidate_power_state(at, "unknown");
         let owner = self.nodes[at].owner().map(str::to_owned);
         let description = match &owner {
             Some(owner) => format!("({owner}) - {message}"),
             None => message.to_owned(),
         };
-        self.event(
+        self.log_event(
             at,
             Level::Warning,
             BMC_FAILED_EVENT,
@@ -80,19 +80,21 @@ impl State {
         match node.hardware_fault {
             // A rack controller queries only the BMCs that it can access.
             HardwareFault::NoRack => {}
-            HardwareFault::PowerFails if power_type::is_queryable(node.text("power_type")) => {
-                self.forget_power_state(at, "error");
-                self.event(at, Level::Warning, BMC_FAILED_EVENT, DRIVER_ERROR, None);
+            HardwareFault::PowerFails
+                if power_type::is_queryable(node.text_field("power_type")) =>
+            {
+                self.invalidate_power_state(at, "error");
+                self.log_event(at, Level::Warning, BMC_FAILED_EVENT, DRIVER_ERROR, None);
             }
             _ => self.query_power(at),
         }
     }
 
     /// Replaces the stored power state with `unknown` or `error`. The hardware stays as it is.
-    fn forget_power_state(&mut self, at: usize, stored: &str) {
+    fn invalidate_power_state(&mut self, at: usize, stored: &str) {
         let node = &mut self.nodes[at];
-        if power_type::is_queryable(node.text("power_type")) {
-            node.bmc.unreported = Some(node.has_power());
+        if power_type::is_queryable(node.text_field("power_type")) {
+            node.bmc.unreported = Some(node.is_physically_on());
             node.set("power_state", stored);
         }
     }

@@ -4,27 +4,28 @@ use std::sync::LazyLock;
 
 use serde_json::{Map, Value, json};
 
-use super::call::{Call, form_bool};
-use super::fields::Fields;
+use super::call::{Call, parse_checkbox};
+use super::fields::FormValidator;
 use super::node::Node;
 use super::reply::Reply;
-use super::state::items;
-use super::storage::layout::invalid_choice;
+use super::state::array_items;
+use super::storage::layout::invalid_choice_message;
 
 /// The response to `op=describe_power_types`.
-pub(crate) static DESCRIPTION: LazyLock<Value> = LazyLock::new(|| {
+pub(crate) static POWER_TYPE_DESCRIPTIONS: LazyLock<Value> = LazyLock::new(|| {
     serde_json::from_str(include_str!("../inventory/power_types.json")).unwrap_or_default()
 });
 
 fn find_description(name: &str) -> Option<&'static Value> {
-    items(&DESCRIPTION)
+    array_items(&POWER_TYPE_DESCRIPTIONS)
         .iter()
         .find(|power_type| power_type["name"] == name)
 }
 
 /// The parameters of a power type in one scope: `node` or `bmc`.
-pub(crate) fn parameters(name: &str, scope: &str) -> impl Iterator<Item = &'static Value> {
-    let fields = find_description(name).map_or(&[][..], |power_type| items(&power_type["fields"]));
+pub(crate) fn parameters_in_scope(name: &str, scope: &str) -> impl Iterator<Item = &'static Value> {
+    let fields =
+        find_description(name).map_or(&[][..], |power_type| array_items(&power_type["fields"]));
     fields.iter().filter(move |field| field["scope"] == scope)
 }
 
@@ -54,7 +55,7 @@ fn submitted_parameters(call: &Call) -> Result<Map<String, Value>, Reply> {
         match given.get_mut(name) {
             // A repeated parameter becomes a list.
             Some(Value::Array(values)) => values.push(value.as_str().into()),
-            Some(first) if call.form.all(field).len() > 1 => *first = json!([first, value]),
+            Some(first) if call.form.get_all(field).len() > 1 => *first = json!([first, value]),
             _ => {
                 given.insert(name.to_owned(), value.as_str().into());
             }
@@ -64,13 +65,13 @@ fn submitted_parameters(call: &Call) -> Result<Map<String, Value>, Reply> {
 }
 
 /// Reads the power type and its parameters. Returns `None` if the form sets neither.
-pub(crate) fn read(
+pub(crate) fn read_type_and_parameters(
     call: &Call,
     node: Option<&Node>,
-    fields: &mut Fields<'_>,
+    fields: &mut FormValidator<'_>,
 ) -> Result<Option<(String, Value)>, Reply> {
     let wanted = call.form.get("power_type");
-    let now = node.map_or("", |node| node.text("power_type"));
+    let now = node.map_or("", |node| node.text_field("power_type"));
     let given = submitted_parameters(call)?;
     let name = wanted.unwrap_or(now);
     if wanted.is_none() && given.is_empty() {
@@ -80,18 +81,18 @@ pub(crate) fn read(
         return Ok(Some((String::new(), json!({}))));
     }
     let Some(description) = find_description(name) else {
-        fields.not_a_choice("power_type", name);
+        fields.reject_invalid_choice("power_type", name);
         return Ok(None);
     };
     let is_unchecked = call.form.get("power_parameters_skip_check");
-    if is_unchecked.is_some_and(form_bool) {
+    if is_unchecked.is_some_and(parse_checkbox) {
         return Ok(Some((name.to_owned(), Value::Object(given))));
     }
     let own = node
         .filter(|_| now == name)
         .and_then(|node| node.power_parameters.as_object());
     let mut parameters = Map::new();
-    let known = items(&description["fields"]);
+    let known = array_items(&description["fields"]);
     for field in known {
         let (key, label) = (
             field["name"].as_str().unwrap_or_default(),
@@ -111,7 +112,7 @@ pub(crate) fn read(
             }
             fields.reject("power_parameters", format!("{label}: {message}"));
         }
-        let choices = items(&field["choices"]);
+        let choices = array_items(&field["choices"]);
         let is_known = |value: &Value| choices.iter().any(|choice| choice[0] == *value);
         if let Some(text) = value.as_str()
             && field["field_type"] == "choice"
@@ -123,7 +124,7 @@ pub(crate) fn read(
                 .map(|choice| choice[0].as_str().unwrap_or_default().to_owned());
             fields.reject(
                 "power_parameters",
-                format!("{label}: {}", invalid_choice(key, text, names)),
+                format!("{label}: {}", invalid_choice_message(key, text, names)),
             );
         }
         // MAAS parses the values with Django fields, which trim whitespace.

@@ -5,22 +5,23 @@ use std::borrow::Cow;
 use serde_json::{Map, Value, json};
 
 use super::hardware::HardwareDisk;
-use super::network::{self, Discovered, Interface, Link, Mode, Network, Nic};
+use super::network::{self, DiscoveredAddress, Interface, Link, LinkMode, Network, Nic};
 use super::node::{HardwareFault, Kind, Node};
 use super::node_device::PciDevice;
 use super::node_view::is_derived;
 use super::power::Bmc;
-use super::state::items;
+use super::state::array_items;
 use super::status::Status;
 use super::storage::{
-    Backing, BlockDevice, FileSystem, FileSystemSlots, Firmware, MOUNTABLE, Partition, Storage,
+    BlockDevice, DeviceBacking, FileSystem, FileSystemSlots, Firmware, MOUNTABLE_FILE_SYSTEMS,
+    Partition, Storage,
 };
 
-fn text(value: &Value) -> String {
+fn string_or_empty(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
 
-fn number(value: &Value) -> u64 {
+fn u64_or_zero(value: &Value) -> u64 {
     value.as_u64().unwrap_or_default()
 }
 
@@ -28,26 +29,28 @@ fn optional_text(value: &Value) -> Option<String> {
     value.as_str().map(str::to_owned)
 }
 
-fn texts(value: &Value) -> Vec<String> {
-    items(value).iter().map(text).collect()
+fn string_list(value: &Value) -> Vec<String> {
+    array_items(value).iter().map(string_or_empty).collect()
 }
 
-fn file_system(json: &Value) -> Option<FileSystem> {
+fn parse_file_system(json: &Value) -> Option<FileSystem> {
     let fstype = json["fstype"].as_str()?;
-    let known = MOUNTABLE.iter().find(|known| **known == fstype);
+    let known = MOUNTABLE_FILE_SYSTEMS
+        .iter()
+        .find(|known| **known == fstype);
     let fstype = known.map_or_else(
         || Cow::Owned(fstype.to_owned()),
         |known| Cow::Borrowed(*known),
     );
-    let mut found = FileSystem::new(fstype, text(&json["uuid"]));
+    let mut found = FileSystem::new(fstype, string_or_empty(&json["uuid"]));
     found.label = optional_text(&json["label"]);
     found.mount_point = optional_text(&json["mount_point"]);
     found.mount_options = optional_text(&json["mount_options"]);
     Some(found)
 }
 
-fn formatted(json: &Value, in_use: bool) -> FileSystemSlots {
-    let own = file_system(&json["filesystem"]);
+fn parse_file_system_slots(json: &Value, in_use: bool) -> FileSystemSlots {
+    let own = parse_file_system(&json["filesystem"]);
     FileSystemSlots {
         acquired: own.clone().filter(|_| in_use),
         own,
@@ -61,43 +64,43 @@ fn partition_index(json: &Value, place: u64) -> u64 {
     index.and_then(Result::ok).unwrap_or(place)
 }
 
-fn partition(json: &Value, place: u64, in_use: bool) -> Partition {
+fn parse_partition(json: &Value, place: u64, in_use: bool) -> Partition {
     Partition {
-        id: number(&json["id"]),
+        id: u64_or_zero(&json["id"]),
         index: partition_index(json, place),
-        uuid: text(&json["uuid"]),
-        size: number(&json["size"]),
+        uuid: string_or_empty(&json["uuid"]),
+        size: u64_or_zero(&json["size"]),
         bootable: json["bootable"] == true,
-        tags: texts(&json["tags"]),
-        formatted: formatted(json, in_use),
+        tags: string_list(&json["tags"]),
+        formatted: parse_file_system_slots(json, in_use),
     }
 }
 
-fn disk(json: &Value, in_use: bool) -> BlockDevice {
+fn parse_disk(json: &Value, in_use: bool) -> BlockDevice {
     let partitions = (1..)
-        .zip(items(&json["partitions"]))
-        .map(|(place, json)| partition(json, place, in_use));
+        .zip(array_items(&json["partitions"]))
+        .map(|(place, json)| parse_partition(json, place, in_use));
     let kind = json["partition_table_type"].as_str();
     BlockDevice {
-        id: number(&json["id"]),
-        name: text(&json["name"]),
-        size: number(&json["size"]),
-        block_size: number(&json["block_size"]),
-        tags: texts(&json["tags"]),
-        backing: Backing::Disk {
-            model: text(&json["model"]),
-            serial: text(&json["serial"]),
-            id_path: text(&json["id_path"]),
+        id: u64_or_zero(&json["id"]),
+        name: string_or_empty(&json["name"]),
+        size: u64_or_zero(&json["size"]),
+        block_size: u64_or_zero(&json["block_size"]),
+        tags: string_list(&json["tags"]),
+        backing: DeviceBacking::Disk {
+            model: string_or_empty(&json["model"]),
+            serial: string_or_empty(&json["serial"]),
+            id_path: string_or_empty(&json["id_path"]),
             firmware_version: optional_text(&json["firmware_version"]),
-            numa_node: number(&json["numa_node"]),
+            numa_node: u64_or_zero(&json["numa_node"]),
         },
         table: kind.map(|kind| (kind.to_owned().into(), partitions.collect())),
-        formatted: formatted(json, in_use),
+        formatted: parse_file_system_slots(json, in_use),
     }
 }
 
 /// Derives the firmware type from the architecture and boot method.
-pub(crate) fn firmware(architecture: &str, boot_method: &str) -> Firmware {
+pub(crate) fn infer_firmware(architecture: &str, boot_method: &str) -> Firmware {
     match (architecture.split('/').next(), boot_method) {
         (Some("ppc64el"), _) => Firmware::Power,
         (_, "uefi") => Firmware::Uefi,
@@ -108,17 +111,17 @@ pub(crate) fn firmware(architecture: &str, boot_method: &str) -> Firmware {
 
 /// Loads a machine's disks. An in-use machine reports only acquired file systems, so its base layout is assumed to be
 /// flat.
-fn storage(json: &Map<String, Value>, in_use: bool) -> Storage {
+fn parse_storage(json: &Map<String, Value>, in_use: bool) -> Storage {
     let field = |name: &str| json.get(name).unwrap_or(&Value::Null);
     let mut storage = Storage {
-        devices: items(field("physicalblockdevice_set"))
+        devices: array_items(field("physicalblockdevice_set"))
             .iter()
-            .map(|json| disk(json, in_use))
+            .map(|json| parse_disk(json, in_use))
             .collect(),
         chosen_boot_disk: field("boot_disk")["id"].as_u64(),
-        firmware: firmware(
-            &text(field("architecture")),
-            &text(field("bios_boot_method")),
+        firmware: infer_firmware(
+            &string_or_empty(field("architecture")),
+            &string_or_empty(field("bios_boot_method")),
         ),
         ..Storage::default()
     };
@@ -141,7 +144,7 @@ fn storage(json: &Map<String, Value>, in_use: bool) -> Storage {
     storage
 }
 
-fn interface(json: &Value) -> Interface {
+fn parse_interface(json: &Value) -> Interface {
     let kind = [
         network::Kind::Bond,
         network::Kind::Bridge,
@@ -150,23 +153,23 @@ fn interface(json: &Value) -> Interface {
     .into_iter()
     .find(|kind| json["type"] == kind.name());
     let mut interface = Interface::new(
-        number(&json["id"]),
-        text(&json["name"]),
+        u64_or_zero(&json["id"]),
+        string_or_empty(&json["name"]),
         kind.unwrap_or(network::Kind::Physical),
-        text(&json["mac_address"]),
+        string_or_empty(&json["mac_address"]),
     );
     interface.vlan = json["vlan"]["id"].as_u64();
     interface.enabled = json["enabled"] == true;
-    interface.tags = texts(&json["tags"]);
+    interface.tags = string_list(&json["tags"]);
     interface.params = json["params"].as_object().cloned().unwrap_or_default();
-    interface.links = items(&json["links"])
+    interface.links = array_items(&json["links"])
         .iter()
         .map(|link| Link {
-            id: number(&link["id"]),
+            id: u64_or_zero(&link["id"]),
             mode: link["mode"]
                 .as_str()
-                .and_then(Mode::named)
-                .unwrap_or(Mode::LinkUp),
+                .and_then(LinkMode::from_name)
+                .unwrap_or(LinkMode::LinkUp),
             subnet: link["subnet"]["id"].as_u64(),
             address: optional_text(&link["ip_address"]),
         })
@@ -176,23 +179,23 @@ fn interface(json: &Value) -> Interface {
         .links
         .first()
         .map_or(0, |link| link.id.saturating_sub(6));
-    interface.discovered = items(&json["discovered"])
+    interface.discovered = array_items(&json["discovered"])
         .iter()
-        .map(|found| Discovered {
+        .map(|found| DiscoveredAddress {
             id: before,
-            subnet: number(&found["subnet"]["id"]),
-            address: text(&found["ip_address"]),
+            subnet: u64_or_zero(&found["subnet"]["id"]),
+            address: string_or_empty(&found["ip_address"]),
         })
         .collect();
     interface.nic = Nic {
         vendor: optional_text(&json["vendor"]),
         product: optional_text(&json["product"]),
         firmware_version: optional_text(&json["firmware_version"]),
-        interface_speed: number(&json["interface_speed"]),
-        link_speed: number(&json["link_speed"]),
+        interface_speed: u64_or_zero(&json["interface_speed"]),
+        link_speed: u64_or_zero(&json["link_speed"]),
         link_connected: json["link_connected"] == true,
         numa_node: json["numa_node"].as_u64(),
-        sriov_max_vf: number(&json["sriov_max_vf"]),
+        sriov_max_vf: u64_or_zero(&json["sriov_max_vf"]),
     };
     match kind {
         // Commissioning discovers only physical interfaces.
@@ -202,11 +205,14 @@ fn interface(json: &Value) -> Interface {
 }
 
 /// Parses a node's interfaces, and resolves their parents' names to IDs.
-fn interfaces(rendered: &[Value]) -> Vec<Interface> {
-    let mut interfaces: Vec<Interface> = rendered.iter().map(interface).collect();
+fn parse_interfaces(rendered: &[Value]) -> Vec<Interface> {
+    let mut interfaces: Vec<Interface> = rendered.iter().map(parse_interface).collect();
     for (place, json) in rendered.iter().enumerate() {
-        let is_parent =
-            |other: &&Interface| items(&json["parents"]).iter().any(|it| *it == *other.name);
+        let is_parent = |other: &&Interface| {
+            array_items(&json["parents"])
+                .iter()
+                .any(|it| *it == *other.name)
+        };
         let parents = interfaces.iter().filter(is_parent).map(|parent| parent.id);
         interfaces[place].parents = parents.collect();
     }
@@ -238,7 +244,7 @@ fn power_parameters(power_type: &str, description: &str) -> Value {
 }
 
 /// Builds a node from its API representation.
-pub(crate) fn node(json: Map<String, Value>) -> Node {
+pub(crate) fn parse_node(json: Map<String, Value>) -> Node {
     let field = |name: &str| json.get(name).unwrap_or(&Value::Null);
     let kind = Kind::ALL
         .into_iter()
@@ -246,13 +252,13 @@ pub(crate) fn node(json: Map<String, Value>) -> Node {
         .unwrap_or(Kind::Machine);
     let status = field("status").as_u64().and_then(Status::from_code);
     let in_use = status.is_some_and(Status::is_in_use);
-    let interfaces = interfaces(items(field("interface_set")));
-    let storage = storage(&json, in_use);
+    let interfaces = parse_interfaces(array_items(field("interface_set")));
+    let storage = parse_storage(&json, in_use);
     let mut node = Node {
         kind,
-        zone: number(&field("zone")["id"]),
+        zone: u64_or_zero(&field("zone")["id"]),
         pool: field("pool")["id"].as_u64(),
-        domain: number(&field("domain")["id"]),
+        domain: u64_or_zero(&field("domain")["id"]),
         annotations: field("owner_data").as_object().cloned().unwrap_or_default(),
         network: Network {
             interfaces,
@@ -264,8 +270,11 @@ pub(crate) fn node(json: Map<String, Value>) -> Node {
         results: Vec::new(),
         devices: Vec::new(),
         // MAAS omits it from lists, but a region snapshot may include it.
-        agent_name: text(field("agent_name")),
-        power_parameters: power_parameters(&text(field("power_type")), &text(field("description"))),
+        agent_name: string_or_empty(field("agent_name")),
+        power_parameters: power_parameters(
+            &string_or_empty(field("power_type")),
+            &string_or_empty(field("description")),
+        ),
         hardware_fault: HardwareFault::None,
         status_generation: 0,
         // Any node that is not New has been commissioned.

@@ -9,7 +9,7 @@ use super::node::{Kind, Node};
 use super::power_type;
 use super::reply::Reply;
 use super::script_run::{COMMISSIONING, PASSED, PENDING, RELEASE, Script, combined_status};
-use super::state::{Action, State};
+use super::state::{State, TimerAction};
 use super::status::Status;
 
 /// The script that erases the disks.
@@ -34,7 +34,7 @@ impl Node {
 
 impl State {
     /// Returns how the region erases every released machine, which overrides the request.
-    pub(crate) fn region_erasure(&self) -> Erasure {
+    pub(crate) fn erasure_required_by_region(&self) -> Erasure {
         if self.setting("enable_disk_erasing_on_release") != true {
             Erasure::None
         } else if self.setting("disk_erase_with_quick_erase") == true {
@@ -62,7 +62,7 @@ impl State {
             let message = format!("Machine cannot be released in its current state ('{label}').");
             return Err(Reply::error(409, &message));
         }
-        let (erasure, lists_wipe_twice) = match self.region_erasure() {
+        let (erasure, lists_wipe_twice) = match self.erasure_required_by_region() {
             Erasure::None => (requested, false),
             forced => (forced, requested != Erasure::None),
         };
@@ -74,7 +74,7 @@ impl State {
             script.kind == RELEASE && script.name != WIPE_SCRIPT && is_wanted(script)
         });
         if erasure == Erasure::None && !runs_others {
-            self.user_event(at, "User releasing node", user, comment);
+            self.log_user_event(at, "User releasing node", user, comment);
             return self.release_without_scripts(at);
         }
         self.start_scripts(at, RELEASE, is_wanted, None);
@@ -92,28 +92,28 @@ impl State {
                 Status::FailedDiskErasing,
             )
         };
-        self.user_event(at, event, user, comment);
+        self.log_user_event(at, event, user, comment);
         self.set_status(at, running);
         if let Err(power_error) = self.contact_bmc(at) {
             // `_start_bmc_unavailable` tries to restore the old status. If that fails too, its error is the response.
             let error = if running.can_transition_to(status) {
-                self.revert_start(at, user);
+                self.revert_failed_start(at, user);
                 power_error
             } else {
                 self.skip_event_id();
                 let (from, to) = (running.label(), status.label());
-                Reply::late_error(409, &format!("Invalid transition: {from} -> {to}."))
+                Reply::post_commit_error(409, &format!("Invalid transition: {from} -> {to}."))
             };
             self.force_status(at, failed);
             return Err(error);
         }
-        self.after(at, self.timings.power, Action::PowerOn);
+        self.schedule_with_jitter(at, self.timings.power, TimerAction::PowerOn);
         let lasts = match erasure {
             Erasure::None => self.timings.release,
             Erasure::Quick => self.timings.quick_erase,
             Erasure::Full => self.timings.erase,
         };
-        self.after(at, lasts, Action::ReleaseScriptsEnd);
+        self.schedule_with_jitter(at, lasts, TimerAction::ReleaseScriptsEnd);
         Ok(())
     }
 
@@ -122,25 +122,26 @@ impl State {
         let node = &self.nodes[at];
         let has_failed = node.status().is_releasable()
             && matches!(node.previous, Status::Releasing | Status::DiskErasing);
-        let erases = requested != Erasure::None || self.region_erasure() != Erasure::None;
-        let needs_bmc = erases || node.text("power_state") != "off";
+        let erases =
+            requested != Erasure::None || self.erasure_required_by_region() != Erasure::None;
+        let needs_bmc = erases || node.text_field("power_state") != "off";
         let (status, message) = node
             .power_action_error()
             .filter(|_| has_failed && needs_bmc)?;
-        Some(Reply::late_error(status, &message))
+        Some(Reply::post_commit_error(status, &message))
     }
 
     /// Continues a release after its scripts have run (`_processMessage` in `metadataserver/api_twisted.py`).
-    pub(crate) fn release_scripts_end(&mut self, at: usize) {
+    pub(crate) fn finish_release_scripts(&mut self, at: usize) {
         self.wipe_disks(at);
-        self.end_scripts(at, RELEASE, PASSED);
+        self.finish_script_set(at, RELEASE, PASSED);
         if self.nodes[at].status() == Status::DiskErasing {
-            self.event(at, Level::Info, "Disks erased", "", None);
+            self.log_event(at, Level::Info, "Disks erased", "", None);
         } else {
             let text = "Release scripts executed successfully.";
-            self.event(at, Level::Info, text, "", None);
+            self.log_event(at, Level::Info, text, "", None);
         }
-        self.event(at, Level::Debug, "User releasing node", "", None);
+        self.log_event(at, Level::Debug, "User releasing node", "", None);
         // No request waits for the result. If the BMC has failed in the meantime, the machine keeps its status.
         let _power_error = self.release_without_scripts(at);
     }
@@ -149,9 +150,9 @@ impl State {
     fn release_without_scripts(&mut self, at: usize) -> Result<(), Reply> {
         let old_status = self.nodes[at].status();
         self.clear_deployment(at);
-        self.power_off_released(at, old_status)?;
+        self.power_off_after_release(at, old_status)?;
         if self.waits_for_power_off(at) {
-            self.after(at, self.timings.release, Action::ReleaseEnds);
+            self.schedule_with_jitter(at, self.timings.release, TimerAction::ReleaseEnds);
         }
         Ok(())
     }
@@ -159,7 +160,8 @@ impl State {
     /// Whether a release must wait until the BMC reports that the machine is off.
     fn waits_for_power_off(&self, at: usize) -> bool {
         let node = &self.nodes[at];
-        node.text("power_state") != "off" && power_type::is_queryable(node.text("power_type"))
+        node.text_field("power_state") != "off"
+            && power_type::is_queryable(node.text_field("power_type"))
     }
 
     /// Makes the changes that `_release` commits before it contacts the BMC.
@@ -167,9 +169,9 @@ impl State {
     /// The machine keeps `error_description` and `ephemeral_deploy`. It also keeps its owner and workload annotations
     /// while it waits for the power to go off.
     fn clear_deployment(&mut self, at: usize) {
-        self.nodes[at].storage.release();
+        self.nodes[at].storage.release_file_systems();
         self.set_status(at, Status::Releasing);
-        self.event(at, Level::Info, "Releasing", "", None);
+        self.log_event(at, Level::Info, "Releasing", "", None);
         // Child devices, such as containers, are deleted with the deployment.
         let system_id = self.nodes[at].system_id();
         let devices = self.nodes.iter().enumerate().filter(|(_, node)| {
@@ -177,7 +179,7 @@ impl State {
         });
         let devices: Vec<usize> = devices.map(|(at, _)| at).collect();
         for device in devices {
-            self.schedule(device, Duration::ZERO, Action::Removed);
+            self.schedule(device, Duration::ZERO, TimerAction::Removed);
         }
         let machine = &mut self.nodes[at];
         machine.agent_name.clear();
@@ -192,38 +194,38 @@ impl State {
             machine.set(field, Value::Null);
         }
         if !self.waits_for_power_off(at) {
-            self.release_ends(at);
+            self.finish_release(at);
         }
     }
 
     /// Powers a machine off after `_release`. If that fails, MAAS restores the status and nothing else.
-    fn power_off_released(&mut self, at: usize, old_status: Status) -> Result<(), Reply> {
+    fn power_off_after_release(&mut self, at: usize, old_status: Status) -> Result<(), Reply> {
         let node = &self.nodes[at];
-        if node.text("power_state") == "off" || !node.has_power_control() {
+        if node.text_field("power_state") == "off" || !node.has_power_control() {
             return Ok(());
         }
         if let Err(error) = self.contact_bmc(at) {
             self.force_status(at, old_status);
             return Err(error);
         }
-        self.schedule(at, Duration::ZERO, Action::PowerOff);
+        self.schedule(at, Duration::ZERO, TimerAction::PowerOff);
         Ok(())
     }
 
     /// Frees the machine, and removes its owner and workload annotations (`_finalize_release`).
-    pub(crate) fn release_ends(&mut self, at: usize) {
+    pub(crate) fn finish_release(&mut self, at: usize) {
         if self.nodes[at].is_dynamic {
-            self.schedule(at, Duration::ZERO, Action::Removed);
+            self.schedule(at, Duration::ZERO, TimerAction::Removed);
             return;
         }
         let node = &mut self.nodes[at];
-        node.network.release();
-        let commissioned = node.current_set(COMMISSIONING);
+        node.network.undo_allocation();
+        let commissioned = node.current_script_set(COMMISSIONING);
         let is_known = commissioned.is_none_or(|set| combined_status(&set.results) == PASSED);
         // A machine whose hardware is not known has to be commissioned.
         let next = if is_known { Status::Ready } else { Status::New };
         self.set_status(at, next);
-        self.event(at, Level::Info, "Released", "", None);
+        self.log_event(at, Level::Info, "Released", "", None);
         self.nodes[at].annotations.clear();
     }
 
@@ -236,7 +238,7 @@ impl State {
         user: &str,
         comment: &str,
     ) -> Result<(), Reply> {
-        self.user_event(at, "User marking node broken", user, comment);
+        self.log_user_event(at, "User marking node broken", user, comment);
         let old_status = self.nodes[at].status();
         self.nodes[at].set("error_description", comment);
         if !old_status.is_releasable() {
@@ -247,12 +249,12 @@ impl State {
         self.set_status(at, Status::Broken);
         // MAAS stores the status from the start of the request, not the intermediate ones (`pre_save_update_status`).
         self.nodes[at].previous = old_status;
-        self.power_off_released(at, old_status)
+        self.power_off_after_release(at, old_status)
     }
 
     /// Makes a Broken machine Deployed if that was its previous status, and otherwise Ready (`mark_fixed`).
     pub(crate) fn mark_fixed(&mut self, at: usize, user: &str, comment: &str) {
-        self.user_event(at, "User marking node fixed", user, comment);
+        self.log_user_event(at, "User marking node fixed", user, comment);
         let next = match self.nodes[at].previous {
             Status::Deployed => Status::Deployed,
             _ => Status::Ready,

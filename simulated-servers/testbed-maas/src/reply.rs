@@ -15,11 +15,11 @@ pub(crate) struct Reply(pub(crate) Box<Response<Bytes>>);
 /// A handler's result: a success response or an error response.
 pub(crate) type HandlerResult = Result<Reply, Reply>;
 
-const VARY_BOTH: &str = "Authorization, Cookie";
-const JSON: &str = "application/json; charset=utf-8";
-const TEXT: &str = "text/plain";
-const PAGE: &str = "text/html; charset=utf-8";
-const TEXT_UTF8: &str = "text/plain; charset=utf-8";
+const VARY_AUTH_AND_COOKIE: &str = "Authorization, Cookie";
+const JSON_CONTENT_TYPE: &str = "application/json; charset=utf-8";
+const TEXT_CONTENT_TYPE: &str = "text/plain";
+const HTML_CONTENT_TYPE: &str = "text/html; charset=utf-8";
+const UTF8_TEXT_CONTENT_TYPE: &str = "text/plain; charset=utf-8";
 
 fn build(
     status: u16,
@@ -59,71 +59,107 @@ fn to_bytes(value: &impl Serialize) -> Bytes {
 impl Reply {
     /// A 200 JSON response.
     pub(crate) fn json(value: &impl Serialize) -> Self {
-        build(200, JSON, true, Some(VARY_BOTH), to_bytes(value))
+        build(
+            200,
+            JSON_CONTENT_TYPE,
+            true,
+            Some(VARY_AUTH_AND_COOKIE),
+            to_bytes(value),
+        )
     }
 
     /// A 200 response with already serialized JSON.
-    pub(crate) fn json_text(text: Vec<u8>) -> Self {
-        build(200, JSON, true, Some(VARY_BOTH), text.into())
+    pub(crate) fn serialized_json(text: Vec<u8>) -> Self {
+        build(
+            200,
+            JSON_CONTENT_TYPE,
+            true,
+            Some(VARY_AUTH_AND_COOKIE),
+            text.into(),
+        )
     }
 
     /// A JSON response with the given status.
-    pub(crate) fn json_with(status: u16, value: &impl Serialize) -> Self {
-        build(status, JSON, true, Some(VARY_BOTH), to_bytes(value))
+    pub(crate) fn json_with_status(status: u16, value: &impl Serialize) -> Self {
+        build(
+            status,
+            JSON_CONTENT_TYPE,
+            true,
+            Some(VARY_AUTH_AND_COOKIE),
+            to_bytes(value),
+        )
     }
 
     /// A JSON response from an endpoint that needs no authentication.
     pub(crate) fn public_json(value: &impl Serialize) -> Self {
-        build(200, JSON, true, Some("Authorization"), to_bytes(value))
+        build(
+            200,
+            JSON_CONTENT_TYPE,
+            true,
+            Some("Authorization"),
+            to_bytes(value),
+        )
     }
 
     /// A plain-text response from a handler.
-    pub(crate) fn handler_text(status: u16, text: &str) -> Self {
+    pub(crate) fn plain_text(status: u16, text: &str) -> Self {
         build(
             status,
-            TEXT,
+            TEXT_CONTENT_TYPE,
             true,
-            Some(VARY_BOTH),
+            Some(VARY_AUTH_AND_COOKIE),
             Bytes::copy_from_slice(text.as_bytes()),
         )
     }
 
     /// A plain-text response from a handler, with `charset=utf-8`.
-    pub(crate) fn handler_utf8(status: u16, text: &str) -> Self {
+    pub(crate) fn plain_text_utf8(status: u16, text: &str) -> Self {
         let body = Bytes::copy_from_slice(text.as_bytes());
-        build(status, TEXT_UTF8, true, Some(VARY_BOTH), body)
+        build(
+            status,
+            UTF8_TEXT_CONTENT_TYPE,
+            true,
+            Some(VARY_AUTH_AND_COOKIE),
+            body,
+        )
     }
 
     /// A response with the HTML content type.
-    pub(crate) fn page(status: u16, body: impl Into<Bytes>) -> Self {
-        build(status, PAGE, true, Some(VARY_BOTH), body.into())
+    pub(crate) fn html(status: u16, body: impl Into<Bytes>) -> Self {
+        build(
+            status,
+            HTML_CONTENT_TYPE,
+            true,
+            Some(VARY_AUTH_AND_COOKIE),
+            body.into(),
+        )
     }
 
     /// A 200 response with the given content type.
-    pub(crate) fn content(content_type: &'static str, body: Bytes) -> Self {
-        build(200, content_type, true, Some(VARY_BOTH), body)
+    pub(crate) fn with_content_type(content_type: &'static str, body: Bytes) -> Self {
+        build(200, content_type, true, Some(VARY_AUTH_AND_COOKIE), body)
     }
 
     /// 204 for a successful deletion.
     pub(crate) fn deleted() -> Self {
-        Self::handler_text(204, "")
+        Self::plain_text(204, "")
     }
 
     /// 404 of a look-up: `No Machine matches the given query.`
     pub(crate) fn not_found(kind: &str) -> Self {
-        Self::handler_text(404, &format!("No {kind} matches the given query."))
+        Self::plain_text(404, &format!("No {kind} matches the given query."))
     }
 
     /// 401 for a call without usable credentials.
     pub(crate) fn login_needed() -> Self {
-        Self::handler_text(401, "Forbidden")
+        Self::plain_text(401, "Forbidden")
     }
 
     /// A plain-text error, as MAAS returns for an exception.
     pub(crate) fn error(status: u16, text: &str) -> Self {
         build(
             status,
-            TEXT_UTF8,
+            UTF8_TEXT_CONTENT_TYPE,
             false,
             Some("Cookie"),
             Bytes::copy_from_slice(text.as_bytes()),
@@ -151,10 +187,10 @@ impl Reply {
     }
 
     /// A failure after the request's own changes were committed; it bypasses the middleware that sets `Vary`.
-    pub(crate) fn late_error(status: u16, text: &str) -> Self {
+    pub(crate) fn post_commit_error(status: u16, text: &str) -> Self {
         let mut reply = build(
             status,
-            TEXT_UTF8,
+            UTF8_TEXT_CONTENT_TYPE,
             false,
             None,
             Bytes::copy_from_slice(text.as_bytes()),
@@ -165,7 +201,13 @@ impl Reply {
 
     /// 400 with messages by field.
     pub(crate) fn form_errors(errors: &Value) -> Self {
-        build(400, JSON, false, Some("Cookie"), to_bytes(errors))
+        build(
+            400,
+            JSON_CONTENT_TYPE,
+            false,
+            Some("Cookie"),
+            to_bytes(errors),
+        )
     }
 
     /// 400 from model validation, whose content type differs from that of form errors.
@@ -198,7 +240,7 @@ impl Reply {
     pub(crate) fn unknown_endpoint(path: &str) -> Self {
         build(
             404,
-            TEXT_UTF8,
+            UTF8_TEXT_CONTENT_TYPE,
             false,
             None,
             Bytes::from(format!("Unknown API endpoint: {path}.")),
@@ -207,7 +249,13 @@ impl Reply {
 
     /// 405 with the methods that are allowed.
     pub(crate) fn method_not_allowed(allow: &str) -> Self {
-        let mut reply = build(405, PAGE, true, Some(VARY_BOTH), Bytes::new());
+        let mut reply = build(
+            405,
+            HTML_CONTENT_TYPE,
+            true,
+            Some(VARY_AUTH_AND_COOKIE),
+            Bytes::new(),
+        );
         if let Ok(allow) = HeaderValue::from_str(allow) {
             reply.0.headers_mut().insert(header::ALLOW, allow);
         }
@@ -217,7 +265,13 @@ impl Reply {
     /// 401 with the reason why the signature was not accepted.
     pub(crate) fn oauth_error(reason: &str) -> Self {
         let text = format!("Authorization Error: {reason}");
-        let mut reply = build(401, PAGE, false, Some("Cookie"), Bytes::from(text));
+        let mut reply = build(
+            401,
+            HTML_CONTENT_TYPE,
+            false,
+            Some("Cookie"),
+            Bytes::from(text),
+        );
         reply.0.headers_mut().insert(
             header::WWW_AUTHENTICATE,
             HeaderValue::from_static("OAuth realm=\"OAuth\""),
@@ -229,7 +283,7 @@ impl Reply {
     pub(crate) fn conflict() -> Self {
         let page = "<html><head><title>Error: Conflict Error</title></head><body><h2>Conflict error. Try your request again, as it will most likely succeed.</h2></body></html>";
         let body = Bytes::from_static(page.as_bytes());
-        let mut reply = build(409, PAGE, false, None, body);
+        let mut reply = build(409, HTML_CONTENT_TYPE, false, None, body);
         reply.0.headers_mut().remove("x-frame-options");
         reply
             .0
@@ -239,8 +293,8 @@ impl Reply {
     }
 
     /// 302 to the user interface, which is where MAAS sends everything outside its API.
-    pub(crate) fn to_user_interface(path: &str) -> Self {
-        let mut reply = build(302, PAGE, false, Some("Cookie"), Bytes::new());
+    pub(crate) fn redirect_to_ui(path: &str) -> Self {
+        let mut reply = build(302, HTML_CONTENT_TYPE, false, Some("Cookie"), Bytes::new());
         let headers = reply.0.headers_mut();
         headers.remove("x-frame-options");
         let next: String = url::form_urlencoded::byte_serialize(path.as_bytes()).collect();
@@ -252,7 +306,13 @@ impl Reply {
 
     /// 410 for an API version that was retired.
     pub(crate) fn gone(text: &'static str) -> Self {
-        build(410, TEXT, false, None, Bytes::from_static(text.as_bytes()))
+        build(
+            410,
+            TEXT_CONTENT_TYPE,
+            false,
+            None,
+            Bytes::from_static(text.as_bytes()),
+        )
     }
 
     /// An error page from the nginx reverse proxy.
@@ -277,7 +337,7 @@ impl Reply {
 
 impl Reply {
     /// A response from a view outside the API handlers. It is the same for all users, so it has no `Vary` header.
-    pub(crate) fn plain_view(content_type: &'static str, text: &str) -> Self {
+    pub(crate) fn non_api_text(content_type: &'static str, text: &str) -> Self {
         let body = Bytes::copy_from_slice(text.as_bytes());
         build(200, content_type, false, None, body)
     }

@@ -8,16 +8,16 @@ use http::header;
 use jiff::Timestamp;
 use serde::Deserialize;
 
-use super::call::{Call, last};
+use super::call::{Call, last_value};
 use super::form::{Form, FormKind};
 use super::object::credential;
 use super::reply::{HandlerResult, Reply};
 use super::state::State;
 use super::{event, node_api, oauth, object, script_result, version};
 
-const BASE: &str = "/MAAS/api/2.0/";
+const API_BASE_PATH: &str = "/MAAS/api/2.0/";
 /// The request size limits of the nginx reverse proxy.
-const LINE_LIMIT: usize = 8 * 1024;
+const MAX_REQUEST_LINE_BYTES: usize = 8 * 1024;
 const BODY_LIMIT: usize = 10 * 1024 * 1024;
 
 /// An endpoint from MAAS's API description.
@@ -40,7 +40,7 @@ pub(crate) static ENDPOINTS: LazyLock<Vec<Endpoint>> = LazyLock::new(|| {
 });
 
 /// The API collections that contain nodes.
-const NODE_FAMILIES: [&str; 5] = [
+const NODE_COLLECTIONS: [&str; 5] = [
     "nodes/",
     "machines/",
     "devices/",
@@ -49,7 +49,7 @@ const NODE_FAMILIES: [&str; 5] = [
 ];
 
 /// Alternative paths that the API description omits.
-const ALIASES: [(&str, &str); 3] = [
+const PATH_ALIASES: [(&str, &str); 3] = [
     (
         "/MAAS/api/2.0/vlans/{vlan_id}/",
         "/MAAS/api/2.0/fabrics/{fabric_id}/vlans/{vid}/",
@@ -65,14 +65,14 @@ const ALIASES: [(&str, &str); 3] = [
 ];
 
 /// Endpoints that the API description omits.
-const UNLISTED: [(&str, &str); 2] = [
+const UNLISTED_ENDPOINTS: [(&str, &str); 2] = [
     ("PUT", "/MAAS/api/2.0/boot-resources/{id}/upload/{file_id}/"),
     ("GET", "/MAAS/api/2.0/images-sync-progress/"),
 ];
 
 /// All routes: described endpoints, aliases and unlisted endpoints.
 static ROUTES: LazyLock<Vec<Endpoint>> = LazyLock::new(|| {
-    let unlisted = UNLISTED.iter().map(|(method, path)| Endpoint {
+    let unlisted = UNLISTED_ENDPOINTS.iter().map(|(method, path)| Endpoint {
         resource: String::new(),
         handler: String::new(),
         login: true,
@@ -83,7 +83,7 @@ static ROUTES: LazyLock<Vec<Endpoint>> = LazyLock::new(|| {
         restful: true,
         action: String::new(),
     });
-    let aliases = ALIASES.iter().flat_map(|(alias, path)| {
+    let aliases = PATH_ALIASES.iter().flat_map(|(alias, path)| {
         ENDPOINTS
             .iter()
             .filter(|endpoint| endpoint.path == *path)
@@ -101,17 +101,21 @@ static ROUTES: LazyLock<Vec<Endpoint>> = LazyLock::new(|| {
 });
 
 /// Handles a request under `/MAAS`.
-pub(crate) fn answer(state: &mut State, parts: &http::request::Parts, body: &Bytes) -> Reply {
+pub(crate) fn handle_request(
+    state: &mut State,
+    parts: &http::request::Parts,
+    body: &Bytes,
+) -> Reply {
     let (method, target) = (parts.method.as_str(), parts.uri.path());
     let raw_query = parts.uri.query().unwrap_or_default();
-    if method.len() + target.len() + raw_query.len() > LINE_LIMIT {
+    if method.len() + target.len() + raw_query.len() > MAX_REQUEST_LINE_BYTES {
         return Reply::nginx_error(414, "414 Request-URI Too Large");
     }
     if body.len() > BODY_LIMIT {
         return Reply::nginx_error(413, "413 Request Entity Too Large");
     }
     let path = collapse_slashes(target);
-    let Some(rest) = path.strip_prefix(BASE) else {
+    let Some(rest) = path.strip_prefix(API_BASE_PATH) else {
         return if path == "/MAAS/accounts/authenticate/" {
             log_in(state, parts, body).unwrap_or_else(|refusal| refusal)
         } else {
@@ -119,13 +123,13 @@ pub(crate) fn answer(state: &mut State, parts: &http::request::Parts, body: &Byt
         };
     };
     if rest == "describe/" {
-        return version::describe(&origin(&parts.headers));
+        return version::describe_api(&request_origin(&parts.headers));
     }
-    handle(state, parts, body, &path, raw_query).unwrap_or_else(|refusal| refusal)
+    handle_api_request(state, parts, body, &path, raw_query).unwrap_or_else(|refusal| refusal)
 }
 
 /// The scheme, host and port that the client used, even if the region is behind a proxy.
-fn origin(headers: &http::HeaderMap) -> String {
+fn request_origin(headers: &http::HeaderMap) -> String {
     let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
     let scheme = text("x-forwarded-proto").unwrap_or("http");
     let host = text("x-forwarded-host").or_else(|| text("host"));
@@ -144,15 +148,15 @@ fn log_in(state: &mut State, parts: &http::request::Parts, body: &Bytes) -> Hand
 
 fn handle_non_api_path(path: &str) -> Reply {
     if path == "/MAAS/api/version/" {
-        return Reply::plain_view("text/plain", "2.0");
+        return Reply::non_api_text("text/plain", "2.0");
     }
     if path.starts_with("/MAAS/api/1.0/") {
         return Reply::gone("The 1.0 API is no longer available. Please use API version 2.0.");
     }
-    Reply::to_user_interface(path)
+    Reply::redirect_to_ui(path)
 }
 
-fn handle(
+fn handle_api_request(
     state: &mut State,
     parts: &http::request::Parts,
     body: &Bytes,
@@ -162,7 +166,7 @@ fn handle(
     let method = parts.method.as_str();
     let (endpoint_path, path_op) = split_op(path);
     let (template, arguments) =
-        find(&endpoint_path).ok_or_else(|| Reply::unknown_endpoint(path))?;
+        find_route(&endpoint_path).ok_or_else(|| Reply::unknown_endpoint(path))?;
     let query: Vec<(String, String)> = url::form_urlencoded::parse(raw_query.as_bytes())
         .into_owned()
         .collect();
@@ -181,14 +185,14 @@ fn handle(
     };
     let signed = oauth::SignedRequest {
         method,
-        url: format!("{}{path}", origin(&parts.headers)),
+        url: format!("{}{path}", request_origin(&parts.headers)),
         query: &query,
         form: match &form {
             Ok(form) if method == "POST" && form.kind == FormKind::Form => &form.fields,
             _ => &[],
         },
     };
-    let key = oauth::check(
+    let key = oauth::verify_signature(
         authorization,
         &signed,
         &state.keys,
@@ -218,7 +222,7 @@ fn handle(
 
     let mut form = form?;
     let op = path_op
-        .or_else(|| last(&query, "op").map(str::to_owned))
+        .or_else(|| last_value(&query, "op").map(str::to_owned))
         .or_else(|| {
             let in_form = form.kind == FormKind::Form && method == "POST";
             in_form.then(|| form.get("op").map(str::to_owned)).flatten()
@@ -246,21 +250,21 @@ fn handle(
         form,
         user,
     };
-    let short = template.strip_prefix(BASE).unwrap_or(template);
-    version::check_removed(state, &call, short)?;
+    let short = template.strip_prefix(API_BASE_PATH).unwrap_or(template);
+    version::reject_removed_endpoints(state, &call, short)?;
     let reply = dispatch(state, &call, short, method, op.as_deref())?;
-    finish(reply, &call)
+    apply_format_and_callback(reply, &call)
 }
 
 /// Applies the `format` and `callback` query parameters, which all endpoints accept.
-fn finish(reply: Reply, call: &Call) -> HandlerResult {
-    if let Some(format) = last(&call.query, "format").filter(|format| *format != "json") {
-        return Err(Reply::handler_text(
+fn apply_format_and_callback(reply: Reply, call: &Call) -> HandlerResult {
+    if let Some(format) = last_value(&call.query, "format").filter(|format| *format != "json") {
+        return Err(Reply::plain_text(
             400,
             &format!("Invalid output format specified '{format}'."),
         ));
     }
-    Ok(match last(&call.query, "callback") {
+    Ok(match last_value(&call.query, "callback") {
         Some(callback) if !callback.is_empty() => reply.with_jsonp_callback(callback),
         _ => reply,
     })
@@ -275,11 +279,14 @@ fn dispatch(
 ) -> HandlerResult {
     match (path, method, op) {
         ("version/", "GET", None) => version::read(state, call),
-        ("events/", "GET", Some("query")) => event::query(state, call),
+        ("events/", "GET", Some("query")) => event::query_events(state, call),
         ("installation-results/" | "commissioning-results/", "GET", None) => {
-            script_result::list_all(state, call)
+            script_result::list_legacy_results(state, call)
         }
-        _ if NODE_FAMILIES.iter().any(|family| path.starts_with(family)) => {
+        _ if NODE_COLLECTIONS
+            .iter()
+            .any(|family| path.starts_with(family)) =>
+        {
             node_api::dispatch(state, call, path, method, op)
         }
         _ => object::dispatch(state, call, path, method, op),
@@ -288,7 +295,7 @@ fn dispatch(
 
 /// 501 for a MAAS endpoint that the simulator does not implement.
 pub(crate) fn not_simulated(path: &str, method: &str, op: Option<&str>) -> Reply {
-    Reply::not_simulated(method, &format!("{BASE}{path}"), op)
+    Reply::not_simulated(method, &format!("{API_BASE_PATH}{path}"), op)
 }
 
 /// Splits a path such as `machines/op-allocate` into `machines/` and the operation `allocate`.
@@ -296,7 +303,7 @@ fn split_op(path: &str) -> (String, Option<String>) {
     if let Some((base, last)) = path.rsplit_once('/')
         && let Some(op) = last.strip_prefix("op-")
     {
-        let base = if find(base).is_some() {
+        let base = if find_route(base).is_some() {
             base.to_owned()
         } else {
             format!("{base}/")
@@ -307,7 +314,7 @@ fn split_op(path: &str) -> (String, Option<String>) {
 }
 
 /// Returns the template that matches a path, and the values of its placeholders.
-fn find(path: &str) -> Option<(&'static str, Vec<String>)> {
+fn find_route(path: &str) -> Option<(&'static str, Vec<String>)> {
     /// Each route has the prefix before its first placeholder, which rules out most routes without parsing the path.
     static TEMPLATES: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
         let mut templates: Vec<&str> = ROUTES.iter().map(|route| &*route.path).collect();
@@ -335,7 +342,7 @@ fn match_template(template: &str, path: &str) -> Option<Vec<String>> {
             .is_some_and(|rest| rest.starts_with('{'))
         {
             let inner = path.strip_prefix(greedy)?.strip_suffix('/')?;
-            return (!inner.is_empty()).then(|| vec![decode(inner)]);
+            return (!inner.is_empty()).then(|| vec![percent_decode(inner)]);
         }
     }
     let (wanted, given): (Vec<&str>, Vec<&str>) =
@@ -349,7 +356,7 @@ fn match_template(template: &str, path: &str) -> Option<Vec<String>> {
             if given.is_empty() {
                 return None;
             }
-            arguments.push(decode(given));
+            arguments.push(percent_decode(given));
         } else if wanted != given {
             return None;
         }
@@ -357,7 +364,7 @@ fn match_template(template: &str, path: &str) -> Option<Vec<String>> {
     Some(arguments)
 }
 
-fn decode(part: &str) -> String {
+fn percent_decode(part: &str) -> String {
     percent_encoding::percent_decode_str(part)
         .decode_utf8_lossy()
         .into_owned()

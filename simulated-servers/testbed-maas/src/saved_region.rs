@@ -28,7 +28,7 @@ impl SavedObject {
 impl From<Map<String, Value>> for SavedObject {
     fn from(mut fields: Map<String, Value>) -> Self {
         if fields.contains_key("system_id") {
-            shorten(&mut fields);
+            compact_node_fields(&mut fields);
         }
         Self(Value::Object(fields).to_string().into())
     }
@@ -41,7 +41,7 @@ impl<'de> Deserialize<'de> for SavedObject {
 }
 
 /// Node fields that embed another object, which can be looked up by ID.
-const REFERENCES: [&str; 7] = [
+const EMBEDDED_OBJECT_FIELDS: [&str; 7] = [
     "boot_disk",
     "boot_interface",
     "domain",
@@ -52,18 +52,18 @@ const REFERENCES: [&str; 7] = [
 ];
 
 /// Reduces embedded objects to their ID and name, and removes duplicated data.
-fn shorten(fields: &mut Map<String, Value>) {
+fn compact_node_fields(fields: &mut Map<String, Value>) {
     fields.remove("blockdevice_set");
     for (name, value) in fields {
-        let is_reference = REFERENCES.contains(&&**name);
+        let is_reference = EMBEDDED_OBJECT_FIELDS.contains(&&**name);
         match value {
             Value::Object(inner) if is_reference => {
                 inner.retain(|name, _| name == "id" || name == "name");
             }
-            Value::Object(inner) => shorten(inner),
+            Value::Object(inner) => compact_node_fields(inner),
             Value::Array(items) => {
                 let inner = items.iter_mut().filter_map(Value::as_object_mut);
-                inner.for_each(shorten);
+                inner.for_each(compact_node_fields);
             }
             _ => {}
         }
@@ -107,7 +107,7 @@ impl SavedRegion {
         }
         // Count the machines without loading them into memory.
         let Size { machines } = serde_json::from_slice(text).map_err(TestbedError::Region)?;
-        crate::check_size(machines.len())?;
+        crate::check_machine_count(machines.len())?;
         serde_json::from_slice(text).map_err(TestbedError::Region)
     }
 
@@ -162,9 +162,9 @@ impl From<Map<String, Value>> for SavedRegion {
 
 impl<'de> Deserialize<'de> for SavedRegion {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Lists;
+        struct SavedRegionVisitor;
 
-        impl<'de> Visitor<'de> for Lists {
+        impl<'de> Visitor<'de> for SavedRegionVisitor {
             type Value = SavedRegion;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -184,6 +184,6 @@ impl<'de> Deserialize<'de> for SavedRegion {
             }
         }
 
-        deserializer.deserialize_map(Lists)
+        deserializer.deserialize_map(SavedRegionVisitor)
     }
 }

@@ -3,32 +3,32 @@
 use base64::Engine as _;
 use serde_json::{Map, Value, json};
 
-use super::call::{Call, all, last};
+use super::call::{Call, all_values, last_value};
 use super::node::Node;
-use super::node_view::result_name;
+use super::node_view::script_status_name;
 use super::reply::{HandlerResult, Reply};
 use super::script_run::{
-    ABORTED, COMMISSIONING, FAILED, HARDWARE_SCRIPT, INSTALLATION, KINDS, PASSED, PENDING, RELEASE,
-    ScriptResult, ScriptSet, TESTING, combined_status,
+    ABORTED, COMMISSIONING, FAILED, HARDWARE_SCRIPT, INSTALLATION, PASSED, PENDING, RELEASE,
+    SCRIPT_TYPES, ScriptResult, ScriptSet, TESTING, combined_status,
 };
 use super::state::State;
 use super::{archive, resources};
-use crate::clock::timestamp;
+use crate::clock::timestamp_from_micros;
 
 /// Formats a timestamp as in RFC 2822.
-pub(crate) fn stamp(micros: i64) -> String {
-    timestamp(micros)
+pub(crate) fn format_rfc2822(micros: i64) -> String {
+    timestamp_from_micros(micros)
         .strftime("%a, %d %b %Y %H:%M:%S +0000")
         .to_string()
 }
 
 /// The output of a script run.
-fn output(node: &Node, result: &ScriptResult) -> String {
+fn script_output(node: &Node, result: &ScriptResult) -> String {
     match result.script.name.as_str() {
         _ if let Some(output) = &result.output => output.to_string(),
-        HARDWARE_SCRIPT if result.status == PASSED => resources::printed(node),
+        HARDWARE_SCRIPT if result.status == PASSED => resources::hardware_script_output(node),
         _ if result.script.kind == INSTALLATION && result.status == FAILED => {
-            format!("{}\n", node.text("error_description"))
+            format!("{}\n", node.text_field("error_description"))
         }
         _ => String::new(),
     }
@@ -47,14 +47,14 @@ fn exit_status(result: &ScriptResult) -> Option<i64> {
 }
 
 /// The script's parameters with their values. An unresolved disk or interface is `all`.
-fn parameters(node: &Node, result: &ScriptResult) -> Map<String, Value> {
+fn script_parameters(node: &Node, result: &ScriptResult) -> Map<String, Value> {
     let mut parameters = result.script.parameters.clone();
     for parameter in parameters.values_mut() {
         let value = match parameter["type"].as_str() {
             Some("storage") => {
                 let disk = result.disk.and_then(|id| node.storage.device(id));
                 disk.map(|disk| {
-                    let rendered = json!(node.storage_view().device(disk));
+                    let rendered = json!(node.storage_view().render_device(disk));
                     let fields = ["id", "name", "model", "serial", "id_path"];
                     let fields = fields.map(|field| (field.to_owned(), rendered[field].clone()));
                     Value::Object(fields.into_iter().collect())
@@ -96,19 +96,19 @@ fn result_json(node: &Node, set: &ScriptSet, result: &ScriptResult, with_output:
     let script = &result.script;
     #[allow(clippy::cast_precision_loss)]
     let seconds = |micros: i64| json!(micros as f64 / 1e6);
-    let ended = result.ended.map(stamp);
+    let ended = result.ended.map(format_rfc2822);
     let time = result.ended.map_or_else(|| "".into(), seconds);
     let mut json = json!({
-        "id": result.id, "name": script.name, "status": result.status, "status_name": result_name(result.status),
-        "created": stamp(set.created), "updated": stamp(result.updated), "exit_status": exit_status(result),
+        "id": result.id, "name": script.name, "status": result.status, "status_name": script_status_name(result.status),
+        "created": format_rfc2822(set.created), "updated": format_rfc2822(result.updated), "exit_status": exit_status(result),
         "started": ended, "ended": ended, "starttime": time, "endtime": time,
         "runtime": if result.ended.is_some() { "0:00:00" } else { "" },
-        "estimated_runtime": estimated_runtime(node, result), "parameters": parameters(node, result),
+        "estimated_runtime": estimated_runtime(node, result), "parameters": script_parameters(node, result),
         "script_id": Some(script.id).filter(|id| *id > 0),
         "script_revision_id": script.version.filter(|_| script.name == HARDWARE_SCRIPT), "suppressed": result.suppressed,
     });
     if with_output {
-        let output = base64(&output(node, result));
+        let output = base64(&script_output(node, result));
         // The installation log has only combined output.
         let printed = if script.kind == INSTALLATION {
             ""
@@ -135,10 +135,10 @@ struct ResultFilter<'c> {
 }
 
 impl<'c> ResultFilter<'c> {
-    fn read(parameter: impl Fn(&str) -> Option<&'c str>) -> Result<Self, Reply> {
+    fn from_parameters(parameter: impl Fn(&str) -> Option<&'c str>) -> Result<Self, Reply> {
         let filters = parameter("filters").into_iter();
         let hardware_type = match parameter("hardware_type") {
-            Some(name) => Some(hardware_type(name)?),
+            Some(name) => Some(parse_hardware_type(name)?),
             None => None,
         };
         Ok(Self {
@@ -150,7 +150,7 @@ impl<'c> ResultFilter<'c> {
     }
 
     fn from_query(call: &'c Call) -> Result<Self, Reply> {
-        Self::read(|name| last(&call.query, name))
+        Self::from_parameters(|name| last_value(&call.query, name))
     }
 
     fn includes(&self, result: &ScriptResult) -> bool {
@@ -175,8 +175,8 @@ impl<'c> ResultFilter<'c> {
     }
 }
 
-fn hardware_type(name: &str) -> Result<u64, Reply> {
-    const NAMES: [&[&str]; 6] = [
+fn parse_hardware_type(name: &str) -> Result<u64, Reply> {
+    const HARDWARE_TYPE_NAMES: [&[&str]; 6] = [
         &["node", "machine", "controller", "other", "generic"],
         &["cpu", "processor"],
         &["memory", "ram"],
@@ -185,18 +185,20 @@ fn hardware_type(name: &str) -> Result<u64, Reply> {
         &["gpu", "graphics"],
     ];
     let refusal = match name.parse() {
-        Ok(number) if number < NAMES.len() as u64 => return Ok(number),
+        Ok(number) if number < HARDWARE_TYPE_NAMES.len() as u64 => return Ok(number),
         Ok(_) => "Invalid hardware type numeric value.",
         Err(_) => "Hardware type must be node, cpu, memory, storage, or gpu",
     };
     let name = name.to_ascii_lowercase();
-    let number = (0..).zip(NAMES).find(|(_, names)| names.contains(&&*name));
+    let number = (0..)
+        .zip(HARDWARE_TYPE_NAMES)
+        .find(|(_, names)| names.contains(&&*name));
     number
         .map(|(number, _)| number)
         .ok_or_else(|| Reply::error(400, refusal))
 }
 
-fn set_json(node: &Node, set: &ScriptSet, choice: &ResultFilter<'_>) -> Value {
+fn script_set_json(node: &Node, set: &ScriptSet, choice: &ResultFilter<'_>) -> Value {
     let (id, system_id, status) = (set.id, node.system_id(), combined_status(&set.results));
     let results = choice.matching_results(set).into_iter();
     let results = results.map(|result| result_json(node, set, result, choice.with_output));
@@ -215,20 +217,20 @@ fn set_json(node: &Node, set: &ScriptSet, choice: &ResultFilter<'_>) -> Value {
         )
     });
     json!({
-        "id": id, "system_id": system_id, "type": set.kind, "type_name": kind_name(set), "status": status,
-        "status_name": result_name(status), "started": started.map(stamp), "ended": ended.map(stamp),
-        "runtime": runtime.unwrap_or_default(), "last_ping": set.last_ping.map(stamp), "results": results.collect::<Vec<_>>(),
+        "id": id, "system_id": system_id, "type": set.kind, "type_name": result_type_name(set), "status": status,
+        "status_name": script_status_name(status), "started": started.map(format_rfc2822), "ended": ended.map(format_rfc2822),
+        "runtime": runtime.unwrap_or_default(), "last_ping": set.last_ping.map(format_rfc2822), "results": results.collect::<Vec<_>>(),
         "resource_uri": format!("/MAAS/api/2.0/nodes/{system_id}/results/{id}/"),
     })
 }
 
-fn kind_name(set: &ScriptSet) -> &'static str {
-    let kind = KINDS.iter().find(|(kind, ..)| *kind == set.kind);
+fn result_type_name(set: &ScriptSet) -> &'static str {
+    let kind = SCRIPT_TYPES.iter().find(|(kind, ..)| *kind == set.kind);
     kind.map_or("", |(_, name, _)| name)
 }
 
 /// Parses a result type from its code or name.
-fn kind(wanted: &str) -> Result<u64, Reply> {
+fn parse_result_type(wanted: &str) -> Result<u64, Reply> {
     match wanted {
         "test" | "testing" => Ok(TESTING),
         "commission" | "commissioning" => Ok(COMMISSIONING),
@@ -244,26 +246,30 @@ fn kind(wanted: &str) -> Result<u64, Reply> {
 
 pub(crate) fn list(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
-    let wanted = last(&call.query, "type").map(kind).transpose()?;
+    let wanted = last_value(&call.query, "type")
+        .map(parse_result_type)
+        .transpose()?;
     let choice = ResultFilter::from_query(call)?;
     let sets = node.results.iter();
     let mut sets: Vec<_> = sets
         .filter(|set| wanted.is_none_or(|kind| set.kind == kind))
         .collect();
     sets.sort_by_key(|set| (set.kind, set.id));
-    let sets = sets.into_iter().map(|set| set_json(node, set, &choice));
+    let sets = sets
+        .into_iter()
+        .map(|set| script_set_json(node, set, &choice));
     Ok(Reply::json(&sets.collect::<Vec<_>>()))
 }
 
 /// Returns the index of the script set in the path, given by ID or as `current-<type>`.
-fn find(node: &Node, call: &Call) -> Result<usize, Reply> {
-    let named = call.argument(1);
-    let current = KINDS.iter().find(|(kind, name, _)| {
+fn find_script_set_index(node: &Node, call: &Call) -> Result<usize, Reply> {
+    let named = call.path_argument(1);
+    let current = SCRIPT_TYPES.iter().find(|(kind, name, _)| {
         *kind != RELEASE && named.strip_prefix("current-") == Some(&*name.to_ascii_lowercase())
     });
     let id = match current {
         Some((kind, ..)) => {
-            let set = node.current_set(*kind).map(|set| set.id);
+            let set = node.current_script_set(*kind).map(|set| set.id);
             set.ok_or_else(|| {
                 let named = named.replace('-', " ");
                 let message = format!("No {named} script set exists for this node.");
@@ -283,8 +289,8 @@ fn find(node: &Node, call: &Call) -> Result<usize, Reply> {
 
 pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
-    let set = &node.results[find(node, call)?];
-    Ok(Reply::json(&set_json(
+    let set = &node.results[find_script_set_index(node, call)?];
+    Ok(Reply::json(&script_set_json(
         node,
         set,
         &ResultFilter::from_query(call)?,
@@ -292,9 +298,9 @@ pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> HandlerResult {
 }
 
 pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let place = find(&state.nodes[at], call)?;
-    let choice = ResultFilter::read(|name| call.form.get(name))?;
-    let suppressed = call.flag("suppressed")?;
+    let place = find_script_set_index(&state.nodes[at], call)?;
+    let choice = ResultFilter::from_parameters(|name| call.form.get(name))?;
+    let suppressed = call.form_flag("suppressed")?;
     let now = state.now;
     let node = &mut state.nodes[at];
     if call.form.get("suppressed").is_some() {
@@ -304,18 +310,22 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
             result.updated = now;
         }
     }
-    Ok(Reply::json(&set_json(node, &node.results[place], &choice)))
+    Ok(Reply::json(&script_set_json(
+        node,
+        &node.results[place],
+        &choice,
+    )))
 }
 
 /// Deletes a script set, except the current commissioning or installation set. An earlier testing set replaces the
 /// current one.
 pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
-    let place = find(node, call)?;
+    let place = find_script_set_index(node, call)?;
     let set = &node.results[place];
-    let is_current = node.current_set(set.kind).map(|own| own.id) == Some(set.id);
+    let is_current = node.current_script_set(set.kind).map(|own| own.id) == Some(set.id);
     if is_current && set.kind != TESTING {
-        let (kind, fqdn) = (kind_name(set).to_ascii_lowercase(), state.fqdn(node));
+        let (kind, fqdn) = (result_type_name(set).to_ascii_lowercase(), state.fqdn(node));
         let message = format!("Unable to delete the current {kind} script set for node: {fqdn}");
         return Err(Reply::error(400, &message));
     }
@@ -332,11 +342,11 @@ pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> HandlerResult
 /// `op=download`: the output of the scripts in one archive, or as text.
 pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
-    let set = &node.results[find(node, call)?];
+    let set = &node.results[find_script_set_index(node, call)?];
     let choice = ResultFilter::from_query(call)?;
-    let file_type = last(&call.query, "filetype").unwrap_or("txt");
+    let file_type = last_value(&call.query, "filetype").unwrap_or("txt");
     let is_text = file_type == "txt";
-    let printed = last(&call.query, "output").unwrap_or("combined");
+    let printed = last_value(&call.query, "output").unwrap_or("combined");
     let endings: &[&str] = match printed {
         "combined" => &[""],
         "stdout" => &[".out"],
@@ -362,14 +372,14 @@ pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> HandlerResu
             files.push((
                 title,
                 if is_printed {
-                    output(node, result)
+                    script_output(node, result)
                 } else {
                     String::new()
                 },
             ));
         }
     }
-    let text = |text: String| Ok(Reply::content("application/binary", text.into()));
+    let text = |text: String| Ok(Reply::with_content_type("application/binary", text.into()));
     match (file_type, files.as_slice()) {
         // A single file has no heading, so that it can be piped.
         ("txt", [(_, content)]) => text(content.clone()),
@@ -381,13 +391,16 @@ pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> HandlerResu
             text(texts.collect())
         }
         ("tar.xz", files) => {
-            let kind = kind_name(set).to_ascii_lowercase();
+            let kind = result_type_name(set).to_ascii_lowercase();
             let folder = format!("{}-{kind}-{}", node.hostname(), set.id);
             let files = files.iter();
             let files =
                 files.map(|(title, content)| (format!("{folder}/{title}"), content.as_bytes()));
             let archive = archive::tar_xz(files);
-            Ok(Reply::content("application/x-tar", archive.into()))
+            Ok(Reply::with_content_type(
+                "application/x-tar",
+                archive.into(),
+            ))
         }
         _ => {
             let message = format!("Unknown filetype \"{file_type}\" must be txt or tar.xz");
@@ -398,31 +411,34 @@ pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> HandlerResu
 
 /// `installation-results/` and `commissioning-results/`: the finished results of the current sets, in the legacy
 /// format.
-pub(crate) fn list_all(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn list_legacy_results(state: &State, call: &Call) -> HandlerResult {
     let user = call.user()?;
-    let (ids, names) = (all(&call.query, "system_id"), all(&call.query, "name"));
-    let wanted = last(&call.query, "result_type");
+    let (ids, names) = (
+        all_values(&call.query, "system_id"),
+        all_values(&call.query, "name"),
+    );
+    let wanted = last_value(&call.query, "result_type");
     let mut found = Vec::new();
     for node in state.nodes.iter().filter(|node| node.is_visible_to(user)) {
         let system_id = node.system_id();
         if !ids.is_empty() && !ids.contains(&system_id) {
             continue;
         }
-        let sets = KINDS
+        let sets = SCRIPT_TYPES
             .iter()
-            .filter_map(|(kind, ..)| node.current_set(*kind));
+            .filter_map(|(kind, ..)| node.current_script_set(*kind));
         for set in sets.filter(|set| wanted.is_none_or(|kind| set.kind.to_string() == kind)) {
             for result in &set.results {
                 let name = result.script.name.as_str();
                 let is_over = result.status != PENDING && result.status <= ABORTED;
                 if is_over && (names.is_empty() || names.contains(&name)) {
                     let at = |micros: i64| {
-                        timestamp(micros)
+                        timestamp_from_micros(micros)
                             .strftime("%Y-%m-%dT%H:%M:%S.%3fZ")
                             .to_string()
                     };
                     found.push(json!({
-                        "id": result.id, "name": name, "node": { "system_id": system_id }, "data": base64(&output(node, result)),
+                        "id": result.id, "name": name, "node": { "system_id": system_id }, "data": base64(&script_output(node, result)),
                         "script_result": exit_status(result), "result_type": set.kind,
                         "created": at(set.created), "updated": at(result.updated),
                         "resource_uri": "/MAAS/api/2.0/commissioning-scripts/",

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use serde_json::{Map, Value};
 
 use super::event::Level;
-use super::network::Mode;
+use super::network::LinkMode;
 use super::node::Node;
-use super::node_view::{RESULTS, result_name};
+use super::node_view::{SCRIPT_STATUS_FIELDS, script_status_name};
 use super::object::script::SCRIPT;
-use super::state::{State, items};
+use super::state::{State, array_items};
 
 /// The script properties that a run needs.
 #[derive(Debug, Default)]
@@ -34,7 +34,7 @@ impl Script {
     fn new(state: &State, rendered: &Value) -> Self {
         let number = |field: &str| rendered[field].as_u64().unwrap_or_default();
         let text = |field: &str| rendered[field].as_str().unwrap_or_default().to_owned();
-        let tags = items(&rendered["tags"]).iter();
+        let tags = array_items(&rendered["tags"]).iter();
         let mut parameters = rendered["parameters"]
             .as_object()
             .cloned()
@@ -102,7 +102,7 @@ pub(crate) const TESTING: u64 = 2;
 pub(crate) const RELEASE: u64 = 3;
 
 /// Script types: code, name, and the node field that holds the current set's ID, if any.
-pub(crate) const KINDS: [(u64, &str, &str); 4] = [
+pub(crate) const SCRIPT_TYPES: [(u64, &str, &str); 4] = [
     (
         COMMISSIONING,
         "Commissioning",
@@ -166,7 +166,7 @@ pub(crate) struct ScriptSet {
 /// Returns the combined status of several results, ignoring suppressed results.
 pub(crate) fn combined_status<'r>(results: impl IntoIterator<Item = &'r ScriptResult>) -> i64 {
     // Statuses by precedence, unfinished before failed, each with the combined status that it produces.
-    const ORDER: [(i64, i64); 10] = [
+    const STATUS_PRECEDENCE: [(i64, i64); 10] = [
         (1, 1),
         (10, 1),
         (7, 1),
@@ -183,9 +183,13 @@ pub(crate) fn combined_status<'r>(results: impl IntoIterator<Item = &'r ScriptRe
         return UNKNOWN;
     }
     let counted = results.filter(|result| !result.suppressed);
-    let place = |result: &ScriptResult| ORDER.iter().position(|(own, _)| *own == result.status);
+    let place = |result: &ScriptResult| {
+        STATUS_PRECEDENCE
+            .iter()
+            .position(|(own, _)| *own == result.status)
+    };
     let worst = counted.filter_map(place).min();
-    worst.map_or(PASSED, |place| ORDER[place].1)
+    worst.map_or(PASSED, |place| STATUS_PRECEDENCE[place].1)
 }
 
 impl Node {
@@ -206,7 +210,7 @@ impl Node {
     }
 
     /// The status codes for commissioning, all tests, and the CPU, memory, storage, network, interface and other tests.
-    pub(crate) fn result_codes(&self) -> [i64; 8] {
+    pub(crate) fn script_status_codes(&self) -> [i64; 8] {
         let latest = self.latest_results();
         let of = |kind: u64, hardware_type: Option<u64>| {
             let results = latest.iter().copied();
@@ -229,21 +233,21 @@ impl Node {
     }
 
     /// The current script set of one type.
-    pub(crate) fn current_set(&self, kind: u64) -> Option<&ScriptSet> {
-        let field = KINDS.iter().find(|(own, ..)| *own == kind)?.2;
+    pub(crate) fn current_script_set(&self, kind: u64) -> Option<&ScriptSet> {
+        let field = SCRIPT_TYPES.iter().find(|(own, ..)| *own == kind)?.2;
         let id = self.own.get(field).and_then(Value::as_u64)?;
         self.results.iter().find(|set| set.id == id)
     }
 
     /// Whether tests are still to run.
     pub(crate) fn has_tests_left(&self) -> bool {
-        let set = self.current_set(TESTING);
+        let set = self.current_script_set(TESTING);
         set.is_some_and(|set| set.results.iter().any(|result| result.status == PENDING))
     }
 
     /// The script name and disk ID of each destructive test in the current set.
     pub(crate) fn destructive_tests(&self) -> Vec<(String, u64)> {
-        let results = self.current_set(TESTING).into_iter();
+        let results = self.current_script_set(TESTING).into_iter();
         results
             .flat_map(|set| &set.results)
             .filter(|result| result.script.is_destructive)
@@ -263,13 +267,13 @@ impl Node {
         let interfaces = self.network.interfaces.iter();
         interfaces
             .filter(|own| own.enabled && self.network.children(own.id).next().is_none())
-            .filter(|own| own.links.iter().any(|link| link.mode != Mode::LinkUp))
+            .filter(|own| own.links.iter().any(|link| link.mode != LinkMode::LinkUp))
             .map(|own| own.id)
             .collect()
     }
 
     /// The display name of a result: the script, and its disk or interface.
-    fn title(&self, result: &ScriptResult) -> String {
+    fn result_title(&self, result: &ScriptResult) -> String {
         let name = &result.script.name;
         let disk = result.disk.and_then(|id| self.storage.device(id));
         let interface = result.interface.and_then(|id| self.network.interface(id));
@@ -287,7 +291,7 @@ impl State {
         let mut known = self.scripts.borrow_mut();
         let changes = self.store.changes;
         if known.as_ref().is_none_or(|(seen, _)| *seen != changes) {
-            let rendered = self.all(&SCRIPT).iter();
+            let rendered = self.objects_of(&SCRIPT).iter();
             let mut scripts: Vec<_> = rendered
                 .map(|rendered| Arc::new(Script::new(self, rendered)))
                 .collect();
@@ -383,7 +387,7 @@ impl State {
 
     /// Rebuilds the script results of the recorded nodes, in their original order.
     pub(crate) fn rebuild_recorded_results(&mut self) {
-        let current = |node: &Node| node.own.get(KINDS[0].2).and_then(Value::as_u64);
+        let current = |node: &Node| node.own.get(SCRIPT_TYPES[0].2).and_then(Value::as_u64);
         let mut order: Vec<(u64, usize)> = (0..self.nodes.len())
             .filter_map(|at| Some((current(&self.nodes[at])?, at)))
             .collect();
@@ -413,7 +417,7 @@ impl State {
                 let id = self.start_scripts(at, kind, is_wanted, None);
                 let now = self.now;
                 let node = &mut self.nodes[at];
-                let field = KINDS.iter().find(|(own, ..)| *own == kind);
+                let field = SCRIPT_TYPES.iter().find(|(own, ..)| *own == kind);
                 node.set(field.map_or("", |kind| kind.2), id);
                 for result in node.results.iter_mut().flat_map(|set| &mut set.results) {
                     // In the recorded region, hardware was detected before the machines' statuses were set.
@@ -426,13 +430,16 @@ impl State {
             }
         }
         for node in &mut self.nodes {
-            node.own
-                .retain(|field, _| RESULTS.iter().all(|(result, _)| result != field));
+            node.own.retain(|field, _| {
+                SCRIPT_STATUS_FIELDS
+                    .iter()
+                    .all(|(result, _)| result != field)
+            });
         }
     }
 
     /// Finishes the latest script set of a type. In a failed commissioning, only the hardware script fails.
-    pub(crate) fn end_scripts(&mut self, at: usize, kind: u64, status: i64) {
+    pub(crate) fn finish_script_set(&mut self, at: usize, kind: u64, status: i64) {
         let now = self.now;
         let mut failing = match kind {
             TESTING => self.failing_tests.get_mut(self.nodes[at].hostname()),
@@ -462,13 +469,16 @@ impl State {
             changed.push(result.clone());
         }
         for result in changed {
-            let (title, name) = (self.nodes[at].title(&result), result_name(result.status));
+            let (title, name) = (
+                self.nodes[at].result_title(&result),
+                script_status_name(result.status),
+            );
             if result.status == PASSED {
                 let description = format!("{title} changed status from 'Pending' to '{name}'");
-                self.event(at, Level::Debug, "Script result", &description, None);
+                self.log_event(at, Level::Debug, "Script result", &description, None);
             } else {
                 let description = format!("{title} {}", name.to_lowercase());
-                self.event(at, Level::Info, "Script", &description, None);
+                self.log_event(at, Level::Info, "Script", &description, None);
             }
         }
     }

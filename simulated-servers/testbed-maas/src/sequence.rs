@@ -46,13 +46,13 @@ impl Sequences {
     }
 
     /// A random MAC address of this manufacturer.
-    pub(crate) fn mac(&mut self, manufacturer: &str) -> String {
+    pub(crate) fn random_mac(&mut self, manufacturer: &str) -> String {
         let [a, b, c, _] = self.rng.u32(..).to_be_bytes();
         format!("{manufacturer}:{a:02x}:{b:02x}:{c:02x}")
     }
 
     /// Generates a random string from these characters.
-    pub(crate) fn text(&mut self, letters: &[u8], length: usize) -> String {
+    pub(crate) fn random_string(&mut self, letters: &[u8], length: usize) -> String {
         (0..length)
             .map(|_| char::from(letters[self.rng.usize(..letters.len())]))
             .collect()

@@ -9,9 +9,9 @@ use serde_json::{Map, Value, json};
 
 use super::event::Event;
 use super::node::{HardwareFault, Kind, Node, Nodes};
-use super::node_form::blank;
-use super::oauth::{Key, Nonces, User};
-use super::object::boot_resource::Uploads;
+use super::node_form::default_node_fields;
+use super::oauth::{ApiKey, Nonces, User};
+use super::object::boot_resource::UploadHashes;
 use super::object::boot_source;
 use super::object::kinds::{DOMAIN, POOL, USER, ZONE};
 use super::object::store::Store;
@@ -20,7 +20,7 @@ use super::script_run::Script;
 use super::sequence::Sequences;
 use super::status::Status;
 use super::storage::BlockDevice;
-use super::{Beginning, Changes, Timings, recorded};
+use super::{Beginning, ChangePublisher, Timings, recorded};
 use crate::{Notice, TestbedError};
 
 macro_rules! inventory {
@@ -31,7 +31,7 @@ macro_rules! inventory {
 
 /// The action that runs when a timer fires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Action {
+pub(crate) enum TimerAction {
     PowerOn,
     PowerOff,
     PowerFailed,
@@ -55,9 +55,9 @@ pub(crate) enum Action {
     Removed,
 }
 
-impl Action {
+impl TimerAction {
     /// Whether the timer still fires after the status of the machine has changed.
-    fn outlasts_status(self) -> bool {
+    fn survives_status_change(self) -> bool {
         matches!(self, Self::PowerQueried | Self::TestSystemOff)
     }
 }
@@ -70,7 +70,7 @@ const RELEASE_TIMEOUT: Duration = Duration::from_secs(300);
 pub(crate) struct Timer {
     pub(crate) system_id: String,
     pub(crate) status_generation: u64,
-    pub(crate) act: Action,
+    pub(crate) act: TimerAction,
 }
 
 /// A failure or duration that a test injected for one machine's deployments.
@@ -101,8 +101,8 @@ pub(crate) struct State {
     pub(crate) store: Store,
     /// Parsed scripts, cached with the store's change count, because thousands of nodes share them.
     pub(crate) scripts: RefCell<Option<(u64, Vec<Arc<Script>>)>>,
-    pub(crate) uploads: Uploads,
-    pub(crate) keys: Vec<Key>,
+    pub(crate) uploads: UploadHashes,
+    pub(crate) keys: Vec<ApiKey>,
     pub(crate) nonces: Nonces,
     pub(crate) events: Vec<Event>,
     pub(crate) last_event: u64,
@@ -124,12 +124,12 @@ pub(crate) struct State {
     pub(crate) rng: fastrand::Rng,
     /// The URIs of the objects that existed at startup.
     pub(crate) initial_uris: HashSet<String>,
-    pub(crate) changes: Changes,
+    pub(crate) changes: ChangePublisher,
     pub(crate) rescheduled: Arc<Notice>,
 }
 
 /// The API keys of `admin`, `user1` and `user2`, in the format `consumer:token:secret`.
-const KEYS: [(&str, &str); 3] = [
+const INITIAL_API_KEYS: [(&str, &str); 3] = [
     ("admin", super::ADMIN_KEY),
     ("user1", super::USER1_KEY),
     ("user2", super::USER2_KEY),
@@ -137,9 +137,9 @@ const KEYS: [(&str, &str); 3] = [
 
 /// Gives the recorded rack controller a NIC and running services, so that it can serve DHCP. It never ran in the
 /// recorded region.
-fn connect_rack(json: &mut Map<String, Value>) {
+fn bring_rack_online(json: &mut Map<String, Value>) {
     let nics = json.entry("interface_set").or_insert(Value::Null);
-    if items(nics).is_empty() {
+    if array_items(nics).is_empty() {
         *nics = json!([{
             "id": 82, "name": "eth0", "type": "physical", "mac_address": "52:54:00:ff:00:01", "enabled": true,
             "vlan": {"id": 5001}, "links": [{"id": 1, "mode": "static", "ip_address": "10.10.0.2", "subnet": {"id": 1}}],
@@ -157,11 +157,13 @@ fn connect_rack(json: &mut Map<String, Value>) {
 
 /// Returns the recorded machines. They are parsed only once, because a test suite starts hundreds of regions.
 fn recorded_machines() -> Result<Vec<Node>, serde_json::Error> {
-    static READ: Mutex<Vec<Node>> = Mutex::new(Vec::new());
-    let mut read = READ.lock().unwrap_or_else(PoisonError::into_inner);
+    static PARSED_MACHINES: Mutex<Vec<Node>> = Mutex::new(Vec::new());
+    let mut read = PARSED_MACHINES
+        .lock()
+        .unwrap_or_else(PoisonError::into_inner);
     if read.is_empty() {
         let machines: Vec<Map<String, Value>> = serde_json::from_str(inventory!("machines"))?;
-        read.extend(machines.into_iter().map(recorded::node));
+        read.extend(machines.into_iter().map(recorded::parse_node));
     }
     Ok(read.clone())
 }
@@ -170,13 +172,14 @@ impl State {
     pub(crate) fn from_inventory(
         now: i64,
         beginning: Beginning,
-        changes: Changes,
+        changes: ChangePublisher,
         rescheduled: Arc<Notice>,
     ) -> Result<Self, TestbedError> {
         let mut objects = serde_json::from_str::<Map<String, Value>>(inventory!("objects"))?;
         let mut nodes = Nodes::default();
         let region = beginning.region;
-        let given = Kind::ALL.map(|kind| (kind, region.list(&format!("{}/", kind.family()))));
+        let given =
+            Kind::ALL.map(|kind| (kind, region.list(&format!("{}/", kind.api_collection()))));
         let is_given = |node: &Node| {
             let mut given = given.iter();
             given.any(|(kind, nodes)| nodes.is_some() && *kind == node.kind)
@@ -186,7 +189,7 @@ impl State {
         for (path, list) in region.lists() {
             let is_of_nodes = Kind::ALL
                 .iter()
-                .any(|kind| path == format!("{}/", kind.family()));
+                .any(|kind| path == format!("{}/", kind.api_collection()));
             if !is_of_nodes {
                 let list = list.iter().map(|object| Value::Object(object.fields()));
                 objects.insert(path.to_owned(), list.collect());
@@ -197,23 +200,23 @@ impl State {
         {
             let code = Some(&Value::from(Kind::RackController.code()));
             if beginning.healthy && json.get("node_type") == code {
-                connect_rack(&mut json);
+                bring_rack_online(&mut json);
             }
-            recorded.push(recorded::node(json));
+            recorded.push(recorded::parse_node(json));
         }
         for mut node in recorded.into_iter().filter(|node| !is_given(node)) {
             node.hardware_fault = match beginning.healthy {
                 true => HardwareFault::None,
-                false => HardwareFault::of(node.hostname()),
+                false => HardwareFault::for_hostname(node.hostname()),
             };
             nodes.push(node);
         }
         for (kind, list) in given {
-            let blank = blank(kind);
+            let blank = default_node_fields(kind);
             for saved in list.into_iter().flatten() {
                 let mut fields = blank.clone();
                 fields.extend(saved.fields());
-                nodes.push(recorded::node(fields));
+                nodes.push(recorded::parse_node(fields));
             }
         }
         let events = match is_recorded {
@@ -226,15 +229,15 @@ impl State {
             removed: Vec::new(),
             store: Store::default(),
             scripts: RefCell::default(),
-            uploads: Uploads::default(),
-            keys: KEYS
+            uploads: UploadHashes::default(),
+            keys: INITIAL_API_KEYS
                 .iter()
                 .map(|(user, key)| {
                     let mut parts = key.split(':').map(str::to_owned);
                     let mut next = || parts.next().unwrap_or_default();
-                    Key {
+                    ApiKey {
                         user: (*user).to_owned(),
-                        name: Key::NAME.to_owned(),
+                        name: ApiKey::DEFAULT_NAME.to_owned(),
                         consumer: next(),
                         token: next(),
                         secret: next(),
@@ -260,14 +263,14 @@ impl State {
             rescheduled,
         };
         for mut objects in [objects, beginning.objects] {
-            let nodes =
-                Kind::ALL.map(|kind| (kind, objects.remove(&format!("{}/", kind.family()))));
+            let nodes = Kind::ALL
+                .map(|kind| (kind, objects.remove(&format!("{}/", kind.api_collection()))));
             if let Some(path) = state.add_objects(objects).first() {
                 let message = format!("there is no list {path}");
                 return Err(<serde_json::Error as serde::de::Error>::custom(message).into());
             }
             for (kind, nodes) in nodes {
-                state.add_nodes(kind, items(&nodes.unwrap_or_default()));
+                state.add_nodes(kind, array_items(&nodes.unwrap_or_default()));
             }
         }
         if beginning.healthy {
@@ -276,8 +279,8 @@ impl State {
         state.init_id_sequences();
         state.rebuild_recorded_results();
         state.add_machines(beginning.machines);
-        state.monitor_releases();
-        state.initial_uris = state.uris();
+        state.start_release_timeouts();
+        state.initial_uris = state.object_uris();
         Ok(state)
     }
 
@@ -285,7 +288,7 @@ impl State {
     /// replaces the existing region controller.
     fn add_nodes(&mut self, kind: Kind, nodes: &[Value]) {
         for rendered in nodes {
-            let mut own = Value::Object(blank(kind));
+            let mut own = Value::Object(default_node_fields(kind));
             own["system_id"] = self.new_system_id().into();
             own["hostname"] = self.new_hostname().into();
             for (name, value) in rendered.as_object().into_iter().flatten() {
@@ -302,11 +305,11 @@ impl State {
                     number => number.as_u64().unwrap_or(fallback).to_string(),
                 };
                 let found = self
-                    .find_by(kind, "name", &name)
-                    .or_else(|| self.find_by(kind, "id", &name));
-                own[field] = found.map(|at| self.all(kind)[at].clone()).into();
+                    .find_index_by(kind, "name", &name)
+                    .or_else(|| self.find_index_by(kind, "id", &name));
+                own[field] = found.map(|at| self.objects_of(kind)[at].clone()).into();
             }
-            let node = recorded::node(own.as_object().cloned().unwrap_or_default());
+            let node = recorded::parse_node(own.as_object().cloned().unwrap_or_default());
             let is_region = |node: &Node| node.kind == Kind::RegionController;
             let is_same = |other: &Node| {
                 other.hostname() == node.hostname() || (is_region(other) && is_region(&node))
@@ -319,10 +322,10 @@ impl State {
     }
 
     /// Starts the release timeout for machines that were recorded as Releasing, because they never report back.
-    fn monitor_releases(&mut self) {
+    fn start_release_timeouts(&mut self) {
         for at in 0..self.nodes.len() {
             if self.nodes[at].status() == Status::Releasing {
-                self.set_timer(at, RELEASE_TIMEOUT, Action::ReleaseTimedOut);
+                self.set_timer(at, RELEASE_TIMEOUT, TimerAction::ReleaseTimedOut);
             }
         }
     }
@@ -349,12 +352,12 @@ impl State {
         }
     }
 
-    pub(crate) fn position(&self, system_id: &str) -> Option<usize> {
+    pub(crate) fn node_index(&self, system_id: &str) -> Option<usize> {
         self.nodes.position(system_id)
     }
 
     pub(crate) fn user(&self, name: &str) -> Option<User> {
-        self.all(&USER)
+        self.objects_of(&USER)
             .iter()
             .find(|user| user["username"] == name)
             .map(|user| User {
@@ -371,18 +374,18 @@ impl State {
     }
 
     /// Schedules an action for a machine. A status change cancels most actions.
-    pub(crate) fn schedule(&mut self, at: usize, after: Duration, act: Action) {
+    pub(crate) fn schedule(&mut self, at: usize, after: Duration, act: TimerAction) {
         // Power actions work even if the machine's agent never reports.
         let is_power = matches!(
             act,
-            Action::PowerOn | Action::PowerOff | Action::PowerQueried
+            TimerAction::PowerOn | TimerAction::PowerOff | TimerAction::PowerQueried
         );
         if is_power || self.nodes[at].hardware_fault != HardwareFault::Frozen {
             self.set_timer(at, after, act);
         }
     }
 
-    fn set_timer(&mut self, at: usize, after: Duration, act: Action) {
+    fn set_timer(&mut self, at: usize, after: Duration, act: TimerAction) {
         if after == Duration::MAX {
             return;
         }
@@ -401,7 +404,7 @@ impl State {
     }
 
     /// When the next timer is due.
-    pub(crate) fn next_due(&self) -> Option<i64> {
+    pub(crate) fn next_timer_deadline(&self) -> Option<i64> {
         self.timers.first_key_value().map(|((due, _), _)| *due)
     }
 
@@ -414,11 +417,11 @@ impl State {
             }
             let timer = entry.remove();
             self.now = due;
-            if let Some(at) = self.position(&timer.system_id)
+            if let Some(at) = self.node_index(&timer.system_id)
                 && (self.nodes[at].status_generation == timer.status_generation
-                    || timer.act.outlasts_status())
+                    || timer.act.survives_status_change())
             {
-                self.fire(at, timer.act);
+                self.run_timer_action(at, timer.act);
             }
         }
         self.now = now;
@@ -426,11 +429,11 @@ impl State {
 }
 
 /// The elements of a JSON array, or an empty slice for any other value.
-pub(crate) fn items(value: &Value) -> &[Value] {
+pub(crate) fn array_items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// Whether `text` parses to this JSON integer.
-pub(crate) fn is_number(number: &Value, text: &str) -> bool {
+pub(crate) fn equals_parsed_integer(number: &Value, text: &str) -> bool {
     text.parse::<i64>().is_ok_and(|wanted| *number == wanted)
 }

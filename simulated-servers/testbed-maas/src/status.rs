@@ -37,7 +37,7 @@ use Status::{
 };
 
 /// Each status with its filter name and label, indexed by status code.
-const TABLE: [(Status, &str, &str); 23] = [
+const STATUS_NAMES: [(Status, &str, &str); 23] = [
     (New, "new", "New"),
     (Commissioning, "commissioning", "Commissioning"),
     (
@@ -89,11 +89,16 @@ const TABLE: [(Status, &str, &str); 23] = [
 
 impl Status {
     pub(crate) fn from_code(code: u64) -> Option<Self> {
-        TABLE.get(usize::try_from(code).ok()?).map(|row| row.0)
+        STATUS_NAMES
+            .get(usize::try_from(code).ok()?)
+            .map(|row| row.0)
     }
 
-    pub(crate) fn from_filter(name: &str) -> Option<Self> {
-        TABLE.iter().find(|row| row.1 == name).map(|row| row.0)
+    pub(crate) fn from_filter_name(name: &str) -> Option<Self> {
+        STATUS_NAMES
+            .iter()
+            .find(|row| row.1 == name)
+            .map(|row| row.0)
     }
 
     pub(crate) fn code(self) -> u8 {
@@ -101,11 +106,11 @@ impl Status {
     }
 
     pub(crate) fn label(self) -> &'static str {
-        TABLE[self as usize].2
+        STATUS_NAMES[self as usize].2
     }
 
     /// The statuses MAAS lets a machine go to from this one.
-    fn successors(self) -> &'static [Status] {
+    fn allowed_transitions(self) -> &'static [Status] {
         match self {
             New => &[
                 Commissioning,
@@ -285,7 +290,7 @@ impl Status {
     }
 
     pub(crate) fn can_transition_to(self, next: Status) -> bool {
-        self.successors().contains(&next)
+        self.allowed_transitions().contains(&next)
     }
 
     /// Whether the machine is in use, either by a user or for an admin action other than commissioning.
@@ -316,7 +321,7 @@ impl Status {
     }
 
     /// Whether a machine that is powered off keeps its automatic addresses.
-    pub(crate) fn needs_addresses(self) -> bool {
+    pub(crate) fn keeps_addresses_when_off(self) -> bool {
         matches!(
             self,
             Commissioning

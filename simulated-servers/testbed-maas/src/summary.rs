@@ -125,7 +125,7 @@ impl State {
             });
         let kinds = KINDS.iter().filter(|kind| kind.store == kind.path);
         let objects = kinds.flat_map(|kind| {
-            self.all(kind).iter().filter_map(|object| {
+            self.objects_of(kind).iter().filter_map(|object| {
                 let uri = object["resource_uri"].as_str().unwrap_or_default();
                 let name = object["name"].as_str().unwrap_or_default();
                 let id = object["id"]
@@ -133,7 +133,7 @@ impl State {
                     .map_or_else(|| name.to_owned(), |id| id.to_string());
                 let is_expected = object["_is_palettes"] == true;
                 (!uri.is_empty() && !is_expected && !self.initial_uris.contains(uri))
-                    .then(|| Leftover::new(&kind.noun(), &id, name, "was created"))
+                    .then(|| Leftover::new(&kind.snake_case_name(), &id, name, "was created"))
             })
         });
         machines.chain(objects).collect()
@@ -151,30 +151,33 @@ impl State {
                 .and_then(Value::as_u64)
                 .unwrap_or_default()
         };
-        let tags = node.list("tag_names").iter().filter_map(Value::as_str);
+        let tags = node
+            .list_field("tag_names")
+            .iter()
+            .filter_map(Value::as_str);
         let boot_interface = node.network.boot_interface();
         MachineSummary {
             system_id: node.system_id().to_owned(),
             hostname: node.hostname().to_owned(),
             fqdn: self.fqdn(node),
             status: node.status().label().to_owned(),
-            status_message: node.text("status_message").to_owned(),
-            error_description: node.text("error_description").to_owned(),
+            status_message: node.text_field("status_message").to_owned(),
+            error_description: node.text_field("error_description").to_owned(),
             owner: node.owner().map(str::to_owned),
             agent_name: node.agent_name.clone(),
             annotations,
             zone: self.zone_name(node).to_owned(),
             pool: self.pool_name(node).to_owned(),
             tags: tags.map(str::to_owned).collect(),
-            architecture: node.text("architecture").to_owned(),
+            architecture: node.text_field("architecture").to_owned(),
             cpu_count: whole("cpu_count"),
             memory_mib: whole("memory"),
-            storage_mb: node.storage.megabytes(),
+            storage_mb: node.storage.total_megabytes(),
             boot_disk_bytes: node.storage.boot_disk().map_or(0, |disk| disk.size),
             power_state: match node.bmc.unreported {
                 Some(true) => "on",
                 Some(false) => "off",
-                None => node.text("power_state"),
+                None => node.text_field("power_state"),
             }
             .to_owned(),
             starts: node.starts,
@@ -186,9 +189,9 @@ impl State {
                 .map(str::to_owned)
                 .collect(),
             mac_address: boot_interface.map_or_else(String::new, |own| own.mac_address.clone()),
-            osystem: node.text("osystem").to_owned(),
-            distro_series: node.text("distro_series").to_owned(),
-            locked: node.flag("locked"),
+            osystem: node.text_field("osystem").to_owned(),
+            distro_series: node.text_field("distro_series").to_owned(),
+            locked: node.bool_field("locked"),
         }
     }
 }

@@ -25,19 +25,26 @@ pub(crate) fn read(state: &State, _call: &Call) -> HandlerResult {
 
 /// Rejects requests for features that MAAS removes after 3.8 (`api/gone.py` and `api/machines.py` on its main branch).
 /// `path` is relative to the API root.
-pub(crate) fn check_removed(state: &State, call: &Call, path: &str) -> Result<(), Reply> {
-    const REMOVED: [&str; 3] = ["pods/", "vm-hosts/", "vm-clusters/"];
+pub(crate) fn reject_removed_endpoints(
+    state: &State,
+    call: &Call,
+    path: &str,
+) -> Result<(), Reply> {
+    const REMOVED_PATHS: [&str; 3] = ["pods/", "vm-hosts/", "vm-clusters/"];
     if !state.is_maas_4 {
         return Ok(());
     }
-    if REMOVED.iter().any(|removed| path.starts_with(removed)) {
+    if REMOVED_PATHS
+        .iter()
+        .any(|removed| path.starts_with(removed))
+    {
         return Err(Reply::error(
             410,
             "VM host (KVM) support has been removed from MAAS.",
         ));
     }
     for flag in ["install_kvm", "register_vmhost"] {
-        if call.flag(flag)? {
+        if call.form_flag(flag)? {
             let message = format!("Support for {flag} allocation parameter has been removed.");
             return Err(Reply::error(400, &message));
         }
@@ -54,7 +61,7 @@ impl Region {
 }
 
 /// Handles `GET describe/`: lists every handler with its path and actions, without documentation text.
-pub(crate) fn describe(origin: &str) -> Reply {
+pub(crate) fn describe_api(origin: &str) -> Reply {
     let mut resources: Vec<Value> = Vec::new();
     for endpoint in ENDPOINTS.iter() {
         let at = resources
@@ -89,26 +96,26 @@ pub(crate) fn describe(origin: &str) -> Reply {
     for resource in &mut resources {
         for actions in ["/anon/actions", "/auth/actions"] {
             if let Some(Value::Array(actions)) = resource.pointer_mut(actions) {
-                actions.sort_by_key(name_of);
+                actions.sort_by_key(handler_name);
             }
         }
         if let Some(resource) = resource.as_object_mut() {
             resource.remove("path");
         }
     }
-    resources.sort_by_key(name_of);
+    resources.sort_by_key(handler_name);
     // Older clients read the handlers from a separate list.
     let handlers: Vec<&Value> = ["anon", "auth"]
         .iter()
         .flat_map(|side| resources.iter().map(move |resource| &resource[*side]))
         .filter(|handler| !handler.is_null())
         .collect();
-    Reply::plain_view(
+    Reply::non_api_text(
         "application/json",
         &json!({ "doc": "MAAS API", "handlers": handlers, "hash": API_HASH, "resources": resources }).to_string(),
     )
 }
 
-fn name_of(described: &Value) -> String {
+fn handler_name(described: &Value) -> String {
     described["name"].as_str().unwrap_or_default().to_owned()
 }

@@ -30,7 +30,7 @@ use serde_json::json;
 
 use crate::fault::Fault;
 use crate::maas::{Disk, RegionError};
-use crate::server::Shared;
+use crate::server::ServerState;
 
 /// The index of the control API for curl users: methods, path and an example body.
 const ROUTES: [&str; 17] = [
@@ -64,7 +64,11 @@ struct ControlError {
 }
 
 /// Handles a request whose path starts with `/_testbed`.
-pub(crate) async fn answer(shared: &Shared, parts: &Parts, body: &Bytes) -> Response<Bytes> {
+pub(crate) async fn handle_request(
+    shared: &ServerState,
+    parts: &Parts,
+    body: &Bytes,
+) -> Response<Bytes> {
     let method = match &parts.method {
         // hyper omits the response body.
         &Method::HEAD => &Method::GET,
@@ -73,10 +77,10 @@ pub(crate) async fn answer(shared: &Shared, parts: &Parts, body: &Bytes) -> Resp
     let path = percent_decode_str(parts.uri.path()).decode_utf8_lossy();
     let names: Vec<&str> = path.split('/').skip(2).collect();
     let answer = match (method.as_str(), &*names) {
-        ("GET", [""]) => Ok(index(shared)),
-        ("GET", ["clock"]) => Ok(clock(shared)),
+        ("GET", [""]) => Ok(index_response(shared)),
+        ("GET", ["clock"]) => Ok(clock_response(shared)),
         ("PUT", ["clock"]) => set_clock(shared, body),
-        ("POST", ["clock", "advance"]) => advance(shared, body).await,
+        ("POST", ["clock", "advance"]) => advance_clock(shared, body).await,
         ("GET", ["faults"]) => Ok(json_response(&shared.faults.list())),
         ("POST", ["faults"]) => parse_body::<Fault>(body)
             .map(|fault| json_response(&json!({"id": shared.faults.inject(fault)}))),
@@ -88,9 +92,9 @@ pub(crate) async fn answer(shared: &Shared, parts: &Parts, body: &Bytes) -> Resp
         ("POST", ["stop"]) => no_content_after(|| shared.asked_to_stop.cancel()),
         ("GET", ["leftovers"]) => Ok(json_response(&shared.leftovers())),
         ("GET", ["inventory"]) => Ok(json_response(&shared.region.machines())),
-        ("PUT", ["machines", hostname, "deploy"]) => set_deploy(shared, hostname, body),
+        ("PUT", ["machines", hostname, "deploy"]) => set_deploy_behavior(shared, hostname, body),
         ("PUT", ["machines", hostname, "power"]) => set_power(shared, hostname, body),
-        ("PUT", ["machines", hostname, "tests"]) => set_tests(shared, hostname, body),
+        ("PUT", ["machines", hostname, "tests"]) => set_test_outcome(shared, hostname, body),
         ("GET", ["machines", hostname, "disks"]) => disks_response(shared.region.disks(hostname)),
         ("POST", ["machines", hostname, "disks"]) => {
             disks_response(shared.region.fill_disks(hostname))
@@ -100,10 +104,10 @@ pub(crate) async fn answer(shared: &Shared, parts: &Parts, body: &Bytes) -> Resp
                 disks_response(shared.region.set_serial(hostname, &serial))
             })
         }
-        ("GET", ["palette"]) => Ok(json_response(&shared.palette.describe())),
+        ("GET", ["palette"]) => Ok(json_response(&shared.palette.control_info_json())),
         ("PUT", ["palette"]) => parse_body(body).map(|settings| {
-            shared.palette.set(&settings);
-            json_response(&shared.palette.describe())
+            shared.palette.apply_settings(&settings);
+            json_response(&shared.palette.control_info_json())
         }),
         _ => Err(route_error(&names)),
     };
@@ -180,13 +184,13 @@ fn route_error(names: &[&str]) -> ControlError {
     }
 }
 
-fn index(shared: &Shared) -> Response<Bytes> {
-    let mut all = shared.describe();
+fn index_response(shared: &ServerState) -> Response<Bytes> {
+    let mut all = shared.urls_and_keys_json();
     all["routes"] = json!(ROUTES);
     json_response(&all)
 }
 
-fn clock(shared: &Shared) -> Response<Bytes> {
+fn clock_response(shared: &ServerState) -> Response<Bytes> {
     json_response(&json!({
         "now": shared.clock.now().to_string(),
         "now_ms": shared.clock.now_millis(),
@@ -202,7 +206,7 @@ struct ClockChange {
     paused: Option<bool>,
 }
 
-fn set_clock(shared: &Shared, body: &[u8]) -> HandlerResult {
+fn set_clock(shared: &ServerState, body: &[u8]) -> HandlerResult {
     let change: ClockChange = parse_body(body)?;
     if let Some(Err(error)) = change.speed.map(|speed| shared.clock.set_speed(speed)) {
         return Err(control_error(StatusCode::BAD_REQUEST, error.to_string()));
@@ -212,7 +216,7 @@ fn set_clock(shared: &Shared, body: &[u8]) -> HandlerResult {
         Some(false) => shared.clock.resume(),
         None => {}
     }
-    Ok(clock(shared))
+    Ok(clock_response(shared))
 }
 
 #[derive(Deserialize)]
@@ -221,20 +225,20 @@ struct Advance {
     seconds: f64,
 }
 
-fn duration(seconds: f64) -> Result<Duration, ControlError> {
+fn duration_from_seconds(seconds: f64) -> Result<Duration, ControlError> {
     Duration::try_from_secs_f64(seconds).map_err(|_| {
         let message = format!("`seconds` must be 0 or more, not {seconds}");
         control_error(StatusCode::BAD_REQUEST, message)
     })
 }
 
-async fn advance(shared: &Shared, body: &[u8]) -> HandlerResult {
+async fn advance_clock(shared: &ServerState, body: &[u8]) -> HandlerResult {
     let Advance { seconds } = parse_body(body)?;
-    shared.clock.advance(duration(seconds)?).await;
-    Ok(clock(shared))
+    shared.clock.advance(duration_from_seconds(seconds)?).await;
+    Ok(clock_response(shared))
 }
 
-fn cancel_fault(shared: &Shared, id: &str) -> HandlerResult {
+fn cancel_fault(shared: &ServerState, id: &str) -> HandlerResult {
     if id.parse().is_ok_and(|id| shared.faults.cancel(id)) {
         return no_content_after(|| ());
     }
@@ -262,7 +266,7 @@ struct SerialChange {
     serial: String,
 }
 
-fn check_machine(shared: &Shared, hostname: &str) -> Result<(), ControlError> {
+fn ensure_machine_exists(shared: &ServerState, hostname: &str) -> Result<(), ControlError> {
     match shared.region.machine_named(hostname) {
         Some(_) => Ok(()),
         None => {
@@ -281,9 +285,9 @@ struct TestChange {
     times: Option<u32>,
 }
 
-fn set_tests(shared: &Shared, hostname: &str, body: &[u8]) -> HandlerResult {
+fn set_test_outcome(shared: &ServerState, hostname: &str, body: &[u8]) -> HandlerResult {
     let change: TestChange = parse_body(body)?;
-    check_machine(shared, hostname)?;
+    ensure_machine_exists(shared, hostname)?;
     match change.fail {
         Some(script) => {
             shared
@@ -306,12 +310,12 @@ struct PowerChange {
     start_seconds: Option<f64>,
 }
 
-fn set_power(shared: &Shared, hostname: &str, body: &[u8]) -> HandlerResult {
+fn set_power(shared: &ServerState, hostname: &str, body: &[u8]) -> HandlerResult {
     let change: PowerChange = parse_body(body)?;
-    check_machine(shared, hostname)?;
+    ensure_machine_exists(shared, hostname)?;
     let region = &shared.region;
     if let Some(seconds) = change.start_seconds {
-        region.slow_start(hostname, duration(seconds)?);
+        region.slow_start(hostname, duration_from_seconds(seconds)?);
     }
     if let Some(is_reachable) = change.reachable {
         region.lose_power_controller(hostname, !is_reachable);
@@ -323,11 +327,13 @@ fn set_power(shared: &Shared, hostname: &str, body: &[u8]) -> HandlerResult {
     no_content_after(|| ())
 }
 
-fn set_deploy(shared: &Shared, hostname: &str, body: &[u8]) -> HandlerResult {
+fn set_deploy_behavior(shared: &ServerState, hostname: &str, body: &[u8]) -> HandlerResult {
     let change: DeployChange = parse_body(body)?;
-    check_machine(shared, hostname)?;
+    ensure_machine_exists(shared, hostname)?;
     if let Some(seconds) = change.seconds {
-        shared.region.slow_deploy(hostname, duration(seconds)?);
+        shared
+            .region
+            .slow_deploy(hostname, duration_from_seconds(seconds)?);
     }
     if let Some(reason) = change.fail {
         shared.region.fail_next_deploy(hostname, &reason);

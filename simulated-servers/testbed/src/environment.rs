@@ -9,7 +9,7 @@ use crate::{Testbed, TestbedError};
 
 /// The temporary directory for the files. It is created on first use and removed with the servers.
 #[derive(Default)]
-pub(crate) struct Files(OnceLock<TempDir>);
+pub(crate) struct TempFiles(OnceLock<TempDir>);
 
 impl Testbed {
     /// Returns the environment variables that point another process to these servers and their simulated clock.
@@ -41,7 +41,9 @@ impl Testbed {
             ("PALETTE_API_KEY", self.palette_api_key()),
             ("PALETTE_PROJECT", self.palette().project_name().to_owned()),
         ];
-        let (clock, certificate) = self.files().map_err(TestbedError::Files)?;
+        let (clock, certificate) = self
+            .ensure_clock_and_ca_files()
+            .map_err(TestbedError::Files)?;
         let text = |path: PathBuf| path.to_string_lossy().into_owned();
         variables.push(("PALETTE_MAAS_SIMULATED_CLOCK", text(clock)));
         variables.extend(certificate.map(|file| ("SSL_CERT_FILE", text(file))));
@@ -49,7 +51,7 @@ impl Testbed {
     }
 
     /// Returns the paths of the clock file and, with TLS, the CA certificate.
-    fn files(&self) -> std::io::Result<(PathBuf, Option<PathBuf>)> {
+    fn ensure_clock_and_ca_files(&self) -> std::io::Result<(PathBuf, Option<PathBuf>)> {
         let folder = match self.files.0.get() {
             Some(folder) => folder,
             None => {

@@ -95,7 +95,7 @@ pub struct Fault {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<u32>,
     /// Probability that a matching request is affected, from 0 to 1.
-    #[serde(default = "certain")]
+    #[serde(default = "default_probability")]
     pub probability: f64,
     /// Whether the server still processes the request, even though its response is lost or replaced.
     #[serde(default)]
@@ -105,7 +105,7 @@ pub struct Fault {
     pub kind: FaultKind,
 }
 
-fn certain() -> f64 {
+fn default_probability() -> f64 {
     1.0
 }
 
@@ -162,8 +162,11 @@ impl Fault {
 
     fn matches(&self, method: &str, path: &str, query: &str) -> bool {
         (self.method == "*" || self.method.eq_ignore_ascii_case(method))
-            && glob(self.path.as_bytes(), path.as_bytes())
-            && self.op.as_deref().is_none_or(|op| has_op(op, path, query))
+            && glob_matches(self.path.as_bytes(), path.as_bytes())
+            && self
+                .op
+                .as_deref()
+                .is_none_or(|op| is_request_for_op(op, path, query))
     }
 }
 
@@ -211,7 +214,7 @@ impl Faults {
 
     /// Injects a fault and returns its ID. If several faults apply to a request, the oldest is used.
     pub fn inject(&self, fault: Fault) -> u64 {
-        let mut orders = self.orders();
+        let mut orders = self.lock_registry();
         orders.last_id += 1;
         let id = orders.last_id;
         orders.orders.push(OrderedFault {
@@ -225,12 +228,12 @@ impl Faults {
     /// Returns all injected faults that are still active.
     #[must_use]
     pub fn list(&self) -> Vec<OrderedFault> {
-        self.orders().orders.clone()
+        self.lock_registry().orders.clone()
     }
 
     /// Removes a fault. Returns `false` if no fault has this ID.
     pub fn cancel(&self, id: u64) -> bool {
-        let mut orders = self.orders();
+        let mut orders = self.lock_registry();
         let before = orders.orders.len();
         orders.orders.retain(|order| order.id != id);
         orders.orders.len() < before
@@ -238,15 +241,20 @@ impl Faults {
 
     /// Removes all injected faults.
     pub fn clear(&self) {
-        self.orders().orders.clear();
+        self.lock_registry().orders.clear();
     }
 
     pub(crate) fn reseed(&self, seed: u64) {
-        self.orders().rng = fastrand::Rng::with_seed(seed);
+        self.lock_registry().rng = fastrand::Rng::with_seed(seed);
     }
 
-    pub(crate) fn pick(&self, method: &str, path: &str, query: &str) -> Option<Fault> {
-        let mut orders = self.orders();
+    pub(crate) fn trigger_matching_fault(
+        &self,
+        method: &str,
+        path: &str,
+        query: &str,
+    ) -> Option<Fault> {
+        let mut orders = self.lock_registry();
         let FaultRegistry { orders, rng, .. } = &mut *orders;
         for order in orders.iter_mut() {
             if order
@@ -269,12 +277,12 @@ impl Faults {
         None
     }
 
-    fn orders(&self) -> MutexGuard<'_, FaultRegistry> {
+    fn lock_registry(&self) -> MutexGuard<'_, FaultRegistry> {
         self.inner.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-fn has_op(op: &str, path: &str, query: &str) -> bool {
+fn is_request_for_op(op: &str, path: &str, query: &str) -> bool {
     url::form_urlencoded::parse(query.as_bytes()).any(|(key, value)| key == "op" && value == op)
         || path
             .rsplit('/')
@@ -283,12 +291,12 @@ fn has_op(op: &str, path: &str, query: &str) -> bool {
             == Some(op)
 }
 
-fn glob(pattern: &[u8], text: &[u8]) -> bool {
+fn glob_matches(pattern: &[u8], text: &[u8]) -> bool {
     match pattern.split_first() {
         None => text.is_empty(),
-        Some((b'*', rest)) => (0..=text.len()).any(|skipped| glob(rest, &text[skipped..])),
+        Some((b'*', rest)) => (0..=text.len()).any(|skipped| glob_matches(rest, &text[skipped..])),
         Some((wanted, rest)) => text
             .split_first()
-            .is_some_and(|(found, remaining)| found == wanted && glob(rest, remaining)),
+            .is_some_and(|(found, remaining)| found == wanted && glob_matches(rest, remaining)),
     }
 }

@@ -43,11 +43,11 @@ pub struct SeenRequest {
 /// The history of received requests. Clones share the same history.
 #[derive(Clone, Debug, Default)]
 pub struct History {
-    inner: Arc<Mutex<Entries>>,
+    inner: Arc<Mutex<RequestLog>>,
 }
 
 #[derive(Debug, Default)]
-struct Entries {
+struct RequestLog {
     requests: VecDeque<SeenRequest>,
     last_id: u64,
 }
@@ -56,13 +56,13 @@ impl History {
     /// Returns the recorded requests, oldest first.
     #[must_use]
     pub fn requests(&self) -> Vec<SeenRequest> {
-        self.entries().requests.iter().cloned().collect()
+        self.lock_entries().requests.iter().cloned().collect()
     }
 
     /// Counts the requests that have this method and a path that ends in `suffix`.
     #[must_use]
     pub fn count(&self, method: &str, suffix: &str) -> usize {
-        self.entries()
+        self.lock_entries()
             .requests
             .iter()
             .filter(|seen| seen.method == method && seen.path.ends_with(suffix))
@@ -71,10 +71,10 @@ impl History {
 
     /// Discards all recorded requests.
     pub fn clear(&self) {
-        self.entries().requests.clear();
+        self.lock_entries().requests.clear();
     }
 
-    pub(crate) fn begin(
+    pub(crate) fn record_request(
         &self,
         wall_ms: i64,
         sim_ms: i64,
@@ -92,7 +92,7 @@ impl History {
                 )
             })
             .collect();
-        let mut entries = self.entries();
+        let mut entries = self.lock_entries();
         entries.last_id += 1;
         let id = entries.last_id;
         entries.requests.push_back(SeenRequest {
@@ -115,15 +115,15 @@ impl History {
     }
 
     /// Records the outcome of a request.
-    pub(crate) fn note(&self, id: u64, outcome: impl FnOnce(&mut SeenRequest)) {
-        let mut entries = self.entries();
+    pub(crate) fn record_outcome(&self, id: u64, outcome: impl FnOnce(&mut SeenRequest)) {
+        let mut entries = self.lock_entries();
         let mut requests = entries.requests.iter_mut().rev();
         if let Some(seen) = requests.find(|seen| seen.id == id) {
             outcome(seen);
         }
     }
 
-    fn entries(&self) -> MutexGuard<'_, Entries> {
+    fn lock_entries(&self) -> MutexGuard<'_, RequestLog> {
         self.inner.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -43,7 +43,7 @@ pub use history::{History, SeenRequest};
 use palette::{Palette, PaletteContext};
 #[doc(hidden)]
 pub use server::InProcessServer;
-use server::Shared;
+use server::ServerState;
 /// The simulated MAAS region.
 pub use testbed_maas as maas;
 use testbed_maas::Beginning;
@@ -52,14 +52,14 @@ pub use testbed_maas::{Leftover, Region, SimClock, TestbedError, Timings};
 /// The port in the URLs of a testbed that does not listen. No server can have it, so a stray request reaches nothing.
 const IN_PROCESS_PORT: u16 = 0;
 
-impl Shared {
-    fn describe(&self) -> serde_json::Value {
+impl ServerState {
+    fn urls_and_keys_json(&self) -> serde_json::Value {
         serde_json::json!({
             "maas_url": format!("{}/MAAS", self.origin),
             "maas_api_key": maas::ADMIN_KEY,
             "maas_user_api_key": maas::USER1_KEY,
             "palette_url": &*self.origin,
-            "palette": self.palette.describe(),
+            "palette": self.palette.control_info_json(),
         })
     }
 
@@ -228,7 +228,11 @@ impl TestbedBuilder {
                 // Real time has passed since the clock was created, which would make runs differ.
                 clock.restart(start);
             }
-            let (acceptor, ca_pem) = match self.tls.then(server::certificate).transpose()? {
+            let (acceptor, ca_pem) = match self
+                .tls
+                .then(server::generate_tls_acceptor_and_ca)
+                .transpose()?
+            {
                 Some((acceptor, ca_pem)) => (Some(acceptor), Some(ca_pem)),
                 None => (None, None),
             };
@@ -262,7 +266,7 @@ impl TestbedBuilder {
                 tasks: tasks.clone(),
                 stop: stop.clone(),
             });
-            let shared = Shared {
+            let shared = ServerState {
                 clock,
                 start,
                 seed: self.seed,
@@ -274,7 +278,7 @@ impl TestbedBuilder {
                 asked_to_stop: CancellationToken::new(),
             };
             if let Some((listener, _)) = listener {
-                let serving = server::serve(
+                let serving = server::accept_connections(
                     listener,
                     acceptor,
                     shared.clone(),
@@ -286,7 +290,7 @@ impl TestbedBuilder {
             Ok(Testbed {
                 shared,
                 ca_pem,
-                files: environment::Files::default(),
+                files: environment::TempFiles::default(),
                 tasks,
                 stop,
             })
@@ -329,9 +333,9 @@ async fn listen(port: u16) -> Result<(TcpListener, u16), TestbedError> {
 /// # }
 /// ```
 pub struct Testbed {
-    shared: Shared,
+    shared: ServerState,
     ca_pem: Option<String>,
-    files: environment::Files,
+    files: environment::TempFiles,
     tasks: TaskTracker,
     stop: CancellationToken,
 }
@@ -397,7 +401,7 @@ impl Testbed {
     /// Returns the URLs and API keys of both servers, in the same format as `GET /_testbed/`.
     #[must_use]
     pub fn describe(&self) -> serde_json::Value {
-        self.shared.describe()
+        self.shared.urls_and_keys_json()
     }
 
     /// Returns a handle that serves requests without a socket.

@@ -38,7 +38,7 @@ const FLUSH_DELAY: Duration = Duration::from_millis(20);
 
 /// The state that the MAAS, Palette and control APIs share.
 #[derive(Clone)]
-pub(crate) struct Shared {
+pub(crate) struct ServerState {
     pub(crate) clock: SimClock,
     pub(crate) start: Timestamp,
     pub(crate) seed: u64,
@@ -51,7 +51,7 @@ pub(crate) struct Shared {
     pub(crate) asked_to_stop: CancellationToken,
 }
 
-impl Shared {
+impl ServerState {
     /// Restores the initial state, and clears the faults and history.
     pub(crate) fn reset(&self) {
         self.clock.restart(self.start);
@@ -68,7 +68,8 @@ impl Shared {
 struct ResponseDropped;
 
 /// Returns a TLS acceptor for 127.0.0.1 and localhost, and its CA certificate in PEM format.
-pub(crate) fn certificate() -> Result<(tokio_rustls::TlsAcceptor, String), TestbedError> {
+pub(crate) fn generate_tls_acceptor_and_ca()
+-> Result<(tokio_rustls::TlsAcceptor, String), TestbedError> {
     let failed = |error: &dyn std::fmt::Display| TestbedError::Tls(error.to_string());
     let mut authority = rcgen::CertificateParams::default();
     authority.is_ca = rcgen::IsCa::Ca(rcgen::BasicConstraints::Unconstrained);
@@ -98,10 +99,10 @@ pub(crate) fn certificate() -> Result<(tokio_rustls::TlsAcceptor, String), Testb
 }
 
 /// Accepts connections until `stop` is cancelled.
-pub(crate) async fn serve(
+pub(crate) async fn accept_connections(
     listener: TcpListener,
     tls: Option<tokio_rustls::TlsAcceptor>,
-    shared: Shared,
+    shared: ServerState,
     tasks: TaskTracker,
     stop: CancellationToken,
 ) {
@@ -127,10 +128,10 @@ pub(crate) async fn serve(
                 match tls {
                     Some(tls) => {
                         if let Ok(stream) = tls.accept(stream).await {
-                            connection(stream, shared, reset).await;
+                            handle_connection(stream, shared, reset).await;
                         }
                     }
-                    None => connection(stream, shared, reset).await,
+                    None => handle_connection(stream, shared, reset).await,
                 }
             };
             tokio::select! {
@@ -144,11 +145,13 @@ pub(crate) async fn serve(
 /// A response body, which a fault may truncate.
 type Body = UnsyncBoxBody<Bytes, ResponseDropped>;
 
-async fn connection<S>(stream: S, shared: Shared, reset: Arc<AtomicBool>)
+async fn handle_connection<S>(stream: S, shared: ServerState, reset: Arc<AtomicBool>)
 where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
-    let service = service_fn(move |request| answer(shared.clone(), Arc::clone(&reset), request));
+    let service = service_fn(move |request| {
+        read_body_and_respond(shared.clone(), Arc::clone(&reset), request)
+    });
     if let Err(error) = hyper::server::conn::http1::Builder::new()
         .serve_connection(TokioIo::new(stream), service)
         .await
@@ -157,8 +160,8 @@ where
     }
 }
 
-async fn answer(
-    shared: Shared,
+async fn read_body_and_respond(
+    shared: ServerState,
     reset: Arc<AtomicBool>,
     request: Request<Incoming>,
 ) -> Result<Response<Body>, ResponseDropped> {
@@ -166,12 +169,12 @@ async fn answer(
     let Ok(body) = Limited::new(body, BODY_LIMIT).collect().await else {
         return Err(ResponseDropped);
     };
-    respond(&shared, &reset, parts, body.to_bytes()).await
+    respond_with_faults(&shared, &reset, parts, body.to_bytes()).await
 }
 
 /// The servers of a testbed, called without a socket.
 #[derive(Clone)]
-pub struct InProcessServer(pub(crate) Shared);
+pub struct InProcessServer(pub(crate) ServerState);
 
 impl InProcessServer {
     /// Handles a request with an absolute URL. Returns `None` if a fault breaks the connection.
@@ -179,7 +182,7 @@ impl InProcessServer {
         let (mut parts, body) = request.into_parts();
         let host = HeaderValue::from_str(parts.uri.authority()?.as_str()).ok()?;
         parts.headers.insert(header::HOST, host);
-        let response = respond(&self.0, &Arc::default(), parts, body).await;
+        let response = respond_with_faults(&self.0, &Arc::default(), parts, body).await;
         let (parts, body) = response.ok()?.into_parts();
         Some(Response::from_parts(
             parts,
@@ -188,15 +191,15 @@ impl InProcessServer {
     }
 }
 
-async fn respond(
-    shared: &Shared,
+async fn respond_with_faults(
+    shared: &ServerState,
     reset: &Arc<AtomicBool>,
     mut parts: Parts,
     body: Bytes,
 ) -> Result<Response<Body>, ResponseDropped> {
     let (method, path) = (parts.method.clone(), parts.uri.path().to_owned());
     let query = parts.uri.query().unwrap_or_default().to_owned();
-    let seen = shared.history.begin(
+    let seen = shared.history.record_request(
         Timestamp::now().as_millisecond(),
         shared.clock.now_millis(),
         &parts,
@@ -207,7 +210,9 @@ async fn respond(
         let scheme = HeaderValue::from_static("https");
         parts.headers.entry("x-forwarded-proto").or_insert(scheme);
     }
-    let fault = shared.faults.pick(method.as_str(), &path, &query);
+    let fault = shared
+        .faults
+        .trigger_matching_fault(method.as_str(), &path, &query);
     let handled = !matches!(
         &fault,
         Some(Fault {
@@ -226,18 +231,18 @@ async fn respond(
             .insert(InjectedTrouble { trouble, seconds });
     }
     let response = if handled {
-        handle(shared, &parts, &body).await
+        dispatch_by_path(shared, &parts, &body).await
     } else {
         Response::new(Bytes::new())
     };
     let power_cut = response.extensions().get::<PowerCut>().cloned();
     let Some(fault) = fault else {
         let status = response.status().as_u16();
-        shared.history.note(seen, |seen| {
+        shared.history.record_outcome(seen, |seen| {
             seen.status = Some(status);
             seen.power_cut = power_cut.map(|cut| cut.0);
         });
-        return Ok(response.map(whole));
+        return Ok(response.map(full_body));
     };
     let name = fault.kind.name();
     let broken = apply_fault(fault.kind, response, reset);
@@ -245,7 +250,7 @@ async fn respond(
         .as_ref()
         .ok()
         .map(|response| response.status().as_u16());
-    shared.history.note(seen, |seen| {
+    shared.history.record_outcome(seen, |seen| {
         seen.status = status;
         seen.fault = Some(name.to_owned());
         seen.power_cut = power_cut.map(|cut| cut.0);
@@ -253,20 +258,20 @@ async fn respond(
     broken
 }
 
-async fn handle(shared: &Shared, parts: &Parts, body: &Bytes) -> Response<Bytes> {
+async fn dispatch_by_path(shared: &ServerState, parts: &Parts, body: &Bytes) -> Response<Bytes> {
     let path = parts.uri.path();
     let within = |root: &str| {
         let rest = path.strip_prefix(root);
         rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     };
-    let mut response = if is_maas(path) {
+    let mut response = if is_maas_path(path) {
         shared.region.answer(parts, body)
     } else if within("/v1") {
-        shared.palette.answer(parts, body)
+        shared.palette.handle_api_request(parts, body)
     } else if within("/kubernetes") {
         shared.palette.handle_kubernetes_request(parts, body)
     } else if within("/_testbed") {
-        control::answer(shared, parts, body).await
+        control::handle_request(shared, parts, body).await
     } else {
         let mut nothing = Response::new(Bytes::new());
         *nothing.status_mut() = StatusCode::NOT_FOUND;
@@ -281,11 +286,11 @@ async fn handle(shared: &Shared, parts: &Parts, body: &Bytes) -> Response<Bytes>
 }
 
 /// MAAS collapses repeated slashes before it looks at the path.
-fn is_maas(path: &str) -> bool {
+fn is_maas_path(path: &str) -> bool {
     path.split('/').find(|part| !part.is_empty()) == Some("MAAS")
 }
 
-fn whole(body: Bytes) -> Body {
+fn full_body(body: Bytes) -> Body {
     Full::new(body)
         .map_err(|never| match never {})
         .boxed_unsync()
@@ -298,16 +303,16 @@ fn apply_fault(
 ) -> Result<Response<Body>, ResponseDropped> {
     match kind {
         FaultKind::Refuse => Err(ResponseDropped),
-        FaultKind::Delay { .. } | FaultKind::Trouble { .. } => Ok(response.map(whole)),
+        FaultKind::Delay { .. } | FaultKind::Trouble { .. } => Ok(response.map(full_body)),
         FaultKind::ResetAfterHeaders => {
-            let mut response = truncated(response, 0, Some(Arc::clone(reset)));
+            let mut response = truncate_response(response, 0, Some(Arc::clone(reset)));
             response
                 .headers_mut()
                 .entry(header::CONTENT_LENGTH)
                 .or_insert(HeaderValue::from_static("2"));
             Ok(response)
         }
-        FaultKind::Cut { bytes } => Ok(truncated(response, bytes, None)),
+        FaultKind::Cut { bytes } => Ok(truncate_response(response, bytes, None)),
         FaultKind::Status {
             status,
             retry_after,
@@ -320,7 +325,7 @@ fn apply_fault(
                     status.canonical_reason().unwrap_or("Error")
                 )
             });
-            let mut answer = Response::new(whole(text.into()));
+            let mut answer = Response::new(full_body(text.into()));
             *answer.status_mut() = status;
             let headers = answer.headers_mut();
             headers.insert(
@@ -337,7 +342,7 @@ fn apply_fault(
             parts.headers.remove(header::CONTENT_LENGTH);
             Ok(Response::from_parts(
                 parts,
-                whole(Bytes::from_static(b"\x00\xff\xfe{]garbage\x80<")),
+                full_body(Bytes::from_static(b"\x00\xff\xfe{]garbage\x80<")),
             ))
         }
         FaultKind::ContentType { value } => {
@@ -345,13 +350,13 @@ fn apply_fault(
             if let Ok(value) = HeaderValue::from_str(&value) {
                 response.headers_mut().insert(header::CONTENT_TYPE, value);
             }
-            Ok(response.map(whole))
+            Ok(response.map(full_body))
         }
     }
 }
 
 /// Declares the full content length, but closes the connection after `keep` bytes.
-fn truncated(
+fn truncate_response(
     response: Response<Bytes>,
     keep: usize,
     reset: Option<Arc<AtomicBool>>,

@@ -8,7 +8,7 @@ use crate::recording::{CONTROL_PLANE, Start};
 
 /// The desired state of a pool.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Target {
+pub struct PoolTarget {
     pub size: u32,
     /// Whether the machine template changes, which replaces the nodes.
     pub replaces_nodes: bool,
@@ -16,11 +16,11 @@ pub struct Target {
 }
 
 /// Desired pool states, by pool name.
-pub type Change = BTreeMap<String, Target>;
+pub type PoolChanges = BTreeMap<String, PoolTarget>;
 
 /// Returns a change that keeps every pool as it is.
-pub fn no_change(start: &Start) -> Change {
-    let target = |size| Target {
+pub fn no_change(start: &Start) -> PoolChanges {
+    let target = |size| PoolTarget {
         size,
         replaces_nodes: false,
         strategy: Strategy::ExpandFirst,
@@ -32,7 +32,7 @@ pub fn no_change(start: &Start) -> Change {
 }
 
 /// Returns the pool changes of the named recording.
-pub fn recorded_change(file: &str, start: &Start) -> Change {
+pub fn recorded_change(file: &str, start: &Start) -> PoolChanges {
     let mut change = no_change(start);
     let mut pool = |name: &str, size: Option<u32>, replaces_nodes: bool| {
         let pool = change.get_mut(name).unwrap();
@@ -80,7 +80,7 @@ impl SeededRng {
 
     /// Picks random sizes, templates and strategies. In Palette, a control plane cannot shrink or use a custom
     /// strategy.
-    pub fn change(&mut self, start: &Start) -> Change {
+    pub fn random_change(&mut self, start: &Start) -> PoolChanges {
         let mut change = no_change(start);
         for (name, pool) in &mut change {
             pool.replaces_nodes = self.next_below(2) == 0;

@@ -7,8 +7,8 @@ use lifecycle_core::{
     PoolSpec, Power, PreviewOptions, Request, Role, Tri, Verb, World, preview,
 };
 
-use crate::change::{Change, no_change};
-use crate::recording::{CONTROL_PLANE, Counts, Event, Outline, Phase, Start, name};
+use crate::change::{PoolChanges, no_change};
+use crate::recording::{CONTROL_PLANE, Counts, Event, Phase, RolloutOutline, Start, machine_name};
 use crate::stage::ORDER_TOLERANCE_MS;
 
 const NOW_MS: i64 = 1_770_000_000_000;
@@ -24,7 +24,7 @@ fn plan_pool_name(pool: &str) -> &str {
 }
 
 /// Builds a cluster spec with the given pools.
-fn spec(change: &Change, managed_by: ManagedBy) -> ClusterSpec {
+fn cluster_spec(change: &PoolChanges, managed_by: ManagedBy) -> ClusterSpec {
     let mut spec = ClusterSpec::new(CLUSTER);
     spec.managed_by = managed_by;
     for (name, target) in change {
@@ -47,7 +47,7 @@ fn spec(change: &Change, managed_by: ManagedBy) -> ClusterSpec {
 }
 
 /// Builds a world with `free` spare machines, and a running cluster if `start` has a control plane.
-fn world(start: &Start, free: u32, managed_by: ManagedBy) -> World {
+fn build_world(start: &Start, free: u32, managed_by: ManagedBy) -> World {
     let mut world = World::new(NOW_MS);
     let timings = &mut world.policy.timings;
     // Use the same timings as the testbed in these tests.
@@ -60,7 +60,7 @@ fn world(start: &Start, free: u32, managed_by: ManagedBy) -> World {
     }
     for (pool, size) in start.sizes() {
         for number in 1..=size {
-            let id = name(pool, number);
+            let id = machine_name(pool, number);
             let mut node = Node::new(CLUSTER, plan_pool_name(pool), &id);
             node.system_id = Some(id.clone());
             node.revision = Some("old".to_owned());
@@ -90,12 +90,12 @@ fn world(start: &Start, free: u32, managed_by: ManagedBy) -> World {
     world
         .desired
         .clusters
-        .push(spec(&no_change(start), managed_by));
+        .push(cluster_spec(&no_change(start), managed_by));
     world
 }
 
 /// The plan for a change or deletion of a cluster, with the given number of free machines.
-pub fn plan(start: &Start, change: Option<&Change>, free: u32) -> Plan {
+pub fn preview_change(start: &Start, change: Option<&PoolChanges>, free: u32) -> Plan {
     plan_with_planner(None, ManagedBy::Palette, start, change, free)
 }
 
@@ -104,23 +104,29 @@ pub fn plan_with_planner(
     planner: Option<Planner>,
     managed_by: ManagedBy,
     start: &Start,
-    change: Option<&Change>,
+    change: Option<&PoolChanges>,
     free: u32,
 ) -> Plan {
     let request = match change {
         None => Request::delete(CLUSTER, Role::Other),
-        Some(change) if start.control_plane == 0 => Request::create(spec(change, managed_by)),
-        Some(change) => Request::update(spec(change, managed_by)),
+        Some(change) if start.control_plane == 0 => {
+            Request::create(cluster_spec(change, managed_by))
+        }
+        Some(change) => Request::update(cluster_spec(change, managed_by)),
     };
     let options = PreviewOptions {
         planner,
         ..PreviewOptions::default()
     };
-    preview(&world(start, free, managed_by), Some(&request), &options)
+    preview(
+        &build_world(start, free, managed_by),
+        Some(&request),
+        &options,
+    )
 }
 
 /// Converts a plan to an outline that can be compared with a recording.
-pub fn outline(plan: &Plan) -> Outline {
+pub fn plan_outline(plan: &Plan) -> RolloutOutline {
     let mut events = Vec::new();
     let mut replaced = Vec::new();
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
@@ -175,5 +181,5 @@ pub fn outline(plan: &Plan) -> Outline {
         most_machines: by_pool(&plan.peak_machines),
         least_ready: by_pool(&plan.min_available),
     };
-    Outline::of(&events, counts, ORDER_TOLERANCE_MS)
+    RolloutOutline::from_events(&events, counts, ORDER_TOLERANCE_MS)
 }

@@ -10,7 +10,7 @@ mod stage;
 use change::{SeededRng, recorded_change};
 use lifecycle_core::{Code, ManagedBy, Planner, Verb};
 use palette_client::{ProfileOptions, ProfilesOptions};
-use recording::{Counts, Outline, Phase, Recording, RolloutSummary, Start};
+use recording::{Counts, Phase, Recording, RolloutOutline, RolloutSummary, Start};
 use stage::{ORDER_TOLERANCE_MS, SimulatedCluster};
 
 #[global_allocator]
@@ -21,9 +21,12 @@ async fn replay_recording(stage: &mut SimulatedCluster, file: &str, start: &Star
     let change = recorded_change(file, start);
     let region = stage.testbed.region();
     match file {
-        "01-create" => stage.create(&change).await,
+        "01-create" => stage.create_cluster(&change).await,
         "09-upgrade" => {
-            let (old, new) = (stage.profile("1.0.0"), stage.profile("1.1.0"));
+            let (old, new) = (
+                stage.profile_version_uid("1.0.0"),
+                stage.profile_version_uid("1.1.0"),
+            );
             let change = ProfilesOptions::new(ProfileOptions::new(new).replaces(old));
             let cluster = stage.palette.cluster(&stage.uid);
             cluster.update_profiles(&change).await.unwrap();
@@ -35,9 +38,9 @@ async fn replay_recording(stage: &mut SimulatedCluster, file: &str, start: &Star
             for machine in &free {
                 region.allocate(&machine.system_id, "admin", "").unwrap();
             }
-            stage.change(&change).await;
+            stage.apply_change(&change).await;
             for _ in 0..100 {
-                stage.step().await;
+                stage.advance_and_record().await;
             }
             assert_eq!(stage.events, [], "nothing can happen without a machine");
             let mut free = free.iter();
@@ -45,13 +48,13 @@ async fn replay_recording(stage: &mut SimulatedCluster, file: &str, start: &Star
             region.release(&fits.unwrap().system_id, false).unwrap();
         }
         "12-failed-deployment" => {
-            stage.change(&change).await;
+            stage.apply_change(&change).await;
             while stage
                 .events
                 .last()
                 .is_none_or(|event| event.what != Phase::Deploying)
             {
-                stage.step().await;
+                stage.advance_and_record().await;
             }
             let mut machines = region.machines().into_iter();
             let deploying =
@@ -62,29 +65,29 @@ async fn replay_recording(stage: &mut SimulatedCluster, file: &str, start: &Star
         "15-in-place" => {
             for (name, target) in &change {
                 let labels = [("rack".to_owned(), "r1".to_owned())];
-                let pool = stage.pool(name, target).node_labels(labels);
-                stage.update(&pool).await;
+                let pool = stage.pool_options(name, target).node_labels(labels);
+                stage.replace_pool_config(&pool).await;
             }
         }
         "16-delete" => stage.palette.cluster(&stage.uid).delete().await.unwrap(),
         "17-chosen-worker" => {
-            let chosen = stage.machine("workers-3").to_owned();
+            let chosen = stage.machine_uid("workers-3").to_owned();
             let workers = stage
                 .palette
                 .cloud_config(&stage.config)
                 .node_pool("workers");
             workers.delete_machine(&chosen).await.unwrap();
-            stage.change(&change).await;
+            stage.apply_change(&change).await;
         }
-        _ => stage.change(&change).await,
+        _ => stage.apply_change(&change).await,
     }
     stage.run_until_idle().await;
 }
 
 #[test]
 fn counts_computed_from_events_match_the_recorded_results() {
-    for (file, recording) in Recording::all() {
-        let counted = Counts::of(&recording.start, &recording.events);
+    for (file, recording) in Recording::load_all() {
+        let counted = Counts::from_events(&recording.start, &recording.events);
         assert_eq!(counted, recording.result, "{file}");
     }
 }
@@ -92,10 +95,10 @@ fn counts_computed_from_events_match_the_recorded_results() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn simulated_palette_matches_cluster_api_recordings() {
     let mut wrong = Vec::new();
-    for (file, recording) in Recording::all() {
+    for (file, recording) in Recording::load_all() {
         let mut stage = SimulatedCluster::start_with(&recording.start).await;
         replay_recording(&mut stage, &file, &recording.start).await;
-        let played = RolloutSummary::of(&recording.start, &stage.events);
+        let played = RolloutSummary::from_events(&recording.start, &stage.events);
         if played != recording.summary() {
             let recorded = recording.summary();
             wrong.push(format!(
@@ -110,14 +113,14 @@ async fn simulated_palette_matches_cluster_api_recordings() {
 
 #[test]
 fn previews_match_cluster_api_recordings() {
-    for (file, recording) in Recording::all() {
+    for (file, recording) in Recording::load_all() {
         let start = &recording.start;
         let change = Some(recorded_change(&file, start)).filter(|_| file != "16-delete");
-        let plan_with_spares = |free: u32| forecast::plan(start, change.as_ref(), free);
+        let plan_with_spares = |free: u32| forecast::preview_change(start, change.as_ref(), free);
         let plan = plan_with_spares(if file == "01-create" { 5 } else { 2 });
         assert!(plan.feasible, "{file}: {plan}");
-        let mut recorded = Outline::of(&recording.events, recording.result, 2000);
-        let planned = forecast::outline(&plan);
+        let mut recorded = RolloutOutline::from_events(&recording.events, recording.result, 2000);
+        let planned = forecast::plan_outline(&plan);
         if change.is_none() || start.control_plane == 0 {
             // Ignore availability while the cluster is being created or deleted.
             recorded.least_ready.clone_from(&planned.least_ready);
@@ -138,11 +141,11 @@ fn previews_match_cluster_api_recordings() {
 /// Selecting the Cluster API planner explicitly gives the same plan for every `managed_by` value.
 #[test]
 fn cluster_api_rollouts_do_not_depend_on_the_cluster_manager() {
-    for (file, recording) in Recording::all() {
+    for (file, recording) in Recording::load_all() {
         let start = &recording.start;
         let change = Some(recorded_change(&file, start)).filter(|_| file != "16-delete");
         let free = if file == "01-create" { 5 } else { 2 };
-        let expected = forecast::plan(start, change.as_ref(), free);
+        let expected = forecast::preview_change(start, change.as_ref(), free);
         for managed_by in [ManagedBy::Engine, ManagedBy::Palette, ManagedBy::ClusterApi] {
             let planner = Some(Planner::ClusterApi);
             let mut plan =
@@ -184,20 +187,20 @@ async fn previews_of_random_changes_match_the_simulated_palette() {
     let mut stage = SimulatedCluster::start_with(&start).await;
     let mut rng = SeededRng(372);
     for number in 0..changes {
-        let change = rng.change(&start);
-        let plan = forecast::plan(&start, Some(&change), 10);
+        let change = rng.random_change(&start);
+        let plan = forecast::preview_change(&start, Some(&change), 10);
         assert!(plan.feasible, "{number}: {change:#?}\n{plan}");
         stage.reset_history();
-        stage.change(&change).await;
+        stage.apply_change(&change).await;
         stage.run_until_idle().await;
-        let counts = Counts::of(&start, &stage.events);
-        let played = Outline::of(&stage.events, counts, ORDER_TOLERANCE_MS);
+        let counts = Counts::from_events(&start, &stage.events);
+        let played = RolloutOutline::from_events(&stage.events, counts, ORDER_TOLERANCE_MS);
         assert_eq!(
-            forecast::outline(&plan),
+            forecast::plan_outline(&plan),
             played,
             "{number}: {start:?} {change:#?}\n{plan}"
         );
-        start = Start::after(&change);
+        start = Start::after_change(&change);
     }
     stage.testbed.stop().await;
 }

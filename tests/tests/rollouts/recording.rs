@@ -8,7 +8,7 @@ use std::{
 
 use serde::Deserialize;
 
-use crate::change::Change;
+use crate::change::PoolChanges;
 
 /// The control plane's pool name in recordings.
 pub const CONTROL_PLANE: &str = "control_plane";
@@ -43,7 +43,7 @@ pub struct Start {
 
 impl Start {
     /// Returns the pool sizes after a change.
-    pub fn after(change: &Change) -> Self {
+    pub fn after_change(change: &PoolChanges) -> Self {
         let sizes = change
             .iter()
             .map(|(pool, target)| (pool.clone(), target.size));
@@ -72,10 +72,10 @@ pub struct Counts {
 
 impl Counts {
     /// Computes the counts from events. The initial machines must have the lowest numbers.
-    pub fn of(start: &Start, events: &[Event]) -> Self {
+    pub fn from_events(start: &Start, events: &[Event]) -> Self {
         let mut existing = BTreeMap::<&str, BTreeSet<String>>::new();
         for (pool, size) in start.sizes() {
-            existing.insert(pool, (1..=size).map(|k| name(pool, k)).collect());
+            existing.insert(pool, (1..=size).map(|k| machine_name(pool, k)).collect());
         }
         let count = |machines: &BTreeSet<String>| u32::try_from(machines.len()).unwrap();
         let counts = |of: &BTreeMap<&str, BTreeSet<String>>| -> BTreeMap<String, u32> {
@@ -118,7 +118,7 @@ impl Counts {
 }
 
 /// The name of a pool's machine.
-pub fn name(pool: &str, number: u32) -> String {
+pub fn machine_name(pool: &str, number: u32) -> String {
     format!(
         "{}-{number}",
         if pool == CONTROL_PLANE { "cp" } else { pool }
@@ -140,11 +140,11 @@ pub struct RolloutSummary {
 }
 
 impl RolloutSummary {
-    pub fn of(start: &Start, events: &[Event]) -> Self {
-        let counts = Counts::of(start, events);
+    pub fn from_events(start: &Start, events: &[Event]) -> Self {
+        let counts = Counts::from_events(start, events);
         let old: BTreeSet<String> = start
             .sizes()
-            .flat_map(|(pool, size)| (1..=size).map(move |k| name(pool, k)))
+            .flat_map(|(pool, size)| (1..=size).map(move |k| machine_name(pool, k)))
             .collect();
         let pool_of = |machine: &String| {
             let event = events.iter().find(|event| event.machine == *machine);
@@ -189,7 +189,7 @@ impl RolloutSummary {
 
 /// The parts of a rollout that a plan predicts: the order in which deployments and deletions start, and the counts.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Outline {
+pub struct RolloutOutline {
     /// Each pool's sequence of actions: `+` for a deployment and `-` for a deletion.
     transitions: BTreeMap<String, String>,
     /// Number of actions that started in other pools before each pool's first action.
@@ -201,9 +201,9 @@ pub struct Outline {
     pub least_ready: BTreeMap<String, u32>,
 }
 
-impl Outline {
+impl RolloutOutline {
     /// Builds the outline, ignoring the order of events that start within `tolerance_ms` of each other.
-    pub fn of(events: &[Event], counts: Counts, tolerance_ms: i64) -> Self {
+    pub fn from_events(events: &[Event], counts: Counts, tolerance_ms: i64) -> Self {
         let mut begun = BTreeSet::new();
         let begins = |event: &&Event| {
             let is_move = matches!(event.what, Phase::Deploying | Phase::Deleting);
@@ -262,7 +262,7 @@ pub struct Recording {
 
 impl Recording {
     /// Loads all recordings, keyed by file stem.
-    pub fn all() -> BTreeMap<String, Self> {
+    pub fn load_all() -> BTreeMap<String, Self> {
         let folder: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join("recordings/cluster-api");
         let files = fs::read_dir(folder)
             .unwrap()
@@ -279,6 +279,6 @@ impl Recording {
     }
 
     pub fn summary(&self) -> RolloutSummary {
-        RolloutSummary::of(&self.start, &self.events)
+        RolloutSummary::from_events(&self.start, &self.events)
     }
 }

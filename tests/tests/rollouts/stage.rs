@@ -9,8 +9,8 @@ use palette_client::{
 };
 use testbed::{Testbed, maas::Timings};
 
-use crate::change::{Change, Target, no_change};
-use crate::recording::{CONTROL_PLANE, Event, Phase, Start, name};
+use crate::change::{PoolChanges, PoolTarget, no_change};
+use crate::recording::{CONTROL_PLANE, Event, Phase, Start, machine_name};
 
 /// Poll interval. No machine phase is shorter.
 const POLL_INTERVAL: Duration = Duration::from_secs(50);
@@ -91,17 +91,17 @@ impl SimulatedCluster {
         };
         stage.reset_history();
         if start.control_plane > 0 {
-            stage.create(&no_change(start)).await;
+            stage.create_cluster(&no_change(start)).await;
             stage.run_until_idle().await;
         }
         stage.reset_history();
         stage
     }
 
-    pub async fn create(&mut self, pools: &Change) {
+    pub async fn create_cluster(&mut self, pools: &PoolChanges) {
         let pools: Vec<NodePoolOptions> = pools
             .iter()
-            .map(|(name, target)| self.pool(name, target))
+            .map(|(name, target)| self.pool_options(name, target))
             .collect();
         let bed = &self.testbed;
         let maas = MaasCredentials::new(bed.maas_url(), bed.maas_api_key());
@@ -113,7 +113,7 @@ impl SimulatedCluster {
             .await
             .unwrap();
         let cluster = ClusterOptions::new("example", account, "maas")
-            .profiles([ProfileOptions::new(self.profile("1.0.0"))])
+            .profiles([ProfileOptions::new(self.profile_version_uid("1.0.0"))])
             .node_pools(pools);
         self.uid = self.palette.clusters().create(&cluster).await.unwrap();
         let cluster = self.palette.cluster(&self.uid).get().await.unwrap();
@@ -121,7 +121,7 @@ impl SimulatedCluster {
     }
 
     /// The uid of a version of the profile.
-    pub fn profile(&self, version: &str) -> String {
+    pub fn profile_version_uid(&self, version: &str) -> String {
         let versions = self.testbed.palette().profile_versions();
         versions
             .into_iter()
@@ -131,7 +131,7 @@ impl SimulatedCluster {
     }
 
     /// Builds the node pool options for a target. Every machine meets the constraints of every template.
-    pub fn pool(&mut self, name: &str, target: &Target) -> NodePoolOptions {
+    pub fn pool_options(&mut self, name: &str, target: &PoolTarget) -> NodePoolOptions {
         let pool = if name == CONTROL_PLANE {
             NodePoolOptions::control_plane_pool("control-plane", target.size, "default")
         } else {
@@ -154,15 +154,15 @@ impl SimulatedCluster {
     }
 
     /// Updates every pool to its target.
-    pub async fn change(&mut self, change: &Change) {
+    pub async fn apply_change(&mut self, change: &PoolChanges) {
         for (name, target) in change {
-            let pool = self.pool(name, target);
-            self.update(&pool).await;
+            let pool = self.pool_options(name, target);
+            self.replace_pool_config(&pool).await;
         }
     }
 
     /// Replaces the configuration of a pool.
-    pub async fn update(&self, pool: &NodePoolOptions) {
+    pub async fn replace_pool_config(&self, pool: &NodePoolOptions) {
         let handle = self
             .palette
             .cloud_config(&self.config)
@@ -171,7 +171,7 @@ impl SimulatedCluster {
     }
 
     /// The uid of the machine with this name.
-    pub fn machine(&self, name: &str) -> &str {
+    pub fn machine_uid(&self, name: &str) -> &str {
         let mut machines = self.machines.iter();
         machines.find(|(_, seen)| seen.name == name).unwrap().0
     }
@@ -184,7 +184,7 @@ impl SimulatedCluster {
         for seen in machines {
             let number = self.machine_counts.entry(seen.pool.clone()).or_default();
             *number += 1;
-            seen.name = name(&seen.pool, *number);
+            seen.name = machine_name(&seen.pool, *number);
         }
         self.started_ms = self.testbed.clock().now_millis();
         self.events.clear();
@@ -194,7 +194,7 @@ impl SimulatedCluster {
     pub async fn run_until_idle(&mut self) {
         let mut idle_at_ms = self.now_ms() + IDLE_AFTER_MS;
         while self.now_ms() < idle_at_ms {
-            self.step().await;
+            self.advance_and_record().await;
             let last_ms = self.events.last().map_or(0, |event| event.t_ms);
             idle_at_ms = idle_at_ms.max(last_ms + IDLE_AFTER_MS);
         }
@@ -237,7 +237,7 @@ impl SimulatedCluster {
     }
 
     /// Advances the clock by one poll interval, and records the machine events.
-    pub async fn step(&mut self) {
+    pub async fn advance_and_record(&mut self) {
         self.testbed.clock().advance(POLL_INTERVAL).await;
         let machines = self.poll_machines().await;
         let mut events = Vec::new();
@@ -257,8 +257,8 @@ impl SimulatedCluster {
                 let new_name = || {
                     let number = self.machine_counts.entry(pool.clone()).or_default();
                     *number += 1;
-                    events.push((Phase::Created, pool.clone(), name(&pool, *number)));
-                    name(&pool, *number)
+                    events.push((Phase::Created, pool.clone(), machine_name(&pool, *number)));
+                    machine_name(&pool, *number)
                 };
                 let name = failed.map_or_else(new_name, |at| self.failed.remove(at).1);
                 let (pool, what) = (pool.clone(), Phase::Created);

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 #[derive(Clone, Debug)]
 pub(crate) enum ResponseShape {
     /// An HTTP response with this status and body format.
-    Http(u16, Body),
+    Http(u16, BodyFormat),
     /// The connection fails.
     Fails(TransportErrorKind),
     /// A 200 response whose body stream fails partway.
@@ -24,7 +24,7 @@ pub(crate) enum ResponseShape {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Body {
+pub(crate) enum BodyFormat {
     Text,
     /// Text after this many padding bytes, so that it crosses a truncation limit.
     PaddedText(usize),
@@ -44,13 +44,13 @@ pub(crate) enum Body {
 }
 
 /// Returns the given responses in order, and repeats the last one.
-pub(crate) struct Echo {
+pub(crate) struct EchoTransport {
     shapes: Mutex<VecDeque<ResponseShape>>,
     /// Number of echoed requests that contained the marker.
     pub(crate) marked: AtomicUsize,
 }
 
-impl Echo {
+impl EchoTransport {
     pub(crate) fn new(shapes: impl Into<VecDeque<ResponseShape>>) -> Self {
         Self {
             shapes: Mutex::new(shapes.into()),
@@ -58,7 +58,7 @@ impl Echo {
         }
     }
 
-    fn next(&self) -> ResponseShape {
+    fn next_shape(&self) -> ResponseShape {
         let mut shapes = self.shapes.lock().unwrap();
         match shapes.len() {
             1 => shapes[0].clone(),
@@ -68,18 +68,18 @@ impl Echo {
 }
 
 #[derive(Debug)]
-struct Cause(String);
+struct ErrorCause(String);
 
-impl std::fmt::Display for Cause {
+impl std::fmt::Display for ErrorCause {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "cause: {}", self.0)
     }
 }
 
-impl std::error::Error for Cause {}
+impl std::error::Error for ErrorCause {}
 
 #[async_trait::async_trait]
-impl Transport for Echo {
+impl Transport for EchoTransport {
     async fn send(
         &self,
         request: http::Request<Bytes>,
@@ -96,12 +96,12 @@ impl Transport for Echo {
             return Ok(refused);
         }
         let (told, values) = dump_request(&request);
-        if told.contains(super::MARK) {
+        if told.contains(super::SECRET_MARKER) {
             self.marked.fetch_add(1, Ordering::Relaxed);
         }
         let broken =
-            |kind| TransportError::new(kind, told.clone()).with_source(Cause(told.clone()));
-        let (status, pieces) = match self.next() {
+            |kind| TransportError::new(kind, told.clone()).with_source(ErrorCause(told.clone()));
+        let (status, pieces) = match self.next_shape() {
             ResponseShape::Fails(kind) => return Err(broken(kind)),
             ResponseShape::BrokenBody => (
                 200,
@@ -190,27 +190,27 @@ fn escape_unicode(json: &str, escape: impl Fn(char) -> bool) -> String {
     text
 }
 
-fn render_body(body: Body, told: &str, values: &str) -> String {
+fn render_body(body: BodyFormat, told: &str, values: &str) -> String {
     match body {
-        Body::Text => told.to_owned(),
-        Body::PaddedText(before) => format!("{}{told}", "x".repeat(before)),
-        Body::JsonText => json!(told).to_string(),
-        Body::MaasForm => {
+        BodyFormat::Text => told.to_owned(),
+        BodyFormat::PaddedText(before) => format!("{}{told}", "x".repeat(before)),
+        BodyFormat::JsonText => json!(told).to_string(),
+        BodyFormat::MaasForm => {
             let form = json!({"field": [told, {"inner": told}], told: [told], "__all__": told});
             escape_unicode(&form.to_string(), |c| !c.is_ascii())
         }
-        Body::PaletteError => {
+        BodyFormat::PaletteError => {
             let error =
                 json!({"code": told, "message": told, "ref": told, "details": {"told": told}});
             escape_unicode(&error.to_string(), |c| "<>&".contains(c))
         }
-        Body::WrongTypes => {
+        BodyFormat::WrongTypes => {
             json!([told, {"items": told, "id": told, "system_id": [told], "status": told,
             "metadata": told, "spec": told, "interface_set": told, told: told}])
             .to_string()
         }
-        Body::TruncatedJson => format!("{{\"a\": {}, \"b\": \"", json!(told)),
-        Body::Html => {
+        BodyFormat::TruncatedJson => format!("{{\"a\": {}, \"b\": \"", json!(told)),
+        BodyFormat::Html => {
             let escaped = told
                 .replace('&', "&amp;")
                 .replace('<', "&lt;")
@@ -219,7 +219,7 @@ fn render_body(body: Body, told: &str, values: &str) -> String {
                 .replace('\'', "&#x27;");
             format!("<html><head><title>{escaped}</title></head><body>{escaped}</body></html>")
         }
-        Body::Base64(before) => {
+        BodyFormat::Base64(before) => {
             let json = json!({"x".repeat(before + 1): values}).to_string();
             format!(
                 "{}\n{}",
@@ -227,28 +227,31 @@ fn render_body(body: Body, told: &str, values: &str) -> String {
                 STANDARD.encode(json)
             )
         }
-        Body::Empty => String::new(),
-        Body::Fixed(text) => text.to_owned(),
+        BodyFormat::Empty => String::new(),
+        BodyFormat::Fixed(text) => text.to_owned(),
     }
 }
 
 /// Returns all failure responses to test.
-pub(crate) fn shapes() -> Vec<ResponseShape> {
+pub(crate) fn failure_shapes() -> Vec<ResponseShape> {
     let bodies = [
-        Body::Text,
-        Body::PaddedText(90),
-        Body::PaddedText(480),
-        Body::JsonText,
-        Body::MaasForm,
-        Body::PaletteError,
-        Body::Html,
-        Body::Base64(0),
-        Body::Base64(1),
-        Body::Base64(2),
-        Body::Empty,
+        BodyFormat::Text,
+        BodyFormat::PaddedText(90),
+        BodyFormat::PaddedText(480),
+        BodyFormat::JsonText,
+        BodyFormat::MaasForm,
+        BodyFormat::PaletteError,
+        BodyFormat::Html,
+        BodyFormat::Base64(0),
+        BodyFormat::Base64(1),
+        BodyFormat::Base64(2),
+        BodyFormat::Empty,
     ];
     // Cross the size limit for stored response bodies.
-    let mut shapes = vec![ResponseShape::Http(400, Body::PaddedText(64 * 1024 - 30))];
+    let mut shapes = vec![ResponseShape::Http(
+        400,
+        BodyFormat::PaddedText(64 * 1024 - 30),
+    )];
     for body in bodies {
         shapes.extend([302, 400, 500].map(|status| ResponseShape::Http(status, body)));
     }
@@ -257,16 +260,20 @@ pub(crate) fn shapes() -> Vec<ResponseShape> {
         502, 503, 504, 599,
     ] {
         shapes.extend(
-            [Body::Text, Body::MaasForm, Body::PaletteError]
-                .map(|body| ResponseShape::Http(status, body)),
+            [
+                BodyFormat::Text,
+                BodyFormat::MaasForm,
+                BodyFormat::PaletteError,
+            ]
+            .map(|body| ResponseShape::Http(status, body)),
         );
     }
     for body in [
-        Body::Text,
-        Body::JsonText,
-        Body::WrongTypes,
-        Body::TruncatedJson,
-        Body::Html,
+        BodyFormat::Text,
+        BodyFormat::JsonText,
+        BodyFormat::WrongTypes,
+        BodyFormat::TruncatedJson,
+        BodyFormat::Html,
     ] {
         shapes.push(ResponseShape::Http(200, body));
     }

@@ -20,54 +20,53 @@ use maas_client::{
 mod any_answer;
 
 use super::{
-    MARK, TRACES, assert_marker_echoed, clock,
-    echo::{Body, Echo, ResponseShape, shapes},
-    password,
+    SECRET_MARKER, TRACES, assert_marker_echoed,
+    echo::{BodyFormat, EchoTransport, ResponseShape, failure_shapes},
+    manual_clock, marked_password, marked_user_data,
     shown::{
         assert_debug_redacted, assert_error_redacted, assert_log_redacted, assert_no_secret,
         assert_value_redacted,
     },
-    user_data,
 };
 
-fn key() -> ApiKey {
-    format!("{MARK}-consumer:{MARK}.token:{MARK}~secret")
+fn marked_api_key() -> ApiKey {
+    format!("{SECRET_MARKER}-consumer:{SECRET_MARKER}.token:{SECRET_MARKER}~secret")
         .parse()
         .unwrap()
 }
 
-pub(crate) fn builder(url: &str) -> ClientBuilder {
+pub(crate) fn client_builder(url: &str) -> ClientBuilder {
     Client::builder(url)
-        .api_key(key())
+        .api_key(marked_api_key())
         .retry(RetryPolicy::default().max_attempts(2))
-        .wall_clock(clock())
-        .clock(clock())
+        .wall_clock(manual_clock())
+        .clock(manual_clock())
 }
 
-pub(crate) fn client(echo: Arc<Echo>) -> Client {
-    builder("http://maas.invalid/MAAS")
+pub(crate) fn echo_client(echo: Arc<EchoTransport>) -> Client {
+    client_builder("http://maas.invalid/MAAS")
         .shared_transport(echo)
         .build()
         .unwrap()
 }
 
-fn update() -> MachineUpdate {
+fn update_with_secret() -> MachineUpdate {
     MachineUpdate::new()
         .power_type("ipmi")
-        .power_parameters(PowerParameters::new().with("power_pass", password()))
+        .power_parameters(PowerParameters::new().with("power_pass", marked_password()))
 }
 
-fn deploy() -> DeployOptions {
+fn deploy_options() -> DeployOptions {
     DeployOptions::new()
-        .user_data(user_data())
-        .license_key(Secret::new(password()))
+        .user_data(marked_user_data())
+        .license_key(Secret::new(marked_password()))
 }
 
-fn power_on() -> PowerOnOptions {
-    PowerOnOptions::new().user_data(user_data())
+fn power_on_options() -> PowerOnOptions {
+    PowerOnOptions::new().user_data(marked_user_data())
 }
 
-fn wait() -> WaitOptions {
+fn wait_options() -> WaitOptions {
     WaitOptions::new().timeout(Duration::from_secs(30))
 }
 
@@ -84,9 +83,9 @@ pub(crate) async fn collect_call_errors(maas: &Client) -> Vec<Error> {
     let release = ReleaseOptions::new();
     let notes = BTreeMap::from([("owner".to_owned(), "c1".to_owned())]);
     send!(
-        machine.update(&update()),
-        machine.deploy(&deploy()),
-        machine.power_on(&power_on()),
+        machine.update(&update_with_secret()),
+        machine.deploy(&deploy_options()),
+        machine.power_on(&power_on_options()),
         maas.version(),
         maas.whoami(),
         maas.machines()
@@ -106,10 +105,10 @@ pub(crate) async fn collect_call_errors(maas: &Client) -> Vec<Error> {
         machine.mark_fixed(None),
         machine.set_owner_data(&notes),
         machine.set_workload_annotations(&notes),
-        machine.wait_deployed(&wait()),
-        machine.wait_ready(&wait()),
-        machine.wait_released(&wait()),
-        machine.wait_status(NodeStatus::Broken, &wait()),
+        machine.wait_deployed(&wait_options()),
+        machine.wait_ready(&wait_options()),
+        machine.wait_released(&wait_options()),
+        machine.wait_status(NodeStatus::Broken, &wait_options()),
         maas.zones().get("az1"),
         maas.zones().create("az1", &CreateZone::new()),
         maas.zones().update("az1", &UpdateZone::new()),
@@ -127,10 +126,10 @@ pub(crate) async fn collect_call_errors(maas: &Client) -> Vec<Error> {
         maas.events().query(&EventFilter::new()),
         maas.call(
             Method::POST,
-            &format!("files/{MARK}.token/"),
-            &Fields::new().with("key", format!("{MARK}~secret")),
+            &format!("files/{SECRET_MARKER}.token/"),
+            &Fields::new().with("key", format!("{SECRET_MARKER}~secret")),
             Some(RequestBody::Form(
-                Fields::new().with("password", password())
+                Fields::new().with("password", marked_password())
             ))
         ),
     );
@@ -149,12 +148,12 @@ pub(crate) async fn collect_call_errors(maas: &Client) -> Vec<Error> {
 async fn failed_calls_do_not_leak_secrets() {
     let traces = TRACES.clone();
     let mut tried = BTreeSet::new();
-    let shapes = shapes();
+    let shapes = failure_shapes();
     let count = shapes.len();
     for (turn, shape) in shapes.into_iter().enumerate() {
-        let echo = Arc::new(Echo::new([shape.clone()]));
+        let echo = Arc::new(EchoTransport::new([shape.clone()]));
         let log = ResponseLog::default();
-        let maas = client(echo.clone()).with_response_log(log.clone());
+        let maas = echo_client(echo.clone()).with_response_log(log.clone());
         for error in collect_call_errors(&maas).await {
             let operation = error.operation().unwrap().to_owned();
             assert_error_redacted(&error, &format!("{operation} after {shape:?}"));
@@ -163,7 +162,7 @@ async fn failed_calls_do_not_leak_secrets() {
         // Test each remaining call with only one response shape, because all combinations would take minutes.
         let others = operations(maas_client::CALLS).skip(turn).step_by(count);
         for (call, _) in others.filter(|(call, _)| !tried.contains(call.name)) {
-            let (name, arguments) = any_answer::sampled(call);
+            let (name, arguments) = any_answer::sample_invocation(call);
             if let Err(error) = invoke(maas.clone(), &name, CallArgs::from(arguments)).await {
                 assert_error_redacted(&error, &format!("{name} after {shape:?}"));
             }
@@ -179,30 +178,34 @@ async fn wait_progress_and_errors_do_not_leak_secrets() {
     let machine = |status: u8, text: &str| {
         let machine = serde_json::json!({"system_id": "p77gwg", "status": status, "status_name": text,
             "status_message": text});
-        ResponseShape::Http(200, Body::Fixed(machine.to_string().leak()))
+        ResponseShape::Http(200, BodyFormat::Fixed(machine.to_string().leak()))
     };
-    let said = format!("bad power_pass {}, key {MARK}~secret", password());
+    let said = format!(
+        "bad power_pass {}, key {SECRET_MARKER}~secret",
+        marked_password()
+    );
     for last in [
         machine(11, &said),
-        ResponseShape::Http(503, Body::Text),
-        ResponseShape::Http(404, Body::Text),
+        ResponseShape::Http(503, BodyFormat::Text),
+        ResponseShape::Http(404, BodyFormat::Text),
         machine(9, &said),
     ] {
         let shapes = [
-            ResponseShape::Http(400, Body::Text),
+            ResponseShape::Http(400, BodyFormat::Text),
             machine(9, &said),
-            ResponseShape::Http(502, Body::Text),
-            ResponseShape::Http(502, Body::Text),
-            ResponseShape::Http(502, Body::Text),
-            ResponseShape::Http(502, Body::Text),
+            ResponseShape::Http(502, BodyFormat::Text),
+            ResponseShape::Http(502, BodyFormat::Text),
+            ResponseShape::Http(502, BodyFormat::Text),
+            ResponseShape::Http(502, BodyFormat::Text),
             last,
         ];
-        let maas = client(Arc::new(Echo::new(shapes)));
+        let maas = echo_client(Arc::new(EchoTransport::new(shapes)));
         let machine = maas.machine("p77gwg");
-        machine.update(&update()).await.unwrap_err();
+        machine.update(&update_with_secret()).await.unwrap_err();
         let told = Arc::new(Mutex::new(Vec::new()));
         let listener = told.clone();
-        let options = wait().on_progress(move |look| listener.lock().unwrap().push(look.clone()));
+        let options =
+            wait_options().on_progress(move |look| listener.lock().unwrap().push(look.clone()));
         let error = machine.wait_deployed(&options).await.unwrap_err();
         assert_error_redacted(&error, "a wait");
         let told = told.lock().unwrap();
@@ -219,14 +222,14 @@ async fn wait_progress_and_errors_do_not_leak_secrets() {
 async fn failure_reason_from_events_is_redacted() {
     let failed = serde_json::json!({"system_id": "p77gwg", "status": 11, "status_name": "Failed deployment"});
     let events = serde_json::json!({"count": 1, "events": [{"id": 1, "level": "ERROR", "type": "x",
-        "description": format!("token {MARK}.token refused"), "node": "p77gwg"}]});
-    let maas = client(Arc::new(Echo::new([
-        ResponseShape::Http(200, Body::Fixed(failed.to_string().leak())),
-        ResponseShape::Http(200, Body::Fixed(events.to_string().leak())),
+        "description": format!("token {SECRET_MARKER}.token refused"), "node": "p77gwg"}]});
+    let maas = echo_client(Arc::new(EchoTransport::new([
+        ResponseShape::Http(200, BodyFormat::Fixed(failed.to_string().leak())),
+        ResponseShape::Http(200, BodyFormat::Fixed(events.to_string().leak())),
     ])));
     let error = maas
         .machine("p77gwg")
-        .wait_deployed(&wait())
+        .wait_deployed(&wait_options())
         .await
         .unwrap_err();
     assert!(error.to_string().contains("refused"), "{error}");
@@ -235,29 +238,29 @@ async fn failure_reason_from_events_is_redacted() {
 
 #[tokio::test]
 async fn secrets_are_masked_in_debug_and_serialized_output() {
-    let parameters = serde_json::json!({"power_pass": password(), "power_address": password(), "deep": {"a": MARK}});
-    let echo = Arc::new(Echo::new([ResponseShape::Http(
+    let parameters = serde_json::json!({"power_pass": marked_password(), "power_address": marked_password(), "deep": {"a": SECRET_MARKER}});
+    let echo = Arc::new(EchoTransport::new([ResponseShape::Http(
         200,
-        Body::Fixed(parameters.to_string().leak()),
+        BodyFormat::Fixed(parameters.to_string().leak()),
     )]));
-    let maas = client(echo);
+    let maas = echo_client(echo);
     let read = maas.machine("p77gwg").power_parameters().await.unwrap();
-    assert_eq!(read.expose("power_pass"), Some(password().as_str()));
+    assert_eq!(read.expose("power_pass"), Some(marked_password().as_str()));
     assert_value_redacted(&read, "power parameters");
-    assert_debug_redacted(&deploy(), "DeployOptions");
-    assert_debug_redacted(&power_on(), "PowerOnOptions");
-    assert_debug_redacted(&update(), "MachineUpdate");
+    assert_debug_redacted(&deploy_options(), "DeployOptions");
+    assert_debug_redacted(&power_on_options(), "PowerOnOptions");
+    assert_debug_redacted(&update_with_secret(), "MachineUpdate");
     let mut given = CallArgs::new();
-    given.put("options", &deploy());
+    given.put("options", &deploy_options());
     assert_debug_redacted(&given, "what was given");
-    let fields = Fields::new().with("power_pass", password());
+    let fields = Fields::new().with("power_pass", marked_password());
     assert_debug_redacted(&fields, "fields");
     assert_debug_redacted(&RequestBody::Form(fields), "a form");
-    assert_debug_redacted(&key(), "the key");
+    assert_debug_redacted(&marked_api_key(), "the key");
     assert_debug_redacted(&maas, "the client");
     assert_debug_redacted(&maas.machine("p77gwg"), "a handle");
-    let userinfo = format!("http://user:{MARK}@maas.invalid:1/MAAS?key={MARK}");
-    let builder = builder(&userinfo).proxy(userinfo.clone());
+    let userinfo = format!("http://user:{SECRET_MARKER}@maas.invalid:1/MAAS?key={SECRET_MARKER}");
+    let builder = client_builder(&userinfo).proxy(userinfo.clone());
     assert_debug_redacted(&builder, "the builder");
     assert_error_redacted(&builder.build().unwrap_err(), "building");
 }
@@ -265,14 +268,14 @@ async fn secrets_are_masked_in_debug_and_serialized_output() {
 #[tokio::test]
 async fn undecodable_secret_response_is_not_quoted_in_the_error() {
     for body in [
-        serde_json::json!(password()),
-        serde_json::json!([password()]),
-        serde_json::json!({"power_pass": password()}).to_string()[..30].into(),
+        serde_json::json!(marked_password()),
+        serde_json::json!([marked_password()]),
+        serde_json::json!({"power_pass": marked_password()}).to_string()[..30].into(),
     ] {
         let text = body.to_string();
-        let maas = client(Arc::new(Echo::new([ResponseShape::Http(
+        let maas = echo_client(Arc::new(EchoTransport::new([ResponseShape::Http(
             200,
-            Body::Fixed(text.leak()),
+            BodyFormat::Fixed(text.leak()),
         )])));
         let error = maas.machine("p77gwg").power_parameters().await.unwrap_err();
         assert_error_redacted(&error, "unreadable power parameters");
@@ -282,11 +285,11 @@ async fn undecodable_secret_response_is_not_quoted_in_the_error() {
 #[test]
 fn malformed_api_key_is_not_quoted_in_the_error() {
     for text in [
-        MARK.to_owned(),
-        format!("{MARK}:{MARK}"),
-        format!("{MARK}::{MARK}"),
-        format!("{MARK}:{MARK}:{MARK} x"),
-        format!("{MARK}:{MARK}:{MARK}:{MARK}"),
+        SECRET_MARKER.to_owned(),
+        format!("{SECRET_MARKER}:{SECRET_MARKER}"),
+        format!("{SECRET_MARKER}::{SECRET_MARKER}"),
+        format!("{SECRET_MARKER}:{SECRET_MARKER}:{SECRET_MARKER} x"),
+        format!("{SECRET_MARKER}:{SECRET_MARKER}:{SECRET_MARKER}:{SECRET_MARKER}"),
     ] {
         assert_error_redacted(&text.parse::<ApiKey>().unwrap_err(), "a malformed key");
     }

@@ -23,26 +23,28 @@ use shown::Traces;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// Marker contained in every test secret. It is alphanumeric, so escaping never changes it.
-const MARK: &str = "Zq7MarkK4w";
+const SECRET_MARKER: &str = "Zq7MarkK4w";
 
-static TRACES: LazyLock<Traces> = LazyLock::new(Traces::record);
+static TRACES: LazyLock<Traces> = LazyLock::new(Traces::start_capture);
 
 /// Returns two markers around characters that JSON, HTML, forms, Python and Go escape differently.
-fn password() -> String {
-    format!("{MARK}\"ä<&>' \\+%/={MARK}")
+fn marked_password() -> String {
+    format!("{SECRET_MARKER}\"ä<&>' \\+%/={SECRET_MARKER}")
 }
 
-fn user_data() -> String {
-    format!("#cloud-config\n# \"{MARK}\"\nruncmd:\n- join --token '{MARK}' & <wait>\n- {MARK}\n")
+fn marked_user_data() -> String {
+    format!(
+        "#cloud-config\n# \"{SECRET_MARKER}\"\nruncmd:\n- join --token '{SECRET_MARKER}' & <wait>\n- {SECRET_MARKER}\n"
+    )
 }
 
 /// Returns a manual clock, so that retries do not wait in real time.
-fn clock() -> Clock {
+fn manual_clock() -> Clock {
     Clock::manual(Timestamp::from_second(1_795_341_310).unwrap())
 }
 
 /// Asserts that the server echoed the marker. Otherwise the test would prove nothing.
-fn assert_marker_echoed(echo: &echo::Echo, about: &str) {
+fn assert_marker_echoed(echo: &echo::EchoTransport, about: &str) {
     assert!(
         echo.marked.load(Ordering::Relaxed) > 0,
         "{about} was told no secret"
@@ -52,9 +54,13 @@ fn assert_marker_echoed(echo: &echo::Echo, about: &str) {
 #[test]
 fn leak_check_detects_plain_and_base64_markers() {
     use base64::{Engine, engine::general_purpose::STANDARD};
-    let mut hidden = vec![format!("a{MARK}b"), password(), user_data()];
+    let mut hidden = vec![
+        format!("a{SECRET_MARKER}b"),
+        marked_password(),
+        marked_user_data(),
+    ];
     for before in ["", "a", "ab", "abc"] {
-        hidden.push(STANDARD.encode(format!("{before}{MARK}!")));
+        hidden.push(STANDARD.encode(format!("{before}{SECRET_MARKER}!")));
     }
     for text in hidden {
         let found = std::panic::catch_unwind(|| shown::assert_no_secret(&text, "this"));
@@ -66,11 +72,11 @@ fn leak_check_detects_plain_and_base64_markers() {
 fn trace_capture_includes_retries_and_failures() {
     let traces = TRACES.clone();
     tokio::runtime::Runtime::new().unwrap().block_on(async {
-        let echo = Arc::new(echo::Echo::new([echo::ResponseShape::Http(
+        let echo = Arc::new(echo::EchoTransport::new([echo::ResponseShape::Http(
             502,
-            echo::Body::Text,
+            echo::BodyFormat::Text,
         )]));
-        let _ = maas::client(echo).version().await;
+        let _ = maas::echo_client(echo).version().await;
     });
     let text = traces.text();
     for part in ["version.get", "retrying", "call failed"] {

@@ -14,9 +14,10 @@ use palette_client::{
 use serde_json::{Value, json};
 
 use super::{
-    MARK, TRACES, assert_marker_echoed, clock,
-    echo::{Body, Echo, ResponseShape, shapes},
-    operations::exercises,
+    SECRET_MARKER, TRACES, assert_marker_echoed,
+    echo::{BodyFormat, EchoTransport, ResponseShape, failure_shapes},
+    manual_clock,
+    operations::operation_samples,
     shown::{
         assert_debug_redacted, assert_error_redacted, assert_log_redacted, assert_no_secret,
         assert_value_redacted,
@@ -25,26 +26,26 @@ use super::{
 
 const PROJECT: &str = "6650d1cb0e5a3e2f4b7f0a11";
 
-fn key() -> String {
-    format!("{MARK}\"<&>'\\+%/={MARK}")
+fn marked_api_key() -> String {
+    format!("{SECRET_MARKER}\"<&>'\\+%/={SECRET_MARKER}")
 }
 
 fn account_key() -> String {
-    format!("{MARK}-consumer:{MARK}<&>:{MARK}~secret")
+    format!("{SECRET_MARKER}-consumer:{SECRET_MARKER}<&>:{SECRET_MARKER}~secret")
 }
 
-pub(crate) fn builder(url: &str) -> ClientBuilder {
+pub(crate) fn client_builder(url: &str) -> ClientBuilder {
     Client::builder(url)
-        .api_key(key())
+        .api_key(marked_api_key())
         .project(PROJECT)
         .no_rate_limits()
         .retry(RetryPolicy::default().max_attempts(2))
-        .wall_clock(clock())
-        .clock(clock())
+        .wall_clock(manual_clock())
+        .clock(manual_clock())
 }
 
-fn client(echo: Arc<Echo>) -> Client {
-    builder("http://palette.invalid")
+fn echo_client(echo: Arc<EchoTransport>) -> Client {
+    client_builder("http://palette.invalid")
         .shared_transport(echo)
         .build()
         .unwrap()
@@ -54,11 +55,11 @@ fn credentials() -> MaasCredentials {
     MaasCredentials::new("http://maas.invalid/MAAS", account_key())
 }
 
-fn account() -> CloudAccountOptions {
+fn account_options() -> CloudAccountOptions {
     CloudAccountOptions::new("lab", PROJECT, credentials())
 }
 
-fn wait() -> WaitOptions {
+fn wait_options() -> WaitOptions {
     WaitOptions::new().timeout(Duration::from_secs(60))
 }
 
@@ -84,21 +85,26 @@ fn with_secret(mut given: Value) -> Value {
 /// Makes every call and returns the errors.
 pub(crate) async fn collect_call_errors(palette: &Client) -> Vec<Error> {
     let mut errors = Vec::new();
-    for exercise in exercises() {
+    for exercise in operation_samples() {
         if let Value::Object(given) = with_secret(exercise.everything) {
             errors.extend(palette.send(exercise.call, given.into()).await.err());
         }
     }
     let cluster = palette.cluster(PROJECT);
-    errors.extend(cluster.wait_running_and_healthy(&wait()).await.err());
-    errors.extend(cluster.wait_deleted(&wait()).await.err());
+    errors.extend(
+        cluster
+            .wait_running_and_healthy(&wait_options())
+            .await
+            .err(),
+    );
+    errors.extend(cluster.wait_deleted(&wait_options()).await.err());
     let named = palette.project("a name that is looked up");
     errors.extend(named.whoami().await.err());
     let path = format!(
         "/v1/{}",
-        url::form_urlencoded::byte_serialize(key().as_bytes()).collect::<String>()
+        url::form_urlencoded::byte_serialize(marked_api_key().as_bytes()).collect::<String>()
     );
-    let query = [("key", key())];
+    let query = [("key", marked_api_key())];
     let query: Vec<_> = query
         .iter()
         .map(|(name, value)| (*name, value.as_str()))
@@ -107,7 +113,7 @@ pub(crate) async fn collect_call_errors(palette: &Client) -> Vec<Error> {
         http::Method::POST,
         &path,
         &query,
-        Some(json!({"key": key()})),
+        Some(json!({"key": marked_api_key()})),
     );
     errors.extend(call.await.err());
     errors
@@ -116,7 +122,7 @@ pub(crate) async fn collect_call_errors(palette: &Client) -> Vec<Error> {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn failed_calls_do_not_leak_secrets() {
     let traces = TRACES.clone();
-    let shapes = shapes();
+    let shapes = failure_shapes();
     // This is the slowest test, so run its two halves in parallel.
     let halves = shapes.chunks(shapes.len().div_ceil(2));
     let halves: Vec<_> = halves
@@ -136,9 +142,9 @@ async fn failed_calls_do_not_leak_secrets() {
 async fn check_all_calls(shapes: Vec<ResponseShape>) -> BTreeSet<String> {
     let mut tried = BTreeSet::new();
     for shape in shapes {
-        let echo = Arc::new(Echo::new([shape.clone()]));
+        let echo = Arc::new(EchoTransport::new([shape.clone()]));
         let log = ResponseLog::default();
-        let palette = client(echo.clone()).with_response_log(log.clone());
+        let palette = echo_client(echo.clone()).with_response_log(log.clone());
         for error in collect_call_errors(&palette).await {
             let operation = error.operation().unwrap_or_default().to_owned();
             assert_error_redacted(&error, &format!("{operation} after {shape:?}"));
@@ -156,15 +162,15 @@ async fn wait_progress_and_errors_do_not_leak_secrets() {
         let said = format!("the account's key {} is refused", account_key());
         let cluster = json!({"metadata": {"name": "c1", "uid": PROJECT}, "status": {"state": state,
             "conditions": [{"type": "CloudInfrastructureReady", "status": "False", "message": said}]}});
-        ResponseShape::Http(200, Body::Fixed(cluster.to_string().leak()))
+        ResponseShape::Http(200, BodyFormat::Fixed(cluster.to_string().leak()))
     };
     for state in ["Error", "Deleting", "Provisioning"] {
         let shapes = [
-            ResponseShape::Http(400, Body::PaletteError),
+            ResponseShape::Http(400, BodyFormat::PaletteError),
             cluster("Provisioning"),
             cluster(state),
         ];
-        let palette = client(Arc::new(Echo::new(shapes)));
+        let palette = echo_client(Arc::new(EchoTransport::new(shapes)));
         palette
             .gateway(PROJECT)
             .validate_account(&credentials())
@@ -172,7 +178,8 @@ async fn wait_progress_and_errors_do_not_leak_secrets() {
             .unwrap_err();
         let told = Arc::new(Mutex::new(Vec::new()));
         let listener = told.clone();
-        let options = wait().on_progress(move |look| listener.lock().unwrap().push(look.clone()));
+        let options =
+            wait_options().on_progress(move |look| listener.lock().unwrap().push(look.clone()));
         let error = palette
             .cluster(PROJECT)
             .wait_running_and_healthy(&options)
@@ -187,35 +194,35 @@ async fn wait_progress_and_errors_do_not_leak_secrets() {
 #[tokio::test]
 async fn secrets_are_masked_in_debug_and_serialized_output() {
     let account_sent = json!({"metadata": {"name": "lab"}, "spec": {"apiEndpoint": "http://m", "apiKey": account_key()}});
-    let palette = client(Arc::new(Echo::new([ResponseShape::Http(
+    let palette = echo_client(Arc::new(EchoTransport::new([ResponseShape::Http(
         200,
-        Body::Fixed(account_sent.to_string().leak()),
+        BodyFormat::Fixed(account_sent.to_string().leak()),
     )])));
     let read = palette.cloud_account("x").get().await.unwrap();
     assert_eq!(read.spec.api_key.as_ref().unwrap().expose(), account_key());
     assert_value_redacted(&read, "a cloud account");
 
-    let config = format!("users:\n- token: {MARK}\n");
-    let palette = client(Arc::new(Echo::new([ResponseShape::Http(
+    let config = format!("users:\n- token: {SECRET_MARKER}\n");
+    let palette = echo_client(Arc::new(EchoTransport::new([ResponseShape::Http(
         200,
-        Body::Fixed(config.leak()),
+        BodyFormat::Fixed(config.leak()),
     )])));
     let config = palette.cluster("x").admin_kubeconfig().await.unwrap();
-    assert!(config.expose().contains(MARK));
+    assert!(config.expose().contains(SECRET_MARKER));
     assert_debug_redacted(&config, "a kubeconfig");
     assert_no_secret(&config.to_string(), "a kubeconfig");
 
     assert_debug_redacted(&credentials(), "credentials");
-    assert_debug_redacted(&account(), "an account");
+    assert_debug_redacted(&account_options(), "an account");
     assert_debug_redacted(&palette, "the client");
     assert_debug_redacted(&palette.cloud_account("x"), "a handle");
-    let userinfo = format!("http://user:{MARK}@palette.invalid:1/?key={MARK}");
-    let builder = builder(&userinfo).proxy(userinfo.clone());
+    let userinfo = format!("http://user:{SECRET_MARKER}@palette.invalid:1/?key={SECRET_MARKER}");
+    let builder = client_builder(&userinfo).proxy(userinfo.clone());
     assert_debug_redacted(&builder, "the builder");
     assert_error_redacted(&builder.build().unwrap_err(), "building");
     assert_error_redacted(
         &Client::builder("http://h")
-            .api_key(format!("{MARK} x"))
+            .api_key(format!("{SECRET_MARKER} x"))
             .build()
             .unwrap_err(),
         "a malformed key",
@@ -224,11 +231,11 @@ async fn secrets_are_masked_in_debug_and_serialized_output() {
 
 #[tokio::test]
 async fn undecodable_secret_response_is_not_quoted_in_the_error() {
-    for key in [json!([MARK]), json!({"a": MARK})] {
+    for key in [json!([SECRET_MARKER]), json!({"a": SECRET_MARKER})] {
         let account = json!({"metadata": {"name": "lab"}, "spec": {"apiKey": key}});
-        let palette = client(Arc::new(Echo::new([ResponseShape::Http(
+        let palette = echo_client(Arc::new(EchoTransport::new([ResponseShape::Http(
             200,
-            Body::Fixed(account.to_string().leak()),
+            BodyFormat::Fixed(account.to_string().leak()),
         )])));
         let error = palette.cloud_account("x").get().await.unwrap_err();
         assert_error_redacted(&error, "an unreadable account");

@@ -11,7 +11,7 @@ use memchr::memmem;
 use sdk_transport::{Error, ResponseLog};
 use serde::Serialize;
 
-use super::MARK;
+use super::SECRET_MARKER;
 
 /// Panics if the text contains the marker, either plain or in base64 at any alignment.
 pub(crate) fn assert_no_secret(text: &str, about: &str) {
@@ -24,11 +24,11 @@ pub(crate) fn assert_no_secret(text: &str, about: &str) {
     }
 }
 
-trait Floor {
+trait FloorCharBoundary {
     fn floor(&self, at: usize) -> usize;
 }
 
-impl Floor for str {
+impl FloorCharBoundary for str {
     fn floor(&self, at: usize) -> usize {
         (0..=at)
             .rev()
@@ -38,12 +38,14 @@ impl Floor for str {
 }
 
 fn marker_encodings() -> Vec<String> {
-    let mut marker_encodings = vec![MARK.to_owned()];
+    let mut marker_encodings = vec![SECRET_MARKER.to_owned()];
     for before in 0..3 {
-        let text = STANDARD.encode(format!("{}{MARK}", "\0".repeat(before)));
+        let text = STANDARD.encode(format!("{}{SECRET_MARKER}", "\0".repeat(before)));
         // Omit the base64 characters that depend on adjacent bytes.
-        marker_encodings
-            .push(text[before + usize::from(before > 0)..(before + MARK.len()) * 8 / 6].to_owned());
+        marker_encodings.push(
+            text[before + usize::from(before > 0)..(before + SECRET_MARKER.len()) * 8 / 6]
+                .to_owned(),
+        );
     }
     marker_encodings
 }
@@ -88,7 +90,7 @@ pub(crate) struct Traces(Arc<Mutex<Vec<u8>>>);
 
 impl Traces {
     /// Starts capturing in all threads.
-    pub(crate) fn record() -> Self {
+    pub(crate) fn start_capture() -> Self {
         let traces = Self::default();
         let writer = traces.clone();
         let subscriber = tracing_subscriber::fmt()

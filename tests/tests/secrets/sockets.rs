@@ -6,7 +6,7 @@ use tokio::{
 };
 
 use super::{
-    MARK, TRACES, maas, palette,
+    SECRET_MARKER, TRACES, maas, palette,
     shown::{assert_error_redacted, assert_no_secret},
 };
 
@@ -22,7 +22,7 @@ enum ServerBehavior {
     Closed,
 }
 
-async fn answer(mut stream: TcpStream, end: ServerBehavior) -> std::io::Result<()> {
+async fn serve_connection(mut stream: TcpStream, end: ServerBehavior) -> std::io::Result<()> {
     let mut received = Vec::new();
     let mut piece = [0; 65_536];
     // Read the whole request. If the client disconnects early, echoing only a part is harmless.
@@ -46,11 +46,12 @@ async fn answer(mut stream: TcpStream, end: ServerBehavior) -> std::io::Result<(
     let (head, body) = match end {
         ServerBehavior::Closed => return Ok(()),
         ServerBehavior::InvalidHttp => (String::new(), received.as_slice()),
-        ServerBehavior::Complete(status) => {
-            (head(status, received.len(), &line), received.as_slice())
-        }
+        ServerBehavior::Complete(status) => (
+            response_head(status, received.len(), &line),
+            received.as_slice(),
+        ),
         ServerBehavior::TruncatedBody(status) => (
-            head(status, received.len(), &line),
+            response_head(status, received.len(), &line),
             &received[..received.len() / 2],
         ),
     };
@@ -59,19 +60,19 @@ async fn answer(mut stream: TcpStream, end: ServerBehavior) -> std::io::Result<(
     stream.shutdown().await
 }
 
-fn head(status: u16, length: usize, told: &str) -> String {
+fn response_head(status: u16, length: usize, told: &str) -> String {
     format!(
         "HTTP/1.1 {status} {told}\r\nContent-Length: {length}\r\nX-Echo: {told}\r\nLocation: http://other/?{told}\r\n\
          Connection: close\r\n\r\n"
     )
 }
 
-async fn server(end: ServerBehavior) -> (String, tokio::task::JoinHandle<()>) {
+async fn start_echo_server(end: ServerBehavior) -> (String, tokio::task::JoinHandle<()>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     let task = tokio::spawn(async move {
         while let Ok((stream, _)) = listener.accept().await {
-            tokio::spawn(answer(stream, end));
+            tokio::spawn(serve_connection(stream, end));
         }
     });
     (format!("http://{address}"), task)
@@ -90,10 +91,12 @@ async fn http_transport_errors_do_not_leak_secrets() {
         ServerBehavior::InvalidHttp,
         ServerBehavior::Closed,
     ] {
-        let (url, task) = server(end).await;
-        let client = maas::builder(&format!("{url}/MAAS")).build().unwrap();
+        let (url, task) = start_echo_server(end).await;
+        let client = maas::client_builder(&format!("{url}/MAAS"))
+            .build()
+            .unwrap();
         let mut errors = maas::collect_call_errors(&client).await;
-        let client = palette::builder(&url).build().unwrap();
+        let client = palette::client_builder(&url).build().unwrap();
         errors.extend(palette::collect_call_errors(&client).await);
         assert!(errors.len() > 30, "{end:?}: {} errors", errors.len());
         for error in errors {
@@ -102,17 +105,22 @@ async fn http_transport_errors_do_not_leak_secrets() {
         task.abort();
     }
     // Stop the server, so that connections are refused.
-    let (url, task) = server(ServerBehavior::Closed).await;
+    let (url, task) = start_echo_server(ServerBehavior::Closed).await;
     task.abort();
     let _ = task.await;
-    let client = maas::builder(&format!("{url}/MAAS")).build().unwrap();
+    let client = maas::client_builder(&format!("{url}/MAAS"))
+        .build()
+        .unwrap();
     for error in maas::collect_call_errors(&client).await {
         assert_error_redacted(&error, "a refused connection");
     }
     assert_no_secret(&traces.text(), "a trace");
     // Use an unreachable proxy whose URL contains a password.
-    let proxy = format!("http://user:{MARK}@{}", url.trim_start_matches("http://"));
-    let client = maas::builder("http://maas.invalid/MAAS")
+    let proxy = format!(
+        "http://user:{SECRET_MARKER}@{}",
+        url.trim_start_matches("http://")
+    );
+    let client = maas::client_builder("http://maas.invalid/MAAS")
         .proxy(proxy)
         .build()
         .unwrap();

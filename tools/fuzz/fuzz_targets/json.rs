@@ -7,5 +7,5 @@ mod json_entry;
 libfuzzer_sys::fuzz_target!(|data: &[u8]| {
     let at = data.iter().position(|b| *b == 0).unwrap_or(data.len());
     let (world, request) = data.split_at(at);
-    json_entry::everything(world, request.get(1..).unwrap_or_default());
+    json_entry::call_all_entry_points(world, request.get(1..).unwrap_or_default());
 });

@@ -2,8 +2,8 @@
 
 use clap::{Arg, ArgAction, Command};
 
-use crate::Output;
-use crate::markdown::{Page, escape, sentence};
+use crate::GeneratedFile;
+use crate::markdown::{Page, end_with_period, escape};
 
 const SOURCE: &str = "the clap definitions in command-line/src";
 
@@ -26,18 +26,21 @@ const EXIT_CODES: [(&str, &str); 4] = [
     ),
 ];
 
-pub(crate) fn files() -> Result<Vec<Output>, String> {
+pub(crate) fn generate_files() -> Result<Vec<GeneratedFile>, String> {
     let mut root = command_line::definitions().disable_help_subcommand(true);
     root.build();
     check_exit_codes(&root)?;
-    let mut files = vec![Output::new("docs/reference/cli.md", main_page(&root))];
+    let mut files = vec![GeneratedFile::new(
+        "docs/reference/cli.md",
+        render_main_page(&root),
+    )];
     for (name, api) in APIS {
         let command = root
             .find_subcommand(name)
             .ok_or(format!("the CLI has no `{name}` command"))?;
-        files.push(Output::new(
+        files.push(GeneratedFile::new(
             format!("docs/reference/cli-{name}.md"),
-            api_page(command, api),
+            render_api_page(command, api),
         ));
     }
     Ok(files)
@@ -45,144 +48,160 @@ pub(crate) fn files() -> Result<Vec<Output>, String> {
 
 /// Fails if a help text mentions an exit code that the table lacks.
 fn check_exit_codes(command: &Command) -> Result<(), String> {
-    let help = text(command.get_after_help());
+    let help = to_plain_text(command.get_after_help());
     let (_, listed) = help.split_once("Exit codes:").unwrap_or_default();
     let listed = listed.split("\n\n").next().unwrap_or_default();
     let mut codes = listed.split(|it: char| !it.is_ascii_digit());
     match codes.find(|code| !code.is_empty() && EXIT_CODES.iter().all(|(known, _)| known != code)) {
         Some(code) => Err(format!(
             "add exit code {code} of `{}` to tools/generate/src/cli.rs",
-            name(command)
+            full_command_name(command)
         )),
         None => command.get_subcommands().try_for_each(check_exit_codes),
     }
 }
 
-fn main_page(root: &Command) -> String {
+fn render_main_page(root: &Command) -> String {
     let mut page = Page::new("CLI reference", SOURCE);
-    page.paragraph(
+    page.add_paragraph(
         "This page lists the commands, options and exit codes of `palette-maas`. Run a command with `--help` to see the same \
          information in a terminal. The commands that call the APIs directly are on separate pages for [MAAS](cli-maas.md) and \
          [Palette](cli-palette.md). To configure URLs and API keys, see [Connect](../guide/connect.md).",
     );
     let row = |command: &Command| {
-        let (name, summary) = (command.get_name(), escape(&text(command.get_about())));
+        let (name, summary) = (
+            command.get_name(),
+            escape(&to_plain_text(command.get_about())),
+        );
         format!(
             "\n| [`{name}`](#palette-maas-{name}) | {} |",
             summary.replace('|', "\\|")
         )
     };
-    let rows: String = subcommands(root).map(row).collect();
-    page.block(&format!("| Command | Summary |\n|---|---|{rows}"));
+    let rows: String = visible_subcommands(root).map(row).collect();
+    page.add_raw_block(&format!("| Command | Summary |\n|---|---|{rows}"));
 
-    page.heading(2, "Global options");
-    page.paragraph(
+    page.add_heading(2, "Global options");
+    page.add_paragraph(
         "Every command accepts these options, except `--version`, which replaces the command.",
     );
     let options = root.get_arguments().filter(|it| !it.is_hide_set());
-    page.list(&options.map(argument).collect::<Vec<_>>());
+    page.add_list(&options.map(describe_argument).collect::<Vec<_>>());
 
-    page.heading(2, "Exit codes");
+    page.add_heading(2, "Exit codes");
     let rows = EXIT_CODES.map(|(code, meaning)| format!("\n| {code} | {meaning} |"));
-    page.block(&format!("| Code | Meaning |\n|---|---|{}", rows.concat()));
+    page.add_raw_block(&format!("| Code | Meaning |\n|---|---|{}", rows.concat()));
 
-    for command in subcommands(root) {
+    for command in visible_subcommands(root) {
         match APIS.iter().find(|(name, _)| *name == command.get_name()) {
             Some((name, api)) => {
-                page.heading(2, &format!("palette-maas {name}"));
-                page.paragraph(&format!(
+                page.add_heading(2, &format!("palette-maas {name}"));
+                page.add_paragraph(&format!(
                     "Call the {api} API directly. See [CLI: {api} commands](cli-{name}.md)."
                 ));
             }
-            None => section(&mut page, command, 2, &[]),
+            None => write_command_section(&mut page, command, 2, &[]),
         }
     }
     page.finish()
 }
 
-fn api_page(root: &Command, api: &str) -> String {
+fn render_api_page(root: &Command, api: &str) -> String {
     let mut page = Page::new(&format!("CLI: {api} commands"), SOURCE);
-    page.paragraph(&format!(
+    page.add_paragraph(&format!(
         "Each subcommand of `{}` makes a {api} API call. For examples, see [Command line](../guide/command-line.md). Every \
          subcommand accepts the following options, unless it lists its own option with the same name:",
-        name(root)
+        full_command_name(root)
     ));
     // An option counts as shared if most calls have it, because a few calls define their own option of the same name.
-    let calls: Vec<Vec<String>> = calls(root).into_iter().map(arguments).collect();
+    let calls: Vec<Vec<String>> = leaf_commands(root)
+        .into_iter()
+        .map(describe_arguments)
+        .collect();
     let mut common = calls.first().cloned().unwrap_or_default();
     common.retain(|option| {
         calls.iter().filter(|call| call.contains(option)).count() > calls.len() / 2
     });
-    page.list(&common);
-    let links = subcommands(root)
-        .map(|it| format!("[`{}`](#{})", it.get_name(), name(it).replace(' ', "-")));
-    page.paragraph(&format!(
+    page.add_list(&common);
+    let links = visible_subcommands(root).map(|it| {
+        format!(
+            "[`{}`](#{})",
+            it.get_name(),
+            full_command_name(it).replace(' ', "-")
+        )
+    });
+    page.add_paragraph(&format!(
         "Subcommands: {}.",
         links.collect::<Vec<_>>().join(", ")
     ));
-    for command in subcommands(root) {
-        section(&mut page, command, 2, &common);
+    for command in visible_subcommands(root) {
+        write_command_section(&mut page, command, 2, &common);
     }
     page.finish()
 }
 
 /// Returns the commands below `command` that have no subcommands.
-fn calls(command: &Command) -> Vec<&Command> {
+fn leaf_commands(command: &Command) -> Vec<&Command> {
     match command.has_subcommands() {
-        true => subcommands(command).flat_map(calls).collect(),
+        true => visible_subcommands(command)
+            .flat_map(leaf_commands)
+            .collect(),
         false => vec![command],
     }
 }
 
 /// Describes a command and its subcommands, except for the `common` options.
-fn section(page: &mut Page, command: &Command, level: usize, common: &[String]) {
-    page.heading(level, name(command));
-    let about = text(command.get_long_about().or(command.get_about()));
+fn write_command_section(page: &mut Page, command: &Command, level: usize, common: &[String]) {
+    page.add_heading(level, full_command_name(command));
+    let about = to_plain_text(command.get_long_about().or(command.get_about()));
     for paragraph in about.split("\n\n") {
-        page.paragraph(&sentence(&escape(paragraph)));
+        page.add_paragraph(&end_with_period(&escape(paragraph)));
     }
-    let aliases = quoted(command.get_visible_aliases());
+    let aliases = join_in_backticks(command.get_visible_aliases());
     if !aliases.is_empty() {
-        page.paragraph(&format!("Also available as {aliases}."));
+        page.add_paragraph(&format!("Also available as {aliases}."));
     }
     if !command.has_subcommands() {
         let usage = command.clone().render_usage().to_string();
-        page.code("text", &unindented(usage.trim_start_matches("Usage:")));
+        page.add_code_block(
+            "text",
+            &strip_indentation(usage.trim_start_matches("Usage:")),
+        );
     }
-    let mut own = arguments(command);
+    let mut own = describe_arguments(command);
     own.retain(|option| !common.contains(option));
-    page.list(&own);
-    for paragraph in text(command.get_after_help()).split("\n\n") {
+    page.add_list(&own);
+    for paragraph in to_plain_text(command.get_after_help()).split("\n\n") {
         match paragraph.split_once(':') {
             Some((label @ ("Example" | "Examples"), commands)) => {
-                page.paragraph(&format!("{label}:"));
-                page.code("sh", &unindented(commands));
+                page.add_paragraph(&format!("{label}:"));
+                page.add_code_block("sh", &strip_indentation(commands));
             }
-            _ => page.paragraph(&escape(paragraph)),
+            _ => page.add_paragraph(&escape(paragraph)),
         }
     }
-    for subcommand in subcommands(command) {
-        section(page, subcommand, level + 1, common);
+    for subcommand in visible_subcommands(command) {
+        write_command_section(page, subcommand, level + 1, common);
     }
 }
 
 /// Describes the positional arguments of a command, then its options, except for the global ones.
-fn arguments(command: &Command) -> Vec<String> {
+fn describe_arguments(command: &Command) -> Vec<String> {
     let is_help = |it: &Arg| matches!(it.get_action(), ArgAction::Help | ArgAction::HelpShort);
     let all = command.get_arguments();
     let mut own: Vec<&Arg> = all
         .filter(|it| !it.is_hide_set() && !it.is_global_set() && !is_help(it))
         .collect();
     own.sort_by_key(|it| !it.is_positional());
-    own.into_iter().map(argument).collect()
+    own.into_iter().map(describe_argument).collect()
 }
 
-fn argument(argument: &Arg) -> String {
+fn describe_argument(argument: &Arg) -> String {
     let short = argument
         .get_short()
         .filter(|_| argument.get_long().is_some());
     let short = short.map(|short| format!("-{short}, ")).unwrap_or_default();
-    let help = text(argument.get_long_help().or(argument.get_help()));
+    let help = to_plain_text(argument.get_long_help().or(argument.get_help()));
     // Some help texts state the default themselves, in the format that clap uses.
     let (help, default) = match help
         .strip_suffix(']')
@@ -191,7 +210,7 @@ fn argument(argument: &Arg) -> String {
         Some((help, default)) => (help, escape(default)),
         None => (&*help, String::new()),
     };
-    let mut parts = vec![sentence(&escape(help))];
+    let mut parts = vec![end_with_period(&escape(help))];
     let mut add = |label: &str, value: String| {
         if !value.is_empty() {
             parts.push(format!("{label}: {value}."));
@@ -210,7 +229,7 @@ fn argument(argument: &Arg) -> String {
         add("Values", values.collect::<Vec<_>>().join(", "));
         add(
             "Default",
-            quoted(
+            join_in_backticks(
                 argument
                     .get_default_values()
                     .iter()
@@ -220,7 +239,7 @@ fn argument(argument: &Arg) -> String {
     }
     add(
         "Environment variable",
-        quoted(argument.get_env().and_then(|it| it.to_str())),
+        join_in_backticks(argument.get_env().and_then(|it| it.to_str())),
     );
     let is_repeatable = matches!(argument.get_action(), ArgAction::Append);
     if is_repeatable && !argument.is_positional() && !help.contains("repeatable") {
@@ -232,25 +251,25 @@ fn argument(argument: &Arg) -> String {
     }
 }
 
-fn subcommands(command: &Command) -> impl Iterator<Item = &Command> {
+fn visible_subcommands(command: &Command) -> impl Iterator<Item = &Command> {
     command.get_subcommands().filter(|it| !it.is_hide_set())
 }
 
 /// Returns the words that run a command, such as `palette-maas pools scale`.
-fn name(command: &Command) -> &str {
+fn full_command_name(command: &Command) -> &str {
     command.get_bin_name().unwrap_or(command.get_name())
 }
 
-fn text(text: Option<&clap::builder::StyledStr>) -> String {
+fn to_plain_text(text: Option<&clap::builder::StyledStr>) -> String {
     text.map(ToString::to_string).unwrap_or_default()
 }
 
-fn quoted<'a>(values: impl IntoIterator<Item = &'a str>) -> String {
+fn join_in_backticks<'a>(values: impl IntoIterator<Item = &'a str>) -> String {
     let values = values.into_iter().map(|value| format!("`{value}`"));
     values.collect::<Vec<_>>().join(", ")
 }
 
-fn unindented(text: &str) -> String {
+fn strip_indentation(text: &str) -> String {
     text.trim()
         .lines()
         .map(str::trim)

@@ -9,14 +9,14 @@ use sdk_transport::{
 };
 
 use crate::{
-    Output,
+    GeneratedFile,
     clients::{self, Class, Client, has_distinct_api_names},
     prose::docstring,
 };
 
-const HEAD: &str = "# Written by `make generate` from the definitions of the calls.\n";
-const WIDTH: usize = 120;
-const ROOT: &str = "bindings-python/python/palette_maas";
+const FILE_HEADER: &str = "# Written by `make generate` from the definitions of the calls.\n";
+const MAX_LINE_WIDTH: usize = 120;
+const PACKAGE_DIR: &str = "bindings-python/python/palette_maas";
 
 /// The documentation and settings that are specific to one Python package.
 struct PackageInfo {
@@ -29,14 +29,14 @@ struct PackageInfo {
     settings: &'static [[&'static str; 4]],
 }
 
-const CLOCK: [&str; 4] = [
+const CLOCK_SETTING: [&str; 4] = [
     "clock",
     "Clock | None",
     "None",
     "The clock that waits and timeouts use. Pass the simulator's clock in tests.",
 ];
 
-const MAAS: PackageInfo = PackageInfo {
+const MAAS_PACKAGE: PackageInfo = PackageInfo {
     overview: r#"Collections such as `client.machines` list and create objects. Handles such as `client.machine("node02")` act on one
 object. `call()` sends a raw request to any endpoint. Use `AsyncClient` for asyncio.
 
@@ -50,10 +50,10 @@ with maas.Client.from_env() as client:  # Reads MAAS_URL and MAAS_API_KEY.
     title: "Clients for the Canonical MAAS API.",
     client: "MAAS. It takes a URL, such as `http://10.11.12.13:5240/MAAS`, and an API key of the form `consumer:token:secret`",
     from_env: "Creates a client from the environment variables `MAAS_URL` and `MAAS_API_KEY`.",
-    settings: &[CLOCK],
+    settings: &[CLOCK_SETTING],
 };
 
-const PALETTE: PackageInfo = PackageInfo {
+const PALETTE_PACKAGE: PackageInfo = PackageInfo {
     overview: r#"Collections such as `client.clusters` list and create objects. Handles such as `client.cluster("edge-lab")` act on
 one object. Calls apply to a project or to the tenant; `project()` and `tenant()` change the scope. `call()` sends a
 raw request to any endpoint. Use `AsyncClient` for asyncio.
@@ -75,7 +75,7 @@ with palette.Client.from_env() as client:  # Reads PALETTE_URL, PALETTE_API_KEY 
             "None",
             "The name or UID of the project that calls apply to. By default, calls apply to the tenant.",
         ],
-        CLOCK,
+        CLOCK_SETTING,
     ],
 };
 
@@ -87,10 +87,10 @@ const EXTENDED_MODELS: &[(&str, &str)] = &[
 ];
 
 /// Arguments renamed since a release, each as class, current name and former name. The former keyword still works.
-const RENAMED: &[[&str; 3]] = &[["ResourcePools", "pool", "id"]];
+const RENAMED_ARGUMENTS: &[[&str; 3]] = &[["ResourcePools", "pool", "id"]];
 
 /// Enums that also get a class of constants for comparisons, each as enum name and class name.
-const CONSTANTS: &[[&str; 2]] = &[["NodeStatus", "MachineStatus"]];
+const ENUM_CONSTANT_CLASSES: &[[&str; 2]] = &[["NodeStatus", "MachineStatus"]];
 
 /// The members that every model inherits. Fields must not use these names.
 const MODEL_MEMBERS: &[&str] = &[
@@ -104,21 +104,24 @@ const MODEL_MEMBERS: &[&str] = &[
     "to_json",
 ];
 
-pub(crate) fn files() -> Result<Vec<Output>, String> {
-    let mut files = vec![Output::new(format!("{ROOT}/errors.py"), errors())];
-    for client in clients::all() {
+pub(crate) fn generate_files() -> Result<Vec<GeneratedFile>, String> {
+    let mut files = vec![GeneratedFile::new(
+        format!("{PACKAGE_DIR}/errors.py"),
+        render_errors_module(),
+    )];
+    for client in clients::all_clients() {
         let conflicts = clients::name_conflicts(&client);
         if !conflicts.is_empty() {
             return Err(conflicts.join("\n"));
         }
         let info = match client.module {
-            "maas" => &MAAS,
-            _ => &PALETTE,
+            "maas" => &MAAS_PACKAGE,
+            _ => &PALETTE_PACKAGE,
         };
         let package = Package::new(&client, info);
-        for (file, text) in package.modules()? {
-            files.push(Output::new(
-                format!("{ROOT}/{}/{file}.py", client.module),
+        for (file, text) in package.render_modules()? {
+            files.push(GeneratedFile::new(
+                format!("{PACKAGE_DIR}/{}/{file}.py", client.module),
                 text,
             ));
         }
@@ -126,20 +129,20 @@ pub(crate) fn files() -> Result<Vec<Output>, String> {
     Ok(files)
 }
 
-fn error_class(kind: ErrorKind) -> String {
+fn error_class_name(kind: ErrorKind) -> String {
     let name = format!("{kind:?}");
     let ending = if name.ends_with("Error") { "" } else { "Error" };
     name + ending
 }
 
 /// Generates `errors.py`, with one exception class per error kind.
-fn errors() -> String {
+fn render_errors_module() -> String {
     let mut text = format!(
-        "{HEAD}\"\"\"One exception class for each kind of error. All are subclasses of `Error`.\"\"\"\n\nimport builtins\n\nfrom ._error import Error\n\n__all__ = [\n"
+        "{FILE_HEADER}\"\"\"One exception class for each kind of error. All are subclasses of `Error`.\"\"\"\n\nimport builtins\n\nfrom ._error import Error\n\n__all__ = [\n"
     );
     let mut names: Vec<_> = ErrorKind::ALL
         .iter()
-        .map(|kind| error_class(*kind))
+        .map(|kind| error_class_name(*kind))
         .collect();
     names.push("Error".to_owned());
     names.sort();
@@ -157,7 +160,7 @@ fn errors() -> String {
         };
         text += &format!(
             "\n\nclass {}(Error{also}):\n    {}\n\n    code = \"{}\"\n",
-            error_class(kind),
+            error_class_name(kind),
             docstring(kind.meaning(), "    "),
             kind.code()
         );
@@ -211,7 +214,7 @@ impl<'a> Package<'a> {
         let mut dicts = BTreeSet::new();
         let calls = client.classes.values().flat_map(|class| &class.calls);
         let mut open: Vec<Type> = calls
-            .flat_map(|call| clients::arguments(call))
+            .flat_map(|call| clients::flattened_arguments(call))
             .map(|field| field.kind)
             .collect();
         while let Some(kind) = open.pop() {
@@ -231,9 +234,12 @@ impl<'a> Package<'a> {
         }
         let mut files = BTreeMap::new();
         for choices in client.choices.values() {
-            let file = clients::file(choices.module);
+            let file = clients::file_for_module(choices.module);
             files.insert(choices.name.to_owned(), file);
-            if let Some([_, constants]) = CONSTANTS.iter().find(|[of, _]| *of == choices.name) {
+            if let Some([_, constants]) = ENUM_CONSTANT_CLASSES
+                .iter()
+                .find(|[of, _]| *of == choices.name)
+            {
                 files.insert((*constants).to_owned(), file);
             }
             if has_distinct_api_names(choices) {
@@ -242,12 +248,15 @@ impl<'a> Package<'a> {
         }
         for record in client.records.values() {
             if record.input.is_none() || dicts.contains(record.name) {
-                files.insert(record.name.to_owned(), clients::file(record.module));
+                files.insert(
+                    record.name.to_owned(),
+                    clients::file_for_module(record.module),
+                );
             }
         }
         for (name, class) in &client.classes {
             for is_async in [false, true] {
-                files.insert(class_name(name, is_async), file_of(class));
+                files.insert(class_name(name, is_async), defining_module(class));
             }
         }
         Self {
@@ -259,39 +268,39 @@ impl<'a> Package<'a> {
     }
 
     /// Returns the source of each module, by file name.
-    fn modules(&self) -> Result<BTreeMap<String, String>, String> {
+    fn render_modules(&self) -> Result<BTreeMap<String, String>, String> {
         let mut modules: BTreeMap<&str, Module> = BTreeMap::new();
         for choices in self.client.choices.values() {
-            let file = clients::file(choices.module);
+            let file = clients::file_for_module(choices.module);
             let module = modules.entry(file).or_insert_with(|| Module::new(file));
-            self.choices(choices, module)?;
+            self.write_enum(choices, module)?;
         }
         for record in self.client.records.values() {
-            let file = clients::file(record.module);
+            let file = clients::file_for_module(record.module);
             let module = modules.entry(file).or_insert_with(|| Module::new(file));
             if record.input.is_none() {
-                self.model(record, module)?;
+                self.write_model(record, module)?;
             } else if self.dicts.contains(record.name) {
-                self.dict(record, module)?;
+                self.write_typed_dict(record, module)?;
             }
         }
         for (name, class) in &self.client.classes {
-            let file = file_of(class);
+            let file = defining_module(class);
             let module = modules.entry(file).or_insert_with(|| Module::new(file));
             for is_async in [false, true] {
                 let name = class_name(name, is_async);
                 if class.accessor.is_some() {
-                    self.class(&name, class, is_async, module)?;
+                    self.write_class(&name, class, is_async, module)?;
                 } else {
-                    self.client(&name, class, is_async, module)?;
+                    self.write_client_class(&name, class, is_async, module)?;
                 }
             }
         }
         let mut files: BTreeMap<String, String> = modules
             .into_iter()
-            .map(|(file, module)| (file.to_owned(), self.head(&module)))
+            .map(|(file, module)| (file.to_owned(), self.render_module(&module)))
             .collect();
-        files.insert("__init__".to_owned(), self.init());
+        files.insert("__init__".to_owned(), self.render_init_module());
         Ok(files)
     }
 
@@ -299,7 +308,12 @@ impl<'a> Package<'a> {
     ///
     /// Qualifies names from other files with the package, which imports each file on first use. Annotations can then be
     /// resolved at run time without importing everything up front.
-    fn annotation(&self, kind: &str, members: &BTreeSet<&str>, module: &mut Module) -> String {
+    fn qualify_annotation(
+        &self,
+        kind: &str,
+        members: &BTreeSet<&str>,
+        module: &mut Module,
+    ) -> String {
         const BUILT_IN: [&str; 7] = ["list", "dict", "str", "int", "bool", "bytes", "float"];
         module.types += &format!("{kind} ");
         let letter = |letter: char| letter.is_alphanumeric() || letter == '_';
@@ -323,8 +337,8 @@ impl<'a> Package<'a> {
     }
 
     /// Returns the module's complete source, including its header and imports.
-    fn head(&self, module: &Module) -> String {
-        let mut text = format!("{HEAD}\nfrom __future__ import annotations\n\n");
+    fn render_module(&self, module: &Module) -> String {
+        let mut text = format!("{FILE_HEADER}\nfrom __future__ import annotations\n\n");
         let has = |name: &str| module.body.contains(name);
         if module.uses_type("builtins") {
             text += "import builtins\n";
@@ -405,9 +419,9 @@ impl<'a> Package<'a> {
         format!("{}\n\n\n{}", text.trim_end(), module.body.trim_start())
     }
 
-    fn init(&self) -> String {
+    fn render_init_module(&self) -> String {
         let mut text = format!(
-            "{HEAD}\"\"\"{}\n\n`Client` has blocking methods. `AsyncClient` has the same methods as coroutines.\n\"\"\"\n\nfrom typing import TYPE_CHECKING\n\n\
+            "{FILE_HEADER}\"\"\"{}\n\n`Client` has blocking methods. `AsyncClient` has the same methods as coroutines.\n\"\"\"\n\nfrom typing import TYPE_CHECKING\n\n\
              from .. import errors\nfrom .._lazy import lazy\nfrom ..errors import *  # noqa: F403\n\nif TYPE_CHECKING:\n",
             self.info.title
         );
@@ -417,7 +431,7 @@ impl<'a> Package<'a> {
         }
         for (file, names) in &files {
             let line = format!("    from .{file} import {}\n", names.join(", "));
-            text += &if line.len() <= WIDTH {
+            text += &if line.len() <= MAX_LINE_WIDTH {
                 line
             } else {
                 bracketed_list(
@@ -448,7 +462,7 @@ impl<'a> Package<'a> {
     }
 
     /// Writes an enum's `Literal` type for responses, and a second type for arguments if they accept more names.
-    fn choices(&self, choices: &Choices, module: &mut Module) -> Result<(), String> {
+    fn write_enum(&self, choices: &Choices, module: &mut Module) -> Result<(), String> {
         let labels: Vec<_> = choices.values.iter().map(|value| value.label).collect();
         let mut doc = self.translate_doc(choices.doc)?.text;
         doc += "\n\nA newer server may return other values.\n";
@@ -460,7 +474,7 @@ impl<'a> Package<'a> {
             );
         }
         module.body += "\n\n";
-        module.body += &literal(choices.name, &labels);
+        module.body += &render_literal_alias(choices.name, &labels);
         module.body += &format!("{}\n", docstring(&doc, ""));
         if has_distinct_api_names(choices) {
             let name = format!("{}Name", choices.name);
@@ -470,28 +484,31 @@ impl<'a> Package<'a> {
                 .flat_map(|value| [value.label, value.name])
                 .collect();
             module.body += "\n";
-            module.body += &literal(&name, &all.into_iter().collect::<Vec<_>>());
+            module.body += &render_literal_alias(&name, &all.into_iter().collect::<Vec<_>>());
             module.body += &format!(
                 "\"\"\"A `{}` as an argument: either its display name or its name in the API.\"\"\"\n",
                 choices.name
             );
         }
-        if let Some([_, constants]) = CONSTANTS.iter().find(|[of, _]| *of == choices.name) {
+        if let Some([_, constants]) = ENUM_CONSTANT_CLASSES
+            .iter()
+            .find(|[of, _]| *of == choices.name)
+        {
             let first = choices.values.first().map_or("", |value| value.constant);
             module.body += &format!(
                 "\n\nclass {constants}:\n    \"\"\"Every `{}` by name, such as `{constants}.{}`.\"\"\"\n\n    __slots__ = ()\n\n",
                 choices.name,
-                constant(first),
+                to_screaming_snake_case(first),
             );
             for value in choices.values {
-                let name = constant(value.constant);
+                let name = to_screaming_snake_case(value.constant);
                 module.body += &format!("    {name}: Final = \"{}\"\n", value.label);
             }
         }
         Ok(())
     }
 
-    fn model(&self, record: &Record, module: &mut Module) -> Result<(), String> {
+    fn write_model(&self, record: &Record, module: &mut Module) -> Result<(), String> {
         let is_extended = EXTENDED_MODELS.contains(&(self.client.module, record.name));
         let base = if is_extended {
             format!("_by_hand.{}", record.name)
@@ -505,12 +522,12 @@ impl<'a> Package<'a> {
         );
         let members: BTreeSet<_> = record.fields.iter().map(|field| field.name).collect();
         for field in record.fields {
-            check_name(record.name, field.name)?;
+            reject_reserved_name(record.name, field.name)?;
             if MODEL_MEMBERS.contains(&field.name) {
                 return Err(format!("{}: every model has `{}`", record.name, field.name));
             }
             let kind = &self.result_type(&field.kind, false, true);
-            let kind = self.annotation(kind, &members, module);
+            let kind = self.qualify_annotation(kind, &members, module);
             module.body += &format!(
                 "\n    @property\n    def {0}(self) -> {kind}:\n        {1}\n        return self._get(\"{0}\")\n",
                 field.name,
@@ -518,7 +535,7 @@ impl<'a> Package<'a> {
             );
         }
         for property in clients::properties(record) {
-            let kind = self.annotation(
+            let kind = self.qualify_annotation(
                 &self.result_type(&property.kind, false, true),
                 &members,
                 module,
@@ -528,9 +545,9 @@ impl<'a> Package<'a> {
                 "\n    @other_name\n    def {name}(self) -> {kind}:\n        {doc}\n        return self._get(\"{name}\")\n"
             );
         }
-        for (name, place, field) in clients::other_names(record) {
+        for (name, place, field) in clients::field_aliases(record) {
             let kind = &self.result_type(&field.kind, false, true);
-            let kind = self.annotation(kind, &members, module);
+            let kind = self.qualify_annotation(kind, &members, module);
             module.body += &format!(
                 "\n    @other_name\n    def {name}(self) -> {kind}:\n        \"\"\"The same as `{place}`.\"\"\"\n        return self.{place}\n"
             );
@@ -539,19 +556,19 @@ impl<'a> Package<'a> {
     }
 
     /// Writes the `TypedDict` for a nested option type.
-    fn dict(&self, record: &Record, module: &mut Module) -> Result<(), String> {
+    fn write_typed_dict(&self, record: &Record, module: &mut Module) -> Result<(), String> {
         module.body += &format!(
             "\n\nclass {}(TypedDict):\n    {}\n\n",
             record.name,
             docstring(&self.translate_doc(record.doc)?.text, "    ")
         );
         for field in record.fields {
-            check_name(record.name, field.name)?;
+            reject_reserved_name(record.name, field.name)?;
             let mut kind = self.argument_type(field);
             if !is_required(&field.kind) {
                 kind = format!("NotRequired[{kind}]");
             }
-            let kind = self.annotation(&kind, &BTreeSet::new(), module);
+            let kind = self.qualify_annotation(&kind, &BTreeSet::new(), module);
             module.body += &format!(
                 "    {}: {kind}\n    {}\n",
                 field.name,
@@ -563,7 +580,7 @@ impl<'a> Package<'a> {
         Ok(())
     }
 
-    fn class(
+    fn write_class(
         &self,
         name: &str,
         class: &Class,
@@ -591,7 +608,7 @@ impl<'a> Package<'a> {
                 docstring(&self.key_doc(key)?, "        ")
             );
         }
-        self.calls(name, class, is_async, module)
+        self.write_methods(name, class, is_async, module)
     }
 
     fn key_doc(&self, key: &Field) -> Result<String, String> {
@@ -603,7 +620,7 @@ impl<'a> Package<'a> {
         })
     }
 
-    fn calls(
+    fn write_methods(
         &self,
         name: &str,
         class: &Class,
@@ -612,13 +629,13 @@ impl<'a> Package<'a> {
     ) -> Result<(), String> {
         let members = class.calls.iter().map(|call| call.function).collect();
         for call in &class.calls {
-            check_name(name, call.function)?;
-            self.method(name, class, call, is_async, &members, module)?;
+            reject_reserved_name(name, call.function)?;
+            self.write_method(name, class, call, is_async, &members, module)?;
         }
         Ok(())
     }
 
-    fn method(
+    fn write_method(
         &self,
         class_name: &str,
         class: &Class,
@@ -634,7 +651,7 @@ impl<'a> Package<'a> {
                 Type::Record(record) if record().input.is_some() => {
                     let filter = record().input.as_ref().is_some_and(|input| input.filter);
                     for field in record().fields {
-                        named.push(self.option(field, filter)?);
+                        named.push(self.option_to_parameter(field, filter)?);
                     }
                     named.push(Parameter {
                         name: "extra",
@@ -737,8 +754,8 @@ impl<'a> Package<'a> {
                     default,
                     ..
                 } = parameter;
-                check_name(class_name, name)?;
-                let kind = self.annotation(kind, members, module);
+                reject_reserved_name(class_name, name)?;
+                let kind = self.qualify_annotation(kind, members, module);
                 parameters.push(match default {
                     Some(default) => format!("{name}: {kind} = {default}"),
                     None => format!("{name}: {kind}"),
@@ -750,7 +767,7 @@ impl<'a> Package<'a> {
             parameters.push("**fields: Any".to_owned());
             module.types += "Any ";
         }
-        let answer = self.annotation(&answer, members, module);
+        let answer = self.qualify_annotation(&answer, members, module);
         let parameters: Vec<_> = parameters.iter().map(String::as_str).collect();
         let asynchronous = if coroutine { "async " } else { "" };
         let head = |parameters: &[&str]| {
@@ -777,7 +794,7 @@ impl<'a> Package<'a> {
             _ => "return self._client.invoke(",
         };
         let decorator = if fields { "" } else { "\n    @checked" };
-        let renamed = RENAMED.iter().find(|[class, present, _]| {
+        let renamed = RENAMED_ARGUMENTS.iter().find(|[class, present, _]| {
             *class == class_name.trim_start_matches("Async")
                 && matches!(&positional[..], [only] if only.name == *present)
         });
@@ -806,7 +823,11 @@ impl<'a> Package<'a> {
     }
 
     /// Converts a call option to a keyword parameter.
-    fn option(&self, field: &'static Field, filter: bool) -> Result<Parameter, String> {
+    fn option_to_parameter(
+        &self,
+        field: &'static Field,
+        filter: bool,
+    ) -> Result<Parameter, String> {
         let mut kind = self.argument_type(field);
         let mut doc = self.translate_doc(field.doc)?.text;
         let default = match field.kind {
@@ -843,25 +864,26 @@ impl<'a> Package<'a> {
         let mut arguments = String::new();
         for parameter in positional.iter().chain(named) {
             if !parameter.doc.is_empty() && !is_former_name(parameter.name) {
-                arguments += &section_entry(&format!("{}: {}", parameter.name, parameter.doc));
+                arguments +=
+                    &wrap_docstring_entry(&format!("{}: {}", parameter.name, parameter.doc));
             }
         }
         if fields {
             arguments +=
-                &section_entry("fields: The operation's parameters, as keyword arguments.");
+                &wrap_docstring_entry("fields: The operation's parameters, as keyword arguments.");
         }
         if !arguments.is_empty() {
             doc += &format!("\n\nArgs:\n{}", arguments.trim_end());
         }
         let any = "The errors that any API call can return.";
         if let Some(errors) = translated.errors.filter(|errors| errors != any) {
-            doc += &format!("\n\nRaises:\n{}", section_entry(&errors).trim_end());
+            doc += &format!("\n\nRaises:\n{}", wrap_docstring_entry(&errors).trim_end());
         }
         Ok(indented_docstring(&doc, "        "))
     }
 
     /// Writes the `Client` or `AsyncClient` class.
-    fn client(
+    fn write_client_class(
         &self,
         name: &str,
         class: &Class,
@@ -882,7 +904,7 @@ impl<'a> Package<'a> {
         module.body += &format!("\n\nclass {name}(_by_hand.{base}):\n    {doc}\n");
         let mut settings = Vec::new();
         for field in Settings::record().fields {
-            let mut setting = self.option(field, false)?;
+            let mut setting = self.option_to_parameter(field, false)?;
             if field.name.ends_with("_file") {
                 setting.kind = setting.kind.replacen("str", "str | PathLike[str]", 1);
             }
@@ -917,9 +939,9 @@ impl<'a> Package<'a> {
                 default,
                 ..
             } = setting;
-            let kind = self.annotation(kind, &BTreeSet::new(), module);
+            let kind = self.qualify_annotation(kind, &BTreeSet::new(), module);
             parameters.push(format!("{name}: {kind} = {}", default.unwrap_or("None")));
-            doc += &section_entry(&format!("{name}: {}", setting.doc));
+            doc += &wrap_docstring_entry(&format!("{name}: {}", setting.doc));
         }
         let parameters: Vec<_> = parameters.iter().map(String::as_str).collect();
         let shared: Vec<_> = shared.iter().map(String::as_str).collect();
@@ -983,12 +1005,13 @@ impl<'a> Package<'a> {
             native("None", "return cls._of(", ")"),
         );
         module.types += "Self ";
-        self.calls(name, class, is_async, module)?;
+        self.write_methods(name, class, is_async, module)?;
         for (noun, class) in &self.client.classes {
             let Some(accessor) = class.accessor else {
                 continue;
             };
-            let noun = self.annotation(&class_name(noun, is_async), &BTreeSet::new(), module);
+            let noun =
+                self.qualify_annotation(&class_name(noun, is_async), &BTreeSet::new(), module);
             let doc = docstring(&self.translate_doc(class.doc)?.text, "        ");
             if class.keys.is_empty() {
                 module.body += &format!(
@@ -998,7 +1021,8 @@ impl<'a> Package<'a> {
             }
             let mut parameters = vec!["self".to_owned()];
             for key in class.keys {
-                let kind = self.annotation(&self.argument_type(key), &BTreeSet::new(), module);
+                let kind =
+                    self.qualify_annotation(&self.argument_type(key), &BTreeSet::new(), module);
                 parameters.push(format!("{}: {kind}", key.name));
             }
             let parameters: Vec<_> = parameters.iter().map(String::as_str).collect();
@@ -1153,7 +1177,7 @@ impl<'a> Package<'a> {
             let kind = ErrorKind::ALL
                 .iter()
                 .find(|known| format!("{known:?}") == kind)?;
-            return Some(format!("`{}`", error_class(*kind)));
+            return Some(format!("`{}`", error_class_name(*kind)));
         }
         let (of, member) = match target.split_once("::") {
             Some((of, member)) => (of, Some(member)),
@@ -1180,7 +1204,7 @@ impl<'a> Package<'a> {
 }
 
 /// `FailedTesting` becomes `FAILED_TESTING`.
-fn constant(name: &str) -> String {
+fn to_screaming_snake_case(name: &str) -> String {
     let mut constant = String::new();
     for letter in name.chars() {
         if letter.is_uppercase() && !constant.is_empty() {
@@ -1197,7 +1221,7 @@ fn class_name(name: &str, is_async: bool) -> String {
 }
 
 /// Returns the module that defines the class.
-fn file_of(class: &Class) -> &'static str {
+fn defining_module(class: &Class) -> &'static str {
     match class.accessor {
         Some(_) => class.file,
         None => "client",
@@ -1212,7 +1236,7 @@ fn is_required(kind: &Type) -> bool {
 }
 
 /// Fails if the name is reserved in the generated Python code.
-fn check_name(of: &str, name: &str) -> Result<(), String> {
+fn reject_reserved_name(of: &str, name: &str) -> Result<(), String> {
     const RESERVED: &[&str] = &[
         "and", "as", "assert", "async", "await", "break", "class", "continue", "def", "del",
         "elif", "else", "except", "finally", "for", "from", "global", "if", "import", "in", "is",
@@ -1226,7 +1250,7 @@ fn check_name(of: &str, name: &str) -> Result<(), String> {
     Ok(())
 }
 
-fn literal(name: &str, values: &[&str]) -> String {
+fn render_literal_alias(name: &str, values: &[&str]) -> String {
     let values: Vec<_> = values.iter().map(|value| format!("\"{value}\"")).collect();
     let values: Vec<_> = values.iter().map(String::as_str).collect();
     bracketed_list(&format!("{name} = Literal"), ["[", "]"], &values, "")
@@ -1235,7 +1259,7 @@ fn literal(name: &str, values: &[&str]) -> String {
 /// Formats a bracketed list on one line if it fits, or else with one item per line.
 fn bracketed_list(before: &str, [open, close]: [&str; 2], parts: &[&str], indent: &str) -> String {
     let line = format!("{before}{open}{}{close}\n", parts.join(", "));
-    if line.chars().count() <= WIDTH + 1 {
+    if line.chars().count() <= MAX_LINE_WIDTH + 1 {
         return line;
     }
     let mut text = format!("{before}{open}\n");
@@ -1262,7 +1286,7 @@ fn rewrap(text: &str) -> String {
             for word in paragraph.split_whitespace() {
                 let length = |line: &String| line.chars().count();
                 let last = lines.len() - 1;
-                if length(&lines[last]) + word.chars().count() + 1 > WIDTH - 11 {
+                if length(&lines[last]) + word.chars().count() + 1 > MAX_LINE_WIDTH - 11 {
                     lines.push(word.to_owned());
                 } else {
                     let space = if lines[last].is_empty() { "" } else { " " };
@@ -1276,10 +1300,10 @@ fn rewrap(text: &str) -> String {
 }
 
 /// Wraps one entry of a docstring section, with a hanging indent.
-fn section_entry(text: &str) -> String {
+fn wrap_docstring_entry(text: &str) -> String {
     let (mut out, mut line) = (String::new(), "   ".to_owned());
     for word in text.split_whitespace() {
-        if line.chars().count() + word.chars().count() + 1 > WIDTH - 8 {
+        if line.chars().count() + word.chars().count() + 1 > MAX_LINE_WIDTH - 8 {
             out += &format!("{line}\n");
             line = "       ".to_owned();
         }

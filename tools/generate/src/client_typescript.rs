@@ -9,8 +9,10 @@ use sdk_transport::{
 };
 
 use crate::{
-    Output,
-    clients::{self, Class, Client, TranslatedDoc, file, has_distinct_api_names, translate_doc},
+    GeneratedFile,
+    clients::{
+        self, Class, Client, TranslatedDoc, file_for_module, has_distinct_api_names, translate_doc,
+    },
     prose::tsdoc,
 };
 
@@ -38,27 +40,38 @@ const RUNTIME_VALUES: &[&str] = &[
 ];
 
 /// Maximum line length of comments and signatures.
-const WIDTH: usize = 112;
+const MAX_LINE_WIDTH: usize = 112;
 
 /// Returns the generated TypeScript files for all clients.
-pub(crate) fn files() -> Result<Vec<Output>, String> {
-    let mut all = vec![Output::new("bindings-node/ts/settings.ts", settings()?)];
-    for client in clients::all() {
+pub(crate) fn generate_files() -> Result<Vec<GeneratedFile>, String> {
+    let mut all = vec![GeneratedFile::new(
+        "bindings-node/ts/settings.ts",
+        render_settings()?,
+    )];
+    for client in clients::all_clients() {
         let conflicts = clients::name_conflicts(&client);
         if !conflicts.is_empty() {
             return Err(conflicts.join("\n"));
         }
-        let mut files = Files(&client, BTreeMap::new());
+        let mut files = ResourceFiles(&client, BTreeMap::new());
         for choices in client.choices.values() {
-            files.of(file(choices.module)).choices(choices)?;
+            files
+                .file_for_resource(file_for_module(choices.module))
+                .write_enum(choices)?;
         }
         for record in client.records.values() {
-            files.of(file(record.module)).record(record)?;
+            files
+                .file_for_resource(file_for_module(record.module))
+                .write_interface(record)?;
         }
         for (name, class) in &client.classes {
             match class.accessor {
-                Some(_) => files.of(class.file).class(name, class)?,
-                None => files.of("client").client(class)?,
+                Some(_) => files
+                    .file_for_resource(class.file)
+                    .write_class(name, class)?,
+                None => files
+                    .file_for_resource("client")
+                    .write_client_class(class)?,
             }
         }
         let header = format!(
@@ -72,20 +85,20 @@ pub(crate) fn files() -> Result<Vec<Output>, String> {
             .map(|name| format!("export * from './{name}.js';\n"))
             .collect();
         let types = RUNTIME_TYPES.join(", ");
-        all.push(Output::new(
+        all.push(GeneratedFile::new(
             path("index"),
             format!("{header}export type {{ {types} }} from '../calls.js';\n{index}"),
         ));
         for (name, file) in &files.1 {
-            let text = format!("{header}{}{}", file.imports(name), file.text);
-            all.push(Output::new(path(name), text));
+            let text = format!("{header}{}{}", file.render_imports(name), file.text);
+            all.push(GeneratedFile::new(path(name), text));
         }
     }
     Ok(all)
 }
 
 /// Generates the `Settings` interface that all clients share. Durations are in milliseconds, as usual in JavaScript.
-fn settings() -> Result<String, String> {
+fn render_settings() -> Result<String, String> {
     let record = Settings::record();
     let mut text =
         "// Made by `make generate` from the settings that all clients share.\n\n".to_owned();
@@ -103,17 +116,17 @@ fn settings() -> Result<String, String> {
         text.push_str(&tsdoc(&rewrap(&format!("{doc}{remark}")), "  "));
         text.push_str(&format!(
             "  {}{unit}?: {kind} | undefined;\n",
-            camel(field.name)
+            to_camel_case(field.name)
         ));
     }
     Ok(text + "}\n")
 }
 
 /// A client's files, by resource name.
-struct Files<'a>(&'a Client, BTreeMap<&'static str, File<'a>>);
+struct ResourceFiles<'a>(&'a Client, BTreeMap<&'static str, File<'a>>);
 
-impl<'a> Files<'a> {
-    fn of(&mut self, noun: &'static str) -> &mut File<'a> {
+impl<'a> ResourceFiles<'a> {
+    fn file_for_resource(&mut self, noun: &'static str) -> &mut File<'a> {
         let new = || File::new(self.0);
         self.1.entry(noun).or_insert_with(new)
     }
@@ -142,12 +155,12 @@ impl<'a> File<'a> {
         }
     }
 
-    fn uses(&mut self, name: &str) -> String {
+    fn import_name(&mut self, name: &str) -> String {
         self.used.insert(name.to_owned());
         name.to_owned()
     }
 
-    fn imports(&self, this: &str) -> String {
+    fn render_imports(&self, this: &str) -> String {
         let mut from: BTreeMap<String, Vec<&str>> = BTreeMap::new();
         for name in &self.used {
             let path = match defining_file(self.client, name) {
@@ -181,61 +194,65 @@ impl<'a> File<'a> {
         text
     }
 
-    fn put(&mut self, text: impl AsRef<str>) {
+    fn append_text(&mut self, text: impl AsRef<str>) {
         self.text.push_str(text.as_ref());
     }
 
     /// Converts rustdoc to a TSDoc comment and appends it.
-    fn doc(&mut self, doc: &str, indent: &str) -> Result<(), String> {
+    fn write_doc(&mut self, doc: &str, indent: &str) -> Result<(), String> {
         let TranslatedDoc { text, errors } =
             translate_doc(doc, &|target| link_name(self.client, target))?;
         let words = |text: &str| rewrap(&text.replace("`None`", "`null`").replace("::", "."));
         let errors = errors.map(|errors| format!("\n\n{}", words(&format!("@throws {errors}"))));
-        self.put(tsdoc(&(words(&text) + &errors.unwrap_or_default()), indent));
+        self.append_text(tsdoc(&(words(&text) + &errors.unwrap_or_default()), indent));
         Ok(())
     }
 
-    fn blank(&mut self) {
+    fn write_blank_line(&mut self) {
         if !self.text.is_empty() && !self.text.ends_with("{\n") {
-            self.put("\n");
+            self.append_text("\n");
         }
     }
 
-    fn choices(&mut self, choices: &Choices) -> Result<(), String> {
-        self.blank();
-        self.doc(
+    fn write_enum(&mut self, choices: &Choices) -> Result<(), String> {
+        self.write_blank_line();
+        self.write_doc(
             &format!("{}\n\nA newer server may return other values.", choices.doc),
             "",
         )?;
         let name = choices.name;
-        self.put(format!("export const {name} = {{\n"));
+        self.append_text(format!("export const {name} = {{\n"));
         for value in choices.values {
-            self.doc(value.doc, "  ")?;
-            self.put(format!("  {}: {},\n", value.constant, quoted(value.label)));
+            self.write_doc(value.doc, "  ")?;
+            self.append_text(format!(
+                "  {}: {},\n",
+                value.constant,
+                string_literal(value.label)
+            ));
         }
-        self.put("} as const;\n");
-        self.put(format!(
+        self.append_text("} as const;\n");
+        self.append_text(format!(
             "export type {name} = (typeof {name})[keyof typeof {name}];\n"
         ));
         if has_distinct_api_names(choices) {
-            self.blank();
+            self.write_blank_line();
             let doc = format!(
                 "A `{name}` as an argument: either its display name or its name in the API."
             );
-            self.put(tsdoc(&doc, ""));
-            self.put(format!("export type {name}Name =\n  | {name}"));
+            self.append_text(tsdoc(&doc, ""));
+            self.append_text(format!("export type {name}Name =\n  | {name}"));
             for value in choices.values {
-                self.put(format!("\n  | {}", quoted(value.name)));
+                self.append_text(format!("\n  | {}", string_literal(value.name)));
             }
-            self.put(";\n");
+            self.append_text(";\n");
         }
         Ok(())
     }
 
-    fn record(&mut self, record: &Record) -> Result<(), String> {
-        self.blank();
-        self.doc(record.doc, "")?;
-        self.put(format!("export interface {} {{\n", record.name));
+    fn write_interface(&mut self, record: &Record) -> Result<(), String> {
+        self.write_blank_line();
+        self.write_doc(record.doc, "")?;
+        self.append_text(format!("export interface {} {{\n", record.name));
         let is_input = record.input.is_some();
         // An undefined filter is rejected, because it would match everything.
         let unset = match &record.input {
@@ -244,13 +261,13 @@ impl<'a> File<'a> {
         };
         for field in record.fields {
             if is_input && matches!(field.kind.required().0, Type::Duration) {
-                self.duration(field, unset)?;
+                self.write_duration_field(field, unset)?;
                 continue;
             }
-            self.doc(&member_doc(field.name, field.doc), "  ")?;
+            self.write_doc(&member_doc(field.name, field.doc), "  ")?;
             let kind = match (is_input, field.kind) {
                 (false, _) => {
-                    self.expression(&model_field_type(record, field), Direction::Response)
+                    self.type_expression(&model_field_type(record, field), Direction::Response)
                 }
                 (true, Type::Patch(_)) => format!("{} | null", self.argument_type(field)),
                 (true, _) => self.argument_type(field),
@@ -263,47 +280,47 @@ impl<'a> File<'a> {
             } else {
                 ("", "")
             };
-            self.put(format!("  {}{mark}: {kind}{unset};\n", field.name));
+            self.append_text(format!("  {}{mark}: {kind}{unset};\n", field.name));
         }
         for property in clients::properties(record) {
-            let kind = self.expression(&property.kind, Direction::Response);
-            self.doc(
+            let kind = self.type_expression(&property.kind, Direction::Response);
+            self.write_doc(
                 &format!("{} This property is not enumerable.", property.doc),
                 "  ",
             )?;
-            self.put(format!("  readonly {}: {kind};\n", property.name));
+            self.append_text(format!("  readonly {}: {kind};\n", property.name));
         }
-        for (name, place, field) in clients::other_names(record) {
-            let kind = self.expression(&field.kind, Direction::Response);
+        for (name, place, field) in clients::field_aliases(record) {
+            let kind = self.type_expression(&field.kind, Direction::Response);
             let doc = format!("Alias of `{place}`. This property is not enumerable.");
-            self.put(tsdoc(&doc, "  "));
-            self.put(format!("  readonly {name}: {kind};\n"));
+            self.append_text(tsdoc(&doc, "  "));
+            self.append_text(format!("  readonly {name}: {kind};\n"));
         }
         if is_input {
-            self.doc(
+            self.write_doc(
                 "Additional request values that this version has no field for, keyed by their path in the request.",
                 "  ",
             )?;
-            self.put("  extra?: Record<string, unknown>;\n");
+            self.append_text("  extra?: Record<string, unknown>;\n");
         }
-        self.put("}\n");
+        self.append_text("}\n");
         Ok(())
     }
 
     /// Writes a duration field as `<name>_ms`, because JavaScript uses milliseconds. The deprecated field without the
     /// suffix remains in seconds, for compatibility with earlier releases.
-    fn duration(&mut self, field: &Field, unset: &str) -> Result<(), String> {
+    fn write_duration_field(&mut self, field: &Field, unset: &str) -> Result<(), String> {
         let doc = field.doc.replace("in seconds", "in milliseconds");
-        self.doc(&doc.replace("`timeout`", "`timeoutMs`"), "  ")?;
+        self.write_doc(&doc.replace("`timeout`", "`timeoutMs`"), "  ")?;
         let name = field.name;
-        self.put(format!("  {name}_ms?: number{unset};\n"));
-        self.put(tsdoc(
+        self.append_text(format!("  {name}_ms?: number{unset};\n"));
+        self.append_text(tsdoc(
             &format!(
                 "@deprecated This value is in seconds. Use `{name}_ms`, which is in milliseconds."
             ),
             "  ",
         ));
-        self.put(format!("  {name}?: number{unset};\n"));
+        self.append_text(format!("  {name}?: number{unset};\n"));
         Ok(())
     }
 
@@ -312,21 +329,24 @@ impl<'a> File<'a> {
         let (kind, _) = field.kind.required();
         // The first model is enough, because all accepted models have the key at the same path.
         let Some(record) = field.of.first() else {
-            return self.expression(kind, Direction::Argument);
+            return self.type_expression(kind, Direction::Argument);
         };
         let place = record().key_for(kind);
         let part = place.split('/').next().unwrap_or(place);
-        let object = format!("Pick<{}, '{part}'>", self.uses(record().name));
+        let object = format!("Pick<{}, '{part}'>", self.import_name(record().name));
         match kind {
             Type::List(element) => {
-                let element = self.expression(element, Direction::Argument);
-                format!("{}<{element} | {object}>", self.uses("Many"))
+                let element = self.type_expression(element, Direction::Argument);
+                format!("{}<{element} | {object}>", self.import_name("Many"))
             }
-            one => format!("{} | {object}", self.expression(one, Direction::Argument)),
+            one => format!(
+                "{} | {object}",
+                self.type_expression(one, Direction::Argument)
+            ),
         }
     }
 
-    fn expression(&mut self, kind: &Type, direction: Direction) -> String {
+    fn type_expression(&mut self, kind: &Type, direction: Direction) -> String {
         let is_input = direction == Direction::Argument;
         match kind {
             Type::Nothing => "void".to_owned(),
@@ -334,106 +354,111 @@ impl<'a> File<'a> {
             Type::Integer | Type::Count | Type::Number | Type::Duration => "number".to_owned(),
             Type::Key if is_input => "number | string".to_owned(),
             Type::Time if is_input => "string | Date".to_owned(),
-            Type::Secret if is_input => format!("string | {}", self.uses("Secret")),
+            Type::Secret if is_input => format!("string | {}", self.import_name("Secret")),
             Type::Bytes if is_input => "string | Uint8Array".to_owned(),
-            Type::CommaList if is_input => format!("{}<string>", self.uses("Many")),
+            Type::CommaList if is_input => format!("{}<string>", self.import_name("Many")),
             Type::Text | Type::Key | Type::Time | Type::Secret | Type::Bytes | Type::CommaList => {
                 "string".to_owned()
             }
             Type::Secrets => "Record<string, unknown>".to_owned(),
-            Type::Wait => self.uses("WaitOptions"),
+            Type::Wait => self.import_name("WaitOptions"),
             Type::Optional(inner) | Type::Patch(inner) if is_input => {
-                self.expression(inner, direction)
+                self.type_expression(inner, direction)
             }
             Type::Optional(inner) | Type::Patch(inner) => {
-                format!("{} | null", self.expression(inner, direction))
+                format!("{} | null", self.type_expression(inner, direction))
             }
             Type::List(inner) if is_input => {
-                let inner = self.expression(inner, direction);
-                format!("{}<{inner}>", self.uses("Many"))
+                let inner = self.type_expression(inner, direction);
+                format!("{}<{inner}>", self.import_name("Many"))
             }
-            Type::List(inner) => match self.expression(inner, direction) {
+            Type::List(inner) => match self.type_expression(inner, direction) {
                 inner if inner.contains(" | ") => format!("({inner})[]"),
                 inner => format!("{inner}[]"),
             },
             Type::Elements(inner) => {
-                let inner = self.expression(inner, direction);
-                format!("{}<{inner}>", self.uses("List"))
+                let inner = self.type_expression(inner, direction);
+                format!("{}<{inner}>", self.import_name("List"))
             }
             Type::Pages(inner) => {
-                let inner = self.expression(inner, direction);
-                format!("{}<{inner}>", self.uses("Pages"))
+                let inner = self.type_expression(inner, direction);
+                format!("{}<{inner}>", self.import_name("Pages"))
             }
-            Type::Map(inner) => format!("Record<string, {}>", self.expression(inner, direction)),
-            Type::Record(record) => self.uses(record().name),
+            Type::Map(inner) => {
+                format!("Record<string, {}>", self.type_expression(inner, direction))
+            }
+            Type::Record(record) => self.import_name(record().name),
             Type::OneOf(records) => {
                 let names: BTreeSet<_> = records.iter().map(|(_, record)| record().name).collect();
-                let names: Vec<_> = names.into_iter().map(|name| self.uses(name)).collect();
+                let names: Vec<_> = names
+                    .into_iter()
+                    .map(|name| self.import_name(name))
+                    .collect();
                 names.join(" | ")
             }
             Type::Choice(choices) if is_input && has_distinct_api_names(choices()) => {
-                self.uses(&format!("{}Name", choices().name))
+                self.import_name(&format!("{}Name", choices().name))
             }
-            Type::Choice(choices) => self.uses(choices().name),
+            Type::Choice(choices) => self.import_name(choices().name),
             _ => "unknown".to_owned(),
         }
     }
 
-    fn class(&mut self, name: &str, class: &Class) -> Result<(), String> {
-        self.blank();
-        self.doc(class.doc, "")?;
-        let base = self.uses(match (self.client.module, name) {
+    fn write_class(&mut self, name: &str, class: &Class) -> Result<(), String> {
+        self.write_blank_line();
+        self.write_doc(class.doc, "")?;
+        let base = self.import_name(match (self.client.module, name) {
             ("maas", "Machines") => "BorrowCalls",
             _ => "Calls",
         });
-        self.put(format!("export class {name} extends {base} {{\n"));
+        self.append_text(format!("export class {name} extends {base} {{\n"));
         for key in class.keys {
-            let kind = self.expression(&key.kind, Direction::Response);
-            self.doc(&format!("The {}.", key.name.replace('_', " ")), "  ")?;
-            self.put(format!("  declare readonly {}: {kind};\n", key.name));
+            let kind = self.type_expression(&key.kind, Direction::Response);
+            self.write_doc(&format!("The {}.", key.name.replace('_', " ")), "  ")?;
+            self.append_text(format!("  declare readonly {}: {kind};\n", key.name));
         }
         for key in class.keys {
-            let name = camel(key.name);
+            let name = to_camel_case(key.name);
             if name != key.name {
-                let kind = self.expression(&key.kind, Direction::Response);
-                self.blank();
-                self.put(tsdoc(&format!("Alias of `{}`.", key.name), "  "));
-                self.put(format!(
+                let kind = self.type_expression(&key.kind, Direction::Response);
+                self.write_blank_line();
+                self.append_text(tsdoc(&format!("Alias of `{}`.", key.name), "  "));
+                self.append_text(format!(
                     "  get {name}(): {kind} {{\n    return this.{};\n  }}\n",
                     key.name
                 ));
             }
         }
         for call in &class.calls {
-            self.call(name, call)?;
+            self.write_method(name, call)?;
         }
-        self.put("}\n");
+        self.append_text("}\n");
         Ok(())
     }
 
     /// Writes the client's base class, with the resource accessors and the top-level calls.
-    fn client(&mut self, calls: &Class) -> Result<(), String> {
-        let base = self.uses("AnyClient");
-        self.put(format!(
+    fn write_client_class(&mut self, calls: &Class) -> Result<(), String> {
+        let base = self.import_name("AnyClient");
+        self.append_text(format!(
             "/** The client's API calls. */\nexport abstract class ClientCalls extends {base} {{\n"
         ));
         for (name, class) in &self.client.classes {
             let Some(accessor) = class.accessor else {
                 continue;
             };
-            self.blank();
-            self.doc(class.doc, "  ")?;
-            let name = self.uses(name);
+            self.write_blank_line();
+            self.write_doc(class.doc, "  ")?;
+            let name = self.import_name(name);
             let (mut parameters, mut keys) = (Vec::new(), Vec::new());
             for field in class.keys {
                 parameters.push(format!("{}: {}", field.name, self.argument_type(field)));
-                let key = self.uses("key");
+                let key = self.import_name("key");
                 keys.push(format!(
                     "{0}: {key}(this, '{name}', '{0}', {0})",
                     field.name
                 ));
             }
-            let head = signature(&camel(accessor), &parameters);
+            let head = format_signature(&to_camel_case(accessor), &parameters);
             let (head, calls) = match keys.as_slice() {
                 [] => (format!("get {head}"), format!("this._group({name})")),
                 keys => (
@@ -441,17 +466,17 @@ impl<'a> File<'a> {
                     format!("new {name}(this._connection, {{ {} }})", keys.join(", ")),
                 ),
             };
-            self.put(format!("  {head}: {name} {{\n    return {calls};\n  }}\n"));
+            self.append_text(format!("  {head}: {name} {{\n    return {calls};\n  }}\n"));
         }
         for call in &calls.calls {
-            self.call("Client", call)?;
+            self.write_method("Client", call)?;
         }
-        self.put("}\n");
+        self.append_text("}\n");
         Ok(())
     }
 
     /// Writes a method. Its parameters are the required arguments, an options object, and the common call options.
-    fn call(&mut self, class: &str, call: &Definition) -> Result<(), String> {
+    fn write_method(&mut self, class: &str, call: &Definition) -> Result<(), String> {
         let (mut parameters, mut arguments) = (Vec::new(), Vec::new());
         let (mut kinds, mut fields) = (Vec::new(), Vec::new());
         let mut options = ("options", String::new(), "?");
@@ -461,7 +486,7 @@ impl<'a> File<'a> {
             match argument.kind {
                 Type::Wait => last = ("wait", "WaitOptions"),
                 Type::Record(record) if let Some(input) = &record().input => {
-                    let kind = self.uses(record().name);
+                    let kind = self.import_name(record().name);
                     kinds.push(
                         match RELEASED_AS_REQUIRED
                             .iter()
@@ -484,9 +509,9 @@ impl<'a> File<'a> {
                         .map(|field| format!(", '{}'", field.name))
                         .collect();
                     let given = match (input.filter, filters.as_str()) {
-                        (true, _) => format!("{}({name})", self.uses("definite")),
+                        (true, _) => format!("{}({name})", self.import_name("definite")),
                         (false, "") => name.to_owned(),
-                        _ => format!("{}({name}{filters})", self.uses("definiteWithin")),
+                        _ => format!("{}({name}{filters})", self.import_name("definiteWithin")),
                     };
                     options = (name, given, mark);
                 }
@@ -505,13 +530,13 @@ impl<'a> File<'a> {
                     let kind = match name {
                         // The description is a separate parameter, because its field names overlap with the call's
                         // options.
-                        "description" => self.uses("MachineDescription"),
+                        "description" => self.import_name("MachineDescription"),
                         _ => self.argument_type(argument),
                     };
                     parameters.push(format!("{name}: {kind} = {{}}"));
                     arguments.push(name.to_owned());
                 }
-                _ if RESERVED.contains(&name) => {
+                _ if RESERVED_WORDS.contains(&name) => {
                     parameters.push(format!("{name}_: {}", self.argument_type(argument)));
                     arguments.push(format!("{name}: {name}_"));
                 }
@@ -531,7 +556,7 @@ impl<'a> File<'a> {
         );
         if !kinds.is_empty() {
             if last.0 == "call" {
-                kinds.push(self.uses(last.1));
+                kinds.push(self.import_name(last.1));
             }
             parameters.push(format!("{name}{mark}: {}", kinds.join(" & ")));
         }
@@ -545,22 +570,37 @@ impl<'a> File<'a> {
                 given => format!("() => {given}"),
             };
         }
-        parameters.push(format!("{}?: {}", last.0, self.uses(last.1)));
+        parameters.push(format!("{}?: {}", last.0, self.import_name(last.1)));
         let (kind, method) = match call.answer {
-            _ if last.0 == "wait" => (self.expression(&call.answer, Direction::Response), "_wait"),
-            Type::Elements(_) => (self.expression(&call.answer, Direction::Response), "_list"),
+            _ if last.0 == "wait" => (
+                self.type_expression(&call.answer, Direction::Response),
+                "_wait",
+            ),
+            Type::Elements(_) => (
+                self.type_expression(&call.answer, Direction::Response),
+                "_list",
+            ),
             Type::Pages(inner) if call.function == "watch" => {
-                let inner = self.expression(inner, Direction::Response);
-                (format!("{}<{inner}>", self.uses("Endless")), "_endless")
+                let inner = self.type_expression(inner, Direction::Response);
+                (
+                    format!("{}<{inner}>", self.import_name("Endless")),
+                    "_endless",
+                )
             }
-            Type::Pages(_) => (self.expression(&call.answer, Direction::Response), "_pages"),
+            Type::Pages(_) => (
+                self.type_expression(&call.answer, Direction::Response),
+                "_pages",
+            ),
             Type::Bytes => ("Uint8Array".to_owned(), "_bytes"),
-            Type::Secret => (self.uses("Secret"), "_secret"),
+            Type::Secret => (self.import_name("Secret"), "_secret"),
             Type::Secrets => {
-                let secret = self.uses("Secret");
+                let secret = self.import_name("Secret");
                 (format!("{secret}<Record<string, unknown>>"), "_secret")
             }
-            _ => (self.expression(&call.answer, Direction::Response), "_value"),
+            _ => (
+                self.type_expression(&call.answer, Direction::Response),
+                "_value",
+            ),
         };
         let (before, kind) = match call.answer {
             Type::Pages(_) => ("", kind),
@@ -571,20 +611,20 @@ impl<'a> File<'a> {
             names => format!("{{ {} }}", names.join(", ")),
         };
         let arguments = match &whole {
-            Some(_) => format!("{}({arguments})", self.uses("named")),
+            Some(_) => format!("{}({arguments})", self.import_name("named")),
             None => arguments,
         };
         let answers = match call.answer {
             Type::Nothing => "await",
             _ => "return",
         };
-        self.blank();
-        self.doc(&member_doc(call.function, call.doc), "  ")?;
+        self.write_blank_line();
+        self.write_doc(&member_doc(call.function, call.doc), "  ")?;
         if let Some(whole) = whole {
             // The positional overload from earlier releases comes last, because mocking libraries use the last
             // overload.
             let first = parameters[0].clone();
-            self.uses("CallOptions");
+            self.import_name("CallOptions");
             let mut either = parameters.clone();
             either[0] = format!("{first} | {whole}");
             for later in either.iter_mut().skip(1).filter(|it| is_required(it)) {
@@ -595,14 +635,14 @@ impl<'a> File<'a> {
                 _ => vec![format!("given: {whole}")],
             };
             for parameters in [&in_one, &parameters] {
-                let head = signature(&camel(call.function), parameters);
-                self.put(format!("  {head}: {kind};\n"));
+                let head = format_signature(&to_camel_case(call.function), parameters);
+                self.append_text(format!("  {head}: {kind};\n"));
             }
             parameters = either;
         }
-        self.put(format!(
+        self.append_text(format!(
             "  {before}{}: {kind} {{\n    {answers} this.{method}('{class}.{}', {arguments}, {given}, {});\n  }}\n",
-            signature(&camel(call.function), &parameters),
+            format_signature(&to_camel_case(call.function), &parameters),
             call.function,
             last.0,
         ));
@@ -635,7 +675,7 @@ fn is_required(parameter: &str) -> bool {
 }
 
 /// The JavaScript reserved words that could occur as resource or option names.
-const RESERVED: &[&str] = &[
+const RESERVED_WORDS: &[&str] = &[
     "case",
     "class",
     "default",
@@ -656,9 +696,9 @@ const RESERVED: &[&str] = &[
 ];
 
 /// Formats a method's name and parameters, with one parameter per line if they are too long.
-fn signature(name: &str, parameters: &[String]) -> String {
+fn format_signature(name: &str, parameters: &[String]) -> String {
     let line = parameters.join(", ");
-    if line.len() < WIDTH {
+    if line.len() < MAX_LINE_WIDTH {
         return format!("{name}({line})");
     }
     format!("{name}(\n    {},\n  )", parameters.join(",\n    "))
@@ -693,19 +733,22 @@ fn is_optional(field: &Field) -> bool {
 /// The file that defines a name.
 fn defining_file(client: &Client, name: &str) -> Option<&'static str> {
     let class = client.classes.get(name).map(|class| class.file);
-    let record = client.records.get(name).map(|record| file(record.module));
+    let record = client
+        .records
+        .get(name)
+        .map(|record| file_for_module(record.module));
     let choices = client
         .choices
         .get(name.strip_suffix("Name").unwrap_or(name));
-    let choices = choices.map(|choices| file(choices.module));
+    let choices = choices.map(|choices| file_for_module(choices.module));
     class.or(record).or(choices)
 }
 
-fn quoted(text: &str) -> String {
+fn string_literal(text: &str) -> String {
     format!("'{}'", text.replace('\\', "\\\\").replace('\'', "\\'"))
 }
 
-fn camel(name: &str) -> String {
+fn to_camel_case(name: &str) -> String {
     let mut camel = String::new();
     for (index, part) in name.split('_').enumerate() {
         let (first, rest) = part.split_at(usize::from(index > 0).min(part.len()));
@@ -727,7 +770,7 @@ fn rewrap(text: &str) -> String {
         let (mut filled, mut length) = (String::new(), 0);
         for word in paragraph.split_whitespace() {
             if length > 0 {
-                let fits = length + word.len() < WIDTH;
+                let fits = length + word.len() < MAX_LINE_WIDTH;
                 filled.push(if fits { ' ' } else { '\n' });
                 length = if fits { length + 1 } else { 0 };
             }
@@ -754,7 +797,7 @@ fn link_name(client: &Client, target: &str) -> Option<String> {
     }
     let is_call = |class: &Class| class.calls.iter().any(|call| call.function == member);
     if is_runtime_type(owner) || client.classes.get(owner).is_some_and(is_call) {
-        return Some(format!("`{owner}.{}`", camel(member)));
+        return Some(format!("`{owner}.{}`", to_camel_case(member)));
     }
     if let Some(record) = client.records.get(owner) {
         let mut fields = record.fields.iter();
@@ -769,7 +812,7 @@ fn link_name(client: &Client, target: &str) -> Option<String> {
             .map(letters)
             .contains(&letters(member))
     })?;
-    Some(format!("`{}`", quoted(value.label)))
+    Some(format!("`{}`", string_literal(value.label)))
 }
 
 /// Returns the documentation of a field or method, with the tag that hides a former name from the reference.
@@ -784,14 +827,14 @@ fn member_doc(name: &str, doc: &str) -> String {
 mod tests {
     use super::*;
 
-    fn generated(path: &str) -> String {
-        let mut files = files().unwrap().into_iter();
+    fn generated_file_text(path: &str) -> String {
+        let mut files = generate_files().unwrap().into_iter();
         files.find(|file| file.path.ends_with(path)).unwrap().text
     }
 
     #[test]
     fn methods_take_required_arguments_then_options_then_call_options() {
-        let machine = generated("maas/machine.ts");
+        let machine = generated_file_text("maas/machine.ts");
         for line in [
             "async find(hostname: string, call?: CallOptions): Promise<Machine> {",
             "async lock(options?: { comment?: string | undefined } & CallOptions, call?: CallOptions): Promise<Machine> {",
@@ -800,14 +843,14 @@ mod tests {
         ] {
             assert!(machine.contains(line), "{line}");
         }
-        let clusters = generated("palette/cluster.ts");
+        let clusters = generated_file_text("palette/cluster.ts");
         let create = "async create(options: ClusterOptions & CallOptions, call?: CallOptions): Promise<string> {";
         assert!(clusters.contains(create), "a cluster needs a name");
     }
 
     #[test]
     fn generated_typescript_contains_no_rust_syntax() {
-        for Output { path, text } in files().unwrap() {
+        for GeneratedFile { path, text } in generate_files().unwrap() {
             for rust in ["::", "`None`", "`Some", "[`", "Option<", "`Option`", "Vec<"] {
                 assert!(!text.contains(rust), "{path}: {rust}");
             }

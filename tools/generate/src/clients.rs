@@ -33,19 +33,22 @@ pub(crate) struct Class {
 }
 
 /// Returns the metadata of the MAAS and Palette clients.
-pub(crate) fn all() -> Vec<Client> {
+pub(crate) fn all_clients() -> Vec<Client> {
     vec![
-        client("maas", maas_client::CALLS),
-        client("palette", palette_client::CALLS),
+        collect_client_metadata("maas", maas_client::CALLS),
+        collect_client_metadata("palette", palette_client::CALLS),
     ]
 }
 
 /// Returns the output file for a Rust module, such as `machine` for `maas_client::machine::status`.
-pub(crate) fn file(module: &'static str) -> &'static str {
+pub(crate) fn file_for_module(module: &'static str) -> &'static str {
     module.split("::").nth(1).unwrap_or("client")
 }
 
-fn client<C>(module: &'static str, blocks: &'static [&'static Block<C>]) -> Client {
+fn collect_client_metadata<C>(
+    module: &'static str,
+    blocks: &'static [&'static Block<C>],
+) -> Client {
     let mut client = Client {
         module,
         classes: BTreeMap::new(),
@@ -56,7 +59,7 @@ fn client<C>(module: &'static str, blocks: &'static [&'static Block<C>]) -> Clie
         let class = client.classes.entry(block.class).or_default();
         if block.accessor.is_some() {
             class.accessor = block.accessor;
-            class.file = file(block.module);
+            class.file = file_for_module(block.module);
             class.doc = block.doc;
             class.keys = block.keys;
         }
@@ -109,7 +112,7 @@ pub(crate) fn has_distinct_api_names(choices: &Choices) -> bool {
 }
 
 /// Returns a call's arguments, with option structs flattened into their fields.
-pub(crate) fn arguments(call: &Definition) -> Vec<&'static Field> {
+pub(crate) fn flattened_arguments(call: &Definition) -> Vec<&'static Field> {
     let mut all = Vec::new();
     for argument in call.arguments {
         match argument.kind {
@@ -128,7 +131,7 @@ pub(crate) fn name_conflicts(client: &Client) -> Vec<String> {
             // The Python or TypeScript binding adds these arguments to every call.
             let mut seen = BTreeSet::from(["timeout", "signal"]);
             seen.extend(class.keys.iter().map(|key| key.name));
-            for argument in arguments(call) {
+            for argument in flattened_arguments(call) {
                 if !seen.insert(argument.name) {
                     conflicts.push(format!(
                         "{name}::{}: `{}` comes twice",
@@ -194,7 +197,7 @@ fn translate_links(text: &str, name: &dyn Fn(&str) -> Option<String>) -> Result<
 }
 
 /// Returns a model's field aliases, each with its path, such as `metadata.name`, and the target field.
-pub(crate) fn other_names(record: &Record) -> Vec<(&'static str, String, &'static Field)> {
+pub(crate) fn field_aliases(record: &Record) -> Vec<(&'static str, String, &'static Field)> {
     let names = record.other_names().into_iter();
     let names = names.filter(|_| record.input.is_none());
     names
@@ -214,10 +217,10 @@ mod tests {
     use std::fs;
 
     use super::*;
-    use crate::root;
+    use crate::repository_root;
 
     /// `boot_source` becomes `BootSource`.
-    fn camel(name: &str) -> String {
+    fn to_pascal_case(name: &str) -> String {
         let words = name.split('_').filter(|word| !word.is_empty());
         let words = words.map(|word| word[..1].to_uppercase() + &word[1..]);
         words.collect()
@@ -225,13 +228,17 @@ mod tests {
 
     #[test]
     fn create_and_update_options_have_conventional_names_or_aliases() {
-        for client in all() {
+        for client in all_clients() {
             let path = format!("{}-client/src/option_names.rs", client.module);
-            let names = fs::read_to_string(root().join(path)).unwrap();
+            let names = fs::read_to_string(repository_root().join(path)).unwrap();
             let calls = client.classes.values().flat_map(|class| &class.calls);
             for call in calls.filter(|call| ["create", "update"].contains(&call.function)) {
                 let noun = call.name.split('.').next().unwrap_or_default();
-                let guess = format!("{}{}Options", camel(call.function), camel(noun));
+                let guess = format!(
+                    "{}{}Options",
+                    to_pascal_case(call.function),
+                    to_pascal_case(noun)
+                );
                 for argument in call.arguments {
                     let Type::Record(record) = argument.kind else {
                         continue;

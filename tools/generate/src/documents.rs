@@ -4,101 +4,104 @@ use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument, Prof
 use schemars::{Schema, schema_for};
 use serde_json::Value;
 
-use crate::markdown::{Page, sentence};
-use crate::{Output, field_support, prose};
+use crate::markdown::{Page, end_with_period};
+use crate::{GeneratedFile, field_support, prose};
 
 const SOURCE: &str = "lifecycle-core/src/spec and tools/generate/src/field_support.rs";
 
-const CLUSTER: &str = "\
+const CLUSTER_INTRO: &str = "\
 A cluster document describes one Kubernetes cluster. The document's `managed_by` field selects the back end that \
 manages the cluster: [Palette](../guide/clusters.md) or [Cluster API](../guide/cluster-api.md). For each field, this page says whether \
 each back end supports the field, and whether changing the field replaces nodes. To see which nodes an edit to your document would \
 replace, run `palette-maas plan`.";
 
-const POOLS: &str = "\
+const POOLS_INTRO: &str = "\
 A machine pools document describes groups of MAAS machines, where all machines in a group run the same image. palette-maas manages \
 machine pools directly through MAAS, without Palette or Cluster API. For an introduction, see the guide \
 [Machine pools](../guide/machine-pools.md). For each field, this page says whether changing the field replaces deployed machines. To see \
 which machines an edit to your document would replace, run `palette-maas plan`.";
 
-const GATEWAY: &str = "\
+const GATEWAY_INTRO: &str = "\
 A gateway document describes a Private Cloud Gateway, through which Palette reaches MAAS. Only Palette uses gateways; Cluster API \
 connects to MAAS directly. For an introduction, see the guide \
 [Gateways](../guide/gateways.md). For each field, this page says when palette-maas uses the field, and whether changing the field replaces \
 gateway nodes. A gateway document never contains passwords or API keys. Each field of type *secret source* tells palette-maas to read a \
 secret from an environment variable, a file or a prompt.";
 
-const PROFILE: &str = "\
+const PROFILE_INTRO: &str = "\
 A profile document describes one version of a Palette cluster profile. For an introduction, see the guide \
 [Cluster profiles](../guide/profiles.md). Applying the document changes no cluster. While a cluster uses the version, you cannot change \
 any field except `version`.";
 
 /// Returns list items that say which back ends support the field at a JSON pointer, and what a change replaces.
-type Support = fn(&str) -> Result<Vec<String>, String>;
+type DescribeSupportFn = fn(&str) -> Result<Vec<String>, String>;
 
-pub(crate) fn files() -> Result<Vec<Output>, String> {
+pub(crate) fn generate_files() -> Result<Vec<GeneratedFile>, String> {
     Ok(vec![
-        file(
+        generate_reference_page(
             "cluster",
-            CLUSTER,
+            CLUSTER_INTRO,
             &schema_for!(ClusterDocument),
-            field_support::cluster,
+            field_support::describe_cluster_field,
         )?,
-        file(
+        generate_reference_page(
             "pools",
-            POOLS,
+            POOLS_INTRO,
             &schema_for!(PoolsDocument),
-            field_support::pools,
+            field_support::describe_pools_field,
         )?,
-        file(
+        generate_reference_page(
             "gateway",
-            GATEWAY,
+            GATEWAY_INTRO,
             &schema_for!(GatewayDocument),
-            field_support::gateway,
+            field_support::describe_gateway_field,
         )?,
-        file("profile", PROFILE, &schema_for!(ProfileDocument), |_| {
-            Ok(Vec::new())
-        })?,
+        generate_reference_page(
+            "profile",
+            PROFILE_INTRO,
+            &schema_for!(ProfileDocument),
+            |_| Ok(Vec::new()),
+        )?,
     ])
 }
 
-fn file(
+fn generate_reference_page(
     kind: &str,
     introduction: &str,
     schema: &Schema,
-    support: Support,
-) -> Result<Output, String> {
+    support: DescribeSupportFn,
+) -> Result<GeneratedFile, String> {
     let mut page = Page::new(&format!("{kind}.yaml reference"), SOURCE);
-    page.paragraph(introduction);
-    page.paragraph(&format!(
+    page.add_paragraph(introduction);
+    page.add_paragraph(&format!(
         "To create a new document, run `palette-maas init {kind}`, or copy the [commented example](../../examples/{kind}.yaml). For \
          completion and validation in your editor, use the [JSON Schema](../../lifecycle-core/schemas/{kind}-document.json). In the field \
          names on this page, `[]` stands for each item of a list. If you omit an optional object, you can also omit the required fields \
          inside that object."
     ));
     let root = schema.as_value();
-    let mut writer = Writer {
+    let mut writer = ReferenceWriter {
         page,
         root,
         support,
     };
-    writer.page.heading(2, "Top-level fields");
-    writer.fields(root, "")?;
-    Ok(Output::new(
+    writer.page.add_heading(2, "Top-level fields");
+    writer.write_fields(root, "")?;
+    Ok(GeneratedFile::new(
         format!("docs/reference/{kind}.md"),
         writer.page.finish(),
     ))
 }
 
-struct Writer<'a> {
+struct ReferenceWriter<'a> {
     page: Page,
     root: &'a Value,
-    support: Support,
+    support: DescribeSupportFn,
 }
 
-impl<'a> Writer<'a> {
+impl<'a> ReferenceWriter<'a> {
     /// Describes the fields of an object: plain values before objects, and required fields before optional ones.
-    fn fields(&mut self, object: &'a Value, path: &str) -> Result<(), String> {
+    fn write_fields(&mut self, object: &'a Value, path: &str) -> Result<(), String> {
         let required = object["required"].as_array();
         let is_required =
             |name: &str| required.is_some_and(|names| names.iter().any(|it| it == name));
@@ -109,30 +112,35 @@ impl<'a> Writer<'a> {
             .collect();
         fields.sort_by_key(|(name, schema)| {
             (
-                self.nested(schema).is_some(),
+                self.nested_object(schema).is_some(),
                 !is_required(name),
                 name.as_str(),
             )
         });
         for (name, schema) in fields {
-            self.field(schema, &format!("{path}/{name}"), is_required(name))?;
+            self.write_field(schema, &format!("{path}/{name}"), is_required(name))?;
         }
         Ok(())
     }
 
-    fn field(&mut self, schema: &'a Value, path: &str, is_required: bool) -> Result<(), String> {
+    fn write_field(
+        &mut self,
+        schema: &'a Value,
+        path: &str,
+        is_required: bool,
+    ) -> Result<(), String> {
         let name = path[1..].replace("/*", "[]").replace('/', ".");
-        let (resolved, nested) = (self.resolved(schema), self.nested(schema));
+        let (resolved, nested) = (self.resolve_ref(schema), self.nested_object(schema));
         let is_section = nested.is_some() && !name.contains('.');
         self.page
-            .heading(if is_section { 2 } else { 3 }, &format!("`{name}`"));
+            .add_heading(if is_section { 2 } else { 3 }, &format!("`{name}`"));
         let description = schema["description"]
             .as_str()
             .or(resolved["description"].as_str());
         let description = description.ok_or_else(|| format!("{name} needs a doc comment"))?;
-        let description = prose::markdown(description);
+        let description = prose::to_markdown(description);
         let (description, explained_default) = split_default(&description);
-        self.page.block(description);
+        self.page.add_raw_block(description);
 
         let mut facts = vec![format!(
             "**Type:** {}",
@@ -160,87 +168,88 @@ impl<'a> Writer<'a> {
         if nested.is_none() {
             facts.extend((self.support)(path)?);
         }
-        self.page.list(&facts);
-        self.choices(resolved);
+        self.page.add_list(&facts);
+        self.write_allowed_values(resolved);
 
         if let Some((object, suffix)) = nested {
-            return self.fields(object, &format!("{path}{suffix}"));
+            return self.write_fields(object, &format!("{path}{suffix}"));
         }
         // A choice such as `{custom: {max_surge: 1}}` has fields of its own.
-        for (name, object) in choices(resolved).filter_map(tagged) {
-            self.fields(object, &format!("{path}/{name}"))?;
+        for (name, object) in one_of_variants(resolved).filter_map(as_tagged_variant) {
+            self.write_fields(object, &format!("{path}/{name}"))?;
         }
         Ok(())
     }
 
     /// Lists the values that a field accepts, with their meanings.
-    fn choices(&mut self, schema: &Value) {
+    fn write_allowed_values(&mut self, schema: &Value) {
         let row = |choice: &Value| {
-            let value = match tagged(choice) {
+            let value = match as_tagged_variant(choice) {
                 Some((name, _)) => format!("{{{name}: …}}"),
                 None => choice["const"].as_str()?.to_owned(),
             };
-            let meaning = prose::markdown(choice["description"].as_str()?);
+            let meaning = prose::to_markdown(choice["description"].as_str()?);
             let meaning = meaning.split_whitespace().collect::<Vec<_>>().join(" ");
-            Some(format!("\n| `{value}` | {} |", sentence(&meaning)))
+            Some(format!("\n| `{value}` | {} |", end_with_period(&meaning)))
         };
-        let rows: String = choices(schema).filter_map(row).collect();
+        let rows: String = one_of_variants(schema).filter_map(row).collect();
         if !rows.is_empty() {
             self.page
-                .block(&format!("| Value | Meaning |\n|---|---|{rows}"));
+                .add_raw_block(&format!("| Value | Meaning |\n|---|---|{rows}"));
         }
     }
 
     /// Returns the name of the definition that a schema's `$ref` points to, even if the schema is optional.
-    fn reference(schema: &Value) -> Option<&str> {
+    fn ref_name(schema: &Value) -> Option<&str> {
         let reference = schema["$ref"]
             .as_str()
             .or(schema["anyOf"][0]["$ref"].as_str());
         reference?.strip_prefix("#/$defs/")
     }
 
-    fn resolved(&self, schema: &'a Value) -> &'a Value {
-        Self::reference(schema).map_or(schema, |name| &self.root["$defs"][name])
+    fn resolve_ref(&self, schema: &'a Value) -> &'a Value {
+        Self::ref_name(schema).map_or(schema, |name| &self.root["$defs"][name])
     }
 
     /// Returns the schema of a field's object or list element, and the JSON pointer suffix: `/*` for a list.
-    fn nested(&self, schema: &'a Value) -> Option<(&'a Value, &'static str)> {
-        let schema = self.resolved(schema);
-        let candidates = [(schema, ""), (self.resolved(&schema["items"]), "/*")];
+    fn nested_object(&self, schema: &'a Value) -> Option<(&'a Value, &'static str)> {
+        let schema = self.resolve_ref(schema);
+        let candidates = [(schema, ""), (self.resolve_ref(&schema["items"]), "/*")];
         candidates
             .into_iter()
             .find(|(object, _)| object["properties"].is_object())
     }
 
     fn type_name(&self, schema: &'a Value) -> Option<String> {
-        let named = match Self::reference(schema) {
+        let named = match Self::ref_name(schema) {
             Some("Pct") => Some("integer, or a percentage such as `20%`"),
             Some("Schedule") => Some("cron schedule, such as `0 3 * * 0`"),
             Some("SecretSource") => Some("secret source"),
             Some("Version") => Some("version string, such as `\"1.33.4\"`"),
             _ => None,
         };
-        let schema = self.resolved(schema);
-        if let Some(name) =
-            named.or_else(|| choices(schema).next().map(|_| "one of the values below"))
-        {
+        let schema = self.resolve_ref(schema);
+        if let Some(name) = named.or_else(|| {
+            one_of_variants(schema)
+                .next()
+                .map(|_| "one of the values below")
+        }) {
             return Some(name.to_owned());
         }
         Some(
             match schema["type"].as_str().or(schema["type"][0].as_str())? {
-                "array" if self.nested(schema).is_some() => "list of objects".to_owned(),
+                "array" if self.nested_object(schema).is_some() => "list of objects".to_owned(),
                 "array" => format!(
                     "list of {}s",
-                    self.resolved(&schema["items"])["type"].as_str()?
+                    self.resolve_ref(&schema["items"])["type"].as_str()?
                 ),
                 "object"
-                    if Self::reference(&schema["additionalProperties"])
-                        == Some("VariableValue") =>
+                    if Self::ref_name(&schema["additionalProperties"]) == Some("VariableValue") =>
                 {
                     "map of strings or secrets".to_owned()
                 }
                 "object"
-                    if Self::reference(&schema["additionalProperties"])
+                    if Self::ref_name(&schema["additionalProperties"])
                         == Some("SecretVariable") =>
                 {
                     "map of secrets".to_owned()
@@ -278,12 +287,12 @@ fn split_default(description: &str) -> (&str, Option<&str>) {
     }
 }
 
-fn choices(schema: &Value) -> impl Iterator<Item = &Value> {
+fn one_of_variants(schema: &Value) -> impl Iterator<Item = &Value> {
     schema["oneOf"].as_array().into_iter().flatten()
 }
 
 /// Returns the key and the value's schema of a choice that is written as `{key: value}`.
-fn tagged(choice: &Value) -> Option<(&String, &Value)> {
+fn as_tagged_variant(choice: &Value) -> Option<(&String, &Value)> {
     choice["properties"].as_object()?.iter().next()
 }
 
@@ -298,13 +307,15 @@ mod tests {
         let schema =
             json!({"properties": {"novelty": {"type": "string", "description": "A new field."}}});
         let schema = Schema::try_from(schema).unwrap();
-        let all: [Support; 3] = [
-            field_support::cluster,
-            field_support::pools,
-            field_support::gateway,
+        let all: [DescribeSupportFn; 3] = [
+            field_support::describe_cluster_field,
+            field_support::describe_pools_field,
+            field_support::describe_gateway_field,
         ];
         for support in all {
-            let error = file("kind", "", &schema, support).err().unwrap();
+            let error = generate_reference_page("kind", "", &schema, support)
+                .err()
+                .unwrap();
             assert!(error.contains("/novelty"), "{error}");
         }
     }

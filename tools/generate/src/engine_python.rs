@@ -11,10 +11,10 @@ use serde_json::Value;
 use crate::schemas::RENAMED_TYPES;
 use crate::{
     prose::docstring,
-    shape::{Field, Record, Shape, definitions, reachable_types},
+    shape::{Field, Record, Shape, collect_definitions, reachable_types},
 };
 
-const HEAD: &str = "\
+const FILE_HEADER: &str = "\
 # Made by `make generate` from the types of lifecycle-core and lifecycle-driver.
 \"\"\"Types for the inputs and results of the engine and the driver.\"\"\"
 
@@ -84,21 +84,21 @@ const DICT_METHODS: &[&str] = &[
     "values",
 ];
 
-pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
-    let definitions = definitions(schemas.iter().map(|(_, schema)| schema.as_value()));
+pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
+    let definitions = collect_definitions(schemas.iter().map(|(_, schema)| schema.as_value()));
     let mut aliases = String::new();
     let objects = definitions
         .iter()
         .filter(|(_, definition)| matches!(definition.shape, Shape::Record(_)));
-    let mut classes = Classes {
+    let mut classes = GeneratedClasses {
         objects: objects.map(|(name, _)| name.clone()).collect(),
         inputs: &reachable_types(&definitions, INPUT_TYPES)
             - &reachable_types(&definitions, ROUND_TRIP_TYPES),
-        ..Classes::default()
+        ..GeneratedClasses::default()
     };
     for (name, definition) in &definitions {
         classes.of.clone_from(name);
-        let members = classes.members(&definition.shape, name);
+        let members = classes.union_members(&definition.shape, name);
         match members.as_slice() {
             // A class already has this name, so no alias is needed.
             [member] if member == name => continue,
@@ -119,12 +119,12 @@ pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
         .values()
         .map(|text| format!("\n\n{text}"))
         .collect();
-    format!("{HEAD}{classes}\n\n{aliases}\nresolve(globals())\n")
+    format!("{FILE_HEADER}{classes}\n\n{aliases}\nresolve(globals())\n")
 }
 
 /// The classes generated so far, by name.
 #[derive(Default)]
-struct Classes {
+struct GeneratedClasses {
     texts: BTreeMap<String, String>,
     /// The names of the input types.
     inputs: BTreeSet<String>,
@@ -134,13 +134,13 @@ struct Classes {
     of: String,
 }
 
-impl Classes {
-    fn expression(&mut self, shape: &Shape, name: &str) -> String {
-        self.members(shape, name).join(" | ")
+impl GeneratedClasses {
+    fn type_expression(&mut self, shape: &Shape, name: &str) -> String {
+        self.union_members(shape, name).join(" | ")
     }
 
     /// Returns the members of a value's union type. Anonymous records become classes whose names start with `name`.
-    fn members(&mut self, shape: &Shape, name: &str) -> Vec<String> {
+    fn union_members(&mut self, shape: &Shape, name: &str) -> Vec<String> {
         vec![match shape {
             Shape::Any => "Any".to_owned(),
             Shape::Null => "None".to_owned(),
@@ -148,20 +148,23 @@ impl Classes {
             Shape::Integer => "int".to_owned(),
             Shape::Text => "str".to_owned(),
             Shape::Literals(values) => {
-                let values: Vec<String> = values.iter().map(literal).collect();
+                let values: Vec<String> = values.iter().map(python_literal).collect();
                 format!("Literal[{}]", values.join(", "))
             }
             Shape::Named(name) => name.clone(),
             Shape::List(element) => {
-                format!("list[{}]", self.expression(element, &format!("{name}Item")))
+                format!(
+                    "list[{}]",
+                    self.type_expression(element, &format!("{name}Item"))
+                )
             }
             Shape::Map(value) => {
                 format!(
                     "dict[str, {}]",
-                    self.expression(value, &format!("{name}Value"))
+                    self.type_expression(value, &format!("{name}Value"))
                 )
             }
-            Shape::Record(record) if record.variants.is_empty() => self.class(record, name),
+            Shape::Record(record) if record.variants.is_empty() => self.define_class(record, name),
             Shape::Record(record) => {
                 let whole = |variant: &Record| Record {
                     fields: [&record.fields[..], &variant.fields].concat(),
@@ -169,26 +172,34 @@ impl Classes {
                 };
                 let variants = record.variants.iter();
                 return variants
-                    .map(|variant| self.class(&whole(variant), &(name.to_owned() + &tag(variant))))
+                    .map(|variant| {
+                        self.define_class(
+                            &whole(variant),
+                            &(name.to_owned() + &variant_class_suffix(variant)),
+                        )
+                    })
                     .collect();
             }
             Shape::Either(shapes) => {
                 let member = |shape: &Shape| match shape {
-                    Shape::Record(record) => self.class(record, &(name.to_owned() + &tag(record))),
-                    shape => self.expression(shape, name),
+                    Shape::Record(record) => self
+                        .define_class(record, &(name.to_owned() + &variant_class_suffix(record))),
+                    shape => self.type_expression(shape, name),
                 };
                 return shapes.iter().map(member).collect();
             }
         }]
     }
 
-    fn class(&mut self, record: &Record, name: &str) -> String {
+    fn define_class(&mut self, record: &Record, name: &str) -> String {
         let fields: Vec<(&Field, String)> = record
             .fields
             .iter()
             .map(|field| {
-                let mut kind =
-                    self.expression(&field.shape, &(name.to_owned() + &camel(&field.name)));
+                let mut kind = self.type_expression(
+                    &field.shape,
+                    &(name.to_owned() + &to_pascal_case(&field.name)),
+                );
                 // Callers can pass back an engine result either as the original object or as a plain dict.
                 if self.inputs.contains(&self.of)
                     && let Shape::Named(named) = &field.shape
@@ -201,9 +212,9 @@ impl Classes {
             })
             .collect();
         let text = if self.inputs.contains(&self.of) {
-            typed_dict(record, name, &fields)
+            render_typed_dict(record, name, &fields)
         } else {
-            result_class(record, name, &self.of, &fields)
+            render_result_class(record, name, &self.of, &fields)
         };
         self.texts.insert(name.to_owned(), text);
         name.to_owned()
@@ -218,7 +229,7 @@ fn docstring_line(doc: &str) -> String {
     }
 }
 
-fn typed_dict(record: &Record, name: &str, fields: &[(&Field, String)]) -> String {
+fn render_typed_dict(record: &Record, name: &str, fields: &[(&Field, String)]) -> String {
     let kind = |field: &Field, kind: &str| match field.is_required {
         true => kind.to_owned(),
         false => format!("NotRequired[{kind}]"),
@@ -238,7 +249,7 @@ fn typed_dict(record: &Record, name: &str, fields: &[(&Field, String)]) -> Strin
         let about = docstring_line(&field.doc);
         format!("    {}: {}\n{about}", field.name, kind(field, shape))
     });
-    class(name, "TypedDict", &record.doc, &fields.collect::<String>())
+    render_class(name, "TypedDict", &record.doc, &fields.collect::<String>())
 }
 
 /// The name of a field as an attribute, with a trailing underscore if Python or `dict` reserves it.
@@ -266,7 +277,12 @@ fn document_constructors(fields: &[(&Field, String)]) -> String {
     .concat()
 }
 
-fn result_class(record: &Record, name: &str, of: &str, fields: &[(&Field, String)]) -> String {
+fn render_result_class(
+    record: &Record,
+    name: &str,
+    of: &str,
+    fields: &[(&Field, String)],
+) -> String {
     let methods = match name {
         "ClusterDocument" | "GatewayDocument" | "PoolsDocument" | "ProfileDocument" => {
             document_constructors(fields)
@@ -290,9 +306,9 @@ fn result_class(record: &Record, name: &str, of: &str, fields: &[(&Field, String
                 );
             }
             Some(value @ (Value::Array(_) | Value::Object(_))) => {
-                format!(" = default({})", literal(value))
+                format!(" = default({})", python_literal(value))
             }
-            Some(value) => format!(" = {}", literal(value)),
+            Some(value) => format!(" = {}", python_literal(value)),
         };
         format!("    {name}: {kind}{value}\n{}", docstring_line(&field.doc))
     });
@@ -300,10 +316,10 @@ fn result_class(record: &Record, name: &str, of: &str, fields: &[(&Field, String
         of if of == name => "Data".to_owned(),
         of => format!("Data, of='{of}'"),
     };
-    class(name, &base, &record.doc, &fields.collect::<String>()) + &methods
+    render_class(name, &base, &record.doc, &fields.collect::<String>()) + &methods
 }
 
-fn class(name: &str, bases: &str, doc: &str, fields: &str) -> String {
+fn render_class(name: &str, bases: &str, doc: &str, fields: &str) -> String {
     let about = docstring_line(doc);
     let gap = if about.is_empty() || fields.is_empty() {
         ""
@@ -318,16 +334,16 @@ fn class(name: &str, bases: &str, doc: &str, fields: &str) -> String {
 }
 
 /// Returns the class name suffix for a variant: its discriminator value, or else the name of its first field.
-fn tag(record: &Record) -> String {
+fn variant_class_suffix(record: &Record) -> String {
     let tag = record.fields.iter().find_map(|field| match &field.shape {
         Shape::Literals(values) => values.first()?.as_str(),
         _ => None,
     });
     let field = record.fields.first().map(|field| field.name.as_str());
-    camel(tag.or(field).unwrap_or_default())
+    to_pascal_case(tag.or(field).unwrap_or_default())
 }
 
-fn camel(name: &str) -> String {
+fn to_pascal_case(name: &str) -> String {
     let capital = |word: &str| word[..1].to_uppercase() + &word[1..];
     name.split('_')
         .filter(|word| !word.is_empty())
@@ -335,20 +351,20 @@ fn camel(name: &str) -> String {
         .collect()
 }
 
-fn literal(value: &Value) -> String {
+fn python_literal(value: &Value) -> String {
     match value {
         Value::Bool(true) => "True".to_owned(),
         Value::Bool(false) => "False".to_owned(),
         Value::String(text) => format!("'{text}'"),
         Value::Null => "None".to_owned(),
         Value::Array(values) => {
-            let values: Vec<String> = values.iter().map(literal).collect();
+            let values: Vec<String> = values.iter().map(python_literal).collect();
             format!("[{}]", values.join(", "))
         }
         Value::Object(fields) => {
             let fields = fields
                 .iter()
-                .map(|(name, value)| format!("'{name}': {}", literal(value)));
+                .map(|(name, value)| format!("'{name}': {}", python_literal(value)));
             format!("{{{}}}", fields.collect::<Vec<_>>().join(", "))
         }
         Value::Number(number) => number.to_string(),

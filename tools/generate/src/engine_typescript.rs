@@ -9,7 +9,7 @@ use serde_json::Value;
 use crate::schemas::RENAMED_TYPES;
 use crate::{
     prose::tsdoc,
-    shape::{Definition, Record, Shape, definitions, reachable_types},
+    shape::{Definition, Record, Shape, collect_definitions, reachable_types},
 };
 
 /// The end of the `Plan` interface, with the properties that `words.ts` adds.
@@ -22,26 +22,29 @@ const PLAN_PROPERTIES: &str = "
   readonly warnings: Finding[];
 }";
 
-pub(crate) fn module(schemas: &[(&str, Schema)]) -> String {
+pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
     let mut text = "// Made by `make generate` from the types of lifecycle-core.\n".to_owned();
-    let definitions = definitions(schemas.iter().map(|(_, schema)| schema.as_value()));
+    let definitions = collect_definitions(schemas.iter().map(|(_, schema)| schema.as_value()));
     for (name, definition) in &definitions {
         text.push('\n');
         text.push_str(&tsdoc(&definition.doc, ""));
         let declared = match &definition.shape {
             Shape::Record(record) if name == "Plan" => format!(
                 "export interface {name} {}\n",
-                fields(record, "").replace("\n}", PLAN_PROPERTIES)
+                render_object_type(record, "").replace("\n}", PLAN_PROPERTIES)
             ),
             // Released programs read `values` as a string, so `ClusterDocument` fills it in for a pack with only a patch.
             Shape::Record(record) if name == "PackOverride" => format!(
                 "export interface {name} {}\n",
-                fields(record, "").replace("values?:", "values:")
+                render_object_type(record, "").replace("values?:", "values:")
             ),
             Shape::Record(record) if record.variants.is_empty() => {
-                format!("export interface {name} {}\n", fields(record, ""))
+                format!(
+                    "export interface {name} {}\n",
+                    render_object_type(record, "")
+                )
             }
-            shape => format!("export type {name} = {};\n", expression(shape, "")),
+            shape => format!("export type {name} = {};\n", type_expression(shape, "")),
         };
         text.push_str(&if WORDED.contains(&name.as_str()) {
             declared.replacen(
@@ -70,10 +73,9 @@ fn printable_types_table(definitions: &BTreeMap<String, Definition>) -> String {
             .any(|&worded| reachable_types.contains(worded))
     };
     let mut text = "\n/** @internal Types that have a text representation, and the fields that contain such types. */\nexport const worded: Record<string, { prints: boolean; fields: Record<string, string> }> = {\n".to_owned();
-    for (name, definition) in definitions
-        .iter()
-        .filter(|(name, _)| contains_printable(name) && element(definitions, name) == name.as_str())
-    {
+    for (name, definition) in definitions.iter().filter(|(name, _)| {
+        contains_printable(name) && element_type_name(definitions, name) == name.as_str()
+    }) {
         let mut fields = BTreeSet::new();
         if let Shape::Record(record) = &definition.shape {
             for field in std::iter::once(record)
@@ -81,11 +83,11 @@ fn printable_types_table(definitions: &BTreeMap<String, Definition>) -> String {
                 .flat_map(|record| &record.fields)
             {
                 let mut names = Vec::new();
-                field.shape.names(&mut names);
+                field.shape.collect_referenced_names(&mut names);
                 fields.extend(
                     names
                         .iter()
-                        .map(|name| element(definitions, name))
+                        .map(|name| element_type_name(definitions, name))
                         .filter(|name| contains_printable(name))
                         .map(|name| format!("{}: '{name}'", field.name)),
                 );
@@ -106,7 +108,7 @@ fn printable_types_table(definitions: &BTreeMap<String, Definition>) -> String {
 }
 
 /// Returns the element type of a named list type, or else `name` unchanged.
-fn element<'a>(definitions: &'a BTreeMap<String, Definition>, name: &'a str) -> &'a str {
+fn element_type_name<'a>(definitions: &'a BTreeMap<String, Definition>, name: &'a str) -> &'a str {
     match definitions.get(name).map(|definition| &definition.shape) {
         Some(Shape::List(inner)) => match &**inner {
             Shape::Named(inner) => inner,
@@ -117,51 +119,53 @@ fn element<'a>(definitions: &'a BTreeMap<String, Definition>, name: &'a str) -> 
 }
 
 /// Returns the TypeScript type expression for a shape. `indent` is the indentation of its first line.
-fn expression(shape: &Shape, indent: &str) -> String {
+fn type_expression(shape: &Shape, indent: &str) -> String {
     match shape {
         Shape::Any => "unknown".to_owned(),
         Shape::Null => "null".to_owned(),
         Shape::Boolean => "boolean".to_owned(),
         Shape::Integer => "number".to_owned(),
         Shape::Text => "string".to_owned(),
-        Shape::Literals(values) => union(values.iter().map(literal)),
+        Shape::Literals(values) => union_type(values.iter().map(typescript_literal)),
         Shape::Named(name) => name.clone(),
-        Shape::List(element) => match expression(element, indent) {
+        Shape::List(element) => match type_expression(element, indent) {
             element if element.contains(' ') => format!("({element})[]"),
             element => format!("{element}[]"),
         },
-        Shape::Map(value) => format!("Record<string, {}>", expression(value, indent)),
-        Shape::Record(record) if record.variants.is_empty() => fields(record, indent),
+        Shape::Map(value) => format!("Record<string, {}>", type_expression(value, indent)),
+        Shape::Record(record) if record.variants.is_empty() => render_object_type(record, indent),
         Shape::Record(record) => {
-            let variants = union(
+            let variants = union_type(
                 record
                     .variants
                     .iter()
-                    .map(|variant| fields(variant, indent)),
+                    .map(|variant| render_object_type(variant, indent)),
             );
-            format!("{} & ({variants})", fields(record, indent))
+            format!("{} & ({variants})", render_object_type(record, indent))
         }
-        Shape::Either(shapes) => union(shapes.iter().map(|shape| expression(shape, indent))),
+        Shape::Either(shapes) => {
+            union_type(shapes.iter().map(|shape| type_expression(shape, indent)))
+        }
     }
 }
 
-fn union(types: impl Iterator<Item = String>) -> String {
+fn union_type(types: impl Iterator<Item = String>) -> String {
     types.collect::<Vec<_>>().join(" | ")
 }
 
-fn literal(value: &Value) -> String {
+fn typescript_literal(value: &Value) -> String {
     match value {
         Value::String(text) => format!("'{text}'"),
         other => other.to_string(),
     }
 }
 
-fn fields(record: &Record, indent: &str) -> String {
+fn render_object_type(record: &Record, indent: &str) -> String {
     let inner = format!("{indent}  ");
     let mut text = "{\n".to_owned();
     for field in &record.fields {
         let optional = if field.is_required { "" } else { "?" };
-        let shape = expression(&field.shape, &inner);
+        let shape = type_expression(&field.shape, &inner);
         text.push_str(&tsdoc(&field.doc, &inner));
         text.push_str(&format!("{inner}{}{optional}: {shape};\n", field.name));
     }

@@ -13,23 +13,28 @@ use sdk_transport::ErrorKind;
 
 use crate::markdown::Page;
 
-const FILE: &str = "tools/generate/src/error_codes.txt";
+const EXPLANATIONS_FILE: &str = "tools/generate/src/error_codes.txt";
 
-pub(crate) fn page(root: &Path) -> Result<String, String> {
-    page_from(&fs::read_to_string(root.join(FILE)).map_err(|error| format!("{FILE}: {error}"))?)
+pub(crate) fn render_page(root: &Path) -> Result<String, String> {
+    render_page_from(
+        &fs::read_to_string(root.join(EXPLANATIONS_FILE))
+            .map_err(|error| format!("{EXPLANATIONS_FILE}: {error}"))?,
+    )
 }
 
-fn page_from(texts: &str) -> Result<String, String> {
+fn render_page_from(texts: &str) -> Result<String, String> {
     let mut rows = BTreeMap::new();
     for line in texts.lines() {
         if line.is_empty() || line.starts_with('#') {
             continue;
         }
         let [code, cause, fix] = line.split(" | ").collect::<Vec<_>>()[..] else {
-            return Err(format!("{FILE}: expected `CODE | cause | fix`: {line}"));
+            return Err(format!(
+                "{EXPLANATIONS_FILE}: expected `CODE | cause | fix`: {line}"
+            ));
         };
         if rows.insert(code, (cause, fix)).is_some() {
-            return Err(format!("{FILE} lists {code} twice"));
+            return Err(format!("{EXPLANATIONS_FILE} lists {code} twice"));
         }
     }
 
@@ -68,26 +73,28 @@ fn page_from(texts: &str) -> Result<String, String> {
         ),
     ];
 
-    let mut page = Page::new("Error codes", FILE);
-    page.paragraph(
+    let mut page = Page::new("Error codes", EXPLANATIONS_FILE);
+    page.add_paragraph(
         "Every palette-maas error has a code that is the same in the CLI, Python (`error.code`), Node.js (`error.code`) and Rust \
          (`Error::code()`). A code never changes its meaning, so make your scripts check the code instead of the message text. \
          Codes that start with `W_` are warnings. To diagnose a problem by its symptoms, see the page [Troubleshooting](../troubleshooting.md).",
     );
     for (title, introduction, mut codes) in sections {
-        page.heading(2, title);
-        page.paragraph(introduction);
+        page.add_heading(2, title);
+        page.add_paragraph(introduction);
         codes.sort_unstable();
         let mut table = "| Code | Cause | Fix |\n|---|---|---|".to_owned();
         for code in codes {
-            let missing = || format!("add the cause and the fix for {code} to {FILE}");
+            let missing = || format!("add the cause and the fix for {code} to {EXPLANATIONS_FILE}");
             let (cause, fix) = rows.remove(code).ok_or_else(missing)?;
             table += &format!("\n| `{code}` | {cause} | {fix} |");
         }
-        page.block(&table);
+        page.add_raw_block(&table);
     }
     match rows.keys().next() {
-        Some(code) => Err(format!("{FILE} lists {code}, which is not an error code")),
+        Some(code) => Err(format!(
+            "{EXPLANATIONS_FILE} lists {code}, which is not an error code"
+        )),
         None => Ok(page.finish()),
     }
 }
@@ -99,7 +106,8 @@ mod tests {
     #[test]
     fn code_without_a_fix_fails_generation() {
         let texts = include_str!("error_codes.txt");
-        let error = page_from(&texts.replace("\nE_CAPACITY |", "\n# E_CAPACITY |")).unwrap_err();
+        let error =
+            render_page_from(&texts.replace("\nE_CAPACITY |", "\n# E_CAPACITY |")).unwrap_err();
         assert!(error.contains("the fix for E_CAPACITY"), "{error}");
     }
 }

@@ -20,28 +20,28 @@ enum Support {
 }
 
 /// Space-separated JSON pointers and their support. `POOL` stands for the control plane and for each worker pool.
-type Table<T = Support> = &'static [(&'static str, T)];
+type SupportTable<T = Support> = &'static [(&'static str, T)];
 
-const FORMAT: Support = Other("Selects the document format, and never replaces nodes.");
-const IDENTITY: Support = Other(
+const SELECTS_FORMAT: Support = Other("Selects the document format, and never replaces nodes.");
+const IDENTIFIES_CLUSTER: Support = Other(
     "Identifies the cluster. If you change the name, the document describes a different cluster.",
 );
-const CHECK_ONLY: Support =
+const VALIDATION_ONLY: Support =
     Other("palette-maas reads this field only when it validates the document.");
-const NO_CUSTOM: Support = Other(
+const CUSTOM_STRATEGY_UNSUPPORTED: Support = Other(
     "Not supported. A control plane must use the `expand_first` or `contract_first` strategy.",
 );
 const IGNORED: Support = Other("This field is ignored, and setting it causes a warning.");
-const NEW_POOL: Support = Other(
+const IDENTIFIES_POOL: Support = Other(
     "Identifies the pool. Renaming a pool creates a new pool and removes the old pool's nodes.",
 );
-const CUSTOM_CONTROL_PLANE: &str = "/control_plane/rolling_update/custom/max_surge /control_plane/rolling_update/custom/max_unavailable";
+const CONTROL_PLANE_CUSTOM_STRATEGY_PATHS: &str = "/control_plane/rolling_update/custom/max_surge /control_plane/rolling_update/custom/max_unavailable";
 
 /// The cluster fields that a Palette update does not apply, or applies with a limitation.
-const PALETTE: Table = &[
-    ("/schema_version", FORMAT),
-    ("/name", IDENTITY),
-    ("/workers/*/name", NEW_POOL),
+const PALETTE: SupportTable = &[
+    ("/schema_version", SELECTS_FORMAT),
+    ("/name", IDENTIFIES_CLUSTER),
+    ("/workers/*/name", IDENTIFIES_POOL),
     (
         "/managed_by /cloud_account/name /cloud_account/gateway /domain /network/machine_subnet /network/pod_cidr /network/service_cidr \
          /control_plane/name",
@@ -79,14 +79,17 @@ const PALETTE: Table = &[
             "This field is validated but not sent to Palette. The profile's Kubernetes pack sets the actual prefix length.",
         ),
     ),
-    ("/network/routable_pods", CHECK_ONLY),
+    ("/network/routable_pods", VALIDATION_ONLY),
     (
         "/control_plane/allow_large_control_plane",
         Other(
             "Makes palette-maas accept a `size` of 7 instead of failing with `E_CP_SIZE_TOO_LARGE`. The field is not sent to Palette.",
         ),
     ),
-    (CUSTOM_CONTROL_PLANE, NO_CUSTOM),
+    (
+        CONTROL_PLANE_CUSTOM_STRATEGY_PATHS,
+        CUSTOM_STRATEGY_UNSUPPORTED,
+    ),
     (
         "POOL/in_memory",
         Other("Not supported. Palette always installs nodes on disk."),
@@ -134,10 +137,10 @@ const SKIP_UPDATE: Support = Other(
 );
 
 /// Cluster API support for each cluster field. `cluster-api/src/unsupported.rs` reports ignored or limited fields.
-const CLUSTER_API: Table = &[
-    ("/schema_version", FORMAT),
-    ("/name", IDENTITY),
-    ("/workers/*/name", NEW_POOL),
+const CLUSTER_API: SupportTable = &[
+    ("/schema_version", SELECTS_FORMAT),
+    ("/name", IDENTIFIES_CLUSTER),
+    ("/workers/*/name", IDENTIFIES_POOL),
     (
         "/managed_by",
         Other(
@@ -200,12 +203,15 @@ const CLUSTER_API: Table = &[
         "POOL/erase",
         Other("Ignored. The MAAS settings decide whether released machines are erased."),
     ),
-    ("/network/routable_pods", CHECK_ONLY),
+    ("/network/routable_pods", VALIDATION_ONLY),
     (
         "/control_plane/allow_large_control_plane",
         Other("Has no effect. With Cluster API, a `size` of 7 is always accepted."),
     ),
-    (CUSTOM_CONTROL_PLANE, NO_CUSTOM),
+    (
+        CONTROL_PLANE_CUSTOM_STRATEGY_PATHS,
+        CUSTOM_STRATEGY_UNSUPPORTED,
+    ),
     (
         "/addon_profiles/*/name /addon_profiles/*/version /addon_profiles/*/scope /addon_profiles/*/packs/*/name \
          /addon_profiles/*/packs/*/tag /addon_profiles/*/packs/*/values /addon_profiles/*/packs/*/patch /addon_profiles/*/variables",
@@ -226,7 +232,7 @@ const CLUSTER_API: Table = &[
 
 /// Gateway fields that Palette handles like cluster fields, each with its path prefix in a cluster document.
 /// `lifecycle-driver/src/palette/gateway` converts the fields.
-const GATEWAY_AS_CLUSTER: Table<&str> = &[
+const GATEWAY_AS_CLUSTER: SupportTable<&str> = &[
     (
         "/schema_version /managed_by /domain /ssh_keys /ntp_servers /network/machine_subnet /network/pod_cidr /network/service_cidr \
          /network/vip /network/node_mask /network/routable_pods",
@@ -244,7 +250,7 @@ const GATEWAY_AS_CLUSTER: Table<&str> = &[
 ];
 
 /// Descriptions of the gateway fields that are not in `GATEWAY_AS_CLUSTER`.
-const GATEWAY: Table<&str> = &[
+const GATEWAY: SupportTable<&str> = &[
     (
         "/name",
         "Identifies the gateway. If you change the name, the document describes a different gateway.",
@@ -286,33 +292,34 @@ const GATEWAY: Table<&str> = &[
     ),
 ];
 
-pub(crate) fn cluster(path: &str) -> Result<Vec<String>, String> {
-    let field = cluster_field(path)?;
-    let support = find(CLUSTER_API, path).ok_or_else(|| missing(path, "CLUSTER_API", THIS_FILE))?;
+pub(crate) fn describe_cluster_field(path: &str) -> Result<Vec<String>, String> {
+    let field = find_cluster_field(path)?;
+    let support = find_in_table(CLUSTER_API, path)
+        .ok_or_else(|| missing_field_error(path, "CLUSTER_API", THIS_FILE))?;
     Ok(vec![
-        format!("**Palette:** {}", palette(field)?),
+        format!("**Palette:** {}", describe_palette_support(field)?),
         format!(
             "**Cluster API:** {}",
-            describe(support, field, ManagedBy::ClusterApi)
+            describe_support(support, field, ManagedBy::ClusterApi)
         ),
     ])
 }
 
-pub(crate) fn gateway(path: &str) -> Result<Vec<String>, String> {
-    let text = match find(GATEWAY_AS_CLUSTER, path) {
+pub(crate) fn describe_gateway_field(path: &str) -> Result<Vec<String>, String> {
+    let text = match find_in_table(GATEWAY_AS_CLUSTER, path) {
         // A gateway has only one pool.
-        Some(prefix) => palette(cluster_field(&format!("{prefix}{path}"))?)?
+        Some(prefix) => describe_palette_support(find_cluster_field(&format!("{prefix}{path}"))?)?
             .replace("the pool's nodes", "all nodes"),
-        None => find(GATEWAY, path)
-            .ok_or_else(|| missing(path, "GATEWAY", THIS_FILE))?
+        None => find_in_table(GATEWAY, path)
+            .ok_or_else(|| missing_field_error(path, "GATEWAY", THIS_FILE))?
             .to_owned(),
     };
     Ok(vec![format!("**Palette:** {text}")])
 }
 
-pub(crate) fn pools(path: &str) -> Result<Vec<String>, String> {
+pub(crate) fn describe_pools_field(path: &str) -> Result<Vec<String>, String> {
     let row = POOLS_FIELDS.iter().find(|(field, _)| *field == path);
-    let (_, replaces) = row.ok_or_else(|| missing(path, "POOLS_FIELDS", CORE_FILE))?;
+    let (_, replaces) = row.ok_or_else(|| missing_field_error(path, "POOLS_FIELDS", CORE_FILE))?;
     let text = match (path, replaces) {
         ("/name", _) => {
             "No. If you change the name, the document describes a separate set of machine pools."
@@ -331,19 +338,19 @@ pub(crate) fn pools(path: &str) -> Result<Vec<String>, String> {
     )])
 }
 
-fn cluster_field(path: &str) -> Result<&'static Field, String> {
+fn find_cluster_field(path: &str) -> Result<&'static Field, String> {
     let field = CLUSTER_FIELDS.iter().find(|field| field.path == path);
-    field.ok_or_else(|| missing(path, "CLUSTER_FIELDS", CORE_FILE))
+    field.ok_or_else(|| missing_field_error(path, "CLUSTER_FIELDS", CORE_FILE))
 }
 
-fn palette(field: &Field) -> Result<String, String> {
+fn describe_palette_support(field: &Field) -> Result<String, String> {
     let by_default = (field.edit == Edit::CarriedOut).then_some(Supported(""));
-    let support = find(PALETTE, field.path).or(by_default);
-    let support = support.ok_or_else(|| missing(field.path, "PALETTE", THIS_FILE))?;
-    Ok(describe(support, field, ManagedBy::Palette))
+    let support = find_in_table(PALETTE, field.path).or(by_default);
+    let support = support.ok_or_else(|| missing_field_error(field.path, "PALETTE", THIS_FILE))?;
+    Ok(describe_support(support, field, ManagedBy::Palette))
 }
 
-fn describe(support: Support, field: &Field, back_end: ManagedBy) -> String {
+fn describe_support(support: Support, field: &Field, back_end: ManagedBy) -> String {
     let nodes = match field.replaces(back_end) {
         Replaces::Nothing => "no nodes",
         Replaces::Pool => "the pool's nodes",
@@ -358,7 +365,7 @@ fn describe(support: Support, field: &Field, back_end: ManagedBy) -> String {
     }
 }
 
-fn find<T: Copy>(table: Table<T>, path: &str) -> Option<T> {
+fn find_in_table<T: Copy>(table: SupportTable<T>, path: &str) -> Option<T> {
     let matches = |listed: &str| {
         ["/control_plane", "/workers/*"]
             .iter()
@@ -370,6 +377,6 @@ fn find<T: Copy>(table: Table<T>, path: &str) -> Option<T> {
     row.map(|(_, support)| *support)
 }
 
-fn missing(path: &str, table: &str, file: &str) -> String {
+fn missing_field_error(path: &str, table: &str, file: &str) -> String {
     format!("add the field {path} to {table} in {file}")
 }

@@ -6,7 +6,7 @@ use std::{error::Error, fs, path::Path};
 use lifecycle_core::canonical_json;
 use serde_json::{Value, json};
 
-use crate::Output;
+use crate::GeneratedFile;
 
 #[path = "../../../lifecycle-core/tests/it/golden/replay.rs"]
 mod replay;
@@ -18,7 +18,7 @@ const MAX_SAFE_INTEGER: u64 = 9_007_199_254_740_991;
 /// Maximum number of test cases per scenario.
 const MAX_CASES: usize = 12;
 
-pub(crate) fn files(root: &Path) -> Result<Vec<Output>, Box<dyn Error>> {
+pub(crate) fn generate_files(root: &Path) -> Result<Vec<GeneratedFile>, Box<dyn Error>> {
     let folder = "lifecycle-core/tests/golden";
     let mut files = Vec::new();
     for entry in fs::read_dir(root.join(folder))? {
@@ -32,18 +32,21 @@ pub(crate) fn files(root: &Path) -> Result<Vec<Output>, Box<dyn Error>> {
         let played = replay::replay(&golden, |_| {}, None, |_, _| {});
         if golden.world.now_ms.unsigned_abs() <= MAX_SAFE_INTEGER {
             let path = format!("tests/cases/lifecycle.decide_{name}.json");
-            files.push(Output::new(path, cases(name, &golden, &played)?));
+            files.push(GeneratedFile::new(
+                path,
+                render_test_cases(name, &golden, &played)?,
+            ));
         }
         golden.steps = played.steps;
         // Converting to a `Value` first sorts the fields.
         let text = serde_json::to_string_pretty(&serde_json::to_value(&golden)?)?;
-        files.push(Output::new(path, text + "\n"));
+        files.push(GeneratedFile::new(path, text + "\n"));
     }
     Ok(files)
 }
 
 /// Generates test cases from evenly spaced decisions, including the first and the last.
-fn cases(name: &str, golden: &Golden, played: &Replay) -> serde_json::Result<String> {
+fn render_test_cases(name: &str, golden: &Golden, played: &Replay) -> serde_json::Result<String> {
     let n = played.worlds.len();
     let mut chosen: Vec<usize> = (0..n.min(MAX_CASES))
         .map(|i| i * (n - 1) / (n.min(MAX_CASES) - 1).max(1))

@@ -2,7 +2,7 @@
 
 use sdk_transport::definition::{Block, Definition, Operation, Right};
 
-const HEAD: &str = "\
+const PAGE_HEADER: &str = "\
 <!-- Written by `make generate` from the definitions of the calls. -->
 # MAAS API coverage
 
@@ -24,7 +24,7 @@ HTTP 410.
 |---|---|---|---|
 ";
 
-fn permission(operation: &Operation) -> &'static str {
+fn required_permission(operation: &Operation) -> &'static str {
     match operation.right {
         Right::Anybody => "public",
         Right::User => "user",
@@ -33,7 +33,7 @@ fn permission(operation: &Operation) -> &'static str {
     }
 }
 
-fn versions(operation: &Operation) -> String {
+fn supported_versions(operation: &Operation) -> String {
     match (operation.since, operation.until) {
         (None, None) => String::new(),
         (Some(since), None) => format!("{since} or later"),
@@ -68,7 +68,11 @@ pub(crate) fn call_syntax<C>(blocks: &[&Block<C>], block: &Block<C>, call: &Defi
     )
 }
 
-fn line(block: &Block<maas_client::Client>, call: &Definition, operation: &Operation) -> String {
+fn render_table_row(
+    block: &Block<maas_client::Client>,
+    call: &Definition,
+    operation: &Operation,
+) -> String {
     let path = operation
         .path
         .split('?')
@@ -83,12 +87,12 @@ fn line(block: &Block<maas_client::Client>, call: &Definition, operation: &Opera
         "| `{}` | `{} {path}{op}` | {} | {} |\n",
         call_syntax(maas_client::CALLS, block, call),
         operation.method,
-        permission(operation),
-        versions(operation)
+        required_permission(operation),
+        supported_versions(operation)
     )
 }
 
-pub(crate) fn page() -> String {
+pub(crate) fn render_page() -> String {
     let mut lines: Vec<String> = maas_client::CALLS
         .iter()
         .flat_map(|block| {
@@ -97,11 +101,11 @@ pub(crate) fn page() -> String {
                 .iter()
                 .map(move |entry| (block, &entry.definition))
         })
-        .filter_map(|(block, call)| Some(line(block, call, call.operation.as_ref()?)))
+        .filter_map(|(block, call)| Some(render_table_row(block, call, call.operation.as_ref()?)))
         .collect();
     lines.sort();
     lines.dedup();
-    let mut page = HEAD.to_owned();
+    let mut page = PAGE_HEADER.to_owned();
     for line in lines {
         page.push_str(&line);
     }

@@ -26,12 +26,12 @@ use std::{
 };
 
 /// A generated file: its path from the root of the repository, and its content.
-struct Output {
+struct GeneratedFile {
     path: String,
     text: String,
 }
 
-impl Output {
+impl GeneratedFile {
     fn new(path: impl Into<String>, text: String) -> Self {
         Self {
             path: path.into(),
@@ -41,44 +41,50 @@ impl Output {
 }
 
 /// Returns every generated file. To add a kind of file, write a module and call it here.
-fn outputs(root: &Path) -> Result<Vec<Output>, Box<dyn Error>> {
-    let engine = schemas::engine();
-    let schemas = [engine.clone(), schemas::driver()].concat();
+fn generate_all_files(root: &Path) -> Result<Vec<GeneratedFile>, Box<dyn Error>> {
+    let engine = schemas::engine_schemas();
+    let schemas = [engine.clone(), schemas::driver_schemas()].concat();
     let mut all = vec![
-        Output::new(
+        GeneratedFile::new(
             "bindings-python/python/palette_maas/lifecycle_types.py",
-            engine_python::module(&schemas),
+            engine_python::render_module(&schemas),
         ),
-        Output::new(
+        GeneratedFile::new(
             "bindings-node/ts/lifecycle-types.ts",
-            engine_typescript::module(&schemas),
+            engine_typescript::render_module(&schemas),
         ),
-        Output::new("docs/reference/error-codes.md", error_codes::page(root)?),
-        Output::new("docs/reference/maas-calls.md", maas_calls::page()),
-        Output::new("docs/reference/palette-calls.md", palette_calls::page()?),
+        GeneratedFile::new(
+            "docs/reference/error-codes.md",
+            error_codes::render_page(root)?,
+        ),
+        GeneratedFile::new("docs/reference/maas-calls.md", maas_calls::render_page()),
+        GeneratedFile::new(
+            "docs/reference/palette-calls.md",
+            palette_calls::render_page()?,
+        ),
     ];
-    all.extend(cli::files()?);
-    all.extend(documents::files()?);
-    all.extend(client_typescript::files()?);
-    all.extend(schemas::files(&engine)?);
-    all.extend(schemas::shipped(&engine)?);
-    all.extend(client_python::files()?);
-    all.extend(golden::files(root)?);
-    all.push(situations::file(root)?);
+    all.extend(cli::generate_files()?);
+    all.extend(documents::generate_files()?);
+    all.extend(client_typescript::generate_files()?);
+    all.extend(schemas::generate_files(&engine)?);
+    all.extend(schemas::generate_package_copies(&engine)?);
+    all.extend(client_python::generate_files()?);
+    all.extend(golden::generate_files(root)?);
+    all.push(situations::generate_file(root)?);
     all.sort_by(|a, b| a.path.cmp(&b.path));
     Ok(all)
 }
 
 /// Returns the files that are missing or out of date.
-fn stale<'a>(root: &Path, outputs: &'a [Output]) -> Vec<&'a Output> {
-    let is_current = |output: &Output| {
+fn stale_files<'a>(root: &Path, outputs: &'a [GeneratedFile]) -> Vec<&'a GeneratedFile> {
+    let is_current = |output: &GeneratedFile| {
         fs::read(root.join(&output.path)).is_ok_and(|had| had == output.text.as_bytes())
     };
     outputs.iter().filter(|o| !is_current(o)).collect()
 }
 
-fn write(root: &Path) -> Result<(), Box<dyn Error>> {
-    for Output { path, text } in stale(root, &outputs(root)?) {
+fn write_stale_files(root: &Path) -> Result<(), Box<dyn Error>> {
+    for GeneratedFile { path, text } in stale_files(root, &generate_all_files(root)?) {
         if let Some(folder) = root.join(path).parent() {
             fs::create_dir_all(folder).map_err(|e| format!("{path}: {e}"))?;
         }
@@ -88,12 +94,12 @@ fn write(root: &Path) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn root() -> PathBuf {
+fn repository_root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
 fn main() -> ExitCode {
-    match write(&root()) {
+    match write_stale_files(&repository_root()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("{error}");
@@ -108,8 +114,11 @@ mod tests {
 
     #[test]
     fn generated_files_are_up_to_date() {
-        let outputs = outputs(&root()).unwrap();
-        let stale: Vec<&str> = stale(&root(), &outputs).iter().map(|o| &*o.path).collect();
+        let outputs = generate_all_files(&repository_root()).unwrap();
+        let stale: Vec<&str> = stale_files(&repository_root(), &outputs)
+            .iter()
+            .map(|o| &*o.path)
+            .collect();
         assert!(stale.is_empty(), "run `make generate`: {stale:#?}");
     }
 }

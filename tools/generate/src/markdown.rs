@@ -1,6 +1,6 @@
 //! A writer for the generated Markdown pages.
 
-const WIDTH: usize = 120;
+const MAX_LINE_WIDTH: usize = 120;
 
 /// A page whose blocks are separated by blank lines.
 pub(crate) struct Page(String);
@@ -13,25 +13,25 @@ impl Page {
         ))
     }
 
-    pub(crate) fn heading(&mut self, level: usize, text: &str) {
-        self.block(&format!("{} {text}", "#".repeat(level)));
+    pub(crate) fn add_heading(&mut self, level: usize, text: &str) {
+        self.add_raw_block(&format!("{} {text}", "#".repeat(level)));
     }
 
-    pub(crate) fn paragraph(&mut self, text: &str) {
-        self.block(&wrap(text, "", ""));
+    pub(crate) fn add_paragraph(&mut self, text: &str) {
+        self.add_raw_block(&wrap(text, "", ""));
     }
 
-    pub(crate) fn list(&mut self, items: &[String]) {
+    pub(crate) fn add_list(&mut self, items: &[String]) {
         let items: Vec<String> = items.iter().map(|item| wrap(item, "- ", "  ")).collect();
-        self.block(&items.join("\n"));
+        self.add_raw_block(&items.join("\n"));
     }
 
-    pub(crate) fn code(&mut self, language: &str, code: &str) {
-        self.block(&format!("```{language}\n{code}\n```"));
+    pub(crate) fn add_code_block(&mut self, language: &str, code: &str) {
+        self.add_raw_block(&format!("```{language}\n{code}\n```"));
     }
 
     /// Appends Markdown without wrapping it.
-    pub(crate) fn block(&mut self, text: &str) {
+    pub(crate) fn add_raw_block(&mut self, text: &str) {
         if !text.is_empty() {
             self.0 += &format!("\n{text}\n");
         }
@@ -59,7 +59,7 @@ fn wrap(text: &str, first_indent: &str, indent: &str) -> String {
     let mut lines: Vec<String> = Vec::new();
     for word in words {
         match lines.last_mut() {
-            Some(line) if line.chars().count() + word.chars().count() < WIDTH => {
+            Some(line) if line.chars().count() + word.chars().count() < MAX_LINE_WIDTH => {
                 *line += &format!(" {word}");
             }
             Some(_) => lines.push(format!("{indent}{word}")),
@@ -86,7 +86,7 @@ pub(crate) fn escape(text: &str) -> String {
 }
 
 /// Ends text with a period, unless it is empty or already ends a sentence.
-pub(crate) fn sentence(text: &str) -> String {
+pub(crate) fn end_with_period(text: &str) -> String {
     match text.trim() {
         text if text.is_empty() || text.ends_with(['.', '?', ':']) => text.to_owned(),
         text => format!("{text}."),
@@ -99,7 +99,7 @@ mod tests {
 
     #[test]
     fn wrapping_never_splits_a_code_span_or_starts_a_line_with_a_list_marker() {
-        let long = "x".repeat(WIDTH - 6);
+        let long = "x".repeat(MAX_LINE_WIDTH - 6);
         assert_eq!(
             wrap(&format!("{long} `a b c`"), "- ", "  "),
             format!("- {long}\n  `a b c`")

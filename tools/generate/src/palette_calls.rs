@@ -6,7 +6,7 @@ use sdk_transport::definition::{Operation, Right};
 
 use crate::maas_calls::call_syntax;
 
-const HEAD: &str = "\
+const PAGE_HEADER: &str = "\
 <!-- Written by `make generate` from the definitions of the calls. -->
 # Palette API coverage
 
@@ -21,7 +21,7 @@ The table gives the Rust and Python name of each method of the Palette client. J
 |---|---|---|---|
 ";
 
-const EXCEPTIONS: &str = "
+const NO_METHOD_SECTION: &str = "
 ## Operations without a method
 
 Other Palette clients use these operations, but this client has no method for them.
@@ -46,33 +46,45 @@ Public clients use these operations for features other than clusters on MAAS. Th
 
 ";
 
-const SINGLE_SIGN_ON: &str =
+const SINGLE_SIGN_ON_ALTERNATIVE: &str =
     "The Palette console or Terraform. Single sign-on is a one-time setup for a tenant.";
 
-const EDGE_HOSTS: &str =
+const EDGE_HOSTS_ALTERNATIVE: &str =
     "The Palette console or Terraform. This client manages only clusters on MAAS.";
 
-const APPLICATIONS: &str = "The Palette console or Terraform. This client does not manage virtual clusters or their applications.";
+const APPLICATIONS_ALTERNATIVE: &str = "The Palette console or Terraform. This client does not manage virtual clusters or their applications.";
 
 /// Path prefixes of operations that have no client method, each with the recommended alternative.
-const OTHERWISE: &[(&str, &str)] = &[
-    ("/v1/appDeployments", APPLICATIONS),
-    ("/v1/appProfiles", APPLICATIONS),
-    ("/v1/cloudconfigs/virtual", APPLICATIONS),
-    ("/v1/dashboard/appProfiles", APPLICATIONS),
-    ("/v1/cloudconfigs/edge-native", EDGE_HOSTS),
-    ("/v1/dashboard/edgehosts", EDGE_HOSTS),
-    ("/v1/edgehosts", EDGE_HOSTS),
-    ("/v1/spectroclusters/edge-native", EDGE_HOSTS),
-    ("/v1/spectroclusters/virtual", APPLICATIONS),
+const ALTERNATIVES_BY_PATH: &[(&str, &str)] = &[
+    ("/v1/appDeployments", APPLICATIONS_ALTERNATIVE),
+    ("/v1/appProfiles", APPLICATIONS_ALTERNATIVE),
+    ("/v1/cloudconfigs/virtual", APPLICATIONS_ALTERNATIVE),
+    ("/v1/dashboard/appProfiles", APPLICATIONS_ALTERNATIVE),
+    ("/v1/cloudconfigs/edge-native", EDGE_HOSTS_ALTERNATIVE),
+    ("/v1/dashboard/edgehosts", EDGE_HOSTS_ALTERNATIVE),
+    ("/v1/edgehosts", EDGE_HOSTS_ALTERNATIVE),
+    ("/v1/spectroclusters/edge-native", EDGE_HOSTS_ALTERNATIVE),
+    ("/v1/spectroclusters/virtual", APPLICATIONS_ALTERNATIVE),
     (
         "/v1/spectroclusters/{uid}/vms",
         "`kubectl` or Terraform. Virtual machines are Kubernetes objects.",
     ),
-    ("/v1/tenants/{tenantUid}/domains", SINGLE_SIGN_ON),
-    ("/v1/tenants/{tenantUid}/oidc/config", SINGLE_SIGN_ON),
-    ("/v1/tenants/{tenantUid}/saml/config", SINGLE_SIGN_ON),
-    ("/v1/tenants/{tenantUid}/sso/auth/providers", SINGLE_SIGN_ON),
+    (
+        "/v1/tenants/{tenantUid}/domains",
+        SINGLE_SIGN_ON_ALTERNATIVE,
+    ),
+    (
+        "/v1/tenants/{tenantUid}/oidc/config",
+        SINGLE_SIGN_ON_ALTERNATIVE,
+    ),
+    (
+        "/v1/tenants/{tenantUid}/saml/config",
+        SINGLE_SIGN_ON_ALTERNATIVE,
+    ),
+    (
+        "/v1/tenants/{tenantUid}/sso/auth/providers",
+        SINGLE_SIGN_ON_ALTERNATIVE,
+    ),
     (
         "/v1/overlords/vsphere/{uid}/pools",
         "`ip_pools`, which uses the equivalent path for MAAS.",
@@ -87,7 +99,7 @@ const OTHERWISE: &[(&str, &str)] = &[
     ),
 ];
 
-fn scope(operation: &Operation) -> &'static str {
+fn scope_label(operation: &Operation) -> &'static str {
     match operation.right {
         Right::Anybody => "none (no credentials required)",
         _ if operation.tenant => "tenant",
@@ -105,7 +117,7 @@ fn path_matches(published: &str, path: &str) -> bool {
             .all(|(published, part)| published == part || published.starts_with('{'))
 }
 
-pub(crate) fn page() -> Result<String, Box<dyn Error>> {
+pub(crate) fn render_page() -> Result<String, Box<dyn Error>> {
     let blocks = palette_client::CALLS;
     let mut used: Vec<_> = USED_OPERATIONS
         .lines()
@@ -131,15 +143,15 @@ pub(crate) fn page() -> Result<String, Box<dyn Error>> {
                 call_syntax(blocks, block, call),
                 operation.method,
                 operation.path,
-                scope(operation),
+                scope_label(operation),
             ));
         }
     }
     lines.sort();
     lines.dedup();
-    let mut page = HEAD.to_owned() + &lines.concat() + EXCEPTIONS;
+    let mut page = PAGE_HEADER.to_owned() + &lines.concat() + NO_METHOD_SECTION;
     for (method, path, _) in used.iter().filter(|(_, _, typed)| !typed) {
-        let reason = OTHERWISE
+        let reason = ALTERNATIVES_BY_PATH
             .iter()
             .find(|(known, _)| path.starts_with(known))
             .ok_or_else(|| {

@@ -5,42 +5,45 @@ pub(crate) fn docstring(doc: &str, indent: &str) -> String {
     let text = strip_links(doc)
         .replace('\\', "\\\\")
         .replace("\"\"\"", "\\\"\\\"\\\"");
-    match lines(&text).as_slice() {
+    match trimmed_lines(&text).as_slice() {
         // A quote at the end would close the docstring too early.
         [line] if line.ends_with('"') => format!("\"\"\"{line} \"\"\""),
         [line] => format!("\"\"\"{line}\"\"\""),
-        lines => format!("\"\"\"{}\n{indent}\"\"\"", block(lines, indent)),
+        lines => format!(
+            "\"\"\"{}\n{indent}\"\"\"",
+            join_with_line_prefix(lines, indent)
+        ),
     }
 }
 
 /// Returns a TSDoc comment that ends with a line break, or an empty string if `doc` is empty. Each line starts with `indent`.
 pub(crate) fn tsdoc(doc: &str, indent: &str) -> String {
     let text = strip_links(doc).replace("*/", "* /");
-    match lines(&text).as_slice() {
+    match trimmed_lines(&text).as_slice() {
         [] => String::new(),
         [line] => format!("{indent}/** {line} */\n"),
         lines => {
             let start = format!("{indent} * ");
             format!(
                 "{indent}/**\n{start}{}\n{indent} */\n",
-                block(lines, &start)
+                join_with_line_prefix(lines, &start)
             )
         }
     }
 }
 
 /// Returns a doc comment as Markdown, without the headings and examples that follow its description.
-pub(crate) fn markdown(doc: &str) -> String {
+pub(crate) fn to_markdown(doc: &str) -> String {
     let is_description = |line: &&str| !line.starts_with("# ") && !line.starts_with("```");
     let description: Vec<&str> = doc.lines().take_while(is_description).collect();
     strip_links(description.join("\n").trim())
 }
 
-fn lines(text: &str) -> Vec<&str> {
+fn trimmed_lines(text: &str) -> Vec<&str> {
     text.lines().map(str::trim).collect()
 }
 
-fn block(lines: &[&str], start: &str) -> String {
+fn join_with_line_prefix(lines: &[&str], start: &str) -> String {
     let mut text = String::new();
     for (at, line) in lines.iter().enumerate() {
         if at > 0 {

@@ -18,7 +18,7 @@ use lifecycle_driver::{
 };
 use schemars::{Schema, schema_for};
 
-use crate::Output;
+use crate::GeneratedFile;
 
 macro_rules! schemas {
     ($($name:literal $kind:ty),*) => {
@@ -27,7 +27,7 @@ macro_rules! schemas {
 }
 
 /// Returns the engine's schemas, each with its file name.
-pub(crate) fn engine() -> Vec<(&'static str, Schema)> {
+pub(crate) fn engine_schemas() -> Vec<(&'static str, Schema)> {
     schemas![
         "admission" Admission,
         "capacity-report" CapacityReport,
@@ -51,7 +51,7 @@ pub(crate) fn engine() -> Vec<(&'static str, Schema)> {
 }
 
 /// Returns the schemas of the driver's results and events.
-pub(crate) fn driver() -> Vec<(&'static str, Schema)> {
+pub(crate) fn driver_schemas() -> Vec<(&'static str, Schema)> {
     schemas![
         "adopted-machines" AdoptedMachines,
         "adoption-preview" AdoptionPreview,
@@ -84,16 +84,18 @@ pub(crate) fn driver() -> Vec<(&'static str, Schema)> {
 }
 
 /// Returns the schema files that are published for third-party tools.
-pub(crate) fn files(schemas: &[(&str, Schema)]) -> serde_json::Result<Vec<Output>> {
+pub(crate) fn generate_files(schemas: &[(&str, Schema)]) -> serde_json::Result<Vec<GeneratedFile>> {
     let file = |(name, schema): &(&str, Schema)| {
         let path = format!("lifecycle-core/schemas/{name}.json");
-        Ok(Output::new(path, text(schema)?))
+        Ok(GeneratedFile::new(path, render_schema(schema)?))
     };
     schemas.iter().map(file).collect()
 }
 
 /// Returns copies of the document schemas for the Python and Node packages, where editors can load them.
-pub(crate) fn shipped(schemas: &[(&str, Schema)]) -> serde_json::Result<Vec<Output>> {
+pub(crate) fn generate_package_copies(
+    schemas: &[(&str, Schema)],
+) -> serde_json::Result<Vec<GeneratedFile>> {
     let mut shipped = Vec::new();
     for (name, schema) in schemas
         .iter()
@@ -101,13 +103,13 @@ pub(crate) fn shipped(schemas: &[(&str, Schema)]) -> serde_json::Result<Vec<Outp
     {
         for package in ["bindings-node", "bindings-python/python/palette_maas"] {
             let path = format!("{package}/schemas/{name}.json");
-            shipped.push(Output::new(path, text(schema)?));
+            shipped.push(GeneratedFile::new(path, render_schema(schema)?));
         }
     }
     Ok(shipped)
 }
 
-fn text(schema: &Schema) -> serde_json::Result<String> {
+fn render_schema(schema: &Schema) -> serde_json::Result<String> {
     let comment = r#"{"$comment": "Made by `make generate` from the types of lifecycle-core.","#;
     let text = serde_json::to_string_pretty(schema)?;
     Ok(text.replacen('{', comment, 1) + "\n")

@@ -48,16 +48,16 @@ pub(crate) struct Definition {
 }
 
 /// Returns all types that the schemas define, by name.
-pub(crate) fn definitions<'a>(
+pub(crate) fn collect_definitions<'a>(
     schemas: impl IntoIterator<Item = &'a Value>,
 ) -> BTreeMap<String, Definition> {
     let mut found = BTreeMap::new();
     for schema in schemas {
         let title = schema["title"].as_str().map(|title| (title, schema));
-        for (name, schema) in object(&schema["$defs"]).chain(title) {
+        for (name, schema) in object_entries(&schema["$defs"]).chain(title) {
             found.entry(name.to_owned()).or_insert_with(|| Definition {
-                doc: doc(schema),
-                shape: Shape::of(schema),
+                doc: schema_description(schema),
+                shape: Shape::from_schema(schema),
             });
         }
     }
@@ -73,7 +73,7 @@ pub(crate) fn reachable_types(
     let mut found = BTreeSet::new();
     while let Some(name) = pending.pop() {
         if let Some(definition) = definitions.get(&name) {
-            definition.shape.names(&mut pending);
+            definition.shape.collect_referenced_names(&mut pending);
             pending.retain(|name| !found.contains(name));
             found.insert(name);
         }
@@ -83,34 +83,40 @@ pub(crate) fn reachable_types(
 
 impl Shape {
     /// Appends the names of the types that this shape refers to.
-    pub(crate) fn names(&self, to: &mut Vec<String>) {
+    pub(crate) fn collect_referenced_names(&self, to: &mut Vec<String>) {
         match self {
             Self::Named(name) => to.push(name.clone()),
-            Self::List(inner) | Self::Map(inner) => inner.names(to),
-            Self::Either(shapes) => shapes.iter().for_each(|shape| shape.names(to)),
+            Self::List(inner) | Self::Map(inner) => inner.collect_referenced_names(to),
+            Self::Either(shapes) => shapes
+                .iter()
+                .for_each(|shape| shape.collect_referenced_names(to)),
             Self::Record(record) => {
                 let records = std::iter::once(record).chain(&record.variants);
                 let fields = records.flat_map(|record| &record.fields);
-                fields.for_each(|field| field.shape.names(to));
+                fields.for_each(|field| field.shape.collect_referenced_names(to));
             }
             _ => {}
         }
     }
 
-    fn of(schema: &Value) -> Self {
+    fn from_schema(schema: &Value) -> Self {
         if let Some(path) = schema["$ref"].as_str() {
             return Self::Named(path.rsplit('/').next().unwrap_or(path).to_owned());
         }
         let alternatives = schema["oneOf"].as_array().or(schema["anyOf"].as_array());
         if schema["properties"].is_object() {
-            let variants = alternatives.into_iter().flatten().map(Record::of).collect();
+            let variants = alternatives
+                .into_iter()
+                .flatten()
+                .map(Record::from_schema)
+                .collect();
             return Self::Record(Record {
                 variants,
-                ..Record::of(schema)
+                ..Record::from_schema(schema)
             });
         }
         if let Some(alternatives) = alternatives {
-            return Self::either(alternatives.iter().map(Self::of));
+            return Self::union_of(alternatives.iter().map(Self::from_schema));
         }
         if let Some(value) = schema.get("const") {
             return Self::Literals(vec![value.clone()]);
@@ -119,27 +125,31 @@ impl Shape {
             return Self::Literals(values.clone());
         }
         match &schema["type"] {
-            Value::Array(names) => {
-                Self::either(names.iter().map(|name| Self::plain(name.as_str(), schema)))
-            }
-            name => Self::plain(name.as_str(), schema),
+            Value::Array(names) => Self::union_of(
+                names
+                    .iter()
+                    .map(|name| Self::from_type_name(name.as_str(), schema)),
+            ),
+            name => Self::from_type_name(name.as_str(), schema),
         }
     }
 
-    fn plain(name: Option<&str>, schema: &Value) -> Self {
+    fn from_type_name(name: Option<&str>, schema: &Value) -> Self {
         match name {
             Some("null") => Self::Null,
             Some("boolean") => Self::Boolean,
             Some("integer") => Self::Integer,
             Some("string") => Self::Text,
-            Some("array") => Self::List(Box::new(Self::of(&schema["items"]))),
-            Some("object") => Self::Map(Box::new(Self::of(&schema["additionalProperties"]))),
+            Some("array") => Self::List(Box::new(Self::from_schema(&schema["items"]))),
+            Some("object") => {
+                Self::Map(Box::new(Self::from_schema(&schema["additionalProperties"])))
+            }
             _ => Self::Any,
         }
     }
 
     /// Builds a union. All literals are merged into its first member.
-    fn either(shapes: impl Iterator<Item = Self>) -> Self {
+    fn union_of(shapes: impl Iterator<Item = Self>) -> Self {
         let (mut literals, mut others) = (Vec::new(), Vec::new());
         for shape in shapes {
             match shape {
@@ -160,31 +170,31 @@ impl Shape {
 }
 
 impl Record {
-    fn of(schema: &Value) -> Self {
+    fn from_schema(schema: &Value) -> Self {
         let required = schema["required"].as_array().map_or(&[][..], Vec::as_slice);
         let field = |(name, schema): (&str, &Value)| Field {
             name: name.to_owned(),
-            doc: doc(schema),
+            doc: schema_description(schema),
             is_required: required.iter().any(|known| known == name),
-            shape: Shape::of(schema),
+            shape: Shape::from_schema(schema),
             default: schema.get("default").cloned(),
         };
         Self {
-            doc: doc(schema),
-            fields: object(&schema["properties"]).map(field).collect(),
+            doc: schema_description(schema),
+            fields: object_entries(&schema["properties"]).map(field).collect(),
             variants: Vec::new(),
         }
     }
 }
 
-fn doc(schema: &Value) -> String {
+fn schema_description(schema: &Value) -> String {
     schema["description"]
         .as_str()
         .unwrap_or_default()
         .to_owned()
 }
 
-fn object(value: &Value) -> impl Iterator<Item = (&str, &Value)> {
+fn object_entries(value: &Value) -> impl Iterator<Item = (&str, &Value)> {
     let fields = value.as_object().into_iter().flatten();
     fields.map(|(name, value)| (name.as_str(), value))
 }

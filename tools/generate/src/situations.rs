@@ -5,13 +5,13 @@ use std::{error::Error, fs, path::Path};
 use lifecycle_core::canonical_json;
 use serde_json::{Value, json};
 
-use crate::Output;
+use crate::GeneratedFile;
 
 #[path = "../../../lifecycle-core/tests/it/situations/judge.rs"]
 mod judge;
-use judge::{Asked, Situation};
+use judge::{EngineCall, Situation};
 
-pub(crate) fn file(root: &Path) -> Result<Output, Box<dyn Error>> {
+pub(crate) fn generate_file(root: &Path) -> Result<GeneratedFile, Box<dyn Error>> {
     let mut paths = Vec::new();
     for entry in fs::read_dir(root.join("lifecycle-core/tests/situations"))? {
         paths.push(entry?.path());
@@ -21,16 +21,19 @@ pub(crate) fn file(root: &Path) -> Result<Output, Box<dyn Error>> {
     let mut lines = Vec::new();
     for path in paths {
         let situation: Situation = serde_json::from_str(&fs::read_to_string(path)?)?;
-        let asked = situation.ask();
+        let asked = situation.run_calls();
         for (i, asked) in asked.iter().enumerate() {
-            lines.push(case(&situation.about, i + 1, asked)?);
+            lines.push(render_test_case(&situation.about, i + 1, asked)?);
         }
     }
     let text = format!("[\n{}\n]\n", lines.join(",\n"));
-    Ok(Output::new("tests/cases/lifecycle.situations.json", text))
+    Ok(GeneratedFile::new(
+        "tests/cases/lifecycle.situations.json",
+        text,
+    ))
 }
 
-fn case(about: &str, number: usize, asked: &Asked) -> serde_json::Result<String> {
+fn render_test_case(about: &str, number: usize, asked: &EngineCall) -> serde_json::Result<String> {
     let expect = match &asked.answer {
         Ok(answer) => json!({"value": answer}),
         Err(refusal) => json!({"error": {

@@ -12,22 +12,22 @@ use sdk_transport::{
 };
 use serde_json::{Value, json};
 
-use crate::Stop;
+use crate::ExitReason;
 use crate::servers::Servers;
 use crate::show::Reporter;
 use crate::story::{self, ClusterInput};
 
 /// Placeholder UID for a resource that a request would have created.
-const NEW_UID: &str = "UID-OF-WHAT-IS-CREATED";
+const PLACEHOLDER_UID: &str = "UID-OF-WHAT-IS-CREATED";
 
 /// A transport that forwards read requests to Palette, and records write requests without sending them.
-pub(crate) struct DryRun {
+pub(crate) struct DryRunTransport {
     read_client: palette_client::Client,
     redactor: Redactor,
     intercepted: Mutex<Vec<Value>>,
 }
 
-impl DryRun {
+impl DryRunTransport {
     pub(crate) fn new(read_client: palette_client::Client, redactor: Redactor) -> Self {
         Self {
             read_client,
@@ -36,7 +36,7 @@ impl DryRun {
         }
     }
 
-    fn take(&self) -> Vec<Value> {
+    fn take_intercepted(&self) -> Vec<Value> {
         std::mem::take(
             &mut *self
                 .intercepted
@@ -45,7 +45,7 @@ impl DryRun {
         )
     }
 
-    async fn forward(
+    async fn forward_to_palette(
         &self,
         request: Request<Bytes>,
     ) -> Result<Response<BodyStream>, TransportError> {
@@ -76,10 +76,10 @@ impl DryRun {
 }
 
 #[async_trait]
-impl Transport for DryRun {
+impl Transport for DryRunTransport {
     async fn send(&self, request: Request<Bytes>) -> Result<Response<BodyStream>, TransportError> {
         if is_read_only(&request) {
-            return self.forward(request).await;
+            return self.forward_to_palette(request).await;
         }
         let path = request
             .uri()
@@ -98,9 +98,10 @@ impl Transport for DryRun {
             .unwrap_or_else(PoisonError::into_inner)
             .push(call);
         Ok(match *request.method() {
-            Method::POST => {
-                build_response(StatusCode::CREATED, json!({ "uid": NEW_UID }).to_string())
-            }
+            Method::POST => build_response(
+                StatusCode::CREATED,
+                json!({ "uid": PLACEHOLDER_UID }).to_string(),
+            ),
             _ => build_response(StatusCode::NO_CONTENT, String::new()),
         })
     }
@@ -158,32 +159,32 @@ fn matches_template(template: &str, path: &str) -> bool {
 }
 
 /// Prints the demo's write requests in order.
-pub(crate) async fn run(
+pub(crate) async fn print_write_requests(
     servers: &Servers,
     input: &ClusterInput,
     show: &Reporter,
-) -> Result<(), Stop> {
+) -> Result<(), ExitReason> {
     let shown = |title: &str, number: u8| {
-        show.stage_heading(number, title);
+        show.print_stage_heading(number, title);
         for call in servers
             .dry_run
             .iter()
-            .flat_map(|intercepted| intercepted.take())
+            .flat_map(|intercepted| intercepted.take_intercepted())
         {
-            show.call(&call);
+            show.print_intercepted_request(&call);
         }
     };
     story::print_inputs(servers, input, show).await?;
-    story::preflight(servers, input, show).await?;
+    story::run_preflight(servers, input, show).await?;
     servers
         .driver
         .submit(&input.document, &input.positions)
         .await?;
     shown("Create: requests that would be sent", 3);
 
-    let cluster = servers.palette.cluster(NEW_UID);
-    match input.next_version(servers).await? {
-        None => show.fact(
+    let cluster = servers.palette.cluster(PLACEHOLDER_UID);
+    match input.with_next_profile_version(servers).await? {
+        None => show.print_labelled_value(
             "upgrade",
             "skipped, because the profile has no newer version",
         ),
@@ -206,10 +207,14 @@ pub(crate) async fn run(
             .await
             .is_ok();
         if !exists {
-            servers.palette.cloud_account(NEW_UID).delete().await?;
+            servers
+                .palette
+                .cloud_account(PLACEHOLDER_UID)
+                .delete()
+                .await?;
         }
     }
     shown("Delete: requests that would be sent", 5);
-    show.success("dry_run", "Nothing was changed.");
+    show.print_success("dry_run", "Nothing was changed.");
     Ok(())
 }

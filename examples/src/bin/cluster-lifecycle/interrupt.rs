@@ -2,7 +2,7 @@
 
 use tokio::sync::watch;
 
-use crate::Stop;
+use crate::ExitReason;
 
 /// Records whether Ctrl-C was pressed, even while no task was waiting for it.
 #[derive(Clone, Debug)]
@@ -10,7 +10,7 @@ pub(crate) struct Interrupt(watch::Receiver<bool>);
 
 impl Interrupt {
     /// Installs the Ctrl-C handler immediately.
-    pub(crate) fn listen() -> Self {
+    pub(crate) fn install_handler() -> Self {
         let (sender, receiver) = watch::channel(false);
         let mut pressed = Box::pin(tokio::signal::ctrl_c());
         // The first poll installs the handler, before anything else runs.
@@ -35,11 +35,11 @@ impl Interrupt {
     /// Runs `work`, or returns `Stop::Interrupted` if Ctrl-C comes first.
     pub(crate) async fn run_cancellable<T>(
         &self,
-        work: impl Future<Output = Result<T, Stop>>,
-    ) -> Result<T, Stop> {
+        work: impl Future<Output = Result<T, ExitReason>>,
+    ) -> Result<T, ExitReason> {
         tokio::select! {
             result = work => result,
-            () = self.wait() => Err(Stop::Interrupted),
+            () = self.wait() => Err(ExitReason::Interrupted),
         }
     }
 }

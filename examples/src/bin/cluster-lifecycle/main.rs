@@ -14,7 +14,7 @@ use clap::Parser;
 use tracing_subscriber::{filter::Targets, layer::SubscriberExt, util::SubscriberInitExt};
 
 use crate::interrupt::Interrupt;
-use crate::servers::{Addresses, Servers};
+use crate::servers::{ConnectionSettings, Servers};
 use crate::show::Reporter;
 
 /// Check, create, upgrade and delete a bare-metal cluster
@@ -41,11 +41,11 @@ pub(crate) struct Arguments {
     #[arg(long)]
     json: bool,
     /// Simulated seconds per second; 1 is real time [default: 1000]
-    #[arg(long, value_name = "N", value_parser = speed)]
+    #[arg(long, value_name = "N", value_parser = parse_speed)]
     speed: Option<f64>,
 }
 
-fn speed(text: &str) -> Result<f64, String> {
+fn parse_speed(text: &str) -> Result<f64, String> {
     match text.parse::<f64>() {
         Ok(speed) if speed.is_finite() && speed > 0.0 => Ok(speed),
         _ => Err("expected a positive number, such as 1 or 1000".to_owned()),
@@ -54,7 +54,7 @@ fn speed(text: &str) -> Result<f64, String> {
 
 /// The reason for a nonzero exit status.
 #[derive(Debug)]
-pub(crate) enum Stop {
+pub(crate) enum ExitReason {
     /// Invalid user input: exit status 2.
     Usage(String),
     /// An operation failed: exit status 1.
@@ -65,7 +65,7 @@ pub(crate) enum Stop {
     Interrupted,
 }
 
-impl From<sdk_transport::Error> for Stop {
+impl From<sdk_transport::Error> for ExitReason {
     fn from(error: sdk_transport::Error) -> Self {
         Self::Failed(error)
     }
@@ -73,7 +73,7 @@ impl From<sdk_transport::Error> for Stop {
 
 #[tokio::main]
 async fn main() -> ExitCode {
-    let interrupt = Interrupt::listen();
+    let interrupt = Interrupt::install_handler();
     let arguments = Arguments::parse();
     let filter: Targets = std::env::var("RUST_LOG")
         .as_deref()
@@ -87,74 +87,82 @@ async fn main() -> ExitCode {
     let show = Reporter::new(arguments.json);
     let (outcome, exit) = match run(&arguments, &show, &interrupt).await {
         Ok(()) => ("done", 0),
-        Err(Stop::Usage(message)) => {
+        Err(ExitReason::Usage(message)) => {
             show.print_error(&message);
             ("wrong_usage", 2)
         }
-        Err(Stop::Failed(error)) => {
-            show.failed(&error);
+        Err(ExitReason::Failed(error)) => {
+            show.print_operation_error(&error);
             ("failed", 1)
         }
-        Err(Stop::AlreadyReported) => ("failed", 1),
-        Err(Stop::Interrupted) => ("interrupted", 130),
+        Err(ExitReason::AlreadyReported) => ("failed", 1),
+        Err(ExitReason::Interrupted) => ("interrupted", 130),
     };
-    show.ended(outcome, exit);
+    show.print_exit_event(outcome, exit);
     ExitCode::from(exit)
 }
 
-async fn run(arguments: &Arguments, show: &Reporter, interrupt: &Interrupt) -> Result<(), Stop> {
+async fn run(
+    arguments: &Arguments,
+    show: &Reporter,
+    interrupt: &Interrupt,
+) -> Result<(), ExitReason> {
     let untouched = |stop| {
-        if matches!(stop, Stop::Interrupted) {
-            show.headline("Stopped. Nothing was changed.");
+        if matches!(stop, ExitReason::Interrupted) {
+            show.print_headline("Stopped. Nothing was changed.");
         }
         stop
     };
-    let addresses = Addresses::from_env().map_err(Stop::Usage)?;
+    let addresses = ConnectionSettings::from_env().map_err(ExitReason::Usage)?;
     let document = story::ClusterInput::read(arguments.document.as_deref(), show)?;
     if let Some(real) = &addresses
         && !arguments.dry_run
         && !arguments.yes
     {
         let asked = interrupt
-            .run_cancellable(confirm(real, document.name()))
+            .run_cancellable(confirm_real_changes(real, document.name()))
             .await;
         asked.map_err(untouched)?;
     }
     let servers = interrupt
-        .run_cancellable(Servers::open(addresses, arguments, interrupt.clone()))
+        .run_cancellable(Servers::connect_or_simulate(
+            addresses,
+            arguments,
+            interrupt.clone(),
+        ))
         .await
         .map_err(untouched)?;
     let result = if arguments.dry_run {
         let run = interrupt
-            .run_cancellable(dry_run::run(&servers, &document, show))
+            .run_cancellable(dry_run::print_write_requests(&servers, &document, show))
             .await;
         run.map_err(untouched)
     } else {
         story::run_demo(&servers, &document, show).await
     };
-    servers.close().await;
+    servers.stop_testbed().await;
     result
 }
 
 /// Prompts for confirmation before changing a real MAAS and Palette.
-async fn confirm(real: &Addresses, cluster: &str) -> Result<(), Stop> {
+async fn confirm_real_changes(real: &ConnectionSettings, cluster: &str) -> Result<(), ExitReason> {
     let what = format!(
         "This creates, upgrades and deletes the cluster {cluster} on MAAS {} and Palette {}.",
         real.maas_url, real.palette_url
     );
     if !std::io::stdin().is_terminal() || !std::io::stderr().is_terminal() {
-        return Err(Stop::Usage(format!(
+        return Err(ExitReason::Usage(format!(
             "{what} Cannot prompt without a terminal: pass --yes to continue, or --dry-run to preview"
         )));
     }
-    match ask(&format!("{what} Continue?")).await? {
+    match prompt_yes_no(&format!("{what} Continue?")).await? {
         true => Ok(()),
-        false => Err(Stop::Usage("nothing was changed".to_owned())),
+        false => Err(ExitReason::Usage("nothing was changed".to_owned())),
     }
 }
 
 /// Prompts in the terminal. Returns `true` only for `y` or `yes`.
-pub(crate) async fn ask(question: &str) -> Result<bool, Stop> {
+pub(crate) async fn prompt_yes_no(question: &str) -> Result<bool, ExitReason> {
     eprint!("{question} [y/N] ");
     let (sender, asked) = tokio::sync::oneshot::channel();
     // Read on a separate thread, so that the process can exit while it waits for input.
@@ -170,7 +178,9 @@ pub(crate) async fn ask(question: &str) -> Result<bool, Stop> {
             answer.trim().to_ascii_lowercase().as_str(),
             "y" | "yes"
         )),
-        Ok(Err(error)) => Err(Stop::Usage(format!("cannot read your reply: {error}"))),
+        Ok(Err(error)) => Err(ExitReason::Usage(format!(
+            "cannot read your reply: {error}"
+        ))),
         Err(_) => Ok(false),
     }
 }

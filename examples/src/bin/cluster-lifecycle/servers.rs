@@ -8,9 +8,9 @@ use maas_client::ApiKey;
 use sdk_transport::{Clock, Error, Redactor, Secret};
 use testbed::Testbed;
 
-use crate::dry_run::DryRun;
+use crate::dry_run::DryRunTransport;
 use crate::interrupt::Interrupt;
-use crate::{Arguments, Stop};
+use crate::{Arguments, ExitReason};
 
 const APPLICATION: &str = concat!("cluster-lifecycle/", env!("CARGO_PKG_VERSION"));
 
@@ -19,7 +19,7 @@ const DEFAULT_SPEED: f64 = 1000.0;
 
 /// URLs and API keys of MAAS and Palette.
 #[derive(Clone, Debug)]
-pub(crate) struct Addresses {
+pub(crate) struct ConnectionSettings {
     pub(crate) maas_url: String,
     pub(crate) palette_url: String,
     pub(crate) project: Option<String>,
@@ -27,7 +27,7 @@ pub(crate) struct Addresses {
     palette_api_key: Secret,
 }
 
-impl Addresses {
+impl ConnectionSettings {
     /// Reads the URLs and API keys from the environment. Returns `None` if none of the four variables is set.
     ///
     /// # Errors
@@ -70,7 +70,7 @@ impl Addresses {
                     maas_api_key: maas_api_key.trim().into(),
                     palette_api_key: palette_api_key.trim().into(),
                 };
-                addresses.check()?;
+                addresses.validate()?;
                 Ok(Some(addresses))
             }
             _ if missing.len() == 4 => Ok(None),
@@ -82,7 +82,7 @@ impl Addresses {
     }
 
     /// Validates the URLs and keys by building clients, without sending a request.
-    fn check(&self) -> Result<(), String> {
+    fn validate(&self) -> Result<(), String> {
         let named = |names: &[&str], error: &Error| {
             let name = names
                 .iter()
@@ -108,13 +108,17 @@ impl Addresses {
             .api_key("placeholder")
             .build()
             .map_err(|error| named(&["PALETTE_URL", "SPECTROCLOUD_HOST"], &error))?;
-        self.palette(&Clock::system(), false)
+        self.palette_client_builder(&Clock::system(), false)
             .build()
             .map_err(|error| named(&["PALETTE_API_KEY", "SPECTROCLOUD_APIKEY"], &error))?;
         Ok(())
     }
 
-    fn palette(&self, clock: &Clock, simulated: bool) -> palette_client::ClientBuilder {
+    fn palette_client_builder(
+        &self,
+        clock: &Clock,
+        simulated: bool,
+    ) -> palette_client::ClientBuilder {
         let mut builder = palette_client::Client::builder(&self.palette_url)
             .api_key(self.palette_api_key.clone())
             .application(APPLICATION)
@@ -140,7 +144,7 @@ impl Addresses {
         redactor
     }
 
-    fn of(testbed: &Testbed) -> Self {
+    fn from_testbed(testbed: &Testbed) -> Self {
         Self {
             maas_url: testbed.maas_url(),
             palette_url: testbed.palette_url(),
@@ -153,7 +157,7 @@ impl Addresses {
 
 /// The MAAS and Palette clients, and the driver that uses them.
 pub(crate) struct Servers {
-    pub(crate) addresses: Addresses,
+    pub(crate) addresses: ConnectionSettings,
     pub(crate) testbed: Option<Testbed>,
     pub(crate) speed: f64,
     pub(crate) clock: Clock,
@@ -163,12 +167,12 @@ pub(crate) struct Servers {
     /// Whether to prompt for approval: true for real APIs without `--yes`.
     pub(crate) should_prompt: bool,
     /// The transport that records write requests during a dry run.
-    pub(crate) dry_run: Option<Arc<DryRun>>,
+    pub(crate) dry_run: Option<Arc<DryRunTransport>>,
     pub(crate) interrupt: Interrupt,
 }
 
 /// Normalizes the MAAS URL to the form that a cloud account uses: `http://10.11.12.13:5240/MAAS`.
-fn endpoint(maas: &maas_client::Client) -> String {
+fn cloud_account_endpoint(maas: &maas_client::Client) -> String {
     let base = maas.base_url().as_str().trim_end_matches('/');
     base.strip_suffix("/api/2.0").unwrap_or(base).to_owned()
 }
@@ -179,13 +183,13 @@ impl Servers {
     /// # Errors
     ///
     /// Fails if an argument, URL or key is invalid, or if the testbed cannot start.
-    pub(crate) async fn open(
-        addresses: Option<Addresses>,
+    pub(crate) async fn connect_or_simulate(
+        addresses: Option<ConnectionSettings>,
         arguments: &Arguments,
         interrupt: Interrupt,
-    ) -> Result<Self, Stop> {
+    ) -> Result<Self, ExitReason> {
         if addresses.is_some() && arguments.speed.is_some() {
-            return Err(Stop::Usage(
+            return Err(ExitReason::Usage(
                 "--speed applies only to the simulator".to_owned(),
             ));
         }
@@ -198,7 +202,7 @@ impl Servers {
                     .start()
                     .await
                     .map_err(|error| {
-                        Stop::Failed(Error::invalid_input(format!(
+                        ExitReason::Failed(Error::invalid_input(format!(
                             "cannot start the simulator: {error}"
                         )))
                     })?,
@@ -219,9 +223,9 @@ impl Servers {
         };
         let addresses = match (addresses, &testbed) {
             (Some(addresses), _) => addresses,
-            (None, Some(testbed)) => Addresses::of(testbed),
+            (None, Some(testbed)) => ConnectionSettings::from_testbed(testbed),
             (None, None) => {
-                return Err(Stop::Usage(
+                return Err(ExitReason::Usage(
                     "MAAS and Palette are not configured".to_owned(),
                 ));
             }
@@ -232,19 +236,24 @@ impl Servers {
             .application(APPLICATION)
             .clock(clock.clone())
             .build()?;
-        let mut palette = addresses.palette(&clock, testbed.is_some()).build()?;
+        let mut palette = addresses
+            .palette_client_builder(&clock, testbed.is_some())
+            .build()?;
         let mut dry_run = None;
         if arguments.dry_run {
             // Only Palette requests are intercepted, because the driver never writes to MAAS directly.
-            let held = Arc::new(DryRun::new(palette, addresses.redactor()));
+            let held = Arc::new(DryRunTransport::new(palette, addresses.redactor()));
             palette = addresses
-                .palette(&clock, testbed.is_some())
+                .palette_client_builder(&clock, testbed.is_some())
                 .shared_transport(held.clone())
                 .build()?;
             dry_run = Some(held);
         }
         let driver = Driver::new(maas.clone(), palette.clone())
-            .account_credentials(endpoint(&maas), addresses.maas_api_key.clone())
+            .account_credentials(
+                cloud_account_endpoint(&maas),
+                addresses.maas_api_key.clone(),
+            )
             .interval(Duration::from_secs(20));
         Ok(Self {
             addresses,
@@ -266,7 +275,7 @@ impl Servers {
     }
 
     /// Stops the testbed, if one was started.
-    pub(crate) async fn close(self) {
+    pub(crate) async fn stop_testbed(self) {
         if let Some(testbed) = self.testbed {
             testbed.stop().await;
         }

@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 const MAX_WIDTH: usize = 100;
 
 #[derive(Clone, Copy, PartialEq)]
-enum Mode {
+enum OutputMode {
     Terminal,
     Plain,
     Json,
@@ -27,7 +27,7 @@ enum Mode {
 
 /// Prints all user-facing output.
 pub(crate) struct Reporter {
-    mode: Mode,
+    mode: OutputMode,
     term: Term,
     bar: Mutex<Option<Bar>>,
 }
@@ -44,9 +44,9 @@ impl Reporter {
     pub(crate) fn new(json: bool) -> Self {
         let term = Term::stdout();
         let mode = match (json, term.is_term()) {
-            (true, _) => Mode::Json,
-            (false, true) => Mode::Terminal,
-            (false, false) => Mode::Plain,
+            (true, _) => OutputMode::Json,
+            (false, true) => OutputMode::Terminal,
+            (false, false) => OutputMode::Plain,
         };
         Self {
             mode,
@@ -56,12 +56,13 @@ impl Reporter {
     }
 
     /// Prints the heading of a demo stage.
-    pub(crate) fn stage_heading(&self, number: u8, title: &str) {
-        if self.mode == Mode::Json {
-            return self.json(&json!({ "kind": "chapter", "number": number, "title": title }));
+    pub(crate) fn print_stage_heading(&self, number: u8, title: &str) {
+        if self.mode == OutputMode::Json {
+            return self
+                .print_json(&json!({ "kind": "chapter", "number": number, "title": title }));
         }
-        self.line("");
-        self.line(&format!(
+        self.print_line("");
+        self.print_line(&format!(
             "{}  {}",
             style(number).bold().cyan(),
             style(title).bold()
@@ -69,33 +70,33 @@ impl Reporter {
     }
 
     /// Prints a labelled value.
-    pub(crate) fn fact(&self, name: &str, text: &str) {
-        if self.mode == Mode::Json {
-            return self.json(&json!({ "kind": "fact", "name": name, "text": text }));
+    pub(crate) fn print_labelled_value(&self, name: &str, text: &str) {
+        if self.mode == OutputMode::Json {
+            return self.print_json(&json!({ "kind": "fact", "name": name, "text": text }));
         }
-        self.wrapped_line(&format!("   {:<14} {text}", style(name).dim()), 18);
+        self.print_wrapped_line(&format!("   {:<14} {text}", style(name).dim()), 18);
     }
 
     /// Prints a success message.
-    pub(crate) fn success(&self, name: &str, text: &str) {
-        if self.mode == Mode::Json {
-            return self.json(&json!({ "kind": "done", "name": name, "text": text }));
+    pub(crate) fn print_success(&self, name: &str, text: &str) {
+        if self.mode == OutputMode::Json {
+            return self.print_json(&json!({ "kind": "done", "name": name, "text": text }));
         }
-        self.line(&format!("   {} {text}", style("✓").green()));
+        self.print_line(&format!("   {} {text}", style("✓").green()));
     }
 
     /// Prints a non-fatal problem.
-    pub(crate) fn failure(&self, name: &str, text: &str) {
-        if self.mode == Mode::Json {
-            return self.json(&json!({ "kind": "problem", "name": name, "text": text }));
+    pub(crate) fn print_nonfatal_problem(&self, name: &str, text: &str) {
+        if self.mode == OutputMode::Json {
+            return self.print_json(&json!({ "kind": "problem", "name": name, "text": text }));
         }
-        self.line(&format!("   {} {text}", style("✗").red()));
+        self.print_line(&format!("   {} {text}", style("✗").red()));
     }
 
     /// Prints a row of the preflight table, followed by its findings.
-    pub(crate) fn check(&self, check: &Check, file: &str) {
-        if self.mode == Mode::Json {
-            return self.tagged("check", check);
+    pub(crate) fn print_preflight_check(&self, check: &Check, file: &str) {
+        if self.mode == OutputMode::Json {
+            return self.print_json_with_kind("check", check);
         }
         let mark = match check.outcome {
             CheckOutcome::Passed => style("✓").green(),
@@ -103,19 +104,19 @@ impl Reporter {
             CheckOutcome::Failed => style("✗").red(),
             CheckOutcome::Skipped => style("-").dim(),
         };
-        self.wrapped_line(
+        self.print_wrapped_line(
             &format!("   {mark} {:<16} {}", check.name.title(), check.summary),
             22,
         );
         for problem in &check.problems {
-            self.problem(problem, file);
+            self.print_finding(problem, file);
         }
     }
 
     /// Prints a finding and its position in the document.
-    pub(crate) fn problem(&self, problem: &Problem, file: &str) {
-        if self.mode == Mode::Json {
-            return self.tagged("problem", problem);
+    pub(crate) fn print_finding(&self, problem: &Problem, file: &str) {
+        if self.mode == OutputMode::Json {
+            return self.print_json_with_kind("problem", problem);
         }
         let place = match problem.position {
             Some(position) => format!("{file}:{position} {}: ", problem.path),
@@ -127,40 +128,40 @@ impl Reporter {
         } else {
             Style::new().yellow()
         };
-        self.line(&format!(
+        self.print_line(&format!(
             "       {place}{}: {}",
             colour.apply_to(&problem.code),
             problem.message
         ));
         for evidence in &problem.evidence {
-            self.line(&format!("         {}: {}", evidence.label, evidence.value));
+            self.print_line(&format!("         {}: {}", evidence.label, evidence.value));
         }
         if !problem.hint.is_empty() {
-            self.line(&format!("         hint: {}", problem.hint));
+            self.print_line(&format!("         hint: {}", problem.hint));
         }
     }
 
     /// Prints a plan. JSON output has every action; text output uses `in_words`, which has only the actions on
     /// machines.
-    pub(crate) fn plan(&self, plan: &Plan, in_words: &Plan) {
-        if self.mode == Mode::Json {
-            return self.tagged("plan", plan);
+    pub(crate) fn print_plan(&self, plan: &Plan, in_words: &Plan) {
+        if self.mode == OutputMode::Json {
+            return self.print_json_with_kind("plan", plan);
         }
         let mut shown = in_words.clone();
         shown.alternatives.clear();
         for line in shown.to_string().lines().skip(1) {
-            self.wrapped_line(&format!("   {line}"), 9);
+            self.print_wrapped_line(&format!("   {line}"), 9);
         }
     }
 
     /// Prints how the rollout differed from its plan.
-    pub(crate) fn comparison(&self, comparison: &Comparison) {
-        if self.mode == Mode::Json {
-            return self.tagged("comparison", comparison);
+    pub(crate) fn print_plan_comparison(&self, comparison: &Comparison) {
+        if self.mode == OutputMode::Json {
+            return self.print_json_with_kind("comparison", comparison);
         }
         let (planned, observed) = (&comparison.planned, &comparison.observed);
         if !comparison.differences.iter().any(Difference::is_worse) {
-            self.success(
+            self.print_success(
                 "comparison",
                 &format!(
                     "upgraded in {} (estimate: {}), as planned or better",
@@ -175,39 +176,39 @@ impl Reporter {
             } else {
                 style("≠").yellow()
             };
-            self.line(&format!("   {mark} {difference}"));
+            self.print_line(&format!("   {mark} {difference}"));
         }
     }
 
     /// Prints a labelled value only as JSON, because the progress lines have already shown it.
-    pub(crate) fn detail(&self, name: &str, text: &str) {
-        if self.mode == Mode::Json {
-            self.fact(name, text);
+    pub(crate) fn print_json_only_value(&self, name: &str, text: &str) {
+        if self.mode == OutputMode::Json {
+            self.print_labelled_value(name, text);
         }
     }
 
     /// Prints an empty line.
-    pub(crate) fn blank_line(&self) {
-        if self.mode != Mode::Json {
-            self.line("");
+    pub(crate) fn print_blank_line(&self) {
+        if self.mode != OutputMode::Json {
+            self.print_line("");
         }
     }
 
     /// Prints a bold line.
-    pub(crate) fn headline(&self, text: &str) {
-        if self.mode == Mode::Json {
-            return self.json(&json!({ "kind": "headline", "text": text }));
+    pub(crate) fn print_headline(&self, text: &str) {
+        if self.mode == OutputMode::Json {
+            return self.print_json(&json!({ "kind": "headline", "text": text }));
         }
-        self.line("");
-        self.line(&format!("{}", style(text).bold()));
+        self.print_line("");
+        self.print_line(&format!("{}", style(text).bold()));
     }
 
     /// Prints the expected rejection of a force delete.
-    pub(crate) fn refused(&self, error: &Error) {
-        if self.mode == Mode::Json {
-            return self.tagged("refused", &json!({ "code": error.code(), "message": error.message(), "hint": error.hint(), "details": error.details() }));
+    pub(crate) fn print_force_delete_rejection(&self, error: &Error) {
+        if self.mode == OutputMode::Json {
+            return self.print_json_with_kind("refused", &json!({ "code": error.code(), "message": error.message(), "hint": error.hint(), "details": error.details() }));
         }
-        let bar = self.lock().as_ref().map(|bar| bar.bar.clone());
+        let bar = self.lock_progress_bar().as_ref().map(|bar| bar.bar.clone());
         let hint = error
             .hint()
             .map(|hint| format!("; {hint}"))
@@ -219,28 +220,28 @@ impl Reporter {
             error.message()
         );
         match bar {
-            Some(bar) => bar.suspend(|| self.wrapped_line(&line, 14)),
-            None => self.wrapped_line(&line, 14),
+            Some(bar) => bar.suspend(|| self.print_wrapped_line(&line, 14)),
+            None => self.print_wrapped_line(&line, 14),
         }
     }
 
     /// Prints a document's validation errors.
-    pub(crate) fn document_errors(&self, error: &DocumentError) {
-        if self.mode == Mode::Json {
+    pub(crate) fn print_document_errors(&self, error: &DocumentError) {
+        if self.mode == OutputMode::Json {
             for finding in error.findings() {
-                self.tagged("mistake", finding);
+                self.print_json_with_kind("mistake", finding);
             }
         }
         let _ = writeln!(std::io::stderr(), "{error}");
     }
 
     /// Prints a write request that a dry run intercepted.
-    pub(crate) fn call(&self, call: &Value) {
-        if self.mode == Mode::Json {
-            return self.tagged("call", call);
+    pub(crate) fn print_intercepted_request(&self, call: &Value) {
+        if self.mode == OutputMode::Json {
+            return self.print_json_with_kind("call", call);
         }
         let text = |name: &str| call.get(name).and_then(Value::as_str).unwrap_or_default();
-        self.line(&format!(
+        self.print_line(&format!(
             "   {} {}",
             style(text("method")).bold(),
             text("path")
@@ -248,14 +249,14 @@ impl Reporter {
         if let Some(body) = call.get("body").filter(|body| !body.is_null()) {
             let body = serde_json::to_string_pretty(body).unwrap_or_default();
             for line in body.lines() {
-                self.line(&format!("      {}", style(line).dim()));
+                self.print_line(&format!("      {}", style(line).dim()));
             }
         }
     }
 
     /// Shows the progress bar.
     pub(crate) fn start_progress(&self, now_ms: i64) {
-        let bar = if self.mode == Mode::Terminal {
+        let bar = if self.mode == OutputMode::Terminal {
             ProgressBar::with_draw_target(
                 Some(100),
                 ProgressDrawTarget::term(self.term.clone(), 12),
@@ -263,14 +264,14 @@ impl Reporter {
         } else {
             ProgressBar::hidden()
         };
-        let width = if self.width() < 70 { 12 } else { 32 };
+        let width = if self.output_width() < 70 { 12 } else { 32 };
         let template =
             format!("   {{spinner:.cyan}} {{bar:{width}.cyan/dim}} {{percent:>3}} %  {{wide_msg}}");
         if let Ok(style) = ProgressStyle::with_template(&template) {
             bar.set_style(style.progress_chars("━╸─"));
         }
         bar.enable_steady_tick(Duration::from_millis(90));
-        *self.lock() = Some(Bar {
+        *self.lock_progress_bar() = Some(Bar {
             bar,
             log: ProgressLog::new(Detail::Normal),
             started_ms: now_ms,
@@ -281,17 +282,17 @@ impl Reporter {
 
     /// Removes the progress bar.
     pub(crate) fn clear_progress(&self) {
-        if let Some(bar) = self.lock().take() {
+        if let Some(bar) = self.lock_progress_bar().take() {
             bar.bar.finish_and_clear();
         }
     }
 
     /// Prints a driver event, and updates the progress bar.
-    pub(crate) fn event(&self, event: &Event) {
-        if self.mode == Mode::Json {
-            return self.json(event);
+    pub(crate) fn print_event(&self, event: &Event) {
+        if self.mode == OutputMode::Json {
+            return self.print_json(event);
         }
-        let mut guard = self.lock();
+        let mut guard = self.lock_progress_bar();
         let Some(bar) = guard.as_mut() else { return };
         let since = u64::try_from(event.at_ms.saturating_sub(bar.started_ms)).unwrap_or(0);
         let stamp = format!("+{}", lifecycle_core::clock_text(since));
@@ -325,7 +326,7 @@ impl Reporter {
         let line = bar
             .log
             .line(event)
-            .filter(|line| line.tone != Tone::Plain || is_result(&event.kind));
+            .filter(|line| line.tone != Tone::Plain || is_completion_event(&event.kind));
         drop(guard);
         if let Some(line) = line {
             let text = match line.tone {
@@ -334,13 +335,13 @@ impl Reporter {
                 _ => style(line.text),
             };
             let line = format!("   {:>9}  {text}", style(stamp).dim());
-            running.suspend(|| self.wrapped_line(&line, 14));
+            running.suspend(|| self.print_wrapped_line(&line, 14));
         }
     }
 
     /// Lists the created resources and how to remove them.
-    pub(crate) fn created(&self, created: &Created) {
-        if self.mode == Mode::Json {
+    pub(crate) fn print_created_resources(&self, created: &Created) {
+        if self.mode == OutputMode::Json {
             let resources: Vec<Value> = created
                 .resources()
                 .iter()
@@ -348,11 +349,11 @@ impl Reporter {
                     json!({ "kind": resource.kind, "name": resource.name, "uid": resource.uid, "how_to_remove": resource.how_to_remove() })
                 })
                 .collect();
-            return self.tagged("exists", &json!({ "resources": resources }));
+            return self.print_json_with_kind("exists", &json!({ "resources": resources }));
         }
         for resource in created.resources() {
-            self.line(&format!("   {resource}"));
-            self.line(&format!(
+            self.print_line(&format!("   {resource}"));
+            self.print_line(&format!(
                 "     {} {}",
                 style("→").dim(),
                 resource.how_to_remove()
@@ -361,10 +362,10 @@ impl Reporter {
     }
 
     /// Removes the progress bar, and prints the error.
-    pub(crate) fn failed(&self, error: &Error) {
+    pub(crate) fn print_operation_error(&self, error: &Error) {
         self.clear_progress();
-        if self.mode == Mode::Json {
-            self.json(
+        if self.mode == OutputMode::Json {
+            self.print_json(
                 &json!({ "kind": "failed", "code": error.code(), "message": error.to_string() }),
             );
         }
@@ -372,67 +373,70 @@ impl Reporter {
     }
 
     /// Prints the final JSON event, on both success and failure.
-    pub(crate) fn ended(&self, outcome: &str, exit_code: u8) {
-        if self.mode == Mode::Json {
-            self.json(&json!({ "kind": "ended", "outcome": outcome, "exit_code": exit_code }));
+    pub(crate) fn print_exit_event(&self, outcome: &str, exit_code: u8) {
+        if self.mode == OutputMode::Json {
+            self.print_json(
+                &json!({ "kind": "ended", "outcome": outcome, "exit_code": exit_code }),
+            );
         }
     }
 
     /// Prints a message to stderr, and also as an event in JSON mode.
     pub(crate) fn print_error(&self, message: &str) {
-        if self.mode == Mode::Json {
-            self.json(&json!({ "kind": "message", "text": message }));
+        if self.mode == OutputMode::Json {
+            self.print_json(&json!({ "kind": "message", "text": message }));
         }
         let _ = writeln!(std::io::stderr(), "cluster-lifecycle: {message}");
     }
 
-    fn width(&self) -> usize {
+    fn output_width(&self) -> usize {
         match self.mode {
-            Mode::Terminal => usize::from(self.term.size().1).clamp(40, MAX_WIDTH),
-            Mode::Plain | Mode::Json => MAX_WIDTH,
+            OutputMode::Terminal => usize::from(self.term.size().1).clamp(40, MAX_WIDTH),
+            OutputMode::Plain | OutputMode::Json => MAX_WIDTH,
         }
     }
 
     /// Prints a line that the terminal wraps. Write errors are ignored, so that a closed pipe does not stop the
     /// operation.
-    fn line(&self, text: &str) {
+    fn print_line(&self, text: &str) {
         let _ = writeln!(std::io::stdout(), "{text}");
     }
 
     /// Prints a line that wraps at words, and continues at the column `indent`.
-    fn wrapped_line(&self, text: &str, indent: usize) {
+    fn print_wrapped_line(&self, text: &str, indent: usize) {
         let mut line = String::new();
         for word in text.split_inclusive(' ') {
-            if measure_text_width(&line) + measure_text_width(word.trim_end()) > self.width() {
-                self.line(line.trim_end());
+            if measure_text_width(&line) + measure_text_width(word.trim_end()) > self.output_width()
+            {
+                self.print_line(line.trim_end());
                 line = " ".repeat(indent);
             }
             line.push_str(word);
         }
-        self.line(&line);
+        self.print_line(&line);
     }
 
-    fn json(&self, value: &impl Serialize) {
+    fn print_json(&self, value: &impl Serialize) {
         if let Ok(text) = serde_json::to_string(value) {
             let _ = writeln!(std::io::stdout(), "{text}");
         }
     }
 
-    fn tagged(&self, kind: &str, value: &impl Serialize) {
+    fn print_json_with_kind(&self, kind: &str, value: &impl Serialize) {
         let mut value = serde_json::to_value(value).unwrap_or_default();
         if let Value::Object(fields) = &mut value {
             fields.insert("kind".to_owned(), kind.into());
         }
-        self.json(&value);
+        self.print_json(&value);
     }
 
-    fn lock(&self) -> std::sync::MutexGuard<'_, Option<Bar>> {
+    fn lock_progress_bar(&self) -> std::sync::MutexGuard<'_, Option<Bar>> {
         self.bar.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 /// Whether an event reports finished work. Work that has only started appears in the progress bar instead.
-fn is_result(kind: &EventKind) -> bool {
+fn is_completion_event(kind: &EventKind) -> bool {
     match kind {
         EventKind::Step { .. } => false,
         EventKind::Node { state, .. } => state == "Gone",

@@ -14,7 +14,7 @@ use sdk_transport::ErrorKind;
 use serde::Deserialize;
 use testbed::SimClock;
 
-use crate::Stop;
+use crate::ExitReason;
 use crate::servers::Servers;
 use crate::show::Reporter;
 
@@ -33,7 +33,7 @@ pub(crate) struct ClusterInput {
 
 impl ClusterInput {
     /// Reads the document, and prints all validation errors.
-    pub(crate) fn read(path: Option<&Path>, show: &Reporter) -> Result<Self, Stop> {
+    pub(crate) fn read(path: Option<&Path>, show: &Reporter) -> Result<Self, ExitReason> {
         let (file, text) = match path {
             None => (
                 "examples/cluster.yaml".to_owned(),
@@ -42,7 +42,7 @@ impl ClusterInput {
             Some(path) => {
                 let file = path.display().to_string();
                 let text = std::fs::read_to_string(path)
-                    .map_err(|error| Stop::Usage(format!("cannot read {file}: {error}")))?;
+                    .map_err(|error| ExitReason::Usage(format!("cannot read {file}: {error}")))?;
                 (file, text)
             }
         };
@@ -54,10 +54,10 @@ impl ClusterInput {
             }),
             Err(error) => {
                 let error = error.in_file(&file);
-                show.document_errors(&error);
+                show.print_document_errors(&error);
                 let count = error.findings().len();
                 let s = if count == 1 { "" } else { "s" };
-                Err(Stop::Usage(format!("{file} has {count} error{s}")))
+                Err(ExitReason::Usage(format!("{file} has {count} error{s}")))
             }
         }
     }
@@ -67,10 +67,10 @@ impl ClusterInput {
     }
 
     /// Returns the document with the next version of its cluster profile, or `None` if there is no newer version.
-    pub(crate) async fn next_version(
+    pub(crate) async fn with_next_profile_version(
         &self,
         servers: &Servers,
-    ) -> Result<Option<ClusterDocument>, Stop> {
+    ) -> Result<Option<ClusterDocument>, ExitReason> {
         let Some(wanted) = &self.document.cluster_profile else {
             return Ok(None);
         };
@@ -141,14 +141,14 @@ pub(crate) async fn run_demo(
     servers: &Servers,
     input: &ClusterInput,
     show: &Reporter,
-) -> Result<(), Stop> {
+) -> Result<(), ExitReason> {
     let story = Demo {
         servers,
         show,
         created: Mutex::new(Created::default()),
     };
     let (started, started_ms) = (Instant::now(), servers.now_ms());
-    let result = story.all(input).await;
+    let result = story.run_all_stages(input).await;
     show.clear_progress();
     match result {
         Ok(()) => {
@@ -159,8 +159,8 @@ pub(crate) async fn run_demo(
                 }
                 None => String::new(),
             };
-            show.blank_line();
-            show.success(
+            show.print_blank_line();
+            show.print_success(
                 "finished",
                 &format!(
                     "Done in {:.0} s{simulated}.",
@@ -169,14 +169,14 @@ pub(crate) async fn run_demo(
             );
             Ok(())
         }
-        Err(Stop::Interrupted) => {
+        Err(ExitReason::Interrupted) => {
             story.report_remaining_resources("Stopped").await;
-            Err(Stop::Interrupted)
+            Err(ExitReason::Interrupted)
         }
-        Err(Stop::Failed(error)) => {
-            show.failed(&error);
+        Err(ExitReason::Failed(error)) => {
+            show.print_operation_error(&error);
             story.report_remaining_resources("Failed").await;
-            Err(Stop::AlreadyReported)
+            Err(ExitReason::AlreadyReported)
         }
         Err(stop) => Err(stop),
     }
@@ -187,8 +187,8 @@ pub(crate) async fn print_inputs(
     servers: &Servers,
     input: &ClusterInput,
     show: &Reporter,
-) -> Result<(), Stop> {
-    show.stage_heading(1, "Input");
+) -> Result<(), ExitReason> {
+    show.print_stage_heading(1, "Input");
     let addresses = &servers.addresses;
     let project = addresses
         .project
@@ -196,17 +196,17 @@ pub(crate) async fn print_inputs(
         .map(|project| format!(", project {project}"))
         .unwrap_or_default();
     if servers.testbed.is_some() {
-        show.fact(
+        show.print_labelled_value(
             "servers",
             &format!("simulated, at {} times real time", servers.speed),
         );
     } else {
-        show.fact("servers", "REAL, from the environment variables");
+        show.print_labelled_value("servers", "REAL, from the environment variables");
     }
-    show.fact("MAAS", &addresses.maas_url);
-    show.fact("Palette", &format!("{}{project}", addresses.palette_url));
+    show.print_labelled_value("MAAS", &addresses.maas_url);
+    show.print_labelled_value("Palette", &format!("{}{project}", addresses.palette_url));
     if servers.testbed.is_some() {
-        show.fact("machines", &inventory(servers).await?);
+        show.print_labelled_value("machines", &summarize_inventory(servers).await?);
     }
     let document = &input.document;
     let mut pools = vec![format!("control plane {}", document.control_plane.size)];
@@ -216,7 +216,7 @@ pub(crate) async fn print_inputs(
             .iter()
             .map(|pool| format!("{} {}", pool.name, pool.size)),
     );
-    show.fact(
+    show.print_labelled_value(
         "document",
         &format!(
             "{}: cluster {}, {}",
@@ -229,7 +229,7 @@ pub(crate) async fn print_inputs(
 }
 
 /// Summarizes the machines of the simulated region.
-async fn inventory(servers: &Servers) -> Result<String, Stop> {
+async fn summarize_inventory(servers: &Servers) -> Result<String, ExitReason> {
     #[derive(Deserialize)]
     struct Brief {
         status_name: String,
@@ -252,18 +252,18 @@ async fn inventory(servers: &Servers) -> Result<String, Stop> {
 }
 
 /// Stage 2: runs the preflight checks.
-pub(crate) async fn preflight(
+pub(crate) async fn run_preflight(
     servers: &Servers,
     input: &ClusterInput,
     show: &Reporter,
-) -> Result<(), Stop> {
-    show.stage_heading(2, "Preflight");
+) -> Result<(), ExitReason> {
+    show.print_stage_heading(2, "Preflight");
     let preflight = servers
         .driver
         .preflight(&input.document, &input.positions)
         .await;
     for check in &preflight.checks {
-        show.check(check, &input.file);
+        show.print_preflight_check(check, &input.file);
     }
     if preflight.ok {
         return Ok(());
@@ -279,7 +279,7 @@ pub(crate) async fn preflight(
         found = format!("{found} and {}", counted(warnings.len(), "warning"));
     }
     show.print_error(&format!("the preflight found {found}; nothing was changed"));
-    Err(Stop::AlreadyReported)
+    Err(ExitReason::AlreadyReported)
 }
 
 /// Describes the order and strategy of the pools' rolling updates.
@@ -330,45 +330,45 @@ struct Demo<'a> {
 }
 
 impl Demo<'_> {
-    async fn all(&self, input: &ClusterInput) -> Result<(), Stop> {
+    async fn run_all_stages(&self, input: &ClusterInput) -> Result<(), ExitReason> {
         self.servers
             .interrupt
             .run_cancellable(print_inputs(self.servers, input, self.show))
             .await?;
         self.servers
             .interrupt
-            .run_cancellable(preflight(self.servers, input, self.show))
+            .run_cancellable(run_preflight(self.servers, input, self.show))
             .await?;
-        self.create(input).await?;
-        self.upgrade(input).await?;
-        self.delete(input).await
+        self.run_create_stage(input).await?;
+        self.run_upgrade_stage(input).await?;
+        self.run_delete_stage(input).await
     }
 
-    async fn create(&self, input: &ClusterInput) -> Result<(), Stop> {
-        self.show.stage_heading(3, "Create");
+    async fn run_create_stage(&self, input: &ClusterInput) -> Result<(), ExitReason> {
+        self.show.print_stage_heading(3, "Create");
         let operation = self
             .servers
             .driver
             .create(&input.document, &input.positions);
-        let cluster = self.watch(operation, None).await?;
+        let cluster = self.follow_operation(operation, None).await?;
         let text = format!(
             "{} is running and healthy after {}",
             cluster.name,
             duration_text(cluster.duration_s)
         );
-        self.show.success("created", &text);
+        self.show.print_success("created", &text);
         Ok(())
     }
 
-    async fn upgrade(&self, input: &ClusterInput) -> Result<(), Stop> {
-        self.show.stage_heading(4, "Plan and upgrade");
+    async fn run_upgrade_stage(&self, input: &ClusterInput) -> Result<(), ExitReason> {
+        self.show.print_stage_heading(4, "Plan and upgrade");
         let Some(next) = self
             .servers
             .interrupt
-            .run_cancellable(input.next_version(self.servers))
+            .run_cancellable(input.with_next_profile_version(self.servers))
             .await?
         else {
-            self.show.fact(
+            self.show.print_labelled_value(
                 "upgrade",
                 "skipped, because the profile has no newer version",
             );
@@ -381,48 +381,49 @@ impl Demo<'_> {
             .run_cancellable(async { Ok(driver.preview(&next).await?) })
             .await?;
         for change in &preview.changes {
-            self.show.fact("change", &change.to_string());
+            self.show
+                .print_labelled_value("change", &change.to_string());
         }
         if !preview.changes.is_empty() {
             self.show
-                .fact("order", &describe_update_order(&next, &preview.plan));
+                .print_labelled_value("order", &describe_update_order(&next, &preview.plan));
         }
         let words = self.servers.driver.describe_plan(&preview.plan);
         let words = self
             .servers
             .interrupt
-            .run_cancellable(async { words.await.map_err(Stop::from) })
+            .run_cancellable(async { words.await.map_err(ExitReason::from) })
             .await?;
-        self.show.plan(&preview.plan, &words);
-        self.show.blank_line();
+        self.show.print_plan(&preview.plan, &words);
+        self.show.print_blank_line();
         if self.servers.should_prompt && preview.needs_approval {
             let nodes = preview.replaces.join(", ");
             let question = format!("Palette will replace the nodes {nodes}. Approve?");
             if !self
                 .servers
                 .interrupt
-                .run_cancellable(crate::ask(&question))
+                .run_cancellable(crate::prompt_yes_no(&question))
                 .await?
             {
                 self.show
-                    .fact("upgrade", "skipped, because it was not approved");
+                    .print_labelled_value("upgrade", "skipped, because it was not approved");
                 return Ok(());
             }
         }
         let operation = driver.update(&next, &UpdateOptions::new().approve_repave(true));
-        let updated = self.watch(operation, None).await?;
-        self.show.comparison(&updated.comparison);
+        let updated = self.follow_operation(operation, None).await?;
+        self.show.print_plan_comparison(&updated.comparison);
         Ok(())
     }
 
-    async fn delete(&self, input: &ClusterInput) -> Result<(), Stop> {
-        self.show.stage_heading(5, "Delete");
+    async fn run_delete_stage(&self, input: &ClusterInput) -> Result<(), ExitReason> {
+        self.show.print_stage_heading(5, "Delete");
         let operation = self.servers.driver.delete(input.name());
         // Try a force delete only on the demo's own simulator.
         let forced = self.servers.testbed.as_ref().map(|_| input.name());
-        let gone = self.watch(operation, forced).await?;
+        let gone = self.follow_operation(operation, forced).await?;
         for machine in &gone.machines {
-            self.show.detail(
+            self.show.print_json_only_value(
                 "machine",
                 &format!(
                     "{} ({}) is {}",
@@ -431,7 +432,8 @@ impl Demo<'_> {
             );
         }
         for name in &gone.dns_names {
-            self.show.fact("left in MAAS", &name.to_string());
+            self.show
+                .print_labelled_value("left in MAAS", &name.to_string());
         }
         let mut left: Vec<String> = gone.leftovers.iter().map(ToString::to_string).collect();
         if let Some(testbed) = &self.servers.testbed {
@@ -447,22 +449,22 @@ impl Demo<'_> {
                 "The cluster is deleted, and all {} machines are released.",
                 gone.machines.len()
             );
-            self.show.success("leftovers", &text);
+            self.show.print_success("leftovers", &text);
             return Ok(());
         }
         for left in left {
-            self.show.failure("leftover", &left);
+            self.show.print_nonfatal_problem("leftover", &left);
         }
-        Err(Stop::AlreadyReported)
+        Err(ExitReason::AlreadyReported)
     }
 
     /// Prints an operation's events until it ends. If `forced` names a cluster, also demonstrates that an early force
     /// delete is rejected.
-    async fn watch<T>(
+    async fn follow_operation<T>(
         &self,
         mut operation: Operation<T>,
         mut forced: Option<&str>,
-    ) -> Result<T, Stop> {
+    ) -> Result<T, ExitReason> {
         let started_ms = self.servers.now_ms();
         self.show.start_progress(started_ms);
         // At full speed, the simulator would finish the deletion before the force delete is tried.
@@ -477,12 +479,12 @@ impl Demo<'_> {
                 event = operation.next() => event,
                 () = self.servers.interrupt.wait() => {
                     self.track_resources(&mut listed, operation.created());
-                    return Err(Stop::Interrupted);
+                    return Err(ExitReason::Interrupted);
                 }
             };
             self.track_resources(&mut listed, operation.created());
             let Some(event) = event else { break };
-            self.show.event(&event);
+            self.show.print_event(&event);
             match &event.kind {
                 EventKind::State { state, .. } if state == "Deleting" => {
                     drop(held.take());
@@ -504,7 +506,7 @@ impl Demo<'_> {
         Ok(operation.finish().await?)
     }
 
-    async fn try_early_force_delete(&self, name: &str) -> Result<(), Stop> {
+    async fn try_early_force_delete(&self, name: &str) -> Result<(), ExitReason> {
         let attempt = self
             .servers
             .driver
@@ -516,7 +518,7 @@ impl Demo<'_> {
             .await?
         {
             Err(error) if error.code() == "E_FORCE_TOO_EARLY" => {
-                self.show.refused(&error);
+                self.show.print_force_delete_rejection(&error);
                 Ok(())
             }
             // The deletion finished before the force delete arrived.
@@ -538,7 +540,7 @@ impl Demo<'_> {
                 Ok(())
             }
             Err(error) => Err(error.into()),
-            Ok(_) => Err(Stop::Failed(sdk_transport::Error::new(
+            Ok(_) => Err(ExitReason::Failed(sdk_transport::Error::new(
                 ErrorKind::Internal,
                 "an early force delete was unexpectedly accepted",
             ))),
@@ -588,14 +590,15 @@ impl Demo<'_> {
             ),
         };
         if exists.is_empty() {
-            self.show.headline(&format!("{why}. Nothing was created."));
+            self.show
+                .print_headline(&format!("{why}. Nothing was created."));
             return;
         }
         self.show
-            .headline(&format!("{why}. These resources remain{doubt}:"));
-        self.show.created(&exists);
+            .print_headline(&format!("{why}. These resources remain{doubt}:"));
+        self.show.print_created_resources(&exists);
         if self.servers.testbed.is_some() {
-            self.show.fact("note", "the simulator stops with this demo; on a real MAAS and Palette, these resources would remain");
+            self.show.print_labelled_value("note", "the simulator stops with this demo; on a real MAAS and Palette, these resources would remain");
         }
     }
 }

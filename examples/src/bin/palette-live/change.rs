@@ -15,7 +15,7 @@ use palette_client::{Client, ClusterState, Error, ErrorKind};
 use crate::record::Recorder;
 
 /// Temporary node label.
-const LABEL: &str = "palette-maas-live";
+const TEST_NODE_LABEL: &str = "palette-maas-live";
 
 /// The cluster under test, and the test options.
 pub(crate) struct ChangeTest {
@@ -45,7 +45,7 @@ struct Step {
 type Interrupt = Pin<Box<dyn Future<Output = ()> + Send>>;
 
 /// Installs the Ctrl-C handler immediately. After this call, Ctrl-C no longer terminates the process.
-fn listen() -> Interrupt {
+fn install_ctrl_c_handler() -> Interrupt {
     let mut interrupt: Interrupt = Box::pin(tokio::signal::ctrl_c().map(drop).fuse());
     // The first poll installs the handler.
     let _ = interrupt.as_mut().now_or_never();
@@ -66,16 +66,22 @@ async fn run_cancellable<T>(
 impl ChangeTest {
     /// Applies the changes in order, and restores the cluster even after a failure. Returns `false` after Ctrl-C.
     pub(crate) async fn run(&self, table: &mut Calls) -> bool {
-        let Some(before) = table.make("cluster.describe", self.before()).await else {
+        let Some(before) = table
+            .make("cluster.describe", self.read_original_state())
+            .await
+        else {
             return true;
         };
-        let mut interrupt = listen();
+        let mut interrupt = install_ctrl_c_handler();
         let mut stopped: Option<ErrorKind> = None;
-        for step in before.steps(self.may_replace_nodes) {
+        for step in before.build_steps(self.may_replace_nodes) {
             println!("{}", step.about);
             let change = async {
-                let changed =
-                    run_cancellable(&mut interrupt, self.change(&before.uid, &step)).await;
+                let changed = run_cancellable(
+                    &mut interrupt,
+                    self.apply_and_record_step(&before.uid, &step),
+                )
+                .await;
                 changed.inspect_err(|error| stopped = Some(error.kind()))
             };
             if table.make(step.name, change).await.is_none() {
@@ -86,7 +92,7 @@ impl ChangeTest {
             return true;
         };
         let name = &self.cluster;
-        let mut interrupt = listen();
+        let mut interrupt = install_ctrl_c_handler();
         println!("restoring {name}; press Ctrl-C to keep its current state");
         let restore = run_cancellable(&mut interrupt, self.restore(&before));
         if table.make("restore", restore).await.is_none() {
@@ -101,11 +107,11 @@ impl ChangeTest {
     async fn restore(&self, before: &OriginalState) -> Result<UpdatedCluster, Error> {
         // Palette may still process a cancelled request.
         self.palette.clock().sleep(Duration::from_secs(10)).await;
-        self.update(&before.uid, &before.document).await
+        self.apply_document(&before.uid, &before.document).await
     }
 
     /// Reads the cluster's current state. Fails if the cluster cannot be safely changed and restored.
-    async fn before(&self) -> Result<OriginalState, Error> {
+    async fn read_original_state(&self) -> Result<OriginalState, Error> {
         let refused = |why: &str| Error::invalid_input(format!("{} {why}", self.cluster));
         let found = self.palette.clusters().find(&self.cluster).await?;
         let gateways = self.palette.gateways().list().await?;
@@ -135,7 +141,7 @@ impl ChangeTest {
         })
     }
 
-    async fn change(&self, uid: &str, step: &Step) -> Result<UpdatedCluster, Error> {
+    async fn apply_and_record_step(&self, uid: &str, step: &Step) -> Result<UpdatedCluster, Error> {
         let preview = self.driver.preview(&step.document).await?;
         if !self.may_replace_nodes && (preview.needs_approval || !preview.replaces.is_empty()) {
             let message = format!(
@@ -144,19 +150,20 @@ impl ChangeTest {
             return Err(Error::refused(APPROVAL_NEEDED, message));
         }
         let Some(file) = self.recording_path(step) else {
-            return self.update(uid, &step.document).await;
+            return self.apply_document(uid, &step.document).await;
         };
-        let mut recorder = Recorder::begin(&self.palette, uid, Some(file), step.about).await?;
+        let mut recorder =
+            Recorder::start_recording(&self.palette, uid, Some(file), step.about).await?;
         let updated = {
-            let update = pin!(self.update(uid, &step.document));
-            let recording = pin!(recorder.follow(|_| ()));
+            let update = pin!(self.apply_document(uid, &step.document));
+            let recording = pin!(recorder.poll_until_deleted(|_| ()));
             match select(update, recording).await {
                 Either::Left((updated, _)) => updated?,
                 // The cluster was deleted. The update reports that error.
                 Either::Right(((), update)) => update.await?,
             }
         };
-        recorder.finish().await?;
+        recorder.poll_until_settled().await?;
         Ok(updated)
     }
 
@@ -170,7 +177,11 @@ impl ChangeTest {
     }
 
     /// Applies the document to the cluster, and prints the events.
-    async fn update(&self, uid: &str, document: &ClusterDocument) -> Result<UpdatedCluster, Error> {
+    async fn apply_document(
+        &self,
+        uid: &str,
+        document: &ClusterDocument,
+    ) -> Result<UpdatedCluster, Error> {
         let found = self.palette.clusters().find(&self.cluster).await?;
         if found.metadata.uid != uid {
             let message = format!("{} was deleted and recreated during the test", self.cluster);
@@ -191,7 +202,7 @@ impl ChangeTest {
 
 impl OriginalState {
     /// Returns the changes in order. The last change restores the original document.
-    fn steps(&self, may_replace_nodes: bool) -> Vec<Step> {
+    fn build_steps(&self, may_replace_nodes: bool) -> Vec<Step> {
         let changed = |from: &ClusterDocument, change: &dyn Fn(&mut WorkerPoolDocument)| {
             let mut document = from.clone();
             change(&mut document.workers[self.pool]);
@@ -199,7 +210,8 @@ impl OriginalState {
         };
         let grown = changed(&self.document, &|pool| pool.size += 1);
         let labelled = changed(&grown, &|pool| {
-            pool.labels.insert(LABEL.to_owned(), "true".to_owned());
+            pool.labels
+                .insert(TEST_NODE_LABEL.to_owned(), "true".to_owned());
         });
         // Palette replaces nodes after any constraint change, even if the current machines still match.
         let replaced = changed(&labelled, &|pool| {
@@ -248,7 +260,7 @@ impl OriginalState {
     fn describe_settings(&self) -> String {
         let pool = &self.document.workers[self.pool];
         format!(
-            "the pool {} had size {}, required {} MiB of memory, and its nodes had no label {LABEL}",
+            "the pool {} had size {}, required {} MiB of memory, and its nodes had no label {TEST_NODE_LABEL}",
             pool.name, pool.size, pool.machines.min_memory_mib
         )
     }

@@ -38,7 +38,7 @@ struct Arguments {
 }
 
 /// Prefixes an error with its subject.
-fn with_subject(subject: &str, error: &Error) -> Error {
+fn prefix_error(subject: &str, error: &Error) -> Error {
     let named = Error::invalid_input(format!("{subject}: {}", error.message()));
     match error.hint() {
         Some(hint) => named.with_hint(hint),
@@ -47,33 +47,37 @@ fn with_subject(subject: &str, error: &Error) -> Error {
 }
 
 /// Creates the Palette client, and a MAAS client if a cluster will be changed.
-fn clients(arguments: &Arguments) -> Result<(Client, Option<maas_client::Client>), Error> {
+fn build_clients(arguments: &Arguments) -> Result<(Client, Option<maas_client::Client>), Error> {
     let palette = ClientBuilder::from_env()?.build();
     let palette =
-        palette.map_err(|error| with_subject("PALETTE_URL or PALETTE_API_KEY", &error))?;
+        palette.map_err(|error| prefix_error("PALETTE_URL or PALETTE_API_KEY", &error))?;
     if arguments.cluster.is_none() {
         return Ok((palette, None));
     }
     let maas = maas_client::Client::from_env();
-    let maas = maas.map_err(|error| with_subject("--cluster also needs MAAS", &error))?;
+    let maas = maas.map_err(|error| prefix_error("--cluster also needs MAAS", &error))?;
     Ok((palette, Some(maas)))
 }
 
 /// Records a cluster until Ctrl-C, or until it is deleted.
-async fn watch(palette: &Client, name: &str, record: Option<PathBuf>) -> Result<(), Error> {
+async fn record_cluster(
+    palette: &Client,
+    name: &str,
+    record: Option<PathBuf>,
+) -> Result<(), Error> {
     let uid = palette.clusters().find(name).await?.metadata.uid;
     let about = "What happened to the nodes of a cluster that Palette manages.";
-    let mut recorder = Recorder::begin(palette, &uid, record, about).await?;
+    let mut recorder = Recorder::start_recording(palette, &uid, record, about).await?;
     println!("recording {name} until Ctrl-C; change the cluster now");
     tokio::select! {
-        () = recorder.follow(|line| println!("{line}")) => println!("{name} is deleted"),
+        () = recorder.poll_until_deleted(|line| println!("{line}")) => println!("{name} is deleted"),
         _ = tokio::signal::ctrl_c() => {}
     }
     Ok(())
 }
 
 /// Runs the requested changes or recording. Returns `false` after Ctrl-C.
-async fn change_or_watch(
+async fn change_or_record_cluster(
     arguments: Arguments,
     palette: Client,
     maas: Option<maas_client::Client>,
@@ -90,7 +94,7 @@ async fn change_or_watch(
         return trial.run(table).await;
     }
     if let Some(name) = &arguments.watch {
-        let watched = watch(&palette, name, arguments.record);
+        let watched = record_cluster(&palette, name, arguments.record);
         table.make("watch", watched).await;
     }
     true
@@ -99,7 +103,7 @@ async fn change_or_watch(
 #[tokio::main]
 async fn main() -> ExitCode {
     let arguments = Arguments::parse();
-    let (palette, maas) = match clients(&arguments) {
+    let (palette, maas) = match build_clients(&arguments) {
         Ok(clients) => clients,
         Err(error) => {
             eprintln!("{error}");
@@ -114,7 +118,8 @@ async fn main() -> ExitCode {
         println!("finished testing the cluster {cluster}");
     }
     let is_found = read.is_some() || name.is_none() && !table.is_cut_off();
-    let is_finished = !is_found || change_or_watch(arguments, palette, maas, &mut table).await;
+    let is_finished =
+        !is_found || change_or_record_cluster(arguments, palette, maas, &mut table).await;
     let all_succeeded = examples::end(&table);
     match is_finished {
         true => ExitCode::from(u8::from(!all_succeeded)),

@@ -12,7 +12,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 /// Poll interval: shorter than any machine phase, and well within Palette's rate limits.
-const INTERVAL: Duration = Duration::from_secs(10);
+const POLL_INTERVAL: Duration = Duration::from_secs(10);
 /// Maximum number of polls for nodes to settle after a change (ten minutes).
 const MAX_SETTLE_POLLS: u32 = 60;
 /// The control plane's pool name in recordings.
@@ -69,7 +69,7 @@ struct PhaseChanges {
 
 impl PhaseChanges {
     /// Records a machine's new phase, and the preceding phase if polling missed it.
-    fn add(&mut self, what: Phase, before: &ObservedMachine) {
+    fn record_phase(&mut self, what: Phase, before: &ObservedMachine) {
         let missed = match what {
             Phase::Failed | Phase::Ready | Phase::Cordoned => Phase::Deploying,
             Phase::Gone => Phase::Deleting,
@@ -81,7 +81,7 @@ impl PhaseChanges {
         self.seen.push((what, before.clone()));
     }
 
-    fn in_order(mut self) -> Vec<(Phase, ObservedMachine)> {
+    fn into_sorted_events(mut self) -> Vec<(Phase, ObservedMachine)> {
         let place = |(what, _): &(Phase, ObservedMachine)| {
             SIMULTANEOUS_EVENT_ORDER.iter().position(|it| it == what)
         };
@@ -125,7 +125,7 @@ pub(crate) struct Recorder {
 
 impl Recorder {
     /// Captures the cluster's initial state, and writes it to `file` if given.
-    pub(crate) async fn begin(
+    pub(crate) async fn start_recording(
         palette: &Client,
         cluster_uid: &str,
         file: Option<PathBuf>,
@@ -150,20 +150,20 @@ impl Recorder {
             now: DesiredState::default(),
             events: Vec::new(),
         };
-        recorder.poll().await?;
+        recorder.poll_events().await?;
         recorder.events.clear();
         recorder.start.clone_from(&recorder.machine_counts);
         recorder.before.clone_from(&recorder.now);
-        recorder.write()?;
+        recorder.write_recording()?;
         Ok(recorder)
     }
 
     /// Polls until the cluster is deleted. Calls `on_event` with a readable line for each event.
-    pub(crate) async fn follow(&mut self, mut on_event: impl FnMut(String)) {
+    pub(crate) async fn poll_until_deleted(&mut self, mut on_event: impl FnMut(String)) {
         while !self.now.is_deleted {
-            self.palette.clock().sleep(INTERVAL).await;
-            let polled = self.poll().await;
-            match polled.and_then(|lines| self.write().map(|()| lines)) {
+            self.palette.clock().sleep(POLL_INTERVAL).await;
+            let polled = self.poll_events().await;
+            match polled.and_then(|lines| self.write_recording().map(|()| lines)) {
                 Ok(lines) => lines.into_iter().for_each(&mut on_event),
                 Err(error) => println!("! {error}; trying again"),
             }
@@ -175,21 +175,21 @@ impl Recorder {
     /// # Errors
     ///
     /// Fails if the recording cannot be written.
-    pub(crate) async fn finish(&mut self) -> Result<(), Error> {
+    pub(crate) async fn poll_until_settled(&mut self) -> Result<(), Error> {
         for _ in 0..MAX_SETTLE_POLLS {
-            let is_read = self.poll().await.is_ok();
+            let is_read = self.poll_events().await.is_ok();
             let mut machines = self.machines.values();
             if is_read && machines.all(|seen| matches!(seen.what, Phase::Ready | Phase::Cordoned)) {
                 break;
             }
-            self.palette.clock().sleep(INTERVAL).await;
+            self.palette.clock().sleep(POLL_INTERVAL).await;
         }
-        self.write()
+        self.write_recording()
     }
 
     /// Records the events since the last poll, and returns them as readable lines. A failed poll records nothing.
-    async fn poll(&mut self) -> Result<Vec<String>, Error> {
-        let (desired, machines) = self.read().await?;
+    async fn poll_events(&mut self) -> Result<Vec<String>, Error> {
+        let (desired, machines) = self.fetch_cluster_state().await?;
         let t_ms = self.palette.clock().now().as_millisecond() - self.started_ms;
         self.now = desired;
         let exists = |uid: &str| machines.iter().any(|(_, it)| it.metadata.uid == uid);
@@ -197,7 +197,7 @@ impl Recorder {
         self.machines.retain(|uid, seen| {
             let stays = exists(uid);
             if !stays {
-                phase_changes.add(Phase::Gone, seen);
+                phase_changes.record_phase(Phase::Gone, seen);
             }
             stays
         });
@@ -229,11 +229,11 @@ impl Recorder {
             seen.hostname = machine.spec.hostname;
             // Recordings ignore nodes that are temporarily not ready.
             if what > seen.what || (seen.what, what) == (Phase::Failed, Phase::Deploying) {
-                phase_changes.add(what, seen);
+                phase_changes.record_phase(what, seen);
                 seen.what = what;
             }
         }
-        let phase_changes = phase_changes.in_order();
+        let phase_changes = phase_changes.into_sorted_events();
         let lines = phase_changes.iter().map(|(what, seen)| {
             let seconds = t_ms / 1000;
             let (name, hostname) = (&seen.name, &seen.hostname);
@@ -251,7 +251,7 @@ impl Recorder {
     }
 
     /// Returns the cluster's desired state, and each pool's machines, oldest first.
-    async fn read(&self) -> Result<(DesiredState, Vec<(String, Machine)>), Error> {
+    async fn fetch_cluster_state(&self) -> Result<(DesiredState, Vec<(String, Machine)>), Error> {
         let cluster = ignore_not_found(self.palette.cluster(&self.cluster_uid).get().await)?;
         let cluster = cluster.filter(|it| it.state() != Some(&ClusterState::Deleted));
         let Some(cluster) = cluster else {
@@ -272,7 +272,9 @@ impl Recorder {
         for pool in &pools {
             let listed = config.node_pool(&pool.name);
             // A pool can be deleted between listing the pools and listing its machines.
-            let listed = ignore_not_found(all(listed.machines(&MachineFilter::default())).await)?;
+            let listed = ignore_not_found(
+                collect_all_pages(listed.machines(&MachineFilter::default())).await,
+            )?;
             let mut listed = listed.unwrap_or_default();
             listed.retain(|it| it.status.instance_state != Some(MachineState::Deleted));
             listed.sort_by_key(|machine| machine.metadata.creation_timestamp);
@@ -303,7 +305,7 @@ impl Recorder {
         name
     }
 
-    fn write(&mut self) -> Result<(), Error> {
+    fn write_recording(&mut self) -> Result<(), Error> {
         let Some(file) = self.file.clone() else {
             return Ok(());
         };
@@ -317,23 +319,23 @@ impl Recorder {
             .map(|event| event.map(|event| format!("\n  {event}")))
             .collect::<Result<_, _>>()
             .map_err(|error| Error::invalid_input(error.to_string()))?;
-        let sizes = self.sizes();
+        let sizes = self.initial_pool_sizes();
         let mut workers = sizes.clone();
         let control_plane = workers.remove(CONTROL_PLANE);
         let text = format!(
             "{{\n\"about\": {},\n\"start\": {},\n\"change\": {},\n\"events\": [{}],\n\"result\": {}\n}}\n",
             json!(self.about),
             json!({"control_plane": control_plane, "pools": workers}),
-            json!(self.change()),
+            json!(self.describe_cluster_change()),
             events.join(","),
-            self.result(&sizes),
+            self.summary_counts(&sizes),
         );
         std::fs::write(&file, text)
             .map_err(|error| Error::invalid_input(format!("{}: {error}", file.display())))
     }
 
     /// Returns the initial size of each pool, which is 0 for pools that were added later.
-    fn sizes(&self) -> BTreeMap<&str, u32> {
+    fn initial_pool_sizes(&self) -> BTreeMap<&str, u32> {
         let pools = self.pools.values().map(String::as_str);
         let pools = pools.chain([CONTROL_PLANE]);
         pools
@@ -342,7 +344,7 @@ impl Recorder {
     }
 
     /// Returns the summary counts that tests use to compare recordings.
-    fn result(&self, start: &BTreeMap<&str, u32>) -> Value {
+    fn summary_counts(&self, start: &BTreeMap<&str, u32>) -> Value {
         let mut current = start.clone();
         let names = |(pool, size): (&&str, &u32)| -> BTreeSet<String> {
             (1..=*size)
@@ -385,7 +387,7 @@ impl Recorder {
     }
 
     /// Describes the changes to the desired state, and each pool's update strategy.
-    fn change(&self) -> String {
+    fn describe_cluster_change(&self) -> String {
         let mut changes = Vec::new();
         if self.now.is_deleted {
             changes.push("the cluster is deleted".to_owned());
@@ -397,7 +399,9 @@ impl Recorder {
             let find =
                 |desired: &DesiredState| desired.pools.iter().find(|it| it.name == *pool).cloned();
             changes.push(match (find(&self.before), find(&self.now)) {
-                (Some(before), Some(now)) => format!("{name}: {}", difference(&before, &now)),
+                (Some(before), Some(now)) => {
+                    format!("{name}: {}", describe_pool_change(&before, &now))
+                }
                 (None, Some(now)) => format!("{name}: new, size {}", now.size),
                 _ => format!("{name}: removed"),
             });
@@ -412,7 +416,7 @@ fn machine_name(pool: &str, number: u32) -> String {
 }
 
 /// Describes a pool's changes and its update strategy.
-fn difference(before: &NodePool, now: &NodePool) -> String {
+fn describe_pool_change(before: &NodePool, now: &NodePool) -> String {
     let machines = |pool: &NodePool| {
         let pool = pool.to_options();
         let least = (pool.min_cpu, pool.min_memory_mib, pool.min_disk_gib);
@@ -458,7 +462,7 @@ fn phase_of(machine: &Machine) -> Phase {
 }
 
 /// Collects all items of a list. Fails if any item cannot be decoded.
-async fn all<T: Send + 'static>(pager: Pager<T>) -> Result<Vec<T>, Error> {
+async fn collect_all_pages<T: Send + 'static>(pager: Pager<T>) -> Result<Vec<T>, Error> {
     pager.collect_all().await?.complete()
 }
 

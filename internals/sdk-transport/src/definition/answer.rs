@@ -45,23 +45,26 @@ impl Answer {
     /// # Errors
     /// [`Internal`](ErrorKind::Internal) if the value cannot be serialized.
     pub fn of<T: Serialize + ?Sized>(value: &T) -> Result<Self, Error> {
-        text(value).map(Self::Value)
+        to_json_text(value).map(Self::Value)
     }
 }
 
-fn text<T: Serialize + ?Sized>(value: &T) -> Result<String, Error> {
+fn to_json_text<T: Serialize + ?Sized>(value: &T) -> Result<String, Error> {
     let failed = |error: String| Error::new(ErrorKind::Internal, error);
     let mut text = Vec::with_capacity(128);
     value
-        .serialize(&mut Serializer::with_formatter(&mut text, WholeNumbers))
+        .serialize(&mut Serializer::with_formatter(
+            &mut text,
+            WholeNumberFormatter,
+        ))
         .map_err(|error| failed(error.to_string()))?;
     String::from_utf8(text).map_err(|error| failed(error.to_string()))
 }
 
 /// Writes 700000.0 as `700000`, like [`normal`](super::normal()), so that every call serializes an object identically.
-struct WholeNumbers;
+struct WholeNumberFormatter;
 
-impl Formatter for WholeNumbers {
+impl Formatter for WholeNumberFormatter {
     fn write_f64<W: io::Write + ?Sized>(&mut self, to: &mut W, value: f64) -> io::Result<()> {
         match to_integer(value) {
             Some(to_integer) => CompactFormatter.write_i64(to, to_integer),
@@ -143,7 +146,7 @@ impl<T: Serialize> Answered for Page<T> {
         let (mut items, mut unreadable) = (Vec::new(), Vec::new());
         for item in self.items {
             match item {
-                Ok(item) => items.push(text(&item)?.into_boxed_str()),
+                Ok(item) => items.push(to_json_text(&item)?.into_boxed_str()),
                 Err(error) => unreadable.push(error),
             }
         }
@@ -161,7 +164,7 @@ impl<T: Serialize> Answered for List<T> {
             unreadable: self.take_unreadable(),
             items: self
                 .iter()
-                .map(|item| text(item).map(String::into_boxed_str))
+                .map(|item| to_json_text(item).map(String::into_boxed_str))
                 .collect::<Result<_, _>>()?,
             next: None,
         })

@@ -6,7 +6,7 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use jiff::Timestamp;
 use serde_json::{Map, Value, json};
 
-use super::{Record, model::Set};
+use super::{Record, model::SetOptionFn};
 use crate::{Error, Patch, Secret, Suggestion, WaitOptions, WaitProgress, message};
 
 /// A callback that runs after each poll of a wait.
@@ -299,7 +299,7 @@ pub fn take_options<T: super::Options>(args: &mut CallArgs) -> Result<T, Error> 
     Ok(options)
 }
 
-fn take_fields(args: &mut CallArgs, record: &Record, set: Set<'_>) -> Result<(), Error> {
+fn take_fields(args: &mut CallArgs, record: &Record, set: SetOptionFn<'_>) -> Result<(), Error> {
     let fields = record
         .fields
         .iter()

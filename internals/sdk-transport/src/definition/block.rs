@@ -200,7 +200,7 @@ pub trait Api: Clone + Send + Sync + 'static {
 
     /// Returns the handle's cache of resolved names.
     fn remembered(&self) -> &NameCache {
-        const { &NameCache::nothing() }
+        const { &NameCache::disabled() }
     }
 
     /// Looks up objects by name. Returns `None` to fall back to listing all objects of the type.
@@ -265,8 +265,8 @@ pub async fn invoke<A: Api>(client: A, name: &str, mut given: CallArgs) -> Resul
         Some(by_hand) => {
             resolve(&client, definition, &mut given).await?;
             definition
-                .check(keys.iter(), &given)
-                .and_then(|()| definition.refer(&mut given))
+                .validate_arguments(keys.iter(), &given)
+                .and_then(|()| definition.replace_objects_with_keys(&mut given))
                 .map_err(|error| error.with_operation(definition.name))?;
             by_hand(client, given).await
         }

@@ -15,7 +15,7 @@ use serde_json::Value;
 
 use super::{
     Record,
-    model::{Name, single_field_object},
+    model::{BorrowedName, single_field_object},
     normalize::UNSET_TIME,
     slot::{Elements, Fields, Optional, Pairs, Readable, Slot},
 };
@@ -26,7 +26,8 @@ use crate::{Error, lenient};
 /// # Errors
 /// [`Decode`](crate::ErrorKind::Decode), with the JSON path of the invalid value.
 pub fn read_answer(body: &[u8], mut slot: Slot<'_>) -> Result<(), Error> {
-    read_text(body, slot.reborrow()).map_err(|error| lenient::unreadable_body(body, slot, error))
+    deserialize_json(body, slot.reborrow())
+        .map_err(|error| lenient::body_decode_error(body, slot, error))
 }
 
 /// Decodes element `index` of the list at `path` in the response.
@@ -34,12 +35,18 @@ pub fn read_answer(body: &[u8], mut slot: Slot<'_>) -> Result<(), Error> {
 /// # Errors
 /// [`Decode`](crate::ErrorKind::Decode), with the element's path.
 pub fn read_element<T: Readable>(path: &str, index: usize, text: &[u8]) -> Result<T, Error> {
-    fn fill(path: &str, index: usize, text: &[u8], mut slot: Slot<'_>) -> Result<(), Error> {
-        read_text(text, Present(slot.reborrow()))
-            .map_err(|error| lenient::unreadable_element(path, index, text, Present(slot), error))
+    fn decode_element_into(
+        path: &str,
+        index: usize,
+        text: &[u8],
+        mut slot: Slot<'_>,
+    ) -> Result<(), Error> {
+        deserialize_json(text, NonNullSlot(slot.reborrow())).map_err(|error| {
+            lenient::element_decode_error(path, index, text, NonNullSlot(slot), error)
+        })
     }
     let mut element = T::blank();
-    fill(path, index, text, element.slot())?;
+    decode_element_into(path, index, text, element.slot())?;
     Ok(element)
 }
 
@@ -49,12 +56,15 @@ pub fn read_element<T: Readable>(path: &str, index: usize, text: &[u8]) -> Resul
 /// Fails if the input is not an object, or a field has an invalid value.
 pub fn read_model<'de, D: Deserializer<'de>, T: Readable>(from: D) -> Result<T, D::Error> {
     let mut model = T::blank();
-    Present(model.slot()).deserialize(from)?;
+    NonNullSlot(model.slot()).deserialize(from)?;
     Ok(model)
 }
 
-fn read_text<'de>(text: &'de [u8], seed: impl DeserializeSeed<'de>) -> serde_json::Result<()> {
-    let mut from = serde_json::Deserializer::from_str(lenient::text(text)?);
+fn deserialize_json<'de>(
+    text: &'de [u8],
+    seed: impl DeserializeSeed<'de>,
+) -> serde_json::Result<()> {
+    let mut from = serde_json::Deserializer::from_str(lenient::validate_utf8(text)?);
     seed.deserialize(&mut from)?;
     from.end()
 }
@@ -64,15 +74,15 @@ impl<'de> DeserializeSeed<'de> for Slot<'_> {
 
     fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<(), D::Error> {
         match self {
-            Self::Time(_) | Self::Required(_) => Present(self).deserialize(from).map(drop),
-            Self::Optional(inner) => from.deserialize_option(Nullable::Optional(inner)),
-            slot => from.deserialize_option(Nullable::Empty(slot)),
+            Self::Time(_) | Self::Required(_) => NonNullSlot(self).deserialize(from).map(drop),
+            Self::Optional(inner) => from.deserialize_option(NullableSlot::Optional(inner)),
+            slot => from.deserialize_option(NullableSlot::Empty(slot)),
         }
     }
 }
 
 /// A destination for a value that may be `null`.
-enum Nullable<'a> {
+enum NullableSlot<'a> {
     /// `null` leaves the slot empty.
     Empty(Slot<'a>),
     Optional(&'a mut dyn Optional),
@@ -80,7 +90,7 @@ enum Nullable<'a> {
     Element(&'a mut dyn Elements),
 }
 
-impl<'de> DeserializeSeed<'de> for Nullable<'_> {
+impl<'de> DeserializeSeed<'de> for NullableSlot<'_> {
     type Value = ();
 
     fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<(), D::Error> {
@@ -88,7 +98,7 @@ impl<'de> DeserializeSeed<'de> for Nullable<'_> {
     }
 }
 
-impl<'de> Visitor<'de> for Nullable<'_> {
+impl<'de> Visitor<'de> for NullableSlot<'_> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -108,12 +118,14 @@ impl<'de> Visitor<'de> for Nullable<'_> {
 
     fn visit_some<D: Deserializer<'de>>(self, from: D) -> Result<(), D::Error> {
         match self {
-            Self::Empty(slot) => Present(slot).deserialize(from).map(drop),
-            Self::Element(list) => Present(list.add()).deserialize(from).map(drop),
+            Self::Empty(slot) => NonNullSlot(slot).deserialize(from).map(drop),
+            Self::Element(list) => NonNullSlot(list.add()).deserialize(from).map(drop),
             Self::Optional(optional) => {
                 let is_present = match optional.add() {
-                    Slot::Time(time) => optional_time(time, &String::deserialize(from)?)?,
-                    slot => Present(slot).deserialize(from)?,
+                    Slot::Time(time) => {
+                        parse_optional_timestamp(time, &String::deserialize(from)?)?
+                    }
+                    slot => NonNullSlot(slot).deserialize(from)?,
                 };
                 if !is_present {
                     optional.clear();
@@ -125,9 +137,9 @@ impl<'de> Visitor<'de> for Nullable<'_> {
 }
 
 /// A slot whose value is not `null`. Deserializing returns `false` if a number was the empty string.
-struct Present<'a>(Slot<'a>);
+struct NonNullSlot<'a>(Slot<'a>);
 
-impl<'de> DeserializeSeed<'de> for Present<'_> {
+impl<'de> DeserializeSeed<'de> for NonNullSlot<'_> {
     type Value = bool;
 
     fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<bool, D::Error> {
@@ -148,12 +160,12 @@ impl<'de> DeserializeSeed<'de> for Present<'_> {
             Slot::Json(value) => *value = Value::deserialize(from)?,
             Slot::Object(object) => *object = Deserialize::deserialize(from)?,
             Slot::Model(record, fields) if record.text.is_some() => {
-                from.deserialize_any(Model(record, fields))?;
+                from.deserialize_any(ModelVisitor(record, fields))?;
             }
-            Slot::Model(record, fields) => from.deserialize_map(Model(record, fields))?,
-            Slot::List(list) => from.deserialize_seq(List(list))?,
-            Slot::Map(pairs) => from.deserialize_any(Map(pairs))?,
-            Slot::Optional(inner) => Nullable::Optional(inner).deserialize(from)?,
+            Slot::Model(record, fields) => from.deserialize_map(ModelVisitor(record, fields))?,
+            Slot::List(list) => from.deserialize_seq(ListVisitor(list))?,
+            Slot::Map(pairs) => from.deserialize_any(MapVisitor(pairs))?,
+            Slot::Optional(inner) => NullableSlot::Optional(inner).deserialize(from)?,
             Slot::Other(other) | Slot::Required(other) => {
                 let value = Value::deserialize(from)?;
                 other.set(value).map_err(de::Error::custom)?;
@@ -167,7 +179,7 @@ fn parse_timestamp<E: de::Error>(text: &str) -> Result<Timestamp, E> {
     lenient::time(text).ok_or_else(|| E::invalid_value(Unexpected::Str(text), &"a timestamp"))
 }
 
-fn optional_time<E: de::Error>(time: &mut Timestamp, text: &str) -> Result<bool, E> {
+fn parse_optional_timestamp<E: de::Error>(time: &mut Timestamp, text: &str) -> Result<bool, E> {
     let is_set = !text.is_empty() && !text.starts_with(UNSET_TIME);
     if is_set {
         *time = parse_timestamp(text)?;
@@ -175,9 +187,9 @@ fn optional_time<E: de::Error>(time: &mut Timestamp, text: &str) -> Result<bool,
     Ok(is_set)
 }
 
-struct Model<'a>(&'static Record, &'a mut dyn Fields);
+struct ModelVisitor<'a>(&'static Record, &'a mut dyn Fields);
 
-impl<'de> Visitor<'de> for Model<'_> {
+impl<'de> Visitor<'de> for ModelVisitor<'_> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -195,7 +207,7 @@ impl<'de> Visitor<'de> for Model<'_> {
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<(), A::Error> {
         let Self(record, fields) = self;
-        while let Some(Name(name)) = map.next_key()? {
+        while let Some(BorrowedName(name)) = map.next_key()? {
             if let Some(index) = record.place(&name) {
                 map.next_value_seed(fields.field(index))?;
             } else if let Slot::Object(extra) = fields.field(record.fields.len()) {
@@ -206,9 +218,9 @@ impl<'de> Visitor<'de> for Model<'_> {
     }
 }
 
-struct List<'a>(&'a mut dyn Elements);
+struct ListVisitor<'a>(&'a mut dyn Elements);
 
-impl<'de> Visitor<'de> for List<'_> {
+impl<'de> Visitor<'de> for ListVisitor<'_> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -216,15 +228,18 @@ impl<'de> Visitor<'de> for List<'_> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<(), A::Error> {
-        while list.next_element_seed(Nullable::Element(self.0))?.is_some() {}
+        while list
+            .next_element_seed(NullableSlot::Element(self.0))?
+            .is_some()
+        {}
         self.0.end();
         Ok(())
     }
 }
 
-struct Map<'a>(&'a mut dyn Pairs);
+struct MapVisitor<'a>(&'a mut dyn Pairs);
 
-impl<'de> Visitor<'de> for Map<'_> {
+impl<'de> Visitor<'de> for MapVisitor<'_> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

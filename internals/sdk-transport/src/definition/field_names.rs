@@ -8,30 +8,30 @@ use super::Field;
 pub struct FieldNames(Vec<Option<(Cow<'static, str>, usize)>>);
 
 impl FieldNames {
-    pub(super) fn of(fields: &'static [Field]) -> Self {
+    pub(super) fn from_fields(fields: &'static [Field]) -> Self {
         let size = (8 * fields.len()).next_power_of_two();
         let mut names = Self(vec![None; size]);
         for (index, field) in fields.iter().enumerate() {
             let other = if field.wire == field.name {
-                Cow::Owned(camel(field.name))
+                Cow::Owned(to_camel_case(field.name))
             } else {
                 Cow::Borrowed(field.wire)
             };
             for name in [field.name.into(), other] {
-                let at = names.position(&name);
+                let at = names.find_bucket(&name);
                 names.0[at].get_or_insert((name, index));
             }
         }
         names
     }
 
-    pub(super) fn index(&self, name: &str) -> Option<usize> {
-        let (_, index) = self.0[self.position(name)].as_ref()?;
+    pub(super) fn field_index(&self, name: &str) -> Option<usize> {
+        let (_, index) = self.0[self.find_bucket(name)].as_ref()?;
         Some(*index)
     }
 
     /// Returns the index of the hash table bucket that holds the name, or of the empty bucket to insert it in.
-    fn position(&self, name: &str) -> usize {
+    fn find_bucket(&self, name: &str) -> usize {
         let letter = |at: usize| name.as_bytes().get(at).copied().map_or(0, usize::from);
         let (length, last) = (name.len(), self.0.len() - 1);
         let letters = 131 * letter(0) + 17 * letter(length / 2) + letter(length.saturating_sub(1));
@@ -44,7 +44,7 @@ impl FieldNames {
 }
 
 /// `min_size` becomes `minSize`.
-fn camel(name: &str) -> String {
+fn to_camel_case(name: &str) -> String {
     let mut after_a_word = false;
     name.chars()
         .filter_map(|letter| {

@@ -56,24 +56,24 @@ impl<'t, S: SerializeMap> WriteFields<'t, S> {
 }
 
 /// A name that borrows from the JSON input if possible.
-pub(crate) struct Name<'de>(pub(crate) Cow<'de, str>);
+pub(crate) struct BorrowedName<'de>(pub(crate) Cow<'de, str>);
 
-impl<'de> Deserialize<'de> for Name<'de> {
+impl<'de> Deserialize<'de> for BorrowedName<'de> {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         struct Text;
         impl<'de> Visitor<'de> for Text {
-            type Value = Name<'de>;
+            type Value = BorrowedName<'de>;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.write_str("text")
             }
 
             fn visit_borrowed_str<E>(self, text: &'de str) -> Result<Self::Value, E> {
-                Ok(Name(Cow::Borrowed(text)))
+                Ok(BorrowedName(Cow::Borrowed(text)))
             }
 
             fn visit_str<E>(self, text: &str) -> Result<Self::Value, E> {
-                Ok(Name(Cow::Owned(text.to_owned())))
+                Ok(BorrowedName(Cow::Owned(text.to_owned())))
             }
         }
         from.deserialize_str(Text)
@@ -108,7 +108,7 @@ pub trait Options: Recorded + Default {
 }
 
 /// Sets an option by name. Returns `false` if there is no such option.
-pub(super) type Set<'a> = &'a mut dyn FnMut(&str, Value) -> Result<bool, serde_json::Error>;
+pub(super) type SetOptionFn<'a> = &'a mut dyn FnMut(&str, Value) -> Result<bool, serde_json::Error>;
 
 /// Deserializes an options struct from an object.
 ///
@@ -119,24 +119,28 @@ pub fn read_options<'de, D: Deserializer<'de>, T: Options>(from: D) -> Result<T,
     let mut options = T::default();
     let fields = Map::deserialize(from)?;
     // `fill` is not generic, so it is compiled only once for all option types.
-    fill(fields, T::record(), &mut |name, value| {
+    set_options(fields, T::record(), &mut |name, value| {
         options.set(name, value)
     })
     .map_err(de::Error::custom)?;
     Ok(options)
 }
 
-fn fill(fields: Map<String, Value>, record: &Record, set: Set<'_>) -> Result<(), String> {
+fn set_options(
+    fields: Map<String, Value>,
+    record: &Record,
+    set: SetOptionFn<'_>,
+) -> Result<(), String> {
     for (name, value) in fields {
         if !set(&name, value).map_err(|error| format!("`{name}`: {error}"))? {
             let known: Vec<_> = record.fields.iter().map(|field| field.name).collect();
-            return Err(unknown(&name, &known));
+            return Err(unknown_field_message(&name, &known));
         }
     }
     Ok(())
 }
 
-fn unknown(name: &str, known: &[&str]) -> String {
+fn unknown_field_message(name: &str, known: &[&str]) -> String {
     let error = input::unknown(name, known);
     format!("{}; {}", error.message(), error.hint().unwrap_or_default())
 }
@@ -151,7 +155,7 @@ pub fn read_number<'de, D: Deserializer<'de>>(choices: &Choices, from: D) -> Res
             Some(number) => Ok(number),
             None => {
                 let known: Vec<_> = choices.values.iter().map(|choice| choice.name).collect();
-                Err(de::Error::custom(unknown(&name, &known)))
+                Err(de::Error::custom(unknown_field_message(&name, &known)))
             }
         },
         other => other
@@ -165,5 +169,5 @@ pub fn read_number<'de, D: Deserializer<'de>>(choices: &Choices, from: D) -> Res
 /// # Errors
 /// Fails if the input is not a string.
 pub fn read_name<'de, D: Deserializer<'de>>(from: D) -> Result<Cow<'de, str>, D::Error> {
-    Name::deserialize(from).map(|Name(name)| name)
+    BorrowedName::deserialize(from).map(|BorrowedName(name)| name)
 }

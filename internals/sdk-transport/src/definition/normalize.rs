@@ -16,7 +16,7 @@ use serde::{
 use serde_json::{Value, value::RawValue};
 
 use super::{
-    model::{Name, single_field_object},
+    model::{BorrowedName, single_field_object},
     schema::{Choices, Type},
 };
 use crate::{Error, lenient, redact::MASK};
@@ -42,8 +42,8 @@ pub fn normal(kind: &Type, text: &[u8]) -> Result<String, Error> {
         Type::Secrets => &Type::Json,
         kind => kind,
     };
-    write(kind, text, false).map_err(|error| {
-        lenient::unreadable_body(
+    normalize_json(kind, text, false).map_err(|error| {
+        lenient::body_decode_error(
             text,
             Normalizer {
                 kind,
@@ -66,7 +66,7 @@ pub fn normal_element(
     text: &[u8],
 ) -> Result<Box<str>, Error> {
     // Copy to an exact-size allocation. Shrinking the buffer of thousands of elements would fragment the heap.
-    write(kind, text, true)
+    normalize_json(kind, text, true)
         .map(|element| element.as_str().into())
         .map_err(|error| {
             let seed = Normalizer {
@@ -74,13 +74,17 @@ pub fn normal_element(
                 out: &mut Vec::new(),
                 object_lists_last: true,
             };
-            lenient::unreadable_element(path, index, text, seed, error)
+            lenient::element_decode_error(path, index, text, seed, error)
         })
 }
 
-fn write(kind: &Type, text: &[u8], object_lists_last: bool) -> Result<String, serde_json::Error> {
+fn normalize_json(
+    kind: &Type,
+    text: &[u8],
+    object_lists_last: bool,
+) -> Result<String, serde_json::Error> {
     let mut out = Vec::with_capacity(text.len());
-    let mut deserializer = serde_json::Deserializer::from_str(lenient::text(text)?);
+    let mut deserializer = serde_json::Deserializer::from_str(lenient::validate_utf8(text)?);
     Normalizer {
         kind,
         out: &mut out,
@@ -111,7 +115,7 @@ pub fn part<'a>(text: &'a [u8], path: &str) -> Result<Option<&'a [u8]>, Error> {
             (Some(value), _) => found = value.get().as_bytes(),
             (None, Ok(())) => return Ok(None),
             (None, Err(error)) => {
-                return Err(lenient::unreadable_body(
+                return Err(lenient::body_decode_error(
                     text,
                     PhantomData::<IgnoredAny>,
                     error,
@@ -136,7 +140,7 @@ impl<'de> Visitor<'de> for FieldFinder<'_, 'de> {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<(), A::Error> {
-        while let Some(Name(name)) = map.next_key()? {
+        while let Some(BorrowedName(name)) = map.next_key()? {
             if name == self.name {
                 *self.found = Some(map.next_value()?);
                 return Ok(());
@@ -157,7 +161,7 @@ struct Normalizer<'a> {
 
 impl<'a> Normalizer<'a> {
     /// Creates a normalizer for a nested value.
-    fn part(kind: &'a Type, out: &'a mut Vec<u8>) -> Self {
+    fn for_nested_value(kind: &'a Type, out: &'a mut Vec<u8>) -> Self {
         Self {
             kind,
             out,
@@ -182,7 +186,7 @@ impl<'a> Normalizer<'a> {
             Type::Integer | Type::Count | Type::Number | Type::Duration | Type::Json => {
                 self.write_value(&value)
             }
-            Type::Choice(choices) => self.choice(choices(), value),
+            Type::Choice(choices) => self.write_enum_label(choices(), value),
             Type::Text => Err(E::invalid_type(Unexpected::Other("number"), &"text")),
             _ => Err(E::custom(format!(
                 "expected {}, found the number {value}",
@@ -191,7 +195,7 @@ impl<'a> Normalizer<'a> {
         }
     }
 
-    fn choice<E: de::Error>(self, choices: &Choices, number: i128) -> Result<bool, E> {
+    fn write_enum_label<E: de::Error>(self, choices: &Choices, number: i128) -> Result<bool, E> {
         match i64::try_from(number)
             .ok()
             .and_then(|number| choices.numbered(number))
@@ -335,7 +339,7 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
             if before > start {
                 out.push(b',');
             }
-            let written = list.next_element_seed(Normalizer::part(element, out))?;
+            let written = list.next_element_seed(Normalizer::for_nested_value(element, out))?;
             // Skip `null` elements in a typed list.
             if written != Some(true) && !(written.is_some() && matches!(element, Type::Json)) {
                 out.truncate(before);
@@ -363,7 +367,7 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
         let start = out.len();
         let mut object_lists = Vec::new();
         let mut present = 0_u128;
-        while let Some(Name(name)) = map.next_key()? {
+        while let Some(BorrowedName(name)) = map.next_key()? {
             match place(&name) {
                 Some(index) => {
                     present |= 1 << index;
@@ -373,13 +377,13 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
                         false => (&mut *out, start),
                     };
                     write_field_name(out, start, fields[index].name);
-                    map.next_value_seed(Normalizer::part(kind, out))?;
+                    map.next_value_seed(Normalizer::for_nested_value(kind, out))?;
                 }
                 None => {
                     write_separator(out, start);
                     serde_json::to_writer(&mut *out, &name).map_err(de::Error::custom)?;
                     out.push(b':');
-                    map.next_value_seed(Normalizer::part(value, out))?;
+                    map.next_value_seed(Normalizer::for_nested_value(value, out))?;
                 }
             }
         }

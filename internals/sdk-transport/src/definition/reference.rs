@@ -9,7 +9,7 @@ use serde_json::{Map, Value, json};
 
 use super::{
     block::{Api, find_block},
-    request::{ArgPath, describe_value, text},
+    request::{ArgPath, describe_value, to_parameter_text},
     schema::{Field, Record, RecordOf, Type},
 };
 use crate::{Error, ErrorKind};
@@ -18,7 +18,7 @@ use crate::{Error, ErrorKind};
 pub const KIND: &str = "$palette_maas_kind";
 
 /// The kind of a generic reference, such as `{"uid": …, "name": …}`, which can refer to any type of object.
-const ANY: &str = "*";
+const ANY_KIND: &str = "*";
 
 impl Record {
     /// Returns the record's name qualified with its crate, because two APIs may both define a `Machine`.
@@ -34,7 +34,7 @@ impl Record {
     pub fn kinds(&self) -> Vec<String> {
         let mut kinds = vec![self.full_name()];
         if self.names_any {
-            kinds.push(ANY.to_owned());
+            kinds.push(ANY_KIND.to_owned());
         }
         kinds.extend(self.names.iter().map(|record| record().full_name()));
         if self.names.is_empty() {
@@ -50,11 +50,11 @@ impl Record {
     }
 
     /// Returns whether an object tagged with `kinds` can identify an instance of this record.
-    fn is_named_by<'a>(&self, mut kinds: impl Iterator<Item = &'a str>) -> bool {
+    fn accepts_any_kind_of<'a>(&self, mut kinds: impl Iterator<Item = &'a str>) -> bool {
         // Palette's models of MAAS objects have a prefix, as in `MaasZone`.
         let shown = format!("::Maas{}", self.name);
         kinds.any(|kind| {
-            kind == ANY
+            kind == ANY_KIND
                 || kind == self.full_name()
                 || Some(kind) == self.key
                 || kind.ends_with(&shown)
@@ -63,12 +63,12 @@ impl Record {
 
     /// Returns whether an object of type `other` can be passed where this record's key is expected.
     pub fn takes(&self, other: &Self) -> bool {
-        self.is_named_by(other.kinds().iter().map(String::as_str))
+        self.accepts_any_kind_of(other.kinds().iter().map(String::as_str))
     }
 
     /// Returns the path of the key to use for a field of the given type.
     pub fn key_for(&self, kind: &Type) -> &'static str {
-        match kind.element() {
+        match kind.element_type() {
             Type::Key => self.tag.map_or("id", |(_, number)| number),
             Type::Integer | Type::Count => "id",
             _ => self.key.unwrap_or("id"),
@@ -77,7 +77,7 @@ impl Record {
 }
 
 /// Returns the type name of a tagged object, such as `Zone`.
-pub(super) fn kind_of(object: &Map<String, Value>) -> Option<&str> {
+pub(super) fn tagged_type_name(object: &Map<String, Value>) -> Option<&str> {
     let full = object.get(KIND)?.get(0)?.as_str()?;
     full.rsplit("::").next()
 }
@@ -86,7 +86,7 @@ pub(super) fn kind_of(object: &Map<String, Value>) -> Option<&str> {
 ///
 /// # Errors
 /// [`InvalidInput`](ErrorKind::InvalidInput) if an object has the wrong type or lacks the required key.
-pub(super) fn keys(
+pub(super) fn objects_to_keys(
     expected: &[RecordOf],
     kind: &Type,
     value: Value,
@@ -96,7 +96,9 @@ pub(super) fn keys(
         Value::Array(values) => {
             let values = values.into_iter().enumerate();
             return values
-                .map(|(index, value)| keys(expected, kind, value, &ArgPath::Index(place, index)))
+                .map(|(index, value)| {
+                    objects_to_keys(expected, kind, value, &ArgPath::Index(place, index))
+                })
                 .collect();
         }
         Value::Object(object) => object,
@@ -118,9 +120,12 @@ pub(super) fn keys(
     };
     if let Some(kinds) = object.get(KIND).and_then(Value::as_array) {
         let kinds = || kinds.iter().filter_map(Value::as_str);
-        if !expected.iter().any(|record| record().is_named_by(kinds())) {
-            let given = with_article(kind_of(&object).unwrap_or_default());
-            return Err(place.refuse(format!("is {given}; {}", wanted())));
+        if !expected
+            .iter()
+            .any(|record| record().accepts_any_kind_of(kinds()))
+        {
+            let given = with_article(tagged_type_name(&object).unwrap_or_default());
+            return Err(place.invalid_argument_error(format!("is {given}; {}", wanted())));
         }
     }
     let key = first.key_for(kind);
@@ -132,8 +137,10 @@ pub(super) fn keys(
         .iter()
         .filter_map(|place| object.pointer(&format!("/{place}")))
         .find(|found| !found.is_null());
-    match (found, kind.element()) {
-        (None, _) => Err(place.refuse(format!("is an object without `{key}`; {}", wanted()))),
+    match (found, kind.element_type()) {
+        (None, _) => {
+            Err(place.invalid_argument_error(format!("is an object without `{key}`; {}", wanted())))
+        }
         (Some(Value::Number(number)), Type::Text) => Ok(number.to_string().into()),
         (Some(found), _) => Ok(found.clone()),
     }
@@ -152,7 +159,7 @@ fn with_article(name: &str) -> String {
 ///
 /// # Errors
 /// [`InvalidInput`](ErrorKind::InvalidInput) if an object has the wrong type or lacks the required key.
-pub(super) fn refer(
+pub(super) fn replace_objects_in_fields(
     fields: impl Iterator<Item = &'static Field>,
     given: &mut Map<String, Value>,
     place: &ArgPath<'_>,
@@ -163,7 +170,7 @@ pub(super) fn refer(
             *value = if field.of.is_empty() {
                 replace_nested_objects(&field.kind, value.take(), &place)?
             } else {
-                keys(field.of, &field.kind, value.take(), &place)?
+                objects_to_keys(field.of, &field.kind, value.take(), &place)?
             };
         }
     }
@@ -173,7 +180,7 @@ pub(super) fn refer(
 fn replace_nested_objects(kind: &Type, value: Value, place: &ArgPath<'_>) -> Result<Value, Error> {
     match (kind.required().0, value) {
         (Type::Record(record), Value::Object(mut object)) if record().input.is_some() => {
-            refer(record().fields.iter(), &mut object, place)?;
+            replace_objects_in_fields(record().fields.iter(), &mut object, place)?;
             Ok(unmarked(object.into()))
         }
         (Type::List(inner), Value::Array(values)) => {
@@ -216,8 +223,8 @@ pub fn key_of<A: Api>(class: &str, name: &str, given: Value) -> Result<Value, Er
         .and_then(|block| block.keys.iter().find(|key| key.name == name))
         .ok_or_else(|| Error::new(ErrorKind::Internal, format!("{class} has no key `{name}`")))?;
     let place = ArgPath::Name(&ArgPath::Root, name);
-    let key = keys(field.of, &field.kind, given, &place)?;
-    let is_valid_key = match (field.kind.element(), &key) {
+    let key = objects_to_keys(field.of, &field.kind, given, &place)?;
+    let is_valid_key = match (field.kind.element_type(), &key) {
         (Type::Integer | Type::Count, Value::String(digits)) => digits.parse::<i64>().is_ok(),
         (Type::Integer | Type::Count | Type::Key, Value::Number(number)) => !number.is_f64(),
         (_, Value::String(_)) => true,
@@ -225,10 +232,11 @@ pub fn key_of<A: Api>(class: &str, name: &str, given: Value) -> Result<Value, Er
     };
     if !is_valid_key {
         let expected = field.kind.describe();
-        return Err(place.refuse(format!("must be {expected}, not {}", describe_value(&key))));
+        return Err(place
+            .invalid_argument_error(format!("must be {expected}, not {}", describe_value(&key))));
     }
     Ok(match field.kind {
-        Type::Key => text(&key).into(),
+        Type::Key => to_parameter_text(&key).into(),
         _ => key,
     })
 }
@@ -247,7 +255,7 @@ pub fn kinds<A: Api>() -> Value {
     for block in A::BLOCKS {
         for entry in block.calls {
             let answer = &entry.definition.answer;
-            if let Some(kind) = record_in(answer, &mut pending) {
+            if let Some(kind) = describe_record_type(answer, &mut pending) {
                 answers.insert(
                     format!("{}.{}", block.class, entry.definition.function),
                     kind,
@@ -262,7 +270,7 @@ pub fn kinds<A: Api>() -> Value {
         }
         let mut fields = Map::new();
         for field in record.fields {
-            if let Some(kind) = record_in(&field.kind, &mut pending) {
+            if let Some(kind) = describe_record_type(&field.kind, &mut pending) {
                 fields.insert(field.name.to_owned(), kind);
             }
         }
@@ -278,8 +286,8 @@ pub fn kinds<A: Api>() -> Value {
     json!({ "answers": answers, "records": records })
 }
 
-fn record_in(kind: &Type, pending: &mut Vec<&'static Record>) -> Option<Value> {
-    match kind.element() {
+fn describe_record_type(kind: &Type, pending: &mut Vec<&'static Record>) -> Option<Value> {
+    match kind.element_type() {
         Type::Record(record) => {
             pending.push(record());
             Some(record().name.into())

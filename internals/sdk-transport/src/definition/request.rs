@@ -10,20 +10,20 @@ use serde_json::{Map, Value};
 use super::{
     arguments::CallArgs,
     block::{BytesAs, Definition, Operation},
-    reference::{KIND, keys, kind_of, refer, unmarked},
+    reference::{KIND, objects_to_keys, replace_objects_in_fields, tagged_type_name, unmarked},
     schema::{Choices, Field, Input, Record, Type},
 };
 use crate::{Error, Secret, Suggestion, input, message, redact::gives_access};
 
 /// The characters to escape in a path segment. Names such as `name:lab` stay readable.
-const SEGMENT: &AsciiSet = &NON_ALPHANUMERIC
+const SEGMENT_ESCAPE_SET: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'.')
     .remove(b'_')
     .remove(b'~')
     .remove(b':')
     .remove(b'@');
-const SEGMENTS: &AsciiSet = &SEGMENT.remove(b'/');
+const PATH_ESCAPE_SET: &AsciiSet = &SEGMENT_ESCAPE_SET.remove(b'/');
 
 /// The contents of a request, before the base URL and the API's encoding are applied.
 #[derive(Clone, Default)]
@@ -61,12 +61,12 @@ impl fmt::Display for ArgPath<'_> {
 }
 
 impl ArgPath<'_> {
-    pub(super) fn refuse(&self, what: impl fmt::Display) -> Error {
+    pub(super) fn invalid_argument_error(&self, what: impl fmt::Display) -> Error {
         Error::invalid_input(message![Suggestion::argument(self), format!(" {what}")])
     }
 
-    fn expected(&self, what: &str, value: &Value) -> Error {
-        self.refuse(format!("must be {what}, not {}", describe_value(value)))
+    fn wrong_type_error(&self, what: &str, value: &Value) -> Error {
+        self.invalid_argument_error(format!("must be {what}, not {}", describe_value(value)))
     }
 }
 
@@ -79,7 +79,7 @@ pub(super) fn describe_value(value: &Value) -> Cow<'_, str> {
         Value::Number(_) => "a number",
         Value::String(_) => "text",
         Value::Array(_) => "a list",
-        Value::Object(object) => match kind_of(object) {
+        Value::Object(object) => match tagged_type_name(object) {
             Some(kind) => return format!("an object of type {kind}").into(),
             None => "an object",
         },
@@ -99,8 +99,8 @@ impl Definition {
         operation: &Operation,
         given: CallArgs,
     ) -> Result<Option<Request>, Error> {
-        let mut writer = Writer::new(operation);
-        self.write(operation, given, &mut writer)
+        let mut writer = RequestWriter::new(operation);
+        self.write_request(operation, given, &mut writer)
             .map_err(|error| error.with_operation(self.name))?;
         match writer.empty {
             None => Ok(Some(writer.request)),
@@ -121,11 +121,11 @@ impl Definition {
         )
     }
 
-    fn write(
+    fn write_request(
         &self,
         operation: &Operation,
         given: CallArgs,
-        writer: &mut Writer,
+        writer: &mut RequestWriter,
     ) -> Result<(), Error> {
         writer.request.query.clone_from(&given.query);
         let mut given = given.into_values();
@@ -143,19 +143,19 @@ impl Definition {
         &self,
         arguments: impl Iterator<Item = &'static Field>,
         mut given: Map<String, Value>,
-        writer: &mut Writer,
+        writer: &mut RequestWriter,
     ) -> Result<(), Error> {
         let mut known = vec![];
         // Also recognize the API's own field names, which users know from the vendor's tools.
         let mut others = vec![];
         let other = |field: &'static Field| (field.wire, field.name);
         for argument in arguments {
-            match options(&argument.kind) {
+            match as_options_record(&argument.kind) {
                 Some((record, options)) => {
                     known.extend(record.fields.iter().map(|field| field.name));
                     others.extend(record.fields.iter().map(other));
                     known.push("extra");
-                    writer.options(record, options, &mut given)?;
+                    writer.write_options(record, options, &mut given)?;
                 }
                 None if matches!(argument.kind, Type::Wait) => {
                     for name in ["timeout", "min_delay", "max_delay"] {
@@ -163,14 +163,14 @@ impl Definition {
                         let place = ArgPath::Name(&ArgPath::Root, name);
                         match given.remove(name) {
                             None | Some(Value::Null | Value::Number(_)) => {}
-                            Some(other) => return Err(place.expected("a duration", &other)),
+                            Some(other) => return Err(place.wrong_type_error("a duration", &other)),
                         }
                     }
                 }
                 None => {
                     known.push(argument.name);
                     others.push(other(argument));
-                    writer.argument(argument, &mut given)?;
+                    writer.write_argument(argument, &mut given)?;
                 }
             }
         }
@@ -184,15 +184,15 @@ impl Definition {
     ///
     /// # Errors
     /// Same as [`Definition::request`].
-    pub(crate) fn refer(&self, given: &mut CallArgs) -> Result<(), Error> {
-        refer(self.fields(), given.values_mut(), &ArgPath::Root)
+    pub(crate) fn replace_objects_with_keys(&self, given: &mut CallArgs) -> Result<(), Error> {
+        replace_objects_in_fields(self.fields(), given.values_mut(), &ArgPath::Root)
     }
 
     /// Validates the arguments of a call that has a custom implementation.
     ///
     /// # Errors
     /// Same as [`Definition::request`].
-    pub(crate) fn check<'a>(
+    pub(crate) fn validate_arguments<'a>(
         &self,
         keys: impl Iterator<Item = &'a Field>,
         given: &CallArgs,
@@ -201,7 +201,7 @@ impl Definition {
         for key in keys {
             given.remove(key.name);
         }
-        let mut writer = Writer {
+        let mut writer = RequestWriter {
             request: Request::default(),
             in_query: false,
             prefix: "",
@@ -218,26 +218,33 @@ impl Definition {
         while let Some((before, after)) = rest.split_once('{') {
             let (name, after) = after.split_once('}').unwrap_or((after, ""));
             let (name, set) = match name.strip_prefix('+') {
-                Some(name) => (name, SEGMENTS),
-                None => (name, SEGMENT),
+                Some(name) => (name, PATH_ESCAPE_SET),
+                None => (name, SEGMENT_ESCAPE_SET),
             };
             let place = ArgPath::Name(&ArgPath::Root, name);
             let value = given
                 .remove(name)
-                .ok_or_else(|| place.refuse("is required"))?;
+                .ok_or_else(|| place.invalid_argument_error("is required"))?;
             let argument = self.arguments.iter().find(|argument| argument.name == name);
             let value = match argument {
-                Some(argument) => Writer::encode(argument, value, &place, &mut Request::default())?,
+                Some(argument) => RequestWriter::encode_field_value(
+                    argument,
+                    value,
+                    &place,
+                    &mut Request::default(),
+                )?,
                 None => value,
             };
-            let text = text(&value);
+            let text = to_parameter_text(&value);
             // An empty argument would address the whole collection, and `.` or `..` would change the path.
             if text
                 .split('/')
                 .any(|segment| matches!(segment, "" | "." | ".."))
             {
                 return Err(place
-                    .refuse(format!("is `{text}`, which is not valid in a URL path"))
+                    .invalid_argument_error(format!(
+                        "is `{text}`, which is not valid in a URL path"
+                    ))
                     .with_hint(format!(
                         "pass the {} of a single object",
                         name.replace('_', " ")
@@ -252,7 +259,7 @@ impl Definition {
     }
 }
 
-fn options(kind: &Type) -> Option<(&'static Record, &'static Input)> {
+fn as_options_record(kind: &Type) -> Option<(&'static Record, &'static Input)> {
     match kind {
         Type::Record(record) => {
             let record = record();
@@ -263,7 +270,7 @@ fn options(kind: &Type) -> Option<(&'static Record, &'static Input)> {
 }
 
 /// Formats a value for a path, a query or a form.
-pub(super) fn text(value: &Value) -> String {
+pub(super) fn to_parameter_text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
         Value::Null => String::new(),
@@ -288,7 +295,7 @@ pub fn put(object: &mut Map<String, Value>, path: &str, value: Value) {
     }
 }
 
-struct Writer {
+struct RequestWriter {
     request: Request,
     in_query: bool,
     prefix: &'static str,
@@ -298,7 +305,7 @@ struct Writer {
     replaces: bool,
 }
 
-impl Writer {
+impl RequestWriter {
     fn new(operation: &Operation) -> Self {
         let in_query = matches!(operation.method, "GET" | "DELETE") && operation.body.is_none();
         Self {
@@ -314,7 +321,7 @@ impl Writer {
         }
     }
 
-    fn place(&mut self, wire: &str, value: Value) {
+    fn write_parameter(&mut self, wire: &str, value: Value) {
         let in_query = wire.strip_prefix('?');
         if in_query.is_none() && !self.in_query {
             let body = self.request.body.get_or_insert_default();
@@ -327,14 +334,19 @@ impl Writer {
         let name = in_query.unwrap_or(wire);
         match value {
             Value::Array(values) => {
-                let values = values.iter().map(|value| (name.to_owned(), text(value)));
+                let values = values
+                    .iter()
+                    .map(|value| (name.to_owned(), to_parameter_text(value)));
                 self.request.query.extend(values);
             }
-            one => self.request.query.push((name.to_owned(), text(&one))),
+            one => self
+                .request
+                .query
+                .push((name.to_owned(), to_parameter_text(&one))),
         }
     }
 
-    fn argument(
+    fn write_argument(
         &mut self,
         argument: &'static Field,
         given: &mut Map<String, Value>,
@@ -343,7 +355,7 @@ impl Writer {
         let (_, optional) = argument.kind.required();
         match given.remove(argument.name) {
             None | Some(Value::Null) if optional => Ok(()),
-            None => Err(place.refuse("is required")),
+            None => Err(place.invalid_argument_error("is required")),
             Some(value) if is_file(argument, &self.request) => {
                 add_file(argument, &value, &place, &mut self.request)
             }
@@ -353,7 +365,7 @@ impl Writer {
                 if optional && is_list && !argument.of.is_empty() {
                     check_filter(&argument.kind, Some(&value), &place)?;
                 }
-                let value = Self::encode(argument, value, &place, &mut self.request)?;
+                let value = Self::encode_field_value(argument, value, &place, &mut self.request)?;
                 if value.as_array().is_some_and(Vec::is_empty) && !self.replaces {
                     self.empty.get_or_insert(argument.name);
                 }
@@ -361,10 +373,10 @@ impl Writer {
                 match (argument.kind, value) {
                     (Type::Map(_), Value::Object(pairs)) => {
                         for (name, value) in pairs {
-                            self.place(&name, value);
+                            self.write_parameter(&name, value);
                         }
                     }
-                    (_, value) => self.place(argument.wire, value),
+                    (_, value) => self.write_parameter(argument.wire, value),
                 }
                 Ok(())
             }
@@ -372,7 +384,7 @@ impl Writer {
     }
 
     /// Writes the options of a call, which are passed alongside its other arguments.
-    fn options(
+    fn write_options(
         &mut self,
         record: &'static Record,
         options: &'static Input,
@@ -396,39 +408,41 @@ impl Writer {
                     continue;
                 }
             }
-            match Self::field(field, value, &place, &mut self.request)? {
+            match Self::encode_option(field, value, &place, &mut self.request)? {
                 // The wire name `*` sends each map entry as a separate field.
                 Some(Value::Object(pairs)) if field.wire == "*" => {
                     for (name, value) in pairs {
-                        self.place(&name, value);
+                        self.write_parameter(&name, value);
                     }
                 }
-                Some(value) => self.place(field.wire, value),
+                Some(value) => self.write_parameter(field.wire, value),
                 None => {}
             }
         }
         if let Some(finish) = options.finish {
             let body = self.request.body.get_or_insert_default();
             finish(&original_args, body).map_err(|problem| {
-                ArgPath::Name(&ArgPath::Root, &problem.field).refuse(problem.what)
+                ArgPath::Name(&ArgPath::Root, &problem.field).invalid_argument_error(problem.what)
             })?;
         }
         match extra {
             None | Some(Value::Null) => {}
             Some(Value::Object(extra)) => {
                 for (wire, value) in extra {
-                    self.place(&wire, value);
+                    self.write_parameter(&wire, value);
                 }
             }
             Some(other) => {
-                return Err(ArgPath::Name(&ArgPath::Root, "extra").expected("an object", &other));
+                return Err(
+                    ArgPath::Name(&ArgPath::Root, "extra").wrong_type_error("an object", &other)
+                );
             }
         }
         Ok(())
     }
 
     /// Encodes one option. Returns `None` if the option adds no field to the request.
-    fn field(
+    fn encode_option(
         field: &'static Field,
         value: Option<Value>,
         place: &ArgPath<'_>,
@@ -444,20 +458,20 @@ impl Writer {
                 return Ok(None);
             }
             (None | Some(Value::Null), _) => {
-                return Err(place.refuse("is required"));
+                return Err(place.invalid_argument_error("is required"));
             }
             (Some(value), _) => value,
         };
         if is_file(field, request) {
             return add_file(field, &value, place, request).map(|()| None);
         }
-        let value = Self::encode(field, value, place, request)?;
+        let value = Self::encode_field_value(field, value, place, request)?;
         match (&value, field.kind) {
             // A field with a custom encoder may give the empty string a meaning.
             (Value::String(text), Type::Text | Type::Secret)
                 if text.is_empty() && field.written.is_none() =>
             {
-                Err(place.refuse("must not be empty"))
+                Err(place.invalid_argument_error("must not be empty"))
             }
             (Value::Array(values), Type::List(_)) if values.is_empty() => Ok(None),
             (Value::Object(pairs), Type::Map(_)) if pairs.is_empty() => Ok(None),
@@ -466,7 +480,7 @@ impl Writer {
     }
 
     /// Encodes a value for the request: objects become keys, names use the API's spelling, and bytes become base64.
-    fn encode(
+    fn encode_field_value(
         field: &Field,
         value: Value,
         place: &ArgPath<'_>,
@@ -475,11 +489,13 @@ impl Writer {
         let value = if field.of.is_empty() {
             value
         } else {
-            keys(field.of, &field.kind, value, place)?
+            objects_to_keys(field.of, &field.kind, value, place)?
         };
-        let value = encode(&field.kind, value, place, request)?;
+        let value = encode_as_type(&field.kind, value, place, request)?;
         Ok(match (field.written, field.spelt) {
-            (Some(write), _) => write(&value).map_err(|what| place.refuse(what))?.into(),
+            (Some(write), _) => write(&value)
+                .map_err(|what| place.invalid_argument_error(what))?
+                .into(),
             (None, Some(spell)) => apply_spelling(spell, value),
             (None, None) => value,
         })
@@ -490,13 +506,17 @@ impl Writer {
 fn check_filter(kind: &Type, value: Option<&Value>, place: &ArgPath<'_>) -> Result<(), Error> {
     let is_list = matches!(kind.required().0, Type::List(_) | Type::CommaList);
     match value {
-        Some(Value::Null) => Err(place.refuse("is null; omit it or pass `ANY` to match any value")),
+        Some(Value::Null) => {
+            Err(place.invalid_argument_error("is null; omit it or pass `ANY` to match any value"))
+        }
         Some(Value::String(text)) if text.trim().is_empty() => {
-            Err(place.refuse("is empty; omit it to match any value"))
+            Err(place.invalid_argument_error("is empty; omit it to match any value"))
         }
         // The APIs ignore an empty string, and split values at commas.
         Some(value) if is_list && has_blank_item(value) => Err(place
-            .refuse("contains an empty string, which would match more than intended")
+            .invalid_argument_error(
+                "contains an empty string, which would match more than intended",
+            )
             .with_hint("check for an unset variable, or omit the filter to match any value")),
         _ => Ok(()),
     }
@@ -525,8 +545,8 @@ fn add_file(
         (Value::String(text), _) => text.clone().into_bytes(),
         (_, Some(encoded)) => STANDARD
             .decode(encoded)
-            .map_err(|_| place.refuse("is not valid base64"))?,
-        _ => return Err(place.expected("text or bytes", value)),
+            .map_err(|_| place.invalid_argument_error("is not valid base64"))?,
+        _ => return Err(place.wrong_type_error("text or bytes", value)),
     };
     request
         .files
@@ -546,7 +566,7 @@ fn apply_spelling(spell: fn(&str) -> String, value: Value) -> Value {
     }
 }
 
-fn encode(
+fn encode_as_type(
     kind: &Type,
     value: Value,
     place: &ArgPath<'_>,
@@ -554,10 +574,10 @@ fn encode(
 ) -> Result<Value, Error> {
     let refused = match (kind, value) {
         (Type::Optional(inner) | Type::Patch(inner), value) => {
-            return encode(inner, value, place, request);
+            return encode_as_type(inner, value, place, request);
         }
         (Type::Record(record), value) => return encode_record(record(), value, place, request),
-        (Type::Choice(choices), value) => return choice(choices(), &value, place),
+        (Type::Choice(choices), value) => return encode_enum_value(choices(), &value, place),
         (Type::Json | Type::Nothing | Type::Wait | Type::OneOf(_), value) => {
             return Ok(unmarked(value));
         }
@@ -570,12 +590,13 @@ fn encode(
             return Ok(seconds.into());
         }
         (Type::Key, value @ (Value::String(_) | Value::Number(_))) => {
-            return Ok(text(&value).into());
+            return Ok(to_parameter_text(&value).into());
         }
         (Type::Time, Value::String(text)) => {
             return match text.parse::<Timestamp>() {
                 Ok(time) => Ok(format!("{time:.3}").into()),
-                Err(_) => Err(place.refuse("is not a timestamp such as `2026-01-31T12:00:00Z`")),
+                Err(_) => Err(place
+                    .invalid_argument_error("is not a timestamp such as `2026-01-31T12:00:00Z`")),
             };
         }
         (Type::Secret, Value::String(text)) => {
@@ -585,36 +606,42 @@ fn encode(
         (Type::Secrets, Value::Object(values)) => {
             for (name, value) in &values {
                 if gives_access(name) {
-                    request.secrets.push(Secret::new(self::text(value)));
+                    request
+                        .secrets
+                        .push(Secret::new(self::to_parameter_text(value)));
                 }
             }
             return Ok(Value::Object(values).to_string().into());
         }
-        (Type::Bytes, value) => match bytes(&value, place, request)? {
+        (Type::Bytes, value) => match encode_base64(&value, place, request)? {
             Some(encoded) => return Ok(encoded.into()),
             None => value,
         },
         (Type::CommaList, Value::Array(values)) => {
             if let Some(index) = values.iter().position(Value::is_null) {
-                return Err(ArgPath::Index(place, index).expected("text", &Value::Null));
+                return Err(ArgPath::Index(place, index).wrong_type_error("text", &Value::Null));
             }
-            let texts: Vec<_> = values.iter().map(text).collect();
+            let texts: Vec<_> = values.iter().map(to_parameter_text).collect();
             return Ok(texts.join(",").into());
         }
         (Type::List(inner) | Type::Elements(inner) | Type::Pages(inner), Value::Array(values)) => {
             return values
                 .into_iter()
                 .enumerate()
-                .map(|(index, value)| encode(inner, value, &ArgPath::Index(place, index), request))
+                .map(|(index, value)| {
+                    encode_as_type(inner, value, &ArgPath::Index(place, index), request)
+                })
                 .collect();
         }
         // Accept a single value in place of a list.
         (Type::List(inner), one) if !one.is_null() && (!one.is_object() || inner.is_object()) => {
-            return Ok(Value::Array(vec![encode(inner, one, place, request)?]));
+            return Ok(Value::Array(vec![encode_as_type(
+                inner, one, place, request,
+            )?]));
         }
         (Type::Map(inner), Value::Object(pairs)) => {
             let pairs = pairs.into_iter().map(|(name, value)| {
-                let value = encode(inner, value, &ArgPath::Name(place, &name), request)?;
+                let value = encode_as_type(inner, value, &ArgPath::Name(place, &name), request)?;
                 Ok((name, value))
             });
             return pairs
@@ -623,7 +650,7 @@ fn encode(
         }
         (_, refused) => refused,
     };
-    Err(place.expected(kind.describe(), &refused))
+    Err(place.wrong_type_error(kind.describe(), &refused))
 }
 
 fn encode_record(
@@ -633,7 +660,7 @@ fn encode_record(
     request: &mut Request,
 ) -> Result<Value, Error> {
     let Value::Object(mut given) = value else {
-        return Err(place.expected("an object", &value));
+        return Err(place.wrong_type_error("an object", &value));
     };
     given.remove(KIND);
     let original_args = given.clone();
@@ -646,7 +673,7 @@ fn encode_record(
         if is_filter {
             check_filter(&field.kind, value.as_ref(), &at)?;
         }
-        if let Some(value) = Writer::field(field, value, &at, request)? {
+        if let Some(value) = RequestWriter::encode_option(field, value, &at, request)? {
             put(&mut body, field.wire, value);
         }
     }
@@ -663,8 +690,9 @@ fn encode_record(
         });
     }
     if let Some(finish) = record.input.as_ref().and_then(|input| input.finish) {
-        finish(&original_args, &mut body)
-            .map_err(|problem| ArgPath::Name(place, &problem.field).refuse(problem.what))?;
+        finish(&original_args, &mut body).map_err(|problem| {
+            ArgPath::Name(place, &problem.field).invalid_argument_error(problem.what)
+        })?;
     }
     if let Some(Value::Object(extra)) = extra {
         for (path, value) in extra {
@@ -675,7 +703,7 @@ fn encode_record(
 }
 
 /// Returns the base64 encoding of a string or of a `{"base64": "…"}` object, or `None` for any other value.
-fn bytes(
+fn encode_base64(
     value: &Value,
     place: &ArgPath<'_>,
     request: &mut Request,
@@ -684,7 +712,7 @@ fn bytes(
         (Value::String(text), _) => (text.clone(), STANDARD.encode(text)),
         (_, Some(encoded)) => {
             let plain = STANDARD.decode(encoded).map_err(|_| {
-                place.refuse(
+                place.invalid_argument_error(
                     "is not valid base64; pass text or bytes, which the client encodes for you",
                 )
             })?;
@@ -697,7 +725,11 @@ fn bytes(
     Ok(Some(encoded))
 }
 
-fn choice(choices: &Choices, value: &Value, place: &ArgPath<'_>) -> Result<Value, Error> {
+fn encode_enum_value(
+    choices: &Choices,
+    value: &Value,
+    place: &ArgPath<'_>,
+) -> Result<Value, Error> {
     let found = match value {
         Value::String(name) => choices.find(name),
         Value::Number(number) => number.as_i64().and_then(|number| choices.numbered(number)),
@@ -706,7 +738,7 @@ fn choice(choices: &Choices, value: &Value, place: &ArgPath<'_>) -> Result<Value
     let Some(found) = found else {
         let known: Vec<_> = choices.values.iter().map(|value| value.name).collect();
         let Value::String(name) = value else {
-            return Err(place.expected("a name", value));
+            return Err(place.wrong_type_error("a name", value));
         };
         let error = input::unknown(name, &known);
         let hint = error.hint().unwrap_or_default();

@@ -25,8 +25,8 @@ use super::{
     answer::Answer,
     arguments::CallArgs,
     block::{Api, Definition, find_block, invoke},
-    reference::keys,
-    request::{ArgPath, text},
+    reference::objects_to_keys,
+    request::{ArgPath, to_parameter_text},
     schema::{Field, Record, RecordOf, Type},
 };
 use crate::{Error, ErrorKind, Suggestion, input, message};
@@ -47,16 +47,16 @@ const NAME_FIELDS: [&str; 8] = [
 ];
 
 /// Object keys, indexed by object type and name.
-type Keys = BTreeMap<(String, String), Value>;
+type KeysByName = BTreeMap<(String, String), Value>;
 
 /// A handle's cache of resolved names. The handle keeps referring to the same object, even if another object takes the
 /// name later.
 #[derive(Clone, Debug, Default)]
-pub struct NameCache(Option<Arc<Mutex<Keys>>>);
+pub struct NameCache(Option<Arc<Mutex<KeysByName>>>);
 
 impl NameCache {
     /// Creates a disabled cache, for an API without handles.
-    pub(super) const fn nothing() -> Self {
+    pub(super) const fn disabled() -> Self {
         Self(None)
     }
 
@@ -66,7 +66,7 @@ impl NameCache {
         Self(Some(Arc::default()))
     }
 
-    fn with<T>(&self, visit: impl FnOnce(&mut Keys) -> T) -> Option<T> {
+    fn with_keys<T>(&self, visit: impl FnOnce(&mut KeysByName) -> T) -> Option<T> {
         let keys = self.0.as_ref()?;
         Some(visit(
             &mut keys.lock().unwrap_or_else(PoisonError::into_inner),
@@ -75,12 +75,12 @@ impl NameCache {
 
     /// Returns the key that this name first resolved to.
     pub fn key(&self, kind: &str, name: &str) -> Option<Value> {
-        self.with(|keys| keys.get(&(kind.to_owned(), name.to_owned())).cloned())?
+        self.with_keys(|keys| keys.get(&(kind.to_owned(), name.to_owned())).cloned())?
     }
 
     /// Caches the key for a name, unless the name is already cached.
     pub fn remember(&self, kind: &str, name: &str, key: Value) {
-        self.with(|keys| {
+        self.with_keys(|keys| {
             keys.entry((kind.to_owned(), name.to_owned()))
                 .or_insert(key);
         });
@@ -111,7 +111,7 @@ pub struct Unknown {
 
 /// When a name is looked up.
 #[derive(Clone, Copy)]
-enum Phase<'a> {
+enum LookupPhase<'a> {
     /// Before the request, because the server would reject or ignore the name.
     BeforeRequest,
     /// After the server has responded with this error because it found no such key.
@@ -133,11 +133,14 @@ pub async fn resolve<A: Api>(
     args: &mut CallArgs,
 ) -> Result<Vec<Unknown>, Error> {
     reject_numeric_names(client, definition, args).await?;
-    let unknown = replace_names(client, definition, args, Phase::BeforeRequest).await?;
-    let unsendable = unknown.iter().find(|unknown| is_number(unknown.field));
+    let unknown =
+        replace_names_with_keys(client, definition, args, LookupPhase::BeforeRequest).await?;
+    let unsendable = unknown
+        .iter()
+        .find(|unknown| requires_numeric_key(unknown.field));
     if let Some(unsendable) = unsendable {
-        let error = unsendable.error().with_operation(definition.name);
-        return Err(unsendable.explain(client, error).await);
+        let error = unsendable.not_found_error().with_operation(definition.name);
+        return Err(unsendable.add_similar_names_hint(client, error).await);
     }
     Ok(unknown)
 }
@@ -152,8 +155,8 @@ async fn reject_numeric_names<A: Api>(
     for field in definition.fields() {
         if let Some(mut value) = args.values().get(field.name).cloned() {
             visit_keys(field, &mut value, &mut |field, value| {
-                let takes_name = matches!(field.kind.element(), Type::Text);
-                if takes_name && value.is_i64() && is_key::<A>(field, &value.to_string()) {
+                let takes_name = matches!(field.kind.element_type(), Type::Text);
+                if takes_name && value.is_i64() && has_key_format::<A>(field, &value.to_string()) {
                     found = found.take().or_else(|| Some((field, value.clone())));
                 }
             });
@@ -166,7 +169,7 @@ async fn reject_numeric_names<A: Api>(
         return Ok(());
     };
     // If listing fails, the type check still rejects the number, without a hint.
-    let objects = list_objects(client, record, args.values(), Pages::All)
+    let objects = list_objects(client, record, args.values(), PagesToRead::All)
         .await
         .unwrap_or_default();
     let same = objects
@@ -187,11 +190,11 @@ async fn reject_numeric_names<A: Api>(
         )))
 }
 
-async fn replace_names<A: Api>(
+async fn replace_names_with_keys<A: Api>(
     client: &A,
     definition: &'static Definition,
     args: &mut CallArgs,
-    phase: Phase<'_>,
+    phase: LookupPhase<'_>,
 ) -> Result<Vec<Unknown>, Error> {
     let keys = handle_keys::<A>(definition);
     let mut unknown = Vec::new();
@@ -203,8 +206,10 @@ async fn replace_names<A: Api>(
         let mut wanted: Vec<(&'static Field, BTreeSet<String>)> = Vec::new();
         visit_keys(field, &mut value, &mut |field, value| {
             let name = name_to_resolve(client, field, value, phase).or_else(|| match phase {
-                Phase::BeforeRequest => None,
-                Phase::AfterNotFound(_) => id_to_check_as_name(client, definition, field, value),
+                LookupPhase::BeforeRequest => None,
+                LookupPhase::AfterNotFound(_) => {
+                    id_to_check_as_name(client, definition, field, value)
+                }
             });
             if let Some(name) = name {
                 let mut same = wanted.iter_mut();
@@ -219,7 +224,8 @@ async fn replace_names<A: Api>(
                 Ok(found) => found,
                 // A deletion must fail if the lookup fails. Otherwise it could report an existing object as deleted.
                 Err(error)
-                    if is_deletion(definition) && matches!(phase, Phase::AfterNotFound(_)) =>
+                    if is_deletion(definition)
+                        && matches!(phase, LookupPhase::AfterNotFound(_)) =>
                 {
                     if error.kind() != ErrorKind::NotFound {
                         return Err(error.with_operation(definition.name));
@@ -227,7 +233,10 @@ async fn replace_names<A: Api>(
                     BTreeMap::new()
                 }
                 // The server may still accept the string as a key.
-                Err(error) if !is_number(name_field) && error.kind() != ErrorKind::InvalidInput => {
+                Err(error)
+                    if !requires_numeric_key(name_field)
+                        && error.kind() != ErrorKind::InvalidInput =>
+                {
                     BTreeMap::new()
                 }
                 Err(error) => return Err(error.with_operation(definition.name)),
@@ -264,9 +273,9 @@ fn is_deletion(definition: &Definition) -> bool {
 
 /// Returns whether the text has the form of an ID that the server generates, such as a number or a UID.
 fn looks_like_id<A: Api>(field: &Field, text: &str) -> bool {
-    match field.kind.element() {
+    match field.kind.element_type() {
         // Any text is a key if the object is identified by its name, as a tag is.
-        Type::Text => is_key::<A>(field, text) && !is_key::<A>(field, ""),
+        Type::Text => has_key_format::<A>(field, text) && !has_key_format::<A>(field, ""),
         _ => text.trim().parse::<i64>().is_ok(),
     }
 }
@@ -292,7 +301,10 @@ fn reject_ambiguous_delete<A: Api>(
     name: &str,
     key: &Value,
 ) -> Result<(), Error> {
-    if !is_deletion(definition) || !looks_like_id::<A>(field, name) || text(key) == name {
+    if !is_deletion(definition)
+        || !looks_like_id::<A>(field, name)
+        || to_parameter_text(key) == name
+    {
         return Ok(());
     }
     let message = format!("no object has the ID \"{name}\", but one has that name");
@@ -300,7 +312,7 @@ fn reject_ambiguous_delete<A: Api>(
         .with_operation(definition.name)
         .with_hint(format!(
             "to delete that object, pass its ID `{}`",
-            text(key)
+            to_parameter_text(key)
         )))
 }
 
@@ -331,10 +343,9 @@ impl NameResolver {
         {
             if let Some(mut value) = args.values().get(field.name).cloned() {
                 visit_keys(field, &mut value, &mut |field, value| {
-                    let may_be_name = value
-                        .as_str()
-                        .is_some_and(|text| !is_key::<A>(field, text) || A::reads_like_name(text))
-                        || may_be_tag(field, value)
+                    let may_be_name = value.as_str().is_some_and(|text| {
+                        !has_key_format::<A>(field, text) || A::reads_like_name(text)
+                    }) || may_be_tag(field, value)
                         || id_to_check_as_name(client, definition, field, value).is_some();
                     if may_be_name && retry_args.is_none() {
                         retry_args = Some(args.clone());
@@ -370,18 +381,18 @@ impl NameResolver {
         };
         let error = match answer {
             Ok(_) => {
-                self.remember(client, &retry_args);
+                self.cache_accepted_keys(client, &retry_args);
                 return Ok(false);
             }
             Err(error) if error.status() == Some(404) || is_invalid_choice(error) => error,
             Err(_) => return Ok(false),
         };
         let before = retry_args.values().clone();
-        let unknown = replace_names(
+        let unknown = replace_names_with_keys(
             client,
             self.definition,
             &mut retry_args,
-            Phase::AfterNotFound(error),
+            LookupPhase::AfterNotFound(error),
         )
         .await?;
         self.unknown.extend(unknown);
@@ -391,7 +402,7 @@ impl NameResolver {
     }
 
     /// Caches the keys that the server accepted, so that the handle refers to the same object even after its deletion.
-    fn remember<A: Api>(&self, client: &A, args: &CallArgs) {
+    fn cache_accepted_keys<A: Api>(&self, client: &A, args: &CallArgs) {
         for field in handle_keys::<A>(self.definition) {
             if let (Some(record), Some(key)) = (field.of.first(), args.text(field.name)) {
                 client.remembered().remember(record().name, key, key.into());
@@ -432,7 +443,7 @@ impl NameResolver {
             false => error.kind() == ErrorKind::NotFound,
         };
         match self.unknown.iter().find(matches_error) {
-            Some(unknown) => unknown.explain(client, error).await,
+            Some(unknown) => unknown.add_similar_names_hint(client, error).await,
             None => error,
         }
     }
@@ -444,7 +455,7 @@ fn is_invalid_choice(error: &Error) -> bool {
 }
 
 impl Unknown {
-    fn error(&self) -> Error {
+    fn not_found_error(&self) -> Error {
         let kind = self
             .field
             .of
@@ -454,12 +465,12 @@ impl Unknown {
         Error::new(ErrorKind::NotFound, message)
     }
 
-    async fn explain<A: Api>(&self, client: &A, error: Error) -> Error {
+    async fn add_similar_names_hint<A: Api>(&self, client: &A, error: Error) -> Error {
         let mut names = BTreeSet::new();
         let similar = |record: &&RecordOf| client.names_similar(record());
         for record in self.field.of.iter().filter(similar) {
             // Use a timeout, because a large MAAS region takes minutes to list its machines.
-            let list_objects = list_objects(client, record(), &self.keys, Pages::All);
+            let list_objects = list_objects(client, record(), &self.keys, PagesToRead::All);
             let objects = tokio::time::timeout(SUGGESTION_TIMEOUT, list_objects).await;
             let objects = objects.ok().and_then(Result::ok).unwrap_or_default();
             let first = objects
@@ -530,7 +541,7 @@ fn visit_keys(
             .for_each(|value| visit_keys(field, value, visit)),
         value if !field.of.is_empty() => visit(field, value),
         Value::Object(object) => {
-            if let Type::Record(record) = kind.element()
+            if let Type::Record(record) = kind.element_type()
                 && record().input.is_some()
             {
                 for field in record().fields {
@@ -545,8 +556,8 @@ fn visit_keys(
 }
 
 /// Returns whether the server accepts only a number for this field.
-fn is_number(field: &Field) -> bool {
-    match field.kind.element() {
+fn requires_numeric_key(field: &Field) -> bool {
+    match field.kind.element_type() {
         Type::Integer | Type::Count => true,
         Type::Key => field
             .of
@@ -560,7 +571,7 @@ fn is_number(field: &Field) -> bool {
 fn may_be_tag(field: &Field, value: &Value) -> bool {
     let is_tagged = field.of.iter().any(|record| record().tag.is_some());
     is_tagged
-        && matches!(field.kind.element(), Type::Integer | Type::Count)
+        && matches!(field.kind.element_type(), Type::Integer | Type::Count)
         && key_text(value).is_some_and(|text| text.parse::<i64>().is_ok())
 }
 
@@ -574,9 +585,9 @@ fn key_text(value: &Value) -> Option<Cow<'_, str>> {
 }
 
 /// Returns whether the text has the form of this field's key.
-fn is_key<A: Api>(field: &Field, text: &str) -> bool {
-    match field.kind.element() {
-        _ if is_number(field) => text.trim().parse::<i64>().is_ok(),
+fn has_key_format<A: Api>(field: &Field, text: &str) -> bool {
+    match field.kind.element_type() {
+        _ if requires_numeric_key(field) => text.trim().parse::<i64>().is_ok(),
         Type::Text => {
             let key = field.of.first().and_then(|record| record().key);
             key.is_none_or(|key| A::is_key(key.rsplit('/').next().unwrap_or(key), text))
@@ -591,26 +602,29 @@ fn name_to_resolve<A: Api>(
     client: &A,
     field: &Field,
     value: &Value,
-    phase: Phase<'_>,
+    phase: LookupPhase<'_>,
 ) -> Option<String> {
-    if matches!(phase, Phase::AfterNotFound(_)) && may_be_tag(field, value) {
+    if matches!(phase, LookupPhase::AfterNotFound(_)) && may_be_tag(field, value) {
         return key_text(value).map(Cow::into_owned);
     }
     let text = value.as_str().filter(|text| !text.is_empty())?;
-    let is_key = is_key::<A>(field, text);
+    let is_key = has_key_format::<A>(field, text);
     let is_list = matches!(field.kind.required().0, Type::List(_));
     let is_known = || {
         let record = field.of.first()?;
         client.remembered().key(record().name, text)
     };
     let is_wanted = match phase {
-        Phase::BeforeRequest => {
+        LookupPhase::BeforeRequest => {
             let mut models = field.of.iter().map(|record| record().name);
             let is_unchecked = models.any(|name| A::RESOLVED_BEFORE_REQUEST.contains(&name));
-            !is_key && (is_number(field) || is_unchecked || is_list && A::PASSES_OVER_UNKNOWN)
+            !is_key
+                && (requires_numeric_key(field)
+                    || is_unchecked
+                    || is_list && A::PASSES_OVER_UNKNOWN)
                 || is_known().is_some()
         }
-        Phase::AfterNotFound(error) => {
+        LookupPhase::AfterNotFound(error) => {
             !is_key || A::reads_like_name(text) && A::is_about_key(error)
         }
     };
@@ -682,15 +696,18 @@ async fn find_in_list<A: Api>(
     args: &Map<String, Value>,
 ) -> Result<Vec<Named>, Error> {
     let mut found = Vec::new();
-    for object in list_objects(client, record, args, Pages::All).await? {
+    for object in list_objects(client, record, args, PagesToRead::All).await? {
         let tags = tag_names(record, &object);
         for name in names {
             if object_names(&object).any(|other| other == name) || tags.contains(name) {
                 let place = ArgPath::Name(&ArgPath::Root, field.name);
-                let key = keys(field.of, &field.kind, object.clone(), &place)?;
+                let key = objects_to_keys(field.of, &field.kind, object.clone(), &place)?;
                 found.push(Named {
                     name: name.clone(),
-                    exact: tags.first().cloned().unwrap_or_else(|| text(&key)),
+                    exact: tags
+                        .first()
+                        .cloned()
+                        .unwrap_or_else(|| to_parameter_text(&key)),
                     key,
                 });
             }
@@ -709,7 +726,7 @@ pub async fn some_of<A: Api>(
     record: &'static Record,
     args: &Map<String, Value>,
 ) -> Result<Vec<Value>, Error> {
-    list_objects(client, record, args, Pages::First).await
+    list_objects(client, record, args, PagesToRead::First).await
 }
 
 /// Returns the human-readable name of an object.
@@ -729,7 +746,10 @@ fn tag_names(record: &Record, object: &Value) -> Vec<String> {
     let Some((parent, tag)) = record.tag else {
         return Vec::new();
     };
-    let (parent, tag) = (text(&object[parent]), text(&object[tag]));
+    let (parent, tag) = (
+        to_parameter_text(&object[parent]),
+        to_parameter_text(&object[tag]),
+    );
     let names = object_names(object).map(|name| format!("{parent}/{name}"));
     let mut tags: Vec<String> = names.collect();
     tags.insert(0, format!("{parent}/{tag}"));
@@ -739,7 +759,7 @@ fn tag_names(record: &Record, object: &Value) -> Vec<String> {
 
 /// How many pages of a list to read.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Pages {
+enum PagesToRead {
     First,
     All,
 }
@@ -753,7 +773,7 @@ fn list_objects<'a, A: Api>(
     client: &'a A,
     record: &'static Record,
     args: &Map<String, Value>,
-    pages: Pages,
+    pages: PagesToRead,
 ) -> ListFuture<'a> {
     let list = find_list_call::<A>(record, args);
     Box::pin(async move {
@@ -777,7 +797,7 @@ fn list_objects<'a, A: Api>(
                 }
             }
             match next {
-                Some(page) if pages == Pages::All => page_args.page = Some(page),
+                Some(page) if pages == PagesToRead::All => page_args.page = Some(page),
                 _ => return Ok(objects),
             }
         }
@@ -807,7 +827,7 @@ fn find_list_call<A: Api>(record: &'static Record, args: &Map<String, Value>) ->
         };
         let mut calls = block.calls.iter().map(|entry| &entry.definition);
         let list = calls.find(|call| call.public && call.function == "list");
-        let Some(Type::Record(element)) = list.map(|call| call.answer.element()) else {
+        let Some(Type::Record(element)) = list.map(|call| call.answer.element_type()) else {
             continue;
         };
         let call = |part| ListCall {

@@ -78,13 +78,13 @@ impl Type {
 
 impl Type {
     /// The element type of a list, or else the type itself.
-    pub(crate) fn element(&self) -> &Self {
+    pub(crate) fn element_type(&self) -> &Self {
         match self {
             Self::Optional(inner)
             | Self::Patch(inner)
             | Self::List(inner)
             | Self::Elements(inner)
-            | Self::Pages(inner) => inner.element(),
+            | Self::Pages(inner) => inner.element_type(),
             other => other,
         }
     }
@@ -224,8 +224,10 @@ impl Record {
     /// Returns the index of the field with this name. Accepts the wire name, or the field's own name in `snake_case` or
     /// `camelCase`.
     pub fn place(&self, name: &str) -> Option<usize> {
-        let names = self.places.get_or_init(|| FieldNames::of(self.fields));
-        names.index(name)
+        let names = self
+            .places
+            .get_or_init(|| FieldNames::from_fields(self.fields));
+        names.field_index(name)
     }
 }
 

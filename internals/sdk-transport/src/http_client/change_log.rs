@@ -16,25 +16,25 @@ use crate::{Error, ErrorKind};
 /// Use one log per call. While the call runs, or after its future is dropped, the log shows what the call may have
 /// changed.
 #[derive(Clone, Debug, Default)]
-pub struct ChangeLog(Arc<Mutex<Changes>>);
+pub struct ChangeLog(Arc<Mutex<ChangeLogState>>);
 
 #[derive(Debug, Default)]
-struct Changes {
+struct ChangeLogState {
     interrupted: bool,
-    sent: Vec<Sent>,
+    sent: Vec<SentRequest>,
     left_behind: BTreeSet<String>,
 }
 
 #[derive(Debug)]
-struct Sent {
+struct SentRequest {
     operation: String,
     /// The path parameters that identify the target object. Empty if there are none.
     about: String,
-    state: State,
+    state: RequestState,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum State {
+enum RequestState {
     /// No response yet, or one that does not show whether the request took effect.
     Unanswered,
     CarriedOut,
@@ -45,12 +45,12 @@ enum State {
 impl ChangeLog {
     /// Returns the operations that the server completed, in the order that they were sent.
     pub fn carried_out(&self) -> Vec<String> {
-        self.operations_in_state(State::CarriedOut)
+        self.operations_in_state(RequestState::CarriedOut)
     }
 
     /// Returns the operations that were sent but whose outcome is unknown.
     pub fn unanswered(&self) -> Vec<String> {
-        self.operations_in_state(State::Unanswered)
+        self.operations_in_state(RequestState::Unanswered)
     }
 
     /// Lists the resources that the call would leave behind if it stopped now, such as `node03 (p77gwg)`. Work on them
@@ -123,13 +123,13 @@ impl ChangeLog {
         )
     }
 
-    fn operations_in_state(&self, state: State) -> Vec<String> {
+    fn operations_in_state(&self, state: RequestState) -> Vec<String> {
         let changes = self.lock();
         let sent = changes.sent.iter().filter(|sent| sent.state == state);
         sent.map(|sent| sent.operation.clone()).collect()
     }
 
-    fn lock(&self) -> MutexGuard<'_, Changes> {
+    fn lock(&self) -> MutexGuard<'_, ChangeLogState> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -168,7 +168,7 @@ fn format_operations(operations: &[String]) -> String {
 }
 
 /// A mutating request, from its first attempt to its response. Dropping it in between logs a warning.
-pub(super) struct Change<'a> {
+pub(super) struct PendingChange<'a> {
     client: &'a HttpClient,
     call: &'a Call,
     /// The request's index in each of the client's change logs. `None` until the request is sent.
@@ -177,7 +177,7 @@ pub(super) struct Change<'a> {
     pub(super) in_doubt: bool,
 }
 
-impl<'a> Change<'a> {
+impl<'a> PendingChange<'a> {
     pub(super) fn new(client: &'a HttpClient, call: &'a Call) -> Self {
         Self {
             client,
@@ -188,7 +188,7 @@ impl<'a> Change<'a> {
     }
 
     /// Records that an attempt is about to be sent. Fails if the caller has interrupted the call.
-    pub(super) fn send(&mut self) -> Result<(), Error> {
+    pub(super) fn record_send(&mut self) -> Result<(), Error> {
         if self.call.reads || self.log_indices.is_some() {
             return Ok(());
         }
@@ -199,10 +199,10 @@ impl<'a> Change<'a> {
                 return Err(Error::new(ErrorKind::Cancelled, "the call was cancelled"));
             }
             log_indices.push(changes.sent.len());
-            changes.sent.push(Sent {
+            changes.sent.push(SentRequest {
                 operation: self.call.operation.to_string(),
                 about: self.call.target_object(),
-                state: State::Unanswered,
+                state: RequestState::Unanswered,
             });
         }
         self.log_indices = Some(log_indices);
@@ -210,14 +210,14 @@ impl<'a> Change<'a> {
     }
 
     /// Records the final outcome of the call in the change logs.
-    pub(super) fn end<T>(mut self, answer: &Result<T, Error>) {
+    pub(super) fn record_outcome<T>(mut self, answer: &Result<T, Error>) {
         let state = match answer {
-            Ok(_) => State::CarriedOut,
-            Err(error) if matches!(error.status(), Some(200..300)) => State::CarriedOut,
+            Ok(_) => RequestState::CarriedOut,
+            Err(error) if matches!(error.status(), Some(200..300)) => RequestState::CarriedOut,
             Err(error) if self.in_doubt || error.kind() == ErrorKind::OutcomeUnknown => {
-                State::Unanswered
+                RequestState::Unanswered
             }
-            Err(_) => State::Refused,
+            Err(_) => RequestState::Refused,
         };
         let log_indices = self.log_indices.take().unwrap_or_default();
         for (log, index) in self.client.changes.iter().zip(log_indices) {
@@ -228,7 +228,7 @@ impl<'a> Change<'a> {
     }
 }
 
-impl Drop for Change<'_> {
+impl Drop for PendingChange<'_> {
     fn drop(&mut self) {
         if self.log_indices.is_some() {
             tracing::warn!(operation = %self.call.operation, "interrupted after the request was sent; it may have taken effect");

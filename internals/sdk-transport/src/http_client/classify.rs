@@ -5,7 +5,7 @@ use std::{borrow::Cow, time::Duration};
 use bytes::Bytes;
 use http::{HeaderMap, Response, StatusCode, header};
 
-use super::{Call, HttpClient, Retryability, sending::Attempt};
+use super::{Call, HttpClient, Retryability, sending::FailedAttempt};
 use crate::{
     Clock, Error, ErrorKind, Message, Outcome, Suggestion, TransportError, TransportErrorKind,
 };
@@ -28,9 +28,9 @@ impl HttpClient {
         }
     }
 
-    pub(super) fn classify_body_error(&self, error: TransportError) -> Attempt {
+    pub(super) fn classify_body_error(&self, error: TransportError) -> FailedAttempt {
         let error = self.without_secrets(error);
-        Attempt {
+        FailedAttempt {
             error: Error::new(
                 ErrorKind::Transport,
                 format!("the connection closed before the response was complete: {error}"),
@@ -42,7 +42,7 @@ impl HttpClient {
         }
     }
 
-    pub(super) fn classify_transport_error(&self, error: TransportError) -> Attempt {
+    pub(super) fn classify_transport_error(&self, error: TransportError) -> FailedAttempt {
         let origin = self.shared.origin.origin().ascii_serialization();
         let error = self.without_secrets(error);
         let text = error.to_string();
@@ -73,7 +73,7 @@ impl HttpClient {
         if let Some(hint) = hint {
             reported = reported.with_hint(hint);
         }
-        Attempt {
+        FailedAttempt {
             error: reported,
             outcome,
             corrected: false,
@@ -81,7 +81,11 @@ impl HttpClient {
         }
     }
 
-    pub(super) fn classify_response(&self, call: &Call, response: &Response<Bytes>) -> Attempt {
+    pub(super) fn classify_response(
+        &self,
+        call: &Call,
+        response: &Response<Bytes>,
+    ) -> FailedAttempt {
         let shared = &*self.shared;
         let status = response.status();
         let clean = |text: &str| self.redactor.clean(text).into_owned();
@@ -91,7 +95,7 @@ impl HttpClient {
                 .get(header::LOCATION)
                 .map(|value| clean(&String::from_utf8_lossy(value.as_bytes())));
             let target = target.as_deref().unwrap_or("an unspecified location");
-            return Attempt {
+            return FailedAttempt {
                 error: Error::new(
                     ErrorKind::Redirected,
                     format!("the server redirects to {target}"),
@@ -112,7 +116,7 @@ impl HttpClient {
         if status == StatusCode::BAD_REQUEST && requires_tls(redacted.body()) {
             failure.hint = Some(TLS_HINT.to_owned());
         }
-        let retry_after = retry_after(response.headers(), &shared.options.wall_clock);
+        let retry_after = parse_retry_after(response.headers(), &shared.options.wall_clock);
         let outcome = match failure.retry {
             Retryability::Never | Retryability::Mended => Outcome::Final,
             Retryability::NotCarriedOut => Outcome::NotCarriedOut { retry_after },
@@ -146,7 +150,7 @@ impl HttpClient {
         if failure.keep_body {
             error = error.with_body(String::from_utf8_lossy(redacted.body()).into_owned());
         }
-        Attempt {
+        FailedAttempt {
             error,
             outcome,
             corrected: failure.retry == Retryability::Mended,
@@ -156,7 +160,7 @@ impl HttpClient {
 }
 
 /// Builds the error for a request that the server may or may not have executed.
-pub(super) fn outcome_unknown(error: Error, attempts: u32) -> Error {
+pub(super) fn outcome_unknown_error(error: Error, attempts: u32) -> Error {
     let mut unknown = Error::new(
         ErrorKind::OutcomeUnknown,
         format!(
@@ -217,7 +221,7 @@ fn requires_tls(body: &[u8]) -> bool {
 }
 
 /// Reads `Retry-After`: seconds or an HTTP date.
-fn retry_after(headers: &HeaderMap, clock: &Clock) -> Option<Duration> {
+fn parse_retry_after(headers: &HeaderMap, clock: &Clock) -> Option<Duration> {
     let text = headers.get(header::RETRY_AFTER)?.to_str().ok()?.trim();
     if let Ok(seconds) = text.parse() {
         return Some(Duration::from_secs(seconds));

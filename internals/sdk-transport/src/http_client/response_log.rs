@@ -54,7 +54,7 @@ impl ResponseLog {
 }
 
 impl HttpClient {
-    pub(super) fn meta(
+    pub(super) fn response_meta(
         &self,
         call: &Call,
         attempts: u32,

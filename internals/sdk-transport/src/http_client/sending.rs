@@ -12,10 +12,12 @@ use tokio::{
 };
 use tracing::{Instrument, field::Empty};
 
-use super::{Call, HttpClient, Limits, Timeouts, change_log::Change, classify::outcome_unknown};
+use super::{
+    Call, HttpClient, Limits, Timeouts, change_log::PendingChange, classify::outcome_unknown_error,
+};
 use crate::error::MAX_ERROR_BODY;
 use crate::file::size_text;
-use crate::list_size::{ListSize, check_response, exceeded};
+use crate::list_size::{ListSize, check_response, limit_exceeded_error};
 use crate::{
     BodyStream, Decision, ElementSplitter, Error, ErrorKind, Outcome, clock::format_duration,
 };
@@ -24,15 +26,15 @@ use crate::{
 const ERROR_BODY_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// How one attempt failed.
-pub(super) struct Attempt {
+pub(super) struct FailedAttempt {
     pub(super) error: Error,
     pub(super) outcome: Outcome,
     pub(super) corrected: bool,
     pub(super) status: Option<StatusCode>,
 }
 
-impl Attempt {
-    pub(super) fn last(error: Error) -> Self {
+impl FailedAttempt {
+    pub(super) fn non_retryable(error: Error) -> Self {
         Self {
             error,
             outcome: Outcome::Final,
@@ -43,7 +45,7 @@ impl Attempt {
 }
 
 /// Receives the body of a successful response as it arrives.
-pub(super) trait Receiver: Send {
+pub(super) trait BodyReceiver: Send {
     /// Starts a new response, discarding data from earlier attempts.
     fn begin(&mut self);
 
@@ -71,14 +73,17 @@ impl BufferedBody {
     }
 }
 
-impl Receiver for BufferedBody {
+impl BodyReceiver for BufferedBody {
     fn begin(&mut self) {
         self.body.clear();
     }
 
     fn take(&mut self, piece: &[u8]) -> Result<(), Error> {
         if self.body.len() + piece.len() > self.limits.max_body {
-            return Err(exceeded("the response", &size_text(self.limits.max_body)));
+            return Err(limit_exceeded_error(
+                "the response",
+                &size_text(self.limits.max_body),
+            ));
         }
         self.body.extend_from_slice(piece);
         Ok(())
@@ -98,10 +103,10 @@ pub(super) enum ListEvent<'a> {
 }
 
 /// A callback for list events. It returns an error if it cannot decode an element.
-pub(super) type Listener<'a> = dyn FnMut(ListEvent<'_>) -> Result<(), Error> + Send + 'a;
+pub(super) type ListListener<'a> = dyn FnMut(ListEvent<'_>) -> Result<(), Error> + Send + 'a;
 
 /// Splits a streamed JSON array and passes each element to a listener.
-pub(super) struct Elements<'a> {
+pub(super) struct ElementReceiver<'a> {
     pub(super) unreadable: Vec<Error>,
     splitter: ElementSplitter,
     limits: &'a Limits,
@@ -109,11 +114,11 @@ pub(super) struct Elements<'a> {
     /// Bytes received, including the whitespace that the splitter drops.
     received: usize,
     index: usize,
-    listener: &'a mut Listener<'a>,
+    listener: &'a mut ListListener<'a>,
 }
 
-impl<'a> Elements<'a> {
-    pub(super) fn new(limits: &'a Limits, listener: &'a mut Listener<'a>) -> Self {
+impl<'a> ElementReceiver<'a> {
+    pub(super) fn new(limits: &'a Limits, listener: &'a mut ListListener<'a>) -> Self {
         Self {
             unreadable: Vec::new(),
             splitter: ElementSplitter::new(limits.max_element),
@@ -126,7 +131,7 @@ impl<'a> Elements<'a> {
     }
 }
 
-impl Receiver for Elements<'_> {
+impl BodyReceiver for ElementReceiver<'_> {
     fn begin(&mut self) {
         self.unreadable.clear();
         self.splitter = ElementSplitter::new(self.limits.max_element);
@@ -143,7 +148,10 @@ impl Receiver for Elements<'_> {
         self.received = self.received.saturating_add(piece.len());
         if self.received > max_received {
             let limit = size_text(max_received);
-            return Err(exceeded("the list, including whitespace,", &limit));
+            return Err(limit_exceeded_error(
+                "the list, including whitespace,",
+                &limit,
+            ));
         }
         for element in self.splitter.push(piece)? {
             self.size.add_element(&element, self.limits)?;
@@ -165,11 +173,11 @@ impl HttpClient {
     /// Sends a call, passes the response body to `receiver` and returns the response head.
     ///
     /// The future is boxed so that it is not compiled again in each crate that awaits it.
-    pub(super) fn run<'a>(
+    pub(super) fn send_call<'a>(
         &'a self,
         call: &'a Call,
         timeouts: Timeouts,
-        receiver: &'a mut dyn Receiver,
+        receiver: &'a mut dyn BodyReceiver,
     ) -> Pin<Box<dyn Future<Output = Result<Response<()>, Error>> + Send + 'a>> {
         Box::pin(async move {
             if timeouts.idle.is_zero() {
@@ -179,12 +187,12 @@ impl HttpClient {
             let span = tracing::debug_span!("call", operation = %call.operation, method = %call.request.method(), path = %call.template,
                 status = Empty, attempts = Empty, duration_ms = Empty);
             let started = Instant::now();
-            let mut change = Change::new(self, call);
+            let mut change = PendingChange::new(self, call);
             let result = self
-                .attempts(call, timeouts, receiver, &mut change)
+                .send_with_retries(call, timeouts, receiver, &mut change)
                 .instrument(span.clone())
                 .await;
-            change.end(&result);
+            change.record_outcome(&result);
             span.record(
                 "duration_ms",
                 u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX),
@@ -197,19 +205,19 @@ impl HttpClient {
         })
     }
 
-    async fn attempts(
+    async fn send_with_retries(
         &self,
         call: &Call,
         timeouts: Timeouts,
-        receiver: &mut dyn Receiver,
-        change: &mut Change<'_>,
+        receiver: &mut dyn BodyReceiver,
+        change: &mut PendingChange<'_>,
     ) -> Result<Response<()>, Error> {
         let shared = &*self.shared;
         let clock = &shared.options.wall_clock;
         let started = clock.now();
         let mut corrected = false;
         for attempt in 1.. {
-            let attempted = self.attempt(call, attempt, timeouts, receiver, change);
+            let attempted = self.send_once(call, attempt, timeouts, receiver, change);
             let failed = match attempted.await {
                 Ok(head) => return Ok(head),
                 Err(failed) => failed,
@@ -244,20 +252,20 @@ impl HttpClient {
                     clock.sleep(delay).await;
                 }
                 Decision::Stop => return Err(error),
-                Decision::OutcomeUnknown => return Err(outcome_unknown(error, attempt)),
+                Decision::OutcomeUnknown => return Err(outcome_unknown_error(error, attempt)),
             }
         }
         Err(Error::new(ErrorKind::Internal, "no retry attempts remain"))
     }
 
-    async fn attempt(
+    async fn send_once(
         &self,
         call: &Call,
         attempt: u32,
         timeouts: Timeouts,
-        receiver: &mut dyn Receiver,
-        change: &mut Change<'_>,
-    ) -> Result<Response<()>, Attempt> {
+        receiver: &mut dyn BodyReceiver,
+        change: &mut PendingChange<'_>,
+    ) -> Result<Response<()>, FailedAttempt> {
         let shared = &*self.shared;
         let mut request = call.request.clone();
         self.check_origin(&request)?;
@@ -266,7 +274,7 @@ impl HttpClient {
         for (name, value) in &shared.options.headers {
             headers.insert(name, value.clone());
         }
-        let _permit = self.permit(timeouts.idle).await?;
+        let _permit = self.acquire_permit(timeouts.idle).await?;
         let started = Instant::now();
         let clock = &shared.options.clock;
         let sent = clock.now();
@@ -275,21 +283,21 @@ impl HttpClient {
                 .service
                 .authorize(&mut request)
                 .await
-                .map_err(Attempt::last)?;
-            change.send().map_err(Attempt::last)?;
+                .map_err(FailedAttempt::non_retryable)?;
+            change.record_send().map_err(FailedAttempt::non_retryable)?;
             let sent = shared.transport.send(request);
             sent.await
                 .map_err(|error| self.classify_transport_error(error))
         };
-        let response = timeouts.event(answer).await?;
+        let response = timeouts.with_idle_timeout(answer).await?;
         let status = response.status();
         shared
             .server_time
-            .learn(response.headers(), sent, clock.now());
+            .update_offset(response.headers(), sent, clock.now());
         tracing::Span::current().record("status", status.as_u16());
         tracing::Span::current().record("attempts", attempt);
         for log in &self.logs {
-            log.push(self.meta(call, attempt, &response, started.elapsed()));
+            log.push(self.response_meta(call, attempt, &response, started.elapsed()));
         }
         let (head, body) = response.into_parts();
         if !status.is_success() {
@@ -297,7 +305,7 @@ impl HttpClient {
                 max_body: shared.options.limits.max_body.min(MAX_ERROR_BODY),
                 ..Limits::default()
             });
-            let read = self.receive(call, status, body, timeouts, &mut buffer);
+            let read = self.receive_body(call, status, body, timeouts, &mut buffer);
             let complete = timeout(timeouts.idle.min(ERROR_BODY_TIMEOUT), read).await;
             // If the error body is truncated or never ends, classify the response without it.
             let body = if matches!(complete, Ok(Ok(()))) {
@@ -309,15 +317,21 @@ impl HttpClient {
         }
         receiver.begin();
         let left = timeouts.total.saturating_sub(started.elapsed());
-        timeout(left, self.receive(call, status, body, timeouts, receiver))
-            .await
-            .unwrap_or_else(|_| Err(timeouts.total_exceeded()))?;
+        timeout(
+            left,
+            self.receive_body(call, status, body, timeouts, receiver),
+        )
+        .await
+        .unwrap_or_else(|_| Err(timeouts.total_timeout_failure()))?;
         Ok(Response::from_parts(head, ()))
     }
 
     /// Waits for a `max_in_flight` permit. The timeout restarts whenever another call gets one, so a long queue is not
     /// an error.
-    async fn permit(&self, idle_timeout: Duration) -> Result<SemaphorePermit<'_>, Attempt> {
+    async fn acquire_permit(
+        &self,
+        idle_timeout: Duration,
+    ) -> Result<SemaphorePermit<'_>, FailedAttempt> {
         let shared = &*self.shared;
         let mut permit = std::pin::pin!(shared.permits.acquire());
         loop {
@@ -337,7 +351,7 @@ impl HttpClient {
                             format_duration(idle_timeout)
                         ),
                     );
-                    return Err(Attempt::last(error.with_retryable(true).with_hint(
+                    return Err(FailedAttempt::non_retryable(error.with_retryable(true).with_hint(
                         "raise `max_in_flight`, or lower the timeout so that stalled requests end sooner",
                     )));
                 }
@@ -345,7 +359,7 @@ impl HttpClient {
         }
     }
 
-    fn check_origin(&self, request: &Request<Bytes>) -> Result<(), Attempt> {
+    fn check_origin(&self, request: &Request<Bytes>) -> Result<(), FailedAttempt> {
         let origin = &self.shared.origin;
         let uri = request.uri();
         let port = uri.port_u16().or(match uri.scheme_str() {
@@ -360,22 +374,26 @@ impl HttpClient {
         if same {
             return Ok(());
         }
-        Err(Attempt::last(Error::invalid_input(format!(
+        Err(FailedAttempt::non_retryable(Error::invalid_input(format!(
             "refusing to send credentials to any server other than {}",
             origin.origin().ascii_serialization()
         ))))
     }
 
-    async fn receive(
+    async fn receive_body(
         &self,
         call: &Call,
         status: StatusCode,
         mut body: BodyStream,
         timeouts: Timeouts,
-        receiver: &mut dyn Receiver,
-    ) -> Result<(), Attempt> {
-        let unreadable = |error| Attempt::last(self.response_error(call, &error, status));
-        while let Some(piece) = timeouts.event(async { Ok(body.next().await) }).await? {
+        receiver: &mut dyn BodyReceiver,
+    ) -> Result<(), FailedAttempt> {
+        let unreadable =
+            |error| FailedAttempt::non_retryable(self.response_error(call, &error, status));
+        while let Some(piece) = timeouts
+            .with_idle_timeout(async { Ok(body.next().await) })
+            .await?
+        {
             let piece = piece.map_err(|error| self.classify_body_error(error))?;
             receiver.take(&piece).map_err(unreadable)?;
         }
@@ -385,27 +403,30 @@ impl HttpClient {
 
 impl Timeouts {
     /// Waits for the next part of the response, or times out.
-    async fn event<T>(self, next: impl Future<Output = Result<T, Attempt>>) -> Result<T, Attempt> {
+    async fn with_idle_timeout<T>(
+        self,
+        next: impl Future<Output = Result<T, FailedAttempt>>,
+    ) -> Result<T, FailedAttempt> {
         match timeout(self.idle, next).await {
             Ok(event) => event,
-            Err(_) if self.idle == self.total => Err(self.total_exceeded()),
-            Err(_) => Err(timed_out(format!(
+            Err(_) if self.idle == self.total => Err(self.total_timeout_failure()),
+            Err(_) => Err(timeout_failure(format!(
                 "timed out: the server sent no data for {}",
                 format_duration(self.idle)
             ))),
         }
     }
 
-    fn total_exceeded(self) -> Attempt {
-        timed_out(format!(
+    fn total_timeout_failure(self) -> FailedAttempt {
+        timeout_failure(format!(
             "timed out after {} waiting for a complete response",
             format_duration(self.total)
         ))
     }
 }
 
-fn timed_out(message: String) -> Attempt {
-    Attempt {
+fn timeout_failure(message: String) -> FailedAttempt {
+    FailedAttempt {
         error: Error::new(ErrorKind::Timeout, message).with_retryable(true),
         outcome: Outcome::Unknown { retry_after: None },
         corrected: false,

@@ -14,14 +14,14 @@ pub(super) struct ServerTime(AtomicI64);
 
 impl ServerTime {
     /// Updates the offset from a response, whose `Date` lies between the local send and receive times.
-    pub(super) fn learn(&self, headers: &HeaderMap, sent: Timestamp, received: Timestamp) {
-        static DATES: DateTimeParser = DateTimeParser::new();
+    pub(super) fn update_offset(&self, headers: &HeaderMap, sent: Timestamp, received: Timestamp) {
+        static DATE_PARSER: DateTimeParser = DateTimeParser::new();
         // The `Date` of a cached response is stale.
         if headers.contains_key(header::AGE) {
             return;
         }
         let date = headers.get(header::DATE).and_then(|it| it.to_str().ok());
-        let Some(date) = date.and_then(|text| DATES.parse_timestamp(text).ok()) else {
+        let Some(date) = date.and_then(|text| DATE_PARSER.parse_timestamp(text).ok()) else {
             return;
         };
         let date = date.as_millisecond();
@@ -53,16 +53,16 @@ mod tests {
         let time = ServerTime::default();
         let sent: Timestamp = "2026-03-01T10:00:00.9Z".parse().unwrap();
         let received: Timestamp = "2026-03-01T10:00:02.1Z".parse().unwrap();
-        time.learn(
+        time.update_offset(
             &date_header("Sun, 01 Mar 2026 10:00:01 GMT"),
             sent,
             received,
         );
         assert_eq!(time.to_server_time(received), received);
-        time.learn(&date_header("not a date"), sent, received);
+        time.update_offset(&date_header("not a date"), sent, received);
         assert_eq!(time.to_server_time(received), received);
 
-        time.learn(
+        time.update_offset(
             &date_header("Sun, 01 Mar 2026 11:00:01 GMT"),
             sent,
             received,
@@ -70,7 +70,7 @@ mod tests {
         let ahead = time.to_server_time(received).duration_since(received);
         assert_eq!(ahead.as_secs(), 3598);
         // A consistent response does not change the offset, so times stay in order.
-        time.learn(
+        time.update_offset(
             &date_header("Sun, 01 Mar 2026 11:00:00 GMT"),
             sent,
             received,

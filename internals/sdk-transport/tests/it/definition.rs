@@ -55,7 +55,7 @@ pub struct PartOptions {
     pub force: Option<bool>,
 }
 
-#[options(finish = at_most_two)]
+#[options(finish = check_at_most_two_parts)]
 pub struct Create {
     pub description: Patch<String>,
     #[wire("spec/parts")]
@@ -66,7 +66,10 @@ pub struct Create {
     pub key: Option<Secret>,
 }
 
-fn at_most_two(given: &Map<String, Value>, _: &mut Map<String, Value>) -> Result<(), Problem> {
+fn check_at_most_two_parts(
+    given: &Map<String, Value>,
+    _: &mut Map<String, Value>,
+) -> Result<(), Problem> {
     let parts = given.get("parts").and_then(Value::as_array);
     if parts.is_some_and(|parts| parts.len() > 2) {
         return Err(Problem::new("parts", "has more than two"));
@@ -74,7 +77,7 @@ fn at_most_two(given: &Map<String, Value>, _: &mut Map<String, Value>) -> Result
     Ok(())
 }
 
-const fn argument(kind: Type) -> Field {
+const fn options_argument(kind: Type) -> Field {
     Field {
         name: "options",
         wire: "options",
@@ -88,7 +91,7 @@ const fn argument(kind: Type) -> Field {
     }
 }
 
-const fn operation(method: &'static str, path: &'static str) -> Operation {
+const fn test_operation(method: &'static str, path: &'static str) -> Operation {
     Operation {
         method,
         path,
@@ -106,31 +109,31 @@ const fn operation(method: &'static str, path: &'static str) -> Operation {
     }
 }
 
-static LIST: Definition = Definition {
+static LIST_CALL: Definition = Definition {
     name: "part.list",
     function: "list",
     doc: "",
     public: true,
-    arguments: &[argument(Type::Record(<Filter as Recorded>::record))],
+    arguments: &[options_argument(Type::Record(<Filter as Recorded>::record))],
     answer: Type::Elements(&Type::Record(<Part as Recorded>::record)),
-    operation: Some(operation("GET", "parts/")),
+    operation: Some(test_operation("GET", "parts/")),
 };
 
-static CREATE: Definition = Definition {
+static CREATE_CALL: Definition = Definition {
     name: "part.create",
     function: "create",
     doc: "",
     public: true,
-    arguments: &[argument(Type::Record(<Create as Recorded>::record))],
+    arguments: &[options_argument(Type::Record(<Create as Recorded>::record))],
     answer: Type::Nothing,
-    operation: Some(operation("POST", "shelves/{+shelf}/parts/")),
+    operation: Some(test_operation("POST", "shelves/{+shelf}/parts/")),
 };
 
-fn list(given: Value) -> Result<Option<String>, Error> {
+fn build_list_query(given: Value) -> Result<Option<String>, Error> {
     let Value::Object(given) = given else {
         unreachable!()
     };
-    let request = LIST.request(LIST.operation.as_ref().unwrap(), given.into())?;
+    let request = LIST_CALL.request(LIST_CALL.operation.as_ref().unwrap(), given.into())?;
     Ok(request.map(|request| {
         let pairs = request.query.iter();
         pairs
@@ -156,12 +159,12 @@ fn filters_become_query_parameters() {
         (json!({"not_part": [], "extra": {"new": 1}}), "new=1"),
     ] {
         assert_eq!(
-            list(given.clone()).unwrap().as_deref(),
+            build_list_query(given.clone()).unwrap().as_deref(),
             Some(sent),
             "{given}"
         );
     }
-    assert_eq!(list(json!({"part": []})).unwrap(), None);
+    assert_eq!(build_list_query(json!({"part": []})).unwrap(), None);
 }
 
 #[test]
@@ -214,18 +217,21 @@ fn invalid_argument_errors_name_the_argument_and_the_reason() {
         ),
         (json!({"mood": [""]}), "`mood` contains an empty string"),
     ] {
-        let error = list(given.clone()).unwrap_err().to_string();
+        let error = build_list_query(given.clone()).unwrap_err().to_string();
         assert!(error.contains(said), "{given}: {error}");
         assert!(error.contains("part.list"), "{error}");
     }
 }
 
-fn create(options: &Create, shelf: &str) -> Result<sdk_transport::definition::Request, Error> {
+fn build_create_request(
+    options: &Create,
+    shelf: &str,
+) -> Result<sdk_transport::definition::Request, Error> {
     let mut given = CallArgs::new();
     given.put("options", options);
     given.put("shelf", shelf);
-    CREATE
-        .request(CREATE.operation.as_ref().unwrap(), given)
+    CREATE_CALL
+        .request(CREATE_CALL.operation.as_ref().unwrap(), given)
         .map(Option::unwrap)
 }
 
@@ -238,7 +244,7 @@ fn options_are_validated_and_written_to_their_wire_paths() {
         .labels([("spectro.io/x", "y")])
         .key("hunter22")
         .extra("spec/new~1field", json!({"a": 1}));
-    let request = create(&options, "a b/10.0.0.0/24").unwrap();
+    let request = build_create_request(&options, "a b/10.0.0.0/24").unwrap();
     assert_eq!(request.path, "shelves/a%20b/10.0.0.0/24/parts/");
     assert_eq!(
         Value::Object(request.body.unwrap()),
@@ -247,7 +253,7 @@ fn options_are_validated_and_written_to_their_wire_paths() {
     );
     assert_eq!(request.secrets[0].expose(), "hunter22");
     assert!(!format!("{options:?}").contains("hunter22"));
-    let nothing = create(&Create::new(), "s").unwrap();
+    let nothing = build_create_request(&Create::new(), "s").unwrap();
     assert_eq!(nothing.body, Some(Map::new()));
 
     for (options, shelf, said) in [
@@ -265,7 +271,10 @@ fn options_are_validated_and_written_to_their_wire_paths() {
         (Create::new(), "../users", "is not valid in a URL path"),
         (Create::new(), "a//b", "is not valid in a URL path"),
     ] {
-        let error = create(&options, shelf).err().unwrap().to_string();
+        let error = build_create_request(&options, shelf)
+            .err()
+            .unwrap()
+            .to_string();
         assert!(error.contains(said), "{error}");
     }
 }

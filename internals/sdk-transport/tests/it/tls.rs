@@ -34,7 +34,7 @@ impl Service for NoAuthService {
 }
 
 /// Starts a server for `name`, and returns its port and its CA certificate.
-async fn serve(name: &str) -> (u16, String) {
+async fn serve_ca_signed(name: &str) -> (u16, String) {
     let mut authority = CertificateParams::new(Vec::new()).unwrap();
     authority.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
     let authority = CertifiedIssuer::self_signed(authority, KeyPair::generate().unwrap()).unwrap();
@@ -43,7 +43,10 @@ async fn serve(name: &str) -> (u16, String) {
         .unwrap()
         .signed_by(&key, &authority)
         .unwrap();
-    (serve_with(&certificate, &key).await, authority.pem())
+    (
+        serve_with_certificate(&certificate, &key).await,
+        authority.pem(),
+    )
 }
 
 /// Starts a server with a self-signed certificate, like one from `openssl req -x509`. Returns the port and the
@@ -58,10 +61,13 @@ async fn serve_self_signed(
     change(&mut own);
     let key = KeyPair::generate().unwrap();
     let certificate = own.self_signed(&key).unwrap();
-    (serve_with(&certificate, &key).await, certificate.pem())
+    (
+        serve_with_certificate(&certificate, &key).await,
+        certificate.pem(),
+    )
 }
 
-async fn serve_with(certificate: &Certificate, key: &KeyPair) -> u16 {
+async fn serve_with_certificate(certificate: &Certificate, key: &KeyPair) -> u16 {
     install_crypto_provider();
     let mut config = rustls::ServerConfig::builder()
         .with_no_client_auth()
@@ -101,11 +107,11 @@ async fn serve_with(certificate: &Certificate, key: &KeyPair) -> u16 {
     port
 }
 
-async fn get(url: &str, tls: TlsOptions) -> Result<String, Error> {
-    get_through(Proxy::None, url, tls).await
+async fn get_without_proxy(url: &str, tls: TlsOptions) -> Result<String, Error> {
+    get_through_proxy(Proxy::None, url, tls).await
 }
 
-async fn get_through(proxy: Proxy, url: &str, tls: TlsOptions) -> Result<String, Error> {
+async fn get_through_proxy(proxy: Proxy, url: &str, tls: TlsOptions) -> Result<String, Error> {
     let mut options = ClientOptions::default();
     options.proxy = proxy;
     options.tls = tls;
@@ -124,7 +130,7 @@ async fn get_through(proxy: Proxy, url: &str, tls: TlsOptions) -> Result<String,
 }
 
 /// Starts a proxy that tunnels every connection to `port`. Returns its URL and a channel of the requested hosts.
-async fn tunnel_to(port: u16) -> (String, mpsc::UnboundedReceiver<String>) {
+async fn start_tunnel_proxy(port: u16) -> (String, mpsc::UnboundedReceiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     let (sender, requested_hosts) = mpsc::unbounded_channel();
@@ -152,8 +158,8 @@ async fn tunnel_to(port: u16) -> (String, mpsc::UnboundedReceiver<String>) {
 
 #[tokio::test]
 async fn an_untrusted_certificate_is_rejected_with_a_hint() {
-    let (port, _) = serve("localhost").await;
-    let error = get(&format!("https://localhost:{port}/"), TlsOptions::new())
+    let (port, _) = serve_ca_signed("localhost").await;
+    let error = get_without_proxy(&format!("https://localhost:{port}/"), TlsOptions::new())
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Tls, "{error:?}");
@@ -163,16 +169,16 @@ async fn an_untrusted_certificate_is_rejected_with_a_hint() {
 
 #[tokio::test]
 async fn custom_ca_is_trusted_and_hostname_is_still_verified() {
-    let (port, ca) = serve("localhost").await;
+    let (port, ca) = serve_ca_signed("localhost").await;
     let url = format!("https://localhost:{port}/");
-    get(&url, TlsOptions::new().ca_pem(ca.clone()))
+    get_without_proxy(&url, TlsOptions::new().ca_pem(ca.clone()))
         .await
         .unwrap();
-    get(&url, TlsOptions::new().ca_pem(ca.clone()).only_these_ca())
+    get_without_proxy(&url, TlsOptions::new().ca_pem(ca.clone()).only_these_ca())
         .await
         .unwrap();
-    let (port, ca) = serve("maas.example").await;
-    let error = get(
+    let (port, ca) = serve_ca_signed("maas.example").await;
+    let error = get_without_proxy(
         &format!("https://localhost:{port}/"),
         TlsOptions::new().ca_pem(ca),
     )
@@ -185,14 +191,14 @@ async fn custom_ca_is_trusted_and_hostname_is_still_verified() {
 async fn self_signed_certificate_is_trusted_only_if_configured() {
     let (port, own) = serve_self_signed(&["localhost"], |_| {}).await;
     let url = format!("https://localhost:{port}/");
-    get(&url, TlsOptions::new().ca_pem(own.clone()))
+    get_without_proxy(&url, TlsOptions::new().ca_pem(own.clone()))
         .await
         .unwrap();
-    get(&url, TlsOptions::new().ca_pem(own).only_these_ca())
+    get_without_proxy(&url, TlsOptions::new().ca_pem(own).only_these_ca())
         .await
         .unwrap();
     let (_, another) = serve_self_signed(&["localhost"], |_| {}).await;
-    let error = get(&url, TlsOptions::new().ca_pem(another))
+    let error = get_without_proxy(&url, TlsOptions::new().ca_pem(another))
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Tls);
@@ -225,7 +231,9 @@ async fn pinned_certificate_is_checked_for_hostname_and_validity_period() {
         ),
     ] {
         let url = format!("https://localhost:{port}/");
-        let error = get(&url, TlsOptions::new().ca_pem(own)).await.unwrap_err();
+        let error = get_without_proxy(&url, TlsOptions::new().ca_pem(own))
+            .await
+            .unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Tls);
         assert!(error.message().contains(said), "{error}");
         assert!(error.hint().unwrap().contains(hint), "{error}");
@@ -239,17 +247,20 @@ async fn pinned_server_certificate_is_trusted_without_its_ca() {
     let key = KeyPair::generate().unwrap();
     let own = CertificateParams::new(vec!["localhost".to_owned()]).unwrap();
     let own = own.signed_by(&key, &authority).unwrap();
-    let url = format!("https://localhost:{}/", serve_with(&own, &key).await);
-    get(&url, TlsOptions::new().ca_pem(own.pem()))
+    let url = format!(
+        "https://localhost:{}/",
+        serve_with_certificate(&own, &key).await
+    );
+    get_without_proxy(&url, TlsOptions::new().ca_pem(own.pem()))
         .await
         .unwrap();
 }
 
 #[tokio::test]
 async fn server_name_override_keeps_the_host_header() {
-    let (port, ca) = serve("maas.example").await;
+    let (port, ca) = serve_ca_signed("maas.example").await;
     let tls = TlsOptions::new().ca_pem(ca).server_name("maas.example");
-    let host = get(&format!("https://127.0.0.1:{port}/"), tls)
+    let host = get_without_proxy(&format!("https://127.0.0.1:{port}/"), tls)
         .await
         .unwrap();
     assert_eq!(
@@ -261,19 +272,19 @@ async fn server_name_override_keeps_the_host_header() {
 
 #[tokio::test]
 async fn proxy_connects_to_the_url_host_despite_server_name_override() {
-    let (port, ca) = serve("api.example").await;
-    let (proxy, mut requested_hosts) = tunnel_to(port).await;
+    let (port, ca) = serve_ca_signed("api.example").await;
+    let (proxy, mut requested_hosts) = start_tunnel_proxy(port).await;
     let tls = |name: &str| TlsOptions::new().ca_pem(ca.clone()).server_name(name);
     let url = "https://10.0.0.1:6443/";
-    let host = get_through(Proxy::Url(proxy.clone()), url, tls("api.example")).await;
+    let host = get_through_proxy(Proxy::Url(proxy.clone()), url, tls("api.example")).await;
     assert_eq!(host.unwrap(), "10.0.0.1:6443");
     assert_eq!(requested_hosts.recv().await.unwrap(), "10.0.0.1:6443");
-    let error = get_through(Proxy::Url(proxy.clone()), url, tls("other.example")).await;
+    let error = get_through_proxy(Proxy::Url(proxy.clone()), url, tls("other.example")).await;
     assert_eq!(error.unwrap_err().kind(), ErrorKind::Tls);
     assert_eq!(requested_hosts.recv().await.unwrap(), "10.0.0.1:6443");
 
     let local = "https://localhost:6443/";
-    get_through(Proxy::Always(proxy), local, tls("api.example"))
+    get_through_proxy(Proxy::Always(proxy), local, tls("api.example"))
         .await
         .unwrap();
     assert_eq!(requested_hosts.recv().await.unwrap(), "localhost:6443");
@@ -295,8 +306,8 @@ fn invalid_server_name_is_rejected_at_client_creation() {
 
 #[tokio::test]
 async fn danger_accept_any_certificate_disables_verification() {
-    let (port, _) = serve("elsewhere.example").await;
-    get(
+    let (port, _) = serve_ca_signed("elsewhere.example").await;
+    get_without_proxy(
         &format!("https://localhost:{port}/"),
         TlsOptions::new().danger_accept_any_certificate(),
     )
@@ -306,7 +317,7 @@ async fn danger_accept_any_certificate_disables_verification() {
 
 #[tokio::test]
 async fn invalid_or_missing_ca_certificate_is_rejected_before_connecting() {
-    let error = get("https://localhost:1/", TlsOptions::new().ca_pem("nonsense"))
+    let error = get_without_proxy("https://localhost:1/", TlsOptions::new().ca_pem("nonsense"))
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::InvalidInput);

@@ -61,7 +61,7 @@ impl Service for NonceService {
     }
 }
 
-fn client_with(base: &str, change: impl FnOnce(&mut ClientOptions)) -> HttpClient {
+fn client_with_options(base: &str, change: impl FnOnce(&mut ClientOptions)) -> HttpClient {
     let mut options = ClientOptions::default();
     // A manual clock skips the retry delays, which keeps the tests fast.
     options.wall_clock = Clock::manual(jiff::Timestamp::now());
@@ -78,11 +78,11 @@ fn client_with(base: &str, change: impl FnOnce(&mut ClientOptions)) -> HttpClien
     client
 }
 
-fn client(base: &str) -> HttpClient {
-    client_with(base, |_| {})
+fn default_client(base: &str) -> HttpClient {
+    client_with_options(base, |_| {})
 }
 
-fn call(verb: &str, url: &str) -> Call {
+fn test_call(verb: &str, url: &str) -> Call {
     let request = Request::builder()
         .method(verb)
         .uri(url)
@@ -147,9 +147,9 @@ async fn each_attempt_is_signed_afresh_and_retry_after_is_honoured() {
         .await;
     let start = jiff::Timestamp::now();
     let clock = Clock::manual(start);
-    let client = client_with(&server.uri(), |options| options.wall_clock = clock.clone());
+    let client = client_with_options(&server.uri(), |options| options.wall_clock = clock.clone());
     let response = client
-        .execute(&call("POST", &format!("{}/thing", server.uri())))
+        .execute(&test_call("POST", &format!("{}/thing", server.uri())))
         .await
         .unwrap();
     assert_eq!(response.body(), "done");
@@ -171,8 +171,11 @@ async fn unavailable_server_is_retried_then_reported_with_a_hint() {
         .respond_with(ResponseTemplate::new(503))
         .mount(&server)
         .await;
-    let call = call("GET", &format!("{}/thing", server.uri()));
-    let error = client(&server.uri()).execute(&call).await.unwrap_err();
+    let call = test_call("GET", &format!("{}/thing", server.uri()));
+    let error = default_client(&server.uri())
+        .execute(&call)
+        .await
+        .unwrap_err();
     assert_eq!(
         (error.kind(), error.is_retryable(), error.attempts()),
         (ErrorKind::Unavailable, true, 4)
@@ -193,8 +196,8 @@ async fn a_redirect_is_an_error_that_names_its_target() {
         .expect(1)
         .mount(&server)
         .await;
-    let error = client(&server.uri())
-        .execute(&call("POST", &format!("{}/thing", server.uri())))
+    let error = default_client(&server.uri())
+        .execute(&test_call("POST", &format!("{}/thing", server.uri())))
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Redirected);
@@ -209,8 +212,8 @@ async fn a_redirect_is_an_error_that_names_its_target() {
 #[tokio::test]
 async fn post_is_not_retried_after_connection_loss() {
     let base = scripted_server(vec![b""]).await;
-    let error = client(&base)
-        .execute(&call("POST", &format!("{base}thing")))
+    let error = default_client(&base)
+        .execute(&test_call("POST", &format!("{base}thing")))
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::OutcomeUnknown);
@@ -225,8 +228,8 @@ async fn get_with_truncated_response_is_retried() {
         b"HTTP/1.1 200 OK\r\ncontent-length: 5\r\n\r\n[1,2]",
     ])
     .await;
-    let list = client(&base)
-        .elements::<u32>(&call("GET", &format!("{base}thing")))
+    let list = default_client(&base)
+        .elements::<u32>(&test_call("GET", &format!("{base}thing")))
         .await
         .unwrap();
     assert_eq!(list.into_items(), [1, 2]);
@@ -235,8 +238,8 @@ async fn get_with_truncated_response_is_retried() {
 #[tokio::test]
 async fn post_with_truncated_response_has_unknown_outcome() {
     let base = scripted_server(vec![b"HTTP/1.1 200 OK\r\ncontent-length: 10\r\n\r\n[1,"]).await;
-    let error = client(&base)
-        .execute(&call("POST", &format!("{base}thing")))
+    let error = default_client(&base)
+        .execute(&test_call("POST", &format!("{base}thing")))
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::OutcomeUnknown);
@@ -249,14 +252,14 @@ async fn delete_succeeds_if_retry_after_lost_response_returns_404() {
         b"HTTP/1.1 404 Not Found\r\ncontent-length: 0\r\n\r\n",
     ])
     .await;
-    let response = client(&base)
-        .execute(&call("DELETE", &format!("{base}thing")))
+    let response = default_client(&base)
+        .execute(&test_call("DELETE", &format!("{base}thing")))
         .await
         .unwrap();
     assert_eq!(response.status(), 204);
     let base = scripted_server(vec![b"HTTP/1.1 404 Not Found\r\ncontent-length: 0\r\n\r\n"]).await;
-    let error = client(&base)
-        .execute(&call("DELETE", &format!("{base}thing")))
+    let error = default_client(&base)
+        .execute(&test_call("DELETE", &format!("{base}thing")))
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound);
@@ -267,8 +270,8 @@ async fn refused_connection_is_retried_then_reported_as_connect_error() {
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let base = format!("http://{}/", listener.local_addr().unwrap());
     drop(listener);
-    let error = client(&base)
-        .execute(&call("POST", &format!("{base}thing")))
+    let error = default_client(&base)
+        .execute(&test_call("POST", &format!("{base}thing")))
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Connect);
@@ -284,10 +287,10 @@ async fn unresponsive_server_causes_timeout_for_get_and_unknown_outcome_for_post
         .mount(&server)
         .await;
     let url = format!("{}/thing", server.uri());
-    let client = client(&server.uri()).with_timeout(Duration::from_millis(50));
-    let error = client.execute(&call("GET", &url)).await.unwrap_err();
+    let client = default_client(&server.uri()).with_timeout(Duration::from_millis(50));
+    let error = client.execute(&test_call("GET", &url)).await.unwrap_err();
     assert_eq!((error.kind(), error.attempts()), (ErrorKind::Timeout, 4));
-    let error = client.execute(&call("POST", &url)).await.unwrap_err();
+    let error = client.execute(&test_call("POST", &url)).await.unwrap_err();
     assert_eq!(
         (error.kind(), error.attempts()),
         (ErrorKind::OutcomeUnknown, 1)
@@ -301,8 +304,8 @@ async fn error_with_endless_body_is_classified_by_status() {
         b" ",
     )
     .await;
-    let client = client(&base).with_timeout(Duration::from_millis(200));
-    let call = call("GET", &format!("{base}thing"));
+    let client = default_client(&base).with_timeout(Duration::from_millis(200));
+    let call = test_call("GET", &format!("{base}thing"));
     let error = with_deadline(client.elements::<u32>(&call))
         .await
         .unwrap_err();
@@ -328,9 +331,9 @@ async fn streamed_list_has_idle_and_total_timeouts() {
         (b" ", "timed out after 1.2s waiting for a complete response"),
     ] {
         let base = endless_server(head, drip).await;
-        let client = client_with(&base, |options| options.retry = RetryPolicy::never())
+        let client = client_with_options(&base, |options| options.retry = RetryPolicy::never())
             .with_timeout(Duration::from_millis(200));
-        let call = call("GET", &format!("{base}thing"));
+        let call = test_call("GET", &format!("{base}thing"));
         let error = with_deadline(client.elements::<u32>(&call))
             .await
             .unwrap_err();
@@ -341,8 +344,8 @@ async fn streamed_list_has_idle_and_total_timeouts() {
 #[tokio::test]
 async fn stalled_queue_times_out_and_names_max_in_flight() {
     let base = endless_server(b"", b"").await;
-    let client = client_with(&base, |options| options.max_in_flight = 1);
-    let call = call("POST", &format!("{base}thing"));
+    let client = client_with_options(&base, |options| options.max_in_flight = 1);
+    let call = test_call("POST", &format!("{base}thing"));
     let first = client.execute(&call);
     let impatient = client.with_timeout(Duration::from_millis(200));
     let second = async {
@@ -374,9 +377,9 @@ async fn queued_calls_do_not_time_out_while_the_queue_advances() {
         .respond_with(ResponseTemplate::new(200).set_delay(Duration::from_millis(200)))
         .mount(&server)
         .await;
-    let client = client_with(&server.uri(), |options| options.max_in_flight = 1)
+    let client = client_with_options(&server.uri(), |options| options.max_in_flight = 1)
         .with_timeout(Duration::from_millis(800));
-    let call = call("GET", &format!("{}/thing", server.uri()));
+    let call = test_call("GET", &format!("{}/thing", server.uri()));
     let started = std::time::Instant::now();
     let calls = (0..7).map(|_| client.execute(&call));
     for answer in futures_util::future::join_all(calls).await {
@@ -388,8 +391,8 @@ async fn queued_calls_do_not_time_out_while_the_queue_advances() {
 #[tokio::test]
 async fn zero_timeout_is_rejected() {
     let base = "http://127.0.0.1:1/";
-    let call = call("GET", base).timeout(Duration::ZERO);
-    let error = client(base).execute(&call).await.unwrap_err();
+    let call = test_call("GET", base).timeout(Duration::ZERO);
+    let error = default_client(base).execute(&call).await.unwrap_err();
     assert_eq!(
         error.to_string(),
         "INVALID_INPUT: thing.do: the timeout must be greater than 0"
@@ -403,8 +406,11 @@ async fn retried_list_discards_elements_from_the_failed_attempt() {
         b"HTTP/1.1 200 OK\r\ncontent-length: 37\r\n\r\n[ {\"a b\": [1,\n 2.0]}, nonsense, 3   ]",
     ])
     .await;
-    let call = call("GET", &format!("{base}thing"));
-    let list = client(&base).elements::<Value>(&call).await.unwrap();
+    let call = test_call("GET", &format!("{base}thing"));
+    let list = default_client(&base)
+        .elements::<Value>(&call)
+        .await
+        .unwrap();
     let [error] = list.unreadable() else {
         panic!("{list:?}");
     };
@@ -421,8 +427,8 @@ async fn request_is_retried_once_after_the_service_corrects_a_401() {
         .expect(2)
         .mount(&server)
         .await;
-    let error = client(&server.uri())
-        .execute(&call("POST", &format!("{}/thing", server.uri())))
+    let error = default_client(&server.uri())
+        .execute(&test_call("POST", &format!("{}/thing", server.uri())))
         .await
         .unwrap_err();
     assert_eq!(
@@ -443,9 +449,9 @@ async fn secrets_are_redacted_from_errors_logs_and_debug_output() {
         .mount(&server)
         .await;
     let log = ResponseLog::default();
-    let client = client(&server.uri()).with_response_log(log.clone());
+    let client = default_client(&server.uri()).with_response_log(log.clone());
     let error = client
-        .execute(&call("GET", &format!("{}/thing", server.uri())))
+        .execute(&test_call("GET", &format!("{}/thing", server.uri())))
         .await
         .unwrap_err();
     for shown in [
@@ -469,8 +475,8 @@ async fn credentials_are_never_sent_to_another_origin() {
         .expect(0)
         .mount(&other)
         .await;
-    let error = client(&server.uri())
-        .execute(&call("GET", &format!("{}/thing", other.uri())))
+    let error = default_client(&server.uri())
+        .execute(&test_call("GET", &format!("{}/thing", other.uri())))
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::InvalidInput);
@@ -483,9 +489,9 @@ async fn a_body_over_the_limit_is_refused() {
         .respond_with(ResponseTemplate::new(200).set_body_bytes(vec![b' '; 2000]))
         .mount(&server)
         .await;
-    let client = client_with(&server.uri(), |options| options.limits.max_body = 1000);
+    let client = client_with_options(&server.uri(), |options| options.limits.max_body = 1000);
     let error = client
-        .execute(&call("GET", &format!("{}/thing", server.uri())))
+        .execute(&test_call("GET", &format!("{}/thing", server.uri())))
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::TooLarge);
@@ -498,12 +504,12 @@ async fn max_in_flight_limits_concurrent_requests() {
         .respond_with(ResponseTemplate::new(200).set_delay(Duration::from_millis(100)))
         .mount(&server)
         .await;
-    let client = client_with(&server.uri(), |options| options.max_in_flight = 2);
+    let client = client_with_options(&server.uri(), |options| options.max_in_flight = 2);
     let url = format!("{}/thing", server.uri());
     let started = std::time::Instant::now();
     let calls = (0..6).map(|_| {
         let (client, url) = (client.clone(), url.clone());
-        async move { client.execute(&call("GET", &url)).await.unwrap() }
+        async move { client.execute(&test_call("GET", &url)).await.unwrap() }
     });
     futures_util::future::join_all(calls).await;
     assert!(started.elapsed() >= Duration::from_millis(300));
@@ -525,11 +531,11 @@ async fn loopback_is_never_sent_through_a_proxy() {
         .expect(1)
         .mount(&server)
         .await;
-    let client = client_with(&server.uri(), |options| {
+    let client = client_with_options(&server.uri(), |options| {
         options.proxy = Proxy::Url("http://127.0.0.1:9".into());
     });
     client
-        .execute(&call("GET", &format!("{}/thing", server.uri())))
+        .execute(&test_call("GET", &format!("{}/thing", server.uri())))
         .await
         .unwrap();
 }
@@ -558,11 +564,11 @@ async fn request_to_a_non_loopback_host_uses_the_proxy() {
         .expect(1)
         .mount(&proxy)
         .await;
-    let client = client_with("http://maas.invalid/", |options| {
+    let client = client_with_options("http://maas.invalid/", |options| {
         options.proxy = Proxy::Url(proxy.uri());
     });
     let response = client
-        .execute(&call("GET", "http://maas.invalid/thing"))
+        .execute(&test_call("GET", "http://maas.invalid/thing"))
         .await
         .unwrap();
     assert_eq!(response.body(), "by proxy");
@@ -576,24 +582,24 @@ async fn post_with_undecodable_response_has_unknown_outcome() {
         .mount(&server)
         .await;
     let url = format!("{}/thing", server.uri());
-    let error = client(&server.uri())
-        .json::<u32>(&call("POST", &url))
+    let error = default_client(&server.uri())
+        .json::<u32>(&test_call("POST", &url))
         .await
         .unwrap_err();
     assert_eq!(
         (error.kind(), error.status()),
         (ErrorKind::OutcomeUnknown, Some(201))
     );
-    let error = client(&server.uri())
-        .json::<u32>(&call("GET", &url))
+    let error = default_client(&server.uri())
+        .json::<u32>(&test_call("GET", &url))
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Decode);
     assert!(error.message().contains("web page"), "{error}");
     let evidence = format!("; server: {}", server.uri());
     assert!(error.to_string().contains(&evidence), "{error}");
-    let small = client_with(&server.uri(), |options| options.limits.max_body = 3);
-    let error = small.execute(&call("POST", &url)).await.unwrap_err();
+    let small = client_with_options(&server.uri(), |options| options.limits.max_body = 3);
+    let error = small.execute(&test_call("POST", &url)).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::OutcomeUnknown);
 }
 
@@ -607,8 +613,8 @@ async fn wrong_url_scheme_is_detected_from_the_response() {
         b"HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n",
     ] {
         let base = scripted_server(vec![answer; 4]).await;
-        let error = client(&base)
-            .execute(&call("GET", &format!("{base}thing")))
+        let error = default_client(&base)
+            .execute(&test_call("GET", &format!("{base}thing")))
             .await
             .unwrap_err();
         let hint = error.hint().unwrap_or_default();
@@ -616,8 +622,8 @@ async fn wrong_url_scheme_is_detected_from_the_response() {
     }
     let base = scripted_server(vec![b"HTTP/1.1 400 Bad Request\r\n\r\n"; 4]).await;
     let tls = base.replace("http://", "https://");
-    let error = client(&tls)
-        .execute(&call("GET", &format!("{tls}thing")))
+    let error = default_client(&tls)
+        .execute(&test_call("GET", &format!("{tls}thing")))
         .await
         .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Tls, "{error:?}");
@@ -635,9 +641,9 @@ async fn change_log_reports_completed_and_pending_requests_of_a_dropped_call() {
             .await;
     }
     let log = ChangeLog::default();
-    let client = client(&server.uri()).with_change_log(log.clone());
+    let client = default_client(&server.uri()).with_change_log(log.clone());
     let named = |verb: &str, at: &str| {
-        let request = call(verb, &format!("{}/{at}", server.uri())).request;
+        let request = test_call(verb, &format!("{}/{at}", server.uri())).request;
         Call::new(format!("thing.{at}"), format!("/{at}"), request)
     };
     client.execute(&named("GET", "done")).await.unwrap();
@@ -649,7 +655,7 @@ async fn change_log_reports_completed_and_pending_requests_of_a_dropped_call() {
     assert!(log.interrupt("thing.make").is_none(), "nothing was changed");
 
     let log = ChangeLog::default();
-    let client = self::client(&server.uri()).with_change_log(log.clone());
+    let client = self::default_client(&server.uri()).with_change_log(log.clone());
     client.execute(&named("POST", "done")).await.unwrap();
     let slow = named("POST", "slow");
     let dropped = tokio::time::timeout(Duration::from_millis(200), client.execute(&slow)).await;

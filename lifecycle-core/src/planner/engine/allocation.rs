@@ -1,23 +1,23 @@
 //! Machine allocation (rule 3.5.5): shares free machines, addresses and deployment slots among the demands of all
 //! pools.
-use crate::fleet::{Cluster, Fleet, States, gateway};
+use crate::fleet::{Cluster, ClusterStates, Fleet, gateway};
 use crate::planner::allocator::Allocator;
-use crate::planner::demand::{Short, class};
-use crate::planner::engine::reclaim::Reclaim;
+use crate::planner::demand::{ShortageReason, class};
+use crate::planner::engine::reclaim::MachineReclaimer;
 use crate::planner::engine::{control_plane, workers};
 use crate::planner::shortage::{explain_cannot_start, explain_shortage};
-use crate::planner::suspension::back_off;
-use crate::planner::{Context, Demand, Draft, Rule};
+use crate::planner::suspension::backoff_end_ms;
+use crate::planner::{DecisionDraft, Demand, Rule, RuleContext};
 use crate::prelude::*;
 use crate::{Action, Args, ConditionCode, RecordField, State, UnblockKind, Verb, cluster_pool_key};
 
 /// Turns demands into `Allocate` actions. For an unserved demand, it reclaims a machine, falls back to Contract First
 /// or explains the shortage.
-pub(crate) fn run(
+pub(crate) fn allocate_machines(
     fleet: &Fleet<'_>,
-    states: &States,
+    states: &ClusterStates,
     stopped: &BTreeSet<usize>,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
     let mut demands = core::mem::take(&mut out.demands);
     demands.sort_by_key(|d| {
@@ -29,25 +29,25 @@ pub(crate) fn run(
         (first, d.cluster_at, pool)
     });
     let mut allocator = Allocator::new(fleet, out);
-    let mut unserved: Vec<(Demand, Short)> = Vec::new();
+    let mut unserved: Vec<(Demand, ShortageReason)> = Vec::new();
     let growth = demands.partition_point(|d| d.class < class::GROWTH);
     let surge = demands.partition_point(|d| d.class < class::WORKER_SURGE);
     let mut serve_all =
-        |list: &[Demand], allocator: &mut Allocator<'_, '_>, out: &mut Draft<'_>| {
+        |list: &[Demand], allocator: &mut Allocator<'_, '_>, out: &mut DecisionDraft<'_>| {
             for d in list {
-                if let Err(short) = allocator.serve(d, out) {
+                if let Err(short) = allocator.allocate_for_demand(d, out) {
                     unserved.push((d.clone(), short));
                 }
             }
         };
     serve_all(&demands[..growth], &mut allocator, out);
     let is_begun = |c: &Cluster<'_>| {
-        let is_created = matches!(states.of(c), State::Provisioning | State::Installing);
-        is_created && c.is_started() && !c.is_palette && !stopped.contains(&c.number)
+        let is_created = matches!(states.state_of(c), State::Provisioning | State::Installing);
+        is_created && c.has_started_provisioning() && !c.is_palette && !stopped.contains(&c.number)
     };
-    for cluster in fleet.by_request(is_begun) {
+    for cluster in fleet.clusters_in_request_order(is_begun) {
         // Shortages are explained where the cluster's demands are served.
-        let _ = allocator.reserve(cluster, false);
+        let _ = allocator.reserve_for_cluster(cluster, false);
     }
     serve_all(&demands[growth..surge], &mut allocator, out);
     // A cluster that keeps failing or waits for an operator does not occupy a provisioning slot.
@@ -55,35 +55,38 @@ pub(crate) fn run(
         c.pools.iter().any(|p| p.creating > 0) || demands.iter().any(|d| d.cluster_at == c.number)
     };
     let provisioning = fleet.clusters.iter().filter(|c| {
-        !c.is_palette && c.is_started() && states.of(c) == State::Provisioning && moves(c)
+        !c.is_palette
+            && c.has_started_provisioning()
+            && states.state_of(c) == State::Provisioning
+            && moves(c)
     });
     let provisioning = provisioning.count();
-    let started = start(fleet, states, stopped, &mut allocator, provisioning, out);
+    let started = start_pending_clusters(fleet, states, stopped, &mut allocator, provisioning, out);
     serve_all(&started, &mut allocator, out);
     serve_all(&demands[surge..], &mut allocator, out);
 
     let mut needs: BTreeMap<(usize, usize), u32> = BTreeMap::new();
     for (d, _) in &unserved {
-        let need = needs.entry(d.pool()).or_insert(0);
+        let need = needs.entry(d.cluster_and_pool_index()).or_insert(0);
         *need = need.saturating_add(d.more).saturating_add(1);
     }
-    let mut reclaim = Reclaim::new(fleet, stopped);
+    let mut reclaim = MachineReclaimer::new(fleet, stopped);
     let mut told: BTreeSet<(usize, usize)> = BTreeSet::new();
-    let moved = moved(&unserved, out);
+    let moved = pools_allocating_or_draining(&unserved, out);
     for (d, short) in &unserved {
-        let at = Context::of(fleet, d);
-        if matches!(short, Short::Machine | Short::Address) {
-            let reclaimed = reclaim.run(d, out);
-            let waits = told.contains(&d.pool()) || moved.contains(&at.pool.key);
-            if !reclaimed && !waits && fall_back(&at, out) {
-                told.insert(d.pool());
+        let at = RuleContext::for_demand(fleet, d);
+        if matches!(short, ShortageReason::Machine | ShortageReason::Address) {
+            let reclaimed = reclaim.reclaim_for_demand(d, out);
+            let waits = told.contains(&d.cluster_and_pool_index()) || moved.contains(&at.pool.key);
+            if !reclaimed && !waits && fall_back_to_contract_first(&at, out) {
+                told.insert(d.cluster_and_pool_index());
                 continue;
             }
         }
-        if told.insert(d.pool()) {
-            let need = needs.get(&d.pool()).copied().unwrap_or(0);
-            let kept =
-                *short == Short::Machine && allocator.has_machines_reserved_for_others(at.pool);
+        if told.insert(d.cluster_and_pool_index()) {
+            let need = needs.get(&d.cluster_and_pool_index()).copied().unwrap_or(0);
+            let kept = *short == ShortageReason::Machine
+                && allocator.has_machines_reserved_for_others(at.pool);
             explain_shortage(&at, *short, need, kept, out);
         }
     }
@@ -91,7 +94,10 @@ pub(crate) fn run(
 
 /// Returns the pools in which this decision already allocates or drains a node. They do not fall back to Contract
 /// First.
-fn moved(unserved: &[(Demand, Short)], out: &Draft<'_>) -> BTreeSet<String> {
+fn pools_allocating_or_draining(
+    unserved: &[(Demand, ShortageReason)],
+    out: &DecisionDraft<'_>,
+) -> BTreeSet<String> {
     if !unserved
         .iter()
         .any(|(d, _)| d.rule == Rule::CreateWorkerBeforeRemoving)
@@ -104,81 +110,81 @@ fn moved(unserved: &[(Demand, Short)], out: &Draft<'_>) -> BTreeSet<String> {
 }
 
 /// Tries Contract First for a surge demand that was not served.
-fn fall_back(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
+fn fall_back_to_contract_first(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool {
     match at.rule {
-        Rule::ReplaceOutdatedControlPlaneNodes => control_plane::fallback(at, out),
-        Rule::CreateWorkerBeforeRemoving => workers::fallback(at, out),
+        Rule::ReplaceOutdatedControlPlaneNodes => control_plane::try_contract_first(at, out),
+        Rule::CreateWorkerBeforeRemoving => workers::try_contract_first(at, out),
         _ => false,
     }
 }
 
 /// Starts Pending clusters in request order. A cluster starts only if all of its machines can be reserved.
-fn start<'f, 'a>(
+fn start_pending_clusters<'f, 'a>(
     fleet: &'f Fleet<'a>,
-    states: &States,
+    states: &ClusterStates,
     stopped: &BTreeSet<usize>,
     allocator: &mut Allocator<'f, 'a>,
     mut provisioning: usize,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) -> Vec<Demand> {
     let is_queued = |c: &Cluster<'_>| {
-        let is_new = matches!(states.of(c), State::Pending | State::Installing);
-        is_new && !c.is_palette && !c.is_started()
+        let is_new = matches!(states.state_of(c), State::Pending | State::Installing);
+        is_new && !c.is_palette && !c.has_started_provisioning()
     };
     let most = to_usize(fleet.index.policy.max_concurrent_provisions);
     let mut demands = Vec::new();
     // Gateways do not have a queue position.
     let mut position = 0;
-    for cluster in fleet.by_request(is_queued) {
+    for cluster in fleet.clusters_in_request_order(is_queued) {
         position += u32::from(!cluster.is_pcg);
         if stopped.contains(&cluster.number) || cluster.spec.paused {
             continue;
         }
         let mut facts = facts! {"position": position};
-        if let Some(gateway) = gateway::blocker(fleet, states, cluster) {
+        if let Some(gateway) = gateway::find_blocking_gateway(fleet, states, cluster) {
             explain_queued(fleet, states, cluster, gateway, facts, out);
             continue;
         }
         if provisioning >= most {
             let text = "queued at position {position}: the maximum number of clusters is already being provisioned";
             let about = (cluster.id, Rule::ShareMachines);
-            out.waits(about, text, facts, UnblockKind::Node);
+            out.explain_waiting(about, text, facts, UnblockKind::Node);
             continue;
         }
         if let Some(pool) = cluster.pools.iter().find(|p| p.target.is_none()) {
             facts.insert("pool", pool.spec.id.as_str().into());
             let code = ConditionCode::RepavePendingApproval;
-            out.condition(cluster.id, code, facts.clone());
+            out.add_condition(cluster.id, code, facts.clone());
             let text = "queued at position {position}: pool \"{pool}\" is waiting for approval";
             let about = (cluster.id, Rule::RespectApprovalAndOverrides);
-            out.blocked(about, text, facts, UnblockKind::Approval);
+            out.explain_needs_operator(about, text, facts, UnblockKind::Approval);
             continue;
         }
         // The cluster has no nodes left, but its earlier failures still delay it.
         let pools = cluster.pools.iter();
-        if let Some(until) = pools.filter_map(|p| back_off(fleet, out, p)).max() {
+        if let Some(until) = pools.filter_map(|p| backoff_end_ms(fleet, out, p)).max() {
             facts.insert("at_ms", until.into());
             let text = "queued at position {position}: delaying the next attempt, because new nodes keep failing";
-            out.waits((cluster.id, Rule::SuspendRollout), text, facts, until);
-            out.wake(until);
+            out.explain_waiting((cluster.id, Rule::SuspendRollout), text, facts, until);
+            out.schedule_wakeup(until);
             continue;
         }
-        if let Err(lack) = allocator.reserve(cluster, true) {
+        if let Err(lack) = allocator.reserve_for_cluster(cluster, true) {
             let keeper = allocator.reserving_cluster(&cluster.pools[lack.pool]);
-            allocator.want(cluster);
+            allocator.hold_for_queued_cluster(cluster);
             explain_cannot_start(fleet, cluster, position, keeper, &lack, out);
             continue;
         }
         // If every pool has size 0, there is nothing to wait for.
         if cluster.pools.iter().all(|p| p.size == 0) {
-            out.record(cluster.id, RecordField::ProvisionedMs, fleet.index.now);
+            out.add_timestamp_action(cluster.id, RecordField::ProvisionedMs, fleet.index.now);
             continue;
         }
         provisioning += 1;
-        for at in Context::all(fleet, cluster) {
+        for at in RuleContext::for_all_pools(fleet, cluster) {
             let first = if at.pool.is_cp { 1 } else { at.pool.size };
-            let demand = |_| at.by(Rule::ShareMachines).demand(class::GROWTH);
-            demands.extend(Demand::many(&fleet.index, first, demand));
+            let demand = |_| at.with_rule(Rule::ShareMachines).new_demand(class::GROWTH);
+            demands.extend(Demand::repeat_capped(&fleet.index, first, demand));
             if at.pool.is_cp {
                 break;
             }
@@ -190,28 +196,28 @@ fn start<'f, 'a>(
 /// Explains that a cluster is queued behind its gateway.
 fn explain_queued(
     fleet: &Fleet<'_>,
-    states: &States,
+    states: &ClusterStates,
     cluster: &Cluster<'_>,
     gateway: &str,
     mut facts: Args,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
-    if let Some(eta) = gateway::done_ms(fleet, gateway) {
+    if let Some(eta) = gateway::estimate_gateway_ready_ms(fleet, gateway) {
         facts.insert("eta_ms", eta.into());
     }
-    out.condition(cluster.id, ConditionCode::QueuedBehindPcg, facts.clone());
+    out.add_condition(cluster.id, ConditionCode::QueuedBehindPcg, facts.clone());
     facts.insert("pcg", gateway.into());
-    let trouble = gateway::trouble(fleet, states, gateway);
-    facts.insert("trouble", trouble.text().into());
+    let trouble = gateway::gateway_blocking_reason(fleet, states, gateway);
+    facts.insert("trouble", trouble.reason_text().into());
     let text = "queued at position {position}: gateway \"{pcg}\" {trouble}";
     let about = (cluster.id, Rule::FollowLifeCycle);
     if trouble == gateway::BlockingReason::Deleted {
         let todo = "abort the cluster, or use another gateway";
-        return out.blocked(about, text, facts, todo);
+        return out.explain_needs_operator(about, text, facts, todo);
     }
     let until = (UnblockKind::Gateway, facts! {"pcg": gateway});
-    out.waits(about, text, facts, until);
-    if fleet.find(gateway).is_none_or(|g| g.is_palette) {
-        out.poll();
+    out.explain_waiting(about, text, facts, until);
+    if fleet.find_cluster(gateway).is_none_or(|g| g.is_palette) {
+        out.schedule_poll();
     }
 }

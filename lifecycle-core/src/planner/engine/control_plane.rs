@@ -2,37 +2,37 @@
 use crate::prelude::*;
 use crate::{Args, ConditionCode, Etcd, EtcdMember, Machine, Strategy, UnblockKind};
 
-use crate::fleet::etcd::{View, member_node};
+use crate::fleet::etcd::{QuorumState, member_node_name};
 use crate::fleet::index::is_free_status;
-use crate::fleet::node::{may_become_etcd_member, pick};
-use crate::fleet::pool::falls_back;
+use crate::fleet::node::{filter_nodes, may_become_etcd_member};
+use crate::fleet::pool::allows_contract_first_fallback;
 use crate::fleet::{Fleet, NodeView, Phase};
 use crate::planner::demand::class;
-use crate::planner::{Context, Draft, Reason, Rule, actions, suspension};
+use crate::planner::{DecisionDraft, Reason, Rule, RuleContext, actions, suspension};
 
 /// Whether to evaluate the next rule.
 #[derive(PartialEq, Eq)]
-enum Flow {
+enum RuleFlow {
     Stop,
     Next,
 }
-use Flow::{Next, Stop};
+use RuleFlow::{Next, Stop};
 
 /// Time to wait before cancelling a drain while etcd is unknown, or before removing a failed member that has no node.
 const ETCD_GRACE_MS: i64 = 300_000;
 
 /// The function that implements a rule.
-type Plan = fn(&Context<'_, '_>, &mut Draft<'_>) -> Flow;
+type RuleFn = fn(&RuleContext<'_, '_>, &mut DecisionDraft<'_>) -> RuleFlow;
 
 /// The rules, in evaluation order.
-const RULES: [(Rule, Plan); 13] = [
+const RULES: [(Rule, RuleFn); 13] = [
     (Rule::FoundControlPlane, create_first_node),
     (Rule::WaitForEtcd, wait_for_etcd),
-    (Rule::WaitForEtcdMajority, wait_for_majority),
+    (Rule::WaitForEtcdMajority, wait_for_quorum),
     (Rule::CleanUpFailedCreation, clean_up_failed_creation),
     (Rule::RemoveMembersWithoutNode, remove_members_without_node),
     (Rule::CheckDrainsAgain, check_drains_again),
-    (Rule::FinishNewControlPlaneNode, finish_new_node),
+    (Rule::FinishNewControlPlaneNode, wait_for_new_node),
     (Rule::DrainUnhealthyControlPlaneNode, drain_unhealthy_node),
     (Rule::CreateMissingControlPlaneNode, create_missing_node),
     (Rule::PostponeReplacements, postpone_replacements),
@@ -45,32 +45,36 @@ const RULES: [(Rule, Plan); 13] = [
 ];
 
 /// Applies rules CP-2 to CP-13 to one cluster.
-pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft<'_>) {
-    if fleet.clusters[cluster_at].cp().is_some() {
-        let at = Context::new(fleet, cluster_at, 0);
+pub(crate) fn apply_control_plane_rules(
+    fleet: &Fleet<'_>,
+    cluster_at: usize,
+    out: &mut DecisionDraft<'_>,
+) {
+    if fleet.clusters[cluster_at].control_plane_pool().is_some() {
+        let at = RuleContext::new(fleet, cluster_at, 0);
         let mut rules = RULES.iter();
-        let _ = rules.find(|(rule, plans)| plans(&at.by(*rule), out) == Stop);
+        let _ = rules.find(|(rule, plans)| plans(&at.with_rule(*rule), out) == Stop);
     }
 }
 
-impl<'r, 'a> Context<'r, 'a> {
-    fn safe_remove(&self, node: &NodeView<'_>) -> bool {
-        self.cluster.etcd.safe_remove(node, &self.pool.nodes)
+impl<'r, 'a> RuleContext<'r, 'a> {
+    fn is_removal_quorum_safe(&self, node: &NodeView<'_>) -> bool {
+        self.cluster.etcd.can_remove_safely(node, &self.pool.nodes)
     }
 
     /// Returns whether the node may be removed now: quorum is safe, and etcd has no learner.
-    fn may_commit(&self, node: &NodeView<'_>) -> bool {
-        self.safe_remove(node) && self.cluster.etcd.no_learner()
+    fn may_remove_now(&self, node: &NodeView<'_>) -> bool {
+        self.is_removal_quorum_safe(node) && self.cluster.etcd.has_no_learner()
     }
 
-    fn cannot_remediate(&self, node: &str, out: &mut Draft<'_>) {
+    fn explain_cannot_remediate(&self, node: &str, out: &mut DecisionDraft<'_>) {
         let etcd = &self.cluster.etcd;
         let (why, todo) = if !etcd.is_stacked() {
             let why = "no other control-plane node is active";
             (why, "repair the other control-plane nodes")
         } else if etcd.voters <= 1 {
             ("it is the only etcd member", "repair the node")
-        } else if !etcd.no_learner() {
+        } else if !etcd.has_no_learner() {
             let why = "another node has not finished joining etcd";
             (why, "repair the node that is joining etcd")
         } else {
@@ -78,46 +82,48 @@ impl<'r, 'a> Context<'r, 'a> {
             (why, "repair the other unhealthy etcd members")
         };
         let facts = facts! {"node": node, "why": why};
-        self.note(ConditionCode::CannotRemediate, &facts, out);
+        self.add_cluster_condition(ConditionCode::CannotRemediate, &facts, out);
         let (text, until) = ("cannot remove {node}: {why}", (UnblockKind::Etcd, todo));
-        out.blocked(self.node(node), text, facts, until);
+        out.explain_needs_operator(self.node_subject_and_rule(node), text, facts, until);
     }
 
-    fn not_observable(&self, node: &NodeView<'_>, out: &mut Draft<'_>) {
-        self.note(ConditionCode::EtcdNotObservable, &facts! {}, out);
+    fn explain_etcd_not_observable(&self, node: &NodeView<'_>, out: &mut DecisionDraft<'_>) {
+        self.add_cluster_condition(ConditionCode::EtcdNotObservable, &facts! {}, out);
         let text = "cannot remove {node} safely: the etcd member list is not available";
         let (facts, todo) = (facts! {"node": node.id}, "replace the node manually");
-        let about = self.by(Rule::KnowEtcdMembers).node(node.id);
-        out.blocked(about, text, facts, todo);
+        let about = self
+            .with_rule(Rule::KnowEtcdMembers)
+            .node_subject_and_rule(node.id);
+        out.explain_needs_operator(about, text, facts, todo);
     }
 
     /// Picks the next eligible node to remove. A rolling update also considers failure domains.
     fn next_node_to_remove(
         &self,
         may_go: &dyn Fn(&NodeView<'a>) -> bool,
-        out: &Draft<'_>,
+        out: &DecisionDraft<'_>,
     ) -> Option<&'r NodeView<'a>> {
         if self.rule != Rule::ReplaceOutdatedControlPlaneNodes {
-            return self.pool.first_victim(may_go);
+            return self.pool.first_removal_candidate(may_go);
         }
-        let turn = self.turn(out);
+        let turn = self.replacement_order_key(out);
         let order = |node: &NodeView<'a>| (false, turn(node));
-        let victims = self.pool.first_victims(1, may_go, &order);
+        let victims = self.pool.first_removal_candidates(1, may_go, &order);
         victims.first().copied()
     }
 
     /// Starts a planned drain if the removal keeps quorum and all other etcd members are healthy.
-    fn voluntary_drain(
+    fn start_planned_drain(
         &self,
         why: Reason,
         may_go: &dyn Fn(&NodeView<'a>) -> bool,
-        out: &mut Draft<'_>,
+        out: &mut DecisionDraft<'_>,
     ) {
         let Some(node) = self.next_node_to_remove(may_go, out) else {
             if let Some(left_alone) = self.pool.nodes.iter().find_map(|node| node.left_alone) {
                 let text = "cannot remove a node: every candidate is {why}";
-                out.blocked(
-                    self.whole(),
+                out.explain_needs_operator(
+                    self.pool_subject_and_rule(),
                     text,
                     facts! {"why": left_alone.why},
                     left_alone.back,
@@ -132,41 +138,48 @@ impl<'r, 'a> Context<'r, 'a> {
         };
         let keeps_floor = !node.avail || self.pool.avail > floor;
         if self.cluster.etcd.kind == Etcd::Opaque {
-            self.not_observable(node, out);
+            self.explain_etcd_not_observable(node, out);
         } else if !keeps_floor {
             self.explain_min_available(node, floor, out);
-        } else if self.safe_remove(node) && self.cluster.etcd.others_healthy(node) {
-            self.drain(node, why, out);
+        } else if self.is_removal_quorum_safe(node)
+            && self.cluster.etcd.are_other_members_healthy(node)
+        {
+            self.start_drain(node, why, out);
         } else {
             let text = "cannot remove {node} yet: another etcd member is unhealthy";
             let facts = facts! {"node": node.id};
-            out.waits(self.node(node.id), text, facts, UnblockKind::Etcd);
-            out.poll();
+            out.explain_waiting(
+                self.node_subject_and_rule(node.id),
+                text,
+                facts,
+                UnblockKind::Etcd,
+            );
+            out.schedule_poll();
         }
     }
 
     /// Performs a Contract First step: drains an outdated node whose replacement can be created now.
-    fn contract(&self, out: &mut Draft<'_>) {
+    fn drain_for_contract_first(&self, out: &mut DecisionDraft<'_>) {
         let Some(node) = self.next_node_to_remove(&|node| node.outdated, out) else {
             return;
         };
-        if self.replaceable(node, out) {
-            self.voluntary_drain(Reason::Replaceable, &|node| node.outdated, out);
+        if self.can_create_replacement(node, out) {
+            self.start_planned_drain(Reason::Replaceable, &|node| node.outdated, out);
         } else {
             self.explain_capacity_loss(node, out);
         }
     }
 
     /// Requests a machine for a new node, or waits if the pool is at its machine limit.
-    fn grow(&self, out: &mut Draft<'_>) {
-        if self.pool.held >= self.pool.ceiling() {
-            self.wait_for_return(out);
-        } else if self.creation_allowed(out) {
+    fn request_new_node(&self, out: &mut DecisionDraft<'_>) {
+        if self.pool.held >= self.pool.machine_limit() {
+            self.explain_wait_for_release(out);
+        } else if self.check_creation_allowed(out) {
             let class = match self.rule {
                 Rule::ReplaceOutdatedControlPlaneNodes => class::CP_SURGE,
-                _ => class::of_refill(self.cluster, self.pool, self.pool.live),
+                _ => class::for_missing_node(self.cluster, self.pool, self.pool.live),
             };
-            out.demand([self.demand(class)]);
+            out.add_demands([self.new_demand(class)]);
         }
     }
 
@@ -176,31 +189,31 @@ impl<'r, 'a> Context<'r, 'a> {
         member: &EtcdMember,
         text: &str,
         facts: Args,
-        out: &mut Draft<'_>,
+        out: &mut DecisionDraft<'_>,
     ) {
-        let action = actions::remove_member(self, label, member);
-        out.act_and_explain(action, self.node(label), text, facts);
+        let action = actions::remove_etcd_member(self, label, member);
+        out.act_and_explain(action, self.node_subject_and_rule(label), text, facts);
     }
 }
 
 /// CP-2: creates the first node, which initializes the control plane.
-fn create_first_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
-    if at.cluster.etcd.view != View::Uninitialised {
+fn create_first_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
+    if at.cluster.etcd.view != QuorumState::Uninitialised {
         return Next;
     }
     let may_init = !at.pool.nodes.iter().any(may_become_etcd_member);
     if may_init && !at.cluster.spec.paused {
-        at.grow(out);
+        at.request_new_node(out);
     }
     Stop
 }
 
 /// CP-3: blocks all changes while the state of etcd is unknown. A running drain is cancelled after five minutes.
-fn wait_for_etcd(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
-    if at.cluster.etcd.view != View::Unknown {
+fn wait_for_etcd(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
+    if at.cluster.etcd.view != QuorumState::Unknown {
         return Next;
     }
-    for node in pick(&at.pool.nodes, |node| node.phase.is_draining()) {
+    for node in filter_nodes(&at.pool.nodes, |node| node.phase.is_draining()) {
         let now = at.fleet.index.now;
         let until = node.drain_ms.unwrap_or(now).saturating_add(ETCD_GRACE_MS);
         // A node may already have left etcd once it is detached from the endpoint, or once it is drained if there is no
@@ -213,47 +226,52 @@ fn wait_for_etcd(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
             continue;
         }
         if now >= until {
-            at.cancel(node, Reason::EtcdUnknown, out);
+            at.cancel_node_drain(node, Reason::EtcdUnknown, out);
         } else {
-            out.wake(until);
+            out.schedule_wakeup(until);
         }
     }
-    at.note(ConditionCode::EtcdUnknown, &facts! {}, out);
-    out.poll();
+    at.add_cluster_condition(ConditionCode::EtcdUnknown, &facts! {}, out);
+    out.schedule_poll();
     let is_node = |id: &str| at.cluster.nodes().any(|node| node.id == id);
     let members = at.cluster.etcd.members.iter();
     let mut strangers = members.filter(|m| m.is_healthy_voter());
-    if let Some(m) = strangers.find(|m| !member_node(m).is_some_and(is_node)) {
+    if let Some(m) = strangers.find(|m| !member_node_name(m).is_some_and(is_node)) {
         let text = "control-plane changes are on hold: {member} is a healthy etcd member, but has no Kubernetes node";
         let todo = "restart the kubelet on that machine, or remove the member from etcd";
-        let facts = facts! {"member": member_node(m).unwrap_or(&m.member_id)};
-        out.blocked(at.whole(), text, facts, todo);
+        let facts = facts! {"member": member_node_name(m).unwrap_or(&m.member_id)};
+        out.explain_needs_operator(at.pool_subject_and_rule(), text, facts, todo);
     } else {
         let text = "control-plane changes are on hold: the state of etcd is unknown";
-        out.waits(at.whole(), text, facts! {}, UnblockKind::Etcd);
+        out.explain_waiting(
+            at.pool_subject_and_rule(),
+            text,
+            facts! {},
+            UnblockKind::Etcd,
+        );
     }
     Stop
 }
 
 /// CP-4: cancels drains and waits for an operator if etcd has lost quorum.
-fn wait_for_majority(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
-    if at.cluster.etcd.view != View::Lost {
+fn wait_for_quorum(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
+    if at.cluster.etcd.view != QuorumState::Lost {
         return Next;
     }
-    for node in pick(&at.pool.nodes, |node| node.phase.is_draining()) {
-        at.cancel(node, Reason::EtcdLost, out);
+    for node in filter_nodes(&at.pool.nodes, |node| node.phase.is_draining()) {
+        at.cancel_node_drain(node, Reason::EtcdLost, out);
     }
     let facts = facts! {"healthy": at.cluster.etcd.healthy, "voters": at.cluster.etcd.voters};
-    at.note(ConditionCode::QuorumLost, &facts, out);
+    at.add_cluster_condition(ConditionCode::QuorumLost, &facts, out);
     let text = "control-plane changes are on hold: etcd has lost quorum, with {healthy} of {voters:member|members} healthy";
     let until = ("restore etcd quorum", UnblockKind::Etcd);
-    out.blocked(at.whole(), text, facts, until);
-    out.poll();
+    out.explain_needs_operator(at.pool_subject_and_rule(), text, facts, until);
+    out.schedule_poll();
     Stop
 }
 
 /// CP-5: removes a failed new node from etcd before its machine is released.
-fn clean_up_failed_creation(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
+fn clean_up_failed_creation(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
     let failed = |node: &&NodeView<'_>| node.phase == Phase::Discarded;
     let mut failed = at.pool.nodes.iter().filter(failed);
     let Some((node, member)) = failed.find_map(|node| Some((node, node.member?))) else {
@@ -265,21 +283,26 @@ fn clean_up_failed_creation(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     let facts = facts! {"node": node.id};
     if let Some(left_alone) = node.left_alone {
         let text = "{node} did not become ready in time and is locked, so its etcd member cannot be removed and no other node can join";
-        out.blocked(at.node(node.id), text, facts, left_alone.back);
+        out.explain_needs_operator(
+            at.node_subject_and_rule(node.id),
+            text,
+            facts,
+            left_alone.back,
+        );
     } else if member.learner {
         let text = "removing the etcd learner of {node}, which did not become ready in time";
         at.remove_member(node.id, member, text, facts, out);
-    } else if at.may_commit(node) {
-        at.commit(node, out);
+    } else if at.may_remove_now(node) {
+        at.advance_removal(node, out);
     } else {
-        at.cannot_remediate(node.id, out);
+        at.explain_cannot_remediate(node.id, out);
     }
-    recheck(at, false, out);
+    recheck_drains(at, false, out);
     Stop
 }
 
 /// CP-6: removes etcd members that have no node.
-fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
+fn remove_members_without_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
     let etcd = &at.cluster.etcd;
     if !etcd.is_stacked() {
         return Next;
@@ -289,26 +312,28 @@ fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flo
     let mut since: BTreeMap<String, i64> = BTreeMap::new();
     let mut flow = Next;
     for &member in &etcd.members {
-        let name = member_node(member);
+        let name = member_node_name(member);
         let is_there = |node: &NodeView<'_>| match node.phase {
             Phase::Gone => false,
             Phase::Discarded => !member.learner,
             _ => true,
         };
-        let is_absent = !name.and_then(|n| at.pool.find(n)).is_some_and(is_there);
+        let is_absent = !name
+            .and_then(|n| at.pool.find_node(n))
+            .is_some_and(is_there);
         if !is_absent || member.is_healthy_voter() {
             continue;
         }
         let label = name.unwrap_or(&member.member_id);
         if !member.learner {
-            if let Some(machine) = machine_of(at, name) {
+            if let Some(machine) = allocated_machine_id(at, name) {
                 let why = "its machine is still running";
                 let facts = facts! {"node": label, "machine": machine, "why": why};
-                at.note(ConditionCode::CannotRemediate, &facts, out);
+                at.add_cluster_condition(ConditionCode::CannotRemediate, &facts, out);
                 let text = "etcd member {node} has failed and has no Kubernetes node, but its machine {machine} is still running";
                 let todo = "restart the machine, or release it in MAAS";
-                out.blocked(at.node(label), text, facts, todo);
-                out.poll();
+                out.explain_needs_operator(at.node_subject_and_rule(label), text, facts, todo);
+                out.schedule_poll();
                 continue;
             }
             let known = remembered.and_then(|m| m.ghosts.get(&member.member_id));
@@ -316,11 +341,11 @@ fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flo
             since.insert(member.member_id.clone(), first_ms);
             let due = first_ms.saturating_add(ETCD_GRACE_MS);
             if now < due {
-                out.wake(due);
+                out.schedule_wakeup(due);
                 continue;
             }
-            if !etcd.is_safe_without(Some(member)) || !etcd.no_learner() {
-                at.cannot_remediate(label, out);
+            if !etcd.keeps_quorum_without(Some(member)) || !etcd.has_no_learner() {
+                at.explain_cannot_remediate(label, out);
                 continue;
             }
         }
@@ -337,16 +362,16 @@ fn remove_members_without_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flo
         }
     }
     if remembered.is_some() || !since.is_empty() {
-        out.of_cluster(at.cluster.id).ghosts = since;
+        out.cluster_memory_mut(at.cluster.id).ghosts = since;
     }
     if flow == Stop {
-        recheck(at, false, out);
+        recheck_drains(at, false, out);
     }
     flow
 }
 
 /// Returns the machine that is still allocated to the node with this name.
-fn machine_of<'a>(at: &Context<'_, 'a>, node: Option<&str>) -> Option<&'a str> {
+fn allocated_machine_id<'a>(at: &RuleContext<'_, 'a>, node: Option<&str>) -> Option<&'a str> {
     let node = node?;
     let runs_for_it = |m: &&&Machine| {
         let owner = m.owner.as_ref().and_then(|o| o.node.as_deref());
@@ -357,19 +382,23 @@ fn machine_of<'a>(at: &Context<'_, 'a>, node: Option<&str>) -> Option<&'a str> {
 }
 
 /// CP-7: re-checks each drain, and removes a drained node if that is still safe.
-fn check_drains_again(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
-    recheck(at, true, out)
+fn check_drains_again(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
+    recheck_drains(at, true, out)
 }
 
 /// Implements CP-7. `is_free` is true if no other action changes etcd membership in this decision.
-fn recheck(at: &Context<'_, '_>, is_free: bool, out: &mut Draft<'_>) -> Flow {
-    let at = &at.by(Rule::CheckDrainsAgain);
+fn recheck_drains(
+    at: &RuleContext<'_, '_>,
+    is_free: bool,
+    out: &mut DecisionDraft<'_>,
+) -> RuleFlow {
+    let at = &at.with_rule(Rule::CheckDrainsAgain);
     let (mut flow, mut committed) = (Next, !is_free);
     let etcd = &at.cluster.etcd;
-    for node in pick(&at.pool.nodes, |node| node.phase.is_draining()) {
+    for node in filter_nodes(&at.pool.nodes, |node| node.phase.is_draining()) {
         flow = Stop;
         if etcd.kind == Etcd::Opaque {
-            at.not_observable(node, out);
+            at.explain_etcd_not_observable(node, out);
             continue;
         }
         let counted = if etcd.is_stacked() {
@@ -379,19 +408,20 @@ fn recheck(at: &Context<'_, '_>, is_free: bool, out: &mut Draft<'_>) -> Flow {
         };
         // CP-9 drains an unhealthy node without checking the other members. Checking them here would make the two rules
         // alternate.
-        let safe = at.may_commit(node) && (node.unhealthy || etcd.others_healthy(node));
-        if !at.has_reason(node, at.pool.has_surplus(), out) {
-            at.cancel(node, Reason::NotNeeded, out);
+        let safe =
+            at.may_remove_now(node) && (node.unhealthy || etcd.are_other_members_healthy(node));
+        if !at.has_removal_reason(node, at.pool.has_surplus(), out) {
+            at.cancel_node_drain(node, Reason::NotNeeded, out);
         } else if counted && !safe {
-            at.cancel(node, Reason::OtherMember, out);
+            at.cancel_node_drain(node, Reason::OtherMember, out);
         } else if at.pool.unavailable == 0 && at.is_needed_for_availability(node) {
-            at.cancel(node, Reason::TooFew, out);
+            at.cancel_node_drain(node, Reason::TooFew, out);
         } else if node.phase == Phase::Drained {
-            if !at.may_commit(node) {
-                at.cannot_remediate(node.id, out);
+            if !at.may_remove_now(node) {
+                at.explain_cannot_remediate(node.id, out);
             } else if !core::mem::replace(&mut committed, true) {
                 // Remove one node at a time, even if another is drained too (I-Q3).
-                at.commit(node, out);
+                at.advance_removal(node, out);
             }
         }
     }
@@ -399,7 +429,7 @@ fn recheck(at: &Context<'_, '_>, is_free: bool, out: &mut Draft<'_>) -> Flow {
 }
 
 /// CP-8: waits for a new node to finish before another operation starts.
-fn finish_new_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
+fn wait_for_new_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
     if at.cluster.spec.paused {
         return Stop;
     }
@@ -409,65 +439,72 @@ fn finish_new_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
     let facts = facts! {"node": node.id, "phase": node.phase.name(), "outdated": at.pool.outdated};
     let doing = node.phase.describe();
     let text = format!("control-plane nodes change one at a time, and {{node}} is {doing}");
-    out.waits(at.whole(), &text, facts, node);
+    out.explain_waiting(at.pool_subject_and_rule(), &text, facts, node);
     Stop
 }
 
 /// CP-9: drains an unhealthy node if etcd keeps quorum without it.
-fn drain_unhealthy_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
+fn drain_unhealthy_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
     if !at.fleet.index.policy.remediation {
         return Next;
     }
     let is_bad = |node: &NodeView<'_>| {
-        node.unhealthy && node.phase.is_staying() && node.left_alone.is_none()
+        node.unhealthy && node.phase.is_live_and_not_draining() && node.left_alone.is_none()
     };
-    let mut bad = pick(&at.pool.nodes, is_bad);
+    let mut bad = filter_nodes(&at.pool.nodes, is_bad);
     bad.sort_by_key(|node| (node.is_healthy_voter(), node.created_ms, node.id));
     for node in bad {
         if at.cluster.etcd.kind == Etcd::Opaque {
-            at.not_observable(node, out);
-        } else if at.may_commit(node) {
+            at.explain_etcd_not_observable(node, out);
+        } else if at.may_remove_now(node) {
             if !node.pending {
-                at.drain(node, Reason::Unhealthy, out);
+                at.start_drain(node, Reason::Unhealthy, out);
             }
             return Stop;
         } else {
-            at.cannot_remediate(node.id, out);
+            at.explain_cannot_remediate(node.id, out);
         }
     }
     Next
 }
 
 /// CP-10: creates a node if the pool is below its size.
-fn create_missing_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
+fn create_missing_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
     if at.pool.live >= at.pool.size {
         return Next;
     }
-    at.grow(out);
+    at.request_new_node(out);
     Stop
 }
 
 /// CP-11: postpones planned removals while a node is unhealthy, after a cancelled drain, or while the rollout is
 /// suspended.
-fn postpone_replacements(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
+fn postpone_replacements(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
     let pool = at.pool;
-    let is_awaited = |node: &NodeView<'_>| node.is_maintenance_requested && !node.is_absent();
+    let is_awaited =
+        |node: &NodeView<'_>| node.is_maintenance_requested && !node.is_taken_out_of_service();
     if pool.outdated == 0 && pool.live <= pool.size && !pool.nodes.iter().any(is_awaited) {
         return Next;
     }
-    if let Some(node) = pool.nodes.iter().find(|node| node.phase.is_unwell()) {
+    if let Some(node) = pool
+        .nodes
+        .iter()
+        .find(|node| node.phase.is_joined_and_unhealthy())
+    {
         let why = node
             .left_alone
             .map_or("unhealthy", |left_alone| left_alone.why);
         let facts = facts! {"node": node.id, "phase": node.phase.name(), "why": why};
         let text = "control-plane replacements are on hold: {node} is {why}";
         match node.left_alone {
-            Some(left_alone) => out.blocked(at.whole(), text, facts, left_alone.back),
-            None => out.waits(at.whole(), text, facts, node),
+            Some(left_alone) => {
+                out.explain_needs_operator(at.pool_subject_and_rule(), text, facts, left_alone.back)
+            }
+            None => out.explain_waiting(at.pool_subject_and_rule(), text, facts, node),
         }
         return Stop;
     }
-    if at.explain_hold_off(out) {
+    if at.explain_if_drain_delayed(out) {
         return Stop;
     }
     if suspension::is_suspended(out, pool) {
@@ -478,38 +515,38 @@ fn postpone_replacements(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
 }
 
 /// M-1: drains nodes for a requested maintenance, one at a time.
-fn drain_for_maintenance(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
+fn drain_for_maintenance(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
     let called_for = |node: &NodeView<'_>| node.is_maintenance_requested;
-    if at.pool.first_victim(called_for).is_none() {
+    if at.pool.first_removal_candidate(called_for).is_none() {
         return Next;
     }
-    at.voluntary_drain(Reason::CalledFor, &called_for, out);
+    at.start_planned_drain(Reason::CalledFor, &called_for, out);
     Stop
 }
 
 /// CP-12: replaces outdated nodes.
-fn replace_outdated_nodes(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
+fn replace_outdated_nodes(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
     let (live, size) = (at.pool.live, at.pool.size);
     if at.pool.outdated == 0 {
         return Next;
     }
-    let victim = at.pool.first_victim(|node| node.outdated);
+    let victim = at.pool.first_removal_candidate(|node| node.outdated);
     if let (Etcd::Opaque, Some(node)) = (at.cluster.etcd.kind, victim) {
-        at.not_observable(node, out);
+        at.explain_etcd_not_observable(node, out);
     } else if at.pool.spec.strategy == Strategy::ContractFirst && size >= 3 {
         if live != size {
             return Next;
         }
-        at.contract(out);
+        at.drain_for_contract_first(out);
     } else if live <= size {
-        at.grow(out);
+        at.request_new_node(out);
     } else if live == size.saturating_add(1) {
         let why = if at.pool.up_to_date > 0 {
             Reason::Replaced
         } else {
             Reason::Surplus
         };
-        at.voluntary_drain(why, &|node| node.outdated, out);
+        at.start_planned_drain(why, &|node| node.outdated, out);
     } else {
         return Next;
     }
@@ -517,22 +554,26 @@ fn replace_outdated_nodes(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
 }
 
 /// CP-13: removes a node if the pool is above its size.
-fn remove_surplus_node(at: &Context<'_, '_>, out: &mut Draft<'_>) -> Flow {
+fn remove_surplus_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
     if at.pool.live <= at.pool.size {
         return Next;
     }
-    at.voluntary_drain(Reason::Surplus, &|_| at.pool.has_surplus(), out);
+    at.start_planned_drain(Reason::Surplus, &|_| at.pool.has_surplus(), out);
     Stop
 }
 
 /// Falls back to one Contract First step if CP-12 got no spare machine and the pool allows it.
-pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
+pub(crate) fn try_contract_first(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool {
     let pool = at.pool;
     let returning = pool.nodes.iter().any(|node| node.phase == Phase::Returning);
-    if !falls_back(pool.spec) || pool.size < 3 || pool.live != pool.size || returning {
+    if !allows_contract_first_fallback(pool.spec)
+        || pool.size < 3
+        || pool.live != pool.size
+        || returning
+    {
         return false;
     }
     let before = out.actions.len();
-    at.contract(out);
+    at.drain_for_contract_first(out);
     at.explain_fallback(before, out)
 }

@@ -6,20 +6,20 @@ use crate::{
     seconds_rounded_up,
 };
 
-use crate::fleet::etcd::View;
-use crate::fleet::evidence::Source;
-use crate::fleet::node::pick;
+use crate::fleet::etcd::QuorumState;
+use crate::fleet::evidence::ObservationSource;
+use crate::fleet::node::filter_nodes;
 use crate::fleet::{Cluster, Fleet};
-use crate::planner::permit::Permit;
-use crate::planner::{Context, Draft, Reason, Rule, actions};
+use crate::planner::permit::PermittedActions;
+use crate::planner::{DecisionDraft, Reason, Rule, RuleContext, actions};
 
 /// Rule 3.5.2a: returns whether the observation is too old. If so, the only allowed action is `CancelDrain`.
-pub(crate) fn is_stale(fleet: &Fleet<'_>) -> bool {
-    fleet.index.age_ms() > ms_of(fleet.index.policy.observation_max_age_s)
+pub(crate) fn is_observation_stale(fleet: &Fleet<'_>) -> bool {
+    fleet.index.observation_age_ms() > ms_of(fleet.index.policy.observation_max_age_s)
 }
 
 /// Reports an observation that is dated in the future. It is treated as current.
-pub(crate) fn future(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
+pub(crate) fn report_future_observation(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
     let by = fleet
         .index
         .observed
@@ -34,28 +34,36 @@ pub(crate) fn future(fleet: &Fleet<'_>, out: &mut Draft<'_>) {
 pub(crate) fn explain_stale_observation(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
-    let age_s = seconds_rounded_up(fleet.index.age_ms());
+    let age_s = seconds_rounded_up(fleet.index.observation_age_ms());
     let facts = facts! {"age_s": age_s, "limit_s": fleet.index.policy.observation_max_age_s};
-    out.condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
+    out.add_condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
     let text =
         "waiting for fresh data: the observed state is {age_s} old, and the limit is {limit_s}";
     let about = (cluster.id, Rule::WaitForNewObservation);
-    out.waits(about, text, facts, fleet.index.next_poll_ms());
-    out.poll();
+    out.explain_waiting(about, text, facts, fleet.index.next_poll_ms());
+    out.schedule_poll();
 }
 
 /// Returns the actions that are allowed for a cluster that is fully observed and not terminating.
-pub(crate) fn permit(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_breaker_open: bool) -> Permit {
-    if is_stale(fleet) {
-        Permit::CancelledDrains
+pub(crate) fn permitted_actions(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    is_breaker_open: bool,
+) -> PermittedActions {
+    if is_observation_stale(fleet) {
+        PermittedActions::CancelledDrains
     } else if cluster.invalid.is_some() {
-        Permit::additions(cluster, false, false)
+        PermittedActions::non_destructive_only(cluster, false, false)
     } else if is_breaker_open {
-        Permit::additions(cluster, true, cluster.etcd.view == View::Lost)
+        PermittedActions::non_destructive_only(
+            cluster,
+            true,
+            cluster.etcd.view == QuorumState::Lost,
+        )
     } else {
-        Permit::Everything
+        PermittedActions::Everything
     }
 }
 
@@ -63,23 +71,27 @@ pub(crate) fn permit(fleet: &Fleet<'_>, cluster: &Cluster<'_>, is_breaker_open: 
 pub(crate) fn explain_untrusted_sources(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
     let at = fleet.index.next_poll_ms();
     let about = (cluster.id, Rule::DoubtIncompleteObservation);
-    for doubt in cluster.doubts.iter().filter(|d| d.source != Source::Etcd) {
-        let facts = facts! {"source": doubt.source.text(), "known": doubt.known.unwrap_or(0), "missing": doubt.missing};
-        out.condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
+    for doubt in cluster
+        .doubts
+        .iter()
+        .filter(|d| d.source != ObservationSource::Etcd)
+    {
+        let facts = facts! {"source": doubt.source.source_name(), "known": doubt.known.unwrap_or(0), "missing": doubt.missing};
+        out.add_condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
         if doubt.known.is_none() {
             let text = "all changes are on hold: the {source} could not be read";
-            out.waits(about, text, facts, at);
+            out.explain_waiting(about, text, facts, at);
         } else {
             let text = "all changes are on hold: {missing} of {known} {source} disappeared at once, so the data may be incomplete";
             let todo = "check whether they still exist; if they were removed on purpose, resume the cluster";
-            out.blocked(about, text, facts, (todo, at));
+            out.explain_needs_operator(about, text, facts, (todo, at));
         }
     }
-    out.poll();
+    out.schedule_poll();
 }
 
 /// Rule 3.5.2b: returns the number of in-service nodes, how many are not Ready, and whether a whole zone is down.
@@ -87,10 +99,15 @@ fn count_failed_nodes(cluster: &Cluster<'_>) -> (u32, u32, bool) {
     // Nodes that a rollout is releasing are not Ready either, and must not stop that rollout.
     let joined = || {
         let all = cluster.nodes();
-        all.filter(|node| node.is_joined() && !node.is_absent() && node.phase.is_live())
+        all.filter(|node| {
+            node.is_joined() && !node.is_taken_out_of_service() && node.phase.is_live()
+        })
     };
     let (n, u) = joined().fold((0, 0), |(n, u), node| {
-        (n + node.weight(), u + u32::from(!node.ready().is_true()))
+        (
+            n + node.represented_node_count(),
+            u + u32::from(!node.ready().is_true()),
+        )
     });
     if u < 3 {
         return (n, u, false);
@@ -99,7 +116,7 @@ fn count_failed_nodes(cluster: &Cluster<'_>) -> (u32, u32, bool) {
     for node in joined() {
         let z = zones.entry(node.zone()).or_default();
         *z = (
-            z.0 + node.weight(),
+            z.0 + node.represented_node_count(),
             z.1 + u32::from(!node.ready().is_true()),
         );
     }
@@ -108,7 +125,11 @@ fn count_failed_nodes(cluster: &Cluster<'_>) -> (u32, u32, bool) {
 }
 
 /// Updates the circuit breaker in memory, and returns whether it is open.
-pub(crate) fn mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) -> bool {
+pub(crate) fn update_mass_failure_breaker(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    out: &mut DecisionDraft<'_>,
+) -> bool {
     let (n, u, zone_down) = count_failed_nodes(cluster);
     let failing = (u >= 3 && u.saturating_mul(3) > n) || zone_down;
     let as_of_ms = fleet.index.observed.as_of_ms;
@@ -134,18 +155,22 @@ pub(crate) fn mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut D
     };
     let Some(stop) = next else { return false };
     let since_ms = stop.since_ms;
-    out.of_cluster(cluster.id).mass_failure = Some(stop);
+    out.cluster_memory_mut(cluster.id).mass_failure = Some(stop);
     // Resuming the cluster after the breaker opened overrides the breaker.
     if is_resumed(since_ms) {
         return false;
     }
     let args = facts! {"nodes": n, "not_ready": u, "since_ms": since_ms};
-    out.condition(cluster.id, ConditionCode::MassFailure, args);
+    out.add_condition(cluster.id, ConditionCode::MassFailure, args);
     true
 }
 
 /// Cancels drains and explains the open circuit breaker. Creating nodes is still allowed.
-pub(crate) fn stop_for_mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
+pub(crate) fn stop_for_mass_failure(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    out: &mut DecisionDraft<'_>,
+) {
     let (n, u, _) = count_failed_nodes(cluster);
     let rule = Rule::OpenCircuitBreaker;
     cancel_drains(fleet, cluster, rule, Reason::MassFailure, out);
@@ -155,8 +180,8 @@ pub(crate) fn stop_for_mass_failure(fleet: &Fleet<'_>, cluster: &Cluster<'_>, ou
         UnblockKind::Node,
         "find out why the nodes are not ready, then resume the cluster",
     );
-    out.blocked((cluster.id, rule), text, facts, until);
-    out.poll();
+    out.explain_needs_operator((cluster.id, rule), text, facts, until);
+    out.schedule_poll();
 }
 
 /// Cancels the engine's drains, except those that a rule has already cancelled.
@@ -165,31 +190,31 @@ fn cancel_drains(
     cluster: &Cluster<'_>,
     rule: Rule,
     why: Reason,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
-    for at in Context::all(fleet, cluster) {
-        for node in pick(&at.pool.nodes, |node| node.phase.is_draining()) {
+    for at in RuleContext::for_all_pools(fleet, cluster) {
+        for node in filter_nodes(&at.pool.nodes, |node| node.phase.is_draining()) {
             let id = actions::cancel_drain(&at, node).id;
-            if !out.own_actions().iter().any(|a| a.id == id) {
-                at.by(rule).cancel(node, why, out);
+            if !out.current_cluster_actions().iter().any(|a| a.id == id) {
+                at.with_rule(rule).cancel_node_drain(node, why, out);
             }
         }
     }
 }
 
 /// Cancels drains and explains that the cluster's spec is invalid.
-pub(crate) fn stop_for_invalid(
+pub(crate) fn stop_for_invalid_spec(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
     error: &Finding,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
     let rule = Rule::RefuseInvalidSpecification;
     cancel_drains(fleet, cluster, rule, Reason::Invalid, out);
     let facts = facts! {
         "code": error.code.as_str(), "path": error.path.as_str(), "message": error.message.as_str(), "hint": error.hint.as_str(),
     };
-    out.condition(cluster.id, ConditionCode::InvalidSpec, facts.clone());
+    out.add_condition(cluster.id, ConditionCode::InvalidSpec, facts.clone());
     let todo = match error.hint.as_str() {
         "" => "correct the desired state",
         hint => hint,
@@ -199,5 +224,5 @@ pub(crate) fn stop_for_invalid(
     } else {
         "the desired state is invalid at {path}: {message}"
     };
-    out.blocked((cluster.id, rule), text, facts, todo);
+    out.explain_needs_operator((cluster.id, rule), text, facts, todo);
 }

@@ -3,16 +3,18 @@
 use crate::prelude::*;
 use crate::{Machine, Millis, ms_of};
 
-use crate::fleet::etcd::View;
+use crate::fleet::etcd::QuorumState;
 use crate::fleet::index::unavailable_until;
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, returning};
 use crate::planner::demand::class;
-use crate::planner::{Context, Demand, Draft, Reason, Rule, actions, creation, suspension};
+use crate::planner::{
+    DecisionDraft, Demand, Reason, Rule, RuleContext, actions, creation, suspension,
+};
 
 /// A node whose machine may be reclaimed.
 #[derive(Clone, Copy)]
 struct Candidate<'f, 'a> {
-    at: Context<'f, 'a>,
+    at: RuleContext<'f, 'a>,
     node: &'f NodeView<'a>,
     class: u8,
     joined: bool,
@@ -21,7 +23,7 @@ struct Candidate<'f, 'a> {
 }
 
 /// The machines that can be reclaimed in this decision, computed once.
-pub(crate) struct Reclaim<'f, 'a> {
+pub(crate) struct MachineReclaimer<'f, 'a> {
     fleet: &'f Fleet<'a>,
     stopped: &'f BTreeSet<usize>,
     /// Candidates, in the order in which they are reclaimed.
@@ -37,14 +39,17 @@ pub(crate) struct Reclaim<'f, 'a> {
 }
 
 /// Returns the first entry of a list that is not taken, and remembers how much of the list is used up.
-fn next((list, used): &mut (Vec<usize>, usize), taken: &BTreeSet<usize>) -> Option<usize> {
+fn next_untaken_index(
+    (list, used): &mut (Vec<usize>, usize),
+    taken: &BTreeSet<usize>,
+) -> Option<usize> {
     while list.get(*used).is_some_and(|i| taken.contains(i)) {
         *used += 1;
     }
     list.get(*used).copied()
 }
 
-impl<'f, 'a> Reclaim<'f, 'a> {
+impl<'f, 'a> MachineReclaimer<'f, 'a> {
     pub(crate) fn new(fleet: &'f Fleet<'a>, stopped: &'f BTreeSet<usize>) -> Self {
         Self {
             fleet,
@@ -59,7 +64,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
     }
 
     /// Reclaims one machine for the demand. Returns true if a matching machine is now becoming free.
-    pub(crate) fn run(&mut self, d: &Demand, out: &mut Draft<'_>) -> bool {
+    pub(crate) fn reclaim_for_demand(&mut self, d: &Demand, out: &mut DecisionDraft<'_>) -> bool {
         if d.class > class::CP_SURGE {
             return false;
         }
@@ -68,7 +73,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         }
         let wanted = &self.fleet.clusters[d.cluster_at].pools[d.pool_at];
         let k = self
-            .candidate(d.class, wanted)
+            .find_lower_priority_candidate(d.class, wanted)
             .filter(|(_, it)| !it.at.waits_for_window(it.node));
         // Reclaiming a machine destroys its node. Wait instead if another machine becomes free before that node could
         // be recreated.
@@ -89,14 +94,14 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         true
     }
 
-    fn reclaim_node(k: &Candidate<'f, 'a>, wanted: &Pool<'a>, out: &mut Draft<'_>) {
-        let at = k.at.by(Rule::ShareMachines);
+    fn reclaim_node(k: &Candidate<'f, 'a>, wanted: &Pool<'a>, out: &mut DecisionDraft<'_>) {
+        let at = k.at.with_rule(Rule::ShareMachines);
         if k.joined {
-            at.drain(k.node, Reason::Reclaimed, out);
+            at.start_drain(k.node, Reason::Reclaimed, out);
         } else if let Some(action) = actions::release_node(&at, k.node) {
             let text = "releasing the machine of {node}: pool \"{for}\" has a higher priority and needs it";
             let facts = facts! {"node": k.node.id, "for": wanted.key.as_str()};
-            out.act_and_explain(action, at.node(k.node.id), text, facts);
+            out.act_and_explain(action, at.node_subject_and_rule(k.node.id), text, facts);
         }
     }
 
@@ -106,11 +111,11 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         pool: &Pool<'_>,
         node: &NodeView<'_>,
         m: &Machine,
-        out: &Draft<'_>,
+        out: &DecisionDraft<'_>,
     ) -> Millis {
         let index = &self.fleet.index;
-        let mut at = returning::eta(index, m, pool.spec.erase);
-        if node.phase.is_staying() && node.is_joined() {
+        let mut at = returning::estimate_release_end_ms(index, m, pool.spec.erase);
+        if node.phase.is_live_and_not_draining() && node.is_joined() {
             at = at.saturating_add(ms_of(index.policy.timings.drain.p50_s));
         }
         let quarantine = unavailable_until(&out.memory, m, index.now);
@@ -118,7 +123,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
     }
 
     /// Collects the candidates, and the machines that become free anyway through releases or surplus drains.
-    fn collect_candidates(&mut self, out: &Draft<'_>) {
+    fn collect_candidates(&mut self, out: &DecisionDraft<'_>) {
         let fleet = self.fleet;
         let mut released: BTreeSet<(&str, &str)> = BTreeSet::new();
         let mut drained: BTreeSet<(&str, &str)> = BTreeSet::new();
@@ -134,7 +139,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
         }
         let mut list: Vec<Candidate<'_, '_>> = Vec::new();
         for c in &fleet.clusters {
-            for at in Context::all(fleet, c) {
+            for at in RuleContext::for_all_pools(fleet, c) {
                 let pool = at.pool;
                 let surplus = pool.live > pool.size;
                 for node in &pool.nodes {
@@ -155,7 +160,7 @@ impl<'f, 'a> Reclaim<'f, 'a> {
                         .nodes
                         .iter()
                         .any(|node| drained.contains(&(c.id, node.id)));
-                    candidates(at, starts_drain, out, &mut list);
+                    collect_pool_candidates(at, starts_drain, out, &mut list);
                 }
             }
         }
@@ -182,12 +187,16 @@ impl<'f, 'a> Reclaim<'f, 'a> {
             let fits = |i: &usize| coming[*i].3.fits(spec);
             ((0..coming.len()).filter(fits).collect(), 0)
         });
-        next(list, &self.claimed_machines).filter(|i| coming[*i].0 <= by)
+        next_untaken_index(list, &self.claimed_machines).filter(|i| coming[*i].0 <= by)
     }
 
     /// Returns the first lower-priority candidate. Classes 3 and 4 reclaim only from worker pools that may not update
     /// yet.
-    fn candidate(&mut self, than: u8, wanted: &Pool<'a>) -> Option<(usize, Candidate<'f, 'a>)> {
+    fn find_lower_priority_candidate(
+        &mut self,
+        than: u8,
+        wanted: &Pool<'a>,
+    ) -> Option<(usize, Candidate<'f, 'a>)> {
         let spec = self.fleet.kinds[wanted.kind];
         let list = self.candidates.as_deref().unwrap_or_default();
         let eligible = self.eligible.entry((wanted.kind, than)).or_insert_with(|| {
@@ -199,28 +208,33 @@ impl<'f, 'a> Reclaim<'f, 'a> {
             let of = |(i, k): (usize, &Candidate<'_, '_>)| may_go(k).then_some(i);
             (list.iter().enumerate().filter_map(of).collect(), 0)
         });
-        let at = next(eligible, &self.taken)?;
+        let at = next_untaken_index(eligible, &self.taken)?;
         Some((at, list[at]))
     }
 }
 
 /// Adds the pool's reclaimable nodes to `list`. If this decision already starts a drain in the pool, joined nodes wait
 /// for the next one, because the pool's counts do not include that drain yet.
-fn candidates<'f, 'a>(
-    at: Context<'f, 'a>,
+fn collect_pool_candidates<'f, 'a>(
+    at: RuleContext<'f, 'a>,
     starts_drain: bool,
-    out: &Draft<'_>,
+    out: &DecisionDraft<'_>,
     list: &mut Vec<Candidate<'f, 'a>>,
 ) {
     let (cluster, pool) = (at.cluster, at.pool);
     // If the state of etcd is unknown, this node may be a member (3.5.3).
-    if pool.is_cp && !matches!(cluster.etcd.view, View::Good | View::Uninitialised) {
+    if pool.is_cp
+        && !matches!(
+            cluster.etcd.view,
+            QuorumState::Good | QuorumState::Uninitialised
+        )
+    {
         return;
     }
-    let class = class_of(cluster, pool);
+    let class = demand_class_of(cluster, pool);
     let surplus = !pool.is_cp && !starts_drain && pool.live > pool.size;
-    let goes = |node: &NodeView<'_>| !suspension::protects(out, pool, node);
-    let victim = surplus.then(|| pool.first_victim(goes).map(|v| v.id));
+    let goes = |node: &NodeView<'_>| !suspension::is_protected_from_drain(out, pool, node);
+    let victim = surplus.then(|| pool.first_removal_candidate(goes).map(|v| v.id));
     let before = list.len();
     for node in pool
         .nodes
@@ -244,7 +258,7 @@ fn candidates<'f, 'a>(
         }
     }
     if list.len() > before && !pool.is_cp {
-        let open = gate_open(cluster, pool, out);
+        let open = may_run_rolling_update(cluster, pool, out);
         for k in &mut list[before..] {
             k.open = open;
         }
@@ -252,21 +266,21 @@ fn candidates<'f, 'a>(
 }
 
 /// Returns whether the pool may run its rolling update now, for the purpose of reclaiming.
-fn gate_open(cluster: &Cluster<'_>, pool: &Pool<'_>, out: &Draft<'_>) -> bool {
+fn may_run_rolling_update(cluster: &Cluster<'_>, pool: &Pool<'_>, out: &DecisionDraft<'_>) -> bool {
     let version = pool.target.and_then(|t| t.version);
     creation::is_control_plane_settled(cluster)
-        && creation::skew(cluster, version).is_none()
+        && creation::version_skew_reason(cluster, version).is_none()
         && !cluster.spec.paused
         && !suspension::is_suspended(out, pool)
 }
 
 /// Returns the demand class that the pool's newest nodes were created for.
-fn class_of(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u8 {
+fn demand_class_of(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u8 {
     match (pool.is_cp, cluster.provisioned_ms.is_some()) {
         (_, false) => class::GROWTH,
         (true, true) if pool.live > pool.size => class::CP_SURGE,
         (false, true) if pool.live > pool.size => class::WORKER_SURGE,
-        (_, true) if pool.live > pool.reached_size() => class::GROWTH,
+        (_, true) if pool.live > pool.last_reached_size() => class::GROWTH,
         (true, true) => class::CP_REFILL,
         (false, true) => class::WORKER_REFILL,
     }

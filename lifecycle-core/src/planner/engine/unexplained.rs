@@ -7,22 +7,32 @@ use crate::{
     Verdict, ms_of,
 };
 
-use crate::fleet::etcd::View;
-use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, States};
+use crate::fleet::etcd::QuorumState;
+use crate::fleet::{Cluster, ClusterStates, Fleet, NodeView, Phase, Pool};
 use crate::model::DisplayNames;
-use crate::planner::explain::{Until, explain, render};
-use crate::planner::{Context, Draft, Rule};
+use crate::planner::explain::{Until, build_explanation, render_template};
+use crate::planner::{DecisionDraft, Rule, RuleContext};
 
 /// Explains nodes that are being created, being removed or unhealthy, unless a rule already has.
-pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_>) {
-    for at in Context::all(fleet, cluster) {
-        let absent = at.pool.nodes.iter().filter(|node| node.is_absent());
+pub(crate) fn explain_remaining_nodes(
+    fleet: &Fleet<'_>,
+    cluster: &Cluster<'_>,
+    out: &mut DecisionDraft<'_>,
+) {
+    for at in RuleContext::for_all_pools(fleet, cluster) {
+        let absent = at
+            .pool
+            .nodes
+            .iter()
+            .filter(|node| node.is_taken_out_of_service());
         for (node, left_alone) in absent.filter_map(|node| Some((node, node.left_alone?))) {
             let facts = facts! {"node": node.id, "why": left_alone.why};
-            at.note(ConditionCode::OutOfService, &facts, out);
+            at.add_cluster_condition(ConditionCode::OutOfService, &facts, out);
             if node.phase == Phase::Active {
-                let about = at.by(Rule::RespectOperatorOverride).node(node.id);
-                out.blocked(
+                let about = at
+                    .with_rule(Rule::RespectOperatorOverride)
+                    .node_subject_and_rule(node.id);
+                out.explain_needs_operator(
                     about,
                     "skipping {node}: it is {why}",
                     facts,
@@ -34,14 +44,17 @@ pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_
     if cluster.pools.iter().all(Pool::is_stable) {
         return;
     }
-    let explanations = out.own_explain().iter().map(|e| e.subject.clone());
+    let explanations = out
+        .current_cluster_explanations()
+        .iter()
+        .map(|e| e.subject.clone());
     let explanations: BTreeSet<String> = explanations.collect();
-    for at in Context::all(fleet, cluster) {
+    for at in RuleContext::for_all_pools(fleet, cluster) {
         let moves = |node: &&NodeView<'_>| node.phase != Phase::Active && !node.is_fully_removed();
         for node in at.pool.nodes.iter().filter(moves) {
             if node.phase == Phase::Draining && is_drain_stalled(&at, node) {
                 explain_stalled_drain(&at, node, out);
-            } else if !explanations.contains(&at.subject(node.id)) {
+            } else if !explanations.contains(&at.node_path(node.id)) {
                 explain_node(&at, node, out);
             }
         }
@@ -49,7 +62,7 @@ pub(crate) fn nodes(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Draft<'_
 }
 
 /// Returns whether a drain is blocked or past its deadline.
-fn is_drain_stalled(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
+fn is_drain_stalled(at: &RuleContext<'_, '_>, node: &NodeView<'_>) -> bool {
     let state = node.observed.map(|n| n.drain.state);
     let deadline_ms = ms_of(at.pool.spec.drain_deadline_s);
     let is_late = |t: i64| at.fleet.index.now >= t.saturating_add(deadline_ms);
@@ -57,7 +70,11 @@ fn is_drain_stalled(at: &Context<'_, '_>, node: &NodeView<'_>) -> bool {
         && (state == Some(DrainState::Blocked) || node.drain_ms.is_some_and(is_late))
 }
 
-fn explain_stalled_drain(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
+fn explain_stalled_drain(
+    at: &RuleContext<'_, '_>,
+    node: &NodeView<'_>,
+    out: &mut DecisionDraft<'_>,
+) {
     let Some(drain) = node.observed.map(|n| &n.drain) else {
         return;
     };
@@ -76,17 +93,22 @@ fn explain_stalled_drain(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Dr
         facts.insert("pods_left", drain.pods_left.into());
         text += " ({pods_left:pod|pods} left)";
     }
-    at.note(ConditionCode::DrainBlocked, &facts, out);
+    at.add_cluster_condition(ConditionCode::DrainBlocked, &facts, out);
     let todo = "remove what blocks the drain, or set `on_drain_deadline: force`";
-    out.blocked(at.by(rule).node(node.id), &text, facts, todo);
+    out.explain_needs_operator(
+        at.with_rule(rule).node_subject_and_rule(node.id),
+        &text,
+        facts,
+        todo,
+    );
 }
 
-fn explain_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) {
+fn explain_node(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut DecisionDraft<'_>) {
     let index = &at.fleet.index;
     let its = node.observed.and_then(|n| n.system_id.as_deref());
     let machine = node.system_id().or(its).unwrap_or("its machine");
     let is_suspect = node.phase == Phase::Suspect;
-    let unready = node.unready();
+    let unready = node.not_ready_reason();
     let grace_ends = node.grace_period_end_ms(index);
     let grace_ends = grace_ends.filter(|at| is_suspect && index.now < *at);
     let text = match node.phase {
@@ -102,7 +124,7 @@ fn explain_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) 
         Phase::Returning if node.stuck => "the release of {machine} has failed or timed out",
         Phase::Leaving | Phase::Returning => "{machine} is being released",
         Phase::Gone => "{machine} no longer belongs to {node}",
-        Phase::Discarded if node.failed().is_some() => {
+        Phase::Discarded if node.failure_reason().is_some() => {
             "{node} has failed and will be removed: {why}"
         }
         Phase::Discarded => "{node} did not become ready in time and will be removed",
@@ -116,7 +138,7 @@ fn explain_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) 
         Phase::Suspect | Phase::Active => "{node} is unhealthy",
     };
     let mut facts = facts! {"node": node.id, "machine": machine, "phase": node.phase.name()};
-    if let Some(why) = unready.or(node.failed()) {
+    if let Some(why) = unready.or(node.failure_reason()) {
         facts.insert("why", why.into());
     }
     let hands_off = if index.policy.remediation || unready.is_some() {
@@ -131,8 +153,10 @@ fn explain_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) 
     if let Some((why, todo)) = hands_off.filter(|_| is_suspect) {
         facts.insert("why", why.into());
         let text = "{node} is unhealthy and cannot be repaired automatically: {why}";
-        let about = at.by(Rule::RemediateMachine).node(node.id);
-        return out.blocked(about, text, facts, todo);
+        let about = at
+            .with_rule(Rule::RemediateMachine)
+            .node_subject_and_rule(node.id);
+        return out.explain_needs_operator(about, text, facts, todo);
     }
     // States that no rule handles need an operator.
     let is_unseen = at.pool.is_cp && at.cluster.etcd.kind == Etcd::Opaque;
@@ -144,16 +168,16 @@ fn explain_node(at: &Context<'_, '_>, node: &NodeView<'_>, out: &mut Draft<'_>) 
         Phase::Discarded if is_unseen => Some("release the machine manually in MAAS"),
         _ => None,
     };
-    let about = at.node(node.id);
+    let about = at.node_subject_and_rule(node.id);
     if let Some(todo) = left_alone {
-        out.blocked(about, text, facts, todo);
+        out.explain_needs_operator(about, text, facts, todo);
     } else if let Some(at) = grace_ends {
-        out.waits(about, text, facts, at);
+        out.explain_waiting(about, text, facts, at);
     } else if is_suspect {
-        out.waits(about, text, facts, node);
+        out.explain_waiting(about, text, facts, node);
     } else {
         let until = (UnblockKind::Machine, facts! {"system_id": machine});
-        out.waits(about, text, facts, until);
+        out.explain_waiting(about, text, facts, until);
     }
 }
 
@@ -174,27 +198,34 @@ fn index_explanations<'o>(fleet: &Fleet<'_>, explain: &'o [Explain]) -> Vec<Expl
 }
 
 /// Explains the pools and nodes of a cluster that is Deleting or Aborting.
-pub(crate) fn handle_terminating_cluster(
+pub(crate) fn explain_terminating_cluster(
     fleet: &Fleet<'_>,
     cluster: &Cluster<'_>,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
     let about = |e: &&Explain| e.subject == cluster.id;
-    let whole = out.own_explain().iter().rfind(about).cloned();
+    let whole = out
+        .current_cluster_explanations()
+        .iter()
+        .rfind(about)
+        .cloned();
     let Some(whole) = whole.filter(|e| e.verdict != Verdict::Did) else {
         return;
     };
-    let released = out.own_actions().iter().filter_map(|a| match &a.verb {
-        Verb::Release { system_id, .. } => Some(system_id.clone()),
-        _ => None,
-    });
+    let released = out
+        .current_cluster_actions()
+        .iter()
+        .filter_map(|a| match &a.verb {
+            Verb::Release { system_id, .. } => Some(system_id.clone()),
+            _ => None,
+        });
     let released: BTreeSet<String> = released.collect();
     let is_giving_back = whole.verdict == Verdict::Waiting && whole.facts.contains_key("left");
-    for at in Context::all(fleet, cluster).filter(|at| !at.pool.nodes.is_empty()) {
+    for at in RuleContext::for_all_pools(fleet, cluster).filter(|at| !at.pool.nodes.is_empty()) {
         let nodes = &at.pool.nodes;
         if !is_giving_back {
             // An explanation for the whole cluster also applies to each of its pools and nodes.
-            let subjects = nodes.iter().map(|node| at.subject(node.id));
+            let subjects = nodes.iter().map(|node| at.node_path(node.id));
             for subject in core::iter::once(at.pool.key.clone()).chain(subjects) {
                 let whole = whole.clone();
                 out.add_explanation(Explain { subject, ..whole });
@@ -207,32 +238,42 @@ pub(crate) fn handle_terminating_cluster(
         }
         let facts = facts! {"left": left, "nodes": nodes.len()};
         let text = "waiting for {left} of {nodes:machine|machines} to be released";
-        out.waits(at.whole(), text, facts, UnblockKind::Machine);
+        out.explain_waiting(
+            at.pool_subject_and_rule(),
+            text,
+            facts,
+            UnblockKind::Machine,
+        );
         for (node, m) in nodes.iter().filter_map(|node| Some((node, node.machine?))) {
             if m.status.is_returning() || fleet.index.is_releasing(m) {
                 explain_node(&at, node, out);
                 continue;
             }
-            let (about, id) = (at.node(node.id), m.system_id.as_str());
+            let (about, id) = (at.node_subject_and_rule(node.id), m.system_id.as_str());
             let facts = facts! {"machine": id, "node": node.id};
             if released.contains(id) {
                 out.explain_action(about, "releasing machine {machine} of node {node}", facts);
             } else if m.locked || m.status.is_maintenance() {
                 let text = "cannot release {machine}: it is locked or in maintenance in MAAS";
                 let todo = "unlock the machine, or end its maintenance";
-                out.blocked(about, text, facts, todo);
+                out.explain_needs_operator(about, text, facts, todo);
             } else {
                 let text = "{machine} will be released later: workers are released first, and the etcd leader last";
-                out.waits(about, text, facts, UnblockKind::Machine);
+                out.explain_waiting(about, text, facts, UnblockKind::Machine);
             }
         }
     }
 }
 
 /// Final pass: explains the remaining pools, outdated nodes that wait for their turn, and clusters that are stuck.
-pub(crate) fn fleet(fleet: &Fleet<'_>, states: &States, out: &mut Draft<'_>) {
+pub(crate) fn explain_remaining_waits(
+    fleet: &Fleet<'_>,
+    states: &ClusterStates,
+    out: &mut DecisionDraft<'_>,
+) {
     let is_awaited = |cluster: &&Cluster<'_>| {
-        states.of(cluster).is_staying() && cluster.pools.iter().any(is_unfinished)
+        states.state_of(cluster).is_not_terminating_or_deleted()
+            && cluster.pools.iter().any(is_unfinished)
     };
     let waits: Vec<&Cluster<'_>> = fleet.clusters.iter().filter(is_awaited).collect();
     if waits.is_empty() {
@@ -242,8 +283,8 @@ pub(crate) fn fleet(fleet: &Fleet<'_>, states: &States, out: &mut Draft<'_>) {
     let pools = waits.iter().flat_map(|cluster| &cluster.pools);
     let mut more = Vec::with_capacity(pools.map(|p| p.outdated as usize + 1).sum());
     for cluster in &waits {
-        let (explanations, state) = (&explanations[cluster.number], states.of(cluster));
-        for at in Context::all(fleet, cluster).filter(|at| is_unfinished(at.pool)) {
+        let (explanations, state) = (&explanations[cluster.number], states.state_of(cluster));
+        for at in RuleContext::for_all_pools(fleet, cluster).filter(|at| is_unfinished(at.pool)) {
             let key = at.pool.key.as_str();
             let known = explanations.get(key).copied().map(Cow::Borrowed);
             let explanation = known.unwrap_or_else(|| {
@@ -266,7 +307,7 @@ pub(crate) fn fleet(fleet: &Fleet<'_>, states: &States, out: &mut Draft<'_>) {
 /// Returns whether the pool is not in its desired state, including when it is suspended or has locked nodes.
 fn is_unfinished(pool: &Pool<'_>) -> bool {
     let is_left = |node: &NodeView<'_>| !node.up_to_date && node.left_alone.is_some();
-    pool.is_changing() || !pool.is_stable() || pool.nodes.iter().any(is_left)
+    pool.has_pending_change() || !pool.is_stable() || pool.nodes.iter().any(is_left)
 }
 
 /// Copies an explanation to another subject that it blocks.
@@ -283,7 +324,7 @@ fn copy_explanation(
         verdict,
         rule: of.rule.clone(),
         rule_name: of.rule_name.clone(),
-        message: render(names, subject, text, &facts),
+        message: render_template(names, subject, text, &facts),
         facts,
         unblocks_when: of.unblocks_when.clone(),
     }
@@ -292,7 +333,7 @@ fn copy_explanation(
 /// Derives a pool's explanation from a wait that affects the whole cluster.
 fn explain_from_cluster_wait(
     explanations: &ExplanationIndex<'_>,
-    at: &Context<'_, '_>,
+    at: &RuleContext<'_, '_>,
     state: State,
 ) -> Option<Explain> {
     let whole = *explanations.get(at.cluster.id)?;
@@ -321,7 +362,7 @@ fn explain_from_cluster_wait(
 /// Derives a pool's explanation from an action on one of its nodes.
 fn explain_from_node_action(
     explanations: &ExplanationIndex<'_>,
-    at: &Context<'_, '_>,
+    at: &RuleContext<'_, '_>,
 ) -> Option<Explain> {
     let key = &at.pool.key;
     let nodes = format!("{key}/");
@@ -340,7 +381,7 @@ fn explain_from_node_action(
 /// Derives an idle pool's explanation from a blocked node.
 fn explain_blocked_pool(
     explanations: &ExplanationIndex<'_>,
-    at: &Context<'_, '_>,
+    at: &RuleContext<'_, '_>,
 ) -> Option<Explain> {
     let stands = |node: &NodeView<'_>| {
         node.phase == Phase::Active || node.is_fully_removed() || node.left_alone.is_some()
@@ -349,7 +390,7 @@ fn explain_blocked_pool(
         return None;
     }
     let mut of_nodes =
-        (at.pool.nodes.iter()).filter_map(|node| explanations.get(&*at.subject(node.id)));
+        (at.pool.nodes.iter()).filter_map(|node| explanations.get(&*at.node_path(node.id)));
     let stops = of_nodes.find(|e| e.verdict == Verdict::Blocked)?;
     let mut facts = facts! {"why": stops.message.as_str()};
     for name in ["code", "node", "unusable_reason"] {
@@ -368,26 +409,28 @@ fn explain_blocked_pool(
     ))
 }
 
-fn explain_pool(at: &Context<'_, '_>) -> Explain {
+fn explain_pool(at: &RuleContext<'_, '_>) -> Explain {
     let (cluster, pool) = (at.cluster, at.pool);
     let first = |p: &dyn Fn(&NodeView<'_>) -> bool| pool.nodes.iter().find(|node| p(node));
     let waits = Verdict::Waiting;
     if cluster.is_palette {
         let facts = facts! {"live": pool.live, "size": pool.size, "outdated": pool.outdated};
         let text = "Palette is updating the pool: {live} of {size:node|nodes}, {outdated} outdated";
-        return explain(
+        return build_explanation(
             at.names(),
             waits,
-            at.whole(),
+            at.pool_subject_and_rule(),
             text,
             facts,
             at.fleet.index.next_poll_ms(),
         );
     }
-    if cluster.etcd.view == View::Uninitialised && !pool.is_cp {
+    if cluster.etcd.view == QuorumState::Uninitialised && !pool.is_cp {
         let text = "workers are waiting for the first control-plane node";
-        let about = at.by(Rule::CreateMissingWorkers).whole();
-        return explain(
+        let about = at
+            .with_rule(Rule::CreateMissingWorkers)
+            .pool_subject_and_rule();
+        return build_explanation(
             at.names(),
             waits,
             about,
@@ -396,29 +439,36 @@ fn explain_pool(at: &Context<'_, '_>) -> Explain {
             UnblockKind::ControlPlane,
         );
     }
-    let at = at.by(match (pool.is_cp, pool.outdated) {
+    let at = at.with_rule(match (pool.is_cp, pool.outdated) {
         (true, _) => Rule::FinishNewControlPlaneNode,
         (false, 0) => Rule::FollowLifeCycle,
         (false, _) => Rule::ReplaceOutdatedWorkers,
     });
     let busy = first(&|node| node.phase.is_draining())
         .or_else(|| first(&|node| node.phase.is_creating()))
-        .or_else(|| first(&|node| node.phase.is_unwell()))
+        .or_else(|| first(&|node| node.phase.is_joined_and_unhealthy()))
         .or_else(|| first(&|node| !node.phase.is_live() && !node.is_fully_removed()));
     if let Some(node) = busy {
         let facts = facts! {"node": node.id, "phase": node.phase.name()};
-        let text = format!("{{node}} is {}", at.describe(node.phase));
-        return explain(at.names(), waits, at.whole(), &text, facts, node);
+        let text = format!("{{node}} is {}", at.describe_phase(node.phase));
+        return build_explanation(
+            at.names(),
+            waits,
+            at.pool_subject_and_rule(),
+            &text,
+            facts,
+            node,
+        );
     }
     let left_alone = first(&|node| !node.up_to_date && node.left_alone.is_some());
     let left_alone = left_alone.filter(|_| pool.outdated == 0);
     if let Some((node, left_alone)) = left_alone.and_then(|node| Some((node, node.left_alone?))) {
         let facts = facts! {"node": node.id, "why": left_alone.why};
         let text = "skipping {node}: it is {why}";
-        return explain(
+        return build_explanation(
             at.names(),
             Verdict::Blocked,
-            at.whole(),
+            at.pool_subject_and_rule(),
             text,
             facts,
             left_alone.back,
@@ -426,10 +476,10 @@ fn explain_pool(at: &Context<'_, '_>) -> Explain {
     }
     let facts = facts! {"live": pool.live, "size": pool.size, "available": pool.avail, "outdated": pool.outdated};
     let text = "{live} of {size:node|nodes}, {available} available, {outdated} outdated";
-    explain(
+    build_explanation(
         at.names(),
         waits,
-        at.whole(),
+        at.pool_subject_and_rule(),
         text,
         facts,
         UnblockKind::Node,
@@ -438,7 +488,7 @@ fn explain_pool(at: &Context<'_, '_>) -> Explain {
 
 /// Explains outdated nodes, which wait for the same thing as their pool.
 fn explain_outdated_nodes(
-    at: &Context<'_, '_>,
+    at: &RuleContext<'_, '_>,
     of_pool: &Explain,
     explanations: &ExplanationIndex<'_>,
     more: &mut Vec<Explain>,
@@ -448,20 +498,20 @@ fn explain_outdated_nodes(
         node.phase == Phase::Active && !node.up_to_date && node.is_joined() && left
     };
     for node in at.pool.nodes.iter().filter(old) {
-        let subject = at.subject(node.id);
+        let subject = at.node_path(node.id);
         if explanations.contains_key(subject.as_str()) {
             continue;
         }
         let mut facts = facts! {"node": node.id};
         if let Some(left_alone) = node.left_alone {
             facts.insert("why", left_alone.why.into());
-            let text = if node.must_go().is_some() {
+            let text = if node.replacement_reason().is_some() {
                 "cannot replace {node}: it is {why}"
             } else {
                 "cannot replace outdated node {node}: it is {why}"
             };
             let about = (subject, Rule::RespectApprovalAndOverrides);
-            more.push(explain(
+            more.push(build_explanation(
                 at.names(),
                 Verdict::Blocked,
                 about,
@@ -471,7 +521,7 @@ fn explain_outdated_nodes(
             ));
             continue;
         }
-        let text = if let Some(why) = node.must_go() {
+        let text = if let Some(why) = node.replacement_reason() {
             facts.insert("why", why.into());
             "{node} is queued for replacement: {why}"
         } else {
@@ -487,7 +537,7 @@ fn explain_outdated_nodes(
 }
 
 /// Invariant I-D5: marks waiting pools as blocked if the decision has no action and no wake-up time.
-fn explain_stuck(fleet: &Fleet<'_>, waits: &[&Cluster<'_>], out: &mut Draft<'_>) {
+fn explain_stuck(fleet: &Fleet<'_>, waits: &[&Cluster<'_>], out: &mut DecisionDraft<'_>) {
     let explanations = index_explanations(fleet, &out.explain);
     let blocks = out.explain.iter().filter(|e| e.verdict == Verdict::Blocked);
     let blocked: BTreeSet<&str> = blocks.filter_map(|e| e.subject.split('/').next()).collect();

@@ -3,46 +3,52 @@
 use crate::prelude::*;
 use crate::{ConditionCode, Power, Strategy, UnblockKind, Verb, ms_of};
 
-use crate::disruption::Denial;
+use crate::disruption::DisruptionDenial;
 use crate::fleet::capacity::creatable_node_count;
-use crate::fleet::etcd::View;
-use crate::fleet::node::{count, pick};
-use crate::fleet::pool::{Class, falls_back};
+use crate::fleet::etcd::QuorumState;
+use crate::fleet::node::{count_nodes, filter_nodes};
+use crate::fleet::pool::{RemovalPriority, allows_contract_first_fallback};
 use crate::fleet::{Fleet, NodeView, Phase, Pool};
-use crate::planner::creation::{control_plane_busy, skew};
+use crate::planner::creation::{control_plane_busy_reason, version_skew_reason};
 use crate::planner::demand::class;
-use crate::planner::{Context, Demand, Draft, Reason, Rule, housekeeping, suspension};
+use crate::planner::{DecisionDraft, Demand, Reason, Rule, RuleContext, housekeeping, suspension};
 
 /// Applies rules W-a to W-f to every worker pool. W-g runs after allocation.
-pub(crate) fn plan(fleet: &Fleet<'_>, cluster_at: usize, out: &mut Draft<'_>) {
-    out.turns = pools_with_turn(fleet, cluster_at, out);
-    let pools = Context::all(fleet, &fleet.clusters[cluster_at]);
+pub(crate) fn apply_worker_rules(
+    fleet: &Fleet<'_>,
+    cluster_at: usize,
+    out: &mut DecisionDraft<'_>,
+) {
+    out.turns = pools_allowed_to_update(fleet, cluster_at, out);
+    let pools = RuleContext::for_all_pools(fleet, &fleet.clusters[cluster_at]);
     for at in pools.filter(|at| !at.pool.is_cp) {
-        let drains = finish_drains_and_scale_down(&at.by(Rule::GiveWorkersBack), out);
-        let drains = replace_unhealthy_node(&at.by(Rule::ReplaceUnhealthyWorker), drains, out);
-        create_missing_nodes(&at.by(Rule::CreateMissingWorkers), out);
-        let drains = drain_for_maintenance(&at.by(Rule::EmptyForMaintenance), drains, out);
+        let drains = finish_drains_and_scale_down(&at.with_rule(Rule::GiveWorkersBack), out);
+        let drains =
+            replace_unhealthy_node(&at.with_rule(Rule::ReplaceUnhealthyWorker), drains, out);
+        create_missing_nodes(&at.with_rule(Rule::CreateMissingWorkers), out);
+        let drains = drain_for_maintenance(&at.with_rule(Rule::EmptyForMaintenance), drains, out);
         if at.update_waits_for_window() && !suspension::is_suspended(out, at.pool) {
-            at.by(Rule::ReplaceOutdatedWorkers)
+            at.with_rule(Rule::ReplaceOutdatedWorkers)
                 .explain_closed_window(out);
         }
-        if at.pool.outdated > 0 && may_update_now(&at.by(Rule::WaitForTurn), out) {
-            create_before_removing(&at.by(Rule::CreateWorkerBeforeRemoving), out);
-            let at = at.by(Rule::ReplaceOutdatedWorkers);
+        if at.pool.outdated > 0 && may_update_now(&at.with_rule(Rule::WaitForTurn), out) {
+            create_before_removing(&at.with_rule(Rule::CreateWorkerBeforeRemoving), out);
+            let at = at.with_rule(Rule::ReplaceOutdatedWorkers);
             drain_outdated_nodes(&at, drains, at.pool.unavailable, out);
         }
     }
 }
 
 /// W-g: drains one node as Contract First would, if the pool got no spare machine and is otherwise idle.
-pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
-    let (at, pool) = (at.by(Rule::ContractWithoutSpare), at.pool);
+pub(crate) fn try_contract_first(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool {
+    let (at, pool) = (at.with_rule(Rule::ContractWithoutSpare), at.pool);
     let moves = |node: &NodeView<'_>| {
         matches!(node.phase, Phase::Returning | Phase::Leaving)
             || node.phase.is_creating()
             || node.phase.is_draining()
     };
-    let expands = pool.spec.strategy == Strategy::ExpandFirst && falls_back(pool.spec);
+    let expands =
+        pool.spec.strategy == Strategy::ExpandFirst && allows_contract_first_fallback(pool.spec);
     if !expands || pool.nodes.iter().any(moves) {
         return false;
     }
@@ -52,24 +58,27 @@ pub(crate) fn fallback(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
 }
 
 /// Counts the current cluster's `Drain` actions that match the predicate.
-fn count_drains(out: &Draft<'_>, is_meant: impl Fn(&crate::Action) -> bool) -> u32 {
-    let actions = out.own_actions().iter();
+fn count_drains(out: &DecisionDraft<'_>, is_meant: impl Fn(&crate::Action) -> bool) -> u32 {
+    let actions = out.current_cluster_actions().iter();
     let drains = actions.filter(|a| matches!(a.verb, Verb::Drain { .. }) && is_meant(a));
     to_u32(drains.count())
 }
 
-impl Context<'_, '_> {
+impl RuleContext<'_, '_> {
     /// Returns whether the node still has a reason to be removed. In a surplus, unhealthy and outdated nodes go first.
-    pub(crate) fn has_reason(
+    pub(crate) fn has_removal_reason(
         &self,
         node: &NodeView<'_>,
         is_surplus: bool,
-        out: &Draft<'_>,
+        out: &DecisionDraft<'_>,
     ) -> bool {
         let is_unwanted = |y: &NodeView<'_>| y.unhealthy || y.outdated;
         let other = |y: &NodeView<'_>| {
-            let may_go = y.phase.is_staying() && y.left_alone.is_none();
-            y.id != node.id && is_unwanted(y) && may_go && !suspension::protects(out, self.pool, y)
+            let may_go = y.phase.is_live_and_not_draining() && y.left_alone.is_none();
+            y.id != node.id
+                && is_unwanted(y)
+                && may_go
+                && !suspension::is_protected_from_drain(out, self.pool, y)
         };
         let is_spare = || is_surplus && !self.pool.nodes.iter().any(other);
         let goes = || is_unwanted(node) || node.is_maintenance_requested || is_spare();
@@ -88,7 +97,7 @@ impl Context<'_, '_> {
     }
 
     /// Counts unhealthy nodes that cannot be removed yet. They count as missing, so that replacements are created.
-    fn lost(&self, out: &Draft<'_>) -> u32 {
+    fn count_unremovable_unhealthy(&self, out: &DecisionDraft<'_>) -> u32 {
         let index = &self.fleet.index;
         // A node under an operator's override is not replaced.
         let is_lost = |node: &NodeView<'_>| {
@@ -108,29 +117,32 @@ impl Context<'_, '_> {
                     && is_on(node)
                     && had_time(node)
             };
-            return count(&self.pool.nodes, |node| is_lost(node) || in_vain(node));
+            return count_nodes(&self.pool.nodes, |node| is_lost(node) || in_vain(node));
         }
         // The limit holds back only drains that have not started.
-        let none_goes = self.unhealthy() > self.max_unhealthy_count()
-            && self.pool.first_victim(|node| node.unhealthy).is_some();
+        let none_goes = self.count_unhealthy() > self.max_unhealthy_count()
+            && self
+                .pool
+                .first_removal_candidate(|node| node.unhealthy)
+                .is_some();
         let goes =
             |node: &NodeView<'_>| is_lost(node) && (none_goes || !node.is_power_state_known());
-        count(&self.pool.nodes, goes)
+        count_nodes(&self.pool.nodes, goes)
     }
 
     /// Counts the nodes that remain available after the drains decided so far.
-    fn available(&self, out: &Draft<'_>) -> u32 {
-        let node = |a: &crate::Action| self.pool.find(a.node()?);
+    fn count_available_after_drains(&self, out: &DecisionDraft<'_>) -> u32 {
+        let node = |a: &crate::Action| self.pool.find_node(a.node()?);
         let going = count_drains(out, |a| {
-            let is_own = a.is_of(self.cluster.id, &self.pool.spec.id);
+            let is_own = a.targets_pool(self.cluster.id, &self.pool.spec.id);
             is_own && node(a).is_some_and(|node| node.avail)
         });
         self.pool.avail.saturating_sub(going)
     }
 
-    fn unhealthy(&self) -> u32 {
+    fn count_unhealthy(&self) -> u32 {
         let is_unhealthy = |node: &NodeView<'_>| node.unhealthy && node.phase.is_live();
-        count(&self.pool.nodes, is_unhealthy)
+        count_nodes(&self.pool.nodes, is_unhealthy)
     }
 
     /// Returns the maximum number of unhealthy nodes at which the engine still removes one.
@@ -140,7 +152,7 @@ impl Context<'_, '_> {
 
     /// Returns whether a surplus node may be drained without leaving the cluster short of workers. The drain waits if
     /// another pool is about to add capacity.
-    fn keeps_cluster_floor(&self, out: &Draft<'_>) -> bool {
+    fn drain_keeps_enough_workers(&self, out: &DecisionDraft<'_>) -> bool {
         let workers = self.cluster.workers();
         let going = count_drains(out, |_| true);
         let sum = |of: fn(&Pool<'_>) -> u32| workers.iter().map(of).fold(0, u32::saturating_add);
@@ -163,47 +175,62 @@ impl Context<'_, '_> {
     }
 
     /// Explains that the pool must wait for its turn, and returns false.
-    fn wait(&self, text: &str, facts: crate::Args, kind: UnblockKind, out: &mut Draft<'_>) -> bool {
+    fn explain_update_wait(
+        &self,
+        text: &str,
+        facts: crate::Args,
+        kind: UnblockKind,
+        out: &mut DecisionDraft<'_>,
+    ) -> bool {
         out.waiting.insert(self.pool.number);
-        out.waits(self.whole(), text, facts.clone(), (kind, facts));
+        out.explain_waiting(
+            self.pool_subject_and_rule(),
+            text,
+            facts.clone(),
+            (kind, facts),
+        );
         false
     }
 }
 
 /// W-a: re-checks drains, removes drained nodes and scales down, regardless of whose turn it is. Returns the number of
 /// draining nodes.
-fn finish_drains_and_scale_down(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u32 {
+fn finish_drains_and_scale_down(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> u32 {
     let pool = at.pool;
     let mut drains = pool.draining;
-    for node in pick(&pool.nodes, |node| node.phase.is_draining()) {
+    for node in filter_nodes(&pool.nodes, |node| node.phase.is_draining()) {
         // A suspended pool has no use for a surge node that was reclaimed.
         let idle = pool.live > pool.size && suspension::is_suspended(out, pool);
-        if !at.has_reason(node, idle || pool.surplus_with(node), out) {
-            at.cancel(node, Reason::NotNeeded, out);
+        if !at.has_removal_reason(node, idle || pool.has_surplus_if_kept(node), out) {
+            at.cancel_node_drain(node, Reason::NotNeeded, out);
         } else if at.is_needed_for_availability(node) {
-            at.cancel(node, Reason::TooFew, out);
+            at.cancel_node_drain(node, Reason::TooFew, out);
         } else if at.waits_for_window(node) {
-            at.cancel(node, Reason::WindowClosed, out);
+            at.cancel_node_drain(node, Reason::WindowClosed, out);
         } else if node.phase == Phase::Drained {
-            at.commit(node, out);
+            at.advance_removal(node, out);
         }
     }
     if at.cluster.spec.paused {
         return drains;
     }
     let keep = pool.size_while_rolling();
-    let mut staying = pool.staying.saturating_sub(at.lost(out));
-    let mut unborn = pick(&pool.nodes, |node| {
+    let mut staying = pool
+        .staying
+        .saturating_sub(at.count_unremovable_unhealthy(out));
+    let mut unborn = filter_nodes(&pool.nodes, |node| {
         let is_begun = node.phase.is_creating() && node.phase != Phase::Planned;
         is_begun && !node.pending && node.left_alone.is_none()
     });
     unborn.sort_by_key(|node| core::cmp::Reverse((node.created_ms, node.id)));
-    let unborn = unborn.into_iter().map(|node| (Class::default(), node));
+    let unborn = unborn
+        .into_iter()
+        .map(|node| (RemovalPriority::default(), node));
     for node in pool.sort_by_fullest_domain(unborn.collect()) {
         if staying <= keep {
             break;
         }
-        housekeeping::release(at, node, out);
+        housekeeping::release_unless_locked(at, node, out);
         staying -= 1;
     }
     if staying <= keep {
@@ -211,17 +238,19 @@ fn finish_drains_and_scale_down(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u3
     }
     let (mut avail, mut waits, mut is_passed_over) = (pool.avail, false, false);
     let mut is_window_closed = false;
-    for node in pool.victims(|node| !suspension::protects(out, pool, node)) {
+    for node in
+        pool.removal_candidates(|node| !suspension::is_protected_from_drain(out, pool, node))
+    {
         if staying <= keep {
             break;
         }
         match at.check_disruption(node, drains, avail, pool.size) {
             Ok(()) => {}
-            Err(Denial::TooFewAvailable) => {
+            Err(DisruptionDenial::TooFewAvailable) => {
                 is_passed_over = true;
                 continue;
             }
-            Err(Denial::OutsideWindow(_)) => {
+            Err(DisruptionDenial::OutsideWindow(_)) => {
                 is_window_closed = true;
                 is_passed_over = true;
                 continue;
@@ -229,14 +258,14 @@ fn finish_drains_and_scale_down(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u3
             Err(_) => break,
         }
         // A node that must be removed first cannot be removed yet, so the next decision would cancel this drain.
-        if is_passed_over && !at.has_reason(node, true, out) {
+        if is_passed_over && !at.has_removal_reason(node, true, out) {
             continue;
         }
-        if node.avail && !at.keeps_cluster_floor(out) {
+        if node.avail && !at.drain_keeps_enough_workers(out) {
             waits = true;
             break;
         }
-        at.drain(node, Reason::Surplus, out);
+        at.start_drain(node, Reason::Surplus, out);
         avail -= u32::from(node.avail);
         staying -= 1;
         drains += 1;
@@ -248,35 +277,47 @@ fn finish_drains_and_scale_down(at: &Context<'_, '_>, out: &mut Draft<'_>) -> u3
     } else if waits {
         let text =
             "the scale-down is waiting until the cluster's other pools can take over the workloads";
-        out.waits(at.whole(), text, facts! {}, UnblockKind::Node);
+        out.explain_waiting(
+            at.pool_subject_and_rule(),
+            text,
+            facts! {},
+            UnblockKind::Node,
+        );
         out.waiting.insert(pool.number);
     } else if staying > keep && drains == 0 {
-        let mut held = pool.nodes.iter().filter(|node| node.phase.is_staying());
+        let mut held = pool
+            .nodes
+            .iter()
+            .filter(|node| node.phase.is_live_and_not_draining());
         if let Some((node, left_alone)) = held.find_map(|node| Some((node, node.left_alone?))) {
             let text = "cannot scale down: {node} is {why}";
             let facts = facts! {"node": node.id, "why": left_alone.why};
-            out.blocked(at.whole(), text, facts, left_alone.back);
+            out.explain_needs_operator(at.pool_subject_and_rule(), text, facts, left_alone.back);
         }
     }
     drains
 }
 
 /// W-b: drains one unhealthy node at a time, unless more than `max_unhealthy` are unhealthy.
-fn replace_unhealthy_node(at: &Context<'_, '_>, drains: u32, out: &mut Draft<'_>) -> u32 {
+fn replace_unhealthy_node(
+    at: &RuleContext<'_, '_>,
+    drains: u32,
+    out: &mut DecisionDraft<'_>,
+) -> u32 {
     let pool = at.pool;
     if at.cluster.spec.paused || !at.fleet.index.policy.remediation {
         return drains;
     }
-    let Some(first) = pool.first_victim(|node| node.unhealthy) else {
+    let Some(first) = pool.first_removal_candidate(|node| node.unhealthy) else {
         return drains;
     };
-    let (unhealthy, limit) = (at.unhealthy(), at.max_unhealthy_count());
+    let (unhealthy, limit) = (at.count_unhealthy(), at.max_unhealthy_count());
     if unhealthy > limit {
         let facts = facts! {"why": "MaxUnhealthy", "unhealthy": unhealthy, "limit": limit};
-        at.note(ConditionCode::CannotRemediate, &facts, out);
+        at.add_cluster_condition(ConditionCode::CannotRemediate, &facts, out);
         let text = "automatic replacement is on hold: {unhealthy:node is|nodes are} unhealthy, and the limit is {limit}";
         let todo = "find out why the nodes failed, and repair them";
-        out.blocked(at.whole(), text, facts, todo);
+        out.explain_needs_operator(at.pool_subject_and_rule(), text, facts, todo);
         return drains;
     }
     let is_busy = |node: &NodeView<'_>| node.unhealthy && node.phase.is_draining();
@@ -284,72 +325,89 @@ fn replace_unhealthy_node(at: &Context<'_, '_>, drains: u32, out: &mut Draft<'_>
     {
         return drains;
     }
-    at.drain(first, Reason::Unhealthy, out);
+    at.start_drain(first, Reason::Unhealthy, out);
     drains + 1
 }
 
 /// W-c: creates nodes if the pool is below its size.
-fn create_missing_nodes(at: &Context<'_, '_>, out: &mut Draft<'_>) {
+fn create_missing_nodes(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
     let pool = at.pool;
-    let lost = at.lost(out);
+    let lost = at.count_unremovable_unhealthy(out);
     let live = pool.live - lost;
     if at.cluster.spec.paused || live >= pool.size {
         return;
     }
-    if at.cluster.etcd.view == View::Uninitialised {
+    if at.cluster.etcd.view == QuorumState::Uninitialised {
         let text = "workers are waiting for the first control-plane node";
-        out.waits(at.whole(), text, facts! {}, UnblockKind::ControlPlane);
+        out.explain_waiting(
+            at.pool_subject_and_rule(),
+            text,
+            facts! {},
+            UnblockKind::ControlPlane,
+        );
         out.waiting.insert(pool.number);
         return;
     }
-    if !at.creation_allowed(out) {
+    if !at.check_creation_allowed(out) {
         return;
     }
-    let room = pool.ceiling().saturating_sub(pool.held - lost);
+    let room = pool.machine_limit().saturating_sub(pool.held - lost);
     let need = (pool.size - live).min(room);
     if need == 0 {
-        at.wait_for_return(out);
+        at.explain_wait_for_release(out);
     }
-    out.demand(Demand::many(&at.fleet.index, need, |i| {
+    out.add_demands(Demand::repeat_capped(&at.fleet.index, need, |i| {
         let live = live.saturating_add(i);
-        at.demand(class::of_refill(at.cluster, pool, live))
+        at.new_demand(class::for_missing_node(at.cluster, pool, live))
     }));
 }
 
 /// M-1: drains nodes for a requested maintenance.
-fn drain_for_maintenance(at: &Context<'_, '_>, mut drains: u32, out: &mut Draft<'_>) -> u32 {
-    let mut avail = at.available(out);
-    for node in at.pool.victims(|node| node.is_maintenance_requested) {
+fn drain_for_maintenance(
+    at: &RuleContext<'_, '_>,
+    mut drains: u32,
+    out: &mut DecisionDraft<'_>,
+) -> u32 {
+    let mut avail = at.count_available_after_drains(out);
+    for node in at
+        .pool
+        .removal_candidates(|node| node.is_maintenance_requested)
+    {
         if let Err(denial) =
             at.check_disruption(node, drains, avail, at.min_available_in_maintenance())
         {
-            if denial == Denial::TooFewAvailable {
+            if denial == DisruptionDenial::TooFewAvailable {
                 at.explain_min_available(node, at.min_available_in_maintenance(), out);
             }
             break;
         }
         avail -= u32::from(node.avail);
-        at.drain(node, Reason::CalledFor, out);
+        at.start_drain(node, Reason::CalledFor, out);
         drains += 1;
     }
     drains
 }
 
 /// W-d: returns whether the pool may update now. The control plane goes first, then the worker pools in order.
-fn may_update_now(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
+fn may_update_now(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool {
     let (pool, index) = (at.pool, &at.fleet.index);
     if pool.target.is_none() {
         return false;
     }
-    if let Some(why) = control_plane_busy(at.cluster, at.names()) {
+    if let Some(why) = control_plane_busy_reason(at.cluster, at.names()) {
         let text = "outdated workers are waiting for the control plane: {why}";
-        return at.wait(text, facts! {"why": why}, UnblockKind::ControlPlane, out);
+        return at.explain_update_wait(text, facts! {"why": why}, UnblockKind::ControlPlane, out);
     }
     // The control plane has settled, so a skipped node is holding the version back. Only an operator can resolve this.
-    if let Some(why) = skew(at.cluster, pool.target.and_then(|t| t.version)) {
+    if let Some(why) = version_skew_reason(at.cluster, pool.target.and_then(|t| t.version)) {
         out.waiting.insert(pool.number);
         let todo = "unlock the outdated control-plane node, or choose another Kubernetes version";
-        out.blocked(at.whole(), "{why}", facts! {"why": why}, todo);
+        out.explain_needs_operator(
+            at.pool_subject_and_rule(),
+            "{why}",
+            facts! {"why": why},
+            todo,
+        );
         return false;
     }
     if at.cluster.spec.paused {
@@ -363,9 +421,9 @@ fn may_update_now(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     let interval_s = pool.spec.node_repave_interval_s;
     let until = last_joined.map_or(i64::MIN, |t| t.saturating_add(ms_of(interval_s)));
     if interval_s > 0 && index.now < until {
-        out.wake(until);
+        out.schedule_wakeup(until);
         let text = "waiting for `node_repave_interval_s` to pass before the next node is replaced";
-        return at.wait(text, facts! {"at_ms": until}, UnblockKind::Time, out);
+        return at.explain_update_wait(text, facts! {"at_ms": until}, UnblockKind::Time, out);
     }
     // A pool removes its surplus nodes even out of turn, because the updating pool may need their machines.
     let first = Vec::from_iter(
@@ -376,22 +434,27 @@ fn may_update_now(at: &Context<'_, '_>, out: &mut Draft<'_>) -> bool {
     let may_roll = pool.staying > pool.size || first.contains(&pool.spec.id.as_str());
     if !may_roll && !only_waits_for_machine(at, out) {
         let text = "waiting for the rolling update of {pools} to finish";
-        return at.wait(text, facts! {"pools": first}, UnblockKind::Node, out);
+        return at.explain_update_wait(text, facts! {"pools": first}, UnblockKind::Node, out);
     }
     true
 }
 
 /// Returns the indexes of the worker pools whose turn it is. A pool that is only waiting does not block others.
-fn pools_with_turn(fleet: &Fleet<'_>, cluster_at: usize, out: &Draft<'_>) -> Vec<usize> {
+fn pools_allowed_to_update(
+    fleet: &Fleet<'_>,
+    cluster_at: usize,
+    out: &DecisionDraft<'_>,
+) -> Vec<usize> {
     let cluster = &fleet.clusters[cluster_at];
     let mut outdated = Vec::from_iter(
-        Context::all(fleet, cluster).filter(|it| !it.pool.is_cp && it.pool.outdated > 0),
+        RuleContext::for_all_pools(fleet, cluster)
+            .filter(|it| !it.pool.is_cp && it.pool.outdated > 0),
     );
     // A pool that waits for a window must not delay a repair in another pool.
     outdated.sort_by_key(|it| {
         (
             it.update_waits_for_window(),
-            cluster.spec.place_in_order(&it.pool.spec.id),
+            cluster.spec.update_order_index(&it.pool.spec.id),
         )
     });
     let rolling = outdated
@@ -404,12 +467,13 @@ fn pools_with_turn(fleet: &Fleet<'_>, cluster_at: usize, out: &Draft<'_>) -> Vec
 }
 
 /// Returns whether the pool is idle and cannot proceed until it gets a machine.
-fn only_waits_for_machine(at: &Context<'_, '_>, out: &Draft<'_>) -> bool {
+fn only_waits_for_machine(at: &RuleContext<'_, '_>, out: &DecisionDraft<'_>) -> bool {
     let pool = at.pool;
     let moves = |node: &NodeView<'_>| {
-        !node.is_fully_removed() && (node.phase.is_creating() || !node.phase.is_staying())
+        !node.is_fully_removed()
+            && (node.phase.is_creating() || !node.phase.is_live_and_not_draining())
     };
-    let steps_back = pool.unavailable > 0 || falls_back(pool.spec);
+    let steps_back = pool.unavailable > 0 || allows_contract_first_fallback(pool.spec);
     let comes_back = |node: &NodeView<'_>| node.outdated && at.can_reuse_own_machine(node, out);
     pool.staying <= pool.size
         && !pool.nodes.iter().any(moves)
@@ -418,13 +482,16 @@ fn only_waits_for_machine(at: &Context<'_, '_>, out: &Draft<'_>) -> bool {
 }
 
 /// W-e: creates surge nodes before outdated nodes are removed.
-fn create_before_removing(at: &Context<'_, '_>, out: &mut Draft<'_>) {
+fn create_before_removing(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
     let pool = at.pool;
     let left_alone = |node: &NodeView<'_>| {
-        node.left_alone.is_some() && !node.up_to_date && node.phase.is_staying()
+        node.left_alone.is_some() && !node.up_to_date && node.phase.is_live_and_not_draining()
     };
-    let is_done = |node: &NodeView<'_>| node.phase.is_staying() && node.up_to_date;
-    let (locked_old, at_target) = (count(&pool.nodes, left_alone), count(&pool.nodes, is_done));
+    let is_done = |node: &NodeView<'_>| node.phase.is_live_and_not_draining() && node.up_to_date;
+    let (locked_old, at_target) = (
+        count_nodes(&pool.nodes, left_alone),
+        count_nodes(&pool.nodes, is_done),
+    );
     let wanted = pool.size.saturating_sub(locked_old);
     // Count the nodes that W-c requested in this decision as if they existed.
     let own = |d: &&Demand| d.cluster_at == at.cluster.number && d.pool_at == at.pool_at;
@@ -432,35 +499,35 @@ fn create_before_removing(at: &Context<'_, '_>, out: &mut Draft<'_>) {
     let refill = asked.fold(0_u32, |n, d| n.saturating_add(d.more).saturating_add(1));
     let left = |most: u32, taken: u32| most.saturating_sub(taken.saturating_add(refill));
     let room = left(pool.max_live_nodes(), pool.live)
-        .min(left(pool.ceiling(), pool.held))
-        .min(left(pool.parallel(), pool.creating))
+        .min(left(pool.machine_limit(), pool.held))
+        .min(left(pool.max_parallel_replacements(), pool.creating))
         .min(left(wanted, at_target));
-    let surge = |_| at.demand(class::WORKER_SURGE);
-    out.demand(Demand::many(&at.fleet.index, room, surge));
+    let surge = |_| at.new_demand(class::WORKER_SURGE);
+    out.add_demands(Demand::repeat_capped(&at.fleet.index, room, surge));
     let held_back = room == 0
         && pool.surge > 0
         && pool.live < pool.max_live_nodes()
         && pool.creating == 0
         && at_target < wanted
         && refill == 0;
-    if held_back && pool.held >= pool.ceiling() {
-        at.wait_for_return(out);
+    if held_back && pool.held >= pool.machine_limit() {
+        at.explain_wait_for_release(out);
     }
 }
 
 /// W-f: drains outdated nodes, starting with the unavailable ones.
 fn drain_outdated_nodes(
-    at: &Context<'_, '_>,
+    at: &RuleContext<'_, '_>,
     mut drains: u32,
     unavailable: u32,
-    out: &mut Draft<'_>,
+    out: &mut DecisionDraft<'_>,
 ) {
     let pool = at.pool;
-    if at.update_waits_for_window() || at.explain_hold_off(out) {
+    if at.update_waits_for_window() || at.explain_if_drain_delayed(out) {
         return;
     }
-    let (mut avail, mut staying) = (at.available(out), pool.staying);
-    if drains >= pool.parallel() || (unavailable == 0 && staying <= pool.size) {
+    let (mut avail, mut staying) = (at.count_available_after_drains(out), pool.staying);
+    if drains >= pool.max_parallel_replacements() || (unavailable == 0 && staying <= pool.size) {
         return;
     }
     // A node with no machine for its replacement waits, without blocking the other nodes.
@@ -475,17 +542,17 @@ fn drain_outdated_nodes(
             && (staying > pool.size || free > 0 || at.can_reuse_own_machine(node, out))
     };
     // Each iteration either drains one node or ends the loop.
-    let turns = to_usize(pool.parallel().saturating_sub(drains));
+    let turns = to_usize(pool.max_parallel_replacements().saturating_sub(drains));
     let victims = {
-        let turn = at.turn(out);
-        pool.first_victims(turns, &may_go, &|node| (node.avail, turn(node)))
+        let turn = at.replacement_order_key(out);
+        pool.first_removal_candidates(turns, &may_go, &|node| (node.avail, turn(node)))
     };
     let replaced: Vec<bool> = victims
         .iter()
         .map(|node| at.can_reuse_own_machine(node, out))
         .collect();
     if victims.is_empty() {
-        let outdated = pool.first_victims(
+        let outdated = pool.first_removal_candidates(
             1,
             &|node| node.outdated && !at.waits_for_window(node),
             &|node| (node.avail, 0),
@@ -502,7 +569,7 @@ fn drain_outdated_nodes(
             continue;
         }
         if let Err(denial) = at.check_disruption(node, drains, avail, floor) {
-            if denial == Denial::TooFewAvailable {
+            if denial == DisruptionDenial::TooFewAvailable {
                 at.explain_min_available(node, floor, out);
             }
             break;
@@ -527,7 +594,7 @@ fn drain_outdated_nodes(
         } else {
             Reason::OutdatedAnyway
         };
-        at.drain(node, why, out);
+        at.start_drain(node, why, out);
         avail = avail.saturating_sub(u32::from(node.avail));
         staying = staying.saturating_sub(1);
         drains += 1;

@@ -10,7 +10,7 @@ pub(super) struct Deployment<'w> {
 }
 
 /// `before` is the spec from which the nodes were created.
-pub(super) fn of_cluster<'w>(
+pub(super) fn group_into_deployments<'w>(
     world: &'w World,
     cluster: &ClusterSpec,
     before: Option<&ClusterSpec>,
@@ -18,7 +18,7 @@ pub(super) fn of_cluster<'w>(
     let is_zoned = |pool: &PoolSpec| pool.has_deployment_per_zone(cluster.managed_by);
     let specs = cluster
         .pools()
-        .flat_map(|it| it.deployments(cluster.managed_by));
+        .flat_map(|it| it.split_into_deployments(cluster.managed_by));
     let mut deployments = Vec::from_iter(specs.map(|spec| Deployment {
         spec,
         nodes: Vec::new(),
@@ -33,7 +33,7 @@ pub(super) fn of_cluster<'w>(
         let machine = node
             .system_id
             .as_ref()
-            .and_then(|id| world.observed.machine_at(id));
+            .and_then(|id| world.observed.machine_index(id));
         let zone = node
             .zone
             .as_ref()

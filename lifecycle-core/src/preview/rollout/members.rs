@@ -74,7 +74,7 @@ impl Members {
         all.map(|(number, node)| (*number, node))
     }
 
-    pub(super) fn unready(&self) -> impl Iterator<Item = (usize, &Member)> {
+    pub(super) fn unready_nodes(&self) -> impl Iterator<Item = (usize, &Member)> {
         self.unready.iter().map(|(number, node)| (*number, node))
     }
 
@@ -98,7 +98,7 @@ impl Members {
             .ready_groups(&matches)
             .flat_map(|group| group.keys().take(count));
         let ready: BTreeSet<usize> = ready.copied().collect();
-        let unready = self.unready().filter(|(_, node)| matches(node));
+        let unready = self.unready_nodes().filter(|(_, node)| matches(node));
         unready
             .map(|(number, _)| number)
             .chain(ready)

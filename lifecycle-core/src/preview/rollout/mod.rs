@@ -8,9 +8,9 @@ mod members;
 
 use core::cmp::Reverse;
 
-use crate::fleet::etcd::quorum;
-use crate::fleet::pool::target;
-use crate::fleet::returning::total_gb;
+use crate::fleet::etcd::quorum_size;
+use crate::fleet::pool::approved_target;
+use crate::fleet::returning::total_disk_gb;
 use crate::model::{SHORTAGE_HINT, shortage_message};
 use crate::planner::{MachineDeployment, MachineSet, rolling_update};
 use crate::prelude::*;
@@ -22,8 +22,8 @@ use crate::{
 
 use self::deployments::Deployment;
 use self::members::{Member, Members, Phase};
-use super::figures::{Figures, would_wait};
-use super::{IsCancelled, Pace, too_many_steps, unapproved};
+use super::figures::{PreviewStatistics, would_wait_warning};
+use super::{IsCancelled, Pace, too_many_steps_finding, unapproved_change_warning};
 
 /// The control plane, or one MachineDeployment. The zones of a pool share its name.
 struct Pool {
@@ -56,14 +56,14 @@ struct Cluster {
 
 /// Durations of creating, draining and releasing a node.
 #[derive(Clone, Copy)]
-struct Times {
+struct NodeStepDurations {
     create_ms: Millis,
     drain_ms: Millis,
     release_ms: Millis,
 }
 
 /// The machines that no node uses.
-struct Machines {
+struct UnusedMachines {
     /// Free machines in allocation order. `None` once a machine is taken.
     free: Vec<Option<Machine>>,
     /// Machines that MAAS is releasing, each with the time at which it becomes free.
@@ -72,7 +72,7 @@ struct Machines {
     pace: Pace,
 }
 
-impl Machines {
+impl UnusedMachines {
     /// Schedules a released machine to become free. The 90th-percentile run adds a secure erase: the MAAS region may
     /// require one, and the vendor's provider has requested one since its pull request 390.
     fn schedule_release(&mut self, released_ms: Millis, machine: Machine) {
@@ -80,12 +80,12 @@ impl Machines {
             Pace::P50 => Erase::None,
             Pace::P90 => Erase::Secure,
         };
-        let erasure = self.timings.erase(erase, total_gb(&machine));
-        let due_ms = released_ms.saturating_add(self.pace.ms(erasure));
+        let erasure = self.timings.erase(erase, total_disk_gb(&machine));
+        let due_ms = released_ms.saturating_add(self.pace.duration_ms(erasure));
         self.returning.push((due_ms, machine));
     }
 
-    fn pass(&mut self, now_ms: Millis) {
+    fn finish_due_releases(&mut self, now_ms: Millis) {
         let back = self
             .returning
             .extract_if(.., |(due_ms, _)| *due_ms <= now_ms);
@@ -97,19 +97,24 @@ impl Machines {
 pub(super) struct Rollout {
     /// The observed world. Only its clock advances.
     world: World,
-    times: Times,
+    times: NodeStepDurations,
     clusters: Vec<Cluster>,
-    machines: Machines,
+    machines: UnusedMachines,
 }
 
 impl Pool {
-    fn new(w: &World, cluster: &ClusterSpec, deployment: Deployment<'_>, times: Times) -> Self {
+    fn new(
+        w: &World,
+        cluster: &ClusterSpec,
+        deployment: Deployment<'_>,
+        times: NodeStepDurations,
+    ) -> Self {
         let spec = deployment.spec;
-        let revision = target(cluster, &spec).map(|target| target.revision.to_owned());
+        let revision = approved_target(cluster, &spec).map(|target| target.revision.to_owned());
 
         let mut nodes = Members::default();
         for node in deployment.nodes {
-            nodes.push(member(w, &spec, revision.as_ref(), node, times));
+            nodes.push(member_from_node(w, &spec, revision.as_ref(), node, times));
         }
         let control_plane = cluster.control_plane.as_ref();
         Self {
@@ -125,7 +130,7 @@ impl Pool {
         }
     }
 
-    fn count(&self, is_meant: impl Fn(&Member) -> bool) -> u32 {
+    fn count_members(&self, is_meant: impl Fn(&Member) -> bool) -> u32 {
         self.nodes.count(is_meant)
     }
 
@@ -140,15 +145,18 @@ impl Pool {
     /// Returns whether the pool is at its size, and no node is outdated or in transition.
     fn is_settled(&self) -> bool {
         let moves = |node: &Member| node.is_old || node.phase.until_ms().is_some();
-        self.count(|_| true) == self.spec.size && self.count(moves) == 0
+        self.count_members(|_| true) == self.spec.size && self.count_members(moves) == 0
     }
 
     /// Plans one control-plane step. Returns the number of nodes to create and the indexes of the nodes to remove.
-    fn control_plane(&self) -> (u32, Vec<usize>) {
-        if self.count(|node| node.phase != Phase::Ready) > 0 {
+    fn plan_control_plane_step(&self) -> (u32, Vec<usize>) {
+        if self.count_members(|node| node.phase != Phase::Ready) > 0 {
             return (0, Vec::new());
         }
-        let (there, old) = (self.count(|_| true), self.count(|node| node.is_old));
+        let (there, old) = (
+            self.count_members(|_| true),
+            self.count_members(|node| node.is_old),
+        );
         let surge = u32::from(old > 0 && self.spec.strategy != Strategy::ContractFirst);
         if there < self.spec.size.saturating_add(surge) {
             return (1, Vec::new());
@@ -171,9 +179,10 @@ impl Pool {
         (0, first.map(|(at, _)| at).into_iter().collect())
     }
 
-    fn machines(&self, is_meant: impl Fn(&Member) -> bool, waiting: u32) -> MachineSet {
-        let count =
-            |is_in: &dyn Fn(Phase) -> bool| self.count(|node| is_meant(node) && is_in(node.phase));
+    fn to_machine_set(&self, is_meant: impl Fn(&Member) -> bool, waiting: u32) -> MachineSet {
+        let count = |is_in: &dyn Fn(Phase) -> bool| {
+            self.count_members(|node| is_meant(node) && is_in(node.phase))
+        };
         MachineSet {
             wanted: waiting.saturating_add(count(&|phase| !phase.is_leaving())),
             present: waiting.saturating_add(count(&|_| true)),
@@ -183,10 +192,10 @@ impl Pool {
 
     /// Plans a MachineDeployment step. Returns the number of nodes to create and the indexes of the nodes to remove.
     /// Outdated nodes count as current until it is the pool's turn.
-    fn workers(&self, may_change: bool, has_turn: bool) -> (u32, Vec<usize>) {
+    fn plan_worker_step(&self, may_change: bool, has_turn: bool) -> (u32, Vec<usize>) {
         let is_outdated = |node: &Member| has_turn && node.is_old;
-        let new = self.machines(|node| !is_outdated(node), self.waiting);
-        let old = self.machines(is_outdated, 0);
+        let new = self.to_machine_set(|node| !is_outdated(node), self.waiting);
+        let old = self.to_machine_set(is_outdated, 0);
         let (max_surge, max_unavailable) = match self.spec.strategy {
             Strategy::ExpandFirst if !self.uses_max_parallel => (1, 0),
             Strategy::ContractFirst if !self.uses_max_parallel => (0, 1),
@@ -218,12 +227,12 @@ impl Pool {
 }
 
 /// Converts an observed node to the model.
-fn member(
+fn member_from_node(
     w: &World,
     pool: &PoolSpec,
     revision: Option<&String>,
     node: &Node,
-    times: Times,
+    times: NodeStepDurations,
 ) -> Member {
     let seen = w.observed.clusters.get(&node.cluster);
     let updating_ms = seen.and_then(|seen| seen.update_started_ms);
@@ -235,7 +244,7 @@ fn member(
     let index = node
         .system_id
         .as_ref()
-        .and_then(|id| w.observed.machine_at(id));
+        .and_then(|id| w.observed.machine_index(id));
     let machine = index.map(|index| &w.observed.machines[index]);
     Member {
         id: node.id.clone(),
@@ -255,7 +264,7 @@ fn member(
     }
 }
 
-fn release(cluster: &Id, pool: &PoolSpec, node: &Member) -> Action {
+fn release_action(cluster: &Id, pool: &PoolSpec, node: &Member) -> Action {
     let is_known = !node.id.is_empty();
     let system_id = is_known.then(|| node.machine.system_id.clone());
     let verb = Verb::Release {
@@ -266,10 +275,16 @@ fn release(cluster: &Id, pool: &PoolSpec, node: &Member) -> Action {
 }
 
 impl Cluster {
-    fn new(w: &World, spec: &ClusterSpec, before: &[ClusterSpec], times: Times) -> Self {
-        let pools = deployments::of_cluster(w, spec, before.iter().find(|it| it.id == spec.id));
+    fn new(
+        w: &World,
+        spec: &ClusterSpec,
+        before: &[ClusterSpec],
+        times: NodeStepDurations,
+    ) -> Self {
+        let pools =
+            deployments::group_into_deployments(w, spec, before.iter().find(|it| it.id == spec.id));
         let seen = w.observed.clusters.get(&spec.id);
-        let runs = seen.is_some_and(ClusterObs::runs);
+        let runs = seen.is_some_and(ClusterObs::is_running_or_updating);
         let pools = pools.into_iter();
         Self {
             pools: pools.map(|pool| Pool::new(w, spec, pool, times)).collect(),
@@ -301,14 +316,14 @@ impl Cluster {
     }
 
     /// Returns the cluster's gateway if it is unhealthy, which blocks all changes.
-    fn broken_gateway(&self, w: &World) -> Option<&String> {
+    fn unhealthy_gateway_id(&self, w: &World) -> Option<&String> {
         let gateway = self.spec.pcg_id.as_ref()?;
         let seen = w.observed.pcgs.get(gateway)?;
         (!seen.healthy).then_some(gateway)
     }
 
     /// Releases all workers at once, and then the whole control plane, without draining.
-    fn delete(&mut self, released_ms: Millis, machines: &mut Machines) -> Vec<Action> {
+    fn delete(&mut self, released_ms: Millis, machines: &mut UnusedMachines) -> Vec<Action> {
         let is_left = |pool: &Pool| !pool.is_control_plane && !pool.nodes.is_empty();
         let has_workers = self.pools.iter().any(is_left);
         let mut actions = Vec::new();
@@ -324,7 +339,7 @@ impl Cluster {
                 };
                 node.phase = Phase::Releasing(released_ms);
                 machines.schedule_release(released_ms, node.machine.clone());
-                actions.push(release(&self.spec.id, &pool.spec, &node));
+                actions.push(release_action(&self.spec.id, &pool.spec, &node));
                 pool.nodes.insert(number, node);
             }
         }
@@ -332,8 +347,8 @@ impl Cluster {
     }
 
     /// Returns whether all pools that precede this one in `update_order` have finished.
-    fn has_turn(&self, pool: &Pool) -> bool {
-        let place = |pool: &Pool| self.spec.place_in_order(&pool.spec.id);
+    fn are_earlier_pools_done(&self, pool: &Pool) -> bool {
+        let place = |pool: &Pool| self.spec.update_order_index(&pool.spec.id);
         let mut before = self
             .pools
             .iter()
@@ -356,7 +371,7 @@ impl Cluster {
     fn reconcile(
         &mut self,
         now_ms: Millis,
-        times: Times,
+        times: NodeStepDurations,
         free: &mut [Option<Machine>],
     ) -> Vec<Action> {
         let mut control_plane = self.pools.iter().filter(|pool| pool.is_control_plane);
@@ -372,12 +387,12 @@ impl Cluster {
             if self.is_removal_deferred(&self.pools[at]) {
                 continue;
             }
-            let has_turn = self.has_turn(&self.pools[at]);
+            let has_turn = self.are_earlier_pools_done(&self.pools[at]);
             let pool = &mut self.pools[at];
             let (missing, leaving) = if pool.is_control_plane {
-                pool.control_plane()
+                pool.plan_control_plane_step()
             } else {
-                pool.workers(may_change, has_turn)
+                pool.plan_worker_step(may_change, has_turn)
             };
             for index in leaving {
                 let Some(mut node) = pool.nodes.remove(index) else {
@@ -439,12 +454,17 @@ impl Cluster {
     }
 
     /// Applies the events that are due. A node disappears without waiting for its machine's disks to be erased.
-    fn pass(&mut self, now_ms: Millis, times: Times, machines: &mut Machines) -> Vec<Action> {
+    fn apply_due_events(
+        &mut self,
+        now_ms: Millis,
+        times: NodeStepDurations,
+        machines: &mut UnusedMachines,
+    ) -> Vec<Action> {
         let mut actions = Vec::new();
         for pool in &mut self.pools {
             let is_due =
                 |node: &Member| node.phase.until_ms().is_some_and(|due_ms| due_ms <= now_ms);
-            let due = pool.nodes.unready().filter(|(_, node)| is_due(node));
+            let due = pool.nodes.unready_nodes().filter(|(_, node)| is_due(node));
             for number in Vec::from_iter(due.map(|(number, _)| number)) {
                 let Some(mut node) = pool.nodes.remove(number) else {
                     continue;
@@ -455,7 +475,7 @@ impl Cluster {
                         let released_ms = now_ms.saturating_add(times.release_ms);
                         node.phase = Phase::Releasing(released_ms);
                         machines.schedule_release(released_ms, node.machine.clone());
-                        actions.push(release(&self.spec.id, &pool.spec, &node));
+                        actions.push(release_action(&self.spec.id, &pool.spec, &node));
                     }
                     _ => {}
                 }
@@ -479,10 +499,10 @@ impl Cluster {
         for pool in &self.pools {
             let status = pools.entry(pool.spec.id.clone()).or_default();
             status.size = status.size.saturating_add(pool.spec.size);
-            status.live += pool.count(|node| !node.phase.is_leaving());
-            status.available += pool.count(|node| node.phase == Phase::Ready);
-            status.up_to_date += pool.count(|node| !node.is_old);
-            status.held += pool.count(|_| true);
+            status.live += pool.count_members(|node| !node.phase.is_leaving());
+            status.available += pool.count_members(|node| node.phase == Phase::Ready);
+            status.up_to_date += pool.count_members(|node| !node.is_old);
+            status.held += pool.count_members(|_| true);
         }
         Status {
             state,
@@ -493,13 +513,13 @@ impl Cluster {
 
     /// Counts the additional addresses in use in a subnet. The first control-plane node also takes the endpoint
     /// address.
-    fn more_addresses(&self, subnet: &str) -> u32 {
+    fn extra_addresses_in_use(&self, subnet: &str) -> u32 {
         let of_cluster = self.spec.network.subnet.as_ref();
         let own = |pool: &Pool| pool.spec.subnet.as_ref().or(of_cluster).cloned();
         let pools = self.pools.iter();
         let pools = pools.filter(|pool| own(pool).is_some_and(|own| own == subnet));
         let more = pools.map(|pool| {
-            let there = pool.count(|_| true);
+            let there = pool.count_members(|_| true);
             let is_founded = pool.is_control_plane && pool.had == 0 && there > 0;
             let more = there.saturating_sub(pool.had);
             more.saturating_add(is_founded.into())
@@ -509,12 +529,12 @@ impl Cluster {
 
     /// Returns etcd's failure tolerance and voter count. A node is a voter from the end of its creation until it is
     /// drained.
-    fn tolerance(&self) -> Option<(i32, u32)> {
+    fn etcd_tolerance_and_voters(&self) -> Option<(i32, u32)> {
         let pool = self.pools.iter().find(|pool| pool.is_control_plane)?;
         let is_well = |node: &Member| matches!(node.phase, Phase::Ready | Phase::Draining(_));
-        let well = pool.count(is_well);
-        let voters = well.saturating_add(pool.count(|node| node.phase == Phase::Unwell));
-        let left = i64::from(well) - i64::from(quorum(voters));
+        let well = pool.count_members(is_well);
+        let voters = well.saturating_add(pool.count_members(|node| node.phase == Phase::Unwell));
+        let left = i64::from(well) - i64::from(quorum_size(voters));
         (self.is_complete && !self.is_terminating())
             .then_some((i32::try_from(left).unwrap_or(i32::MAX), voters))
     }
@@ -532,7 +552,7 @@ impl Cluster {
             let message = format!("cluster \"{id}\" is paused");
             return vec![finding(Code::Paused, id, message, "resume the cluster")];
         }
-        if let Some(gateway) = self.broken_gateway(w) {
+        if let Some(gateway) = self.unhealthy_gateway_id(w) {
             let message = format!("gateway \"{gateway}\" is unhealthy");
             let hint = "repair the gateway first";
             return vec![finding(Code::PcgUnhealthy, id, message, hint)];
@@ -540,7 +560,7 @@ impl Cluster {
         let pools = self.pools.iter().filter(|pool| !pool.is_settled());
         let blocked = pools.filter_map(|pool| {
             let name = &pool.spec.id;
-            let mut nodes = pool.nodes.unready().map(|(_, node)| node);
+            let mut nodes = pool.nodes.unready_nodes().map(|(_, node)| node);
             let mut args = facts! {"pool": name.as_str()};
             let (code, message, hint) = if pool.waiting > 0 {
                 let needed = match pool.spec.has_deployment_per_zone(self.spec.managed_by) {
@@ -551,7 +571,7 @@ impl Cluster {
                 (Code::Capacity, message, SHORTAGE_HINT)
             } else {
                 let node = nodes.find(|node| node.phase == Phase::Unwell)?;
-                let node = w.names().node(id, &node.id);
+                let node = w.names().node_name(id, &node.id);
                 args.insert("hostname", node.into());
                 let message = format!("the rolling update is blocked: {node} is not ready");
                 (Code::Stuck, message, "repair the node")
@@ -570,7 +590,7 @@ impl Cluster {
     }
 
     /// Returns the cluster's pools in which the plan drains nodes.
-    fn drained<'p>(&self, plan: &'p Plan) -> BTreeSet<&'p str> {
+    fn drained_pool_names<'p>(&self, plan: &'p Plan) -> BTreeSet<&'p str> {
         let actions = plan.steps.iter().flat_map(|step| &step.actions);
         let own = actions.filter(|a| a.cluster() == Some(&self.spec.id));
         let drains = own.filter(|a| matches!(a.verb, Verb::Drain { .. }));
@@ -579,7 +599,7 @@ impl Cluster {
 
     /// Says how the zones of each rolling worker pool are updated.
     fn zone_notes(&self, plan: &Plan) -> Vec<String> {
-        let drained = self.drained(plan);
+        let drained = self.drained_pool_names(plan);
         let pools = self.spec.workers.iter().filter(|it| {
             it.azs.len() > 1
                 && it.size > 1
@@ -597,7 +617,7 @@ _ => format!("Assumes that Palette applies the strategy of pool \"{id}\" to the 
     fn maintenance_warnings(&self, w: &World) -> Vec<Finding> {
         let is_replaced = |node: &&Node| {
             let pool = self.spec.pools().find(|pool| pool.id == node.pool);
-            let target = pool.and_then(|pool| target(&self.spec, pool));
+            let target = pool.and_then(|pool| approved_target(&self.spec, pool));
             let made_from = node.revision.as_deref();
             target.is_some_and(|target| made_from.is_some_and(|it| it != target.revision))
         };
@@ -605,23 +625,23 @@ _ => format!("Assumes that Palette applies the strategy of pool \"{id}\" to the 
         let nodes = nodes.filter(|node| node.cluster == self.spec.id);
         let aside = nodes.filter(|node| node.cordoned || node.maintenance != Maintenance::None);
         let findings = aside.filter(is_replaced).map(|node| {
-            let name = w.names().node(&node.cluster, &node.id);
+            let name = w.names().node_name(&node.cluster, &node.id);
             let why = format!("{name} is cordoned or in maintenance");
             let path = cluster_pool_key(&self.spec.id, &node.pool);
             let hint = "finish the node's maintenance first: the node will be replaced even if it is cordoned";
-            would_wait(path, &why, hint, "M-2").arg("hostname", name)
+            would_wait_warning(path, &why, hint, "M-2").arg("hostname", name)
         });
         findings.collect()
     }
 
     /// Returns a warning for each change that awaits approval.
-    fn unapproved(&self) -> impl Iterator<Item = Finding> {
+    fn unapproved_change_warnings(&self) -> impl Iterator<Item = Finding> {
         let waits = |pool: &&Pool| {
             pool.spec.size > 0 && pool.revision.as_ref() != Some(&pool.spec.revision)
         };
         self.pools.iter().filter(waits).map(|pool| {
             let path = cluster_pool_key(&self.spec.id, &pool.spec.id);
-            unapproved(path, &pool.spec.revision).hint("approve the repave")
+            unapproved_change_warning(path, &pool.spec.revision).hint("approve the repave")
         })
     }
 }
@@ -633,7 +653,7 @@ fn world_before_pool_update(world: &World, cluster: &ClusterSpec, pool: &str) ->
     for node in nodes.filter(|n| n.cluster == cluster.id && n.pool != pool) {
         let target = cluster
             .pool(&node.pool)
-            .and_then(|pool| target(cluster, pool));
+            .and_then(|pool| approved_target(cluster, pool));
         if let Some(target) = target {
             node.revision = Some(target.revision.to_owned());
             node.k8s_version = target.version.or(node.k8s_version);
@@ -651,9 +671,9 @@ impl Rollout {
         pace: Pace,
     ) -> Self {
         let t = &world.policy.timings;
-        let ms = |t: StepTime| pace.ms(t);
+        let ms = |t: StepTime| pace.duration_ms(t);
         let creation = [t.allocate, t.deploy, t.join, t.settle];
-        let times = Times {
+        let times = NodeStepDurations {
             create_ms: creation.map(ms).iter().sum(),
             drain_ms: ms(t.drain),
             release_ms: ms(t.release),
@@ -669,7 +689,7 @@ impl Rollout {
             clusters: specs
                 .map(|spec| Cluster::new(world, spec, before, times))
                 .collect(),
-            machines: Machines {
+            machines: UnusedMachines {
                 free: free.into_iter().map(Some).collect(),
                 returning: Vec::new(),
                 timings: t.clone(),
@@ -680,18 +700,22 @@ impl Rollout {
         }
     }
 
-    fn observe(&self, figures: &mut Figures) {
+    fn record_statistics(&self, figures: &mut PreviewStatistics) {
         let mut seen = Decision::default();
         let status = |c: &Cluster| (c.spec.id.clone(), c.status());
         seen.status.clusters = self.clusters.iter().map(status).collect();
-        figures.observe(&self.world, &seen, 0);
+        figures.sample_decision(&self.world, &seen, 0);
         for cluster in &self.clusters {
-            figures.etcd(self.world.now_ms, &cluster.spec.id, cluster.tolerance());
+            figures.record_etcd_tolerance(
+                self.world.now_ms,
+                &cluster.spec.id,
+                cluster.etcd_tolerance_and_voters(),
+            );
         }
         for subnet in &self.world.observed.subnets {
             let clusters = self.clusters.iter();
-            let more = clusters.map(|cluster| cluster.more_addresses(&subnet.id));
-            figures.addresses(&subnet.id, more.sum());
+            let more = clusters.map(|cluster| cluster.extra_addresses_in_use(&subnet.id));
+            figures.record_extra_addresses(&subnet.id, more.sum());
         }
     }
 
@@ -699,7 +723,7 @@ impl Rollout {
     pub(super) fn run(mut self, max_steps: u32, is_cancelled: IsCancelled<'_>) -> Plan {
         let start = self.world.clone();
         let start_ms = start.now_ms;
-        let mut figures = Figures::new(&self.world, Planner::ClusterApi);
+        let mut figures = PreviewStatistics::new(&self.world, Planner::ClusterApi);
         let mut plan = Plan {
             planner: Planner::ClusterApi,
             ..Plan::default()
@@ -707,13 +731,13 @@ impl Rollout {
         while !is_cancelled() {
             let (now_ms, times) = (self.world.now_ms, self.times);
             let mut actions = Vec::new();
-            self.machines.pass(now_ms);
+            self.machines.finish_due_releases(now_ms);
             for cluster in &mut self.clusters {
-                actions.extend(cluster.pass(now_ms, times, &mut self.machines));
+                actions.extend(cluster.apply_due_events(now_ms, times, &mut self.machines));
             }
-            self.observe(&mut figures);
+            self.record_statistics(&mut figures);
             for cluster in &mut self.clusters {
-                if cluster.spec.paused || cluster.broken_gateway(&self.world).is_some() {
+                if cluster.spec.paused || cluster.unhealthy_gateway_id(&self.world).is_some() {
                     continue;
                 }
                 actions.extend(if cluster.is_terminating() {
@@ -724,7 +748,7 @@ impl Rollout {
             }
             if !actions.is_empty() {
                 if plan.steps.len() >= to_usize(max_steps) {
-                    plan.blockers.push(too_many_steps(max_steps));
+                    plan.blockers.push(too_many_steps_finding(max_steps));
                     break;
                 }
                 plan.steps.push(Step {
@@ -735,7 +759,7 @@ impl Rollout {
                 continue;
             }
             let pools = self.clusters.iter().flat_map(|cluster| &cluster.pools);
-            let nodes = pools.flat_map(|pool| pool.nodes.unready());
+            let nodes = pools.flat_map(|pool| pool.nodes.unready_nodes());
             let nodes = nodes.filter_map(|(_, node)| node.phase.until_ms());
             let awaits = self.clusters.iter().any(Cluster::awaits_machines);
             let machines = self.machines.returning.iter().filter(|_| awaits);
@@ -757,19 +781,19 @@ impl Rollout {
             (self.clusters.iter()).partition(|c| c.spec.managed_by.follows_cluster_api());
         // For engine-managed clusters, compare with what the engine would do.
         for cluster in own {
-            for pool in cluster.drained(&plan) {
+            for pool in cluster.drained_pool_names(&plan) {
                 let world = world_before_pool_update(&start, &cluster.spec, pool);
                 let key = cluster_pool_key(&cluster.spec.id, pool);
                 figures.record_engine_warnings(&world, &BTreeSet::from([key]));
             }
         }
-        figures.finish(&mut plan, &self.world, is_halted);
+        figures.write_into_plan(&mut plan, &self.world, is_halted);
         for cluster in theirs {
             plan.notes.extend(cluster.zone_notes(&plan));
             plan.risks.extend(cluster.maintenance_warnings(&self.world));
         }
         for cluster in &self.clusters {
-            plan.risks.extend(cluster.unapproved());
+            plan.risks.extend(cluster.unapproved_change_warnings());
         }
         plan.risks.dedup();
         plan

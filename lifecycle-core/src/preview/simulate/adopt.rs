@@ -1,5 +1,5 @@
 //! Continues the operations that are already in progress when a simulation starts.
-use crate::fleet::returning::total_gb;
+use crate::fleet::returning::total_disk_gb;
 use crate::prelude::*;
 use crate::{DeployMode, DrainBy, DrainState, Erase, Machine, MachineStatus, Node};
 
@@ -7,10 +7,13 @@ use super::{Effect, Simulation};
 
 impl Simulation {
     /// Schedules the remaining events of pending actions, deployments, drains and releases.
-    pub(super) fn adopt(&mut self) {
+    pub(super) fn resume_running_operations(&mut self) {
         let t = self.world.policy.timings.clone();
         for p in self.world.observed.pending.clone() {
-            self.after(self.step(t.allocate), Effect::Ends(Box::new(p.action)));
+            self.schedule_after(
+                self.step_duration_ms(t.allocate),
+                Effect::Ends(Box::new(p.action)),
+            );
         }
         let moves = |m: &&Machine| m.status.is_returning() || m.status == MachineStatus::Deploying;
         let machines = self.world.observed.machines.iter().filter(moves).cloned();
@@ -18,29 +21,29 @@ impl Simulation {
             let (step, effect) = match m.status {
                 MachineStatus::Releasing => (t.release, Effect::Back(m.system_id)),
                 MachineStatus::DiskErasing => {
-                    let erase = t.erase(Erase::Quick, total_gb(&m));
+                    let erase = t.erase(Erase::Quick, total_disk_gb(&m));
                     (erase, Effect::Back(m.system_id))
                 }
                 MachineStatus::Deploying => (t.deploy, Effect::Deployed(m.system_id)),
                 _ => continue,
             };
-            self.after(self.step(step), effect);
+            self.schedule_after(self.step_duration_ms(step), effect);
         }
         for n in self.world.observed.nodes.clone() {
-            self.adopt_node(&n);
+            self.resume_node_operations(&n);
         }
     }
 
-    fn adopt_node(&mut self, n: &Node) {
+    fn resume_node_operations(&mut self, n: &Node) {
         let (cluster, id) = (n.cluster.as_str(), n.id.as_str());
         if n.drain.by == DrainBy::Engine && n.drain.state != DrainState::Done {
             let started_ms = n.drain.started_ms.unwrap_or(self.world.now_ms);
-            if let Some(n) = self.node(cluster, id) {
+            if let Some(n) = self.node_mut(cluster, id) {
                 n.drain.started_ms = Some(started_ms);
             }
             self.schedule_drain_end((cluster, id), started_ms);
         }
-        let machine = n.system_id.as_deref().and_then(|s| self.machine(s));
+        let machine = n.system_id.as_deref().and_then(|s| self.machine_mut(s));
         let status = machine.map(|m| m.status);
         let is_deploying = status == Some(MachineStatus::Deploying);
         let is_there = is_deploying || status == Some(MachineStatus::Deployed);
@@ -56,10 +59,14 @@ impl Simulation {
             (true, false) => DeployMode::Init,
             (true, true) => DeployMode::JoinControlPlane,
         };
-        let mut members = self.members(cluster).iter();
+        let mut members = self.etcd_members_mut(cluster).iter();
         let is_member = members.any(|m| m.node.as_deref() == Some(id));
         let t = &self.world.policy.timings;
-        let (deploy, join, settle) = (self.step(t.deploy), self.step(t.join), self.step(t.settle));
+        let (deploy, join, settle) = (
+            self.step_duration_ms(t.deploy),
+            self.step_duration_ms(t.join),
+            self.step_duration_ms(t.settle),
+        );
         if is_member {
             let ready = |cluster, node| Effect::Ready { cluster, node };
             self.schedule_for_node(0, (cluster, id), ready);

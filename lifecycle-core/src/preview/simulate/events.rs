@@ -4,7 +4,7 @@ use crate::{
     Action, DeployMode, DrainState, Etcd, EtcdMember, MachineStatus, Node, Power, Tri, Verb,
 };
 
-use super::{Effect, Simulation, is_on};
+use super::{Effect, Simulation, is_member_on_node};
 
 impl Simulation {
     pub(super) fn apply_effect(&mut self, effect: Effect) {
@@ -13,12 +13,13 @@ impl Simulation {
             Effect::Ends(action) => {
                 let pending = &mut self.world.observed.pending;
                 pending.retain(|p| p.action.id != action.id);
-                if !self.etcd_rejects(&action) {
-                    self.apply(&action);
+                if !self.etcd_rejects_removal(&action) {
+                    self.apply_finished_action(&action);
                 }
             }
             Effect::Deployed(system_id) => {
-                if let Some(m) = self.machine_in(&system_id, MachineStatus::Deploying) {
+                if let Some(m) = self.machine_with_status_mut(&system_id, MachineStatus::Deploying)
+                {
                     m.status = MachineStatus::Deployed;
                     m.status_since_ms = Some(now);
                     m.power = Power::On;
@@ -40,8 +41,12 @@ impl Simulation {
             }
             Effect::Promoted { cluster, node } => {
                 // etcd promotes a learner only if it has caught up with the leader and the cluster has quorum.
-                if self.running_node(&cluster, &node).is_some() && self.has_majority(&cluster) {
-                    for m in self.members(&cluster).iter_mut().filter(is_on(&node)) {
+                if self.running_node(&cluster, &node).is_some() && self.has_etcd_quorum(&cluster) {
+                    for m in self
+                        .etcd_members_mut(&cluster)
+                        .iter_mut()
+                        .filter(is_member_on_node(&node))
+                    {
                         m.learner &= !m.healthy.is_true();
                     }
                 }
@@ -51,19 +56,23 @@ impl Simulation {
                 node,
                 started_ms,
             } => {
-                let node = self.node(&cluster, &node);
+                let node = self.node_mut(&cluster, &node);
                 if let Some(n) = node.filter(|n| n.drain.started_ms == Some(started_ms)) {
                     n.drain.state = DrainState::Done;
                     n.drain.pods_left = 0;
                 }
             }
             Effect::Erasing(system_id) => {
-                if let Some(m) = self.machine_in(&system_id, MachineStatus::Releasing) {
+                if let Some(m) = self.machine_with_status_mut(&system_id, MachineStatus::Releasing)
+                {
                     m.status = MachineStatus::DiskErasing;
                 }
             }
             Effect::Back(system_id) => {
-                let Some(m) = self.machine(&system_id).filter(|m| m.status.is_returning()) else {
+                let Some(m) = self
+                    .machine_mut(&system_id)
+                    .filter(|m| m.status.is_returning())
+                else {
                     return;
                 };
                 m.status = MachineStatus::Ready;
@@ -77,11 +86,11 @@ impl Simulation {
                 }
             }
             Effect::PoweredOn { cluster, node } => {
-                if let Some(m) = self.machine_of(&cluster, &node) {
+                if let Some(m) = self.node_machine_mut(&cluster, &node) {
                     m.power = Power::On;
                 }
                 if !self.broken.contains(&(cluster.clone(), node.clone())) {
-                    self.revive(&cluster, &node);
+                    self.mark_node_recovered(&cluster, &node);
                 }
             }
         }
@@ -89,11 +98,11 @@ impl Simulation {
 
     /// Returns whether etcd's `--strict-reconfig-check` would reject a member removal, because quorum is or would be
     /// lost. The state may have changed since the action started.
-    fn etcd_rejects(&mut self, action: &Action) -> bool {
+    fn etcd_rejects_removal(&mut self, action: &Action) -> bool {
         let Verb::RemoveEtcdMember { member_id, .. } = &action.verb else {
             return false;
         };
-        let members = self.members(action.cluster().unwrap_or(""));
+        let members = self.etcd_members_mut(action.cluster().unwrap_or(""));
         let voters = members.iter().filter(|m| !m.learner).count();
         let healthy = members.iter().filter(|m| m.is_healthy_voter()).count();
         let mut members = members.iter();
@@ -103,14 +112,14 @@ impl Simulation {
 
     /// Returns the node if its machine is still Deployed.
     pub(super) fn running_node(&mut self, cluster: &str, node: &str) -> Option<&mut Node> {
-        let status = self.machine_of(cluster, node)?.status;
-        let node = self.node(cluster, node);
+        let status = self.node_machine_mut(cluster, node)?.status;
+        let node = self.node_mut(cluster, node);
         node.filter(|_| status == MachineStatus::Deployed)
     }
 
     pub(super) fn register_node(&mut self, cluster: &str, node: &str, mode: DeployMode) {
         let joins = mode == DeployMode::JoinControlPlane;
-        if joins && self.running_node(cluster, node).is_some() && !self.has_majority(cluster) {
+        if joins && self.running_node(cluster, node).is_some() && !self.has_etcd_quorum(cluster) {
             self.waiting.insert((cluster.to_owned(), node.to_owned()));
             return;
         }
@@ -125,7 +134,7 @@ impl Simulation {
             return;
         }
         if mode == DeployMode::Init {
-            self.record(cluster).initialized = true;
+            self.cluster_record_mut(cluster).initialized = true;
         }
         if stacked {
             let views = &mut self.world.observed.etcd;

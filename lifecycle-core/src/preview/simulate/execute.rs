@@ -1,5 +1,5 @@
 //! Execution of actions in a simulation.
-use crate::fleet::returning::total_gb;
+use crate::fleet::returning::total_disk_gb;
 use crate::guard_holds;
 use crate::prelude::*;
 use crate::{
@@ -7,7 +7,7 @@ use crate::{
     Owner, PendingAction, Power, RecordField, Tri, Verb, ms_of,
 };
 
-use super::{Effect, Simulation, names};
+use super::{Effect, Simulation, cluster_and_node_names};
 
 impl Simulation {
     /// Executes an action in the simulation and schedules its effects. Does nothing if the action's guard does not
@@ -18,21 +18,31 @@ impl Simulation {
         }
         let t = self.world.policy.timings.clone();
         match &action.verb {
-            Verb::Allocate { .. } => self.schedule_action(action, self.step(t.allocate)),
-            Verb::RemoveEtcdMember { .. } => self.schedule_action(action, self.step(t.remove)),
+            Verb::Allocate { .. } => {
+                self.schedule_action(action, self.step_duration_ms(t.allocate))
+            }
+            Verb::RemoveEtcdMember { .. } => {
+                self.schedule_action(action, self.step_duration_ms(t.remove))
+            }
             Verb::Deploy {
                 node,
                 system_id,
                 revision,
                 mode,
-            } => self.deploy(action, node, system_id, revision, *mode),
-            Verb::Drain { node, .. } => self.drain((names(action).0, node)),
-            Verb::Release { system_id, erase } => self.release(action, system_id, *erase),
+            } => self.start_deployment(action, node, system_id, revision, *mode),
+            Verb::Drain { node, .. } => {
+                self.start_node_drain((cluster_and_node_names(action).0, node))
+            }
+            Verb::Release { system_id, erase } => self.start_release(action, system_id, *erase),
             Verb::PowerOn { .. } | Verb::PowerCycle { .. } => {
                 let on = |cluster, node| Effect::PoweredOn { cluster, node };
-                self.schedule_for_node(self.step(t.power), names(action), on);
+                self.schedule_for_node(
+                    self.step_duration_ms(t.power),
+                    cluster_and_node_names(action),
+                    on,
+                );
             }
-            _ => self.apply(action),
+            _ => self.apply_finished_action(action),
         }
     }
 
@@ -41,10 +51,10 @@ impl Simulation {
             action: action.clone(),
             issued_ms: self.world.now_ms,
         });
-        self.after(ms, Effect::Ends(Box::new(action.clone())));
+        self.schedule_after(ms, Effect::Ends(Box::new(action.clone())));
     }
 
-    fn deploy(
+    fn start_deployment(
         &mut self,
         action: &Action,
         node: &str,
@@ -52,7 +62,7 @@ impl Simulation {
         revision: &str,
         mode: DeployMode,
     ) {
-        let (cluster, now) = (names(action).0, self.world.now_ms);
+        let (cluster, now) = (cluster_and_node_names(action).0, self.world.now_ms);
         let pool = action.pool().unwrap_or("");
         let spec = self.cluster(cluster).and_then(|c| c.pool(pool));
         let version = spec.and_then(|p| {
@@ -67,24 +77,27 @@ impl Simulation {
         };
         let alike = self.world.observed.nodes.iter().find(is_alike);
         let version = version.or_else(|| alike.and_then(|n| n.k8s_version));
-        if let Some(n) = self.node(cluster, node) {
+        if let Some(n) = self.node_mut(cluster, node) {
             n.revision = Some(revision.to_owned());
             n.k8s_version = version;
         }
-        if let Some(m) = self.machine(system_id) {
+        if let Some(m) = self.machine_mut(system_id) {
             m.status = MachineStatus::Deploying;
             m.status_since_ms = Some(now);
         }
         let t = &self.world.policy.timings;
-        let (deployed, join) = (self.step(t.deploy), self.step(t.join));
-        self.after(deployed, Effect::Deployed(system_id.to_owned()));
+        let (deployed, join) = (
+            self.step_duration_ms(t.deploy),
+            self.step_duration_ms(t.join),
+        );
+        self.schedule_after(deployed, Effect::Deployed(system_id.to_owned()));
         self.schedule_join((cluster, node), mode, deployed.saturating_add(join));
     }
 
     /// Schedules a node's registration, readiness and learner promotion. The node is Ready for the last `settle_s` of
     /// the settle step.
     pub(super) fn schedule_join(&mut self, node: (&str, &str), mode: DeployMode, reports: Millis) {
-        let settle = self.step(self.world.policy.timings.settle);
+        let settle = self.step_duration_ms(self.world.policy.timings.settle);
         let ready = settle.saturating_sub(ms_of(self.world.policy.settle_s));
         self.schedule_for_node(reports, node, |cluster, node| Effect::Reports {
             cluster,
@@ -99,9 +112,9 @@ impl Simulation {
         }
     }
 
-    fn drain(&mut self, (cluster, node): (&str, &str)) {
+    fn start_node_drain(&mut self, (cluster, node): (&str, &str)) {
         let started_ms = self.world.now_ms;
-        if let Some(n) = self.node(cluster, node) {
+        if let Some(n) = self.node_mut(cluster, node) {
             n.cordoned = true;
             n.drain = Drain {
                 by: DrainBy::Engine,
@@ -116,7 +129,7 @@ impl Simulation {
 
     /// Schedules the end of a drain that began at `started_ms`.
     pub(super) fn schedule_drain_end(&mut self, node: (&str, &str), started_ms: Millis) {
-        let ms = self.step(self.world.policy.timings.drain);
+        let ms = self.step_duration_ms(self.world.policy.timings.drain);
         self.schedule_for_node(ms, node, |cluster, node| Effect::DrainDone {
             cluster,
             node,
@@ -124,17 +137,17 @@ impl Simulation {
         });
     }
 
-    fn release(&mut self, action: &Action, system_id: &str, erase: Erase) {
+    fn start_release(&mut self, action: &Action, system_id: &str, erase: Erase) {
         let now = self.world.now_ms;
-        let (cluster, node) = names(action);
-        let Some(m) = self.machine(system_id) else {
+        let (cluster, node) = cluster_and_node_names(action);
+        let Some(m) = self.machine_mut(system_id) else {
             return;
         };
         m.status = MachineStatus::Releasing;
         m.status_since_ms = Some(now);
         m.power = Power::Off;
-        let total = total_gb(m);
-        if let Some(n) = self.node(cluster, node) {
+        let total = total_disk_gb(m);
+        if let Some(n) = self.node_mut(cluster, node) {
             n.ready = Tri::False;
             n.ready_since_ms = Some(now);
         }
@@ -142,12 +155,15 @@ impl Simulation {
             self.adjust_free_ips(cluster, action.pool().unwrap_or(""), true);
         }
         let t = &self.world.policy.timings;
-        let (release, wipe) = (self.step(t.release), self.step(t.erase(erase, total)));
+        let (release, wipe) = (
+            self.step_duration_ms(t.release),
+            self.step_duration_ms(t.erase(erase, total)),
+        );
         if wipe > 0 {
-            self.after(release, Effect::Erasing(system_id.to_owned()));
+            self.schedule_after(release, Effect::Erasing(system_id.to_owned()));
         }
         let back = Effect::Back(system_id.to_owned());
-        self.after(release.saturating_add(wipe), back);
+        self.schedule_after(release.saturating_add(wipe), back);
     }
 
     /// Returns the control-plane pool, whose subnet provides the endpoint address.
@@ -177,13 +193,13 @@ impl Simulation {
     }
 
     fn apply_allocation(&mut self, action: &Action, node: &str, system_id: &str, zone: &str) {
-        let (cluster, now) = (names(action).0, self.world.now_ms);
+        let (cluster, now) = (cluster_and_node_names(action).0, self.world.now_ms);
         let pool = action.pool().unwrap_or("");
         // A node name can be reused once nothing refers to it. Events scheduled for the old node must not affect the
         // new node.
-        self.effects.retain(|_, e| !e.is_of(cluster, node));
+        self.effects.retain(|_, e| !e.affects_node(cluster, node));
         self.broken.remove(&(cluster.to_owned(), node.to_owned()));
-        if let Some(m) = self.machine(system_id) {
+        if let Some(m) = self.machine_mut(system_id) {
             m.status = MachineStatus::Allocated;
             m.status_since_ms = Some(now);
             m.power = Power::On;
@@ -206,7 +222,7 @@ impl Simulation {
         n.object = false;
         let o = &mut self.world.observed;
         let at = if self.sorted {
-            o.node_place(&n.cluster, &n.id)
+            o.node_insertion_index(&n.cluster, &n.id)
         } else {
             o.nodes.len()
         };
@@ -214,8 +230,8 @@ impl Simulation {
     }
 
     /// Applies the effect of a finished action to the observed state.
-    pub(super) fn apply(&mut self, action: &Action) {
-        let (cluster, _) = names(action);
+    pub(super) fn apply_finished_action(&mut self, action: &Action) {
+        let (cluster, _) = cluster_and_node_names(action);
         match &action.verb {
             Verb::Allocate {
                 node,
@@ -228,7 +244,7 @@ impl Simulation {
                 ..
             } => self.update_node(cluster, node, |n| n.joined_ms = Some(*value)),
             Verb::Record { field, value, .. } => {
-                let obs = self.record(cluster);
+                let obs = self.cluster_record_mut(cluster);
                 match field {
                     RecordField::ProvisionedMs => obs.provisioned_ms = Some(*value),
                     RecordField::UpdateStartedMs => obs.update_started_ms = Some(*value),
@@ -251,7 +267,7 @@ impl Simulation {
                 n.drain = Drain::default();
             }),
             Verb::MoveEtcdLeader { to, .. } => {
-                for m in self.members(cluster) {
+                for m in self.etcd_members_mut(cluster) {
                     m.leader = m.node.as_deref() == Some(to);
                 }
             }
@@ -275,7 +291,7 @@ impl Simulation {
                 if let Some(pool) = self.endpoint_pool(cluster).filter(|_| held) {
                     self.adjust_free_ips(cluster, &pool, true);
                 }
-                let obs = self.record(cluster);
+                let obs = self.cluster_record_mut(cluster);
                 obs.state = Some("deleted".to_owned());
                 obs.orphans.clone_from(orphans);
                 self.world.observed.nodes.retain(|n| n.cluster != cluster);
@@ -286,7 +302,7 @@ impl Simulation {
     }
 
     fn update_node(&mut self, cluster: &str, node: &str, change: impl FnOnce(&mut Node)) {
-        if let Some(node) = self.node(cluster, node) {
+        if let Some(node) = self.node_mut(cluster, node) {
             change(node);
         }
     }
@@ -296,7 +312,7 @@ impl Simulation {
         let mut nodes = core::mem::take(&mut self.world.observed.nodes);
         let o = &self.world.observed;
         let has_machine = |n: &Node| {
-            let at = n.system_id.as_deref().and_then(|s| o.machine_at(s));
+            let at = n.system_id.as_deref().and_then(|s| o.machine_index(s));
             at.and_then(|i| o.machines[i].owner.as_ref())
                 .is_some_and(|own| own.node.as_ref() == Some(&n.id) && own.cluster == n.cluster)
         };

@@ -1,36 +1,40 @@
 //! Fault injection for nodes, deployments and releases, and its effect on etcd.
-use crate::fleet::etcd::tolerance;
+use crate::fleet::etcd::etcd_failure_tolerance;
 use crate::prelude::*;
 use crate::{DeployMode, EtcdMember, MachineStatus, Power, Tri};
 
-use super::{Effect, Simulation, is_on};
+use super::{Effect, Simulation, is_member_on_node};
 
 impl Simulation {
     /// Makes a node fail until you call [`heal_node`](Self::heal_node). The node becomes NotReady and its etcd member
     /// unhealthy. Its machine stays on, and a power cycle does not help.
     pub fn fail_node(&mut self, cluster: &str, node: &str) {
         self.broken.insert((cluster.to_owned(), node.to_owned()));
-        self.stop(cluster, node);
+        self.mark_node_down(cluster, node);
     }
 
     /// Powers off a node's machine. The node recovers when the machine is powered on again.
     pub fn power_off_node(&mut self, cluster: &str, node: &str) {
-        self.stop(cluster, node);
-        if let Some(m) = self.machine_of(cluster, node) {
+        self.mark_node_down(cluster, node);
+        if let Some(m) = self.node_machine_mut(cluster, node) {
             m.power = Power::Off;
         }
     }
 
-    fn stop(&mut self, cluster: &str, node: &str) {
+    fn mark_node_down(&mut self, cluster: &str, node: &str) {
         let now = self.world.now_ms;
-        if let Some(n) = self.node(cluster, node) {
+        if let Some(n) = self.node_mut(cluster, node) {
             n.ready = Tri::False;
             n.ready_since_ms = Some(now);
         }
-        for m in self.members(cluster).iter_mut().filter(is_on(node)) {
+        for m in self
+            .etcd_members_mut(cluster)
+            .iter_mut()
+            .filter(is_member_on_node(node))
+        {
             m.healthy = Tri::False;
         }
-        self.elect(cluster);
+        self.elect_etcd_leader(cluster);
     }
 
     /// Iterates over the nodes that [`fail_node`](Self::fail_node) broke and that still exist, as `(cluster, node)`
@@ -47,13 +51,13 @@ impl Simulation {
     /// Makes a failed node healthy again.
     pub fn heal_node(&mut self, cluster: &str, node: &str) {
         self.broken.remove(&(cluster.to_owned(), node.to_owned()));
-        self.revive(cluster, node);
+        self.mark_node_recovered(cluster, node);
     }
 
     /// Makes the deployment of a node's machine fail. Has no effect unless the machine is Deploying.
     pub fn fail_deploy(&mut self, cluster: &str, node: &str) {
         let now = self.world.now_ms;
-        let machine = self.machine_of(cluster, node);
+        let machine = self.node_machine_mut(cluster, node);
         if let Some(m) = machine.filter(|m| m.status == MachineStatus::Deploying) {
             m.status = MachineStatus::FailedDeployment;
             m.status_since_ms = Some(now);
@@ -64,10 +68,10 @@ impl Simulation {
     /// Releasing.
     pub fn fail_release(&mut self, system_id: &str) {
         let now = self.world.now_ms;
-        if let Some(m) = self.machine_in(system_id, MachineStatus::Releasing) {
+        if let Some(m) = self.machine_with_status_mut(system_id, MachineStatus::Releasing) {
             m.status = MachineStatus::FailedReleasing;
             m.status_since_ms = Some(now);
-            self.effects.retain(|_, e| !e.is_on(system_id));
+            self.effects.retain(|_, e| !e.affects_machine(system_id));
         }
     }
 
@@ -87,15 +91,15 @@ impl Simulation {
     }
 
     /// Returns whether etcd has quorum. An etcd with no reported members is assumed to have it.
-    pub(super) fn has_majority(&mut self, cluster: &str) -> bool {
-        let members = self.members(cluster);
-        members.is_empty() || tolerance(members) >= 0
+    pub(super) fn has_etcd_quorum(&mut self, cluster: &str) -> bool {
+        let members = self.etcd_members_mut(cluster);
+        members.is_empty() || etcd_failure_tolerance(members) >= 0
     }
 
     /// Elects a healthy voter as leader, if etcd has quorum and no healthy leader.
-    pub(super) fn elect(&mut self, cluster: &str) {
-        let has_majority = self.has_majority(cluster);
-        let members = self.members(cluster);
+    pub(super) fn elect_etcd_leader(&mut self, cluster: &str) {
+        let has_majority = self.has_etcd_quorum(cluster);
+        let members = self.etcd_members_mut(cluster);
         if !has_majority || members.iter().any(|m| m.leader && m.healthy.is_true()) {
             return;
         }
@@ -106,17 +110,21 @@ impl Simulation {
         }
     }
 
-    pub(super) fn revive(&mut self, cluster: &str, node: &str) {
+    pub(super) fn mark_node_recovered(&mut self, cluster: &str, node: &str) {
         let now = self.world.now_ms;
         if let Some(n) = self.running_node(cluster, node) {
             n.ready = Tri::True;
             n.ready_since_ms = Some(now);
         }
-        for m in self.members(cluster).iter_mut().filter(is_on(node)) {
+        for m in self
+            .etcd_members_mut(cluster)
+            .iter_mut()
+            .filter(is_member_on_node(node))
+        {
             m.healthy = Tri::True;
         }
-        self.elect(cluster);
-        if !self.has_majority(cluster) {
+        self.elect_etcd_leader(cluster);
+        if !self.has_etcd_quorum(cluster) {
             return;
         }
         // Waiting nodes resume joining, and learners request promotion again.
@@ -127,9 +135,9 @@ impl Simulation {
         for (cluster, node) in &go_on {
             self.schedule_join((cluster, node), DeployMode::JoinControlPlane, 0);
         }
-        let settle = self.step(self.world.policy.timings.settle);
+        let settle = self.step_duration_ms(self.world.policy.timings.settle);
         let learns = |m: &&mut EtcdMember| m.learner && m.healthy.is_true();
-        let learners = self.members(cluster).iter_mut().filter(learns);
+        let learners = self.etcd_members_mut(cluster).iter_mut().filter(learns);
         let learners: Vec<String> = learners.filter_map(|m| m.node.clone()).collect();
         for node in &learners {
             let promoted = |cluster, node| Effect::Promoted { cluster, node };

@@ -23,7 +23,7 @@ pub enum Pace {
 
 impl Pace {
     /// Returns a step's duration at this pace.
-    pub(super) const fn ms(self, t: StepTime) -> Millis {
+    pub(super) const fn duration_ms(self, t: StepTime) -> Millis {
         ms_of(match self {
             Self::P50 => t.p50_s,
             Self::P90 => t.p90_s,
@@ -84,7 +84,7 @@ pub enum Effect {
 }
 
 impl Effect {
-    fn is_of(&self, of: &str, name: &str) -> bool {
+    fn affects_node(&self, of: &str, name: &str) -> bool {
         match self {
             Self::Reports { cluster, node, .. }
             | Self::Ready { cluster, node }
@@ -95,7 +95,7 @@ impl Effect {
         }
     }
 
-    fn is_on(&self, machine: &str) -> bool {
+    fn affects_machine(&self, machine: &str) -> bool {
         match self {
             Self::Deployed(id) | Self::Erasing(id) | Self::Back(id) => id == machine,
             _ => false,
@@ -156,23 +156,23 @@ impl Simulation {
             sorted: false,
             released_from: BTreeSet::new(),
         };
-        sim.adopt();
+        sim.resume_running_operations();
         sim
     }
 
     /// Keeps the already sorted nodes in order when new nodes are added.
-    pub(crate) fn keeps_order(self) -> Self {
+    pub(crate) fn with_sorted_nodes(self) -> Self {
         Self {
             sorted: true,
             ..self
         }
     }
 
-    fn step(&self, t: StepTime) -> Millis {
-        self.pace.ms(t)
+    fn step_duration_ms(&self, t: StepTime) -> Millis {
+        self.pace.duration_ms(t)
     }
 
-    fn after(&mut self, ms: Millis, effect: Effect) {
+    fn schedule_after(&mut self, ms: Millis, effect: Effect) {
         self.sequence += 1;
         let at = self.world.now_ms.saturating_add(ms);
         self.effects.insert((at, self.sequence), effect);
@@ -185,7 +185,7 @@ impl Simulation {
         (cluster, node): (&str, &str),
         effect: impl FnOnce(String, String) -> Effect,
     ) {
-        self.after(ms, effect(cluster.to_owned(), node.to_owned()));
+        self.schedule_after(ms, effect(cluster.to_owned(), node.to_owned()));
     }
 
     /// Returns the time of the next scheduled event, or `None` if there is none.
@@ -227,43 +227,48 @@ impl Simulation {
         self.world.desired.clusters.iter().find(|c| c.id == id)
     }
 
-    fn machine(&mut self, system_id: &str) -> Option<&mut Machine> {
+    fn machine_mut(&mut self, system_id: &str) -> Option<&mut Machine> {
         let o = &mut self.world.observed;
-        o.machine_at(system_id).and_then(|i| o.machines.get_mut(i))
+        o.machine_index(system_id)
+            .and_then(|i| o.machines.get_mut(i))
     }
 
     /// Returns the machine if it has this status.
-    fn machine_in(&mut self, system_id: &str, status: MachineStatus) -> Option<&mut Machine> {
-        self.machine(system_id).filter(|m| m.status == status)
+    fn machine_with_status_mut(
+        &mut self,
+        system_id: &str,
+        status: MachineStatus,
+    ) -> Option<&mut Machine> {
+        self.machine_mut(system_id).filter(|m| m.status == status)
     }
 
-    fn machine_of(&mut self, cluster: &str, node: &str) -> Option<&mut Machine> {
-        let id = self.node(cluster, node)?.system_id.clone()?;
-        self.machine(&id)
+    fn node_machine_mut(&mut self, cluster: &str, node: &str) -> Option<&mut Machine> {
+        let id = self.node_mut(cluster, node)?.system_id.clone()?;
+        self.machine_mut(&id)
     }
 
-    fn record(&mut self, cluster: &str) -> &mut ClusterObs {
+    fn cluster_record_mut(&mut self, cluster: &str) -> &mut ClusterObs {
         let records = &mut self.world.observed.clusters;
         records.entry(cluster.to_owned()).or_default()
     }
 
-    fn node(&mut self, cluster: &str, id: &str) -> Option<&mut Node> {
+    fn node_mut(&mut self, cluster: &str, id: &str) -> Option<&mut Node> {
         let o = &mut self.world.observed;
-        o.node_at(cluster, id).and_then(|i| o.nodes.get_mut(i))
+        o.node_index(cluster, id).and_then(|i| o.nodes.get_mut(i))
     }
 
-    fn members(&mut self, cluster: &str) -> &mut [EtcdMember] {
+    fn etcd_members_mut(&mut self, cluster: &str) -> &mut [EtcdMember] {
         let view = self.world.observed.etcd.get_mut(cluster);
         view.map(|v| v.members.as_mut_slice()).unwrap_or_default()
     }
 }
 
 /// Returns a predicate that matches the etcd member on this node.
-fn is_on(node: &str) -> impl Fn(&&mut EtcdMember) -> bool {
+fn is_member_on_node(node: &str) -> impl Fn(&&mut EtcdMember) -> bool {
     move |m| m.node.as_deref() == Some(node)
 }
 
 /// Returns the cluster and node names of an action.
-fn names(action: &Action) -> (&str, &str) {
+fn cluster_and_node_names(action: &Action) -> (&str, &str) {
     (action.cluster().unwrap_or(""), action.node().unwrap_or(""))
 }

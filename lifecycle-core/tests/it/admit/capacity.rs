@@ -6,27 +6,29 @@ use lifecycle_core::{
 };
 
 use super::world::*;
-use super::{accepted, code, create, evidence, refused, warned};
+use super::{
+    create_request, evidence_line, expect_admission, expect_refusal, refusal_code, warning_codes,
+};
 
-const REQUIRES: &str =
+const REQUIREMENTS_TEXT: &str =
     r#"8 CPUs, 16384 MiB memory, 100 GB disk, resource pool "default", zone "z1""#;
 
-fn cluster(id: &str, size: u32) -> ClusterSpec {
+fn control_plane_cluster(id: &str, size: u32) -> ClusterSpec {
     ClusterSpec::new(id).control_plane(PoolSpec::control_plane("cp", size))
 }
 
-fn empty(machines: usize) -> World {
+fn world_without_clusters(machines: usize) -> World {
     let mut world = World::new(NOW);
-    free(&mut world, machines, 16);
+    add_free_machines(&mut world, machines, 16);
     world
 }
 
 #[test]
 fn create_sets_request_time_and_clears_reserved_fields() {
-    let mut wanted = cluster("new", 1);
+    let mut wanted = control_plane_cluster("new", 1);
     wanted.delete_requested_ms = Some(1);
     wanted.control_plane.as_mut().unwrap().resumed_ms = Some(1);
-    let admission = accepted(&empty(1), &create(wanted));
+    let admission = expect_admission(&world_without_clusters(1), &create_request(wanted));
     let spec = &admission.desired.clusters[0];
     assert_eq!((spec.requested_ms, spec.delete_requested_ms), (NOW, None));
     assert_eq!(spec.control_plane.as_ref().unwrap().resumed_ms, None);
@@ -34,20 +36,23 @@ fn create_sets_request_time_and_clears_reserved_fields() {
 
 #[test]
 fn shortage_is_rejected_with_counts_or_queued_on_request() {
-    let mut world = empty(2);
-    let mut wanted = cluster("new", 3);
+    let mut world = world_without_clusters(2);
+    let mut wanted = control_plane_cluster("new", 3);
     let pool = wanted.control_plane.as_mut().unwrap();
     (pool.min_cpu, pool.min_mem_mib, pool.min_disk_gb) = (8, 16_384, 100);
     pool.azs = vec!["z1".into()];
-    let refusal = refused(&world, &create(wanted.clone()));
+    let refusal = expect_refusal(&world, &create_request(wanted.clone()));
     assert_eq!(
         refusal.message,
         "not enough machines for pool \"cp\": need 3, found 2"
     );
-    assert_eq!(evidence(&refusal, "requires").as_deref(), Some(REQUIRES));
-    assert_eq!(evidence(&refusal, "becoming free"), None);
+    assert_eq!(
+        evidence_line(&refusal, "requires").as_deref(),
+        Some(REQUIREMENTS_TEXT)
+    );
+    assert_eq!(evidence_line(&refusal, "becoming free"), None);
     assert_eq!(refusal.retry_after_ms, None);
-    let queued = accepted(
+    let queued = expect_admission(
         &world,
         &Request::Create {
             cluster: Box::new(wanted.clone()),
@@ -58,32 +63,35 @@ fn shortage_is_rejected_with_counts_or_queued_on_request() {
         (queued.warnings[0].code, queued.warnings[0].severity),
         (Code::Capacity, Severity::Warning)
     );
-    free(&mut world, 1, 8);
-    accepted(&world, &create(wanted));
+    add_free_machines(&mut world, 1, 8);
+    expect_admission(&world, &create_request(wanted));
 }
 
 #[test]
 fn shortage_reports_all_arguments_and_quarantine() {
-    let mut world = empty(1);
+    let mut world = world_without_clusters(1);
     let until = NOW + 1_740_000;
     let quarantine = MachineMemory {
         quarantined_until_ms: Some(until),
         ..MachineMemory::default()
     };
     world.memory.machines.insert("f1".into(), quarantine);
-    let mut wanted = cluster("new", 1);
+    let mut wanted = control_plane_cluster("new", 1);
     let pool = wanted.control_plane.as_mut().unwrap();
     (pool.min_cpu, pool.min_mem_mib, pool.min_disk_gb) = (8, 16_384, 100);
     pool.azs = vec!["z1".into()];
-    let refusal = refused(&world, &create(wanted));
+    let refusal = expect_refusal(&world, &create_request(wanted));
     assert_eq!(
         refusal.message,
         "not enough machines for pool \"cp\": need 1, found 0"
     );
-    assert_eq!(evidence(&refusal, "requires").as_deref(), Some(REQUIRES));
+    assert_eq!(
+        evidence_line(&refusal, "requires").as_deref(),
+        Some(REQUIREMENTS_TEXT)
+    );
     let first = lifecycle_core::moment_text(NOW + 1_740_000);
     assert_eq!(
-        evidence(&refusal, "becoming free"),
+        evidence_line(&refusal, "becoming free"),
         Some(format!("1 quarantined, the first at {first}"))
     );
     assert_eq!(refusal.retry_after_ms, Some(1_740_000));
@@ -96,26 +104,33 @@ fn shortage_reports_all_arguments_and_quarantine() {
         })
     );
     // A releasing machine that matches only another pool does not shorten the wait.
-    free(&mut world, 1, 16);
+    add_free_machines(&mut world, 1, 16);
     let mut back = Machine::ready("m9", "z1", 16, 32_768, 500);
     (back.status, back.resource_pool) = (MachineStatus::Releasing, "other".into());
     world.observed.machines.push(back);
     world.memory.machines.clear();
     let mut worker = PoolSpec::worker("w", 1);
     worker.resource_pool = "other".into();
-    let two_pools = cluster("new", 5).worker(worker);
-    assert_eq!(refused(&world, &create(two_pools)).retry_after_ms, None);
+    let two_pools = control_plane_cluster("new", 5).worker(worker);
+    assert_eq!(
+        expect_refusal(&world, &create_request(two_pools)).retry_after_ms,
+        None
+    );
 }
 
 #[test]
 fn shortage_is_retryable_only_if_enough_machines_become_free() {
-    let mut world = empty(1);
+    let mut world = world_without_clusters(1);
     let mut back = Machine::ready("m9", "z1", 16, 32_768, 500);
     back.status = MachineStatus::Releasing;
     world.observed.machines.push(back);
-    let workers = |size| create(ClusterSpec::new("new").worker(PoolSpec::worker("w", size)));
-    assert_eq!(refused(&world, &workers(2)).retry_after_ms, Some(60_000));
-    let refusal = refused(&world, &workers(3));
+    let workers =
+        |size| create_request(ClusterSpec::new("new").worker(PoolSpec::worker("w", size)));
+    assert_eq!(
+        expect_refusal(&world, &workers(2)).retry_after_ms,
+        Some(60_000)
+    );
+    let refusal = expect_refusal(&world, &workers(3));
     assert_eq!(
         (refusal.retry_after_ms, &refusal.args["returning"]),
         (None, &1.into())
@@ -124,12 +139,12 @@ fn shortage_is_retryable_only_if_enough_machines_become_free() {
 
 #[test]
 fn unknown_subnet_is_reported() {
-    let mut world = empty(2);
-    let mut wanted = cluster("new", 1);
+    let mut world = world_without_clusters(2);
+    let mut wanted = control_plane_cluster("new", 1);
     wanted.network.subnet = Some("s9".into());
-    accepted(&world, &create(wanted.clone()));
-    subnet(&mut world, 50);
-    let refusal = refused(&world, &create(wanted.clone()));
+    expect_admission(&world, &create_request(wanted.clone()));
+    add_subnet(&mut world, 50);
+    let refusal = expect_refusal(&world, &create_request(wanted.clone()));
     assert_eq!(
         (refusal.code, &*refusal.message, &*refusal.hint),
         (
@@ -140,74 +155,87 @@ fn unknown_subnet_is_reported() {
     );
     wanted.network.subnet = Some("s1".into());
     wanted.control_plane.as_mut().unwrap().subnet = Some("s8".into());
-    assert_eq!(refused(&world, &create(wanted)).args["subnet"], "s8");
+    assert_eq!(
+        expect_refusal(&world, &create_request(wanted)).args["subnet"],
+        "s8"
+    );
     // A previously configured subnet that no longer exists does not block other changes.
-    let mut world = running();
+    let mut world = running_world();
     world.desired.clusters[0].network.subnet = Some("s9".into());
-    subnet(&mut world, 50);
-    let with = |change: &dyn Fn(&mut ClusterSpec)| super::update(changed(&world, change));
-    accepted(&world, &with(&|c| c.workers[0].size = 3));
+    add_subnet(&mut world, 50);
+    let with =
+        |change: &dyn Fn(&mut ClusterSpec)| super::update_request(changed_spec(&world, change));
+    expect_admission(&world, &with(&|c| c.workers[0].size = 3));
     let other = with(&|c| c.workers[0].subnet = Some("s8".into()));
-    assert_eq!(code(&world, &other), Code::NotFound);
+    assert_eq!(refusal_code(&world, &other), Code::NotFound);
 }
 
 #[test]
 fn duplicate_endpoint_address_is_rejected() {
-    let mut world = running();
-    subnet(&mut world, 50);
+    let mut world = running_world();
+    add_subnet(&mut world, 50);
     let on = |vip: &str| NetSpec {
         subnet: Some("s1".into()),
         vip: vip.parse().ok(),
         ..NetSpec::default()
     };
     world.desired.clusters[0].network = on("10.10.0.9");
-    let with = |vip| create(cluster("new", 1).network(on(vip)));
-    accepted(&world, &with("10.10.0.10"));
+    let with = |vip| create_request(control_plane_cluster("new", 1).network(on(vip)));
+    expect_admission(&world, &with("10.10.0.10"));
     for vip in ["10.10.0.9", "10.10.0.0", "10.10.0.255"] {
-        assert_eq!(code(&world, &with(vip)), Code::Invalid, "{vip}");
+        assert_eq!(refusal_code(&world, &with(vip)), Code::Invalid, "{vip}");
     }
 }
 
 #[test]
 fn capacity_excludes_machines_reserved_for_queued_clusters() {
-    let mut world = empty(4);
+    let mut world = world_without_clusters(4);
     world
         .desired
         .clusters
-        .push(cluster("first", 3).requested_ms(NOW - 1000));
-    accepted(&world, &create(cluster("second", 1)));
-    assert_eq!(code(&world, &create(cluster("second", 3))), Code::Capacity);
+        .push(control_plane_cluster("first", 3).requested_ms(NOW - 1000));
+    expect_admission(&world, &create_request(control_plane_cluster("second", 1)));
+    assert_eq!(
+        refusal_code(&world, &create_request(control_plane_cluster("second", 3))),
+        Code::Capacity
+    );
     // An earlier queued cluster reserves the machines that it could use. Other machines stay available.
-    let mut world = empty(2);
+    let mut world = world_without_clusters(2);
     world
         .desired
         .clusters
-        .push(cluster("first", 3).requested_ms(NOW - 1000));
-    assert_eq!(code(&world, &create(cluster("second", 1))), Code::Capacity);
+        .push(control_plane_cluster("first", 3).requested_ms(NOW - 1000));
+    assert_eq!(
+        refusal_code(&world, &create_request(control_plane_cluster("second", 1))),
+        Code::Capacity
+    );
     let mut other = Machine::ready("x1", "z1", 16, 32_768, 500);
     other.resource_pool = "other".into();
     world.observed.machines.push(other);
-    let mut elsewhere = cluster("second", 1);
+    let mut elsewhere = control_plane_cluster("second", 1);
     elsewhere.control_plane.as_mut().unwrap().resource_pool = "other".into();
-    accepted(&world, &create(elsewhere));
+    expect_admission(&world, &create_request(elsewhere));
 }
 
 #[test]
 fn repair_has_priority_over_a_new_cluster() {
-    let mut world = running();
+    let mut world = running_world();
     world.observed.nodes.retain(|n| n.id != "w-2");
     world
         .observed
         .machines
         .retain(|m| m.system_id != "m-c1-w-2");
     // Three free machines, one of which the running cluster needs.
-    assert_eq!(code(&world, &create(cluster("new", 3))), Code::Capacity);
-    accepted(&world, &create(cluster("new", 1)));
+    assert_eq!(
+        refusal_code(&world, &create_request(control_plane_cluster("new", 3))),
+        Code::Capacity
+    );
+    expect_admission(&world, &create_request(control_plane_cluster("new", 1)));
 }
 
 #[test]
 fn capacity_counts_only_allocatable_machines() {
-    let mut world = empty(8);
+    let mut world = world_without_clusters(8);
     let machines = &mut world.observed.machines;
     machines[0].status = MachineStatus::Deployed;
     machines[1].status = MachineStatus::Broken;
@@ -222,7 +250,7 @@ fn capacity_counts_only_allocatable_machines() {
             ..MachineMemory::default()
         },
     );
-    let mut wanted = cluster("new", 1);
+    let mut wanted = control_plane_cluster("new", 1);
     let pool = wanted.control_plane.as_mut().unwrap();
     (pool.min_cpu, pool.azs, pool.arch) = (8, vec!["z1".into()], Some("amd64/generic".into()));
     let report = check_capacity(&wanted, &world);
@@ -259,14 +287,14 @@ fn unconstrained_pool_leaves_better_machines_to_others() {
         Machine::ready("big", "z1", 64, 65_536, 500),
         Machine::ready("small", "z1", 4, 8_192, 500),
     ];
-    let mut wanted = cluster("new", 1).worker(PoolSpec::worker("w", 1));
+    let mut wanted = control_plane_cluster("new", 1).worker(PoolSpec::worker("w", 1));
     wanted.workers[0].min_cpu = 32;
     assert!(check_capacity(&wanted, &world).enough);
 }
 
 #[test]
 fn running_cluster_needs_only_its_missing_machines() {
-    let world = running();
+    let world = running_world();
     let report = check_capacity(&world.desired.clusters[0], &world);
     assert!(report.enough);
     assert_eq!(
@@ -281,21 +309,24 @@ fn running_cluster_needs_only_its_missing_machines() {
 
 #[test]
 fn name_must_be_unique_among_clusters_gateways_and_palette() {
-    let mut world = running();
-    gateway(&mut world, 1);
+    let mut world = running_world();
+    add_running_gateway(&mut world, 1);
     world
         .observed
         .clusters
         .insert("seen".into(), lifecycle_core::ClusterObs::default());
     for name in ["c1", "g1", "seen"] {
         assert_eq!(
-            code(&world, &create(cluster(name, 1))),
+            refusal_code(&world, &create_request(control_plane_cluster(name, 1))),
             Code::NameTaken,
             "{name}"
         );
     }
     assert_eq!(
-        code(&world, &create(cluster("Not A Name", 1))),
+        refusal_code(
+            &world,
+            &create_request(control_plane_cluster("Not A Name", 1))
+        ),
         Code::Invalid
     );
 }
@@ -304,29 +335,41 @@ fn name_must_be_unique_among_clusters_gateways_and_palette() {
 fn address_shortage_fails_at_steady_state_and_warns_at_peak() {
     // G52: control plane 3 and workers 5, nine free addresses.
     let with = |free_ips| {
-        let mut world = empty(9);
-        subnet(&mut world, free_ips);
+        let mut world = world_without_clusters(9);
+        add_subnet(&mut world, free_ips);
         world
     };
-    let mut wanted = cluster("new", 3).worker(PoolSpec::worker("w", 5));
+    let mut wanted = control_plane_cluster("new", 3).worker(PoolSpec::worker("w", 5));
     wanted.network = NetSpec {
         subnet: Some("s1".into()),
         ..NetSpec::default()
     };
-    assert_eq!(code(&with(8), &create(wanted.clone())), Code::IpShort);
     assert_eq!(
-        warned(&accepted(&with(9), &create(wanted.clone()))),
+        refusal_code(&with(8), &create_request(wanted.clone())),
+        Code::IpShort
+    );
+    assert_eq!(
+        warning_codes(&expect_admission(&with(9), &create_request(wanted.clone()))),
         [Code::IpPeak]
     );
     assert_eq!(
-        warned(&accepted(&with(10), &create(wanted.clone()))),
+        warning_codes(&expect_admission(
+            &with(10),
+            &create_request(wanted.clone())
+        )),
         [Code::IpHeadroom]
     );
-    assert_eq!(warned(&accepted(&with(11), &create(wanted.clone()))), []);
+    assert_eq!(
+        warning_codes(&expect_admission(
+            &with(11),
+            &create_request(wanted.clone())
+        )),
+        []
+    );
     // A range that overlaps the machine subnet is rejected, and the error gives the exact overlap.
     wanted.network.pod_cidr = Some("10.10.0.128/25".parse().unwrap());
     wanted.network.node_mask = 29;
-    let refusal = refused(&with(11), &create(wanted));
+    let refusal = expect_refusal(&with(11), &create_request(wanted));
     assert_eq!(
         (refusal.code, &refusal.args["range"]),
         (Code::CidrOverlap, &"10.10.0.128–10.10.0.255".into())
@@ -335,12 +378,21 @@ fn address_shortage_fails_at_steady_state_and_warns_at_peak() {
 
 #[test]
 fn policy_limits_are_enforced() {
-    let mut world = empty(1);
+    let mut world = world_without_clusters(1);
     world.policy.limits.clusters = 0;
-    assert_eq!(code(&world, &create(cluster("new", 1))), Code::Limit);
+    assert_eq!(
+        refusal_code(&world, &create_request(control_plane_cluster("new", 1))),
+        Code::Limit
+    );
     world.policy.limits.clusters = 1;
     world.policy.limits.nodes = 2;
-    assert_eq!(code(&world, &create(cluster("new", 3))), Code::Limit);
+    assert_eq!(
+        refusal_code(&world, &create_request(control_plane_cluster("new", 3))),
+        Code::Limit
+    );
     world.policy.limits.machines = 0;
-    assert_eq!(code(&world, &create(cluster("new", 1))), Code::Limit);
+    assert_eq!(
+        refusal_code(&world, &create_request(control_plane_cluster("new", 1))),
+        Code::Limit
+    );
 }

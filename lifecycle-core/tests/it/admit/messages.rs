@@ -10,16 +10,16 @@ use lifecycle_core::{
 use serde_json::json;
 
 use super::world::*;
-use super::{create, update};
+use super::{create_request, update_request};
 
 /// A refusal or a finding.
-enum Reported {
+enum RefusalOrFinding {
     Refusal(Refusal),
     Finding(Finding),
 }
 
-impl Reported {
-    fn parts(&self) -> (Code, &str, &str) {
+impl RefusalOrFinding {
+    fn code_message_and_hint(&self) -> (Code, &str, &str) {
         match self {
             Self::Refusal(r) => (r.code, &r.message, &r.hint),
             Self::Finding(f) => (f.code, &f.message, &f.hint),
@@ -27,37 +27,42 @@ impl Reported {
     }
 }
 
-fn refusal(world: &World, request: &Request) -> Reported {
-    Reported::Refusal(admit(request, world).unwrap_err())
+fn refusal_for(world: &World, request: &Request) -> RefusalOrFinding {
+    RefusalOrFinding::Refusal(admit(request, world).unwrap_err())
 }
 
-fn found(code: Code, findings: Vec<Finding>) -> Reported {
+fn finding_with_code(code: Code, findings: Vec<Finding>) -> RefusalOrFinding {
     let mut of_code = findings.into_iter().filter(|f| f.code == code);
-    Reported::Finding(
+    RefusalOrFinding::Finding(
         of_code
             .next()
             .unwrap_or_else(|| panic!("{code} is not found")),
     )
 }
 
-fn warning(code: Code, admission: Admission) -> Reported {
-    found(code, admission.warnings)
+fn warning_with_code(code: Code, admission: Admission) -> RefusalOrFinding {
+    finding_with_code(code, admission.warnings)
 }
 
-fn validated(code: Code, change: impl FnOnce(&mut ClusterSpec)) -> Reported {
-    let mut cluster = spec();
+fn validation_finding(code: Code, change: impl FnOnce(&mut ClusterSpec)) -> RefusalOrFinding {
+    let mut cluster = cluster_spec();
     change(&mut cluster);
     let desired = Desired {
         clusters: vec![cluster],
         ..Desired::default()
     };
-    found(code, validate(&desired))
+    finding_with_code(code, validate(&desired))
 }
 
 /// Checks clusters with these pod ranges on a subnet with `free_ips` free addresses.
-fn network(code: Code, free_ips: u32, pods: &[&str], change: impl Fn(&mut NetSpec)) -> Reported {
+fn network_finding(
+    code: Code,
+    free_ips: u32,
+    pods: &[&str],
+    change: impl Fn(&mut NetSpec),
+) -> RefusalOrFinding {
     let mut world = World::new(NOW);
-    subnet(&mut world, free_ips);
+    add_subnet(&mut world, free_ips);
     let cluster = |(i, pods): (usize, &&str)| {
         let mut net = NetSpec {
             subnet: Some("s1".into()),
@@ -79,33 +84,33 @@ fn network(code: Code, free_ips: u32, pods: &[&str], change: impl Fn(&mut NetSpe
         subnets: world.observed.subnets,
         ..NetworkInput::default()
     });
-    found(code, plan.findings)
+    finding_with_code(code, plan.findings)
 }
 
-fn cp(spec: &mut ClusterSpec) -> &mut PoolSpec {
+fn control_plane_mut(spec: &mut ClusterSpec) -> &mut PoolSpec {
     spec.control_plane.as_mut().unwrap()
 }
 
-fn custom(max_surge: Pct, max_unavailable: Pct) -> Strategy {
+fn custom_strategy(max_surge: Pct, max_unavailable: Pct) -> Strategy {
     Strategy::Custom {
         max_surge,
         max_unavailable,
     }
 }
 
-fn by_id(make: fn(String, Role) -> Request) -> Request {
+fn admin_request(make: fn(String, Role) -> Request) -> Request {
     make("c1".into(), Role::TenantAdmin)
 }
 
-fn delete() -> Request {
-    by_id(|id, actor_role| Request::Delete { id, actor_role })
+fn delete_request() -> Request {
+    admin_request(|id, actor_role| Request::Delete { id, actor_role })
 }
 
-fn abort() -> Request {
-    by_id(|id, actor_role| Request::Abort { id, actor_role })
+fn abort_request() -> Request {
+    admin_request(|id, actor_role| Request::Abort { id, actor_role })
 }
 
-fn force(actor_role: Role) -> Request {
+fn force_delete_request(actor_role: Role) -> Request {
     Request::ForceDelete {
         id: "c1".into(),
         actor_role,
@@ -113,14 +118,14 @@ fn force(actor_role: Role) -> Request {
     }
 }
 
-fn resize(size: u32) -> Request {
+fn gateway_resize_request(size: u32) -> Request {
     Request::ResizePcg {
         id: "g1".into(),
         size,
     }
 }
 
-fn upgrade() -> Request {
+fn gateway_upgrade_request() -> Request {
     Request::UpgradePcg {
         id: "g1".into(),
         revision: "r2".into(),
@@ -128,273 +133,316 @@ fn upgrade() -> Request {
     }
 }
 
-fn with_gateway(size: u32, machines: usize) -> World {
+fn gateway_world(size: u32, machines: usize) -> World {
     let mut world = World::new(NOW);
-    gateway(&mut world, size);
-    free(&mut world, machines, 16);
+    add_running_gateway(&mut world, size);
+    add_free_machines(&mut world, machines, 16);
     world
 }
 
-fn versioned() -> World {
-    let mut world = running();
+fn world_with_k8s_versions() -> World {
+    let mut world = running_world();
     for pool in &mut world.desired.clusters[0].workers {
         pool.k8s_version = Some(Version::new(1, 32, 4));
     }
-    cp(&mut world.desired.clusters[0]).k8s_version = Some(Version::new(1, 32, 4));
+    control_plane_mut(&mut world.desired.clusters[0]).k8s_version = Some(Version::new(1, 32, 4));
     for node in &mut world.observed.nodes {
         node.k8s_version = Some(Version::new(1, 32, 4));
     }
     world
 }
 
-fn to_version(world: &World, minor: u32) -> Request {
-    update(changed(world, |c| {
+fn version_update_request(world: &World, minor: u32) -> Request {
+    update_request(changed_spec(world, |c| {
         let version = Some(Version::new(1, minor, 0));
-        cp(c).k8s_version = version;
+        control_plane_mut(c).k8s_version = version;
         c.workers[0].k8s_version = version.min(c.workers[0].k8s_version);
     }))
 }
 
 /// Returns the blocker that halts this world's plan.
-fn halted(code: Code, world: &World) -> Reported {
-    found(code, previewed(world, &PreviewOptions::default()).blockers)
+fn plan_blocker(code: Code, world: &World) -> RefusalOrFinding {
+    finding_with_code(
+        code,
+        preview_world(world, &PreviewOptions::default()).blockers,
+    )
 }
 
-fn not_ready(world: &mut World, node: &str) {
+fn mark_not_ready(world: &mut World, node: &str) {
     let mut nodes = world.observed.nodes.iter_mut();
     let node = nodes.find(|n| n.id == node).unwrap();
     (node.ready, node.ready_since_ms) = (Tri::False, Some(NOW - 3_600_000));
 }
 
-fn previewed(world: &World, options: &PreviewOptions) -> Plan {
+fn preview_world(world: &World, options: &PreviewOptions) -> Plan {
     preview(world, None, options)
 }
 
 /// Returns each error and warning in the order of 3.8: its code, its specified template (empty if none) and the actual
 /// result.
-fn table() -> Vec<(Code, &'static str, Reported)> {
+fn message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
     let size = "the control plane must have 1, 3, 5 or 7 nodes, found {n}";
     let no_machine = "cannot replace the only node of pool \"{pool}\": there is no spare machine";
     let mut out = vec![
         (
             Code::CpSizeEven,
             size,
-            validated(Code::CpSizeEven, |c| cp(c).size = 4),
+            validation_finding(Code::CpSizeEven, |c| control_plane_mut(c).size = 4),
         ),
         (
             Code::CpSizeZero,
             size,
-            validated(Code::CpSizeZero, |c| cp(c).size = 0),
+            validation_finding(Code::CpSizeZero, |c| control_plane_mut(c).size = 0),
         ),
         (
             Code::CpSizeTooLarge,
             size,
-            validated(Code::CpSizeTooLarge, |c| cp(c).size = 9),
+            validation_finding(Code::CpSizeTooLarge, |c| control_plane_mut(c).size = 9),
         ),
         (
             Code::CpSizeTooLarge,
             "Palette supports at most 5 control-plane nodes, found 7",
-            validated(Code::CpSizeTooLarge, |c| {
-                (cp(c).size, c.managed_by) = (7, ManagedBy::Palette);
+            validation_finding(Code::CpSizeTooLarge, |c| {
+                (control_plane_mut(c).size, c.managed_by) = (7, ManagedBy::Palette);
             }),
         ),
         (
             Code::CpContractSingle,
             "Contract First requires at least 3 control-plane nodes, but \"{cluster}\" has {n}",
-            validated(Code::CpContractSingle, |c| {
-                (cp(c).size, cp(c).strategy) = (1, Strategy::ContractFirst);
+            validation_finding(Code::CpContractSingle, |c| {
+                (control_plane_mut(c).size, control_plane_mut(c).strategy) =
+                    (1, Strategy::ContractFirst);
             }),
         ),
         (Code::NoSpareSingleNode, no_machine, {
-            let mut world = with_gateway(1, 0);
+            let mut world = gateway_world(1, 0);
             world.desired.pcgs[0].pool.on_no_spare = OnNoSpare::Refuse;
-            refusal(&world, &upgrade())
+            refusal_for(&world, &gateway_upgrade_request())
         }),
         (
             Code::CpMultiStepLoss,
             "cannot scale down the control plane: {node} is unhealthy or unreachable",
             {
-                let mut world = running();
+                let mut world = running_world();
                 world.observed.etcd.get_mut("c1").unwrap().members[1].healthy = Tri::False;
-                refusal(&world, &update(changed(&world, |c| cp(c).size = 1)))
+                refusal_for(
+                    &world,
+                    &update_request(changed_spec(&world, |c| control_plane_mut(c).size = 1)),
+                )
             },
         ),
         (
             Code::SurgeAndUnavailableZero,
             "`max_surge` and `max_unavailable` cannot both be 0",
-            validated(Code::SurgeAndUnavailableZero, |c| {
-                c.workers[0].strategy = custom(Pct::Count(0), Pct::Percent(0));
+            validation_finding(Code::SurgeAndUnavailableZero, |c| {
+                c.workers[0].strategy = custom_strategy(Pct::Count(0), Pct::Percent(0));
             }),
         ),
         (
             Code::ContractWouldLoseCapacity,
             "replacing {node} would shrink pool \"{pool}\": {machine} has {cpu} CPUs, but the pool now requires {min}",
             {
-                let mut world = running();
-                contract_first(&mut world);
-                let more = update(changed(&world, |c| c.workers[0].min_cpu = 32));
-                refusal(&world, &more)
+                let mut world = running_world();
+                set_workers_contract_first(&mut world);
+                let more = update_request(changed_spec(&world, |c| c.workers[0].min_cpu = 32));
+                refusal_for(&world, &more)
             },
         ),
         (
             Code::Capacity,
             "not enough machines for pool \"{pool}\": need {k}, found {a}",
             {
-                let mut world = running();
+                let mut world = running_world();
                 let mut back = Machine::ready("m9", "z1", 16, 32_768, 500);
                 back.status = MachineStatus::Releasing;
                 back.status_since_ms = Some(NOW - 10_000);
                 world.observed.machines.push(back);
-                refusal(&world, &update(changed(&world, |c| c.workers[0].size = 6)))
+                refusal_for(
+                    &world,
+                    &update_request(changed_spec(&world, |c| c.workers[0].size = 6)),
+                )
             },
         ),
         (
             Code::DeleteNotProvisioned,
             "cannot delete a cluster that is still being provisioned",
-            refusal(&provisioning(), &delete()),
+            refusal_for(&provisioning_world(), &delete_request()),
         ),
         (
             Code::AbortAlreadyProvisioned,
             "cannot abort a cluster that is already provisioned",
-            refusal(&running(), &abort()),
+            refusal_for(&running_world(), &abort_request()),
         ),
         (
             Code::ForceNotDeleting,
             "",
-            refusal(&running(), &force(Role::TenantAdmin)),
+            refusal_for(&running_world(), &force_delete_request(Role::TenantAdmin)),
         ),
         (
             Code::ForceTooEarly,
             "cannot force delete cluster \"{id}\" for another {time}",
-            refusal(&deleting(), &force(Role::TenantAdmin)),
+            refusal_for(&deleting_world(), &force_delete_request(Role::TenantAdmin)),
         ),
         (
             Code::ForbiddenRole,
             "",
-            refusal(&deleting(), &force(Role::Other)),
+            refusal_for(&deleting_world(), &force_delete_request(Role::Other)),
         ),
         (Code::UpdateWhileProvisioning, "", {
-            let mut world = with_gateway(1, 3);
+            let mut world = gateway_world(1, 3);
             let record = world.observed.clusters.get_mut("g1").unwrap();
             record.provisioned_ms = None;
-            refusal(&world, &resize(3))
+            refusal_for(&world, &gateway_resize_request(3))
         }),
-        (Code::Terminating, "", refusal(&deleting(), &abort())),
-        (Code::Deleted, "", refusal(&deleted(), &abort())),
+        (
+            Code::Terminating,
+            "",
+            refusal_for(&deleting_world(), &abort_request()),
+        ),
+        (
+            Code::Deleted,
+            "",
+            refusal_for(&deleted_world(), &abort_request()),
+        ),
         (
             Code::RepaveNotApproved,
             "",
-            refusal(&running(), &Request::ApproveRepave { id: "c1".into() }),
+            refusal_for(
+                &running_world(),
+                &Request::ApproveRepave { id: "c1".into() },
+            ),
         ),
         (
             Code::PcgInUse,
             "gateway \"{id}\" is still used by {n} clusters: {list≤10}",
             {
-                let mut world = deleting();
-                gateway(&mut world, 1);
+                let mut world = deleting_world();
+                add_running_gateway(&mut world, 1);
                 world.desired.clusters.push(ClusterSpec::new("c2"));
                 for cluster in &mut world.desired.clusters {
                     cluster.pcg_id = Some("g1".into());
                 }
-                refusal(&world, &Request::DeletePcg { id: "g1".into() })
+                refusal_for(&world, &Request::DeletePcg { id: "g1".into() })
             },
         ),
         (
             Code::PcgShrink,
             "a gateway cannot be scaled down",
-            refusal(&with_gateway(3, 0), &resize(1)),
+            refusal_for(&gateway_world(3, 0), &gateway_resize_request(1)),
         ),
-        (Code::PcgSize, "", refusal(&with_gateway(3, 0), &resize(2))),
+        (
+            Code::PcgSize,
+            "",
+            refusal_for(&gateway_world(3, 0), &gateway_resize_request(2)),
+        ),
         (Code::PcgResizeBusy, "", {
-            let mut world = with_gateway(1, 3);
+            let mut world = gateway_world(1, 3);
             world.desired.pcgs[0].pool.revision = "r2".into();
-            refusal(&world, &resize(3))
+            refusal_for(&world, &gateway_resize_request(3))
         }),
         (Code::PcgUnhealthy, "", {
-            let mut world = with_gateway(1, 3);
+            let mut world = gateway_world(1, 3);
             world.observed.etcd.clear();
-            refusal(&world, &resize(3))
+            refusal_for(&world, &gateway_resize_request(3))
         }),
-        (Code::PcgMissing, "", refusal(&running(), &resize(3))),
+        (
+            Code::PcgMissing,
+            "",
+            refusal_for(&running_world(), &gateway_resize_request(3)),
+        ),
         (Code::VersionSkew, "", {
-            let world = versioned();
-            let newer = update(changed(&world, |c| {
+            let world = world_with_k8s_versions();
+            let newer = update_request(changed_spec(&world, |c| {
                 c.workers[0].k8s_version = Some(Version::new(1, 33, 0));
             }));
-            refusal(&world, &newer)
+            refusal_for(&world, &newer)
         }),
         (
             Code::VersionSkip,
             "",
-            refusal(&versioned(), &to_version(&versioned(), 34)),
+            refusal_for(
+                &world_with_k8s_versions(),
+                &version_update_request(&world_with_k8s_versions(), 34),
+            ),
         ),
         (
             Code::Downgrade,
             "",
-            refusal(&versioned(), &to_version(&versioned(), 31)),
+            refusal_for(
+                &world_with_k8s_versions(),
+                &version_update_request(&world_with_k8s_versions(), 31),
+            ),
         ),
     ];
-    out.extend(addresses());
-    out.extend(others());
-    out.extend(warnings());
+    out.extend(network_message_cases());
+    out.extend(other_message_cases());
+    out.extend(warning_message_cases());
     out
 }
 
-fn addresses() -> Vec<(Code, &'static str, Reported)> {
+fn network_message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
     let overlap = "pod CIDR {a} overlaps machine subnet {b} in {range}";
     let pods = "10.244.0.0/16";
     let same = |_: &mut NetSpec| ();
     vec![
-        (Code::IpShort, "", network(Code::IpShort, 3, &[pods], same)),
+        (
+            Code::IpShort,
+            "",
+            network_finding(Code::IpShort, 3, &[pods], same),
+        ),
         (
             Code::CidrOverlap,
             overlap,
-            network(Code::CidrOverlap, 9, &["10.10.0.128/25"], |n| {
+            network_finding(Code::CidrOverlap, 9, &["10.10.0.128/25"], |n| {
                 n.node_mask = 28;
             }),
         ),
         (
             Code::CidrTooSmall,
             "",
-            network(Code::CidrTooSmall, 9, &["10.244.0.0/23"], same),
+            network_finding(Code::CidrTooSmall, 9, &["10.244.0.0/23"], same),
         ),
         (
             Code::CidrNotCanonical,
             "",
-            network(Code::CidrNotCanonical, 9, &["10.244.3.0/16"], same),
+            network_finding(Code::CidrNotCanonical, 9, &["10.244.3.0/16"], same),
         ),
         (
             Code::VipInCidr,
             "",
-            network(Code::VipInCidr, 9, &[pods], |n| {
+            network_finding(Code::VipInCidr, 9, &[pods], |n| {
                 n.vip = "10.244.7.7".parse().ok();
             }),
         ),
         (
             Code::VipOutsideSubnet,
             "",
-            network(Code::VipOutsideSubnet, 9, &[pods], |n| {
+            network_finding(Code::VipOutsideSubnet, 9, &[pods], |n| {
                 n.vip = "10.11.0.7".parse().ok();
             }),
         ),
-        (Code::IpPeak, "", network(Code::IpPeak, 4, &[pods], same)),
+        (
+            Code::IpPeak,
+            "",
+            network_finding(Code::IpPeak, 4, &[pods], same),
+        ),
         (
             Code::IpHeadroom,
             "",
-            network(Code::IpHeadroom, 5, &[pods], same),
+            network_finding(Code::IpHeadroom, 5, &[pods], same),
         ),
         (
             Code::PodsShared,
             "",
-            network(Code::PodsShared, 99, &[pods, pods], same),
+            network_finding(Code::PodsShared, 99, &[pods, pods], same),
         ),
         (Code::MaasDefaultSubnet, "", {
             let mut world = World::new(NOW);
-            subnet(&mut world, 9);
+            add_subnet(&mut world, 9);
             world.observed.subnets[0].cidr = "192.168.10.0/24".parse().unwrap();
             let plan = plan_network(&NetworkInput {
                 desired: Desired {
-                    clusters: vec![spec().network(NetSpec {
+                    clusters: vec![cluster_spec().network(NetSpec {
                         subnet: Some("s1".into()),
                         ..NetSpec::default()
                     })],
@@ -403,7 +451,7 @@ fn addresses() -> Vec<(Code, &'static str, Reported)> {
                 subnets: world.observed.subnets,
                 ..NetworkInput::default()
             });
-            found(Code::MaasDefaultSubnet, plan.findings)
+            finding_with_code(Code::MaasDefaultSubnet, plan.findings)
         }),
         (
             Code::NoProxy,
@@ -416,43 +464,51 @@ fn addresses() -> Vec<(Code, &'static str, Reported)> {
                 "proxy": {"http_proxy": proxy, "https_proxy": proxy},
             }))
             .unwrap();
-                found(Code::NoProxy, gateway.check())
+                finding_with_code(Code::NoProxy, gateway.check())
             },
         ),
     ]
 }
 
 /// Returns the cases for the additional codes that section 3.8 lists under "Also".
-fn others() -> Vec<(Code, &'static str, Reported)> {
+fn other_message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
     vec![
         (
             Code::CpStrategy,
             "",
-            validated(Code::CpStrategy, |c| cp(c).max_parallel = 2),
+            validation_finding(Code::CpStrategy, |c| control_plane_mut(c).max_parallel = 2),
         ),
         (Code::StaleInput, "", {
-            let mut world = running();
+            let mut world = running_world();
             world.observed.as_of_ms = NOW - 660_000;
-            refusal(&world, &update(changed(&world, |c| c.workers[0].size = 3)))
+            refusal_for(
+                &world,
+                &update_request(changed_spec(&world, |c| c.workers[0].size = 3)),
+            )
         }),
         (Code::PoolLastCp, "", {
-            let world = running();
-            refusal(&world, &update(changed(&world, |c| c.control_plane = None)))
+            let world = running_world();
+            refusal_for(
+                &world,
+                &update_request(changed_spec(&world, |c| c.control_plane = None)),
+            )
         }),
         (
             Code::PoolDuplicate,
             "",
-            validated(Code::PoolDuplicate, |c| c.workers[0].id = "cp".into()),
+            validation_finding(Code::PoolDuplicate, |c| c.workers[0].id = "cp".into()),
         ),
         (Code::AzUnknown, "", {
-            let world = running();
-            let there = update(changed(&world, |c| c.workers[0].azs = vec!["z9".into()]));
-            refusal(&world, &there)
+            let world = running_world();
+            let there = update_request(changed_spec(&world, |c| {
+                c.workers[0].azs = vec!["z9".into()]
+            }));
+            refusal_for(&world, &there)
         }),
         (
             Code::TaintEffect,
             "",
-            validated(Code::TaintEffect, |c| {
+            validation_finding(Code::TaintEffect, |c| {
                 c.workers[0].taints.push(Taint {
                     key: "gpu".into(),
                     value: None,
@@ -463,81 +519,101 @@ fn others() -> Vec<(Code, &'static str, Reported)> {
         (
             Code::LabelSyntax,
             "",
-            validated(Code::LabelSyntax, |c| {
+            validation_finding(Code::LabelSyntax, |c| {
                 c.workers[0].labels.insert("not a label".into(), "v".into());
             }),
         ),
-        (Code::NameTaken, "", refusal(&running(), &create(spec()))),
-        (Code::NotFound, "", refusal(&World::new(NOW), &delete())),
+        (
+            Code::NameTaken,
+            "",
+            refusal_for(&running_world(), &create_request(cluster_spec())),
+        ),
+        (
+            Code::NotFound,
+            "",
+            refusal_for(&World::new(NOW), &delete_request()),
+        ),
         (
             Code::Limit,
             "",
-            validated(Code::Limit, |c| c.workers[0].size = u32::MAX),
+            validation_finding(Code::Limit, |c| c.workers[0].size = u32::MAX),
         ),
         (Code::Unsupported, "", {
-            let world = running();
-            let other = update(changed(&world, |c| c.managed_by = ManagedBy::Palette));
-            refusal(&world, &other)
+            let world = running_world();
+            let other = update_request(changed_spec(&world, |c| c.managed_by = ManagedBy::Palette));
+            refusal_for(&world, &other)
         }),
         (
             Code::Invalid,
             "",
-            validated(Code::Invalid, |c| c.priority = 10),
+            validation_finding(Code::Invalid, |c| c.priority = 10),
         ),
     ]
 }
 
-fn warnings() -> Vec<(Code, &'static str, Reported)> {
+fn warning_message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
     let rolling = |strategy: Strategy| {
-        let mut world = running();
+        let mut world = running_world();
         world.observed.machines.retain(|m| m.owner.is_some());
         let cluster = &mut world.desired.clusters[0];
-        (cp(cluster).revision, cp(cluster).strategy) = ("r2".into(), strategy);
+        (
+            control_plane_mut(cluster).revision,
+            control_plane_mut(cluster).strategy,
+        ) = ("r2".into(), strategy);
         world
     };
-    let contract = previewed(
+    let contract = preview_world(
         &rolling(Strategy::ContractFirst),
         &PreviewOptions::default(),
     );
     vec![
         (Code::NoSpare, "", {
-            let mut world = running();
+            let mut world = running_world();
             world.observed.machines.retain(|m| m.owner.is_some());
-            let next = update(changed(&world, |c| cp(c).revision = "r2".into()));
-            warning(Code::NoSpare, admit(&next, &world).unwrap())
+            let next = update_request(changed_spec(&world, |c| {
+                control_plane_mut(c).revision = "r2".into()
+            }));
+            warning_with_code(Code::NoSpare, admit(&next, &world).unwrap())
         }),
         (Code::Orphans, "", {
-            let mut world = deleting();
+            let mut world = deleting_world();
             world.desired.clusters[0].delete_requested_ms = Some(NOW - 900_000);
-            warning(
+            warning_with_code(
                 Code::Orphans,
-                admit(&force(Role::TenantAdmin), &world).unwrap(),
+                admit(&force_delete_request(Role::TenantAdmin), &world).unwrap(),
             )
         }),
         (
             Code::CustomRoundedToZero,
             "",
-            validated(Code::CustomRoundedToZero, |c| {
-                c.workers[0].strategy = custom(Pct::Percent(0), Pct::Percent(10));
+            validation_finding(Code::CustomRoundedToZero, |c| {
+                c.workers[0].strategy = custom_strategy(Pct::Percent(0), Pct::Percent(10));
             }),
         ),
         (
             Code::ToleranceZero,
             "",
-            found(Code::ToleranceZero, contract.risks.clone()),
+            finding_with_code(Code::ToleranceZero, contract.risks.clone()),
         ),
-        (Code::BelowSize, "", found(Code::BelowSize, contract.risks)),
+        (
+            Code::BelowSize,
+            "",
+            finding_with_code(Code::BelowSize, contract.risks),
+        ),
         (Code::BelowFloor, "", {
-            let mut world = running();
+            let mut world = running_world();
             world.desired.clusters[0].workers[0].revision = "r2".into();
-            not_ready(&mut world, "w-1");
-            let plan = previewed(&world, &PreviewOptions::default());
-            found(Code::BelowFloor, plan.risks)
+            mark_not_ready(&mut world, "w-1");
+            let plan = preview_world(&world, &PreviewOptions::default());
+            finding_with_code(Code::BelowFloor, plan.risks)
         }),
         (Code::ZoneSpread, "", {
-            let mut world = running();
+            let mut world = running_world();
             let cluster = &mut world.desired.clusters[0];
-            (cp(cluster).revision, cp(cluster).erase) = ("r2".into(), Erase::Secure);
+            (
+                control_plane_mut(cluster).revision,
+                control_plane_mut(cluster).erase,
+            ) = ("r2".into(), Erase::Secure);
             let held = |m: &Machine| {
                 m.owner
                     .as_ref()
@@ -547,8 +623,8 @@ fn warnings() -> Vec<(Code, &'static str, Reported)> {
                 let zone = if held(m) { i + 1 } else { 1 };
                 (m.zone, m.disk_gb) = (format!("z{zone}"), vec![4000]);
             }
-            let plan = previewed(&world, &PreviewOptions::default());
-            found(Code::ZoneSpread, plan.risks)
+            let plan = preview_world(&world, &PreviewOptions::default());
+            finding_with_code(Code::ZoneSpread, plan.risks)
         }),
         (Code::WouldWait, "", {
             let theirs = PreviewOptions {
@@ -559,23 +635,23 @@ fn warnings() -> Vec<(Code, &'static str, Reported)> {
             let workers = &mut world.desired.clusters[0].workers[0];
             (workers.strategy, workers.revision) = (Strategy::ContractFirst, "r2".into());
             workers.min_cpu = 32;
-            found(Code::WouldWait, previewed(&world, &theirs).risks)
+            finding_with_code(Code::WouldWait, preview_world(&world, &theirs).risks)
         }),
         (Code::MaxSteps, "", {
             let few = PreviewOptions {
                 max_steps: 3,
                 ..PreviewOptions::default()
             };
-            let plan = previewed(&rolling(Strategy::ContractFirst), &few);
-            found(Code::MaxSteps, plan.blockers)
+            let plan = preview_world(&rolling(Strategy::ContractFirst), &few);
+            finding_with_code(Code::MaxSteps, plan.blockers)
         }),
         (Code::Paused, "", {
             let mut world = rolling(Strategy::ContractFirst);
             world.desired.clusters[0].paused = true;
-            halted(Code::Paused, &world)
+            plan_blocker(Code::Paused, &world)
         }),
         (Code::Frozen, "", {
-            let mut world = running();
+            let mut world = running_world();
             world.desired.clusters[0].workers[0].revision = "r2".into();
             let frozen = RolloutMemory {
                 revision: "r2".into(),
@@ -593,19 +669,19 @@ fn warnings() -> Vec<(Code, &'static str, Reported)> {
                 ..PoolMemory::default()
             };
             world.memory.pools.insert("c1/w".into(), pool);
-            halted(Code::Frozen, &world)
+            plan_blocker(Code::Frozen, &world)
         }),
         (Code::QuorumLost, "", {
             let mut world = rolling(Strategy::ExpandFirst);
             for member in &mut world.observed.etcd.get_mut("c1").unwrap().members[..2] {
                 member.healthy = Tri::False;
             }
-            halted(Code::QuorumLost, &world)
+            plan_blocker(Code::QuorumLost, &world)
         }),
         (Code::Stuck, "", {
             let mut world = rolling(Strategy::ExpandFirst);
             world.desired.clusters[0].etcd = Etcd::Opaque;
-            halted(Code::Stuck, &world)
+            plan_blocker(Code::Stuck, &world)
         }),
     ]
 }
@@ -651,10 +727,10 @@ const DRIVER_CODES: [Code; 14] = [
 
 #[test]
 fn every_message_matches_its_specified_template() {
-    let table = table();
+    let table = message_cases();
     let mut printed = String::new();
     for (code, template, said) in &table {
-        let (told, message, hint) = said.parts();
+        let (told, message, hint) = said.code_message_and_hint();
         assert_eq!(told, *code, "{message}");
         assert!(!hint.is_empty(), "{code} has no hint");
         assert!(
@@ -662,8 +738,8 @@ fn every_message_matches_its_specified_template() {
             "{code}: {message:?} is not {template:?}"
         );
         let text = match said {
-            Reported::Refusal(r) => r.to_string(),
-            Reported::Finding(f) => {
+            RefusalOrFinding::Refusal(r) => r.to_string(),
+            RefusalOrFinding::Finding(f) => {
                 let args = serde_json::to_string(&f.args).unwrap();
                 format!("{f}\n  {args}")
             }
@@ -682,11 +758,11 @@ fn every_message_matches_its_specified_template() {
 
 #[test]
 fn retryable_refusals_have_a_retry_time() {
-    let named: Vec<(Code, u64)> = table()
+    let named: Vec<(Code, u64)> = message_cases()
         .into_iter()
         .filter_map(|(code, _, said)| match said {
-            Reported::Refusal(r) => Some((code, r.retry_after_ms?)),
-            Reported::Finding(_) => None,
+            RefusalOrFinding::Refusal(r) => Some((code, r.retry_after_ms?)),
+            RefusalOrFinding::Finding(_) => None,
         })
         .collect();
     assert_eq!(

@@ -3,23 +3,23 @@
 use lifecycle_core::{ClusterMemory, ClusterObs, Code, ManagedBy, Millis, Request, Role, World};
 
 use super::world::*;
-use super::{accepted, code, refused, warned};
+use super::{expect_admission, expect_refusal, refusal_code, warning_codes};
 
-fn delete() -> Request {
+fn delete_request() -> Request {
     Request::Delete {
         id: "c1".into(),
         actor_role: Role::ProjectAdmin,
     }
 }
 
-fn abort() -> Request {
+fn abort_request() -> Request {
     Request::Abort {
         id: "c1".into(),
         actor_role: Role::ProjectAdmin,
     }
 }
 
-fn force() -> Request {
+fn force_delete_request() -> Request {
     Request::ForceDelete {
         id: "c1".into(),
         actor_role: Role::ProjectAdmin,
@@ -28,8 +28,8 @@ fn force() -> Request {
 }
 
 /// Returns a world `later` milliseconds after a deletion started at `NOW`.
-fn deleting_for(later: Millis) -> World {
-    let mut world = running();
+fn world_deleting_for(later: Millis) -> World {
+    let mut world = running_world();
     world.desired.clusters[0].delete_requested_ms = Some(NOW);
     world.memory.clusters.insert(
         "c1".into(),
@@ -45,12 +45,12 @@ fn deleting_for(later: Millis) -> World {
 
 #[test]
 fn abort_is_accepted_during_provisioning_and_delete_afterwards() {
-    let refusal = refused(&provisioning(), &delete());
+    let refusal = expect_refusal(&provisioning_world(), &delete_request());
     assert_eq!(
         refusal.message,
         "cannot delete a cluster that is still being provisioned"
     );
-    let refusal = refused(&running(), &abort());
+    let refusal = expect_refusal(&running_world(), &abort_request());
     assert_eq!(
         refusal.message,
         "cannot abort a cluster that is already provisioned"
@@ -66,7 +66,7 @@ fn a_force_delete_is_refused_until_fifteen_minutes_have_passed() {
         (899_999, 1, "1s"),
         (1, 899_999, "15m"),
     ] {
-        let refusal = refused(&deleting_for(at), &force());
+        let refusal = expect_refusal(&world_deleting_for(at), &force_delete_request());
         assert_eq!(refusal.code, Code::ForceTooEarly);
         assert_eq!(
             refusal.message,
@@ -81,14 +81,14 @@ fn a_force_delete_is_refused_until_fifteen_minutes_have_passed() {
             (Some(remaining_ms), &(NOW + 900_000).into())
         );
     }
-    let world = deleting_for(900_000);
-    let admission = accepted(&world, &force());
+    let world = world_deleting_for(900_000);
+    let admission = expect_admission(&world, &force_delete_request());
     let stamp = admission.desired.clusters[0].force_delete.as_ref().unwrap();
     assert_eq!(
         (stamp.requested_ms, stamp.actor_role, stamp.reason.as_str()),
         (NOW + 900_000, Role::ProjectAdmin, "machines are gone")
     );
-    assert_eq!(warned(&admission), [Code::Orphans]);
+    assert_eq!(warning_codes(&admission), [Code::Orphans]);
     let orphans = admission.warnings[0].args["machines"].as_array().unwrap();
     assert_eq!(orphans.len(), 5, "every machine of the cluster is named");
     assert!(admission.warnings[0].hint.contains("DNS"));
@@ -97,38 +97,44 @@ fn a_force_delete_is_refused_until_fifteen_minutes_have_passed() {
 #[test]
 fn setting_the_clock_back_does_not_extend_the_force_delete_wait() {
     // The clock had reached 14:00 and now reads 24 minutes earlier.
-    let mut world = deleting_for(-600_000);
+    let mut world = world_deleting_for(-600_000);
     world.memory.clock_hwm_ms = Some(NOW + 840_000);
-    assert_eq!(refused(&world, &force()).args["remaining"], "1m");
-    let mut world = deleting_for(900_000);
+    assert_eq!(
+        expect_refusal(&world, &force_delete_request()).args["remaining"],
+        "1m"
+    );
+    let mut world = world_deleting_for(900_000);
     world.memory.clock_hwm_ms = Some(NOW + 840_000);
-    accepted(&world, &force());
+    expect_admission(&world, &force_delete_request());
 }
 
 #[test]
 fn clock_jump_must_be_confirmed_by_server_time() {
-    let mut world = deleting_for(0);
+    let mut world = world_deleting_for(0);
     world.memory.clock_hwm_ms = Some(NOW);
     world.now_ms = NOW + 30 * 3_600_000;
     assert_eq!(
-        refused(&world, &force()).code,
+        expect_refusal(&world, &force_delete_request()).code,
         Code::ForceTooEarly,
         "as_of still is the start"
     );
     world.observed.as_of_ms = NOW + 900_000;
-    accepted(&world, &force());
+    expect_admission(&world, &force_delete_request());
 }
 
 #[test]
 fn deletion_start_in_the_future_counts_as_now() {
-    let mut world = deleting_for(0);
+    let mut world = world_deleting_for(0);
     world
         .memory
         .clusters
         .get_mut("c1")
         .unwrap()
         .terminating_since_ms = Some(NOW + 48 * 3_600_000);
-    assert_eq!(refused(&world, &force()).args["remaining"], "15m");
+    assert_eq!(
+        expect_refusal(&world, &force_delete_request()).args["remaining"],
+        "15m"
+    );
 }
 
 #[test]
@@ -139,28 +145,34 @@ fn only_administrators_may_force_delete() {
         reason: String::new(),
     };
     assert_eq!(
-        code(&deleting_for(1_200_000), &request),
+        refusal_code(&world_deleting_for(1_200_000), &request),
         Code::ForbiddenRole
     );
 }
 
 #[test]
 fn aborting_cluster_has_the_same_force_delete_wait() {
-    let mut world = aborting();
-    assert_eq!(refused(&world, &force()).args["remaining"], "14m");
+    let mut world = aborting_world();
+    assert_eq!(
+        expect_refusal(&world, &force_delete_request()).args["remaining"],
+        "14m"
+    );
     world.now_ms += 840_000;
     world.observed.as_of_ms = world.now_ms;
-    accepted(&world, &force());
+    expect_admission(&world, &force_delete_request());
 }
 
 #[test]
 fn extreme_timestamp_does_not_allow_early_force_delete() {
-    let mut world = deleting_for(0);
+    let mut world = world_deleting_for(0);
     let end = Millis::MAX;
     (world.now_ms, world.observed.as_of_ms) = (end, end);
     world.desired.clusters[0].delete_requested_ms = Some(end);
     world.memory.clusters.clear();
-    assert_eq!(code(&world, &force()), Code::ForceTooEarly);
+    assert_eq!(
+        refusal_code(&world, &force_delete_request()),
+        Code::ForceTooEarly
+    );
     let forced = lifecycle_core::ForceDelete {
         requested_ms: end,
         actor_role: Role::TenantAdmin,
@@ -173,7 +185,7 @@ fn extreme_timestamp_does_not_allow_early_force_delete() {
 
 #[test]
 fn palette_cluster_uses_the_state_reported_by_palette() {
-    let mut world = running();
+    let mut world = running_world();
     world.desired.clusters[0].managed_by = ManagedBy::Palette;
     let mut says = |state: &str, aborted: bool| {
         let seen = ClusterObs {
@@ -187,35 +199,38 @@ fn palette_cluster_uses_the_state_reported_by_palette() {
         world.clone()
     };
     assert_eq!(
-        code(&says("Provisioning", false), &delete()),
+        refusal_code(&says("Provisioning", false), &delete_request()),
         Code::DeleteNotProvisioned
     );
     assert_eq!(
-        code(&says("Importing", false), &delete()),
+        refusal_code(&says("Importing", false), &delete_request()),
         Code::DeleteNotProvisioned
     );
     assert_eq!(
-        code(&says("Running", false), &abort()),
+        refusal_code(&says("Running", false), &abort_request()),
         Code::AbortAlreadyProvisioned
     );
-    assert_eq!(code(&says("Deleting", false), &abort()), Code::Terminating);
-    accepted(&says("Deleting", false), &force());
-    accepted(&says("Deleting", true), &abort());
-    accepted(&says("Deleting", true), &force());
+    assert_eq!(
+        refusal_code(&says("Deleting", false), &abort_request()),
+        Code::Terminating
+    );
+    expect_admission(&says("Deleting", false), &force_delete_request());
+    expect_admission(&says("Deleting", true), &abort_request());
+    expect_admission(&says("Deleting", true), &force_delete_request());
 }
 
 #[test]
 fn a_queued_cluster_is_aborted_at_once() {
-    let admission = accepted(&pending(), &abort());
+    let admission = expect_admission(&pending_world(), &abort_request());
     assert_eq!(admission.desired.clusters[0].abort_requested_ms, Some(NOW));
 }
 
 #[test]
 fn delete_takes_effect_after_the_clock_is_set_back() {
-    let mut world = running();
+    let mut world = running_world();
     let complete = world.observed.clusters["c1"].provisioned_ms.unwrap();
     world.now_ms = complete - 60_000;
-    let desired = accepted(&world, &delete()).desired;
+    let desired = expect_admission(&world, &delete_request()).desired;
     assert_eq!(desired.clusters[0].delete_requested_ms, Some(complete));
     let decision = lifecycle_core::decide(&World { desired, ..world });
     assert_eq!(
@@ -226,14 +241,14 @@ fn delete_takes_effect_after_the_clock_is_set_back() {
 
 #[test]
 fn premature_force_delete_is_replaced_by_a_new_request() {
-    let mut world = deleting_for(900_000);
+    let mut world = world_deleting_for(900_000);
     let early = lifecycle_core::ForceDelete {
         requested_ms: NOW + 1,
         actor_role: Role::TenantAdmin,
         reason: "too early".into(),
     };
     world.desired.clusters[0].force_delete = Some(early);
-    let desired = accepted(&world, &force()).desired;
+    let desired = expect_admission(&world, &force_delete_request()).desired;
     let stamp = desired.clusters[0].force_delete.clone().unwrap();
     assert_eq!(
         (stamp.requested_ms, stamp.reason.as_str()),
@@ -242,6 +257,6 @@ fn premature_force_delete_is_replaced_by_a_new_request() {
     // A force delete that is already in effect is not changed.
     world.desired = desired;
     world.now_ms += 1000;
-    let again = accepted(&world, &force()).desired;
+    let again = expect_admission(&world, &force_delete_request()).desired;
     assert_eq!(again.clusters[0].force_delete, Some(stamp));
 }

@@ -6,7 +6,9 @@ use lifecycle_core::{
 };
 
 use super::world::*;
-use super::{accepted, code, evidence, refused, update, warned};
+use super::{
+    evidence_line, expect_admission, expect_refusal, refusal_code, update_request, warning_codes,
+};
 
 fn without_spare(mut world: World) -> World {
     world
@@ -16,30 +18,33 @@ fn without_spare(mut world: World) -> World {
     world
 }
 
-fn new_revision(world: &World) -> Request {
-    update(changed(world, |c| {
+fn new_revision_request(world: &World) -> Request {
+    update_request(changed_spec(world, |c| {
         for pool in c.control_plane.iter_mut().chain(&mut c.workers) {
             pool.revision = "r2".into();
         }
     }))
 }
 
-fn approve() -> Request {
+fn approve_request() -> Request {
     Request::ApproveRepave { id: "c1".into() }
 }
 
-fn revert() -> Request {
+fn revert_request() -> Request {
     Request::RevertRepave { id: "c1".into() }
 }
 
 #[test]
 fn expand_first_without_a_spare_warns_or_fails_depending_on_pool_setting() {
-    let world = running();
-    assert_eq!(warned(&accepted(&world, &new_revision(&world))), []);
+    let world = running_world();
+    assert_eq!(
+        warning_codes(&expect_admission(&world, &new_revision_request(&world))),
+        []
+    );
 
     let mut world = without_spare(world);
-    let admission = accepted(&world, &new_revision(&world));
-    assert_eq!(warned(&admission), [Code::NoSpare, Code::NoSpare]);
+    let admission = expect_admission(&world, &new_revision_request(&world));
+    assert_eq!(warning_codes(&admission), [Code::NoSpare, Code::NoSpare]);
     assert_eq!(
         (
             admission.warnings[0].path.as_str(),
@@ -51,7 +56,7 @@ fn expand_first_without_a_spare_warns_or_fails_depending_on_pool_setting() {
 
     world.desired.clusters[0].workers[0].on_no_spare = OnNoSpare::FallbackContract;
     assert_eq!(
-        warned(&accepted(&world, &new_revision(&world))),
+        warning_codes(&expect_admission(&world, &new_revision_request(&world))),
         [Code::NoSpare]
     );
 
@@ -60,27 +65,27 @@ fn expand_first_without_a_spare_warns_or_fails_depending_on_pool_setting() {
         .as_mut()
         .unwrap()
         .on_no_spare = OnNoSpare::Refuse;
-    let refusal = refused(&world, &new_revision(&world));
+    let refusal = expect_refusal(&world, &new_revision_request(&world));
     assert_eq!(refusal.code, Code::Capacity);
     assert_eq!(
         refusal.message,
         "not enough machines for pool \"cp\": need 1, found 0"
     );
     assert_eq!(
-        evidence(&refusal, "requires").unwrap(),
+        evidence_line(&refusal, "requires").unwrap(),
         "1 CPU, resource pool \"default\""
     );
-    assert_eq!(evidence(&refusal, "becoming free"), None);
+    assert_eq!(evidence_line(&refusal, "becoming free"), None);
 
     let mut releasing = lifecycle_core::Machine::ready("m9", "z1", 16, 32_768, 500);
     releasing.status = MachineStatus::Releasing;
     releasing.status_since_ms = Some(NOW - 10_000);
     world.observed.machines.push(releasing);
-    let refusal = refused(&world, &new_revision(&world));
+    let refusal = expect_refusal(&world, &new_revision_request(&world));
     assert!(refusal.message.ends_with("need 1, found 0"), "{refusal}");
     let first = lifecycle_core::moment_text(NOW + 50_000);
     assert_eq!(
-        evidence(&refusal, "becoming free"),
+        evidence_line(&refusal, "becoming free"),
         Some(format!("1 being released, the first at {first}"))
     );
     assert_eq!(refusal.retry_after_ms, Some(50_000));
@@ -88,7 +93,7 @@ fn expand_first_without_a_spare_warns_or_fails_depending_on_pool_setting() {
 
 #[test]
 fn a_single_control_plane_node_needs_a_spare() {
-    let mut world = without_spare(running());
+    let mut world = without_spare(running_world());
     world
         .observed
         .nodes
@@ -98,17 +103,17 @@ fn a_single_control_plane_node_needs_a_spare() {
             .as_ref()
             .is_none_or(|o| o.pool.as_deref() != Some("cp") || o.node.as_deref() == Some("cp-1"))
     });
-    etcd(&mut world, "c1", &["cp-1"]);
+    set_etcd_voters(&mut world, "c1", &["cp-1"]);
     let control_plane = world.desired.clusters[0].control_plane.as_mut().unwrap();
     (control_plane.size, control_plane.on_no_spare) = (1, OnNoSpare::Refuse);
-    let refusal = refused(&world, &new_revision(&world));
+    let refusal = expect_refusal(&world, &new_revision_request(&world));
     assert_eq!(refusal.code, Code::NoSpareSingleNode);
     assert_eq!(
         refusal.message,
         "cannot replace the only node of pool \"cp\": there is no spare machine"
     );
     assert_eq!(
-        evidence(&refusal, "requires").unwrap(),
+        evidence_line(&refusal, "requires").unwrap(),
         "1 CPU, resource pool \"default\""
     );
     assert!(
@@ -120,7 +125,7 @@ fn a_single_control_plane_node_needs_a_spare() {
         .as_mut()
         .unwrap()
         .on_no_spare = OnNoSpare::Wait;
-    let admission = accepted(&world, &new_revision(&world));
+    let admission = expect_admission(&world, &new_revision_request(&world));
     assert_eq!(
         (
             admission.warnings[0].code,
@@ -129,10 +134,10 @@ fn a_single_control_plane_node_needs_a_spare() {
         (Code::NoSpare, &"E_NO_SPARE_SINGLE_NODE".into())
     );
     // Switching the same cluster to Contract First is rejected.
-    let request = update(changed(&world, |c| {
+    let request = update_request(changed_spec(&world, |c| {
         c.control_plane.as_mut().unwrap().strategy = Strategy::ContractFirst;
     }));
-    let refusal = refused(&world, &request);
+    let refusal = expect_refusal(&world, &request);
     assert_eq!(
         (refusal.code, refusal.message.as_str()),
         (
@@ -144,39 +149,42 @@ fn a_single_control_plane_node_needs_a_spare() {
 
 #[test]
 fn contract_first_needs_a_matching_replacement_machine() {
-    let mut world = without_spare(running());
-    contract_first(&mut world);
+    let mut world = without_spare(running_world());
+    set_workers_contract_first(&mut world);
     let grow = |cpu| {
-        update(changed(&world, |c| {
+        update_request(changed_spec(&world, |c| {
             (c.workers[0].min_cpu, c.workers[0].revision) = (cpu, "r2".into());
         }))
     };
-    let refusal = refused(&world, &grow(32));
+    let refusal = expect_refusal(&world, &grow(32));
     assert_eq!(refusal.code, Code::ContractWouldLoseCapacity);
     assert_eq!(
         refusal.message,
         "replacing w-1 would shrink pool \"w\": m-c1-w-1 has 16 CPUs, but the pool now requires 32"
     );
-    accepted(&world, &grow(16));
-    let only_limits = update(changed(&world, |c| c.workers[0].min_cpu = 32));
-    assert_eq!(code(&world, &only_limits), Code::ContractWouldLoseCapacity);
-    free(&mut world, 1, 32);
-    accepted(&world, &only_limits);
+    expect_admission(&world, &grow(16));
+    let only_limits = update_request(changed_spec(&world, |c| c.workers[0].min_cpu = 32));
+    assert_eq!(
+        refusal_code(&world, &only_limits),
+        Code::ContractWouldLoseCapacity
+    );
+    add_free_machines(&mut world, 1, 32);
+    expect_admission(&world, &only_limits);
 }
 
 #[test]
 fn mismatch_reports_required_and_actual_values() {
-    let mut world = without_spare(running());
-    contract_first(&mut world);
+    let mut world = without_spare(running_world());
+    set_workers_contract_first(&mut world);
     let mine = |m: &&mut Machine| m.system_id == "m-c1-w-1";
     let machine = world.observed.machines.iter_mut().find(mine).unwrap();
     machine.tags = vec!["ssd".into()];
     let lacks = |change: &dyn Fn(&mut PoolSpec)| {
-        let request = update(changed(&world, |c| {
+        let request = update_request(changed_spec(&world, |c| {
             c.workers[0].revision = "r2".into();
             change(&mut c.workers[0]);
         }));
-        let refusal = refused(&world, &request);
+        let refusal = expect_refusal(&world, &request);
         assert_eq!(refusal.code, Code::ContractWouldLoseCapacity);
         let (_, said) = refusal.message.split_once("m-c1-w-1 has ").unwrap();
         let of = |name: &str| refusal.args[name].to_string();
@@ -235,10 +243,10 @@ fn mismatch_reports_required_and_actual_values() {
 
 #[test]
 fn scale_up_needs_free_machines() {
-    let world = running();
-    let size = |n| update(changed(&world, |c| c.workers[0].size = n));
-    accepted(&world, &size(5));
-    let refusal = refused(&world, &size(6));
+    let world = running_world();
+    let size = |n| update_request(changed_spec(&world, |c| c.workers[0].size = n));
+    expect_admission(&world, &size(5));
+    let refusal = expect_refusal(&world, &size(6));
     assert_eq!(refusal.code, Code::Capacity);
     assert_eq!(
         (
@@ -248,18 +256,18 @@ fn scale_up_needs_free_machines() {
         ),
         (&4.into(), &3.into(), &"/clusters/0/workers/0/size".into())
     );
-    accepted(&world, &size(0));
+    expect_admission(&world, &size(0));
 }
 
 #[test]
 fn update_needs_free_addresses_as_well_as_free_machines() {
-    let mut world = running();
+    let mut world = running_world();
     world.desired.clusters[0].network = NetSpec {
         subnet: Some("s1".into()),
         ..NetSpec::default()
     };
-    subnet(&mut world, 0);
-    let admission = accepted(&world, &new_revision(&world));
+    add_subnet(&mut world, 0);
+    let admission = expect_admission(&world, &new_revision_request(&world));
     let rules: Vec<_> = admission
         .warnings
         .iter()
@@ -278,27 +286,30 @@ fn update_needs_free_addresses_as_well_as_free_machines() {
             (Code::NoSpare, "E_IP_SHORT")
         ]
     );
-    let request = update(changed(&world, |c| c.workers[0].size = 3));
-    let refusal = refused(&world, &request);
+    let request = update_request(changed_spec(&world, |c| c.workers[0].size = 3));
+    let refusal = expect_refusal(&world, &request);
     assert_eq!(
         (refusal.code, &refusal.args["missing"]),
         (Code::IpShort, &1.into())
     );
     world.desired.clusters[0].workers[0].on_no_spare = OnNoSpare::Refuse;
-    assert_eq!(code(&world, &new_revision(&world)), Code::IpShort);
+    assert_eq!(
+        refusal_code(&world, &new_revision_request(&world)),
+        Code::IpShort
+    );
 }
 
 #[test]
 fn control_plane_shrinks_only_when_healthy() {
-    let mut world = running();
+    let mut world = running_world();
     let smaller = |world: &World| {
-        update(changed(world, |c| {
+        update_request(changed_spec(world, |c| {
             c.control_plane.as_mut().unwrap().size = 1;
         }))
     };
-    accepted(&world, &smaller(&world));
+    expect_admission(&world, &smaller(&world));
     world.observed.etcd.get_mut("c1").unwrap().members[1].healthy = Tri::False;
-    let refusal = refused(&world, &smaller(&world));
+    let refusal = expect_refusal(&world, &smaller(&world));
     assert_eq!(
         (refusal.code, refusal.message.as_str()),
         (
@@ -306,7 +317,7 @@ fn control_plane_shrinks_only_when_healthy() {
             "cannot scale down the control plane: cp-2 is unhealthy or unreachable"
         )
     );
-    let mut world = running();
+    let mut world = running_world();
     world
         .observed
         .nodes
@@ -315,119 +326,127 @@ fn control_plane_shrinks_only_when_healthy() {
         .unwrap()
         .ready = Tri::Unknown;
     assert_eq!(
-        refused(&world, &smaller(&world)).message,
+        expect_refusal(&world, &smaller(&world)).message,
         "cannot scale down the control plane: cp-3 is unhealthy or unreachable"
     );
     world.observed.etcd.clear();
-    assert_eq!(code(&world, &smaller(&world)), Code::CpMultiStepLoss);
+    assert_eq!(
+        refusal_code(&world, &smaller(&world)),
+        Code::CpMultiStepLoss
+    );
 }
 
-fn at(version: (u32, u32, u32)) -> Option<Version> {
+fn some_version(version: (u32, u32, u32)) -> Option<Version> {
     Some(Version::new(version.0, version.1, version.2))
 }
 
-fn versioned() -> World {
-    let mut world = running();
+fn world_with_k8s_versions() -> World {
+    let mut world = running_world();
     let cluster = &mut world.desired.clusters[0];
     for pool in cluster.control_plane.iter_mut().chain(&mut cluster.workers) {
-        pool.k8s_version = at((1, 32, 4));
+        pool.k8s_version = some_version((1, 32, 4));
     }
     for node in &mut world.observed.nodes {
-        node.k8s_version = at((1, 32, 4));
+        node.k8s_version = some_version((1, 32, 4));
     }
     world
 }
 
-fn control_plane_to(world: &World, version: (u32, u32, u32)) -> Request {
-    update(changed(world, |c| {
-        c.control_plane.as_mut().unwrap().k8s_version = at(version);
+fn control_plane_version_request(world: &World, version: (u32, u32, u32)) -> Request {
+    update_request(changed_spec(world, |c| {
+        c.control_plane.as_mut().unwrap().k8s_version = some_version(version);
     }))
 }
 
 #[test]
 fn kubernetes_minor_version_cannot_be_skipped_or_downgraded() {
-    let mut world = versioned();
-    accepted(&world, &control_plane_to(&world, (1, 33, 0)));
+    let mut world = world_with_k8s_versions();
+    expect_admission(&world, &control_plane_version_request(&world, (1, 33, 0)));
     assert_eq!(
-        code(&world, &control_plane_to(&world, (1, 34, 0))),
+        refusal_code(&world, &control_plane_version_request(&world, (1, 34, 0))),
         Code::VersionSkip
     );
-    let back = update(changed(&world, |c| {
-        c.control_plane.as_mut().unwrap().k8s_version = at((1, 31, 0));
-        c.workers[0].k8s_version = at((1, 31, 0));
+    let back = update_request(changed_spec(&world, |c| {
+        c.control_plane.as_mut().unwrap().k8s_version = some_version((1, 31, 0));
+        c.workers[0].k8s_version = some_version((1, 31, 0));
     }));
-    assert_eq!(code(&world, &back), Code::Downgrade);
+    assert_eq!(refusal_code(&world, &back), Code::Downgrade);
     // A patch version can be downgraded.
-    let patch = update(changed(&world, |c| {
-        c.control_plane.as_mut().unwrap().k8s_version = at((1, 32, 1));
-        c.workers[0].k8s_version = at((1, 32, 1));
+    let patch = update_request(changed_spec(&world, |c| {
+        c.control_plane.as_mut().unwrap().k8s_version = some_version((1, 32, 1));
+        c.workers[0].k8s_version = some_version((1, 32, 1));
     }));
-    accepted(&world, &patch);
+    expect_admission(&world, &patch);
     // Once a node has joined at 1.33, reject both a downgrade and a version two minors ahead of the other nodes.
-    world.observed.nodes[0].k8s_version = at((1, 33, 0));
+    world.observed.nodes[0].k8s_version = some_version((1, 33, 0));
     world.desired.clusters[0]
         .control_plane
         .as_mut()
         .unwrap()
-        .k8s_version = at((1, 33, 0));
+        .k8s_version = some_version((1, 33, 0));
     assert_eq!(
-        code(&world, &control_plane_to(&world, (1, 32, 4))),
+        refusal_code(&world, &control_plane_version_request(&world, (1, 32, 4))),
         Code::Downgrade
     );
     assert_eq!(
-        code(&world, &control_plane_to(&world, (1, 34, 0))),
+        refusal_code(&world, &control_plane_version_request(&world, (1, 34, 0))),
         Code::VersionSkip
     );
 }
 
 #[test]
 fn workers_stay_within_three_minors_of_the_control_plane() {
-    let mut world = versioned();
-    let newer = update(changed(&world, |c| {
-        c.workers[0].k8s_version = at((1, 33, 0));
+    let mut world = world_with_k8s_versions();
+    let newer = update_request(changed_spec(&world, |c| {
+        c.workers[0].k8s_version = some_version((1, 33, 0));
     }));
-    assert_eq!(code(&world, &newer), Code::VersionSkew);
-    let older = update(changed(&world, |c| {
-        c.workers[0].k8s_version = at((1, 28, 0));
+    assert_eq!(refusal_code(&world, &newer), Code::VersionSkew);
+    let older = update_request(changed_spec(&world, |c| {
+        c.workers[0].k8s_version = some_version((1, 28, 0));
     }));
-    assert_eq!(code(&world, &older), Code::VersionSkew);
-    accepted(
+    assert_eq!(refusal_code(&world, &older), Code::VersionSkew);
+    expect_admission(
         &world,
-        &update(changed(&world, |c| {
-            c.workers[0].k8s_version = at((1, 29, 0));
+        &update_request(changed_spec(&world, |c| {
+            c.workers[0].k8s_version = some_version((1, 29, 0));
         })),
     );
     for node in world.observed.nodes.iter_mut().filter(|n| n.pool == "w") {
-        node.k8s_version = at((1, 29, 9));
+        node.k8s_version = some_version((1, 29, 9));
     }
     assert_eq!(
-        code(&world, &control_plane_to(&world, (1, 33, 0))),
+        refusal_code(&world, &control_plane_version_request(&world, (1, 33, 0))),
         Code::VersionSkew
     );
 }
 
 #[test]
 fn unapproved_change_keeps_the_approved_revision() {
-    let world = versioned();
-    let asked = update(changed(&world, |c| {
+    let world = world_with_k8s_versions();
+    let asked = update_request(changed_spec(&world, |c| {
         c.repave = Repave::Pending;
         c.workers[0].revision = "r2".into();
     }));
-    assert_eq!(code(&world, &approve()), Code::RepaveNotApproved);
-    let desired = accepted(&world, &asked).desired;
+    assert_eq!(
+        refusal_code(&world, &approve_request()),
+        Code::RepaveNotApproved
+    );
+    let desired = expect_admission(&world, &asked).desired;
     let pools: Vec<&PoolSpec> = desired.clusters[0].pools().collect();
     assert!(
         pools
             .iter()
             .all(|p| p.approved_revision.as_deref() == Some("r1")
-                && p.approved_k8s_version == at((1, 32, 4)))
+                && p.approved_k8s_version == some_version((1, 32, 4)))
     );
 
     // A second change before the approval does not make the first one approved.
     let world = World { desired, ..world };
-    let again = accepted(
+    let again = expect_admission(
         &world,
-        &update(changed(&world, |c| c.workers[0].revision = "r3".into())),
+        &update_request(changed_spec(&world, |c| {
+            c.workers[0].revision = "r3".into()
+        })),
     )
     .desired;
     assert_eq!(
@@ -435,19 +454,19 @@ fn unapproved_change_keeps_the_approved_revision() {
         Some("r1")
     );
 
-    let reverted = accepted(&world, &revert()).desired;
+    let reverted = expect_admission(&world, &revert_request()).desired;
     assert_eq!(reverted.clusters[0].repave, Repave::Reverted);
     assert_eq!(
-        code(
+        refusal_code(
             &World {
                 desired: reverted,
                 ..world.clone()
             },
-            &revert()
+            &revert_request()
         ),
         Code::RepaveNotApproved
     );
-    let approved = accepted(&world, &approve()).desired;
+    let approved = expect_admission(&world, &approve_request()).desired;
     assert_eq!(
         (
             approved.clusters[0].repave,
@@ -459,65 +478,76 @@ fn unapproved_change_keeps_the_approved_revision() {
 
 #[test]
 fn change_after_a_revert_needs_a_new_approval() {
-    let world = running();
-    let asked = update(changed(&world, |c| {
+    let world = running_world();
+    let asked = update_request(changed_spec(&world, |c| {
         (c.repave, c.workers[0].revision) = (Repave::Pending, "r2".into());
     }));
     let with = |request: &Request, world: &World| World {
-        desired: accepted(world, request).desired,
+        desired: expect_admission(world, request).desired,
         ..world.clone()
     };
-    let world = with(&revert(), &with(&asked, &world));
-    assert_eq!(code(&world, &approve()), Code::RepaveNotApproved);
+    let world = with(&revert_request(), &with(&asked, &world));
+    assert_eq!(
+        refusal_code(&world, &approve_request()),
+        Code::RepaveNotApproved
+    );
 
     // A size change needs no new approval.
-    let larger = with(&update(changed(&world, |c| c.workers[0].size = 1)), &world);
+    let larger = with(
+        &update_request(changed_spec(&world, |c| c.workers[0].size = 1)),
+        &world,
+    );
     assert_eq!(larger.desired.clusters[0].repave, Repave::Reverted);
 
     let again = with(
-        &update(changed(&world, |c| c.workers[0].revision = "r3".into())),
+        &update_request(changed_spec(&world, |c| {
+            c.workers[0].revision = "r3".into()
+        })),
         &world,
     );
     assert_eq!(again.desired.clusters[0].repave, Repave::Pending);
     let status = &decide(&again).status.clusters["c1"];
     assert!(status.has(ConditionCode::RepavePendingApproval));
-    accepted(&again, &approve());
+    expect_admission(&again, &approve_request());
 }
 
 #[test]
 fn never_approved_cluster_can_be_approved() {
-    let mut world = pending();
+    let mut world = pending_world();
     let spec = &mut world.desired.clusters[0];
     spec.repave = Repave::Pending;
-    world.desired = accepted(&world, &revert()).desired;
+    world.desired = expect_admission(&world, &revert_request()).desired;
     let status = &decide(&world).status.clusters["c1"];
     assert!(status.has(ConditionCode::RepavePendingApproval));
-    let approved = accepted(&world, &approve()).desired;
+    let approved = expect_admission(&world, &approve_request()).desired;
     assert_eq!(approved.clusters[0].repave, Repave::Approved);
 }
 
 #[test]
 fn approval_checks_for_a_spare() {
-    let world = without_spare(running());
-    let pending = accepted(
+    let world = without_spare(running_world());
+    let pending = expect_admission(
         &world,
-        &update(changed(&world, |c| {
+        &update_request(changed_spec(&world, |c| {
             (c.repave, c.workers[0].revision) = (Repave::Pending, "r2".into());
         })),
     );
-    assert_eq!(warned(&pending), [], "nothing is rolled yet");
+    assert_eq!(warning_codes(&pending), [], "nothing is rolled yet");
     let world = World {
         desired: pending.desired,
         ..world
     };
-    assert_eq!(warned(&accepted(&world, &approve())), [Code::NoSpare]);
+    assert_eq!(
+        warning_codes(&expect_admission(&world, &approve_request())),
+        [Code::NoSpare]
+    );
 }
 
 #[test]
 fn immutable_field_change_is_rejected() {
-    let world = running();
+    let world = running_world();
     let field = |change: &dyn Fn(&mut lifecycle_core::ClusterSpec)| {
-        let refusal = refused(&world, &update(changed(&world, change)));
+        let refusal = expect_refusal(&world, &update_request(changed_spec(&world, change)));
         assert_eq!(refusal.code, Code::Unsupported);
         refusal.args["field"].as_str().unwrap().to_owned()
     };
@@ -539,21 +569,24 @@ fn immutable_field_change_is_rejected() {
         "control_plane.id"
     );
     assert_eq!(
-        code(&world, &update(changed(&world, |c| c.control_plane = None))),
+        refusal_code(
+            &world,
+            &update_request(changed_spec(&world, |c| c.control_plane = None))
+        ),
         Code::PoolLastCp
     );
 }
 
 #[test]
 fn update_cannot_overwrite_timestamps() {
-    let world = running();
-    let request = update(changed(&world, |c| {
+    let world = running_world();
+    let request = update_request(changed_spec(&world, |c| {
         c.priority = 2;
         c.requested_ms = 1;
         c.delete_requested_ms = Some(1);
         c.resumed_ms = Some(1);
     }));
-    let cluster = &accepted(&world, &request).desired.clusters[0];
+    let cluster = &expect_admission(&world, &request).desired.clusters[0];
     assert_eq!(
         (cluster.priority, cluster.requested_ms),
         (2, world.desired.clusters[0].requested_ms)
@@ -566,17 +599,22 @@ fn update_cannot_overwrite_timestamps() {
 
 #[test]
 fn an_old_observation_and_an_unknown_zone_are_refused() {
-    let mut world = running();
-    let request = update(changed(&world, |c| c.workers[0].azs = vec!["z9".into()]));
-    let refusal = refused(&world, &request);
+    let mut world = running_world();
+    let request = update_request(changed_spec(&world, |c| {
+        c.workers[0].azs = vec!["z9".into()]
+    }));
+    let refusal = expect_refusal(&world, &request);
     assert_eq!(
         (refusal.code, &refusal.args["zone"]),
         (Code::AzUnknown, &"z9".into())
     );
     assert!(refusal.hint.contains("z1"));
     world.observed.as_of_ms = NOW - 600_001;
-    assert_eq!(code(&world, &new_revision(&world)), Code::StaleInput);
-    accepted(
+    assert_eq!(
+        refusal_code(&world, &new_revision_request(&world)),
+        Code::StaleInput
+    );
+    expect_admission(
         &world,
         &Request::Delete {
             id: "c1".into(),
@@ -587,7 +625,7 @@ fn an_old_observation_and_an_unknown_zone_are_refused() {
 
 #[test]
 fn invalid_spec_is_rejected() {
-    let world = running();
+    let world = running_world();
     for (expected, change) in [
         (
             Code::CpSizeEven,
@@ -607,13 +645,16 @@ fn invalid_spec_is_rejected() {
                 .insert("not a label".into(), String::new());
         }),
     ] {
-        assert_eq!(code(&world, &update(changed(&world, change))), expected);
+        assert_eq!(
+            refusal_code(&world, &update_request(changed_spec(&world, change))),
+            expected
+        );
     }
 }
 
 #[test]
 fn incomplete_pool_can_be_updated_without_free_machines() {
-    let mut world = without_spare(running());
+    let mut world = without_spare(running_world());
     world.observed.nodes.retain(|n| n.id != "w-2");
     world.observed.clusters.insert(
         "c1".into(),
@@ -623,85 +664,91 @@ fn incomplete_pool_can_be_updated_without_free_machines() {
             ..ClusterObs::default()
         },
     );
-    accepted(
+    expect_admission(
         &world,
-        &update(changed(&world, |c| c.workers[0].erase = Erase::Quick)),
+        &update_request(changed_spec(&world, |c| c.workers[0].erase = Erase::Quick)),
     );
 }
 
 #[test]
 fn joining_surge_node_is_not_a_scale_down() {
-    let mut world = updating();
+    let mut world = updating_world();
     world.desired.clusters[0]
         .control_plane
         .as_mut()
         .unwrap()
         .revision = "r2".into();
-    node(&mut world, "c1", "cp", 4);
-    etcd(&mut world, "c1", &["cp-1", "cp-2", "cp-3", "cp-4"]);
+    add_joined_node(&mut world, "c1", "cp", 4);
+    set_etcd_voters(&mut world, "c1", &["cp-1", "cp-2", "cp-3", "cp-4"]);
     let member = &mut world.observed.etcd.get_mut("c1").unwrap().members[3];
     (member.learner, member.healthy) = (true, Tri::False);
-    accepted(&world, &update(changed(&world, |c| c.workers[0].size = 1)));
+    expect_admission(
+        &world,
+        &update_request(changed_spec(&world, |c| c.workers[0].size = 1)),
+    );
 }
 
 #[test]
 fn approval_needs_a_fresh_observation() {
-    let world = running();
-    let pending = update(changed(&world, |c| {
+    let world = running_world();
+    let pending = update_request(changed_spec(&world, |c| {
         (c.repave, c.workers[0].revision) = (Repave::Pending, "r2".into());
     }));
     let mut world = World {
-        desired: accepted(&world, &pending).desired,
+        desired: expect_admission(&world, &pending).desired,
         ..world
     };
     world.observed.as_of_ms = NOW - 600_001;
-    assert_eq!(code(&world, &approve()), Code::StaleInput);
-    accepted(&world, &revert());
+    assert_eq!(refusal_code(&world, &approve_request()), Code::StaleInput);
+    expect_admission(&world, &revert_request());
 }
 
 #[test]
 fn cluster_cannot_move_to_a_deleting_gateway() {
-    let mut world = running();
+    let mut world = running_world();
     let moved = |world: &World, to: &str| {
         let to = to.to_owned();
-        update(changed(world, |c| c.pcg_id = Some(to)))
+        update_request(changed_spec(world, |c| c.pcg_id = Some(to)))
     };
-    assert_eq!(code(&world, &moved(&world, "g1")), Code::PcgMissing);
-    gateway(&mut world, 1);
-    accepted(&world, &moved(&world, "g1"));
+    assert_eq!(refusal_code(&world, &moved(&world, "g1")), Code::PcgMissing);
+    add_running_gateway(&mut world, 1);
+    expect_admission(&world, &moved(&world, "g1"));
 }
 
 #[test]
 fn a_zone_that_lost_its_machines_does_not_hold_up_other_changes() {
-    let mut world = running();
+    let mut world = running_world();
     world.desired.clusters[0].workers[0].azs = vec!["z1".into(), "z9".into()];
-    accepted(&world, &update(changed(&world, |c| c.workers[0].size = 1)));
-    let more = update(changed(&world, |c| c.workers[0].azs.push("z8".into())));
-    assert_eq!(refused(&world, &more).args["zone"], "z8");
+    expect_admission(
+        &world,
+        &update_request(changed_spec(&world, |c| c.workers[0].size = 1)),
+    );
+    let more = update_request(changed_spec(&world, |c| c.workers[0].azs.push("z8".into())));
+    assert_eq!(expect_refusal(&world, &more).args["zone"], "z8");
 }
 
 #[test]
 fn fallback_that_would_lose_capacity_warns() {
-    let mut world = without_spare(running());
+    let mut world = without_spare(running_world());
     world.desired.clusters[0].workers[0].on_no_spare = OnNoSpare::FallbackContract;
     let grow = |cpu| {
-        update(changed(&world, |c| {
+        update_request(changed_spec(&world, |c| {
             (c.workers[0].min_cpu, c.workers[0].revision) = (cpu, "r2".into());
         }))
     };
-    assert_eq!(warned(&accepted(&world, &grow(16))), []);
-    let admission = accepted(&world, &grow(32));
-    assert_eq!(warned(&admission), [Code::NoSpare]);
+    assert_eq!(warning_codes(&expect_admission(&world, &grow(16))), []);
+    let admission = expect_admission(&world, &grow(32));
+    assert_eq!(warning_codes(&admission), [Code::NoSpare]);
     assert_eq!(admission.warnings[0].hint, "add a matching machine");
 }
 
 #[test]
 fn scale_down_etcd_check_depends_on_etcd_kind() {
-    let mut world = running();
+    let mut world = running_world();
     world.desired.clusters[0].etcd = lifecycle_core::Etcd::External;
     world.observed.etcd.clear();
-    let smaller = update(changed(&world, |c| {
+    let smaller = update_request(changed_spec(&world, |c| {
         c.control_plane.as_mut().unwrap().size = 1;
     }));
-    accepted(&world, &smaller);
+    expect_admission(&world, &smaller);
 }

@@ -8,7 +8,7 @@ use lifecycle_core::{
 pub(crate) const NOW: Millis = 1_770_000_000_000;
 
 /// Returns a spec with three control-plane nodes and two workers.
-pub(crate) fn spec() -> ClusterSpec {
+pub(crate) fn cluster_spec() -> ClusterSpec {
     ClusterSpec::new("c1")
         .control_plane(PoolSpec::control_plane("cp", 3))
         .worker(PoolSpec::worker("w", 2))
@@ -16,15 +16,15 @@ pub(crate) fn spec() -> ClusterSpec {
 }
 
 /// A cluster that is requested but has not started.
-pub(crate) fn pending() -> World {
+pub(crate) fn pending_world() -> World {
     let mut world = World::new(NOW);
-    world.desired.clusters.push(spec());
-    free(&mut world, 3, 16);
+    world.desired.clusters.push(cluster_spec());
+    add_free_machines(&mut world, 3, 16);
     world
 }
 
 /// Adds ready machines `f1`, `f2`, … in zone z1.
-pub(crate) fn free(world: &mut World, count: usize, cpu: u32) {
+pub(crate) fn add_free_machines(world: &mut World, count: usize, cpu: u32) {
     for _ in 0..count {
         let id = format!(
             "f{}",
@@ -44,7 +44,7 @@ pub(crate) fn free(world: &mut World, count: usize, cpu: u32) {
 }
 
 /// Adds a joined node on a machine of its own.
-pub(crate) fn node(world: &mut World, cluster: &str, pool: &str, k: u32) {
+pub(crate) fn add_joined_node(world: &mut World, cluster: &str, pool: &str, k: u32) {
     let id = format!("{pool}-{k}");
     let mut machine = Machine::ready(format!("m-{cluster}-{id}"), "z1", 16, 32_768, 500);
     machine.status = MachineStatus::Deployed;
@@ -67,7 +67,7 @@ pub(crate) fn node(world: &mut World, cluster: &str, pool: &str, k: u32) {
 }
 
 /// Gives each of these nodes a healthy etcd voter.
-pub(crate) fn etcd(world: &mut World, cluster: &str, nodes: &[&str]) {
+pub(crate) fn set_etcd_voters(world: &mut World, cluster: &str, nodes: &[&str]) {
     let members = nodes.iter().enumerate().map(|(i, node)| EtcdMember {
         member_id: format!("e{i}"),
         name: (*node).into(),
@@ -85,10 +85,10 @@ pub(crate) fn etcd(world: &mut World, cluster: &str, nodes: &[&str]) {
 }
 
 /// A cluster that has nodes but has not finished provisioning.
-pub(crate) fn provisioning() -> World {
-    let mut world = pending();
-    node(&mut world, "c1", "cp", 1);
-    etcd(&mut world, "c1", &["cp-1"]);
+pub(crate) fn provisioning_world() -> World {
+    let mut world = pending_world();
+    add_joined_node(&mut world, "c1", "cp", 1);
+    set_etcd_voters(&mut world, "c1", &["cp-1"]);
     world.observed.clusters.insert(
         "c1".into(),
         ClusterObs {
@@ -100,15 +100,15 @@ pub(crate) fn provisioning() -> World {
 }
 
 /// A provisioned, up-to-date cluster.
-pub(crate) fn running() -> World {
-    let mut world = provisioning();
+pub(crate) fn running_world() -> World {
+    let mut world = provisioning_world();
     for k in 2..=3 {
-        node(&mut world, "c1", "cp", k);
+        add_joined_node(&mut world, "c1", "cp", k);
     }
     for k in 1..=2 {
-        node(&mut world, "c1", "w", k);
+        add_joined_node(&mut world, "c1", "w", k);
     }
-    etcd(&mut world, "c1", &["cp-1", "cp-2", "cp-3"]);
+    set_etcd_voters(&mut world, "c1", &["cp-1", "cp-2", "cp-3"]);
     world
         .observed
         .clusters
@@ -119,27 +119,27 @@ pub(crate) fn running() -> World {
 }
 
 /// A new revision is being rolled out.
-pub(crate) fn updating() -> World {
-    let mut world = running();
+pub(crate) fn updating_world() -> World {
+    let mut world = running_world();
     let cluster = &mut world.desired.clusters[0];
     cluster.workers[0].revision = "r2".into();
     world
 }
 
-pub(crate) fn aborting() -> World {
-    let mut world = provisioning();
+pub(crate) fn aborting_world() -> World {
+    let mut world = provisioning_world();
     world.desired.clusters[0].abort_requested_ms = Some(NOW - 60_000);
     world
 }
 
-pub(crate) fn deleting() -> World {
-    let mut world = running();
+pub(crate) fn deleting_world() -> World {
+    let mut world = running_world();
     world.desired.clusters[0].delete_requested_ms = Some(NOW - 60_000);
     world
 }
 
-pub(crate) fn deleted() -> World {
-    let mut world = pending();
+pub(crate) fn deleted_world() -> World {
+    let mut world = pending_world();
     world.observed.clusters.insert(
         "c1".into(),
         ClusterObs {
@@ -151,7 +151,7 @@ pub(crate) fn deleted() -> World {
 }
 
 /// A running gateway `g1` of this size.
-pub(crate) fn gateway(world: &mut World, size: u32) {
+pub(crate) fn add_running_gateway(world: &mut World, size: u32) {
     let pool = PoolSpec::control_plane("gw", size);
     let gateway = PcgSpec::new("g1", pool);
     world
@@ -160,9 +160,9 @@ pub(crate) fn gateway(world: &mut World, size: u32) {
         .push(gateway.requested_ms(NOW - 9_500_000));
     let names: Vec<String> = (1..=size).map(|k| format!("gw-{k}")).collect();
     for k in 1..=size {
-        node(world, "g1", "gw", k);
+        add_joined_node(world, "g1", "gw", k);
     }
-    etcd(
+    set_etcd_voters(
         world,
         "g1",
         &names.iter().map(String::as_str).collect::<Vec<_>>(),
@@ -176,7 +176,7 @@ pub(crate) fn gateway(world: &mut World, size: u32) {
 }
 
 /// Adds a machine subnet with `free_ips` free addresses.
-pub(crate) fn subnet(world: &mut World, free_ips: u32) {
+pub(crate) fn add_subnet(world: &mut World, free_ips: u32) {
     let cidr = "10.10.0.0/24".parse().unwrap();
     world.observed.subnets.push(Subnet {
         id: "s1".into(),
@@ -188,12 +188,12 @@ pub(crate) fn subnet(world: &mut World, free_ips: u32) {
 }
 
 /// Returns the desired cluster spec with `change` applied.
-pub(crate) fn changed(world: &World, change: impl FnOnce(&mut ClusterSpec)) -> ClusterSpec {
+pub(crate) fn changed_spec(world: &World, change: impl FnOnce(&mut ClusterSpec)) -> ClusterSpec {
     let mut spec = world.desired.clusters[0].clone();
     change(&mut spec);
     spec
 }
 
-pub(crate) fn contract_first(world: &mut World) {
+pub(crate) fn set_workers_contract_first(world: &mut World) {
     world.desired.clusters[0].workers[0].strategy = Strategy::ContractFirst;
 }

@@ -7,7 +7,7 @@ use lifecycle_core::{
 use super::fleet::Fleet;
 use super::shape::{MAX_NODES, ZONES};
 use crate::common::T0;
-use crate::common::trace::{down, node_of};
+use crate::common::trace::{mark_not_ready, node_mut};
 
 /// An event between two decisions. The numbers select among the existing objects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,25 +56,25 @@ pub enum Event {
 const MAX_CLOCK_LAG_MS: i64 = 6 * 3_600_000;
 
 impl Fleet {
-    fn request(&mut self, request: &Request) {
-        if let Ok(admission) = admit(request, &self.host()) {
+    fn apply_if_admitted(&mut self, request: &Request) {
+        if let Ok(admission) = admit(request, &self.world_with_caller_clock()) {
             self.sim.world.desired = admission.desired;
         }
     }
 
-    fn cluster(&self, pick: u16) -> Option<ClusterSpec> {
+    fn pick_cluster(&self, pick: u16) -> Option<ClusterSpec> {
         let list = &self.sim.world.desired.clusters;
         list.get(usize::from(pick) % list.len().max(1)).cloned()
     }
 
-    fn gateway(&self, pick: u16) -> Option<String> {
+    fn pick_gateway(&self, pick: u16) -> Option<String> {
         let list = &self.sim.world.desired.pcgs;
         list.get(usize::from(pick) % list.len().max(1))
             .map(|g| g.id.clone())
     }
 
     /// Selects one of the nodes that satisfy the predicate.
-    fn node(&self, pick: u16, p: impl Fn(&World, &Node) -> bool) -> Option<(String, String)> {
+    fn pick_node(&self, pick: u16, p: impl Fn(&World, &Node) -> bool) -> Option<(String, String)> {
         let w = &self.sim.world;
         let list: Vec<_> = w.observed.nodes.iter().filter(|n| p(w, n)).collect();
         list.get(usize::from(pick) % list.len().max(1))
@@ -90,45 +90,47 @@ impl Fleet {
         let ready = |_: &World, n: &Node| n.ready.is_true() && n.joined_ms.is_some();
         match event {
             Event::Fails(k) => {
-                if let Some((c, n)) = self.node(k, ready) {
+                if let Some((c, n)) = self.pick_node(k, ready) {
                     self.mark_disturbed(&c);
                     self.sim.fail_node(&c, &n);
                 }
             }
             Event::KubeletFails(k) => {
-                if let Some((c, n)) = self.node(k, ready) {
-                    let n = node_of(&mut self.sim.world, &c, &n);
+                if let Some((c, n)) = self.pick_node(k, ready) {
+                    let n = node_mut(&mut self.sim.world, &c, &n);
                     (n.ready, n.ready_since_ms) = (Tri::False, Some(now));
                 }
             }
             Event::PowerFails(k) => {
-                if let Some((c, n)) = self.node(k, ready) {
+                if let Some((c, n)) = self.pick_node(k, ready) {
                     self.mark_disturbed(&c);
                     self.sim.fail_node(&c, &n);
                     self.sim.heal_node(&c, &n);
-                    down(&mut self.sim.world, &c, &n, (T0 - now) / 1000);
-                    self.with_machine(&c, &n, |m| m.power = Power::Off);
+                    mark_not_ready(&mut self.sim.world, &c, &n, (T0 - now) / 1000);
+                    self.change_node_machine(&c, &n, |m| m.power = Power::Off);
                 }
             }
             Event::Heals(k) => {
                 if let Some((c, n)) =
-                    self.node(k, |_, n| n.joined_ms.is_some() && !n.ready.is_true())
+                    self.pick_node(k, |_, n| n.joined_ms.is_some() && !n.ready.is_true())
                 {
                     self.sim.heal_node(&c, &n);
                 }
             }
             Event::DeployFails(k) => {
-                let deploying =
-                    |w: &World, n: &Node| status(w, n) == Some(MachineStatus::Deploying);
-                if let Some((c, n)) = self.node(k, deploying) {
+                let deploying = |w: &World, n: &Node| {
+                    owned_machine_status(w, n) == Some(MachineStatus::Deploying)
+                };
+                if let Some((c, n)) = self.pick_node(k, deploying) {
                     self.sim.fail_deploy(&c, &n);
                 }
             }
             Event::ReleaseFails(k) => {
-                let releasing =
-                    |w: &World, n: &Node| status(w, n) == Some(MachineStatus::Releasing);
-                if let Some((c, n)) = self.node(k, releasing) {
-                    let id = node_of(&mut self.sim.world, &c, &n).system_id.clone();
+                let releasing = |w: &World, n: &Node| {
+                    owned_machine_status(w, n) == Some(MachineStatus::Releasing)
+                };
+                if let Some((c, n)) = self.pick_node(k, releasing) {
+                    let id = node_mut(&mut self.sim.world, &c, &n).system_id.clone();
                     self.sim.fail_release(&id.unwrap());
                 }
             }
@@ -153,20 +155,20 @@ impl Fleet {
                 .values_mut()
                 .for_each(|v| v.reachable = true),
             Event::Locks(k) => {
-                if let Some((c, n)) = self.node(k, ready) {
-                    node_of(&mut self.sim.world, &c, &n).maintenance = Maintenance::Locked;
+                if let Some((c, n)) = self.pick_node(k, ready) {
+                    node_mut(&mut self.sim.world, &c, &n).maintenance = Maintenance::Locked;
                 }
             }
             Event::Cordons(k) => {
-                if let Some((c, n)) = self.node(k, ready) {
-                    node_of(&mut self.sim.world, &c, &n).maintenance = Maintenance::Cordoned;
+                if let Some((c, n)) = self.pick_node(k, ready) {
+                    node_mut(&mut self.sim.world, &c, &n).maintenance = Maintenance::Cordoned;
                 }
             }
             Event::Maintains(k) => {
-                if let Some((c, n)) = self.node(k, ready) {
-                    let id = node_of(&mut self.sim.world, &c, &n).system_id.clone();
+                if let Some((c, n)) = self.pick_node(k, ready) {
+                    let id = node_mut(&mut self.sim.world, &c, &n).system_id.clone();
                     let machines = MachineSet::Machine(id.unwrap());
-                    self.request(&Request::BeginMaintenance { machines });
+                    self.apply_if_admitted(&Request::BeginMaintenance { machines });
                 }
             }
             Event::Unlocks => {
@@ -222,12 +224,17 @@ impl Fleet {
                 }
                 self.advance(until);
             }
-            request => self.ask(request),
+            request => self.submit_request(request),
         }
     }
 
-    pub(crate) fn with_machine(&mut self, c: &str, n: &str, change: impl FnOnce(&mut Machine)) {
-        let id = node_of(&mut self.sim.world, c, n).system_id.clone();
+    pub(crate) fn change_node_machine(
+        &mut self,
+        c: &str,
+        n: &str,
+        change: impl FnOnce(&mut Machine),
+    ) {
+        let id = node_mut(&mut self.sim.world, c, n).system_id.clone();
         let m = self
             .sim
             .world
@@ -241,42 +248,42 @@ impl Fleet {
     }
 
     /// Submits a user request through `admit`. A fleet at the size limit does not grow.
-    fn ask(&mut self, event: Event) {
+    fn submit_request(&mut self, event: Event) {
         let grows = matches!(
             event,
             Event::Create(_) | Event::Resize(..) | Event::ResizeCp(..) | Event::GatewayGrows(_)
         );
-        if grows && self.size() + 8 > MAX_NODES {
+        if grows && self.node_count() + 8 > MAX_NODES {
             return;
         }
         let actor_role = Role::TenantAdmin;
         let id = |c: ClusterSpec| c.id;
         let request = match event {
             Event::Delete(k) => self
-                .cluster(k)
+                .pick_cluster(k)
                 .map(id)
                 .map(|id| Request::Delete { id, actor_role }),
             Event::Abort(k) => self
-                .cluster(k)
+                .pick_cluster(k)
                 .map(id)
                 .map(|id| Request::Abort { id, actor_role }),
             Event::Force(k) => {
                 let reason = String::new();
-                self.cluster(k).map(id).map(|id| Request::ForceDelete {
+                self.pick_cluster(k).map(id).map(|id| Request::ForceDelete {
                     id,
                     actor_role,
                     reason,
                 })
             }
-            Event::Pause(k) => self.cluster(k).map(id).map(|id| Request::Pause { id }),
+            Event::Pause(k) => self.pick_cluster(k).map(id).map(|id| Request::Pause { id }),
             Event::Resume(k) => self
-                .cluster(k)
+                .pick_cluster(k)
                 .map(id)
                 .map(|id| Request::Resume { id, pool: None }),
             Event::Revise(k) | Event::Upgrade(k) => {
                 self.next_id += 1;
                 let revision = format!("r{}", self.next_id + 2);
-                self.update(k, |c| {
+                self.update_request(k, |c| {
                     for p in c.control_plane.iter_mut().chain(&mut c.workers) {
                         p.revision.clone_from(&revision);
                         let next = p.k8s_version.map(|v| Version::new(1, v.minor + 1, 0));
@@ -286,13 +293,13 @@ impl Fleet {
                     }
                 })
             }
-            Event::Resize(k, n) => self.update(k, |c| {
+            Event::Resize(k, n) => self.update_request(k, |c| {
                 let i = usize::from(n) % c.workers.len().max(1);
                 if let Some(p) = c.workers.get_mut(i) {
                     p.size = u32::from(n / 7) % (p.size + 4);
                 }
             }),
-            Event::ResizeCp(k, n) => self.update(k, |c| {
+            Event::ResizeCp(k, n) => self.update_request(k, |c| {
                 if let Some(p) = &mut c.control_plane {
                     p.size = [1, 3, 5][usize::from(n) % 3];
                 }
@@ -300,7 +307,7 @@ impl Fleet {
             Event::Create(k) => {
                 self.next_id += 1;
                 let id = format!("n{}", self.next_id);
-                self.cluster(k).map(|c| {
+                self.pick_cluster(k).map(|c| {
                     let c = ClusterSpec {
                         id,
                         delete_requested_ms: None,
@@ -314,26 +321,28 @@ impl Fleet {
                     }
                 })
             }
-            Event::GatewayGrows(k) => self.gateway(k).map(|id| Request::ResizePcg { id, size: 3 }),
+            Event::GatewayGrows(k) => self
+                .pick_gateway(k)
+                .map(|id| Request::ResizePcg { id, size: 3 }),
             Event::GatewayUpgrades(k) => {
                 self.next_id += 1;
                 let revision = format!("r{}", self.next_id + 2);
-                self.gateway(k).map(|id| Request::UpgradePcg {
+                self.pick_gateway(k).map(|id| Request::UpgradePcg {
                     id,
                     revision,
                     k8s_version: None,
                 })
             }
-            Event::GatewayDelete(k) => self.gateway(k).map(|id| Request::DeletePcg { id }),
+            Event::GatewayDelete(k) => self.pick_gateway(k).map(|id| Request::DeletePcg { id }),
             _ => None,
         };
         if let Some(request) = request {
-            self.request(&request);
+            self.apply_if_admitted(&request);
         }
     }
 
-    fn update(&self, pick: u16, change: impl FnOnce(&mut ClusterSpec)) -> Option<Request> {
-        let mut cluster = self.cluster(pick)?;
+    fn update_request(&self, pick: u16, change: impl FnOnce(&mut ClusterSpec)) -> Option<Request> {
+        let mut cluster = self.pick_cluster(pick)?;
         change(&mut cluster);
         Some(Request::Update {
             cluster: Box::new(cluster),
@@ -341,7 +350,7 @@ impl Fleet {
     }
 }
 
-pub(crate) fn status(w: &World, n: &Node) -> Option<MachineStatus> {
+pub(crate) fn owned_machine_status(w: &World, n: &Node) -> Option<MachineStatus> {
     let m = w
         .observed
         .machines

@@ -7,8 +7,8 @@ use lifecycle_core::{
     Pace, PendingAction, Power, Repave, Simulation, State, Verb, World, decide,
 };
 
-use super::event::{Event, status};
-use super::shape::Shape;
+use super::event::{Event, owned_machine_status};
+use super::shape::FleetShape;
 use crate::common::{invariants, is_exhaustive_run};
 
 /// Prints the engine's decision if a check panics.
@@ -48,9 +48,9 @@ pub struct Fleet {
 }
 
 impl Fleet {
-    pub fn new(shape: &Shape) -> Self {
+    pub fn new(shape: &FleetShape) -> Self {
         Self {
-            sim: Simulation::new(shape.world(), Pace::P50),
+            sim: Simulation::new(shape.build_world(), Pace::P50),
             stale: None,
             begun: Vec::new(),
             behind_ms: 0,
@@ -62,7 +62,7 @@ impl Fleet {
     }
 
     /// Returns the number of running or desired nodes.
-    pub fn size(&self) -> usize {
+    pub fn node_count(&self) -> usize {
         let d = &self.sim.world.desired;
         let pools = d
             .clusters
@@ -74,7 +74,7 @@ impl Fleet {
     }
 
     /// Returns the world with the caller's clock.
-    pub(crate) fn host(&self) -> World {
+    pub(crate) fn world_with_caller_clock(&self) -> World {
         let mut w = self.sim.world.clone();
         w.now_ms -= self.behind_ms;
         w
@@ -84,15 +84,15 @@ impl Fleet {
     pub fn step(&mut self) -> bool {
         let decision = match &self.stale {
             None => {
-                let w = self.host();
+                let w = self.world_with_caller_clock();
                 let d = decide(&w);
                 let tell = PrintOnPanic(&w, &d);
-                invariants::check(&w, &d);
+                invariants::check_invariants(&w, &d);
                 drop(tell);
                 d
             }
             Some((seen, _)) => {
-                let mut w = self.host();
+                let mut w = self.world_with_caller_clock();
                 w.observed = (**seen).clone();
                 for p in &self.begun {
                     w.observed.pending.retain(|q| q.action.id != p.action.id);
@@ -252,7 +252,7 @@ impl Fleet {
                 .nodes
                 .iter()
                 .filter(|n| n.cluster == c.id && n.pool == cp.id && n.joined_ms.is_some())
-                .filter(|n| is_member(w, n))
+                .filter(|n| is_etcd_member(w, n))
                 .filter_map(|n| n.k8s_version)
                 .min();
             assert!(
@@ -314,8 +314,9 @@ impl Fleet {
                             && m.owner.as_ref().is_some_and(|o| o.cluster == c.id)
                     })
                 };
-                let member =
-                    |n: &Node| p.role != lifecycle_core::PoolRole::ControlPlane || is_member(w, n);
+                let member = |n: &Node| {
+                    p.role != lifecycle_core::PoolRole::ControlPlane || is_etcd_member(w, n)
+                };
                 let under_way = nodes
                     .iter()
                     .filter(|n| {
@@ -377,7 +378,7 @@ impl Fleet {
     }
 
     /// Describes the unconverged clusters and their explanations.
-    pub fn unfinished(&self) -> String {
+    pub fn describe_unconverged(&self) -> String {
         let d = decide(&self.sim.world);
         let open = |id: &str| !matches!(self.states.get(id), Some(State::Running | State::Deleted));
         let says = d
@@ -407,9 +408,9 @@ impl Fleet {
         for n in self.sim.world.observed.nodes.clone() {
             let worker = n.pool.starts_with('w');
             let bad = n.joined_ms.is_some() && !n.ready.is_true();
-            let down = status(&self.sim.world, &n) == Some(MachineStatus::Deployed);
+            let down = owned_machine_status(&self.sim.world, &n) == Some(MachineStatus::Deployed);
             if bad && down && !(worker && kept.insert(n.cluster.clone())) {
-                self.with_machine(&n.cluster, &n.id, |m| m.power = Power::On);
+                self.change_node_machine(&n.cluster, &n.id, |m| m.power = Power::On);
                 self.sim.heal_node(&n.cluster, &n.id);
             }
         }
@@ -430,7 +431,7 @@ impl Fleet {
     }
 }
 
-fn is_member(w: &World, n: &Node) -> bool {
+fn is_etcd_member(w: &World, n: &Node) -> bool {
     let members = |c: &str| w.observed.etcd.get(c).map(|v| &v.members);
     members(&n.cluster).is_some_and(|list| list.iter().any(|m| m.node.as_ref() == Some(&n.id)))
 }

@@ -4,7 +4,7 @@ use lifecycle_core::{
 };
 
 use crate::common::trace::add_gateway;
-use crate::common::{T0, add_running, world};
+use crate::common::{T0, add_running_cluster, world_with_spares};
 
 pub(crate) const ZONES: [&str; 3] = ["z1", "z2", "z3"];
 
@@ -39,7 +39,7 @@ pub struct ClusterShape {
 
 /// Parameters of the initial fleet.
 #[derive(Clone, Debug)]
-pub struct Shape {
+pub struct FleetShape {
     pub clusters: Vec<ClusterShape>,
     /// Size of each gateway.
     pub gateways: Vec<u32>,
@@ -92,9 +92,9 @@ impl ClusterShape {
     }
 }
 
-impl Shape {
+impl FleetShape {
     /// Drops the clusters that would exceed the node limit.
-    pub fn limited(mut self) -> Self {
+    pub fn truncate_to_node_limit(mut self) -> Self {
         let mut left = MAX_NODES - self.gateways.iter().sum::<u32>() as usize;
         self.clusters.retain(|c| {
             let workers = c.workers.iter().map(|p| p.size).sum::<u32>();
@@ -106,8 +106,8 @@ impl Shape {
         self
     }
 
-    pub fn world(&self) -> World {
-        let mut w = world(self.spares);
+    pub fn build_world(&self) -> World {
+        let mut w = world_with_spares(self.spares);
         for (i, m) in w.observed.machines.iter_mut().enumerate() {
             m.zone = ZONES[i % 3].into();
             m.cpu = [8, 16, 32][(i / 3) % 3];
@@ -121,7 +121,7 @@ impl Shape {
                 w.desired.clusters.push(spec);
                 continue;
             }
-            add_running(&mut w, spec);
+            add_running_cluster(&mut w, spec);
             if shape.rolls {
                 let c = w.desired.clusters.last_mut().unwrap();
                 for p in c.control_plane.iter_mut().chain(&mut c.workers) {

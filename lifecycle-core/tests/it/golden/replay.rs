@@ -43,7 +43,7 @@ pub struct Event {
 }
 
 impl Event {
-    fn delay(&self) -> i64 {
+    fn total_delay_ms(&self) -> i64 {
         i64::from(self.delay_s) * 1000 + i64::from(self.delay_ms)
     }
 }
@@ -127,7 +127,11 @@ pub struct Replay {
 }
 
 /// Converts a decision to tokens. `waits` holds each pool's last wait reason, so that each wait yields only one token.
-fn tokens(w: &World, d: &Decision, waits: &mut BTreeMap<String, &'static str>) -> Vec<String> {
+fn decision_tokens(
+    w: &World,
+    d: &Decision,
+    waits: &mut BTreeMap<String, &'static str>,
+) -> Vec<String> {
     let joined = |id: &str| {
         w.observed
             .nodes
@@ -189,7 +193,12 @@ pub fn replay(
     let mut events: Vec<(Event, Option<i64>)> = golden
         .events
         .iter()
-        .map(|e| (e.clone(), e.after.is_empty().then_some(start + e.delay())))
+        .map(|e| {
+            (
+                e.clone(),
+                e.after.is_empty().then_some(start + e.total_delay_ms()),
+            )
+        })
         .collect();
     let mut r = Replay {
         tokens: Vec::new(),
@@ -214,11 +223,11 @@ pub fn replay(
     for e in golden
         .events
         .iter()
-        .filter(|e| e.after.is_empty() && e.delay() == 0)
+        .filter(|e| e.after.is_empty() && e.total_delay_ms() == 0)
     {
-        happen(&mut sim, e, &arrange, &mut r);
+        apply_event(&mut sim, e, &arrange, &mut r);
     }
-    events.retain(|(e, _)| !e.after.is_empty() || e.delay() > 0);
+    events.retain(|(e, _)| !e.after.is_empty() || e.total_delay_ms() > 0);
     for step in 0..2000 {
         if wipe_at == Some(step) {
             sim.world.memory = lifecycle_core::Memory::default();
@@ -257,13 +266,13 @@ pub fn replay(
                 *least = (*least).min(p.available);
             }
         }
-        for token in tokens(&sim.world, &d, &mut waits) {
+        for token in decision_tokens(&sim.world, &d, &mut waits) {
             let at = sim.world.now_ms;
             for (e, due) in events
                 .iter_mut()
                 .filter(|(e, due)| due.is_none() && e.after == token)
             {
-                *due = Some(at + e.delay());
+                *due = Some(at + e.total_delay_ms());
             }
             r.tokens.push(token);
         }
@@ -315,7 +324,7 @@ pub fn replay(
         events = rest;
         for (e, _) in due {
             quiet = 0;
-            happen(&mut sim, &e, &arrange, &mut r);
+            apply_event(&mut sim, &e, &arrange, &mut r);
         }
     }
     r.world = sim.world;
@@ -327,7 +336,7 @@ pub fn statuses(d: &Decision) -> impl Iterator<Item = (&String, &lifecycle_core:
     d.status.clusters.iter().chain(&d.status.pcgs)
 }
 
-fn tell(findings: &[Finding], r: &mut Replay) {
+fn record_findings(findings: &[Finding], r: &mut Replay) {
     r.answers.extend(
         findings
             .iter()
@@ -344,14 +353,19 @@ fn tell(findings: &[Finding], r: &mut Replay) {
 }
 
 /// Calls the engine function that the event names, and records its response.
-fn ask(sim: &mut Simulation, what: &What, arrange: &impl Fn(&mut World), r: &mut Replay) -> String {
+fn call_engine(
+    sim: &mut Simulation,
+    what: &What,
+    arrange: &impl Fn(&mut World),
+    r: &mut Replay,
+) -> String {
     let mut seen = sim.world.clone();
     arrange(&mut seen);
     match what {
         What::Admit(request) => match admit(request, &seen) {
             Ok(admission) => {
                 r.tokens.push("accepted".to_owned());
-                tell(&admission.warnings, r);
+                record_findings(&admission.warnings, r);
                 sim.world.desired = admission.desired;
                 canonical_json(&admission.warnings).unwrap()
             }
@@ -364,7 +378,7 @@ fn ask(sim: &mut Simulation, what: &What, arrange: &impl Fn(&mut World), r: &mut
         },
         What::Validate(_) => {
             let findings = validate(&seen.desired);
-            tell(&findings, r);
+            record_findings(&findings, r);
             canonical_json(&findings).unwrap()
         }
         What::PlanNetwork(_) => {
@@ -376,7 +390,7 @@ fn ask(sim: &mut Simulation, what: &What, arrange: &impl Fn(&mut World), r: &mut
             for (id, n) in &plan.owners {
                 r.tokens.push(format!("{id}={}/{}", n.steady, n.peak));
             }
-            tell(&plan.findings, r);
+            record_findings(&plan.findings, r);
             canonical_json(&plan).unwrap()
         }
         _ => String::new(),
@@ -384,7 +398,7 @@ fn ask(sim: &mut Simulation, what: &What, arrange: &impl Fn(&mut World), r: &mut
 }
 
 /// Sets one value of the world.
-fn patch(world: &mut World, pointer: &str, value: &serde_json::Value) {
+fn patch_world(world: &mut World, pointer: &str, value: &serde_json::Value) {
     let mut all = serde_json::to_value(&*world).unwrap();
     let (parent, key) = pointer.rsplit_once('/').unwrap();
     let place = all
@@ -401,7 +415,7 @@ fn patch(world: &mut World, pointer: &str, value: &serde_json::Value) {
     *world = serde_json::from_value(all).unwrap();
 }
 
-fn happen(sim: &mut Simulation, e: &Event, arrange: &impl Fn(&mut World), r: &mut Replay) {
+fn apply_event(sim: &mut Simulation, e: &Event, arrange: &impl Fn(&mut World), r: &mut Replay) {
     let now = sim.world.now_ms;
     match &e.what {
         What::NodeFails(node) => sim.fail_node(&e.cluster, node),
@@ -409,11 +423,11 @@ fn happen(sim: &mut Simulation, e: &Event, arrange: &impl Fn(&mut World), r: &mu
         What::DeployFails(node) => sim.fail_deploy(&e.cluster, node),
         What::Patch(values) => {
             for (pointer, value) in values {
-                patch(&mut sim.world, pointer, value);
+                patch_world(&mut sim.world, pointer, value);
             }
         }
         What::Admit(_) | What::Validate(_) | What::PlanNetwork(_) => {
-            let answer = ask(sim, &e.what, arrange, r);
+            let answer = call_engine(sim, &e.what, arrange, r);
             let unsaid = e.says.iter().filter(|s| !answer.contains(*s));
             r.unsaid
                 .extend(unsaid.map(|s| format!("{s:?} is not in {answer}")));

@@ -4,17 +4,19 @@ use lifecycle_core::{
     Request, Role, State, Subnet, Verb, World, admit,
 };
 
-use super::{control_plane, creates, never, start_rollout, workers};
+use super::{assert_never, control_plane_world, is_allocation, start_rollout, worker_world};
 use crate::common::scopes::{self, CONTRACT, EXPAND};
-use crate::common::trace::{TraceStep, add_gateway, first, lose, place, run};
-use crate::common::{T0, add_running, machine_for, pool, world};
+use crate::common::trace::{
+    TraceStep, add_gateway, add_unjoined_node, first_step, remove_node_and_machine, run_trace,
+};
+use crate::common::{T0, add_running_cluster, machine_mut, pool_mut, world_with_spares};
 
 /// 3.5.5: a control plane that needs a machine reclaims it from a surge node.
 #[test]
 fn control_plane_reclaims_a_surge_machine() {
-    let mut w = scopes::rolling(3, 2, EXPAND, 1).world;
-    place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
-    let taken = first(w);
+    let mut w = scopes::cluster_rollout(3, 2, EXPAND, 1).world;
+    add_unjoined_node(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
+    let taken = first_step(w);
     let gives =
         |a: &Action| matches!(&a.verb, Verb::Release { system_id, .. } if system_id == "f1");
     assert!(
@@ -26,8 +28,8 @@ fn control_plane_reclaims_a_surge_machine() {
 /// I-M2: a machine that fails any constraint is not allocated.
 #[test]
 fn machine_must_meet_every_constraint() {
-    type Change = fn(&mut lifecycle_core::Machine);
-    let lacks: [(&str, Change); 8] = [
+    type MachineChange = fn(&mut lifecycle_core::Machine);
+    let lacks: [(&str, MachineChange); 8] = [
         ("nothing", |_| {}),
         ("zone", |m| m.zone = "z9".into()),
         ("resource pool", |m| m.resource_pool = "other".into()),
@@ -38,19 +40,19 @@ fn machine_must_meet_every_constraint() {
         ("tag", |m| m.tags = vec!["a".into()]),
     ];
     for (what, change) in lacks {
-        let mut w = workers(2, 1);
-        lose(&mut w, "c", "w-2");
-        let m = machine_for(&mut w, "f1");
+        let mut w = worker_world(2, 1);
+        remove_node_and_machine(&mut w, "c", "w-2");
+        let m = machine_mut(&mut w, "f1");
         (m.arch, m.tags) = ("amd64".into(), vec!["b".into(), "a".into()]);
         change(m);
-        let p = pool(&mut w, "c", "w");
+        let p = pool_mut(&mut w, "c", "w");
         (p.azs, p.arch, p.tags) = (
             vec!["z1".into()],
             Some("amd64".into()),
             vec!["a".into(), "b".into()],
         );
         (p.min_cpu, p.min_mem_mib, p.min_disk_gb) = (16, 65_536, 500);
-        let taken = first(w).decision.actions.iter().any(creates);
+        let taken = first_step(w).decision.actions.iter().any(is_allocation);
         assert_eq!(taken, what == "nothing", "I-M2 a machine that lacks {what}");
     }
 }
@@ -58,10 +60,10 @@ fn machine_must_meet_every_constraint() {
 /// I-M3: a failed machine is quarantined for 30 minutes, then for 60.
 #[test]
 fn failed_machine_is_quarantined() {
-    let mut w = workers(3, 1);
-    lose(&mut w, "c", "w-3");
+    let mut w = worker_world(3, 1);
+    remove_node_and_machine(&mut w, "c", "w-3");
     let mut failed: Vec<(String, i64)> = Vec::new();
-    let trace = run(w, 60, |sim| {
+    let trace = run_trace(w, 60, |sim| {
         let deploying = sim
             .world
             .observed
@@ -83,7 +85,7 @@ fn failed_machine_is_quarantined() {
     let mut given = trace
         .iter()
         .flat_map(TraceStep::actions)
-        .filter(|(_, a)| creates(a))
+        .filter(|(_, a)| is_allocation(a))
         .map(|(w, _)| w.now_ms)
         .skip(1);
     for (rest_s, (node, at)) in [1800, 3600].into_iter().zip(&failed) {
@@ -108,17 +110,17 @@ fn machine_of_another_owner_is_untouched() {
             node: Some(node.into()),
         })
     };
-    let mut w = workers(2, 1);
-    lose(&mut w, "c", "w-2");
-    let control = first(w.clone());
-    machine_for(&mut w, "f1").owner = others("x");
-    never(&[first(w)], &[control], "I-M3", creates);
+    let mut w = worker_world(2, 1);
+    remove_node_and_machine(&mut w, "c", "w-2");
+    let control = first_step(w.clone());
+    machine_mut(&mut w, "f1").owner = others("x");
+    assert_never(&[first_step(w)], &[control], "I-M3", is_allocation);
     // Another owner has taken the machine of one of the nodes.
-    let mut w = workers(3, 0);
+    let mut w = worker_world(3, 0);
     start_rollout(&mut w, "w", CONTRACT);
-    let control = first(w.clone());
-    machine_for(&mut w, "c-w-1").owner = others("w-1");
-    never(&[first(w)], &[control], "3.1 ours", |a| {
+    let control = first_step(w.clone());
+    machine_mut(&mut w, "c-w-1").owner = others("w-1");
+    assert_never(&[first_step(w)], &[control], "3.1 ours", |a| {
         a.node() == Some("w-1") && !matches!(a.verb, Verb::DeleteNodeObject { .. })
     });
 }
@@ -126,9 +128,9 @@ fn machine_of_another_owner_is_untouched() {
 /// G45: a pending action is not issued again.
 #[test]
 fn pending_action_is_not_repeated() {
-    let mut w = workers(3, 2);
-    lose(&mut w, "c", "w-3");
-    let control = first(w.clone());
+    let mut w = worker_world(3, 2);
+    remove_node_and_machine(&mut w, "c", "w-3");
+    let control = first_step(w.clone());
     let given = Verb::Allocate {
         node: "w-4".into(),
         system_id: "f1".into(),
@@ -138,34 +140,34 @@ fn pending_action_is_not_repeated() {
         action: Action::new("c", "w", "w-4", given),
         issued_ms: T0 - 1000,
     });
-    never(&[first(w)], &[control], "I-M1, G45", creates);
+    assert_never(&[first_step(w)], &[control], "I-M1, G45", is_allocation);
 }
 
 /// I-L4: an abort creates nothing.
 #[test]
 fn aborting_never_creates() {
-    let mut w = scopes::creating(1, 1, 2).world;
-    place(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Deploying);
-    let control = run(w.clone(), 30, |_| {});
+    let mut w = scopes::cluster_creation(1, 1, 2).world;
+    add_unjoined_node(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Deploying);
+    let control = run_trace(w.clone(), 30, |_| {});
     w.desired.clusters[0].abort_requested_ms = Some(T0);
-    let trace = run(w, 30, |_| {});
-    never(&trace, &control, "I-L4", |a| {
-        creates(a) || matches!(a.verb, Verb::Deploy { .. })
+    let trace = run_trace(w, 30, |_| {});
+    assert_never(&trace, &control, "I-L4", |a| {
+        is_allocation(a) || matches!(a.verb, Verb::Deploy { .. })
     });
     let ends = |t: &TraceStep| t.decision.status.clusters["c"].state == State::Deleted;
     assert!(trace.iter().any(ends), "an abort ends");
 }
 
 /// A cluster in Deleting since `T0`, held up by a machine in rescue mode.
-fn deleting() -> World {
-    let mut w = control_plane(1, 0);
+fn deleting_world() -> World {
+    let mut w = control_plane_world(1, 0);
     w.desired.clusters[0].delete_requested_ms = Some(T0);
     w.observed
         .clusters
         .get_mut("c")
         .unwrap()
         .deletion_started_ms = Some(T0);
-    machine_for(&mut w, "c-cp-1").status = MachineStatus::RescueMode;
+    machine_mut(&mut w, "c-cp-1").status = MachineStatus::RescueMode;
     w
 }
 
@@ -173,7 +175,7 @@ fn deleting() -> World {
 #[test]
 fn rejected_force_delete_never_runs() {
     for (early, fires) in [(1, false), (0, true)] {
-        let mut w = deleting();
+        let mut w = deleting_world();
         w.desired.clusters[0].force_delete = Some(ForceDelete {
             requested_ms: T0 + 900_000 - early,
             actor_role: Role::TenantAdmin,
@@ -183,14 +185,14 @@ fn rejected_force_delete_never_runs() {
         w.observed.as_of_ms = w.now_ms;
         let forced = |a: &Action| matches!(a.verb, Verb::FinishDeleted { forced: true, .. });
         assert_eq!(
-            first(w).decision.actions.iter().any(forced),
+            first_step(w).decision.actions.iter().any(forced),
             fires,
             "3.7 asked {early} ms too early"
         );
     }
 }
 
-fn remaining(w: &World) -> u64 {
+fn force_delete_wait_ms(w: &World) -> u64 {
     let force = Request::ForceDelete {
         id: "c".into(),
         actor_role: Role::TenantAdmin,
@@ -208,30 +210,33 @@ fn remaining(w: &World) -> u64 {
 /// I-L3: force delete waits fifteen minutes.
 #[test]
 fn force_delete_waits_fifteen_minutes() {
-    let mut w = deleting();
+    let mut w = deleting_world();
     for ms in [0, 1, 60_000, 899_999, 900_000, 2_000_000] {
         w.now_ms = T0 + ms;
         w.observed.as_of_ms = w.now_ms;
         let left = u64::try_from((900_000 - ms).max(0)).unwrap();
-        assert_eq!(remaining(&w), left, "I-L3 after {ms} ms");
+        assert_eq!(force_delete_wait_ms(&w), left, "I-L3 after {ms} ms");
     }
 }
 
 /// 3.7: setting the clock back does not change a waiting period.
 #[test]
 fn setting_the_clock_back_moves_no_deadline() {
-    let mut w = deleting();
+    let mut w = deleting_world();
     w.now_ms = T0 + 840_000;
     w.memory.clock_hwm_ms = Some(w.now_ms);
-    let before = remaining(&w);
+    let before = force_delete_wait_ms(&w);
     w.now_ms -= 1_440_000;
     w.observed.as_of_ms = w.now_ms;
-    assert!(remaining(&w) <= before, "3.7 the gate moved away");
+    assert!(
+        force_delete_wait_ms(&w) <= before,
+        "3.7 the gate moved away"
+    );
 }
 
 /// A gateway that is being upgraded, and a cluster behind it.
-fn behind_a_busy_gateway(running: bool) -> World {
-    let mut w = world(4);
+fn world_with_busy_gateway(running: bool) -> World {
+    let mut w = world_with_spares(4);
     add_gateway(&mut w, "g", 3);
     w.desired.pcgs[0].pool.revision = "r2".into();
     let spec = ClusterSpec::new("c")
@@ -239,7 +244,7 @@ fn behind_a_busy_gateway(running: bool) -> World {
         .pcg("g")
         .worker(PoolSpec::worker("w", 1));
     if running {
-        add_running(&mut w, spec);
+        add_running_cluster(&mut w, spec);
         w.desired.clusters[0].delete_requested_ms = Some(T0);
     } else {
         w.desired.clusters.push(spec);
@@ -247,11 +252,11 @@ fn behind_a_busy_gateway(running: bool) -> World {
     w
 }
 
-fn untouched_until_the_gateway_is_done(w: World) {
-    let trace = run(w, 300, |_| {});
+fn assert_cluster_waits_for_gateway(w: World) {
+    let trace = run_trace(w, 300, |_| {});
     let busy = |t: &&TraceStep| t.decision.status.pcgs["g"].state != State::Running;
     let n = trace.iter().take_while(busy).count();
-    never(&trace[..n], &trace[n..], "I-L6, BlockedByPcg", |a| {
+    assert_never(&trace[..n], &trace[n..], "I-L6, BlockedByPcg", |a| {
         a.cluster() == Some("c")
     });
     assert!(n > 5, "the upgrade takes several decisions");
@@ -260,21 +265,21 @@ fn untouched_until_the_gateway_is_done(w: World) {
 /// I-L6: no cluster starts while its gateway is busy.
 #[test]
 fn busy_gateway_blocks_cluster_creation() {
-    untouched_until_the_gateway_is_done(behind_a_busy_gateway(false));
+    assert_cluster_waits_for_gateway(world_with_busy_gateway(false));
 }
 
 /// 3.4: no cluster is deleted while its gateway is busy.
 #[test]
 fn busy_gateway_blocks_cluster_deletion() {
-    untouched_until_the_gateway_is_done(behind_a_busy_gateway(true));
+    assert_cluster_waits_for_gateway(world_with_busy_gateway(true));
 }
 
 /// 3.5.5: a cluster starts provisioning only if all its machines are available.
 #[test]
 fn cluster_starts_only_with_all_its_machines() {
-    let trace = run(scopes::creating(3, 2, 4).world, 5, |_| {});
-    let control = first(scopes::creating(3, 2, 5).world);
-    never(&trace, &[control], "3.5.5 Start", creates);
+    let trace = run_trace(scopes::cluster_creation(3, 2, 4).world, 5, |_| {});
+    let control = first_step(scopes::cluster_creation(3, 2, 5).world);
+    assert_never(&trace, &[control], "3.5.5 Start", is_allocation);
 }
 
 /// I-M4: a node is created only if an IP address is free.
@@ -292,15 +297,15 @@ fn node_creation_needs_a_free_address() {
         w.observed.subnets = vec![s];
     };
     for (free_ips, taken) in [(0, 0), (1, 1), (2, 2)] {
-        let mut w = workers(4, 3);
-        lose(&mut w, "c", "w-3");
-        lose(&mut w, "c", "w-4");
+        let mut w = worker_world(4, 3);
+        remove_node_and_machine(&mut w, "c", "w-3");
+        remove_node_and_machine(&mut w, "c", "w-4");
         subnet(&mut w, free_ips);
-        let n = first(w)
+        let n = first_step(w)
             .decision
             .actions
             .iter()
-            .filter(|a| creates(a))
+            .filter(|a| is_allocation(a))
             .count();
         assert_eq!(n, taken, "I-M4 with {free_ips} free addresses");
     }
@@ -310,19 +315,19 @@ fn node_creation_needs_a_free_address() {
 #[test]
 fn empty_or_unread_source_is_not_trusted() {
     // The engine trusts a list that was read and lacks only one node.
-    let mut w = workers(3, 0);
+    let mut w = worker_world(3, 0);
     w.observed.nodes.remove(0);
-    let control = run(w.clone(), 12, |_| {});
+    let control = run_trace(w.clone(), 12, |_| {});
     w.observed.nodes.clear();
-    let trace = run(w.clone(), 12, |_| {});
-    never(&trace, &control, "3.5.2c an empty list", |a| {
+    let trace = run_trace(w.clone(), 12, |_| {});
+    assert_never(&trace, &control, "3.5.2c an empty list", |a| {
         a.verb.is_irreversible()
     });
-    let mut w = workers(3, 0);
+    let mut w = worker_world(3, 0);
     w.observed.unread.insert("nodes/c".into());
     w.observed.nodes.remove(0);
-    let trace = run(w, 12, |_| {});
-    never(&trace, &control, "3.5.2c not read", |a| {
+    let trace = run_trace(w, 12, |_| {});
+    assert_never(&trace, &control, "3.5.2c not read", |a| {
         a.verb.is_irreversible()
     });
 }
@@ -330,12 +335,12 @@ fn empty_or_unread_source_is_not_trusted() {
 /// M-3: a Node object stays while its pods may run.
 #[test]
 fn node_object_stays_while_its_pods_may_run() {
-    let mut w = workers(2, 0);
-    let m = machine_for(&mut w, "c-w-1");
+    let mut w = worker_world(2, 0);
+    let m = machine_mut(&mut w, "c-w-1");
     (m.status, m.power) = (MachineStatus::FailedReleasing, lifecycle_core::Power::Error);
-    let trace = [first(w.clone())];
-    machine_for(&mut w, "c-w-1").power = lifecycle_core::Power::Off;
-    never(&trace, &[first(w)], "M-3", |a| {
+    let trace = [first_step(w.clone())];
+    machine_mut(&mut w, "c-w-1").power = lifecycle_core::Power::Off;
+    assert_never(&trace, &[first_step(w)], "M-3", |a| {
         matches!(a.verb, Verb::DeleteNodeObject { .. })
     });
 }

@@ -2,8 +2,8 @@
 //! actions without using the engine's own checks.
 use lifecycle_core::{Action, ClusterSpec, PoolSpec, Strategy, Verb, World};
 
-use crate::common::trace::{TraceStep, first};
-use crate::common::{T0, add_running, pool, world};
+use crate::common::trace::{TraceStep, first_step};
+use crate::common::{T0, add_running_cluster, pool_mut, world_with_spares};
 
 mod etcd;
 mod fleet;
@@ -14,18 +14,18 @@ mod pools;
 /// `control` is a run of a similar world in which the law does not apply. It must contain such an action, which proves
 /// that the law is what prevents the action in `trace`.
 #[track_caller]
-fn never(
+fn assert_never(
     trace: &[TraceStep],
     control: &[TraceStep],
     law: &str,
     is_forbidden: impl Fn(&Action) -> bool,
 ) {
-    never_while(trace, control, law, is_forbidden, |_, _| true);
+    assert_never_while(trace, control, law, is_forbidden, |_, _| true);
 }
 
 /// Like [`assert_never`], for an action that is forbidden only in worlds for which `applies` is true.
 #[track_caller]
-fn never_while(
+fn assert_never_while(
     trace: &[TraceStep],
     control: &[TraceStep],
     law: &str,
@@ -55,11 +55,11 @@ fn never_while(
 #[test]
 #[should_panic(expected = "does not occur in the control case")]
 fn assert_never_fails_if_the_control_case_lacks_the_action() {
-    let idle = [first(workers(1, 0))];
-    never(&idle, &idle, "no drain", is_drain);
+    let idle = [first_step(worker_world(1, 0))];
+    assert_never(&idle, &idle, "no drain", is_drain);
 }
 
-fn creates(a: &Action) -> bool {
+fn is_allocation(a: &Action) -> bool {
     matches!(a.verb, Verb::Allocate { .. })
 }
 
@@ -68,9 +68,9 @@ fn is_drain(a: &Action) -> bool {
 }
 
 /// A control plane of `size`, all of revision r1 and up to date.
-fn control_plane(size: u32, free: u32) -> World {
-    let mut w = world(free);
-    add_running(
+fn control_plane_world(size: u32, free: u32) -> World {
+    let mut w = world_with_spares(free);
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("c").control_plane(PoolSpec::control_plane("cp", size)),
     );
@@ -78,9 +78,9 @@ fn control_plane(size: u32, free: u32) -> World {
 }
 
 /// A pool `w` of `size` up-to-date workers at revision r1, without a control plane.
-fn workers(size: u32, free: u32) -> World {
-    let mut w = world(free);
-    add_running(
+fn worker_world(size: u32, free: u32) -> World {
+    let mut w = world_with_spares(free);
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("c").worker(PoolSpec::worker("w", size)),
     );
@@ -89,6 +89,6 @@ fn workers(size: u32, free: u32) -> World {
 
 /// Starts a rollout by making all nodes of the pool outdated.
 fn start_rollout(w: &mut World, id: &str, strategy: Strategy) {
-    let p = pool(w, "c", id);
+    let p = pool_mut(w, "c", id);
     (p.revision, p.strategy) = ("r2".into(), strategy);
 }

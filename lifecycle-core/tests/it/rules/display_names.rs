@@ -4,10 +4,10 @@ use lifecycle_core::{
     cluster_pool_key, decide, preview,
 };
 
-use super::{start_rollout, workers};
+use super::{start_rollout, worker_world};
 use crate::common::scopes::{self, CONTRACT, EXPAND};
-use crate::common::trace::{down, drains, node_of, run};
-use crate::common::{T0, pool};
+use crate::common::trace::{mark_not_ready, node_mut, run_trace, set_drain_state};
+use crate::common::{T0, pool_mut};
 
 /// Calls the nodes `node0`, `node1` and so on, and the machines `host0`, `host1` and so on.
 fn with_names(mut world: World) -> World {
@@ -41,24 +41,24 @@ fn format_lines(explanations: &[Explain]) -> String {
 
 #[test]
 fn names_replace_every_id_in_explanations_and_change_no_decision() {
-    let mut in_maintenance = workers(3, 0);
+    let mut in_maintenance = worker_world(3, 0);
     start_rollout(&mut in_maintenance, "w", CONTRACT);
-    node_of(&mut in_maintenance, "c", "w-3").maintenance = Maintenance::Cordoned;
-    let mut unhealthy = scopes::rolling(3, 2, EXPAND, 1).world;
-    down(&mut unhealthy, "c", "cp-2", 2000);
-    let mut deleting = scopes::rolling(3, 2, EXPAND, 1).world;
+    node_mut(&mut in_maintenance, "c", "w-3").maintenance = Maintenance::Cordoned;
+    let mut unhealthy = scopes::cluster_rollout(3, 2, EXPAND, 1).world;
+    mark_not_ready(&mut unhealthy, "c", "cp-2", 2000);
+    let mut deleting = scopes::cluster_rollout(3, 2, EXPAND, 1).world;
     deleting.desired.clusters[0].delete_requested_ms = Some(T0);
     let worlds = [
-        scopes::rolling(3, 2, EXPAND, 1).world,
-        scopes::rolling(3, 2, CONTRACT, 0).world,
-        scopes::outgrown(true).world,
+        scopes::cluster_rollout(3, 2, EXPAND, 1).world,
+        scopes::cluster_rollout(3, 2, CONTRACT, 0).world,
+        scopes::rollout_on_undersized_machines(true).world,
         in_maintenance,
         unhealthy,
         deleting,
     ];
     for world in worlds {
         let mut has_renamed = false;
-        for step in run(world, 150, |_| {}) {
+        for step in run_trace(world, 150, |_| {}) {
             let world = with_names(step.world);
             let decision = decide(&world);
             let with_ids = format_lines(&step.decision.explain);
@@ -80,10 +80,10 @@ fn names_replace_every_id_in_explanations_and_change_no_decision() {
 
 #[test]
 fn pod_with_the_name_of_a_node_is_not_renamed() {
-    let mut world = workers(2, 0);
+    let mut world = worker_world(2, 0);
     start_rollout(&mut world, "w", CONTRACT);
-    drains(&mut world, "c", "w-1", DrainState::Blocked);
-    node_of(&mut world, "c", "w-1").drain.pods = vec!["w-1".to_owned()];
+    set_drain_state(&mut world, "c", "w-1", DrainState::Blocked);
+    node_mut(&mut world, "c", "w-1").drain.pods = vec!["w-1".to_owned()];
     let lines = format_lines(&decide(&with_names(world)).explain);
     let expected = "c/w/node0: the drain of node0 is blocked by its pods: w-1";
     assert!(lines.contains(expected), "{lines}");
@@ -91,7 +91,7 @@ fn pod_with_the_name_of_a_node_is_not_renamed() {
 
 #[test]
 fn node_name_applies_only_in_its_own_cluster() {
-    let mut world = workers(2, 0);
+    let mut world = worker_world(2, 0);
     start_rollout(&mut world, "w", CONTRACT);
     let before = decide(&world);
     let names = &mut world.display_names;
@@ -101,7 +101,7 @@ fn node_name_applies_only_in_its_own_cluster() {
 
 #[test]
 fn previews_and_refusals_use_display_names() {
-    let running = with_names(workers(1, 0));
+    let running = with_names(worker_world(1, 0));
     let mut world = running.clone();
     start_rollout(&mut world, "w", CONTRACT);
     let plan = preview(&world, None, &PreviewOptions::default());
@@ -110,7 +110,7 @@ fn previews_and_refusals_use_display_names() {
     assert!(action_ids.any(|id| id == "c/w/w-1/drain"), "{plan}");
     assert!(format_lines(&first.why).contains("c/w/node0: "), "{plan}");
 
-    pool(&mut world, "c", "w").min_cpu = 32;
+    pool_mut(&mut world, "c", "w").min_cpu = 32;
     let expected =
         "replacing node0 would shrink the pool: no matching machine is free, and host0 has 16 CPUs";
     let plan = preview(&world, None, &PreviewOptions::default());

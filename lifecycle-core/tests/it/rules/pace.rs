@@ -5,20 +5,26 @@ use lifecycle_core::{
 };
 
 use super::{
-    action_times_s, blocked, control_plane, creates, ids, is_drain, start_rollout, workers,
+    action_times_s, all_action_ids, control_plane_world, is_allocation, is_blocked_by_rule,
+    is_drain, start_rollout, worker_world,
 };
-use crate::common::scopes::{CONTRACT, EXPAND, creating};
-use crate::common::trace::{down, drains, first, member, node_of, place, run};
-use crate::common::{T0, add_running, machine_for, pool, world};
+use crate::common::scopes::{CONTRACT, EXPAND, cluster_creation};
+use crate::common::trace::{
+    add_etcd_member, add_unjoined_node, first_step, mark_not_ready, node_mut, run_trace,
+    set_drain_state,
+};
+use crate::common::{T0, add_running_cluster, machine_mut, pool_mut, world_with_spares};
 
 /// Returns whether the decision has an action whose ID ends with `ending`.
 fn has_action(w: World, ending: &str) -> bool {
-    ids(&first(w)).iter().any(|id| id.ends_with(ending))
+    all_action_ids(&first_step(w))
+        .iter()
+        .any(|id| id.ends_with(ending))
 }
 
 #[test]
 fn cancelled_drain_delays_the_next_by_ten_minutes() {
-    for (id, mut w) in [("cp", control_plane(3, 1)), ("w", workers(3, 1))] {
+    for (id, mut w) in [("cp", control_plane_world(3, 1)), ("w", worker_world(3, 1))] {
         start_rollout(&mut w, id, CONTRACT);
         for (ms, starts) in [(599_999, false), (600_000, true)] {
             w.memory
@@ -26,7 +32,7 @@ fn cancelled_drain_delays_the_next_by_ten_minutes() {
                 .entry(format!("c/{id}"))
                 .or_default()
                 .last_cancel_ms = Some(T0 - ms);
-            let taken = first(w.clone());
+            let taken = first_step(w.clone());
             assert_eq!(
                 taken.decision.actions.iter().any(is_drain),
                 starts,
@@ -43,10 +49,10 @@ fn cancelled_drain_delays_the_next_by_ten_minutes() {
 #[test]
 fn a_node_has_joined_once_it_was_ready_for_a_minute() {
     for (ms, joined) in [(59_999, false), (60_000, true)] {
-        let mut w = workers(3, 1);
-        pool(&mut w, "c", "w").size = 4;
-        place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deployed);
-        let n = node_of(&mut w, "c", "w-4");
+        let mut w = worker_world(3, 1);
+        pool_mut(&mut w, "c", "w").size = 4;
+        add_unjoined_node(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deployed);
+        let n = node_mut(&mut w, "c", "w-4");
         (n.ready, n.ready_since_ms) = (Tri::True, Some(T0 - ms));
         assert_eq!(has_action(w, "w-4/record_joined_ms"), joined, "{ms} ms");
     }
@@ -55,12 +61,12 @@ fn a_node_has_joined_once_it_was_ready_for_a_minute() {
         (false, Tri::Unknown, false),
         (false, Tri::True, true),
     ] {
-        let mut w = control_plane(3, 1);
-        pool(&mut w, "c", "cp").size = 5;
-        place(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
-        let n = node_of(&mut w, "c", "cp-4");
+        let mut w = control_plane_world(3, 1);
+        pool_mut(&mut w, "c", "cp").size = 5;
+        add_unjoined_node(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
+        let n = node_mut(&mut w, "c", "cp-4");
         (n.ready, n.ready_since_ms) = (Tri::True, Some(T0 - 100_000));
-        member(&mut w, "c", "cp-4", learner, healthy);
+        add_etcd_member(&mut w, "c", "cp-4", learner, healthy);
         assert_eq!(
             has_action(w, "cp-4/record_joined_ms"),
             joined,
@@ -71,15 +77,15 @@ fn a_node_has_joined_once_it_was_ready_for_a_minute() {
 
 #[test]
 fn following_the_blocked_drain_hint_releases_the_machine() {
-    let mut w = workers(3, 1);
+    let mut w = worker_world(3, 1);
     start_rollout(&mut w, "w", CONTRACT);
-    drains(&mut w, "c", "w-1", DrainState::Blocked);
-    node_of(&mut w, "c", "w-1").drain.started_ms = Some(T0 - 900_000);
-    let text = first(w.clone()).decision.to_string();
+    set_drain_state(&mut w, "c", "w-1", DrainState::Blocked);
+    node_mut(&mut w, "c", "w-1").drain.started_ms = Some(T0 - 900_000);
+    let text = first_step(w.clone()).decision.to_string();
     assert!(text.contains("set `on_drain_deadline: force`"), "{text}");
-    assert!(!ids(&first(w.clone())).contains(&"c/w/w-1/release"));
-    pool(&mut w, "c", "w").on_drain_deadline = serde_json::from_str(r#""force""#).unwrap();
-    assert!(ids(&first(w)).contains(&"c/w/w-1/release"));
+    assert!(!all_action_ids(&first_step(w.clone())).contains(&"c/w/w-1/release"));
+    pool_mut(&mut w, "c", "w").on_drain_deadline = serde_json::from_str(r#""force""#).unwrap();
+    assert!(all_action_ids(&first_step(w)).contains(&"c/w/w-1/release"));
 }
 
 #[test]
@@ -89,21 +95,21 @@ fn drain_times_out_unless_the_pool_is_set_to_wait() {
         (OnDrainDeadline::Force, 900, true),
         (OnDrainDeadline::Wait, 9000, false),
     ] {
-        let mut w = workers(3, 1);
+        let mut w = worker_world(3, 1);
         start_rollout(&mut w, "w", CONTRACT);
-        pool(&mut w, "c", "w").on_drain_deadline = policy;
-        drains(&mut w, "c", "w-1", DrainState::Running);
-        let n = node_of(&mut w, "c", "w-1");
+        pool_mut(&mut w, "c", "w").on_drain_deadline = policy;
+        set_drain_state(&mut w, "c", "w-1", DrainState::Running);
+        let n = node_mut(&mut w, "c", "w-1");
         n.drain.started_ms = Some(T0 - s * 1000);
         n.drain.blocker = Some("pdb shop/web".into());
-        let taken = first(w);
+        let taken = first_step(w);
         assert_eq!(
-            ids(&taken).contains(&"c/w/w-1/release"),
+            all_action_ids(&taken).contains(&"c/w/w-1/release"),
             ends,
             "{policy:?} after {s} s"
         );
         let waits = policy == OnDrainDeadline::Wait;
-        assert_eq!(blocked(&taken, "W-a"), waits);
+        assert_eq!(is_blocked_by_rule(&taken, "W-a"), waits);
         assert_eq!(
             taken.decision.status.clusters["c"].has(ConditionCode::DrainBlocked),
             waits
@@ -114,15 +120,15 @@ fn drain_times_out_unless_the_pool_is_set_to_wait() {
 #[test]
 fn unhealthy_node_has_a_one_minute_drain() {
     for (s, ends) in [(59, false), (60, true)] {
-        let mut w = workers(5, 1);
-        down(&mut w, "c", "w-1", 2000);
+        let mut w = worker_world(5, 1);
+        mark_not_ready(&mut w, "c", "w-1", 2000);
         w.memory
             .nodes
             .entry("c/w-1".into())
             .or_default()
             .power_cycle_ms = Some(T0 - 1_200_000);
-        drains(&mut w, "c", "w-1", DrainState::Running);
-        node_of(&mut w, "c", "w-1").drain.started_ms = Some(T0 - s * 1000);
+        set_drain_state(&mut w, "c", "w-1", DrainState::Running);
+        node_mut(&mut w, "c", "w-1").drain.started_ms = Some(T0 - s * 1000);
         assert_eq!(has_action(w, "w-1/release"), ends, "after {s} s");
     }
 }
@@ -134,14 +140,14 @@ fn drains_carry_their_deadline() {
             Verb::Drain { deadline_ms, .. } => Some((deadline_ms - T0) / 1000),
             _ => None,
         };
-        first(w).decision.actions.iter().find_map(of)
+        first_step(w).decision.actions.iter().find_map(of)
     };
-    let mut w = workers(3, 1);
+    let mut w = worker_world(3, 1);
     start_rollout(&mut w, "w", CONTRACT);
-    pool(&mut w, "c", "w").drain_deadline_s = 777;
+    pool_mut(&mut w, "c", "w").drain_deadline_s = 777;
     assert_eq!(deadline(w), Some(777));
-    let mut w = workers(5, 1);
-    down(&mut w, "c", "w-1", 2000);
+    let mut w = worker_world(5, 1);
+    mark_not_ready(&mut w, "c", "w-1", 2000);
     w.memory
         .nodes
         .entry("c/w-1".into())
@@ -156,17 +162,17 @@ fn concurrent_pool_rollouts_are_limited_and_ordered_by_name() {
         (1, vec!["c/a/a-1/drain"]),
         (2, vec!["c/a/a-1/drain", "c/b/b-1/drain"]),
     ] {
-        let mut w = world(0);
+        let mut w = world_with_spares(0);
         let spec = ClusterSpec::new("c");
         let spec = ["b", "a", "d"]
             .iter()
             .fold(spec, |c, id| c.worker(PoolSpec::worker(*id, 2)));
-        add_running(&mut w, spec);
+        add_running_cluster(&mut w, spec);
         for id in ["a", "b", "d"] {
             start_rollout(&mut w, id, CONTRACT);
         }
         w.policy.max_pools_rolling = most;
-        let drains: Vec<_> = ids(&first(w))
+        let drains: Vec<_> = all_action_ids(&first_step(w))
             .into_iter()
             .filter(|i| i.ends_with("drain"))
             .map(ToOwned::to_owned)
@@ -178,28 +184,28 @@ fn concurrent_pool_rollouts_are_limited_and_ordered_by_name() {
 #[test]
 fn repave_interval_separates_replacements() {
     for (ms, starts) in [(3_599_999, false), (3_600_000, true)] {
-        let mut w = workers(3, 1);
+        let mut w = worker_world(3, 1);
         start_rollout(&mut w, "w", EXPAND);
-        pool(&mut w, "c", "w").node_repave_interval_s = 3600;
-        node_of(&mut w, "c", "w-2").joined_ms = Some(T0 - ms);
-        let taken = first(w);
-        assert_eq!(taken.decision.actions.iter().any(creates), starts);
+        pool_mut(&mut w, "c", "w").node_repave_interval_s = 3600;
+        node_mut(&mut w, "c", "w-2").joined_ms = Some(T0 - ms);
+        let taken = first_step(w);
+        assert_eq!(taken.decision.actions.iter().any(is_allocation), starts);
         assert!(starts || taken.decision.next_wakeup_ms == Some(T0 + 1));
     }
 }
 
 #[test]
 fn concurrent_deployments_are_limited() {
-    let mut w = workers(6, 6);
-    pool(&mut w, "c", "w").size = 12;
-    place(&mut w, "c", "w", "w-7", "f1", MachineStatus::Deploying);
+    let mut w = worker_world(6, 6);
+    pool_mut(&mut w, "c", "w").size = 12;
+    add_unjoined_node(&mut w, "c", "w", "w-7", "f1", MachineStatus::Deploying);
     w.policy.max_concurrent_deploys = 3;
     assert_eq!(
-        first(w)
+        first_step(w)
             .decision
             .actions
             .iter()
-            .filter(|a| creates(a))
+            .filter(|a| is_allocation(a))
             .count(),
         2
     );
@@ -207,7 +213,7 @@ fn concurrent_deployments_are_limited() {
 
 #[test]
 fn concurrent_provisioning_is_limited_and_in_request_order() {
-    let mut w = creating(1, 0, 3).world;
+    let mut w = cluster_creation(1, 0, 3).world;
     for (id, asked) in [("a", T0 + 2), ("b", T0 + 1), ("d", T0 + 1)] {
         let c = ClusterSpec::new(id)
             .requested_ms(asked)
@@ -215,20 +221,23 @@ fn concurrent_provisioning_is_limited_and_in_request_order() {
         w.desired.clusters.push(c);
     }
     w.policy.max_concurrent_provisions = 2;
-    let taken = first(w);
-    assert_eq!(ids(&taken), ["c/cp/cp-1/allocate", "b/cp/cp-1/allocate"]);
+    let taken = first_step(w);
+    assert_eq!(
+        all_action_ids(&taken),
+        ["c/cp/cp-1/allocate", "b/cp/cp-1/allocate"]
+    );
     let state = |id: &str| taken.decision.status.clusters[id].state;
     assert_eq!((state("d"), state("a")), (State::Pending, State::Pending));
 }
 
 /// A Provisioning cluster whose workers failed `failures` times, most recently `ago_s` seconds ago.
-fn failing(failures: u32, ago_s: i64) -> World {
-    let mut w = creating(1, 1, 1).world;
+fn world_with_failed_workers(failures: u32, ago_s: i64) -> World {
+    let mut w = cluster_creation(1, 1, 1).world;
     w.observed
         .machines
         .push(lifecycle_core::Machine::ready("m", "z1", 16, 65_536, 500));
-    place(&mut w, "c", "cp", "cp-1", "m", MachineStatus::Deployed);
-    let n = node_of(&mut w, "c", "cp-1");
+    add_unjoined_node(&mut w, "c", "cp", "cp-1", "m", MachineStatus::Deployed);
+    let n = node_mut(&mut w, "c", "cp-1");
     (n.revision, n.joined_ms, n.ready, n.ready_since_ms) =
         (Some("r1".into()), Some(T0), Tri::True, Some(T0));
     w.observed
@@ -238,7 +247,7 @@ fn failing(failures: u32, ago_s: i64) -> World {
         .initialized = true;
     let view = w.observed.etcd.entry("c".into()).or_default();
     (view.as_of_ms, view.reachable) = (T0, true);
-    member(&mut w, "c", "cp-1", false, Tri::True);
+    add_etcd_member(&mut w, "c", "cp-1", false, Tri::True);
     w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
         revision: "r1".into(),
         started_ms: T0 - 90_000_000,
@@ -261,25 +270,29 @@ fn a_failing_revision_is_tried_again_after_five_minutes_then_ten_up_to_an_hour()
         (60, 3600),
     ] {
         assert!(
-            !first(failing(failures, s - 1))
+            !first_step(world_with_failed_workers(failures, s - 1))
                 .decision
                 .actions
                 .iter()
-                .any(creates),
+                .any(is_allocation),
             "{failures} failures, {} s",
             s - 1
         );
         assert!(
-            first(failing(failures, s))
+            first_step(world_with_failed_workers(failures, s))
                 .decision
                 .actions
                 .iter()
-                .any(creates),
+                .any(is_allocation),
             "{failures} failures, {s} s"
         );
     }
     assert!(
-        first(failing(1, 0)).decision.actions.iter().any(creates),
+        first_step(world_with_failed_workers(1, 0))
+            .decision
+            .actions
+            .iter()
+            .any(is_allocation),
         "one failure is none"
     );
 }
@@ -288,16 +301,16 @@ fn a_failing_revision_is_tried_again_after_five_minutes_then_ten_up_to_an_hour()
 fn stalled_rollout_is_suspended_after_three_replacement_durations() {
     // 3 × (30 + 1800 + 300 + 180 + 600 + 30 + 180) s.
     for (s, frozen) in [(9359, false), (9360, true)] {
-        let mut w = workers(3, 2);
+        let mut w = worker_world(3, 2);
         start_rollout(&mut w, "w", CONTRACT);
-        drains(&mut w, "c", "w-1", DrainState::Running);
+        set_drain_state(&mut w, "c", "w-1", DrainState::Running);
         w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
             revision: "r2".into(),
             started_ms: T0 - s * 1000,
             last_progress_ms: T0 - s * 1000,
             ..RolloutMemory::default()
         });
-        let memory = first(w).decision.memory;
+        let memory = first_step(w).decision.memory;
         let rollout = memory.pools["c/w"].rollout.as_ref().unwrap();
         assert_eq!(rollout.frozen_ms.is_some(), frozen, "after {s} s");
     }
@@ -306,10 +319,10 @@ fn stalled_rollout_is_suspended_after_three_replacement_durations() {
 #[test]
 fn unknown_etcd_cancels_drain_after_five_minutes_unless_detached() {
     for (s, detached, cancelled) in [(299, false, false), (300, false, true), (300, true, false)] {
-        let mut w = control_plane(3, 1);
+        let mut w = control_plane_world(3, 1);
         start_rollout(&mut w, "cp", CONTRACT);
-        drains(&mut w, "c", "cp-1", DrainState::Done);
-        let n = node_of(&mut w, "c", "cp-1");
+        set_drain_state(&mut w, "c", "cp-1", DrainState::Done);
+        let n = node_mut(&mut w, "c", "cp-1");
         n.drain.started_ms = Some(T0 - s * 1000);
         n.endpoint_attached = Some(!detached);
         w.observed.etcd.get_mut("c").unwrap().reachable = false;
@@ -324,10 +337,10 @@ fn unknown_etcd_cancels_drain_after_five_minutes_unless_detached() {
 #[test]
 fn without_an_endpoint_a_drained_node_may_have_left_etcd_already() {
     for (state, cancelled) in [(DrainState::Running, true), (DrainState::Done, false)] {
-        let mut w = control_plane(3, 1);
+        let mut w = control_plane_world(3, 1);
         start_rollout(&mut w, "cp", CONTRACT);
-        drains(&mut w, "c", "cp-1", state);
-        node_of(&mut w, "c", "cp-1").drain.started_ms = Some(T0 - 400_000);
+        set_drain_state(&mut w, "c", "cp-1", state);
+        node_mut(&mut w, "c", "cp-1").drain.started_ms = Some(T0 - 400_000);
         w.observed.etcd.get_mut("c").unwrap().reachable = false;
         assert_eq!(has_action(w, "cp-1/cancel_drain"), cancelled, "{state:?}");
     }
@@ -336,8 +349,8 @@ fn without_an_endpoint_a_drained_node_may_have_left_etcd_already() {
 #[test]
 fn dead_member_without_a_node_is_removed_after_five_minutes() {
     for (ms, goes) in [(299_999, false), (300_000, true)] {
-        let mut w = control_plane(3, 0);
-        member(&mut w, "c", "cp-9", false, Tri::False);
+        let mut w = control_plane_world(3, 0);
+        add_etcd_member(&mut w, "c", "cp-9", false, Tri::False);
         let ghosts = &mut w.memory.clusters.entry("c".into()).or_default().ghosts;
         ghosts.insert("e-cp-9".into(), T0 - ms);
         assert_eq!(has_action(w, "remove_etcd_member"), goes, "{ms} ms");
@@ -347,8 +360,8 @@ fn dead_member_without_a_node_is_removed_after_five_minutes() {
 #[test]
 fn allocation_without_a_node_is_released_after_two_minutes() {
     for (ms, goes) in [(119_999, false), (120_000, true)] {
-        let mut w = workers(3, 1);
-        let m = machine_for(&mut w, "f1");
+        let mut w = worker_world(3, 1);
+        let m = machine_mut(&mut w, "f1");
         m.status = MachineStatus::Allocated;
         m.owner = Some(lifecycle_core::Owner {
             cluster: "c".into(),
@@ -369,14 +382,14 @@ fn creation_fails_after_its_step_deadlines() {
     use MachineStatus::{Allocated, Deployed, Deploying};
     for (status, s) in [(Allocated, 120), (Deploying, 2220), (Deployed, 4320)] {
         for (ago_s, failed) in [(s - 1, false), (s, true)] {
-            let mut w = workers(3, 1);
-            pool(&mut w, "c", "w").size = 4;
-            place(&mut w, "c", "w", "w-4", "f1", status);
-            let n = node_of(&mut w, "c", "w-4");
+            let mut w = worker_world(3, 1);
+            pool_mut(&mut w, "c", "w").size = 4;
+            add_unjoined_node(&mut w, "c", "w", "w-4", "f1", status);
+            let n = node_mut(&mut w, "c", "w-4");
             (n.created_ms, n.revision) = (T0 - ago_s * 1000, Some("r1".into()));
-            let taken = first(w);
+            let taken = first_step(w);
             assert_eq!(
-                ids(&taken).contains(&"c/w/w-4/release"),
+                all_action_ids(&taken).contains(&"c/w/w-4/release"),
                 failed,
                 "{status:?} for {ago_s} s"
             );
@@ -394,11 +407,11 @@ fn creation_fails_after_its_step_deadlines() {
 #[test]
 fn etcd_view_is_fresh_for_two_minutes() {
     for (ms, acts) in [(120_000, true), (120_001, false)] {
-        let mut w = control_plane(3, 1);
+        let mut w = control_plane_world(3, 1);
         start_rollout(&mut w, "cp", EXPAND);
         w.observed.etcd.get_mut("c").unwrap().as_of_ms = T0 - ms;
         assert_eq!(
-            first(w).decision.actions.iter().any(creates),
+            first_step(w).decision.actions.iter().any(is_allocation),
             acts,
             "{ms} ms"
         );
@@ -407,7 +420,8 @@ fn etcd_view_is_fresh_for_two_minutes() {
 
 #[test]
 fn mass_failure_is_over_a_third_of_nodes_or_a_whole_zone() {
-    let stops = |w: World| first(w).decision.status.clusters["c"].has(ConditionCode::MassFailure);
+    let stops =
+        |w: World| first_step(w).decision.status.clusters["c"].has(ConditionCode::MassFailure);
     for (n, failed, stopped) in [
         (9, 3, false),
         (8, 3, true),
@@ -415,16 +429,16 @@ fn mass_failure_is_over_a_third_of_nodes_or_a_whole_zone() {
         (3, 3, true),
         (2, 2, false),
     ] {
-        let mut w = workers(n, 0);
+        let mut w = worker_world(n, 0);
         for k in 1..=failed {
-            down(&mut w, "c", &format!("w-{k}"), 10);
+            mark_not_ready(&mut w, "c", &format!("w-{k}"), 10);
         }
         assert_eq!(stops(w), stopped, "{failed} of {n}");
     }
     for (per_zone, stopped) in [(2, false), (3, true)] {
-        let mut w = world(0);
+        let mut w = world_with_spares(0);
         let pools = PoolSpec::worker("w", 5 * per_zone).azs(["z1", "z2", "z3", "z4", "z5"]);
-        add_running(&mut w, ClusterSpec::new("c").worker(pools));
+        add_running_cluster(&mut w, ClusterSpec::new("c").worker(pools));
         let of_zone: Vec<String> = w
             .observed
             .nodes
@@ -433,7 +447,7 @@ fn mass_failure_is_over_a_third_of_nodes_or_a_whole_zone() {
             .map(|n| n.id.clone())
             .collect();
         for id in of_zone {
-            down(&mut w, "c", &id, 10);
+            mark_not_ready(&mut w, "c", &id, 10);
         }
         assert_eq!(stops(w), stopped, "a zone of {per_zone}");
     }
@@ -441,18 +455,18 @@ fn mass_failure_is_over_a_third_of_nodes_or_a_whole_zone() {
 
 #[test]
 fn mass_failure_ends_after_two_healthy_observations_or_operator_resume() {
-    let mut w = workers(6, 0);
+    let mut w = worker_world(6, 0);
     for k in 1..=3 {
-        down(&mut w, "c", &format!("w-{k}"), 10);
+        mark_not_ready(&mut w, "c", &format!("w-{k}"), 10);
     }
     let mut resumed = w.clone();
     let stops = |w: &mut World| {
-        let d = first(w.clone()).decision;
+        let d = first_step(w.clone()).decision;
         w.memory = d.memory;
         d.status.clusters["c"].has(ConditionCode::MassFailure)
     };
     assert!(stops(&mut w));
-    node_of(&mut w, "c", "w-1").ready = Tri::True;
+    node_mut(&mut w, "c", "w-1").ready = Tri::True;
     // The same observation does not count twice.
     for (as_of_ms, stopped) in [(1, true), (1, true), (2, false)] {
         w.observed.as_of_ms = T0 + as_of_ms;
@@ -466,7 +480,7 @@ fn mass_failure_ends_after_two_healthy_observations_or_operator_resume() {
 #[test]
 fn overdue_pending_action_is_reported() {
     for (ms, told) in [(299_999, false), (300_000, true)] {
-        let mut w = workers(3, 0);
+        let mut w = worker_world(3, 0);
         let verb = Verb::Release {
             system_id: "c-w-1".into(),
             erase: lifecycle_core::Erase::None,
@@ -478,27 +492,35 @@ fn overdue_pending_action_is_reported() {
         });
         let stuck =
             |a: &Action| matches!(&a.verb, Verb::Notify { code, .. } if code == "PendingStuck");
-        assert_eq!(first(w).decision.actions.iter().any(stuck), told, "{ms} ms");
+        assert_eq!(
+            first_step(w).decision.actions.iter().any(stuck),
+            told,
+            "{ms} ms"
+        );
     }
 }
 
 #[test]
 fn clock_high_water_mark_rises_at_most_a_day_and_resets_if_ahead() {
-    const DAY: i64 = 86_400_000;
+    const DAY_MS: i64 = 86_400_000;
     for (mark, hwm, says) in [
-        (T0 + DAY + 1, T0, Some(DiagnosticCode::ClockHwmReset)),
-        (T0 + DAY, T0 + DAY, Some(DiagnosticCode::ClockWentBackwards)),
-        (T0 - 1, T0, None),
-        (T0 - DAY, T0, None),
+        (T0 + DAY_MS + 1, T0, Some(DiagnosticCode::ClockHwmReset)),
         (
-            T0 - DAY - 1,
+            T0 + DAY_MS,
+            T0 + DAY_MS,
+            Some(DiagnosticCode::ClockWentBackwards),
+        ),
+        (T0 - 1, T0, None),
+        (T0 - DAY_MS, T0, None),
+        (
+            T0 - DAY_MS - 1,
             T0 - 1,
             Some(DiagnosticCode::ClockJumpedForward),
         ),
     ] {
-        let mut w = workers(1, 0);
+        let mut w = worker_world(1, 0);
         w.memory.clock_hwm_ms = Some(mark);
-        let d = first(w).decision;
+        let d = first_step(w).decision;
         assert_eq!(d.memory.clock_hwm_ms, Some(hwm), "mark {}", mark - T0);
         assert_eq!(d.diagnostics.first().map(|d| d.code), says);
     }
@@ -506,11 +528,11 @@ fn clock_high_water_mark_rises_at_most_a_day_and_resets_if_ahead() {
 
 #[test]
 fn rollout_replaces_three_workers_one_at_a_time() {
-    let mut w = workers(3, 3);
+    let mut w = worker_world(3, 3);
     start_rollout(&mut w, "w", EXPAND);
-    let trace = run(w, 200, |_| {});
+    let trace = run_trace(w, 200, |_| {});
     let (given, drained) = (
-        action_times_s(&trace, creates),
+        action_times_s(&trace, is_allocation),
         action_times_s(&trace, is_drain),
     );
     assert_eq!((given.len(), drained.len()), (3, 3));
@@ -525,9 +547,9 @@ fn rollout_replaces_three_workers_one_at_a_time() {
 #[test]
 fn delete_applies_after_provisioning_and_abort_before() {
     for (ms, deleting, aborting) in [(-1, false, true), (0, true, false)] {
-        let mut w = workers(2, 0);
+        let mut w = worker_world(2, 0);
         let at = w.observed.clusters["c"].provisioned_ms.map(|t| t + ms);
-        let state = |w: &World| first(w.clone()).decision.status.clusters["c"].state;
+        let state = |w: &World| first_step(w.clone()).decision.status.clusters["c"].state;
         w.desired.clusters[0].delete_requested_ms = at;
         assert_eq!(state(&w) == State::Deleting, deleting, "delete {ms} ms");
         w.desired.clusters[0].delete_requested_ms = None;

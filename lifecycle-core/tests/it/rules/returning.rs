@@ -1,20 +1,23 @@
 //! Machines that are being released, machines that cannot be released, and etcd whose state is not reported.
 use lifecycle_core::{ConditionCode, Etcd, MachineStatus, OnNoSpare, World};
 
-use super::{blocked, control_plane, creates, ids, is_drain, start_rollout, workers};
+use super::{
+    all_action_ids, control_plane_world, is_allocation, is_blocked_by_rule, is_drain,
+    start_rollout, worker_world,
+};
 use crate::common::scopes::{CONTRACT, EXPAND};
-use crate::common::trace::{drains, first, node_of, place};
-use crate::common::{T0, machine_for, pool};
+use crate::common::trace::{add_unjoined_node, first_step, node_mut, set_drain_state};
+use crate::common::{T0, machine_mut, pool_mut};
 
 /// A released worker machine that has had this status for the given number of seconds.
 fn with_releasing_machine(status: MachineStatus, seconds: i64) -> World {
-    let mut w = workers(3, 1);
-    pool(&mut w, "c", "w").strategy = CONTRACT;
-    let n = node_of(&mut w, "c", "w-1");
+    let mut w = worker_world(3, 1);
+    pool_mut(&mut w, "c", "w").strategy = CONTRACT;
+    let n = node_mut(&mut w, "c", "w-1");
     n.object = false;
-    let m = machine_for(&mut w, "c-w-1");
+    let m = machine_mut(&mut w, "c-w-1");
     (m.status, m.status_since_ms) = (status, Some(T0 - seconds * 1000));
-    pool(&mut w, "c", "w").size = 2;
+    pool_mut(&mut w, "c", "w").size = 2;
     w
 }
 
@@ -24,7 +27,7 @@ fn a_failed_release_is_tried_again_after_1_2_4_and_at_most_60_minutes() {
     for (tries, s) in (0..).zip(waits) {
         for (ms, again) in [(s * 1000 - 1, false), (s * 1000, true)] {
             let mut w = with_releasing_machine(MachineStatus::FailedReleasing, 100_000);
-            machine_for(&mut w, "c-w-1").status_since_ms = Some(T0 - ms);
+            machine_mut(&mut w, "c-w-1").status_since_ms = Some(T0 - ms);
             if tries > 0 {
                 let mem = w.memory.machines.entry("c-w-1".into()).or_default();
                 (mem.tries, mem.tried_ms) = (tries, Some(T0 - ms));
@@ -32,10 +35,10 @@ fn a_failed_release_is_tried_again_after_1_2_4_and_at_most_60_minutes() {
             for deleting in [false, true] {
                 let asked = deleting.then_some(T0);
                 w.desired.clusters[0].delete_requested_ms = asked;
-                let taken = first(w.clone());
+                let taken = first_step(w.clone());
                 let id = "c/w/w-1/release";
                 assert_eq!(
-                    ids(&taken).contains(&id),
+                    all_action_ids(&taken).contains(&id),
                     again,
                     "{tries} tries, {ms} ms ago"
                 );
@@ -58,10 +61,10 @@ fn overdue_release_is_stuck_and_no_longer_counts_as_held() {
         (FailedDiskErasing, 0, true),
     ] {
         let mut w = with_releasing_machine(status, s);
-        pool(&mut w, "c", "w").size = 3;
-        pool(&mut w, "c", "w").strategy = EXPAND;
+        pool_mut(&mut w, "c", "w").size = 3;
+        pool_mut(&mut w, "c", "w").strategy = EXPAND;
         // Another node is also lost. The pool holds two machines plus the releasing machine, and its limit is four.
-        let taken = first(w);
+        let taken = first_step(w);
         assert_eq!(
             taken.decision.status.clusters["c"].has(ConditionCode::ReturnStuck),
             stuck,
@@ -76,9 +79,9 @@ fn overdue_release_is_stuck_and_no_longer_counts_as_held() {
 
 #[test]
 fn a_locked_machine_is_never_released() {
-    let mut w = workers(3, 1);
-    pool(&mut w, "c", "w").size = 4;
-    place(
+    let mut w = worker_world(3, 1);
+    pool_mut(&mut w, "c", "w").size = 4;
+    add_unjoined_node(
         &mut w,
         "c",
         "w",
@@ -86,48 +89,53 @@ fn a_locked_machine_is_never_released() {
         "f1",
         MachineStatus::FailedDeployment,
     );
-    machine_for(&mut w, "f1").locked = true;
-    let taken = first(w);
+    machine_mut(&mut w, "f1").locked = true;
+    let taken = first_step(w);
     assert!(
-        !ids(&taken).iter().any(|id| id.ends_with("release")),
+        !all_action_ids(&taken)
+            .iter()
+            .any(|id| id.ends_with("release")),
         "{:?}",
-        ids(&taken)
+        all_action_ids(&taken)
     );
     assert!(taken.decision.status.clusters["c"].has(ConditionCode::MachineLocked));
     // A deletion does not release a locked machine either.
-    let mut w = workers(2, 0);
-    machine_for(&mut w, "c-w-1").locked = true;
+    let mut w = worker_world(2, 0);
+    machine_mut(&mut w, "c-w-1").locked = true;
     w.desired.clusters[0].delete_requested_ms = Some(T0);
-    assert_eq!(ids(&first(w)), ["c/w/w-2/release"]);
+    assert_eq!(all_action_ids(&first_step(w)), ["c/w/w-2/release"]);
 }
 
 #[test]
 fn locked_machine_is_polled_with_exponential_back_off() {
-    let mut w = workers(2, 0);
-    machine_for(&mut w, "c-w-1").locked = true;
+    let mut w = worker_world(2, 0);
+    machine_mut(&mut w, "c-w-1").locked = true;
     w.desired.clusters[0].delete_requested_ms = Some(T0 - 900_000);
     // The other machine is already released, so there is no other wake-up.
     w.observed.machines.retain(|m| m.system_id != "c-w-2");
     w.observed.nodes.retain(|n| n.id != "w-2");
     let mut asked = Vec::new();
     for _ in 0..9 {
-        let taken = first(w.clone());
-        assert!(ids(&taken).is_empty(), "never while it is locked");
-        assert!(blocked(&taken, "3.4"));
+        let taken = first_step(w.clone());
+        assert!(
+            all_action_ids(&taken).is_empty(),
+            "never while it is locked"
+        );
+        assert!(is_blocked_by_rule(&taken, "3.4"));
         let at = taken.decision.next_wakeup_ms.unwrap();
         asked.push((at - w.now_ms) / 60_000);
         // An intermediate decision does not restart the timer.
         (w.memory, w.now_ms) = (taken.decision.memory, w.now_ms + 10_000);
-        let between = first(w.clone()).decision;
+        let between = first_step(w.clone()).decision;
         assert_eq!(between.next_wakeup_ms, Some(at));
         (w.memory, w.now_ms) = (between.memory, at);
         w.observed.as_of_ms = at;
     }
     assert_eq!(asked, [1, 2, 4, 8, 16, 32, 60, 60, 60]);
-    machine_for(&mut w, "c-w-1").locked = false;
-    let taken = first(w);
+    machine_mut(&mut w, "c-w-1").locked = false;
+    let taken = first_step(w);
     assert_eq!(
-        ids(&taken),
+        all_action_ids(&taken),
         ["c/w/w-1/release"],
         "as soon as it is unlocked"
     );
@@ -136,33 +144,33 @@ fn locked_machine_is_polled_with_exponential_back_off() {
 
 #[test]
 fn broken_machine_is_neither_released_nor_awaited() {
-    let mut w = workers(2, 0);
+    let mut w = worker_world(2, 0);
     w.desired.clusters[0].delete_requested_ms = Some(T0);
-    machine_for(&mut w, "c-w-1").status = MachineStatus::Broken;
-    machine_for(&mut w, "c-w-2").status = MachineStatus::Missing;
-    assert_eq!(ids(&first(w)), ["c/-/-/finish_deleted"]);
+    machine_mut(&mut w, "c-w-1").status = MachineStatus::Broken;
+    machine_mut(&mut w, "c-w-2").status = MachineStatus::Missing;
+    assert_eq!(all_action_ids(&first_step(w)), ["c/-/-/finish_deleted"]);
 }
 
 #[test]
 fn unreported_etcd_blocks_node_removal() {
-    let mut w = control_plane(3, 1);
+    let mut w = control_plane_world(3, 1);
     start_rollout(&mut w, "cp", CONTRACT);
     w.desired.clusters[0].etcd = Etcd::Opaque;
     w.observed.etcd.clear();
-    let taken = first(w);
+    let taken = first_step(w);
     assert!(!taken.decision.actions.iter().any(is_drain));
     assert!(taken.decision.status.clusters["c"].has(ConditionCode::EtcdNotObservable));
-    assert!(blocked(&taken, "3.5.0"));
+    assert!(is_blocked_by_rule(&taken, "3.5.0"));
 }
 
 #[test]
 fn external_etcd_allows_removal_while_another_node_is_active() {
-    let mut w = control_plane(3, 1);
+    let mut w = control_plane_world(3, 1);
     start_rollout(&mut w, "cp", CONTRACT);
     w.desired.clusters[0].etcd = Etcd::External;
     w.observed.etcd.clear();
     assert_eq!(
-        first(w.clone())
+        first_step(w.clone())
             .decision
             .actions
             .iter()
@@ -170,28 +178,30 @@ fn external_etcd_allows_removal_while_another_node_is_active() {
             .count(),
         1
     );
-    drains(&mut w, "c", "cp-1", lifecycle_core::DrainState::Done);
+    set_drain_state(&mut w, "c", "cp-1", lifecycle_core::DrainState::Done);
     let release = "c/cp/cp-1/release";
     assert!(
-        ids(&first(w.clone())).contains(&release),
+        all_action_ids(&first_step(w.clone())).contains(&release),
         "there is no member to remove"
     );
     for id in ["cp-2", "cp-3"] {
-        crate::common::trace::down(&mut w, "c", id, 10);
+        crate::common::trace::mark_not_ready(&mut w, "c", id, 10);
     }
     assert!(
-        !ids(&first(w)).iter().any(|id| id.ends_with("release")),
+        !all_action_ids(&first_step(w))
+            .iter()
+            .any(|id| id.ends_with("release")),
         "no other is active"
     );
 }
 
 #[test]
 fn fallback_waits_for_a_releasing_machine() {
-    let mut w = workers(3, 0);
+    let mut w = worker_world(3, 0);
     start_rollout(&mut w, "w", EXPAND);
-    pool(&mut w, "c", "w").on_no_spare = OnNoSpare::FallbackContract;
+    pool_mut(&mut w, "c", "w").on_no_spare = OnNoSpare::FallbackContract;
     assert_eq!(
-        first(w.clone())
+        first_step(w.clone())
             .decision
             .actions
             .iter()
@@ -199,16 +209,16 @@ fn fallback_waits_for_a_releasing_machine() {
             .count(),
         1
     );
-    let m = machine_for(&mut w, "c-w-1");
+    let m = machine_mut(&mut w, "c-w-1");
     (m.status, m.status_since_ms) = (MachineStatus::Releasing, Some(T0 - 1000));
-    let taken = first(w);
+    let taken = first_step(w);
     assert!(
         !taken
             .decision
             .actions
             .iter()
-            .any(|a| is_drain(a) || creates(a)),
+            .any(|a| is_drain(a) || is_allocation(a)),
         "{:?}",
-        ids(&taken)
+        all_action_ids(&taken)
     );
 }

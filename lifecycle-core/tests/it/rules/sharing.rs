@@ -4,23 +4,29 @@ use lifecycle_core::{
     State, Strategy, Subnet, Tri, World,
 };
 
-use super::{blocked, control_plane, creates, ids, start_rollout, workers};
+use super::{
+    all_action_ids, control_plane_world, is_allocation, is_blocked_by_rule, start_rollout,
+    worker_world,
+};
 use crate::common::scopes::EXPAND;
-use crate::common::trace::{TraceStep, add_gateway, down, first, lose, node_of, place, run};
-use crate::common::{T0, add_running, machine_for, pool, world};
+use crate::common::trace::{
+    TraceStep, add_gateway, add_unjoined_node, first_step, mark_not_ready, node_mut,
+    remove_node_and_machine, run_trace,
+};
+use crate::common::{T0, add_running_cluster, machine_mut, pool_mut, world_with_spares};
 
-fn new(id: &str, asked: i64, workers: u32, min_cpu: u32) -> ClusterSpec {
+fn worker_cluster(id: &str, asked: i64, workers: u32, min_cpu: u32) -> ClusterSpec {
     let pool = PoolSpec::worker("w", workers).minimum(min_cpu, 0, 0);
     ClusterSpec::new(id).requested_ms(asked).worker(pool)
 }
 
-fn served(w: World) -> Vec<String> {
-    let taken = first(w);
+fn clusters_with_allocations(w: World) -> Vec<String> {
+    let taken = first_step(w);
     let mut list: Vec<String> = taken
         .decision
         .actions
         .iter()
-        .filter(|a| creates(a))
+        .filter(|a| is_allocation(a))
         .filter_map(|a| a.cluster().map(ToOwned::to_owned))
         .collect();
     list.dedup();
@@ -30,16 +36,16 @@ fn served(w: World) -> Vec<String> {
 #[test]
 fn later_cluster_overtakes_only_with_machines_the_earlier_cannot_use() {
     let world = |later_fits: bool| {
-        let mut w = world(2);
+        let mut w = world_with_spares(2);
         let least = if later_fits { 1 } else { 10 };
-        w.desired.clusters.push(new("a", 1, 3, least));
-        w.desired.clusters.push(new("b", 2, 1, 1));
+        w.desired.clusters.push(worker_cluster("a", 1, 3, least));
+        w.desired.clusters.push(worker_cluster("b", 2, 1, 1));
         if !later_fits {
             w.observed
                 .machines
                 .push(Machine::ready("small", "z1", 4, 65_536, 500));
         }
-        served(w)
+        clusters_with_allocations(w)
     };
     assert!(world(true).is_empty(), "a needs three of the same two");
     assert_eq!(world(false), ["b"], "the small machine fits a not");
@@ -49,49 +55,53 @@ fn later_cluster_overtakes_only_with_machines_the_earlier_cannot_use() {
 fn missing_machines_are_reserved_for_a_started_cluster() {
     // Cluster c is provisioning, and its worker must wait for the control plane. Cluster b and a surge compete for the
     // only machine.
-    let mut w = world(2);
+    let mut w = world_with_spares(2);
     let spec = ClusterSpec::new("c")
         .requested_ms(9)
         .control_plane(PoolSpec::control_plane("cp", 1));
     w.desired
         .clusters
         .push(spec.worker(PoolSpec::worker("w", 1)));
-    place(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Deploying);
-    w.desired.clusters.push(new("b", 1, 1, 1));
-    add_running(&mut w, new("r", 1, 2, 1));
-    pool(&mut w, "r", "w").revision = "r2".into();
-    assert!(served(w.clone()).is_empty(), "f2 is c's");
+    add_unjoined_node(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Deploying);
+    w.desired.clusters.push(worker_cluster("b", 1, 1, 1));
+    add_running_cluster(&mut w, worker_cluster("r", 1, 2, 1));
+    pool_mut(&mut w, "r", "w").revision = "r2".into();
+    assert!(clusters_with_allocations(w.clone()).is_empty(), "f2 is c's");
     w.observed
         .machines
         .push(Machine::ready("f3", "z1", 16, 65_536, 500));
-    assert_eq!(served(w), ["b"], "a new cluster before a surge");
+    assert_eq!(
+        clusters_with_allocations(w),
+        ["b"],
+        "a new cluster before a surge"
+    );
 }
 
 #[test]
 fn refill_may_use_a_reserved_machine() {
-    let mut w = world(2);
+    let mut w = world_with_spares(2);
     w.desired.clusters.push(
         ClusterSpec::new("c")
             .requested_ms(9)
             .control_plane(PoolSpec::control_plane("cp", 3)),
     );
-    place(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Deploying);
-    add_running(&mut w, new("r", 1, 2, 1));
-    lose(&mut w, "r", "w-2");
-    assert_eq!(served(w), ["r"]);
+    add_unjoined_node(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Deploying);
+    add_running_cluster(&mut w, worker_cluster("r", 1, 2, 1));
+    remove_node_and_machine(&mut w, "r", "w-2");
+    assert_eq!(clusters_with_allocations(w), ["r"]);
 }
 
 #[test]
 fn growth_beyond_the_reached_size_is_not_a_refill() {
     // Cluster a grows to three workers. Cluster b, which is newer and has a lower priority, lost its second worker.
     let world = |reached: u32| {
-        let mut w = world(1);
-        add_running(&mut w, new("a", 1, 2, 1));
-        pool(&mut w, "a", "w").size = 3;
+        let mut w = world_with_spares(1);
+        add_running_cluster(&mut w, worker_cluster("a", 1, 2, 1));
+        pool_mut(&mut w, "a", "w").size = 3;
         w.memory.pools.entry("a/w".into()).or_default().reached = Some(reached);
-        add_running(&mut w, new("b", 2, 2, 1));
-        lose(&mut w, "b", "w-2");
-        served(w)
+        add_running_cluster(&mut w, worker_cluster("b", 2, 2, 1));
+        remove_node_and_machine(&mut w, "b", "w-2");
+        clusters_with_allocations(w)
     };
     assert_eq!(world(2), ["b"]);
     assert_eq!(world(3), ["a"]);
@@ -99,7 +109,7 @@ fn growth_beyond_the_reached_size_is_not_a_refill() {
 
 #[test]
 fn reclaim_picks_the_newest_lowest_priority_node_and_skips_provisioning_clusters() {
-    let mut w = control_plane(3, 3);
+    let mut w = control_plane_world(3, 3);
     start_rollout(&mut w, "cp", EXPAND);
     let workers = PoolSpec::worker("w", 2);
     w.desired.clusters[0].workers.push(workers);
@@ -107,21 +117,21 @@ fn reclaim_picks_the_newest_lowest_priority_node_and_skips_provisioning_clusters
         w.observed
             .machines
             .push(Machine::ready(m, "z1", 16, 65_536, 500));
-        crate::common::trace::place_joined(&mut w, "c", "w", &format!("w-{k}"), m);
-        node_of(&mut w, "c", &format!("w-{k}")).revision = Some("r1".into());
+        crate::common::trace::add_joined_node(&mut w, "c", "w", &format!("w-{k}"), m);
+        node_mut(&mut w, "c", &format!("w-{k}")).revision = Some("r1".into());
     }
-    pool(&mut w, "c", "w").revision = "r2".into();
-    pool(&mut w, "c", "w").max_parallel = 2;
+    pool_mut(&mut w, "c", "w").revision = "r2".into();
+    pool_mut(&mut w, "c", "w").max_parallel = 2;
     // Two surges under way, and a new cluster.
-    place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
-    place(&mut w, "c", "w", "w-4", "f2", MachineStatus::Deploying);
-    node_of(&mut w, "c", "w-4").created_ms = T0 - 1000;
-    w.desired.clusters.push(new("n", 1, 1, 1));
-    place(&mut w, "n", "w", "w-1", "f3", MachineStatus::Deploying);
-    let n = node_of(&mut w, "n", "w-1");
+    add_unjoined_node(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
+    add_unjoined_node(&mut w, "c", "w", "w-4", "f2", MachineStatus::Deploying);
+    node_mut(&mut w, "c", "w-4").created_ms = T0 - 1000;
+    w.desired.clusters.push(worker_cluster("n", 1, 1, 1));
+    add_unjoined_node(&mut w, "n", "w", "w-1", "f3", MachineStatus::Deploying);
+    let n = node_mut(&mut w, "n", "w-1");
     (n.created_ms, n.revision) = (T0 - 500, Some("r1".into()));
-    let taken = first(w);
-    let given: Vec<&str> = ids(&taken)
+    let taken = first_step(w);
+    let given: Vec<&str> = all_action_ids(&taken)
         .into_iter()
         .filter(|id| id.ends_with("release"))
         .collect();
@@ -130,44 +140,52 @@ fn reclaim_picks_the_newest_lowest_priority_node_and_skips_provisioning_clusters
 
 #[test]
 fn reclaim_starts_no_drain_if_the_rollout_drains_in_the_same_decision() {
-    let mut w = world(2);
+    let mut w = world_with_spares(2);
     let mut workers = PoolSpec::worker("w", 4);
     (workers.azs, workers.max_parallel) = (vec!["z1".into(), "z2".into()], 2);
-    add_running(&mut w, ClusterSpec::new("c").worker(workers));
+    add_running_cluster(&mut w, ClusterSpec::new("c").worker(workers));
     start_rollout(&mut w, "w", EXPAND);
     for (node, machine) in [("w-5", "f1"), ("w-6", "f2")] {
-        machine_for(&mut w, machine).zone = "z1".into();
-        crate::common::trace::place_joined(&mut w, "c", "w", node, machine);
-        node_of(&mut w, "c", node).revision = Some("r2".into());
+        machine_mut(&mut w, machine).zone = "z1".into();
+        crate::common::trace::add_joined_node(&mut w, "c", "w", node, machine);
+        node_mut(&mut w, "c", node).revision = Some("r2".into());
     }
     // The rollout is replacing the nodes in z2, and may drain one more available node.
-    let draining = node_of(&mut w, "c", "w-4");
+    let draining = node_mut(&mut w, "c", "w-4");
     draining.cordoned = true;
     (draining.drain.by, draining.drain.started_ms) = (DrainBy::Engine, Some(T0 - 60_000));
     // Another cluster's control plane needs a machine from z1.
     let mut control_plane = PoolSpec::control_plane("cp", 3);
     control_plane.azs = vec!["z1".into()];
-    add_running(&mut w, ClusterSpec::new("d").control_plane(control_plane));
-    lose(&mut w, "d", "cp-1");
+    add_running_cluster(&mut w, ClusterSpec::new("d").control_plane(control_plane));
+    remove_node_and_machine(&mut w, "d", "cp-1");
     w.observed.etcd.get_mut("d").unwrap().members.remove(0);
 
-    let taken = first(w);
-    let drains = Vec::from_iter(ids(&taken).into_iter().filter(|id| id.ends_with("/drain")));
+    let taken = first_step(w);
+    let drains = Vec::from_iter(
+        all_action_ids(&taken)
+            .into_iter()
+            .filter(|id| id.ends_with("/drain")),
+    );
     assert_eq!(drains, ["c/w/w-2/drain"]);
 }
 
 #[test]
 fn a_machine_that_does_not_fit_is_not_reclaimed() {
-    let mut w = crate::common::scopes::rolling(3, 2, EXPAND, 1).world;
-    place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
-    pool(&mut w, "c", "cp").min_cpu = 17;
-    assert!(!ids(&first(w)).iter().any(|id| id.ends_with("release")));
+    let mut w = crate::common::scopes::cluster_rollout(3, 2, EXPAND, 1).world;
+    add_unjoined_node(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
+    pool_mut(&mut w, "c", "cp").min_cpu = 17;
+    assert!(
+        !all_action_ids(&first_step(w))
+            .iter()
+            .any(|id| id.ends_with("release"))
+    );
 }
 
 #[test]
 fn a_new_cluster_needs_the_endpoints_address_too() {
     let world = |free_ips: u32| {
-        let mut w = crate::common::scopes::creating(3, 0, 3).world;
+        let mut w = crate::common::scopes::cluster_creation(3, 0, 3).world;
         w.desired.clusters[0].network = NetSpec {
             subnet: Some("s".into()),
             ..NetSpec::default()
@@ -175,7 +193,7 @@ fn a_new_cluster_needs_the_endpoints_address_too() {
         let json = serde_json::json!({"id": "s", "cidr": "10.0.0.0/24", "free_ips": free_ips});
         let s: Subnet = serde_json::from_value(json).unwrap();
         w.observed.subnets = vec![s];
-        served(w)
+        clusters_with_allocations(w)
     };
     assert!(world(3).is_empty());
     assert_eq!(world(4), ["c"]);
@@ -183,15 +201,15 @@ fn a_new_cluster_needs_the_endpoints_address_too() {
 
 #[test]
 fn endpoints_and_labels_are_repaired_in_place() {
-    let mut w = control_plane(3, 0);
-    node_of(&mut w, "c", "cp-1").endpoint_attached = Some(false);
-    pool(&mut w, "c", "cp").inplace_revision = Some("i2".into());
+    let mut w = control_plane_world(3, 0);
+    node_mut(&mut w, "c", "cp-1").endpoint_attached = Some(false);
+    pool_mut(&mut w, "c", "cp").inplace_revision = Some("i2".into());
     for id in ["cp-2", "cp-3"] {
-        node_of(&mut w, "c", id).inplace_revision = Some("i2".into());
+        node_mut(&mut w, "c", id).inplace_revision = Some("i2".into());
     }
-    let verbs: Vec<String> = run(w.clone(), 6, |_| {})
+    let verbs: Vec<String> = run_trace(w.clone(), 6, |_| {})
         .iter()
-        .flat_map(|t| ids(t).into_iter().map(ToOwned::to_owned))
+        .flat_map(|t| all_action_ids(t).into_iter().map(ToOwned::to_owned))
         .filter(|id| id.contains("cp-"))
         .collect();
     assert_eq!(
@@ -199,26 +217,26 @@ fn endpoints_and_labels_are_repaired_in_place() {
         ["c/cp/cp-1/attach_endpoint", "c/cp/cp-1/apply_in_place"]
     );
     w.desired.clusters[0].paused = true;
-    let paused = run(w, 6, |_| {});
-    assert!(
-        !paused
+    let paused = run_trace(w, 6, |_| {});
+    assert!(!paused.iter().any(|t| {
+        all_action_ids(t)
             .iter()
-            .any(|t| ids(t).iter().any(|id| id.ends_with("apply_in_place")))
-    );
+            .any(|id| id.ends_with("apply_in_place"))
+    }));
 }
 
 #[test]
 fn locked_nodes_get_no_surge_node() {
-    let mut w = workers(2, 2);
+    let mut w = worker_world(2, 2);
     start_rollout(&mut w, "w", EXPAND);
     for id in ["w-1", "w-2"] {
-        machine_for(&mut w, &format!("c-{id}")).locked = id == "w-1";
+        machine_mut(&mut w, &format!("c-{id}")).locked = id == "w-1";
     }
-    let trace = run(w, 60, |_| {});
+    let trace = run_trace(w, 60, |_| {});
     let n = trace
         .iter()
         .flat_map(|t| &t.decision.actions)
-        .filter(|a| creates(a))
+        .filter(|a| is_allocation(a))
         .count();
     assert_eq!(n, 1, "for w-2 alone");
 }
@@ -226,15 +244,15 @@ fn locked_nodes_get_no_surge_node() {
 #[test]
 fn percentages_round_surge_up_and_unavailable_down() {
     let drains = |down: u32| {
-        let mut w = workers(5, 0);
-        let p = pool(&mut w, "c", "w");
+        let mut w = worker_world(5, 0);
+        let p = pool_mut(&mut w, "c", "w");
         p.revision = "r2".into();
         p.max_parallel = 5;
         p.strategy = Strategy::Custom {
             max_surge: Pct::Count(0),
             max_unavailable: Pct::Percent(down),
         };
-        first(w)
+        first_step(w)
             .decision
             .actions
             .iter()
@@ -246,47 +264,49 @@ fn percentages_round_surge_up_and_unavailable_down() {
 
 #[test]
 fn a_gateway_is_deleted_after_its_last_cluster() {
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     add_gateway(&mut w, "g", 1);
-    add_running(&mut w, new("c", 1, 1, 1).pcg("g"));
+    add_running_cluster(&mut w, worker_cluster("c", 1, 1, 1).pcg("g"));
     w.desired.pcgs[0].delete_requested_ms = Some(T0);
-    assert!(ids(&first(w.clone())).is_empty(), "I-L5");
+    assert!(all_action_ids(&first_step(w.clone())).is_empty(), "I-L5");
     w.observed.clusters.get_mut("c").unwrap().state = Some("deleted".into());
     assert_eq!(
-        ids(&first(w.clone())),
+        all_action_ids(&first_step(w.clone())),
         ["c/w/w-1/release", "g/cp/cp-1/release"],
         "what is left of a deleted cluster goes as well"
     );
     let left = |m: &mut lifecycle_core::Machine| m.owner.as_ref().is_none_or(|o| o.cluster != "c");
     w.observed.machines.retain_mut(left);
-    assert_eq!(ids(&first(w)), ["g/cp/cp-1/release"]);
+    assert_eq!(all_action_ids(&first_step(w)), ["g/cp/cp-1/release"]);
 }
 
 #[test]
 fn an_unhealthy_gateway_makes_new_clusters_wait() {
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     add_gateway(&mut w, "g", 1);
-    w.desired.clusters.push(new("c", 1, 1, 1).pcg("g"));
-    assert_eq!(served(w.clone()), ["c"]);
-    down(&mut w, "g", "cp-1", 10);
-    node_of(&mut w, "g", "cp-1").ready = Tri::False;
-    let taken = first(w);
-    assert!(!taken.decision.actions.iter().any(creates));
+    w.desired
+        .clusters
+        .push(worker_cluster("c", 1, 1, 1).pcg("g"));
+    assert_eq!(clusters_with_allocations(w.clone()), ["c"]);
+    mark_not_ready(&mut w, "g", "cp-1", 10);
+    node_mut(&mut w, "g", "cp-1").ready = Tri::False;
+    let taken = first_step(w);
+    assert!(!taken.decision.actions.iter().any(is_allocation));
     assert_eq!(taken.decision.status.clusters["c"].state, State::Pending);
 }
 
 #[test]
 fn a_gateway_and_its_cluster_that_are_both_deleted_do_not_wait_for_each_other() {
-    let mut w = world(0);
+    let mut w = world_with_spares(0);
     add_gateway(&mut w, "g", 1);
-    add_running(&mut w, new("c", 1, 1, 1).pcg("g"));
+    add_running_cluster(&mut w, worker_cluster("c", 1, 1, 1).pcg("g"));
     w.desired.pcgs[0].delete_requested_ms = Some(T0);
     // The cluster is not being deleted, so an operator must decide.
-    let stays = first(w.clone());
-    assert!(ids(&stays).is_empty() && blocked(&stays, "E_PCG_IN_USE"));
+    let stays = first_step(w.clone());
+    assert!(all_action_ids(&stays).is_empty() && is_blocked_by_rule(&stays, "E_PCG_IN_USE"));
     w.desired.clusters[0].delete_requested_ms = Some(T0);
     let mut sick = w.clone();
-    let trace = run(w, 200, |_| {});
+    let trace = run_trace(w, 200, |_| {});
     let releases = |cluster: &str| {
         let all = trace.iter().flat_map(TraceStep::actions);
         let of = all.filter(|(_, a)| a.cluster() == Some(cluster) && a.id.ends_with("/release"));
@@ -300,9 +320,9 @@ fn a_gateway_and_its_cluster_that_are_both_deleted_do_not_wait_for_each_other() 
         (State::Deleted, State::Deleted)
     );
     // An unhealthy gateway blocks the deletion. The cluster reports the time until a force delete is allowed.
-    down(&mut sick, "g", "cp-1", 10);
-    let taken = first(sick);
-    assert!(ids(&taken).is_empty() && blocked(&taken, "3.4"));
+    mark_not_ready(&mut sick, "g", "cp-1", 10);
+    let taken = first_step(sick);
+    assert!(all_action_ids(&taken).is_empty() && is_blocked_by_rule(&taken, "3.4"));
     assert!(taken.decision.status.clusters["c"].has(ConditionCode::BlockedByPcg));
     let said = |e: &&lifecycle_core::Explain| e.subject == "c";
     assert_eq!(
@@ -313,8 +333,8 @@ fn a_gateway_and_its_cluster_that_are_both_deleted_do_not_wait_for_each_other() 
 
 /// Returns the explanation and rule for the queued cluster.
 fn queue_explanation(w: World) -> (String, String) {
-    let d = first(w).decision;
-    assert!(!d.actions.iter().any(creates));
+    let d = first_step(w).decision;
+    assert!(!d.actions.iter().any(is_allocation));
     assert!(d.status.clusters["q"].has(ConditionCode::CapacityShort));
     let e = d.explain.iter().find(|e| e.subject == "q").unwrap();
     (e.rule.clone(), e.message.clone())
@@ -331,7 +351,7 @@ fn queued_cluster_explains_its_shortage() {
         w.desired.clusters.push(spec);
     };
     let told = |free: u32, change: fn(&mut ClusterSpec)| {
-        let mut w = world(free);
+        let mut w = world_with_spares(free);
         queued(&mut w, change);
         queue_explanation(w)
     };
@@ -358,7 +378,7 @@ fn queued_cluster_explains_its_shortage() {
         )
     );
     // The address shortage counts the nodes and the endpoint in the affected subnet.
-    let mut w = world(9);
+    let mut w = world_with_spares(9);
     let cidr = "10.10.0.0/24".parse().unwrap();
     w.observed.subnets.push(Subnet {
         id: "s1".into(),
@@ -376,7 +396,7 @@ fn queued_cluster_explains_its_shortage() {
         )
     );
     // Machines held for an earlier cluster are unavailable, and a gateway takes no queue position.
-    let mut w = world(3);
+    let mut w = world_with_spares(3);
     let gateway = PoolSpec::control_plane("gw", 3).resource_pool("elsewhere");
     w.desired.pcgs.push(PcgSpec::new("g", gateway));
     let early = ClusterSpec::new("early").worker(PoolSpec::worker("w", 4));

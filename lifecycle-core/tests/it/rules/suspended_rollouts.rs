@@ -1,14 +1,16 @@
 //! Suspended rollouts and quarantine: the memory of failures, and the actions that remain allowed.
 use lifecycle_core::{MachineStatus, Rollout, RolloutMemory, Verb, World};
 
-use super::{creates, ids, is_drain, start_rollout, workers};
+use super::{all_action_ids, is_allocation, is_drain, start_rollout, worker_world};
 use crate::common::scopes::{CONTRACT, EXPAND};
-use crate::common::trace::{down, first, lose, node_of, place, run};
-use crate::common::{T0, machine_for, pool};
+use crate::common::trace::{
+    add_unjoined_node, first_step, mark_not_ready, node_mut, remove_node_and_machine, run_trace,
+};
+use crate::common::{T0, machine_mut, pool_mut};
 
 /// A five-node pool whose rollout to r2 was suspended a minute ago.
-fn frozen() -> World {
-    let mut w = workers(5, 3);
+fn suspended_world() -> World {
+    let mut w = worker_world(5, 3);
     start_rollout(&mut w, "w", EXPAND);
     w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
         revision: "r2".into(),
@@ -22,39 +24,49 @@ fn frozen() -> World {
     w
 }
 
-fn is_frozen(w: World) -> bool {
-    let rollout = &first(w).decision.status.clusters["c"].pools["w"].rollout;
+fn is_rollout_suspended(w: World) -> bool {
+    let rollout = &first_step(w).decision.status.clusters["c"].pools["w"].rollout;
     matches!(rollout, Rollout::Frozen(_))
 }
 
 #[test]
 fn suspension_ends_on_new_target_resume_or_success() {
-    assert!(is_frozen(frozen()));
-    let mut w = frozen();
-    pool(&mut w, "c", "w").revision = "r3".into();
-    assert!(!is_frozen(w), "another target");
+    assert!(is_rollout_suspended(suspended_world()));
+    let mut w = suspended_world();
+    pool_mut(&mut w, "c", "w").revision = "r3".into();
+    assert!(!is_rollout_suspended(w), "another target");
     for (resumed_ms, stays) in [(T0 - 60_000, true), (T0 - 59_999, false)] {
-        let mut w = frozen();
+        let mut w = suspended_world();
         w.desired.clusters[0].resumed_ms = Some(resumed_ms);
-        assert_eq!(is_frozen(w), stays, "resumed {} ms ago", T0 - resumed_ms);
-        let mut w = frozen();
-        pool(&mut w, "c", "w").resumed_ms = Some(resumed_ms);
-        assert_eq!(is_frozen(w), stays, "the pool, {} ms ago", T0 - resumed_ms);
+        assert_eq!(
+            is_rollout_suspended(w),
+            stays,
+            "resumed {} ms ago",
+            T0 - resumed_ms
+        );
+        let mut w = suspended_world();
+        pool_mut(&mut w, "c", "w").resumed_ms = Some(resumed_ms);
+        assert_eq!(
+            is_rollout_suspended(w),
+            stays,
+            "the pool, {} ms ago",
+            T0 - resumed_ms
+        );
     }
-    let mut w = frozen();
-    let n = node_of(&mut w, "c", "w-1");
+    let mut w = suspended_world();
+    let n = node_mut(&mut w, "c", "w-1");
     (n.revision, n.joined_ms) = (Some("r2".into()), Some(T0 - 30_000));
-    assert!(!is_frozen(w), "one success");
+    assert!(!is_rollout_suspended(w), "one success");
 }
 
 #[test]
 fn suspended_pool_is_refilled_with_its_majority_revision() {
-    let mut w = frozen();
-    lose(&mut w, "c", "w-5");
+    let mut w = suspended_world();
+    remove_node_and_machine(&mut w, "c", "w-5");
     for id in ["w-1", "w-2"] {
-        node_of(&mut w, "c", id).revision = Some("r0".into());
+        node_mut(&mut w, "c", id).revision = Some("r0".into());
     }
-    let trace = run(w, 6, |_| {});
+    let trace = run_trace(w, 6, |_| {});
     let made_from: Vec<String> = trace
         .iter()
         .flat_map(|t| &t.decision.actions)
@@ -73,16 +85,16 @@ fn suspended_pool_is_refilled_with_its_majority_revision() {
 
 #[test]
 fn suspended_pool_still_repairs_and_scales_down() {
-    let mut w = frozen();
-    down(&mut w, "c", "w-1", 2000);
+    let mut w = suspended_world();
+    mark_not_ready(&mut w, "c", "w-1", 2000);
     let mem = w.memory.nodes.entry("c/w-1".into()).or_default();
     mem.power_cycle_ms = Some(T0 - 1_200_000);
     assert!(
-        ids(&first(w)).contains(&"c/w/w-1/drain"),
+        all_action_ids(&first_step(w)).contains(&"c/w/w-1/drain"),
         "remediation goes on"
     );
-    let mut w = frozen();
-    place(
+    let mut w = suspended_world();
+    add_unjoined_node(
         &mut w,
         "c",
         "w",
@@ -91,16 +103,16 @@ fn suspended_pool_still_repairs_and_scales_down() {
         MachineStatus::FailedDeployment,
     );
     assert!(
-        ids(&first(w)).contains(&"c/w/w-6/release"),
+        all_action_ids(&first_step(w)).contains(&"c/w/w-6/release"),
         "the machine of a failed creation is released"
     );
 }
 
 /// A growing three-node pool. The creation on f1 has failed, after `before` earlier failures of f1.
-fn failed(before: usize) -> World {
-    let mut w = workers(3, 1);
-    pool(&mut w, "c", "w").size = 4;
-    place(
+fn world_with_failed_creation(before: usize) -> World {
+    let mut w = worker_world(3, 1);
+    pool_mut(&mut w, "c", "w").size = 4;
+    add_unjoined_node(
         &mut w,
         "c",
         "w",
@@ -126,26 +138,28 @@ fn a_quarantine_doubles_with_each_failure_up_to_a_day() {
         (6, 86_400),
         (7, 86_400),
     ] {
-        let memory = first(failed(before)).decision.memory;
+        let memory = first_step(world_with_failed_creation(before))
+            .decision
+            .memory;
         let until = memory.machines["f1"].quarantined_until_ms;
         assert_eq!(until, Some(T0 + s * 1000), "after {before} failures");
     }
     // Failures expire after a day.
-    let mut w = failed(0);
+    let mut w = world_with_failed_creation(0);
     w.memory.machines.entry("f1".into()).or_default().failures = vec![T0 - 86_400_000];
     assert_eq!(
-        first(w).decision.memory.machines["f1"].quarantined_until_ms,
+        first_step(w).decision.memory.machines["f1"].quarantined_until_ms,
         Some(T0 + 1_800_000)
     );
 }
 
 #[test]
 fn a_failure_is_counted_once() {
-    let mut w = failed(0);
+    let mut w = world_with_failed_creation(0);
     // The machine cannot be released, so the next decision sees the same failure.
-    machine_for(&mut w, "f1").locked = true;
+    machine_mut(&mut w, "f1").locked = true;
     for _ in 0..3 {
-        let d = first(w.clone()).decision;
+        let d = first_step(w.clone()).decision;
         w.memory = d.memory;
         w.now_ms += 60_000;
         w.observed.as_of_ms = w.now_ms;
@@ -166,7 +180,7 @@ fn the_third_failure_within_a_day_suggests_to_mark_the_machine_broken() {
     let told = |before| {
         let suggests =
             |v: &Verb| matches!(v, Verb::Notify { code, .. } if code == "SuggestMarkBroken");
-        first(failed(before))
+        first_step(world_with_failed_creation(before))
             .decision
             .actions
             .iter()
@@ -178,10 +192,10 @@ fn the_third_failure_within_a_day_suggests_to_mark_the_machine_broken() {
 #[test]
 fn revision_failing_on_two_machines_lifts_their_quarantine() {
     let world = |machines: &[&str]| {
-        let mut w = workers(5, 3);
+        let mut w = worker_world(5, 3);
         start_rollout(&mut w, "w", EXPAND);
         for (k, m) in (6..).zip(machines) {
-            place(
+            add_unjoined_node(
                 &mut w,
                 "c",
                 "w",
@@ -190,7 +204,7 @@ fn revision_failing_on_two_machines_lifts_their_quarantine() {
                 MachineStatus::FailedDeployment,
             );
         }
-        let memory = first(w).decision.memory;
+        let memory = first_step(w).decision.memory;
         machines
             .iter()
             .filter(|m| memory.machines[**m].quarantined_until_ms.is_some())
@@ -202,10 +216,10 @@ fn revision_failing_on_two_machines_lifts_their_quarantine() {
 
 #[test]
 fn one_failure_does_not_suspend_a_rollout() {
-    let mut w = workers(5, 3);
+    let mut w = worker_world(5, 3);
     start_rollout(&mut w, "w", CONTRACT);
-    lose(&mut w, "c", "w-5");
-    place(
+    remove_node_and_machine(&mut w, "c", "w-5");
+    add_unjoined_node(
         &mut w,
         "c",
         "w",
@@ -213,6 +227,10 @@ fn one_failure_does_not_suspend_a_rollout() {
         "f1",
         MachineStatus::FailedDeployment,
     );
-    let trace = run(w, 12, |_| {});
-    assert!(trace.iter().any(|t| t.decision.actions.iter().any(creates)));
+    let trace = run_trace(w, 12, |_| {});
+    assert!(
+        trace
+            .iter()
+            .any(|t| t.decision.actions.iter().any(is_allocation))
+    );
 }

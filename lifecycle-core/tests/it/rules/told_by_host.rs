@@ -5,15 +5,15 @@ use lifecycle_core::{
     decide, preview,
 };
 
-use super::{start_rollout, workers};
+use super::{start_rollout, worker_world};
 use crate::common::scopes::EXPAND;
-use crate::common::trace::{node_of, place_joined};
-use crate::common::{T0, add_running, machine_for, pool};
+use crate::common::trace::{add_joined_node, node_mut};
+use crate::common::{T0, add_running_cluster, machine_mut, pool_mut};
 
 const HOUR_MS: i64 = 3_600_000;
 
 /// Returns the decision's action IDs, except for records.
-fn actions(decision: &Decision) -> Vec<&str> {
+fn action_ids(decision: &Decision) -> Vec<&str> {
     let all = decision.actions.iter();
     let done = all.filter(|a| !matches!(a.verb, Verb::Record { .. }));
     done.map(|a| a.id.as_str()).collect()
@@ -36,12 +36,12 @@ fn an_hour_later(world: &World, decision: &Decision) -> World {
 
 #[test]
 fn node_marked_for_replacement_is_replaced_at_any_revision() {
-    let mut w = workers(3, 1);
-    node_of(&mut w, "c", "w-2").must_go = Some("its disk fails".into());
+    let mut w = worker_world(3, 1);
+    node_mut(&mut w, "c", "w-2").must_go = Some("its disk fails".into());
     // `skip_update` applies only to revision changes.
-    pool(&mut w, "c", "w").skip_update = true;
+    pool_mut(&mut w, "c", "w").skip_update = true;
     let first = decide(&w);
-    assert_eq!(actions(&first), ["c/w/w-4/allocate"]);
+    assert_eq!(action_ids(&first), ["c/w/w-4/allocate"]);
     let created =
         "1 of 3 workers are due for replacement; creating w-4 on f1 (z1) before removing one";
     assert_eq!(explanation_for(&first, "c/w"), [(Verdict::Did, created)]);
@@ -62,10 +62,10 @@ fn node_marked_for_replacement_is_replaced_at_any_revision() {
 
 #[test]
 fn protected_node_stays_while_others_are_removed() {
-    let mut w = workers(2, 1);
+    let mut w = worker_world(2, 1);
     start_rollout(&mut w, "w", EXPAND);
     let kept = "kept until its backup has ended";
-    node_of(&mut w, "c", "w-1").must_stay = Some(kept.into());
+    node_mut(&mut w, "c", "w-1").must_stay = Some(kept.into());
     let plan = preview(&w, None, &PreviewOptions::default());
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
     let drains = actions.filter(|a| matches!(a.verb, Verb::Drain { .. }));
@@ -82,13 +82,13 @@ fn protected_node_stays_while_others_are_removed() {
 #[test]
 fn node_with_caller_managed_health_is_not_restarted_or_discarded() {
     for why in [None, Some("port 443 does not answer".to_owned())] {
-        let mut w = workers(3, 1);
-        let node = node_of(&mut w, "c", "w-1");
+        let mut w = worker_world(3, 1);
+        let node = node_mut(&mut w, "c", "w-1");
         (node.ready, node.ready_since_ms) = (Tri::False, Some(T0 - HOUR_MS));
         node.unready.clone_from(&why);
         let d = decide(&w);
         let Some(why) = why else {
-            assert_eq!(actions(&d), ["c/w/w-1/power_cycle"]);
+            assert_eq!(action_ids(&d), ["c/w/w-1/power_cycle"]);
             continue;
         };
         let text = format!("w-1 is not ready: {why}");
@@ -99,39 +99,39 @@ fn node_with_caller_managed_health_is_not_restarted_or_discarded() {
         let mut later = w;
         let mut d = d;
         for _ in 0..24 {
-            assert_eq!(actions(&d), [""; 0]);
+            assert_eq!(action_ids(&d), [""; 0]);
             assert!(d.next_wakeup_ms.is_some());
             later = an_hour_later(&later, &d);
             d = decide(&later);
         }
         // Once the node is Ready, its earlier state does not count against it.
         let now = later.now_ms;
-        let node = node_of(&mut later, "c", "w-1");
+        let node = node_mut(&mut later, "c", "w-1");
         (node.ready, node.ready_since_ms) = (Tri::True, Some(now));
         let d = decide(&later);
-        assert_eq!((actions(&d), d.memory.nodes.len()), (vec![], 0));
+        assert_eq!((action_ids(&d), d.memory.nodes.len()), (vec![], 0));
     }
 }
 
 #[test]
 fn new_node_is_discarded_when_the_caller_reports_failure() {
-    let mut w = workers(2, 1);
-    pool(&mut w, "c", "w").size = 3;
-    place_joined(&mut w, "c", "w", "w-3", "f1");
-    let node = node_of(&mut w, "c", "w-3");
+    let mut w = worker_world(2, 1);
+    pool_mut(&mut w, "c", "w").size = 3;
+    add_joined_node(&mut w, "c", "w", "w-3", "f1");
+    let node = node_mut(&mut w, "c", "w-3");
     (node.joined_ms, node.ready, node.created_ms) = (None, Tri::False, T0 - 10 * HOUR_MS);
     node.unready = Some("port 443 does not answer".into());
     let waits = decide(&w);
-    assert_eq!(actions(&waits), [""; 0], "{waits}");
+    assert_eq!(action_ids(&waits), [""; 0], "{waits}");
     let text = "f1 is deployed; w-3 is not ready: port 443 does not answer";
     assert_eq!(
         explanation_for(&waits, "c/w/w-3"),
         [(Verdict::Waiting, text)]
     );
 
-    node_of(&mut w, "c", "w-3").failed = Some("port 443 never answered".into());
+    node_mut(&mut w, "c", "w-3").failed = Some("port 443 never answered".into());
     let d = decide(&w);
-    assert_eq!(actions(&d), ["c/w/w-3/release"]);
+    assert_eq!(action_ids(&d), ["c/w/w-3/release"]);
     let text = "releasing f1: w-3 has failed: port 443 never answered";
     assert_eq!(explanation_for(&d, "c/w/w-3"), [(Verdict::Did, text)]);
     assert_eq!(d.memory.machines["f1"].failures, [T0]);
@@ -139,41 +139,44 @@ fn new_node_is_discarded_when_the_caller_reports_failure() {
 
 #[test]
 fn machine_exclusion_is_remembered() {
-    let mut w = workers(2, 1);
+    let mut w = worker_world(2, 1);
     w.desired.clusters[0].workers[0].size = 3;
     let until_ms = T0 + 5 * HOUR_MS;
-    machine_for(&mut w, "f1").excluded = Some(Exclusion {
+    machine_mut(&mut w, "f1").excluded = Some(Exclusion {
         why: "an operator has removed it".into(),
         until_ms,
     });
     let mut d = decide(&w);
     for _ in 0..5 {
-        assert_eq!(actions(&d), [""; 0]);
+        assert_eq!(action_ids(&d), [""; 0]);
         let (_, text) = explanation_for(&d, "c/w")[0];
         let why = "1 machine is excluded (an operator has removed it)";
         assert!(text.contains(why) && !text.contains("quarantine"), "{text}");
         assert_eq!(d.next_wakeup_ms, Some(until_ms));
         // MAAS clears a machine's workload annotations when the machine is released.
-        machine_for(&mut w, "f1").excluded = None;
+        machine_mut(&mut w, "f1").excluded = None;
         w = an_hour_later(&w, &d);
         d = decide(&w);
     }
-    assert_eq!(actions(&d), ["c/w/w-3/allocate"]);
+    assert_eq!(action_ids(&d), ["c/w/w-3/allocate"]);
     assert_eq!(d.memory.machines.len(), 0);
 }
 
 #[test]
 fn a_reserved_machine_serves_only_the_pools_that_it_is_reserved_for() {
-    let mut w = workers(1, 0);
+    let mut w = worker_world(1, 0);
     let other = PoolSpec::worker("x", 1);
-    add_running(&mut w, ClusterSpec::new("d").worker(other));
+    add_running_cluster(&mut w, ClusterSpec::new("d").worker(other));
     for (id, reservation) in [("a", None), ("b", Some("w of c"))] {
         let mut machine = Machine::ready(id, "z1", 16, 65_536, 500);
         machine.reservation = reservation.map(str::to_owned);
         w.observed.machines.push(machine);
     }
-    pool(&mut w, "c", "w").reservation = Some("w of c".into());
-    (pool(&mut w, "c", "w").size, pool(&mut w, "d", "x").size) = (3, 3);
+    pool_mut(&mut w, "c", "w").reservation = Some("w of c".into());
+    (
+        pool_mut(&mut w, "c", "w").size,
+        pool_mut(&mut w, "d", "x").size,
+    ) = (3, 3);
     let d = decide(&w);
     let taken = d.actions.iter();
     let taken = taken.filter_map(|a| Some((a.cluster()?, a.verb.system_id()?)));

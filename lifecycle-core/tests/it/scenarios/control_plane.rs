@@ -4,20 +4,23 @@ use lifecycle_core::{
     OnNoSpare, Tri, Verb, Verdict, World,
 };
 
-use super::{cluster, first_action_ids, first_decision, start_rollout, verdict_and_rule};
+use super::{cluster_world, first_action_ids, first_decision, start_rollout, verdict_and_rule};
 use crate::common::scopes::{CONTRACT, EXPAND};
-use crate::common::trace::{down, drains, lose, member, node_of, place};
-use crate::common::{T0, machine_for, pool};
+use crate::common::trace::{
+    add_etcd_member, add_unjoined_node, mark_not_ready, node_mut, remove_node_and_machine,
+    set_drain_state,
+};
+use crate::common::{T0, machine_mut, pool_mut};
 
-fn rolling(n: u32, free: u32) -> World {
-    let mut w = cluster(n, 0, free);
+fn rollout_world(n: u32, free: u32) -> World {
+    let mut w = cluster_world(n, 0, free);
     start_rollout(&mut w, "cp", EXPAND);
     w
 }
 
 /// Marks a node as down for an hour, with all repair steps exhausted.
-fn unhealthy(w: &mut World, id: &str) {
-    down(w, "c", id, 3000);
+fn mark_unhealthy(w: &mut World, id: &str) {
+    mark_not_ready(w, "c", id, 3000);
     w.memory.nodes.insert(
         format!("c/{id}"),
         NodeMemory {
@@ -29,8 +32,8 @@ fn unhealthy(w: &mut World, id: &str) {
 }
 
 /// Removes a node and its etcd member.
-fn forget(w: &mut World, id: &str) {
-    lose(w, "c", id);
+fn remove_node_and_member(w: &mut World, id: &str) {
+    remove_node_and_machine(w, "c", id);
     let view = w.observed.etcd.get_mut("c").unwrap();
     view.members.retain(|m| m.name != id);
 }
@@ -47,9 +50,9 @@ fn removal_needs_quorum_before_and_after() {
         (7, 2, true),
         (7, 4, false),
     ] {
-        let mut w = cluster(n, 0, 1);
+        let mut w = cluster_world(n, 0, 1);
         for k in 1..=bad {
-            unhealthy(&mut w, &format!("cp-{k}"));
+            mark_unhealthy(&mut w, &format!("cp-{k}"));
         }
         let expected: &[&str] = if drained { &["c/cp/cp-1/drain"] } else { &[] };
         assert_eq!(first_action_ids(&w), expected, "{bad} of {n}");
@@ -58,17 +61,17 @@ fn removal_needs_quorum_before_and_after() {
         assert_eq!(lost, !drained, "{bad} of {n}");
     }
     // With one of two members unhealthy, etcd has no quorum to execute the removal.
-    let mut w = cluster(3, 0, 1);
-    forget(&mut w, "cp-3");
-    unhealthy(&mut w, "cp-1");
+    let mut w = cluster_world(3, 0, 1);
+    remove_node_and_member(&mut w, "cp-3");
+    mark_unhealthy(&mut w, "cp-1");
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
 fn a_node_whose_kubelet_died_is_replaced_while_etcd_can_spare_its_member() {
     let kubelet = |n: u32, lost: &[&str]| {
-        let mut w = cluster(n, 0, 1);
-        unhealthy(&mut w, "cp-1");
+        let mut w = cluster_world(n, 0, 1);
+        mark_unhealthy(&mut w, "cp-1");
         for m in &mut w.observed.etcd.get_mut("c").unwrap().members {
             m.healthy = if lost.contains(&m.name.as_str()) {
                 Tri::False
@@ -92,18 +95,18 @@ fn only_unhealthy_nodes_get_a_short_drain() {
             _ => None,
         })
     };
-    let mut w = cluster(3, 0, 1);
-    unhealthy(&mut w, "cp-2");
+    let mut w = cluster_world(3, 0, 1);
+    mark_unhealthy(&mut w, "cp-2");
     assert_eq!(deadline(&w), Some(60));
-    let mut w = cluster(3, 0, 1);
+    let mut w = cluster_world(3, 0, 1);
     start_rollout(&mut w, "cp", CONTRACT);
     assert_eq!(deadline(&w), Some(900));
 }
 
 #[test]
 fn no_etcd_voter_is_removed_while_a_learner_exists() {
-    let mut w = rolling(3, 0);
-    drains(&mut w, "c", "cp-1", DrainState::Done);
+    let mut w = rollout_world(3, 0);
+    set_drain_state(&mut w, "c", "cp-1", DrainState::Done);
     assert!(
         first_action_ids(&w)
             .iter()
@@ -113,21 +116,21 @@ fn no_etcd_voter_is_removed_while_a_learner_exists() {
     w.observed
         .machines
         .push(Machine::ready("f9", "z1", 16, 65_536, 500));
-    place(&mut w, "c", "cp", "cp-4", "f9", MachineStatus::Deployed);
-    member(&mut w, "c", "cp-4", true, Tri::True);
+    add_unjoined_node(&mut w, "c", "cp", "cp-4", "f9", MachineStatus::Deployed);
+    add_etcd_member(&mut w, "c", "cp-4", true, Tri::True);
     assert_eq!(first_action_ids(&w), ["c/cp/cp-1/cancel_drain"]);
     // An unhealthy node waits for the learner instead.
-    unhealthy(&mut w, "cp-1");
+    mark_unhealthy(&mut w, "cp-1");
     assert_eq!(first_action_ids(&w), [""; 0]);
     assert!(first_decision(&w).status.clusters["c"].has(ConditionCode::CannotRemediate));
 }
 
 #[test]
 fn quorum_loss_cancels_drains_and_blocks_creation() {
-    let mut w = rolling(5, 2);
-    drains(&mut w, "c", "cp-1", DrainState::Done);
+    let mut w = rollout_world(5, 2);
+    set_drain_state(&mut w, "c", "cp-1", DrainState::Done);
     for id in ["cp-2", "cp-3", "cp-4"] {
-        down(&mut w, "c", id, 10);
+        mark_not_ready(&mut w, "c", id, 10);
     }
     assert_eq!(first_action_ids(&w), ["c/cp/cp-1/cancel_drain"]);
     let d = first_decision(&w);
@@ -138,8 +141,8 @@ fn quorum_loss_cancels_drains_and_blocks_creation() {
 #[test]
 fn etcd_view_determines_allowed_actions() {
     // While etcd is unknown, no node is drained, created or removed. The engine polls again after 30 s.
-    type Change = fn(&mut World);
-    let hidden: [(&str, Change); 4] = [
+    type WorldChange = fn(&mut World);
+    let hidden: [(&str, WorldChange); 4] = [
         ("absent", |w| drop(w.observed.etcd.remove("c"))),
         ("unreachable", |w| {
             w.observed.etcd.get_mut("c").unwrap().reachable = false;
@@ -152,7 +155,7 @@ fn etcd_view_determines_allowed_actions() {
         }),
     ];
     for (name, hide) in hidden {
-        let mut w = rolling(3, 1);
+        let mut w = rollout_world(3, 1);
         hide(&mut w);
         assert_eq!(first_action_ids(&w), [""; 0], "{name}");
         let d = first_decision(&w);
@@ -163,22 +166,22 @@ fn etcd_view_determines_allowed_actions() {
         );
         assert_eq!(d.next_wakeup_ms, Some(T0 + 30_000), "{name}");
         // Workers are not repaved meanwhile, but they are refilled.
-        let mut w = cluster(3, 2, 1);
+        let mut w = cluster_world(3, 2, 1);
         start_rollout(&mut w, "w", EXPAND);
         hide(&mut w);
         assert_eq!(first_action_ids(&w), [""; 0], "{name}: d1");
-        lose(&mut w, "c", "w-1");
+        remove_node_and_machine(&mut w, "c", "w-1");
         assert_eq!(first_action_ids(&w), ["c/w/w-3/allocate"], "{name}: W-c");
     }
 }
 
 #[test]
 fn control_plane_is_initialized_once_and_joined_sequentially() {
-    let mut w = crate::common::scopes::creating(3, 0, 3).world;
+    let mut w = crate::common::scopes::cluster_creation(3, 0, 3).world;
     assert_eq!(first_action_ids(&w), ["c/cp/cp-1/allocate"]);
-    place(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Allocated);
-    node_of(&mut w, "c", "cp-1").created_ms = T0 - 1000;
-    node_of(&mut w, "c", "cp-1").revision = Some("r1".into());
+    add_unjoined_node(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Allocated);
+    node_mut(&mut w, "c", "cp-1").created_ms = T0 - 1000;
+    node_mut(&mut w, "c", "cp-1").revision = Some("r1".into());
     let mode = |w: &World| {
         first_decision(w).actions.iter().find_map(|a| match a.verb {
             Verb::Deploy { mode, .. } => Some(mode),
@@ -187,35 +190,35 @@ fn control_plane_is_initialized_once_and_joined_sequentially() {
     };
     assert_eq!(mode(&w), Some(DeployMode::Init));
     assert_eq!(first_action_ids(&w), ["c/cp/cp-1/deploy"], "one at a time");
-    machine_for(&mut w, "f1").status = MachineStatus::Deploying;
+    machine_mut(&mut w, "f1").status = MachineStatus::Deploying;
     assert_eq!(first_action_ids(&w), [""; 0]);
     // The first node has failed: its machine is released, and another node initializes the cluster.
-    machine_for(&mut w, "f1").status = MachineStatus::FailedDeployment;
+    machine_mut(&mut w, "f1").status = MachineStatus::FailedDeployment;
     assert_eq!(first_action_ids(&w)[0], "c/cp/cp-1/release");
     // A paused cluster is not initialized.
-    let mut w = crate::common::scopes::creating(3, 0, 3).world;
+    let mut w = crate::common::scopes::cluster_creation(3, 0, 3).world;
     w.observed
         .clusters
         .entry("c".into())
         .or_default()
         .initialized = false;
-    place(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Allocated);
-    node_of(&mut w, "c", "cp-1").created_ms = T0 - 1000;
+    add_unjoined_node(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Allocated);
+    node_mut(&mut w, "c", "cp-1").created_ms = T0 - 1000;
     w.desired.clusters[0].paused = true;
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
 fn control_plane_is_refilled_before_replacements() {
-    let mut w = rolling(3, 2);
-    forget(&mut w, "cp-1");
+    let mut w = rollout_world(3, 2);
+    remove_node_and_member(&mut w, "cp-1");
     assert_eq!(first_action_ids(&w), ["c/cp/cp-4/allocate"]);
     // The machine limit includes releasing machines.
-    let mut w = rolling(3, 2);
+    let mut w = rollout_world(3, 2);
     for (node, machine) in [("cp-0", "f1"), ("cp-9", "f2")] {
-        place(&mut w, "c", "cp", node, machine, MachineStatus::Releasing);
+        add_unjoined_node(&mut w, "c", "cp", node, machine, MachineStatus::Releasing);
     }
-    forget(&mut w, "cp-1");
+    remove_node_and_member(&mut w, "cp-1");
     w.observed
         .machines
         .push(Machine::ready("x", "z1", 16, 65_536, 500));
@@ -229,8 +232,8 @@ fn control_plane_is_refilled_before_replacements() {
 #[test]
 fn suspect_node_blocks_voluntary_disruption() {
     for (n, free) in [(3, 1), (5, 2)] {
-        let mut w = rolling(n, free);
-        down(&mut w, "c", "cp-2", 10);
+        let mut w = rollout_world(n, free);
+        mark_not_ready(&mut w, "c", "cp-2", 10);
         assert_eq!(first_action_ids(&w), [""; 0]);
         assert_eq!(
             first_decision(&w).next_wakeup_ms,
@@ -242,7 +245,7 @@ fn suspect_node_blocks_voluntary_disruption() {
 
 #[test]
 fn single_node_control_plane_reports_its_missing_spare() {
-    let mut w = rolling(1, 0);
+    let mut w = rollout_world(1, 0);
     let d = first_decision(&w);
     assert_eq!(
         verdict_and_rule(&d, "c/cp"),
@@ -250,7 +253,7 @@ fn single_node_control_plane_reports_its_missing_spare() {
     );
     assert_eq!(d.next_wakeup_ms, None);
     assert!(d.status.clusters["c"].has(ConditionCode::CapacityShort));
-    pool(&mut w, "c", "cp").on_no_spare = OnNoSpare::FallbackContract;
+    pool_mut(&mut w, "c", "cp").on_no_spare = OnNoSpare::FallbackContract;
     assert_eq!(first_action_ids(&w), [""; 0]);
     let d = first_decision(&w);
     assert_eq!(
@@ -268,13 +271,13 @@ fn single_node_control_plane_reports_its_missing_spare() {
 
 #[test]
 fn fallback_waits_for_a_releasing_machine_even_if_it_no_longer_matches() {
-    let mut w = rolling(3, 1);
-    let p = pool(&mut w, "c", "cp");
+    let mut w = rollout_world(3, 1);
+    let p = pool_mut(&mut w, "c", "cp");
     p.on_no_spare = OnNoSpare::FallbackContract;
     (p.hold_returning, p.min_cpu) = (Some(false), 8);
-    machine_for(&mut w, "f1").cpu = 4;
+    machine_mut(&mut w, "f1").cpu = 4;
     assert_eq!(first_action_ids(&w), ["c/cp/cp-1/drain"]);
-    place(&mut w, "c", "cp", "cp-0", "f1", MachineStatus::Releasing);
+    add_unjoined_node(&mut w, "c", "cp", "cp-0", "f1", MachineStatus::Releasing);
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
@@ -282,22 +285,22 @@ fn fallback_waits_for_a_releasing_machine_even_if_it_no_longer_matches() {
 fn unhealthy_node_keeps_draining_while_quorum_does_not_need_it() {
     // cp-1's kubelet is dead, and cp-2's member has just failed. Four of five members are healthy, or three of four
     // without cp-1.
-    let mut w = cluster(5, 0, 1);
-    unhealthy(&mut w, "cp-1");
+    let mut w = cluster_world(5, 0, 1);
+    mark_unhealthy(&mut w, "cp-1");
     w.observed.etcd.get_mut("c").unwrap().members[0].healthy = Tri::True;
-    down(&mut w, "c", "cp-2", 10);
+    mark_not_ready(&mut w, "c", "cp-2", 10);
     assert_eq!(first_action_ids(&w), ["c/cp/cp-1/drain"]);
-    drains(&mut w, "c", "cp-1", DrainState::Running);
-    node_of(&mut w, "c", "cp-1").drain.started_ms = Some(T0 - 1000);
+    set_drain_state(&mut w, "c", "cp-1", DrainState::Running);
+    node_mut(&mut w, "c", "cp-1").drain.started_ms = Some(T0 - 1000);
     assert_eq!(first_action_ids(&w), [""; 0], "it is not taken back");
 }
 
 #[test]
 fn locked_nodes_are_skipped_and_reported_last() {
-    let mut w = rolling(3, 1);
-    node_of(&mut w, "c", "cp-1").maintenance = Maintenance::Locked;
-    node_of(&mut w, "c", "cp-2").revision = Some("r2".into());
-    node_of(&mut w, "c", "cp-3").revision = Some("r2".into());
+    let mut w = rollout_world(3, 1);
+    node_mut(&mut w, "c", "cp-1").maintenance = Maintenance::Locked;
+    node_mut(&mut w, "c", "cp-2").revision = Some("r2".into());
+    node_mut(&mut w, "c", "cp-3").revision = Some("r2".into());
     assert_eq!(first_action_ids(&w), [""; 0]);
     let d = first_decision(&w);
     let rollout = &d.status.clusters["c"].pools["cp"].rollout;
@@ -308,14 +311,14 @@ fn locked_nodes_are_skipped_and_reported_last() {
 #[test]
 fn voter_of_a_failed_deployment_leaves_etcd_before_machine_release() {
     // The node became a voter, and then its deployment timed out.
-    let mut w = rolling(3, 1);
-    place(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
-    node_of(&mut w, "c", "cp-4").created_ms = T0 - 4_320_000;
-    member(&mut w, "c", "cp-4", false, Tri::False);
+    let mut w = rollout_world(3, 1);
+    add_unjoined_node(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
+    node_mut(&mut w, "c", "cp-4").created_ms = T0 - 4_320_000;
+    add_etcd_member(&mut w, "c", "cp-4", false, Tri::False);
     assert_eq!(first_action_ids(&w), ["c/cp/cp-4/remove_etcd_member"]);
     // Removing a learner needs only a quorum, not healthy peers.
-    let mut w = rolling(3, 1);
-    place(
+    let mut w = rollout_world(3, 1);
+    add_unjoined_node(
         &mut w,
         "c",
         "cp",
@@ -323,29 +326,29 @@ fn voter_of_a_failed_deployment_leaves_etcd_before_machine_release() {
         "f1",
         MachineStatus::FailedDeployment,
     );
-    member(&mut w, "c", "cp-4", true, Tri::False);
-    down(&mut w, "c", "cp-3", 10);
+    add_etcd_member(&mut w, "c", "cp-4", true, Tri::False);
+    mark_not_ready(&mut w, "c", "cp-3", 10);
     assert_eq!(first_action_ids(&w), ["c/cp/cp-4/remove_etcd_member"]);
     // The quorum needs this voter.
-    let mut w = rolling(3, 1);
-    place(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
-    node_of(&mut w, "c", "cp-4").created_ms = T0 - 4_320_000;
-    member(&mut w, "c", "cp-4", false, Tri::False);
-    down(&mut w, "c", "cp-3", 10);
+    let mut w = rollout_world(3, 1);
+    add_unjoined_node(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
+    node_mut(&mut w, "c", "cp-4").created_ms = T0 - 4_320_000;
+    add_etcd_member(&mut w, "c", "cp-4", false, Tri::False);
+    mark_not_ready(&mut w, "c", "cp-3", 10);
     assert_eq!(first_action_ids(&w), [""; 0], "2 of 4 are healthy");
 }
 
 #[test]
 fn member_with_an_owned_machine_is_not_stale() {
     let ghost = |status: Option<MachineStatus>, ms: i64| {
-        let mut w = cluster(3, 0, 1);
-        forget(&mut w, "cp-1");
+        let mut w = cluster_world(3, 0, 1);
+        remove_node_and_member(&mut w, "cp-1");
         w.observed
             .machines
             .push(Machine::ready("g", "z1", 16, 65_536, 500));
-        member(&mut w, "c", "cp-1", false, Tri::False);
+        add_etcd_member(&mut w, "c", "cp-1", false, Tri::False);
         if let Some(status) = status {
-            let m = machine_for(&mut w, "g");
+            let m = machine_mut(&mut w, "g");
             m.status = status;
             m.owner = Some(lifecycle_core::Owner {
                 cluster: "c".into(),
@@ -368,10 +371,10 @@ fn member_with_an_owned_machine_is_not_stale() {
 #[test]
 fn etcd_members_are_removed_one_at_a_time_even_if_two_nodes_are_drained() {
     for n in [3, 5, 7] {
-        let mut w = cluster(n, 0, 2);
+        let mut w = cluster_world(n, 0, 2);
         start_rollout(&mut w, "cp", CONTRACT);
         for id in ["cp-1", "cp-2"] {
-            drains(&mut w, "c", id, DrainState::Done);
+            set_drain_state(&mut w, "c", id, DrainState::Done);
         }
         assert_eq!(
             first_action_ids(&w),
@@ -383,16 +386,16 @@ fn etcd_members_are_removed_one_at_a_time_even_if_two_nodes_are_drained() {
 
 #[test]
 fn dead_member_removal_waits_for_a_joining_learner() {
-    let mut w = cluster(3, 0, 1);
-    forget(&mut w, "cp-3");
-    member(&mut w, "c", "cp-3", false, Tri::False);
+    let mut w = cluster_world(3, 0, 1);
+    remove_node_and_member(&mut w, "cp-3");
+    add_etcd_member(&mut w, "c", "cp-3", false, Tri::False);
     w.observed.etcd.get_mut("c").unwrap().members[0].leader = true;
     let ghosts = &mut w.memory.clusters.entry("c".into()).or_default().ghosts;
     ghosts.insert("e-cp-3".into(), T0 - 400_000);
     assert_eq!(first_action_ids(&w), ["c/cp/cp-3/remove_etcd_member"]);
-    place(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
-    node_of(&mut w, "c", "cp-4").revision = Some("r1".into());
-    member(&mut w, "c", "cp-4", true, Tri::True);
+    add_unjoined_node(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
+    node_mut(&mut w, "c", "cp-4").revision = Some("r1".into());
+    add_etcd_member(&mut w, "c", "cp-4", true, Tri::True);
     assert_eq!(first_action_ids(&w), [""; 0], "I-Q4");
     assert!(first_decision(&w).status.clusters["c"].has(ConditionCode::CannotRemediate));
 }
@@ -401,7 +404,7 @@ fn dead_member_removal_waits_for_a_joining_learner() {
 fn stale_etcd_view_is_not_acted_on() {
     // A joining node that was last seen as a healthy voter does not count as joined.
     let world = |seen: bool| {
-        let mut w = cluster(3, 0, 1);
+        let mut w = cluster_world(3, 0, 1);
         w.observed.etcd.get_mut("c").unwrap().reachable = seen;
         w
     };
@@ -411,16 +414,16 @@ fn stale_etcd_view_is_not_acted_on() {
     };
     for seen in [true, false] {
         let mut w = world(seen);
-        pool(&mut w, "c", "cp").size = 5;
-        place(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
-        let n = node_of(&mut w, "c", "cp-4");
+        pool_mut(&mut w, "c", "cp").size = 5;
+        add_unjoined_node(&mut w, "c", "cp", "cp-4", "f1", MachineStatus::Deployed);
+        let n = node_mut(&mut w, "c", "cp-4");
         (n.ready, n.ready_since_ms) = (Tri::True, Some(T0 - 100_000));
-        member(&mut w, "c", "cp-4", false, Tri::True);
+        add_etcd_member(&mut w, "c", "cp-4", false, Tri::True);
         assert_eq!(joined(&w), seen);
         // The machine of a drained node is not released, although its etcd member is gone.
         let mut w = world(seen);
         start_rollout(&mut w, "cp", CONTRACT);
-        drains(&mut w, "c", "cp-1", DrainState::Done);
+        set_drain_state(&mut w, "c", "cp-1", DrainState::Done);
         let view = w.observed.etcd.get_mut("c").unwrap();
         view.members.retain(|m| m.name != "cp-1");
         assert_eq!(
@@ -437,25 +440,25 @@ fn stale_etcd_view_is_not_acted_on() {
 
 #[test]
 fn surplus_node_is_removed_even_if_irreplaceable() {
-    let mut w = cluster(5, 0, 0);
+    let mut w = cluster_world(5, 0, 0);
     start_rollout(&mut w, "cp", CONTRACT);
-    let p = pool(&mut w, "c", "cp");
+    let p = pool_mut(&mut w, "c", "cp");
     (p.size, p.min_cpu) = (3, 32);
     assert_eq!(first_action_ids(&w), ["c/cp/cp-1/drain"]);
-    let mut w = cluster(3, 0, 0);
+    let mut w = cluster_world(3, 0, 0);
     start_rollout(&mut w, "cp", CONTRACT);
-    pool(&mut w, "c", "cp").min_cpu = 32;
+    pool_mut(&mut w, "c", "cp").min_cpu = 32;
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
 fn operator_drain_of_a_failed_node_is_untouched() {
-    let mut w = cluster(3, 0, 0);
-    down(&mut w, "c", "cp-1", 4000);
+    let mut w = cluster_world(3, 0, 0);
+    mark_not_ready(&mut w, "c", "cp-1", 4000);
     let mem = w.memory.nodes.entry("c/cp-1".into()).or_default();
     mem.power_cycle_ms = Some(T0 - 1_000_000);
     assert_eq!(first_action_ids(&w), ["c/cp/cp-1/drain"]);
-    let n = node_of(&mut w, "c", "cp-1");
+    let n = node_mut(&mut w, "c", "cp-1");
     n.cordoned = true;
     n.drain = lifecycle_core::Drain {
         by: lifecycle_core::DrainBy::Operator,
@@ -470,11 +473,11 @@ fn nothing_is_replaced_while_a_node_recovers() {
         (CONTRACT, "c/cp/cp-1/drain"),
         (EXPAND, "c/cp/cp-4/allocate"),
     ] {
-        let mut w = cluster(3, 0, 1);
+        let mut w = cluster_world(3, 0, 1);
         start_rollout(&mut w, "cp", strategy);
         assert_eq!(first_action_ids(&w), [first]);
         // The node's etcd member has recovered, but its kubelet has not.
-        let n = node_of(&mut w, "c", "cp-2");
+        let n = node_mut(&mut w, "c", "cp-2");
         (n.ready, n.ready_since_ms) = (Tri::False, Some(T0 - 10_000));
         let mem = w.memory.nodes.entry("c/cp-2".into()).or_default();
         mem.power_on_ms = Some(T0 - 10_000);
@@ -485,7 +488,7 @@ fn nothing_is_replaced_while_a_node_recovers() {
 #[test]
 fn ready_node_with_a_failed_etcd_member_gets_the_grace_period() {
     for (ms, expected) in [(299_999, &[][..]), (300_000, &["c/cp/cp-1/drain"][..])] {
-        let mut w = cluster(3, 0, 0);
+        let mut w = cluster_world(3, 0, 0);
         w.observed.etcd.get_mut("c").unwrap().members[0].healthy = Tri::False;
         let mem = w.memory.nodes.entry("c/cp-1".into()).or_default();
         mem.suspect_since_ms = Some(T0 - ms);
@@ -499,12 +502,12 @@ fn deployed_machine_with_unknown_etcd_membership_is_not_released() {
         (MachineStatus::FailedDeployment, &["c/cp/cp-3/release"][..]),
         (MachineStatus::Deployed, &[][..]),
     ] {
-        let mut w = cluster(3, 0, 1);
+        let mut w = cluster_world(3, 0, 1);
         w.desired.clusters[0].etcd = lifecycle_core::Etcd::Opaque;
         w.observed.etcd.clear();
-        lose(&mut w, "c", "cp-3");
-        place(&mut w, "c", "cp", "cp-3", "f1", status);
-        let n = node_of(&mut w, "c", "cp-3");
+        remove_node_and_machine(&mut w, "c", "cp-3");
+        add_unjoined_node(&mut w, "c", "cp", "cp-3", "f1", status);
+        let n = node_mut(&mut w, "c", "cp-3");
         (n.revision, n.created_ms) = (Some("r1".into()), T0 - 10_000_000);
         assert_eq!(first_action_ids(&w), expected, "{status:?}");
     }
@@ -512,9 +515,9 @@ fn deployed_machine_with_unknown_etcd_membership_is_not_released() {
 
 #[test]
 fn quorum_loss_allows_power_cycles_during_mass_failure() {
-    let mut w = cluster(3, 1, 0);
+    let mut w = cluster_world(3, 1, 0);
     for id in ["cp-1", "cp-2", "cp-3", "w-1"] {
-        down(&mut w, "c", id, 400);
+        mark_not_ready(&mut w, "c", id, 400);
     }
     let c = &first_decision(&w).status.clusters["c"];
     assert!(c.has(ConditionCode::MassFailure) && c.has(ConditionCode::QuorumLost));
@@ -526,7 +529,7 @@ fn quorum_loss_allows_power_cycles_during_mass_failure() {
 }
 
 /// A suspended rollout to r2 whose back-off has expired.
-fn frozen() -> lifecycle_core::RolloutMemory {
+fn suspended_rollout() -> lifecycle_core::RolloutMemory {
     lifecycle_core::RolloutMemory {
         revision: "r2".into(),
         failures: 2,
@@ -541,21 +544,21 @@ fn frozen() -> lifecycle_core::RolloutMemory {
 #[test]
 fn control_plane_refill_is_never_older_than_existing_nodes() {
     for (newest, expected) in [("1.33.0", "r1"), ("1.34.0", "r2")] {
-        let mut w = cluster(5, 0, 1);
+        let mut w = cluster_world(5, 0, 1);
         start_rollout(&mut w, "cp", EXPAND);
-        pool(&mut w, "c", "cp").k8s_version = Some("1.34.0".parse().unwrap());
+        pool_mut(&mut w, "c", "cp").k8s_version = Some("1.34.0".parse().unwrap());
         for k in 1..=5 {
-            let n = node_of(&mut w, "c", &format!("cp-{k}"));
+            let n = node_mut(&mut w, "c", &format!("cp-{k}"));
             n.k8s_version = Some("1.33.0".parse().unwrap());
         }
-        let n = node_of(&mut w, "c", "cp-5");
+        let n = node_mut(&mut w, "c", "cp-5");
         (n.revision, n.k8s_version) = (Some("r2".into()), Some(newest.parse().unwrap()));
-        lose(&mut w, "c", "cp-1");
+        remove_node_and_machine(&mut w, "c", "cp-1");
         let view = w.observed.etcd.get_mut("c").unwrap();
         view.members.retain(|m| m.name != "cp-1");
-        w.memory.pools.entry("c/cp".into()).or_default().rollout = Some(frozen());
-        place(&mut w, "c", "cp", "cp-6", "f1", MachineStatus::Allocated);
-        let n = node_of(&mut w, "c", "cp-6");
+        w.memory.pools.entry("c/cp".into()).or_default().rollout = Some(suspended_rollout());
+        add_unjoined_node(&mut w, "c", "cp", "cp-6", "f1", MachineStatus::Allocated);
+        let n = node_mut(&mut w, "c", "cp-6");
         (n.revision, n.created_ms) = (None, T0 - 1000);
         let d = first_decision(&w);
         let deployed = d.actions.iter().find_map(|a| match &a.verb {

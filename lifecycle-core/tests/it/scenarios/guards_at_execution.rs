@@ -4,15 +4,17 @@ use lifecycle_core::{
     Tri, World, guard_holds,
 };
 
-use super::{cluster, first_decision, owned, start_rollout};
-use crate::common::scopes::{CONTRACT, EXPAND, creating};
-use crate::common::trace::{down, drains, member, node_of, place, place_joined};
-use crate::common::{T0, machine_for, pool, world};
+use super::{cluster_world, first_decision, set_machine_owner, start_rollout};
+use crate::common::scopes::{CONTRACT, EXPAND, cluster_creation};
+use crate::common::trace::{
+    add_etcd_member, add_joined_node, add_unjoined_node, mark_not_ready, node_mut, set_drain_state,
+};
+use crate::common::{T0, machine_mut, pool_mut, world_with_spares};
 
-type Change<'c> = &'c dyn Fn(&mut World);
+type WorldChange<'c> = &'c dyn Fn(&mut World);
 
 /// Returns the action with this ID from the world's decision.
-fn decided(w: &World, id: &str) -> Action {
+fn decided_action(w: &World, id: &str) -> Action {
     let all = first_decision(w).actions;
     let ids: Vec<String> = all.iter().map(|a| a.id.clone()).collect();
     let found = all.into_iter().find(|a| a.id == id);
@@ -21,8 +23,8 @@ fn decided(w: &World, id: &str) -> Action {
 
 /// Asserts that the action's guard holds, and that each change fails the named check. An empty name means that the
 /// guard still holds.
-fn assert_guard_results(w: &World, id: &str, changes: &[(&str, Change<'_>)]) {
-    let action = decided(w, id);
+fn assert_guard_results(w: &World, id: &str, changes: &[(&str, WorldChange<'_>)]) {
+    let action = decided_action(w, id);
     assert_eq!(guard_holds(w, &action), Ok(()), "{id}");
     for (k, (fails, change)) in changes.iter().enumerate() {
         let mut w = w.clone();
@@ -32,18 +34,18 @@ fn assert_guard_results(w: &World, id: &str, changes: &[(&str, Change<'_>)]) {
     }
 }
 
-fn view(w: &mut World) -> &mut lifecycle_core::EtcdView {
+fn etcd_view_mut(w: &mut World) -> &mut lifecycle_core::EtcdView {
     w.observed.etcd.get_mut("c").unwrap()
 }
 
 fn member_mut<'w>(w: &'w mut World, id: &str) -> &'w mut lifecycle_core::EtcdMember {
-    let members = &mut view(w).members;
+    let members = &mut etcd_view_mut(w).members;
     members.iter_mut().find(|m| m.name == id).unwrap()
 }
 
-fn owned_by(w: &mut World, machine: &str, cluster: &str, node: &str) {
-    owned(w, machine, node, machine_status(w, machine));
-    machine_for(w, machine).owner.as_mut().unwrap().cluster = cluster.into();
+fn assign_machine_to_cluster(w: &mut World, machine: &str, cluster: &str, node: &str) {
+    set_machine_owner(w, machine, node, machine_status(w, machine));
+    machine_mut(w, machine).owner.as_mut().unwrap().cluster = cluster.into();
 }
 
 fn machine_status(w: &World, machine: &str) -> MachineStatus {
@@ -51,8 +53,8 @@ fn machine_status(w: &World, machine: &str) -> MachineStatus {
     found.unwrap().status
 }
 
-fn unhealthy(w: &mut World, id: &str) {
-    down(w, "c", id, 3000);
+fn mark_unhealthy(w: &mut World, id: &str) {
+    mark_not_ready(w, "c", id, 3000);
     let memory = NodeMemory {
         suspect_since_ms: Some(T0 - 3_000_000),
         power_cycle_ms: Some(T0 - 1_200_000),
@@ -63,19 +65,19 @@ fn unhealthy(w: &mut World, id: &str) {
 
 #[test]
 fn a_machine_is_allocated_only_while_it_is_free() {
-    let mut w = cluster(0, 2, 1);
-    pool(&mut w, "c", "w").size = 3;
+    let mut w = cluster_world(0, 2, 1);
+    pool_mut(&mut w, "c", "w").size = 3;
     assert_guard_results(
         &w,
         "c/w/w-3/allocate",
         &[
             ("status", &|w| {
-                machine_for(w, "f1").status = MachineStatus::Allocated;
+                machine_mut(w, "f1").status = MachineStatus::Allocated;
             }),
             ("owner", &|w| {
-                owned(w, "f1", "w-9", MachineStatus::Ready);
+                set_machine_owner(w, "f1", "w-9", MachineStatus::Ready);
             }),
-            ("locked", &|w| machine_for(w, "f1").locked = true),
+            ("locked", &|w| machine_mut(w, "f1").locked = true),
             ("status", &|w| w.observed.machines.clear()),
         ],
     );
@@ -83,48 +85,52 @@ fn a_machine_is_allocated_only_while_it_is_free() {
 
 #[test]
 fn deploy_guard_checks_owner_and_single_initialization() {
-    let mut w = creating(1, 0, 2).world;
-    place(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Allocated);
-    node_of(&mut w, "c", "cp-1").created_ms = T0 - 1000;
+    let mut w = cluster_creation(1, 0, 2).world;
+    add_unjoined_node(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Allocated);
+    node_mut(&mut w, "c", "cp-1").created_ms = T0 - 1000;
     assert_guard_results(
         &w,
         "c/cp/cp-1/deploy",
         &[
             ("", &|w| {
-                machine_for(w, "f1").status = MachineStatus::Reserved;
+                machine_mut(w, "f1").status = MachineStatus::Reserved;
             }),
             ("status", &|w| {
-                machine_for(w, "f1").status = MachineStatus::Deployed;
+                machine_mut(w, "f1").status = MachineStatus::Deployed;
             }),
-            ("owner", &|w| owned_by(w, "f1", "d", "cp-1")),
-            ("owner", &|w| owned_by(w, "f1", "c", "cp-2")),
+            ("owner", &|w| {
+                assign_machine_to_cluster(w, "f1", "d", "cp-1")
+            }),
+            ("owner", &|w| {
+                assign_machine_to_cluster(w, "f1", "c", "cp-2")
+            }),
             ("uninitialised", &|w| {
                 let seen = w.observed.clusters.entry("c".into()).or_default();
                 seen.initialized = true;
             }),
             ("uninitialised", &|w| {
-                place_joined(w, "c", "cp", "cp-2", "f2");
+                add_joined_node(w, "c", "cp", "cp-2", "f2");
             }),
             // A joined worker does not mean that the control plane is initialized.
-            ("", &|w| place_joined(w, "c", "w", "w-2", "f2")),
+            ("", &|w| add_joined_node(w, "c", "w", "w-2", "f2")),
         ],
     );
 }
 
 #[test]
 fn existing_record_is_not_overwritten() {
-    let mut w = cluster(0, 2, 1);
-    pool(&mut w, "c", "w").size = 3;
-    place_joined(&mut w, "c", "w", "w-3", "f1");
-    node_of(&mut w, "c", "w-3").joined_ms = None;
+    let mut w = cluster_world(0, 2, 1);
+    pool_mut(&mut w, "c", "w").size = 3;
+    add_joined_node(&mut w, "c", "w", "w-3", "f1");
+    node_mut(&mut w, "c", "w-3").joined_ms = None;
     assert_guard_results(
         &w,
         "c/w/w-3/record_joined_ms",
         &[("field_absent", &|w| {
-            node_of(w, "c", "w-3").joined_ms = Some(T0);
+            node_mut(w, "c", "w-3").joined_ms = Some(T0);
         })],
     );
-    let mut w = cluster(0, 2, 1);
+    let mut w = cluster_world(0, 2, 1);
     w.observed.clusters.get_mut("c").unwrap().provisioned_ms = None;
     assert_guard_results(
         &w,
@@ -133,7 +139,7 @@ fn existing_record_is_not_overwritten() {
             w.observed.clusters.get_mut("c").unwrap().provisioned_ms = Some(1);
         })],
     );
-    let mut w = cluster(0, 2, 1);
+    let mut w = cluster_world(0, 2, 1);
     start_rollout(&mut w, "w", EXPAND);
     w.observed.clusters.get_mut("c").unwrap().update_started_ms = Some(T0 - 1000);
     // Memory shows that the pool was complete, so this is a new update.
@@ -155,11 +161,11 @@ fn existing_record_is_not_overwritten() {
 }
 
 /// Returns a five-node control plane whose etcd leader is drained, and in which another member is dead.
-fn leaving() -> World {
-    let mut w = cluster(5, 0, 1);
-    unhealthy(&mut w, "cp-5");
+fn world_with_drained_leader() -> World {
+    let mut w = cluster_world(5, 0, 1);
+    mark_unhealthy(&mut w, "cp-5");
     member_mut(&mut w, "cp-5").healthy = Tri::True;
-    drains(&mut w, "c", "cp-5", DrainState::Done);
+    set_drain_state(&mut w, "c", "cp-5", DrainState::Done);
     member_mut(&mut w, "cp-4").healthy = Tri::False;
     w
 }
@@ -167,12 +173,14 @@ fn leaving() -> World {
 #[test]
 fn leadership_moves_only_from_the_leader_to_a_healthy_voter() {
     assert_guard_results(
-        &leaving(),
+        &world_with_drained_leader(),
         "c/cp/cp-5/move_etcd_leader",
         &[
-            ("", &|w| view(w).as_of_ms = T0 - 30_000),
-            ("view_max_age_s", &|w| view(w).as_of_ms = T0 - 30_001),
-            ("view_max_age_s", &|w| view(w).reachable = false),
+            ("", &|w| etcd_view_mut(w).as_of_ms = T0 - 30_000),
+            ("view_max_age_s", &|w| {
+                etcd_view_mut(w).as_of_ms = T0 - 30_001
+            }),
+            ("view_max_age_s", &|w| etcd_view_mut(w).reachable = false),
             ("leads", &|w| member_mut(w, "cp-5").leader = false),
             ("healthy_voter", &|w| member_mut(w, "cp-3").learner = true),
             ("healthy_voter", &|w| {
@@ -184,19 +192,23 @@ fn leadership_moves_only_from_the_leader_to_a_healthy_voter() {
 
 #[test]
 fn voter_removal_needs_unchanged_membership() {
-    let mut w = leaving();
+    let mut w = world_with_drained_leader();
     member_mut(&mut w, "cp-5").leader = false;
     member_mut(&mut w, "cp-1").leader = true;
     assert_guard_results(
         &w,
         "c/cp/cp-5/remove_etcd_member",
         &[
-            ("", &|w| view(w).as_of_ms = T0 - 30_000),
-            ("view_max_age_s", &|w| view(w).as_of_ms = T0 - 30_001),
-            ("members", &|w| {
-                view(w).members.remove(0);
+            ("", &|w| etcd_view_mut(w).as_of_ms = T0 - 30_000),
+            ("view_max_age_s", &|w| {
+                etcd_view_mut(w).as_of_ms = T0 - 30_001
             }),
-            ("members", &|w| member(w, "c", "cp-9", false, Tri::True)),
+            ("members", &|w| {
+                etcd_view_mut(w).members.remove(0);
+            }),
+            ("members", &|w| {
+                add_etcd_member(w, "c", "cp-9", false, Tri::True)
+            }),
             ("healthy_now", &|w| {
                 for id in ["cp-1", "cp-2"] {
                     member_mut(w, id).healthy = Tri::False;
@@ -214,12 +226,12 @@ fn voter_removal_needs_unchanged_membership() {
 
 #[test]
 fn learner_removal_fails_after_promotion() {
-    let mut w = cluster(3, 0, 1);
+    let mut w = cluster_world(3, 0, 1);
     let failed = MachineStatus::FailedDeployment;
-    place(&mut w, "c", "cp", "cp-4", "f1", failed);
-    member(&mut w, "c", "cp-4", true, Tri::True);
+    add_unjoined_node(&mut w, "c", "cp", "cp-4", "f1", failed);
+    add_etcd_member(&mut w, "c", "cp-4", true, Tri::True);
     let id = "c/cp/cp-4/remove_etcd_member";
-    let kind = &decided(&w, id).verb;
+    let kind = &decided_action(&w, id).verb;
     assert!(
         matches!(kind, lifecycle_core::Verb::RemoveEtcdMember { kind, .. } if *kind == MemberKind::Learner)
     );
@@ -235,36 +247,40 @@ fn learner_removal_fails_after_promotion() {
 #[test]
 fn release_needs_ownership_and_no_etcd_membership() {
     // A worker has no etcd member.
-    let mut w = cluster(3, 2, 0);
+    let mut w = cluster_world(3, 2, 0);
     start_rollout(&mut w, "w", CONTRACT);
-    drains(&mut w, "c", "w-1", DrainState::Done);
+    set_drain_state(&mut w, "c", "w-1", DrainState::Done);
     assert_guard_results(
         &w,
         "c/w/w-1/release",
         &[
-            ("owner", &|w| owned_by(w, "c-w-1", "d", "w-1")),
-            ("owner", &|w| owned_by(w, "c-w-1", "c", "w-9")),
+            ("owner", &|w| {
+                assign_machine_to_cluster(w, "c-w-1", "d", "w-1")
+            }),
+            ("owner", &|w| {
+                assign_machine_to_cluster(w, "c-w-1", "c", "w-9")
+            }),
             ("", &|w| w.observed.etcd.clear()),
         ],
     );
     // A control-plane node whose member is gone.
-    let mut w = cluster(3, 0, 1);
+    let mut w = cluster_world(3, 0, 1);
     start_rollout(&mut w, "cp", CONTRACT);
-    drains(&mut w, "c", "cp-1", DrainState::Done);
-    view(&mut w).members.retain(|m| m.name != "cp-1");
+    set_drain_state(&mut w, "c", "cp-1", DrainState::Done);
+    etcd_view_mut(&mut w).members.retain(|m| m.name != "cp-1");
     assert_guard_results(
         &w,
         "c/cp/cp-1/release",
         &[
-            ("", &|w| view(w).as_of_ms = T0 - 30_000),
+            ("", &|w| etcd_view_mut(w).as_of_ms = T0 - 30_000),
             ("terminating_or_not_member", &|w| {
-                view(w).as_of_ms = T0 - 30_001;
+                etcd_view_mut(w).as_of_ms = T0 - 30_001;
             }),
             ("terminating_or_not_member", &|w| {
-                view(w).reachable = false;
+                etcd_view_mut(w).reachable = false;
             }),
             ("terminating_or_not_member", &|w| {
-                member(w, "c", "cp-1", false, Tri::True);
+                add_etcd_member(w, "c", "cp-1", false, Tri::True);
             }),
             // A deleting cluster needs no etcd check.
             ("", &|w| {
@@ -293,7 +309,7 @@ fn release_needs_ownership_and_no_etcd_membership() {
             }),
             ("", &|w| {
                 w.desired.clusters[0].etcd = Etcd::Opaque;
-                machine_for(w, "c-cp-1").status = MachineStatus::FailedDeployment;
+                machine_mut(w, "c-cp-1").status = MachineStatus::FailedDeployment;
             }),
         ],
     );
@@ -301,31 +317,31 @@ fn release_needs_ownership_and_no_etcd_membership() {
 
 #[test]
 fn node_object_is_deleted_only_after_machine_release() {
-    let mut w = cluster(0, 2, 0);
-    down(&mut w, "c", "w-1", 10);
-    let m = machine_for(&mut w, "c-w-1");
+    let mut w = cluster_world(0, 2, 0);
+    mark_not_ready(&mut w, "c", "w-1", 10);
+    let m = machine_mut(&mut w, "c-w-1");
     (m.status, m.power) = (MachineStatus::Releasing, Power::Off);
     assert_guard_results(
         &w,
         "c/w/w-1/delete_node_object",
         &[
             ("machine_left", &|w| {
-                let m = machine_for(w, "c-w-1");
+                let m = machine_mut(w, "c-w-1");
                 (m.status, m.power) = (MachineStatus::Deployed, Power::On);
             }),
             ("", &|w| {
-                machine_for(w, "c-w-1").status = MachineStatus::Broken;
+                machine_mut(w, "c-w-1").status = MachineStatus::Broken;
             }),
             ("", &|w| {
-                machine_for(w, "c-w-1").status = MachineStatus::Ready;
+                machine_mut(w, "c-w-1").status = MachineStatus::Ready;
             }),
             ("", &|w| {
-                machine_for(w, "c-w-1").status = MachineStatus::Deployed;
-                owned_by(w, "c-w-1", "d", "w-1");
+                machine_mut(w, "c-w-1").status = MachineStatus::Deployed;
+                assign_machine_to_cluster(w, "c-w-1", "d", "w-1");
             }),
             ("", &|w| {
-                machine_for(w, "c-w-1").status = MachineStatus::Deployed;
-                machine_for(w, "c-w-1").owner = None;
+                machine_mut(w, "c-w-1").status = MachineStatus::Deployed;
+                machine_mut(w, "c-w-1").owner = None;
             }),
         ],
     );
@@ -333,42 +349,46 @@ fn node_object_is_deleted_only_after_machine_release() {
 
 #[test]
 fn power_actions_apply_only_to_failed_nodes() {
-    let mut w = cluster(0, 5, 0);
-    down(&mut w, "c", "w-1", 400);
+    let mut w = cluster_world(0, 5, 0);
+    mark_not_ready(&mut w, "c", "w-1", 400);
     assert_guard_results(
         &w,
         "c/w/w-1/power_cycle",
         &[
             ("node_not_ready", &|w| {
-                node_of(w, "c", "w-1").ready = Tri::True;
+                node_mut(w, "c", "w-1").ready = Tri::True;
             }),
-            ("", &|w| node_of(w, "c", "w-1").ready = Tri::Unknown),
+            ("", &|w| node_mut(w, "c", "w-1").ready = Tri::Unknown),
             ("status", &|w| {
-                machine_for(w, "c-w-1").status = MachineStatus::RescueMode;
+                machine_mut(w, "c-w-1").status = MachineStatus::RescueMode;
             }),
-            ("owner", &|w| owned_by(w, "c-w-1", "d", "w-1")),
+            ("owner", &|w| {
+                assign_machine_to_cluster(w, "c-w-1", "d", "w-1")
+            }),
         ],
     );
-    machine_for(&mut w, "c-w-1").power = Power::Off;
+    machine_mut(&mut w, "c-w-1").power = Power::Off;
     assert_guard_results(
         &w,
         "c/w/w-1/power_on",
         &[
-            ("power", &|w| machine_for(w, "c-w-1").power = Power::On),
-            ("power", &|w| machine_for(w, "c-w-1").power = Power::Error),
+            ("power", &|w| machine_mut(w, "c-w-1").power = Power::On),
+            ("power", &|w| machine_mut(w, "c-w-1").power = Power::Error),
             ("status", &|w| {
-                machine_for(w, "c-w-1").status = MachineStatus::Releasing;
+                machine_mut(w, "c-w-1").status = MachineStatus::Releasing;
             }),
         ],
     );
     // A control-plane node is power-cycled only while its member is known to be down.
-    let mut w = cluster(3, 0, 0);
-    down(&mut w, "c", "cp-1", 400);
+    let mut w = cluster_world(3, 0, 0);
+    mark_not_ready(&mut w, "c", "cp-1", 400);
     assert_guard_results(
         &w,
         "c/cp/cp-1/power_cycle",
         &[
-            ("view_max_age_s", &|w| view(w).as_of_ms = T0 - 30_001),
+            ("view_max_age_s", &|w| {
+                etcd_view_mut(w).as_of_ms = T0 - 30_001
+            }),
             ("member_unhealthy", &|w| {
                 member_mut(w, "cp-1").healthy = Tri::Unknown;
             }),
@@ -381,7 +401,7 @@ fn power_actions_apply_only_to_failed_nodes() {
 
 #[test]
 fn a_cluster_is_deleted_only_when_no_machine_of_it_is_left() {
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     let spec = ClusterSpec::new("c").worker(PoolSpec::worker("w", 1));
     w.desired.clusters.push(spec);
     w.desired.clusters[0].abort_requested_ms = Some(T0);
@@ -390,13 +410,17 @@ fn a_cluster_is_deleted_only_when_no_machine_of_it_is_left() {
         "c/-/-/finish_deleted",
         &[
             ("no_machine_left", &|w| {
-                owned(w, "f1", "w-1", MachineStatus::Deploying);
+                set_machine_owner(w, "f1", "w-1", MachineStatus::Deploying);
             }),
             ("no_machine_left", &|w| {
-                owned(w, "f1", "w-1", MachineStatus::Releasing);
+                set_machine_owner(w, "f1", "w-1", MachineStatus::Releasing);
             }),
-            ("", &|w| owned(w, "f1", "w-1", MachineStatus::Ready)),
-            ("", &|w| owned(w, "f1", "w-1", MachineStatus::Retired)),
+            ("", &|w| {
+                set_machine_owner(w, "f1", "w-1", MachineStatus::Ready)
+            }),
+            ("", &|w| {
+                set_machine_owner(w, "f1", "w-1", MachineStatus::Retired)
+            }),
         ],
     );
 }

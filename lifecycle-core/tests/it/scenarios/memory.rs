@@ -4,42 +4,48 @@ use lifecycle_core::{
     PendingAction, RolloutMemory, Tri, Verb, Verdict, World,
 };
 
-use super::{cluster, first_action_ids, first_decision, owned, start_rollout, verdict_and_rule};
+use super::{
+    cluster_world, first_action_ids, first_decision, set_machine_owner, start_rollout,
+    verdict_and_rule,
+};
 use crate::common::scopes::{CONTRACT, EXPAND};
-use crate::common::trace::{down, drains, lose, node_of, place, place_joined};
-use crate::common::{T0, machine_for, pool};
+use crate::common::trace::{
+    add_joined_node, add_unjoined_node, mark_not_ready, node_mut, remove_node_and_machine,
+    set_drain_state,
+};
+use crate::common::{T0, machine_mut, pool_mut};
 
-const HOUR: i64 = 3_600_000;
+const HOUR_MS: i64 = 3_600_000;
 
 fn worker_world(n: u32, free: u32) -> World {
-    cluster(0, n, free)
+    cluster_world(0, n, free)
 }
 
-fn rollout(w: &mut World) -> &mut RolloutMemory {
+fn rollout_memory_mut(w: &mut World) -> &mut RolloutMemory {
     let memory = w.memory.pools.entry("c/w".into()).or_default();
     memory.rollout.get_or_insert_with(|| RolloutMemory {
         revision: "r2".into(),
-        started_ms: T0 - 30 * HOUR,
+        started_ms: T0 - 30 * HOUR_MS,
         last_progress_ms: T0 - 1000,
         ..RolloutMemory::default()
     })
 }
 
 /// Returns the rollout memory after one decision.
-fn remembered(w: &World) -> RolloutMemory {
+fn rollout_memory_after_decision(w: &World) -> RolloutMemory {
     first_decision(w).memory.pools["c/w"]
         .rollout
         .clone()
         .unwrap()
 }
 
-fn at(w: &mut World, id: &str, revision: &str, joined_ago_ms: i64) {
-    let n = node_of(w, "c", id);
+fn set_revision_and_join_time(w: &mut World, id: &str, revision: &str, joined_ago_ms: i64) {
+    let n = node_mut(w, "c", id);
     (n.revision, n.joined_ms) = (Some(revision.into()), Some(T0 - joined_ago_ms));
 }
 
-fn unhealthy(w: &mut World, id: &str) {
-    down(w, "c", id, 3000);
+fn mark_unhealthy(w: &mut World, id: &str) {
+    mark_not_ready(w, "c", id, 3000);
     let memory = NodeMemory {
         suspect_since_ms: Some(T0 - 3_000_000),
         power_cycle_ms: Some(T0 - 1_200_000),
@@ -48,12 +54,12 @@ fn unhealthy(w: &mut World, id: &str) {
     w.memory.nodes.insert(format!("c/{id}"), memory);
 }
 
-fn failed(w: &mut World, id: &str, machine: &str) {
+fn add_failed_deployment(w: &mut World, id: &str, machine: &str) {
     let status = MachineStatus::FailedDeployment;
-    place(w, "c", "w", id, machine, status);
+    add_unjoined_node(w, "c", "w", id, machine, status);
 }
 
-fn quarantined(w: &World, machine: &str) -> bool {
+fn is_quarantined(w: &World, machine: &str) -> bool {
     let memory = first_decision(w).memory;
     memory
         .machines
@@ -65,7 +71,7 @@ fn quarantined(w: &World, machine: &str) -> bool {
 fn day_old_failure_does_not_affect_machine_choice() {
     let taken = |ago_ms: i64| {
         let mut w = worker_world(2, 2);
-        pool(&mut w, "c", "w").size = 3;
+        pool_mut(&mut w, "c", "w").size = 3;
         let memory = w.memory.machines.entry("f1".into()).or_default();
         memory.failures = vec![T0 - ago_ms];
         let is_new = |a: &Action| match &a.verb {
@@ -74,24 +80,27 @@ fn day_old_failure_does_not_affect_machine_choice() {
         };
         first_decision(&w).actions.iter().find_map(is_new).unwrap()
     };
-    assert_eq!(taken(24 * HOUR - 1), "f2");
-    assert_eq!(taken(24 * HOUR), "f1");
+    assert_eq!(taken(24 * HOUR_MS - 1), "f2");
+    assert_eq!(taken(24 * HOUR_MS), "f1");
 }
 
 #[test]
 fn only_the_last_eight_failures_are_kept() {
     let mut w = worker_world(2, 1);
-    pool(&mut w, "c", "w").size = 3;
-    failed(&mut w, "w-3", "f1");
+    pool_mut(&mut w, "c", "w").size = 3;
+    add_failed_deployment(&mut w, "w-3", "f1");
     let memory = w.memory.machines.entry("f1".into()).or_default();
-    memory.failures = (0..8).map(|k| T0 - 20 * HOUR + k).collect();
+    memory.failures = (0..8).map(|k| T0 - 20 * HOUR_MS + k).collect();
     let kept = first_decision(&w).memory.machines["f1"].failures.clone();
-    assert_eq!((kept.len(), kept[0], kept[7]), (8, T0 - 20 * HOUR + 1, T0));
+    assert_eq!(
+        (kept.len(), kept[0], kept[7]),
+        (8, T0 - 20 * HOUR_MS + 1, T0)
+    );
 }
 
 #[test]
 fn repair_step_expires_after_an_hour() {
-    for (ago_ms, known) in [(HOUR - 1, true), (HOUR, false)] {
+    for (ago_ms, known) in [(HOUR_MS - 1, true), (HOUR_MS, false)] {
         let mut w = worker_world(2, 0);
         let memory = NodeMemory {
             power_on_ms: Some(T0 - ago_ms),
@@ -106,14 +115,14 @@ fn repair_step_expires_after_an_hour() {
 fn pool_size_counts_as_reached_once_all_nodes_are_active() {
     let reached = |joined: bool| {
         let mut w = worker_world(3, 2);
-        pool(&mut w, "c", "w").size = 4;
+        pool_mut(&mut w, "c", "w").size = 4;
         w.memory.pools.entry("c/w".into()).or_default().reached = Some(3);
         if joined {
-            place_joined(&mut w, "c", "w", "w-4", "f1");
+            add_joined_node(&mut w, "c", "w", "w-4", "f1");
         } else {
-            place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
+            add_unjoined_node(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
         }
-        node_of(&mut w, "c", "w-4").revision = Some("r1".into());
+        node_mut(&mut w, "c", "w-4").revision = Some("r1".into());
         first_decision(&w).memory.pools["c/w"].reached
     };
     assert_eq!((reached(false), reached(true)), (Some(3), Some(4)));
@@ -124,25 +133,28 @@ fn one_success_ends_a_no_progress_suspension() {
     for (joined_ago_ms, frozen) in [(40_000, true), (20_000, false)] {
         let mut w = worker_world(3, 1);
         start_rollout(&mut w, "w", EXPAND);
-        rollout(&mut w).frozen_ms = Some(T0 - 30_000);
-        at(&mut w, "w-3", "r2", joined_ago_ms);
-        assert_eq!(remembered(&w).frozen_ms.is_some(), frozen);
+        rollout_memory_mut(&mut w).frozen_ms = Some(T0 - 30_000);
+        set_revision_and_join_time(&mut w, "w-3", "r2", joined_ago_ms);
+        assert_eq!(
+            rollout_memory_after_decision(&w).frozen_ms.is_some(),
+            frozen
+        );
     }
 }
 
 #[test]
 fn node_turning_unhealthy_is_not_a_revision_failure() {
     let mut w = worker_world(5, 1);
-    pool(&mut w, "c", "w").revision = "r2".into();
+    pool_mut(&mut w, "c", "w").revision = "r2".into();
     for k in 1..=5 {
-        at(&mut w, &format!("w-{k}"), "r2", 9 * HOUR);
+        set_revision_and_join_time(&mut w, &format!("w-{k}"), "r2", 9 * HOUR_MS);
     }
-    rollout(&mut w).failures = 1;
-    rollout(&mut w).failed_ms = Some(T0 - HOUR);
-    unhealthy(&mut w, "w-1");
-    drains(&mut w, "c", "w-1", DrainState::Running);
-    assert!(quarantined(&w, "c-w-1"));
-    assert_eq!(remembered(&w).failures, 1);
+    rollout_memory_mut(&mut w).failures = 1;
+    rollout_memory_mut(&mut w).failed_ms = Some(T0 - HOUR_MS);
+    mark_unhealthy(&mut w, "w-1");
+    set_drain_state(&mut w, "c", "w-1", DrainState::Running);
+    assert!(is_quarantined(&w, "c-w-1"));
+    assert_eq!(rollout_memory_after_decision(&w).failures, 1);
 }
 
 #[test]
@@ -150,27 +162,27 @@ fn quarantine_is_lifted_if_the_revision_had_no_success_for_a_day() {
     let cleared = |success_ago_ms: i64| {
         let mut w = worker_world(5, 2);
         start_rollout(&mut w, "w", EXPAND);
-        at(&mut w, "w-1", "r2", success_ago_ms);
+        set_revision_and_join_time(&mut w, "w-1", "r2", success_ago_ms);
         for (id, machine) in [("w-6", "f1"), ("w-7", "f2")] {
-            failed(&mut w, id, machine);
+            add_failed_deployment(&mut w, id, machine);
         }
-        !quarantined(&w, "f1")
+        !is_quarantined(&w, "f1")
     };
-    assert!(cleared(24 * HOUR));
-    assert!(!cleared(24 * HOUR - 1));
+    assert!(cleared(24 * HOUR_MS));
+    assert!(!cleared(24 * HOUR_MS - 1));
 }
 
 #[test]
 fn success_resets_the_failure_count() {
     let mut w = worker_world(5, 1);
     start_rollout(&mut w, "w", EXPAND);
-    let r = rollout(&mut w);
-    (r.failures, r.failed_ms) = (1, Some(T0 - 30 * HOUR));
+    let r = rollout_memory_mut(&mut w);
+    (r.failures, r.failed_ms) = (1, Some(T0 - 30 * HOUR_MS));
     r.failed_machines = vec!["f9".into()];
-    at(&mut w, "w-1", "r2", 25 * HOUR);
-    failed(&mut w, "w-6", "f1");
-    assert_eq!(remembered(&w).failed_machines, ["f1"]);
-    assert!(quarantined(&w, "f1"), "one machine alone is to blame");
+    set_revision_and_join_time(&mut w, "w-1", "r2", 25 * HOUR_MS);
+    add_failed_deployment(&mut w, "w-6", "f1");
+    assert_eq!(rollout_memory_after_decision(&w).failed_machines, ["f1"]);
+    assert!(is_quarantined(&w, "f1"), "one machine alone is to blame");
 }
 
 #[test]
@@ -178,17 +190,17 @@ fn node_join_and_resume_count_as_progress() {
     let deploying = || {
         let mut w = worker_world(3, 1);
         start_rollout(&mut w, "w", EXPAND);
-        place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
-        rollout(&mut w).last_progress_ms = T0 - 9 * HOUR;
+        add_unjoined_node(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
+        rollout_memory_mut(&mut w).last_progress_ms = T0 - 9 * HOUR_MS;
         w
     };
-    let frozen = |w: &World| remembered(w).frozen_ms.is_some();
+    let frozen = |w: &World| rollout_memory_after_decision(w).frozen_ms.is_some();
     assert!(frozen(&deploying()));
     let mut w = deploying();
-    at(&mut w, "w-1", "r2", HOUR);
+    set_revision_and_join_time(&mut w, "w-1", "r2", HOUR_MS);
     assert!(!frozen(&w), "one has joined an hour ago");
     let mut w = deploying();
-    rollout(&mut w).frozen_ms = Some(T0 - HOUR);
+    rollout_memory_mut(&mut w).frozen_ms = Some(T0 - HOUR_MS);
     w.desired.clusters[0].resumed_ms = Some(T0 - 1000);
     assert!(!frozen(&w), "resumed");
 }
@@ -196,14 +208,14 @@ fn node_join_and_resume_count_as_progress() {
 #[test]
 fn waiting_for_the_control_plane_is_not_a_stall() {
     // A refill is in progress, and the rollout waits for an unhealthy control plane.
-    let mut w = cluster(3, 3, 1);
+    let mut w = cluster_world(3, 3, 1);
     start_rollout(&mut w, "w", EXPAND);
-    lose(&mut w, "c", "w-3");
-    place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
-    rollout(&mut w).last_progress_ms = T0 - 9 * HOUR;
-    assert!(remembered(&w).frozen_ms.is_some());
-    down(&mut w, "c", "cp-1", 10);
-    assert!(remembered(&w).frozen_ms.is_none());
+    remove_node_and_machine(&mut w, "c", "w-3");
+    add_unjoined_node(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
+    rollout_memory_mut(&mut w).last_progress_ms = T0 - 9 * HOUR_MS;
+    assert!(rollout_memory_after_decision(&w).frozen_ms.is_some());
+    mark_not_ready(&mut w, "c", "cp-1", 10);
+    assert!(rollout_memory_after_decision(&w).frozen_ms.is_none());
 }
 
 #[test]
@@ -211,13 +223,13 @@ fn suspended_pool_refills_with_old_revision_despite_new_majority() {
     let mut w = worker_world(4, 1);
     start_rollout(&mut w, "w", EXPAND);
     for id in ["w-2", "w-3"] {
-        at(&mut w, id, "r2", 9 * HOUR);
+        set_revision_and_join_time(&mut w, id, "r2", 9 * HOUR_MS);
     }
-    lose(&mut w, "c", "w-4");
-    let r = rollout(&mut w);
+    remove_node_and_machine(&mut w, "c", "w-4");
+    let r = rollout_memory_mut(&mut w);
     (r.failures, r.failed_ms, r.frozen_ms) = (2, Some(T0 - 1000), Some(T0 - 1000));
-    place(&mut w, "c", "w", "w-5", "f1", MachineStatus::Allocated);
-    let n = node_of(&mut w, "c", "w-5");
+    add_unjoined_node(&mut w, "c", "w", "w-5", "f1", MachineStatus::Allocated);
+    let n = node_mut(&mut w, "c", "w-5");
     (n.revision, n.created_ms) = (None, T0 - 1000);
     let made_from = |v: &Verb| match v {
         Verb::Deploy { revision, .. } => Some(revision.clone()),
@@ -234,9 +246,9 @@ fn stale_observation_blocks_records_and_releases() {
     let acts = |w: &World| first_decision(w).actions.len();
     // A node has settled.
     let mut w = worker_world(2, 1);
-    pool(&mut w, "c", "w").size = 3;
-    place_joined(&mut w, "c", "w", "w-3", "f1");
-    node_of(&mut w, "c", "w-3").joined_ms = None;
+    pool_mut(&mut w, "c", "w").size = 3;
+    add_joined_node(&mut w, "c", "w", "w-3", "f1");
+    node_mut(&mut w, "c", "w-3").joined_ms = None;
     assert_eq!(first_decision(&w).actions[0].id, "c/w/w-3/record_joined_ms");
     stale(&mut w);
     assert_eq!(acts(&w), 0);
@@ -256,10 +268,10 @@ fn a_zone_is_down_only_if_it_has_three_nodes() {
         let mut w = worker_world(10, 0);
         for k in 1..=10 {
             let zone = zone_of(k);
-            machine_for(&mut w, &format!("c-w-{k}")).zone = zone.into();
+            machine_mut(&mut w, &format!("c-w-{k}")).zone = zone.into();
         }
         for k in 1..=3 {
-            down(&mut w, "c", &format!("w-{k}"), 10);
+            mark_not_ready(&mut w, "c", &format!("w-{k}"), 10);
         }
         first_decision(&w).status.clusters["c"].has(ConditionCode::MassFailure)
     };
@@ -273,7 +285,7 @@ fn resume_applies_only_after_the_failure_started() {
     for (resumed_ms, stopped) in [(T0 - 60_001, true), (T0 - 60_000, false), (T0 - 1, false)] {
         let mut w = worker_world(6, 0);
         for k in 1..=3 {
-            down(&mut w, "c", &format!("w-{k}"), 70);
+            mark_not_ready(&mut w, "c", &format!("w-{k}"), 70);
         }
         let memory = w.memory.clusters.entry("c".into()).or_default();
         memory.mass_failure = Some(MassFailure {
@@ -290,12 +302,12 @@ fn resume_applies_only_after_the_failure_started() {
 #[test]
 fn invalid_spec_blocks_deployment() {
     let mut w = worker_world(2, 1);
-    pool(&mut w, "c", "w").size = 3;
-    place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Allocated);
-    let n = node_of(&mut w, "c", "w-3");
+    pool_mut(&mut w, "c", "w").size = 3;
+    add_unjoined_node(&mut w, "c", "w", "w-3", "f1", MachineStatus::Allocated);
+    let n = node_mut(&mut w, "c", "w-3");
     (n.revision, n.created_ms) = (Some("r1".into()), T0 - 1000);
     assert_eq!(first_action_ids(&w), ["c/w/w-3/deploy"]);
-    pool(&mut w, "c", "w").max_parallel = 0;
+    pool_mut(&mut w, "c", "w").max_parallel = 0;
     assert_eq!(first_action_ids(&w), [""; 0]);
     assert!(first_decision(&w).status.clusters["c"].has(ConditionCode::InvalidSpec));
 }
@@ -303,15 +315,15 @@ fn invalid_spec_blocks_deployment() {
 #[test]
 fn labels_of_a_locked_node_are_not_updated() {
     let mut w = worker_world(2, 0);
-    pool(&mut w, "c", "w").inplace_revision = Some("l1".into());
-    node_of(&mut w, "c", "w-1").maintenance = lifecycle_core::Maintenance::Locked;
+    pool_mut(&mut w, "c", "w").inplace_revision = Some("l1".into());
+    node_mut(&mut w, "c", "w-1").maintenance = lifecycle_core::Maintenance::Locked;
     assert_eq!(first_action_ids(&w), ["c/w/w-2/apply_in_place"]);
 }
 
 #[test]
 fn failed_release_is_not_retried_while_the_machine_is_locked() {
     let mut w = worker_world(2, 1);
-    place(
+    add_unjoined_node(
         &mut w,
         "c",
         "w",
@@ -319,15 +331,15 @@ fn failed_release_is_not_retried_while_the_machine_is_locked() {
         "f1",
         MachineStatus::FailedReleasing,
     );
-    node_of(&mut w, "c", "w-3").object = false;
-    machine_for(&mut w, "f1").status_since_ms = Some(T0 - HOUR);
+    node_mut(&mut w, "c", "w-3").object = false;
+    machine_mut(&mut w, "f1").status_since_ms = Some(T0 - HOUR_MS);
     assert_eq!(first_action_ids(&w), ["c/w/w-3/release"]);
     assert_eq!(
         first_decision(&w).next_wakeup_ms,
         Some(T0 + 60_000),
         "and then?"
     );
-    machine_for(&mut w, "f1").locked = true;
+    machine_mut(&mut w, "f1").locked = true;
     assert_eq!(first_action_ids(&w), [""; 0]);
     assert!(first_decision(&w).status.clusters["c"].has(ConditionCode::MachineLocked));
 }
@@ -336,10 +348,10 @@ fn failed_release_is_not_retried_while_the_machine_is_locked() {
 fn orphaned_allocation_held_by_an_operator_is_skipped() {
     let lost = |status: MachineStatus, locked: bool| {
         let mut w = worker_world(2, 1);
-        owned(&mut w, "f1", "w-9", status);
-        machine_for(&mut w, "f1").locked = locked;
+        set_machine_owner(&mut w, "f1", "w-9", status);
+        machine_mut(&mut w, "f1").locked = locked;
         let memory = w.memory.machines.entry("f1".into()).or_default();
-        memory.orphan_since_ms = Some(T0 - HOUR);
+        memory.orphan_since_ms = Some(T0 - HOUR_MS);
         w
     };
     assert_eq!(
@@ -370,7 +382,7 @@ fn orphaned_allocation_held_by_an_operator_is_skipped() {
 fn forecast_counts_only_reusable_machines() {
     let short = |change: &dyn Fn(&mut World)| {
         let mut w = worker_world(2, 1);
-        pool(&mut w, "c", "w").size = 3;
+        pool_mut(&mut w, "c", "w").size = 3;
         change(&mut w);
         let d = first_decision(&w);
         let told = d.explain.iter().find(|e| e.subject == "c/w").unwrap();
@@ -386,14 +398,14 @@ fn forecast_counts_only_reusable_machines() {
     };
     let locked = |w: &mut World| {
         quarantine(w);
-        machine_for(w, "f1").locked = true;
+        machine_mut(w, "f1").locked = true;
     };
     let waits = (Verdict::Waiting, 0.into(), Some(T0 + 60_000));
     assert_eq!(short(&quarantine), waits);
     assert_eq!(short(&locked), (Verdict::Blocked, 0.into(), None));
     // The engine decides to release another cluster's machine.
     let leaving = |w: &mut World, locked: bool| {
-        let m = machine_for(w, "f1");
+        let m = machine_mut(w, "f1");
         (m.status, m.locked) = (MachineStatus::Deployed, locked);
         m.owner = Some(Owner {
             cluster: "d".into(),
@@ -401,18 +413,18 @@ fn forecast_counts_only_reusable_machines() {
             node: Some("w-1".into()),
         });
         w.observed.machines.retain(|m| m.system_id != "f1");
-        let mut other = crate::common::world(0);
+        let mut other = crate::common::world_with_spares(0);
         let spec = lifecycle_core::ClusterSpec::new("d");
         let spec = spec.worker(lifecycle_core::PoolSpec::worker("w", 1));
-        crate::common::add_running(&mut other, spec);
+        crate::common::add_running_cluster(&mut other, spec);
         let c = &mut w.observed;
         c.machines.append(&mut other.observed.machines);
         c.nodes.append(&mut other.observed.nodes);
         c.clusters.append(&mut other.observed.clusters);
         w.desired.clusters.append(&mut other.desired.clusters);
-        pool(w, "d", "w").size = 0;
-        drains(w, "d", "w-1", DrainState::Done);
-        machine_for(w, "d-w-1").locked = locked;
+        pool_mut(w, "d", "w").size = 0;
+        set_drain_state(w, "d", "w-1", DrainState::Done);
+        machine_mut(w, "d-w-1").locked = locked;
         let verb = Verb::Release {
             system_id: "d-w-1".into(),
             erase: lifecycle_core::Erase::None,
@@ -437,7 +449,7 @@ fn pending_drains_and_records_count_as_applied() {
         });
     };
     // A pending control-plane drain prevents a second drain.
-    let mut w = cluster(3, 0, 0);
+    let mut w = cluster_world(3, 0, 0);
     start_rollout(&mut w, "cp", CONTRACT);
     let verb = Verb::Drain {
         node: "cp-2".into(),
@@ -448,8 +460,8 @@ fn pending_drains_and_records_count_as_applied() {
     // A node with a pending join record counts as joined, so the old node can be removed.
     let mut w = worker_world(3, 1);
     start_rollout(&mut w, "w", EXPAND);
-    place_joined(&mut w, "c", "w", "w-4", "f1");
-    node_of(&mut w, "c", "w-4").joined_ms = None;
+    add_joined_node(&mut w, "c", "w", "w-4", "f1");
+    node_mut(&mut w, "c", "w-4").joined_ms = None;
     let record = |field, node: Option<&str>| Verb::Record {
         cluster: "c".into(),
         node: node.map(Into::into),
@@ -474,8 +486,8 @@ fn pending_drains_and_records_count_as_applied() {
 fn machine_owner_determines_node_phase() {
     let held = |change: &dyn Fn(&mut Machine)| {
         let mut w = worker_world(3, 0);
-        change(machine_for(&mut w, "c-w-1"));
-        node_of(&mut w, "c", "w-1").object = false;
+        change(machine_mut(&mut w, "c-w-1"));
+        node_mut(&mut w, "c", "w-1").object = false;
         let p = first_decision(&w).status.clusters["c"].pools["w"].clone();
         (p.live, p.held)
     };
@@ -494,19 +506,19 @@ fn machine_owner_determines_node_phase() {
 #[test]
 fn outdated_node_is_not_replaced_until_it_has_joined() {
     let mut w = worker_world(3, 2);
-    let p = pool(&mut w, "c", "w");
+    let p = pool_mut(&mut w, "c", "w");
     (p.revision, p.max_parallel) = ("r2".into(), 2);
-    lose(&mut w, "c", "w-3");
+    remove_node_and_machine(&mut w, "c", "w-3");
     for id in ["w-1", "w-2"] {
-        at(&mut w, id, "r2", HOUR);
+        set_revision_and_join_time(&mut w, id, "r2", HOUR_MS);
     }
-    place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
-    node_of(&mut w, "c", "w-4").revision = Some("r1".into());
+    add_unjoined_node(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
+    node_mut(&mut w, "c", "w-4").revision = Some("r1".into());
     assert_eq!(first_action_ids(&w), [""; 0]);
     // Once the node has joined, it is treated like any other outdated node.
     w.observed.nodes.retain(|n| n.id != "w-4");
-    place_joined(&mut w, "c", "w", "w-4", "f1");
-    node_of(&mut w, "c", "w-4").revision = Some("r1".into());
+    add_joined_node(&mut w, "c", "w", "w-4", "f1");
+    node_mut(&mut w, "c", "w-4").revision = Some("r1".into());
     assert_eq!(first_action_ids(&w), ["c/w/w-5/allocate"]);
 }
 
@@ -514,24 +526,24 @@ fn outdated_node_is_not_replaced_until_it_has_joined() {
 fn operator_holds_are_explained() {
     let told = |change: &dyn Fn(&mut World)| {
         let mut w = worker_world(5, 1);
-        down(&mut w, "c", "w-1", 10);
+        mark_not_ready(&mut w, "c", "w-1", 10);
         change(&mut w);
         verdict_and_rule(&first_decision(&w), "c/w/w-1").unwrap()
     };
     let his = (Verdict::Blocked, "3.5.2".to_owned());
     assert_eq!(told(&|_| {}).0, Verdict::Waiting);
     let cordoned = |w: &mut World| {
-        node_of(w, "c", "w-1").maintenance = lifecycle_core::Maintenance::Cordoned;
+        node_mut(w, "c", "w-1").maintenance = lifecycle_core::Maintenance::Cordoned;
     };
     assert_eq!(told(&cordoned), his);
     let drained = |w: &mut World| {
-        node_of(w, "c", "w-1").drain.by = lifecycle_core::DrainBy::Operator;
+        node_mut(w, "c", "w-1").drain.by = lifecycle_core::DrainBy::Operator;
     };
     assert_eq!(told(&drained), his);
     assert_eq!(told(&|w| w.policy.remediation = false), his);
     // A paused cluster repairs nothing.
     let paused = |w: &mut World| {
-        unhealthy(w, "w-1");
+        mark_unhealthy(w, "w-1");
         w.desired.clusters[0].paused = true;
     };
     assert_eq!(told(&paused), (Verdict::Blocked, "3.4".into()));
@@ -539,7 +551,7 @@ fn operator_holds_are_explained() {
     let mut w = worker_world(2, 0);
     start_rollout(&mut w, "w", CONTRACT);
     for id in ["w-1", "w-2"] {
-        node_of(&mut w, "c", id).drain.by = lifecycle_core::DrainBy::Operator;
+        node_mut(&mut w, "c", id).drain.by = lifecycle_core::DrainBy::Operator;
     }
     assert_eq!(first_action_ids(&w), [""; 0]);
     let d = first_decision(&w);
@@ -556,10 +568,10 @@ fn operator_holds_are_explained() {
 fn locked_outdated_node_is_reported() {
     let mut w = worker_world(3, 1);
     start_rollout(&mut w, "w", EXPAND);
-    node_of(&mut w, "c", "w-2").maintenance = lifecycle_core::Maintenance::Locked;
+    node_mut(&mut w, "c", "w-2").maintenance = lifecycle_core::Maintenance::Locked;
     let told = verdict_and_rule(&first_decision(&w), "c/w/w-2");
     assert_eq!(told, Some((Verdict::Blocked, "3.5.1".into())));
-    let ready = node_of(&mut w, "c", "w-2").ready;
+    let ready = node_mut(&mut w, "c", "w-2").ready;
     assert_eq!(ready, Tri::True);
 }
 
@@ -568,11 +580,11 @@ fn provisioning_cluster_uses_the_desired_revision() {
     // The rollout has stalled for hours. Two of three nodes have the previous revision.
     let mut w = worker_world(2, 1);
     start_rollout(&mut w, "w", EXPAND);
-    pool(&mut w, "c", "w").size = 3;
+    pool_mut(&mut w, "c", "w").size = 3;
     w.observed.clusters.get_mut("c").unwrap().provisioned_ms = None;
-    rollout(&mut w).frozen_ms = Some(T0 - 1000);
-    place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Allocated);
-    let n = node_of(&mut w, "c", "w-3");
+    rollout_memory_mut(&mut w).frozen_ms = Some(T0 - 1000);
+    add_unjoined_node(&mut w, "c", "w", "w-3", "f1", MachineStatus::Allocated);
+    let n = node_mut(&mut w, "c", "w-3");
     (n.revision, n.created_ms) = (None, T0 - 1000);
     let made_from = |w: &World| {
         first_decision(w)
@@ -592,9 +604,9 @@ fn provisioning_cluster_uses_the_desired_revision() {
 fn drain_cancelled_for_two_reasons_is_explained_once() {
     let mut w = worker_world(9, 3);
     start_rollout(&mut w, "w", CONTRACT);
-    drains(&mut w, "c", "w-9", DrainState::Done);
+    set_drain_state(&mut w, "c", "w-9", DrainState::Done);
     for k in 1..=4 {
-        down(&mut w, "c", &format!("w-{k}"), 3000);
+        mark_not_ready(&mut w, "c", &format!("w-{k}"), 3000);
     }
     let d = first_decision(&w);
     let told = d.explain.iter().filter(|e| e.subject == "c/w/w-9");
@@ -604,7 +616,7 @@ fn drain_cancelled_for_two_reasons_is_explained_once() {
 #[test]
 fn each_pool_estimates_release_with_its_own_erase_mode() {
     // MAAS has dropped the owner of a machine that it releases.
-    let mut w = crate::common::world(1);
+    let mut w = crate::common::world_with_spares(1);
     let spec = |id: &str, erase| lifecycle_core::PoolSpec {
         erase,
         ..lifecycle_core::PoolSpec::worker(id, 1)
@@ -612,11 +624,11 @@ fn each_pool_estimates_release_with_its_own_erase_mode() {
     let c = lifecycle_core::ClusterSpec::new("c")
         .worker(spec("a", lifecycle_core::Erase::None))
         .worker(spec("b", lifecycle_core::Erase::Quick));
-    crate::common::add_running(&mut w, c);
+    crate::common::add_running_cluster(&mut w, c);
     for id in ["a", "b"] {
-        lose(&mut w, "c", &format!("{id}-1"));
+        remove_node_and_machine(&mut w, "c", &format!("{id}-1"));
     }
-    let m = machine_for(&mut w, "f1");
+    let m = machine_mut(&mut w, "f1");
     (m.status, m.status_since_ms) = (MachineStatus::Releasing, Some(T0));
     let d = first_decision(&w);
     let eta = |id: &str| {

@@ -4,10 +4,12 @@ use lifecycle_core::{
     Verdict, World,
 };
 
-use super::{cluster, first_action_ids, first_decision, start_rollout, verdict_and_rule};
+use super::{cluster_world, first_action_ids, first_decision, start_rollout, verdict_and_rule};
 use crate::common::scopes::{CONTRACT, EXPAND};
-use crate::common::trace::{down, drains, lose, node_of, place};
-use crate::common::{T0, machine_for, pool};
+use crate::common::trace::{
+    add_unjoined_node, mark_not_ready, node_mut, remove_node_and_machine, set_drain_state,
+};
+use crate::common::{T0, machine_mut, pool_mut};
 
 #[test]
 fn undeployed_machine_is_not_powered_on() {
@@ -15,9 +17,9 @@ fn undeployed_machine_is_not_powered_on() {
         (MachineStatus::Deployed, &["c/w/w-1/power_on"][..]),
         (MachineStatus::Deploying, &[][..]),
     ] {
-        let mut w = cluster(0, 3, 0);
-        down(&mut w, "c", "w-1", 10);
-        let m = machine_for(&mut w, "c-w-1");
+        let mut w = cluster_world(0, 3, 0);
+        mark_not_ready(&mut w, "c", "w-1", 10);
+        let m = machine_mut(&mut w, "c-w-1");
         (m.status, m.power) = (status, Power::Off);
         assert_eq!(first_action_ids(&w), expected, "{status:?}");
     }
@@ -25,18 +27,18 @@ fn undeployed_machine_is_not_powered_on() {
 
 #[test]
 fn workers_wait_until_the_control_plane_has_shrunk() {
-    let mut w = cluster(5, 3, 0);
+    let mut w = cluster_world(5, 3, 0);
     start_rollout(&mut w, "w", CONTRACT);
-    pool(&mut w, "c", "cp").size = 3;
+    pool_mut(&mut w, "c", "cp").size = 3;
     assert_eq!(first_action_ids(&w), ["c/cp/cp-1/drain"]);
 }
 
 #[test]
 fn no_worker_is_newer_than_a_locked_control_plane_node() {
-    let mut w = cluster(3, 2, 1);
+    let mut w = cluster_world(3, 2, 1);
     start_rollout(&mut w, "w", EXPAND);
     for id in ["cp", "w"] {
-        pool(&mut w, "c", id).k8s_version = Some("1.34.0".parse().unwrap());
+        pool_mut(&mut w, "c", id).k8s_version = Some("1.34.0".parse().unwrap());
     }
     for n in &mut w.observed.nodes {
         let version = if n.pool == "w" { "1.33.0" } else { "1.34.0" };
@@ -45,12 +47,12 @@ fn no_worker_is_newer_than_a_locked_control_plane_node() {
     assert_eq!(first_action_ids(&w), ["c/w/w-3/allocate"]);
     for all in [false, true] {
         let mut w = w.clone();
-        let n = node_of(&mut w, "c", "cp-1");
+        let n = node_mut(&mut w, "c", "cp-1");
         (n.maintenance, n.revision) = (Maintenance::Locked, Some("r0".into()));
         n.k8s_version = Some("1.33.0".parse().unwrap());
         if all {
-            lose(&mut w, "c", "w-1");
-            lose(&mut w, "c", "w-2");
+            remove_node_and_machine(&mut w, "c", "w-1");
+            remove_node_and_machine(&mut w, "c", "w-2");
         }
         assert_eq!(first_action_ids(&w), [""; 0], "all workers are lost: {all}");
         assert_eq!(
@@ -62,41 +64,41 @@ fn no_worker_is_newer_than_a_locked_control_plane_node() {
 
 #[test]
 fn drain_is_not_cancelled_while_an_operator_holds_the_node() {
-    let mut w = cluster(0, 3, 0);
+    let mut w = cluster_world(0, 3, 0);
     start_rollout(&mut w, "w", CONTRACT);
-    drains(&mut w, "c", "w-1", DrainState::Running);
-    down(&mut w, "c", "w-2", 10);
+    set_drain_state(&mut w, "c", "w-1", DrainState::Running);
+    mark_not_ready(&mut w, "c", "w-2", 10);
     assert_eq!(first_action_ids(&w), ["c/w/w-1/cancel_drain"]);
-    node_of(&mut w, "c", "w-1").maintenance = Maintenance::Cordoned;
+    node_mut(&mut w, "c", "w-1").maintenance = Maintenance::Cordoned;
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
 fn surplus_drain_does_not_start_if_it_would_be_cancelled() {
-    let mut w = cluster(0, 2, 0);
+    let mut w = cluster_world(0, 2, 0);
     start_rollout(&mut w, "w", CONTRACT);
-    let wanted = pool(&mut w, "c", "w");
+    let wanted = pool_mut(&mut w, "c", "w");
     wanted.size = 1;
     let revision = wanted.revision.clone();
     // The outdated node is the only available node. It is not surplus, so Contract First governs its removal.
-    node_of(&mut w, "c", "w-2").revision = Some(revision);
-    down(&mut w, "c", "w-2", 10);
+    node_mut(&mut w, "c", "w-2").revision = Some(revision);
+    mark_not_ready(&mut w, "c", "w-2", 10);
     assert_eq!(first_action_ids(&w), ["c/w/w-1/drain"]);
 }
 
 #[test]
 fn node_that_becomes_ready_late_is_not_discarded() {
-    let mut w = cluster(0, 2, 1);
-    pool(&mut w, "c", "w").size = 3;
-    place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deployed);
-    let n = node_of(&mut w, "c", "w-3");
+    let mut w = cluster_world(0, 2, 1);
+    pool_mut(&mut w, "c", "w").size = 3;
+    add_unjoined_node(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deployed);
+    let n = node_mut(&mut w, "c", "w-3");
     (n.revision, n.created_ms) = (Some("r1".into()), T0 - 10_000_000);
     assert_eq!(
         first_action_ids(&w),
         ["c/w/w-3/release"],
         "it never came up"
     );
-    let n = node_of(&mut w, "c", "w-3");
+    let n = node_mut(&mut w, "c", "w-3");
     (n.ready, n.ready_since_ms) = (Tri::True, Some(T0 - 100_000));
     assert_eq!(first_action_ids(&w), [""; 0]);
     let joins = |a: &&Action| matches!(&a.verb, Verb::Record { node: Some(n), .. } if n == "w-3");
@@ -127,22 +129,22 @@ fn stall_timer_runs_only_during_an_operation() {
             .is_some()
     };
     // A node is being deployed.
-    let mut w = cluster(0, 3, 1);
+    let mut w = cluster_world(0, 3, 1);
     start_rollout(&mut w, "w", EXPAND);
-    place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
+    add_unjoined_node(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
     w.memory.pools.entry("c/w".into()).or_default().rollout = Some(stalled_rollout("r2"));
     assert!(froze(&w));
     w.desired.clusters[0].paused = true;
     assert!(!froze(&w), "paused");
     // Nothing is left to do.
-    let mut w = cluster(0, 3, 0);
+    let mut w = cluster_world(0, 3, 0);
     w.memory.pools.entry("c/w".into()).or_default().rollout = Some(stalled_rollout("r1"));
     assert!(!froze(&w));
 }
 
 #[test]
 fn release_timer_resets_once_the_machine_is_free() {
-    let mut w = cluster(0, 3, 1);
+    let mut w = cluster_world(0, 3, 1);
     let mem = w.memory.machines.entry("f1".into()).or_default();
     mem.returning_since_ms = Some(T0 - 10_000_000);
     let memory = first_decision(&w).memory;

@@ -5,17 +5,20 @@ use lifecycle_core::{
     Version, World,
 };
 
-use super::{cluster, first_action_ids, first_decision, start_rollout, verdict_and_rule};
+use super::{cluster_world, first_action_ids, first_decision, start_rollout, verdict_and_rule};
 use crate::common::scopes::{CONTRACT, EXPAND};
-use crate::common::trace::{down, drains, lose, node_of, place, place_joined};
-use crate::common::{T0, add_running, machine_for, pool, world};
+use crate::common::trace::{
+    add_joined_node, add_unjoined_node, mark_not_ready, node_mut, remove_node_and_machine,
+    set_drain_state,
+};
+use crate::common::{T0, add_running_cluster, machine_mut, pool_mut, world_with_spares};
 
 fn worker_world(n: u32, free: u32) -> World {
-    cluster(0, n, free)
+    cluster_world(0, n, free)
 }
 
-fn unhealthy(w: &mut World, id: &str) {
-    down(w, "c", id, 3000);
+fn mark_unhealthy(w: &mut World, id: &str) {
+    mark_not_ready(w, "c", id, 3000);
     let memory = NodeMemory {
         suspect_since_ms: Some(T0 - 3_000_000),
         power_cycle_ms: Some(T0 - 1_200_000),
@@ -24,12 +27,12 @@ fn unhealthy(w: &mut World, id: &str) {
     w.memory.nodes.insert(format!("c/{id}"), memory);
 }
 
-fn at(w: &mut World, id: &str, revision: &str) {
-    node_of(w, "c", id).revision = Some(revision.into());
+fn set_node_revision(w: &mut World, id: &str, revision: &str) {
+    node_mut(w, "c", id).revision = Some(revision.into());
 }
 
 /// A rollout to r2 that was suspended a minute ago.
-fn frozen() -> RolloutMemory {
+fn suspended_rollout() -> RolloutMemory {
     RolloutMemory {
         revision: "r2".into(),
         started_ms: T0 - 1_000_000,
@@ -42,29 +45,29 @@ fn frozen() -> RolloutMemory {
 }
 
 /// Returns three outdated workers that update two at a time, have no spare, and may fall back to Contract First.
-fn falls_back() -> World {
+fn world_with_fallback() -> World {
     let mut w = worker_world(3, 1);
     w.observed.machines.remove(0);
     start_rollout(&mut w, "w", EXPAND);
-    let p = pool(&mut w, "c", "w");
+    let p = pool_mut(&mut w, "c", "w");
     (p.on_no_spare, p.max_parallel) = (OnNoSpare::FallbackContract, 2);
     w
 }
 
 #[test]
 fn pool_falls_back_only_while_idle() {
-    assert_eq!(first_action_ids(&falls_back()), ["c/w/w-1/drain"]);
+    assert_eq!(first_action_ids(&world_with_fallback()), ["c/w/w-1/drain"]);
     let with = |status: MachineStatus, released: bool| {
-        let mut w = falls_back();
+        let mut w = world_with_fallback();
         w.observed
             .machines
             .push(Machine::ready("x", "z1", 16, 65_536, 500));
-        place(&mut w, "c", "w", "w-4", "x", status);
-        machine_for(&mut w, "x").status_since_ms = Some(T0 - 1000);
+        add_unjoined_node(&mut w, "c", "w", "w-4", "x", status);
+        machine_mut(&mut w, "x").status_since_ms = Some(T0 - 1000);
         if status == MachineStatus::Deployed {
-            node_of(&mut w, "c", "w-4").joined_ms = Some(T0 - 900_000);
-            drains(&mut w, "c", "w-4", DrainState::Done);
-            at(&mut w, "w-4", "r1");
+            node_mut(&mut w, "c", "w-4").joined_ms = Some(T0 - 900_000);
+            set_drain_state(&mut w, "c", "w-4", DrainState::Done);
+            set_node_revision(&mut w, "w-4", "r1");
         }
         if released {
             let d = first_decision(&w);
@@ -83,12 +86,12 @@ fn pool_falls_back_only_while_idle() {
 
 #[test]
 fn custom_strategy_does_not_fall_back() {
-    let mut w = falls_back();
+    let mut w = world_with_fallback();
     let own = Strategy::Custom {
         max_surge: Pct::Count(1),
         max_unavailable: Pct::Count(0),
     };
-    pool(&mut w, "c", "w").strategy = own;
+    pool_mut(&mut w, "c", "w").strategy = own;
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
@@ -96,23 +99,23 @@ fn custom_strategy_does_not_fall_back() {
 fn newest_unfinished_surplus_node_is_removed() {
     let mut w = worker_world(2, 2);
     for (id, machine, age_ms) in [("w-3", "f1", 900_000), ("w-4", "f2", 100_000)] {
-        place(&mut w, "c", "w", id, machine, MachineStatus::Deploying);
-        at(&mut w, id, "r1");
-        node_of(&mut w, "c", id).created_ms = T0 - age_ms;
+        add_unjoined_node(&mut w, "c", "w", id, machine, MachineStatus::Deploying);
+        set_node_revision(&mut w, id, "r1");
+        node_mut(&mut w, "c", id).created_ms = T0 - age_ms;
     }
-    pool(&mut w, "c", "w").size = 3;
+    pool_mut(&mut w, "c", "w").size = 3;
     assert_eq!(first_action_ids(&w), ["c/w/w-4/release"]);
     // A locked machine is not changed.
-    pool(&mut w, "c", "w").size = 2;
-    node_of(&mut w, "c", "w-4").maintenance = Maintenance::Locked;
+    pool_mut(&mut w, "c", "w").size = 2;
+    node_mut(&mut w, "c", "w-4").maintenance = Maintenance::Locked;
     assert_eq!(first_action_ids(&w), ["c/w/w-3/release"]);
 }
 
 #[test]
 fn paused_pool_keeps_its_surplus_nodes() {
     let mut w = worker_world(4, 1);
-    pool(&mut w, "c", "w").size = 3;
-    place(&mut w, "c", "w", "w-5", "f1", MachineStatus::Deploying);
+    pool_mut(&mut w, "c", "w").size = 3;
+    add_unjoined_node(&mut w, "c", "w", "w-5", "f1", MachineStatus::Deploying);
     assert_eq!(first_action_ids(&w), ["c/w/w-5/release", "c/w/w-1/drain"]);
     w.desired.clusters[0].paused = true;
     assert_eq!(first_action_ids(&w), [""; 0]);
@@ -122,8 +125,8 @@ fn paused_pool_keeps_its_surplus_nodes() {
 fn scale_down_removes_unhealthy_then_outdated_and_skips_cordoned() {
     let surplus = |change: &dyn Fn(&mut World)| {
         let mut w = worker_world(5, 0);
-        pool(&mut w, "c", "w").size = 3;
-        pool(&mut w, "c", "w").skip_update = false;
+        pool_mut(&mut w, "c", "w").size = 3;
+        pool_mut(&mut w, "c", "w").skip_update = false;
         change(&mut w);
         first_action_ids(&w)
     };
@@ -131,12 +134,12 @@ fn scale_down_removes_unhealthy_then_outdated_and_skips_cordoned() {
         // One of the two extra nodes is the rollout's surge node.
         start_rollout(w, "w", EXPAND);
         for id in ["w-1", "w-2", "w-4", "w-5"] {
-            at(w, id, "r2");
+            set_node_revision(w, id, "r2");
         }
     };
     assert_eq!(surplus(&|_| {}), ["c/w/w-1/drain"], "the oldest");
     assert_eq!(surplus(&outdated), ["c/w/w-3/drain"]);
-    let cordoned = |w: &mut World| node_of(w, "c", "w-4").cordoned = true;
+    let cordoned = |w: &mut World| node_mut(w, "c", "w-4").cordoned = true;
     assert_eq!(surplus(&cordoned), ["c/w/w-1/drain"]);
     let both = |w: &mut World| {
         outdated(w);
@@ -146,7 +149,7 @@ fn scale_down_removes_unhealthy_then_outdated_and_skips_cordoned() {
     let all = |w: &mut World| {
         both(w);
         w.policy.remediation = false;
-        down(w, "c", "w-5", 3000);
+        mark_not_ready(w, "c", "w-5", 3000);
     };
     assert_eq!(surplus(&all), ["c/w/w-5/drain"]);
 }
@@ -155,22 +158,22 @@ fn scale_down_removes_unhealthy_then_outdated_and_skips_cordoned() {
 fn suspended_pool_removes_unhealthy_surplus() {
     let mut w = worker_world(5, 0);
     start_rollout(&mut w, "w", EXPAND);
-    pool(&mut w, "c", "w").size = 3;
-    w.memory.pools.entry("c/w".into()).or_default().rollout = Some(frozen());
+    pool_mut(&mut w, "c", "w").size = 3;
+    w.memory.pools.entry("c/w".into()).or_default().rollout = Some(suspended_rollout());
     w.policy.remediation = false;
     assert_eq!(first_action_ids(&w), [""; 0], "I-A4");
-    down(&mut w, "c", "w-4", 3000);
+    mark_not_ready(&mut w, "c", "w-4", 3000);
     assert_eq!(first_action_ids(&w), ["c/w/w-4/drain"]);
 }
 
 #[test]
 fn unhealthy_nodes_that_are_drained_already_count_against_the_limit() {
     let mut w = worker_world(10, 1);
-    pool(&mut w, "c", "w").max_unhealthy = Pct::Percent(10);
+    pool_mut(&mut w, "c", "w").max_unhealthy = Pct::Percent(10);
     for id in ["w-1", "w-2"] {
-        unhealthy(&mut w, id);
+        mark_unhealthy(&mut w, id);
     }
-    drains(&mut w, "c", "w-1", DrainState::Running);
+    set_drain_state(&mut w, "c", "w-1", DrainState::Running);
     let d = first_decision(&w);
     assert!(d.status.clusters["c"].has(ConditionCode::CannotRemediate));
     let told = verdict_and_rule(&d, "c/w");
@@ -180,16 +183,16 @@ fn unhealthy_nodes_that_are_drained_already_count_against_the_limit() {
 #[test]
 fn locked_unhealthy_node_does_not_make_a_draining_node_count_as_missing() {
     let mut w = worker_world(10, 1);
-    pool(&mut w, "c", "w").max_unhealthy = Pct::Percent(10);
+    pool_mut(&mut w, "c", "w").max_unhealthy = Pct::Percent(10);
     for id in ["w-1", "w-2"] {
-        unhealthy(&mut w, id);
+        mark_unhealthy(&mut w, id);
     }
-    drains(&mut w, "c", "w-1", DrainState::Running);
+    set_drain_state(&mut w, "c", "w-1", DrainState::Running);
     assert_eq!(
         first_action_ids(&w),
         ["c/w/w-1/release", "c/w/w-11/allocate"]
     );
-    node_of(&mut w, "c", "w-2").maintenance = Maintenance::Locked;
+    node_mut(&mut w, "c", "w-2").maintenance = Maintenance::Locked;
     assert_eq!(first_action_ids(&w), ["c/w/w-1/release"], "I-A2");
 }
 
@@ -200,13 +203,13 @@ fn pool_at_its_machine_limit_waits_for_a_release() {
         w.observed
             .machines
             .push(Machine::ready(&machine, "z1", 16, 65_536, 500));
-        place(w, "c", "w", &node, &machine, MachineStatus::Releasing);
-        machine_for(w, &machine).status_since_ms = Some(T0 - 1000);
-        node_of(w, "c", &node).object = false;
+        add_unjoined_node(w, "c", "w", &node, &machine, MachineStatus::Releasing);
+        machine_mut(w, &machine).status_since_ms = Some(T0 - 1000);
+        node_mut(w, "c", &node).object = false;
     };
     // Refill: two of three nodes exist, and two machines are being released.
     let mut w = worker_world(2, 1);
-    pool(&mut w, "c", "w").size = 3;
+    pool_mut(&mut w, "c", "w").size = 3;
     for k in 3..=4 {
         back(&mut w, k);
     }
@@ -230,14 +233,14 @@ fn pool_at_its_machine_limit_waits_for_a_release() {
 fn locked_old_nodes_need_no_replacement() {
     let mut w = worker_world(3, 2);
     start_rollout(&mut w, "w", EXPAND);
-    pool(&mut w, "c", "w").max_parallel = 2;
-    node_of(&mut w, "c", "w-1").maintenance = Maintenance::Locked;
-    at(&mut w, "w-2", "r2");
+    pool_mut(&mut w, "c", "w").max_parallel = 2;
+    node_mut(&mut w, "c", "w-1").maintenance = Maintenance::Locked;
+    set_node_revision(&mut w, "w-2", "r2");
     // w-3 is outdated, and its replacement is under way.
-    place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
+    add_unjoined_node(&mut w, "c", "w", "w-4", "f1", MachineStatus::Deploying);
     assert_eq!(first_action_ids(&w), [""; 0]);
     // Once unlocked, w-1 also needs a replacement.
-    node_of(&mut w, "c", "w-1").maintenance = Maintenance::None;
+    node_mut(&mut w, "c", "w-1").maintenance = Maintenance::None;
     assert_eq!(first_action_ids(&w), ["c/w/w-5/allocate"]);
 }
 
@@ -245,8 +248,8 @@ fn locked_old_nodes_need_no_replacement() {
 fn drain_blocker_is_named() {
     let mut w = worker_world(3, 0);
     start_rollout(&mut w, "w", CONTRACT);
-    node_of(&mut w, "c", "w-1").maintenance = Maintenance::Cordoned;
-    at(&mut w, "w-1", "r2");
+    node_mut(&mut w, "c", "w-1").maintenance = Maintenance::Cordoned;
+    set_node_revision(&mut w, "w-1", "r2");
     assert_eq!(first_action_ids(&w), [""; 0]);
     let d = first_decision(&w);
     let e = d.explain.iter().find(|e| e.subject == "c/w/w-2").unwrap();
@@ -258,16 +261,16 @@ fn drain_blocker_is_named() {
 
 #[test]
 fn suspended_pool_lets_the_next_pool_update() {
-    let mut w = world(0);
+    let mut w = world_with_spares(0);
     let spec = ["a", "b"].iter().fold(ClusterSpec::new("c"), |c, id| {
         c.worker(PoolSpec::worker(*id, 2))
     });
-    add_running(&mut w, spec);
+    add_running_cluster(&mut w, spec);
     for id in ["a", "b"] {
         start_rollout(&mut w, id, CONTRACT);
     }
     assert_eq!(first_action_ids(&w), ["c/a/a-1/drain"]);
-    w.memory.pools.entry("c/a".into()).or_default().rollout = Some(frozen());
+    w.memory.pools.entry("c/a".into()).or_default().rollout = Some(suspended_rollout());
     assert_eq!(first_action_ids(&w), ["c/b/b-1/drain"]);
 }
 
@@ -276,19 +279,19 @@ fn rollback_cancels_a_worker_drain() {
     // The rollback happens after the surge node has joined, while the first node is draining.
     let mut w = worker_world(3, 1);
     start_rollout(&mut w, "w", EXPAND);
-    place_joined(&mut w, "c", "w", "w-4", "f1");
-    drains(&mut w, "c", "w-1", DrainState::Running);
+    add_joined_node(&mut w, "c", "w", "w-4", "f1");
+    set_drain_state(&mut w, "c", "w-1", DrainState::Running);
     assert_eq!(first_action_ids(&w), [""; 0]);
-    pool(&mut w, "c", "w").revision = "r1".into();
+    pool_mut(&mut w, "c", "w").revision = "r1".into();
     assert_eq!(first_action_ids(&w), ["c/w/w-1/cancel_drain"]);
 }
 
 #[test]
 fn unhealthy_node_drain_times_out_regardless_of_pool_setting() {
     let mut w = worker_world(5, 1);
-    pool(&mut w, "c", "w").on_drain_deadline = OnDrainDeadline::Wait;
-    unhealthy(&mut w, "w-1");
-    drains(&mut w, "c", "w-1", DrainState::Running);
+    pool_mut(&mut w, "c", "w").on_drain_deadline = OnDrainDeadline::Wait;
+    mark_unhealthy(&mut w, "w-1");
+    set_drain_state(&mut w, "c", "w-1", DrainState::Running);
     assert_eq!(first_action_ids(&w), ["c/w/w-1/release"]);
 }
 
@@ -298,8 +301,8 @@ fn replacement_needs_a_free_address() {
     let drained = |free_ips: u32| {
         let mut w = worker_world(3, 0);
         start_rollout(&mut w, "w", CONTRACT);
-        pool(&mut w, "c", "w").min_cpu = 32;
-        pool(&mut w, "c", "w").subnet = Some("s".into());
+        pool_mut(&mut w, "c", "w").min_cpu = 32;
+        pool_mut(&mut w, "c", "w").subnet = Some("s".into());
         w.observed
             .machines
             .push(Machine::ready("big", "z1", 32, 65_536, 500));
@@ -320,15 +323,15 @@ fn replacement_needs_a_free_address() {
 fn workers_stay_within_three_minor_versions_of_every_control_plane_node() {
     let version = |minor| Some(Version::new(1, minor, 0));
     let starts = |lowest: u32, highest: u32, target: u32| {
-        let mut w = cluster(3, 2, 1);
+        let mut w = cluster_world(3, 2, 1);
         // The desired version does not determine the nodes' actual versions.
-        pool(&mut w, "c", "cp").k8s_version = None;
+        pool_mut(&mut w, "c", "cp").k8s_version = None;
         for n in &mut w.observed.nodes {
             n.k8s_version = version(if n.pool == "w" { 33 } else { lowest });
         }
-        node_of(&mut w, "c", "cp-3").k8s_version = version(highest);
+        node_mut(&mut w, "c", "cp-3").k8s_version = version(highest);
         start_rollout(&mut w, "w", EXPAND);
-        pool(&mut w, "c", "w").k8s_version = version(target);
+        pool_mut(&mut w, "c", "w").k8s_version = version(target);
         !first_action_ids(&w).is_empty()
     };
     assert!(starts(33, 33, 30));
@@ -340,15 +343,15 @@ fn workers_stay_within_three_minor_versions_of_every_control_plane_node() {
 
 #[test]
 fn releasing_control_plane_node_is_ignored_for_version_skew() {
-    let mut w = cluster(3, 2, 2);
+    let mut w = cluster_world(3, 2, 2);
     for n in &mut w.observed.nodes {
         n.k8s_version = Some(Version::new(1, 34, 0));
     }
     start_rollout(&mut w, "w", EXPAND);
-    pool(&mut w, "c", "w").k8s_version = Some(Version::new(1, 34, 0));
-    place(&mut w, "c", "cp", "cp-9", "f1", MachineStatus::Releasing);
-    machine_for(&mut w, "f1").status_since_ms = Some(T0 - 1000);
-    let n = node_of(&mut w, "c", "cp-9");
+    pool_mut(&mut w, "c", "w").k8s_version = Some(Version::new(1, 34, 0));
+    add_unjoined_node(&mut w, "c", "cp", "cp-9", "f1", MachineStatus::Releasing);
+    machine_mut(&mut w, "f1").status_since_ms = Some(T0 - 1000);
+    let n = node_mut(&mut w, "c", "cp-9");
     (n.k8s_version, n.joined_ms) = (Some(Version::new(1, 33, 0)), Some(T0 - 900_000));
     assert_eq!(first_action_ids(&w), ["c/w/w-3/allocate"]);
 }
@@ -356,21 +359,21 @@ fn releasing_control_plane_node_is_ignored_for_version_skew() {
 #[test]
 fn refill_uses_the_majority_revision_of_active_nodes() {
     // The control plane is busy, so the workers' new revision must wait. Two r2 nodes are unhealthy.
-    let mut w = cluster(3, 4, 1);
+    let mut w = cluster_world(3, 4, 1);
     w.desired.clusters[0].etcd = Etcd::External;
     w.observed.etcd.clear();
     start_rollout(&mut w, "w", EXPAND);
-    pool(&mut w, "c", "w").revision = "r3".into();
-    down(&mut w, "c", "cp-1", 10);
+    pool_mut(&mut w, "c", "w").revision = "r3".into();
+    mark_not_ready(&mut w, "c", "cp-1", 10);
     for id in ["w-1", "w-2"] {
-        at(&mut w, id, "r2");
-        down(&mut w, "c", id, 10);
+        set_node_revision(&mut w, id, "r2");
+        mark_not_ready(&mut w, "c", id, 10);
         // Both nodes are only suspect, and there is no mass failure.
-        node_of(&mut w, "c", id).maintenance = Maintenance::Cordoned;
+        node_mut(&mut w, "c", id).maintenance = Maintenance::Cordoned;
     }
-    lose(&mut w, "c", "w-4");
-    place(&mut w, "c", "w", "w-5", "f1", MachineStatus::Allocated);
-    let n = node_of(&mut w, "c", "w-5");
+    remove_node_and_machine(&mut w, "c", "w-4");
+    add_unjoined_node(&mut w, "c", "w", "w-5", "f1", MachineStatus::Allocated);
+    let n = node_mut(&mut w, "c", "w-5");
     (n.revision, n.created_ms) = (None, T0 - 1000);
     let d = first_decision(&w);
     let deployed = d.actions.iter().find_map(|a| match &a.verb {
@@ -380,7 +383,7 @@ fn refill_uses_the_majority_revision_of_active_nodes() {
     assert_eq!(deployed, Some("r1"));
     // If both nodes were active, the refill would use r2.
     for id in ["w-1", "w-2"] {
-        let n = node_of(&mut w, "c", id);
+        let n = node_mut(&mut w, "c", id);
         (n.ready, n.maintenance) = (Tri::True, Maintenance::None);
     }
     let d = first_decision(&w);

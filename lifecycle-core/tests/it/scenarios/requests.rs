@@ -5,12 +5,14 @@ use lifecycle_core::{
     preview,
 };
 
-use super::cluster;
+use super::cluster_world;
 use crate::common::scopes::{CONTRACT, EXPAND};
-use crate::common::trace::{add_gateway, down, member, node_of, place_joined};
-use crate::common::{T0, pool, world};
+use crate::common::trace::{
+    add_etcd_member, add_gateway, add_joined_node, mark_not_ready, node_mut,
+};
+use crate::common::{T0, pool_mut, world_with_spares};
 
-fn updated(w: &World, change: impl FnOnce(&mut ClusterSpec)) -> Request {
+fn update_request(w: &World, change: impl FnOnce(&mut ClusterSpec)) -> Request {
     let mut c = w.desired.clusters[0].clone();
     change(&mut c);
     Request::Update {
@@ -18,7 +20,7 @@ fn updated(w: &World, change: impl FnOnce(&mut ClusterSpec)) -> Request {
     }
 }
 
-fn cp(c: &mut ClusterSpec) -> &mut PoolSpec {
+fn control_plane_mut(c: &mut ClusterSpec) -> &mut PoolSpec {
     c.control_plane.as_mut().unwrap()
 }
 
@@ -32,8 +34,8 @@ fn admission_codes(w: &World, request: &Request) -> Result<Vec<Code>, Code> {
 #[test]
 fn control_plane_resizes_only_to_allowed_sizes() {
     let resize = |from, to, free| {
-        let w = cluster(from, 0, free);
-        admission_codes(&w, &updated(&w, |c| cp(c).size = to))
+        let w = cluster_world(from, 0, free);
+        admission_codes(&w, &update_request(&w, |c| control_plane_mut(c).size = to))
     };
     assert_eq!(resize(1, 3, 2), Ok(vec![]));
     assert_eq!(resize(1, 3, 1), Err(Code::Capacity));
@@ -43,36 +45,37 @@ fn control_plane_resizes_only_to_allowed_sizes() {
     assert_eq!(resize(3, 2, 0), Err(Code::CpSizeEven));
     assert_eq!(resize(3, 0, 0), Err(Code::CpSizeZero));
     assert_eq!(resize(3, 9, 9), Err(Code::CpSizeTooLarge));
-    let mut w = cluster(5, 0, 0);
-    down(&mut w, "c", "cp-2", 10);
+    let mut w = cluster_world(5, 0, 0);
+    mark_not_ready(&mut w, "c", "cp-2", 10);
     assert_eq!(
-        admission_codes(&w, &updated(&w, |c| cp(c).size = 3)),
+        admission_codes(&w, &update_request(&w, |c| control_plane_mut(c).size = 3)),
         Err(Code::CpMultiStepLoss)
     );
     assert_eq!(
-        admission_codes(&w, &updated(&w, |c| cp(c).size = 5)),
+        admission_codes(&w, &update_request(&w, |c| control_plane_mut(c).size = 5)),
         Ok(vec![])
     );
 }
 
 #[test]
 fn control_plane_cannot_shrink_while_etcd_is_unknown() {
-    let mut w = cluster(3, 0, 0);
+    let mut w = cluster_world(3, 0, 0);
     w.observed.etcd.get_mut("c").unwrap().reachable = false;
-    let judged = admission_codes(&w, &updated(&w, |c| cp(c).size = 1));
+    let judged = admission_codes(&w, &update_request(&w, |c| control_plane_mut(c).size = 1));
     assert_eq!(judged, Err(Code::CpMultiStepLoss));
 }
 
 #[test]
 fn refusal_message_names_the_node_or_cluster() {
-    let mut w = cluster(3, 0, 0);
-    down(&mut w, "c", "cp-2", 10);
-    let r = admit(&updated(&w, |c| cp(c).size = 1), &w).unwrap_err();
+    let mut w = cluster_world(3, 0, 0);
+    mark_not_ready(&mut w, "c", "cp-2", 10);
+    let r = admit(&update_request(&w, |c| control_plane_mut(c).size = 1), &w).unwrap_err();
     assert!(r.message.contains("cp-2"), "{r}");
-    let w = cluster(1, 0, 1);
+    let w = cluster_world(1, 0, 1);
     let r = admit(
-        &updated(&w, |c| {
-            (cp(c).strategy, cp(c).revision) = (CONTRACT, "r2".into());
+        &update_request(&w, |c| {
+            (control_plane_mut(c).strategy, control_plane_mut(c).revision) =
+                (CONTRACT, "r2".into());
         }),
         &w,
     )
@@ -86,8 +89,8 @@ fn refusal_message_names_the_node_or_cluster() {
 
 #[test]
 fn observation_age_limit_is_exact() {
-    let mut w = cluster(3, 0, 1);
-    let request = updated(&w, |c| cp(c).revision = "r2".into());
+    let mut w = cluster_world(3, 0, 1);
+    let request = update_request(&w, |c| control_plane_mut(c).revision = "r2".into());
     w.observed.as_of_ms = T0 - 600_000;
     assert_eq!(admission_codes(&w, &request), Ok(vec![]));
     w.observed.as_of_ms = T0 - 600_001;
@@ -96,10 +99,10 @@ fn observation_age_limit_is_exact() {
 
 #[test]
 fn revert_keeps_the_approved_revision() {
-    let mut w = cluster(3, 0, 1);
+    let mut w = cluster_world(3, 0, 1);
     w.desired.clusters[0].repave = Repave::Pending;
-    pool(&mut w, "c", "cp").approved_revision = Some("r1".into());
-    let r = updated(&w, |c| cp(c).revision = "r2".into());
+    pool_mut(&mut w, "c", "cp").approved_revision = Some("r1".into());
+    let r = update_request(&w, |c| control_plane_mut(c).revision = "r2".into());
     w.desired = admit(&r, &w).unwrap().desired;
     assert!(decide(&w).actions.is_empty());
     w.desired = admit(&Request::RevertRepave { id: "c".into() }, &w)
@@ -108,10 +111,10 @@ fn revert_keeps_the_approved_revision() {
     assert_eq!(w.desired.clusters[0].repave, Repave::Reverted);
     assert!(decide(&w).actions.is_empty());
     // A new request for another revision stays unapproved.
-    let r = updated(&w, |c| cp(c).revision = "r3".into());
+    let r = update_request(&w, |c| control_plane_mut(c).revision = "r3".into());
     w.desired = admit(&r, &w).unwrap().desired;
     assert_eq!(
-        cp(&mut w.desired.clusters[0].clone())
+        control_plane_mut(&mut w.desired.clusters[0].clone())
             .approved_revision
             .as_deref(),
         Some("r1")
@@ -122,7 +125,7 @@ fn revert_keeps_the_approved_revision() {
 #[test]
 fn gateway_requests_check_size_capacity_and_state() {
     let with = |size: u32, free: u32| {
-        let mut w = world(free);
+        let mut w = world_with_spares(free);
         add_gateway(&mut w, "g", size);
         w
     };
@@ -189,7 +192,7 @@ fn force_delete_wait_is_exact_to_the_millisecond() {
         (900_000, None),
         (900_001, None),
     ] {
-        let mut w = cluster(3, 0, 0);
+        let mut w = cluster_world(3, 0, 0);
         w.desired.clusters[0].delete_requested_ms = Some(T0 - ms);
         let judged =
             admit(&force, &w).map_err(|r| r.args["remaining"].as_str().unwrap().to_owned());
@@ -208,7 +211,7 @@ fn force_delete_wait_is_exact_to_the_millisecond() {
 }
 
 /// The address plan of one cluster with these pods, services and endpoint on one subnet of machines.
-fn network(pods: &str, services: &str, vip: Option<&str>, subnet: &str) -> NetworkPlan {
+fn network_plan(pods: &str, services: &str, vip: Option<&str>, subnet: &str) -> NetworkPlan {
     let network = NetSpec {
         subnet: Some("s0".into()),
         pod_cidr: Some(pods.parse().unwrap()),
@@ -233,7 +236,7 @@ fn network(pods: &str, services: &str, vip: Option<&str>, subnet: &str) -> Netwo
 #[test]
 fn overlap_is_the_exact_intersection() {
     let overlap = |pods: &str, services: &str, subnet: &str| -> Vec<String> {
-        let plan = network(pods, services, None, subnet);
+        let plan = network_plan(pods, services, None, subnet);
         let all = plan.findings.iter().filter(|f| f.code == Code::CidrOverlap);
         all.map(|f| f.args["range"].as_str().unwrap().to_owned())
             .collect()
@@ -273,7 +276,7 @@ fn overlap_is_the_exact_intersection() {
 #[test]
 fn endpoint_must_be_in_the_machine_subnet() {
     let codes = |vip: &str| -> Vec<Code> {
-        let plan = network("10.32.0.0/16", "10.96.0.0/16", Some(vip), "10.0.0.0/24");
+        let plan = network_plan("10.32.0.0/16", "10.96.0.0/16", Some(vip), "10.0.0.0/24");
         plan.findings.iter().map(|f| f.code).collect()
     };
     assert_eq!(codes("10.0.0.254"), []);
@@ -286,8 +289,8 @@ fn endpoint_must_be_in_the_machine_subnet() {
 #[test]
 fn preview_starts_with_the_next_decision_and_does_not_change_the_world() {
     for (strategy, free) in [(EXPAND, 0), (EXPAND, 1), (CONTRACT, 0), (CONTRACT, 1)] {
-        let mut w = cluster(3, 2, free);
-        let request = updated(&w, |c| {
+        let mut w = cluster_world(3, 2, free);
+        let request = update_request(&w, |c| {
             for p in c.control_plane.iter_mut().chain(&mut c.workers) {
                 (p.revision, p.strategy) = ("r2".into(), strategy);
             }
@@ -326,7 +329,7 @@ fn premature_force_delete_does_not_block_the_next() {
         actor_role: Role::ProjectAdmin,
         reason: String::new(),
     };
-    let mut w = cluster(3, 0, 0);
+    let mut w = cluster_world(3, 0, 0);
     let c = &mut w.desired.clusters[0];
     c.delete_requested_ms = Some(T0 - 1_200_000);
     c.force_delete = Some(lifecycle_core::ForceDelete {
@@ -355,7 +358,7 @@ fn future_start_time_is_awaited_unless_a_day_ahead() {
         (86_400_000, 87_300_000),
         (86_400_001, 900_000),
     ] {
-        let mut w = cluster(3, 0, 0);
+        let mut w = cluster_world(3, 0, 0);
         w.desired.clusters[0].delete_requested_ms = Some(T0);
         let seen = w.observed.clusters.get_mut("c").unwrap();
         seen.deletion_started_ms = Some(T0 + ahead_ms);
@@ -367,47 +370,47 @@ fn future_start_time_is_awaited_unless_a_day_ahead() {
 #[test]
 fn rollback_is_accepted_with_an_unhealthy_member() {
     // The surge node exists, and another node is down. The rollback does not count as a scale-down.
-    let mut w = cluster(3, 0, 1);
-    pool(&mut w, "c", "cp").revision = "r2".into();
-    place_joined(&mut w, "c", "cp", "cp-4", "f1");
-    member(&mut w, "c", "cp-4", false, lifecycle_core::Tri::True);
-    down(&mut w, "c", "cp-2", 10);
-    let back = updated(&w, |c| cp(c).revision = "r1".into());
+    let mut w = cluster_world(3, 0, 1);
+    pool_mut(&mut w, "c", "cp").revision = "r2".into();
+    add_joined_node(&mut w, "c", "cp", "cp-4", "f1");
+    add_etcd_member(&mut w, "c", "cp-4", false, lifecycle_core::Tri::True);
+    mark_not_ready(&mut w, "c", "cp-2", 10);
+    let back = update_request(&w, |c| control_plane_mut(c).revision = "r1".into());
     assert!(
         admission_codes(&w, &back).is_ok(),
         "{:?}",
         admission_codes(&w, &back)
     );
-    let smaller = updated(&w, |c| cp(c).size = 1);
+    let smaller = update_request(&w, |c| control_plane_mut(c).size = 1);
     assert_eq!(admission_codes(&w, &smaller), Err(Code::CpMultiStepLoss));
 }
 
 #[test]
 fn only_node_replacement_needs_a_spare() {
     let workers = |change: fn(&mut World), skip| {
-        let mut w = cluster(3, 1, 0);
+        let mut w = cluster_world(3, 1, 0);
         change(&mut w);
         let wanted = |c: &mut ClusterSpec| {
             let p = &mut c.workers[0];
             (p.revision, p.skip_update) = ("r2".into(), skip);
         };
-        admission_codes(&w, &updated(&w, wanted))
+        admission_codes(&w, &update_request(&w, wanted))
     };
     assert_eq!(workers(|_| (), false), Ok(vec![Code::NoSpare]));
     assert_eq!(workers(|_| (), true), Ok(vec![]), "it is left out");
-    let lock = |w: &mut World| node_of(w, "c", "w-1").maintenance = Maintenance::Locked;
+    let lock = |w: &mut World| node_mut(w, "c", "w-1").maintenance = Maintenance::Locked;
     assert_eq!(workers(lock, false), Ok(vec![]), "its only node is locked");
 }
 
 #[test]
 fn single_node_control_plane_cannot_fall_back_to_contract_first() {
     let rolled = |n| {
-        let w = cluster(n, 0, 0);
+        let w = cluster_world(n, 0, 0);
         let wanted = |c: &mut ClusterSpec| {
-            cp(c).revision = "r2".into();
-            cp(c).on_no_spare = OnNoSpare::FallbackContract;
+            control_plane_mut(c).revision = "r2".into();
+            control_plane_mut(c).on_no_spare = OnNoSpare::FallbackContract;
         };
-        admission_codes(&w, &updated(&w, wanted))
+        admission_codes(&w, &update_request(&w, wanted))
     };
     assert_eq!(rolled(3), Ok(vec![]));
     assert_eq!(rolled(1), Ok(vec![Code::NoSpare]));

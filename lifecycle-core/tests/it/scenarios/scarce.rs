@@ -6,17 +6,20 @@ use lifecycle_core::{
 
 use super::{first_action_ids, first_decision, start_rollout};
 use crate::common::scopes::EXPAND;
-use crate::common::trace::{add_gateway, down, drains, lose, member, node_of, place, place_joined};
-use crate::common::{T0, add_running, machine_for, pool, world};
+use crate::common::trace::{
+    add_etcd_member, add_gateway, add_joined_node, add_unjoined_node, mark_not_ready, node_mut,
+    remove_node_and_machine, set_drain_state,
+};
+use crate::common::{T0, add_running_cluster, machine_mut, pool_mut, world_with_spares};
 
-fn free(w: &mut World, ids: &[&str], zone: &str, cpu: u32) {
+fn add_free_machines(w: &mut World, ids: &[&str], zone: &str, cpu: u32) {
     for id in ids {
         let machine = Machine::ready(*id, zone, cpu, 65_536, 500);
         w.observed.machines.push(machine);
     }
 }
 
-fn subnet(w: &mut World, free_ips: u32) {
+fn add_subnet(w: &mut World, free_ips: u32) {
     w.observed.subnets.push(Subnet {
         id: "s".into(),
         cidr: "10.0.0.0/24".parse().unwrap(),
@@ -27,7 +30,7 @@ fn subnet(w: &mut World, free_ips: u32) {
 }
 
 /// Returns a cluster spec that has only worker pools.
-fn workers(id: &str, asked: i64, pools: &[(&str, u32)]) -> ClusterSpec {
+fn worker_cluster(id: &str, asked: i64, pools: &[(&str, u32)]) -> ClusterSpec {
     let spec = ClusterSpec::new(id).requested_ms(T0 - 100_000 + asked);
     pools
         .iter()
@@ -36,21 +39,21 @@ fn workers(id: &str, asked: i64, pools: &[(&str, u32)]) -> ClusterSpec {
 
 /// Adds a provisioning, workers-only cluster whose pool `w` has `stand` of `size` nodes.
 fn add_provisioning_cluster(w: &mut World, id: &str, asked: i64, stand: u32, size: u32) {
-    add_running(w, workers(id, asked, &[("w", stand)]));
-    pool(w, id, "w").size = size;
+    add_running_cluster(w, worker_cluster(id, asked, &[("w", stand)]));
+    pool_mut(w, id, "w").size = size;
     let seen = w.observed.clusters.get_mut(id).unwrap();
     (seen.initialized, seen.provisioned_ms) = (false, None);
 }
 
 /// Adds a cluster that grows from one worker to two.
-fn grown(w: &mut World, id: &str) {
-    pool(w, id, "w").size = 2;
+fn add_growing_cluster(w: &mut World, id: &str) {
+    pool_mut(w, id, "w").size = 2;
     let memory = w.memory.pools.entry(format!("{id}/w")).or_default();
     memory.reached = Some(1);
 }
 
-fn forget(w: &mut World, cluster: &str, id: &str) {
-    lose(w, cluster, id);
+fn remove_node_and_member(w: &mut World, cluster: &str, id: &str) {
+    remove_node_and_machine(w, cluster, id);
     let view = w.observed.etcd.get_mut(cluster).unwrap();
     view.members.retain(|m| m.name != id);
 }
@@ -58,41 +61,41 @@ fn forget(w: &mut World, cluster: &str, id: &str) {
 #[test]
 fn running_cluster_refill_precedes_provisioning_cluster() {
     // A lost worker competes with the first control-plane nodes and workers of another cluster.
-    let mut w = world(1);
-    add_running(&mut w, workers("z", 9, &[("w", 2)]));
-    lose(&mut w, "z", "w-1");
+    let mut w = world_with_spares(1);
+    add_running_cluster(&mut w, worker_cluster("z", 9, &[("w", 2)]));
+    remove_node_and_machine(&mut w, "z", "w-1");
     add_provisioning_cluster(&mut w, "a", 0, 1, 2);
     assert_eq!(first_action_ids(&w), ["z/w/w-3/allocate"]);
-    let mut w = world(1);
-    add_running(&mut w, workers("z", 9, &[("w", 2)]));
-    lose(&mut w, "z", "w-1");
+    let mut w = world_with_spares(1);
+    add_running_cluster(&mut w, worker_cluster("z", 9, &[("w", 2)]));
+    remove_node_and_machine(&mut w, "z", "w-1");
     let cp = PoolSpec::control_plane("cp", 1);
-    add_running(&mut w, ClusterSpec::new("a").control_plane(cp));
-    pool(&mut w, "a", "cp").size = 3;
+    add_running_cluster(&mut w, ClusterSpec::new("a").control_plane(cp));
+    pool_mut(&mut w, "a", "cp").size = 3;
     w.observed.clusters.get_mut("a").unwrap().provisioned_ms = None;
     assert_eq!(first_action_ids(&w), ["z/w/w-3/allocate"]);
     // The surge of a control plane comes before the workers of a new cluster, too.
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     let cp = PoolSpec::control_plane("cp", 3);
-    add_running(&mut w, ClusterSpec::new("z").control_plane(cp));
-    pool(&mut w, "z", "cp").revision = "r2".into();
+    add_running_cluster(&mut w, ClusterSpec::new("z").control_plane(cp));
+    pool_mut(&mut w, "z", "cp").revision = "r2".into();
     add_provisioning_cluster(&mut w, "a", 0, 1, 2);
     assert_eq!(first_action_ids(&w), ["z/cp/cp-4/allocate"]);
 }
 
 #[test]
 fn pools_of_a_cluster_are_served_in_name_order() {
-    let mut w = world(1);
-    add_running(&mut w, workers("c", 0, &[("a", 2), ("b", 2)]));
+    let mut w = world_with_spares(1);
+    add_running_cluster(&mut w, worker_cluster("c", 0, &[("a", 2), ("b", 2)]));
     for id in ["a-1", "b-1"] {
-        lose(&mut w, "c", id);
+        remove_node_and_machine(&mut w, "c", id);
     }
     assert_eq!(first_action_ids(&w), ["c/a/a-3/allocate"]);
 }
 
 #[test]
 fn earlier_provisioning_cluster_gets_the_reservation() {
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     add_provisioning_cluster(&mut w, "a", 1, 1, 2);
     add_provisioning_cluster(&mut w, "b", 0, 1, 2);
     assert_eq!(first_action_ids(&w), ["b/w/w-2/allocate"]);
@@ -101,13 +104,13 @@ fn earlier_provisioning_cluster_gets_the_reservation() {
 #[test]
 fn blocked_scale_up_explains_the_reservation() {
     // Cluster a creates its control-plane nodes one at a time.
-    let mut w = world(2);
+    let mut w = world_with_spares(2);
     let cp = PoolSpec::control_plane("cp", 1);
-    add_running(&mut w, ClusterSpec::new("a").control_plane(cp));
-    pool(&mut w, "a", "cp").size = 3;
+    add_running_cluster(&mut w, ClusterSpec::new("a").control_plane(cp));
+    pool_mut(&mut w, "a", "cp").size = 3;
     w.observed.clusters.get_mut("a").unwrap().provisioned_ms = None;
-    add_running(&mut w, workers("z", 2, &[("w", 1)]));
-    grown(&mut w, "z");
+    add_running_cluster(&mut w, worker_cluster("z", 2, &[("w", 1)]));
+    add_growing_cluster(&mut w, "z");
     assert_eq!(first_action_ids(&w), ["a/cp/cp-2/allocate"]);
     let d = first_decision(&w);
     let e = d.explain.iter().find(|e| e.subject == "z/w").unwrap();
@@ -116,7 +119,7 @@ fn blocked_scale_up_explains_the_reservation() {
 
 #[test]
 fn cluster_queued_behind_a_gateway_has_an_eta() {
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     add_gateway(&mut w, "g", 1);
     w.desired.pcgs[0].pool.revision = "r2".into();
     let cp = PoolSpec::control_plane("cp", 1);
@@ -136,13 +139,13 @@ fn cluster_queued_behind_a_gateway_has_an_eta() {
 #[test]
 fn undeployed_machines_count_toward_the_concurrent_deployment_limit() {
     let created = |status: Option<MachineStatus>| {
-        let mut w = world(5);
-        add_running(&mut w, workers("c", 0, &[("w", 2)]));
-        pool(&mut w, "c", "w").size = 6;
+        let mut w = world_with_spares(5);
+        add_running_cluster(&mut w, worker_cluster("c", 0, &[("w", 2)]));
+        pool_mut(&mut w, "c", "w").size = 6;
         match status {
             Some(status) => {
-                place(&mut w, "c", "w", "w-3", "f1", status);
-                let n = node_of(&mut w, "c", "w-3");
+                add_unjoined_node(&mut w, "c", "w", "w-3", "f1", status);
+                let n = node_mut(&mut w, "c", "w-3");
                 (n.revision, n.created_ms) = (Some("r1".into()), T0 - 1000);
             }
             None => {
@@ -173,17 +176,17 @@ fn undeployed_machines_count_toward_the_concurrent_deployment_limit() {
 
 #[test]
 fn zone_tie_is_broken_by_total_node_count() {
-    let mut w = world(0);
+    let mut w = world_with_spares(0);
     let mut p = PoolSpec::worker("w", 3);
     p.azs = vec!["z1".into(), "z2".into()];
-    add_running(&mut w, ClusterSpec::new("c").worker(p));
+    add_running_cluster(&mut w, ClusterSpec::new("c").worker(p));
     // w-1 and w-3 are in z1, and w-2 is in z2. Each zone already has one updated node.
     start_rollout(&mut w, "w", EXPAND);
     for id in ["w-1", "w-2"] {
-        node_of(&mut w, "c", id).revision = Some("r2".into());
+        node_mut(&mut w, "c", id).revision = Some("r2".into());
     }
-    free(&mut w, &["a"], "z1", 16);
-    free(&mut w, &["b"], "z2", 16);
+    add_free_machines(&mut w, &["a"], "z1", 16);
+    add_free_machines(&mut w, &["b"], "z2", 16);
     let d = first_decision(&w);
     let taken = d.actions.iter().find_map(|a| match &a.verb {
         Verb::Allocate { zone, .. } => Some(zone.as_str()),
@@ -195,11 +198,11 @@ fn zone_tie_is_broken_by_total_node_count() {
 #[test]
 fn address_is_assigned_only_once() {
     let created = |free_ips: u32| {
-        let mut w = world(3);
-        add_running(&mut w, workers("c", 0, &[("w", 2)]));
-        let p = pool(&mut w, "c", "w");
+        let mut w = world_with_spares(3);
+        add_running_cluster(&mut w, worker_cluster("c", 0, &[("w", 2)]));
+        let p = pool_mut(&mut w, "c", "w");
         (p.size, p.subnet) = (5, Some("s".into()));
-        subnet(&mut w, free_ips);
+        add_subnet(&mut w, free_ips);
         first_action_ids(&w).len()
     };
     assert_eq!([created(1), created(2), created(9)], [1, 2, 3]);
@@ -208,13 +211,13 @@ fn address_is_assigned_only_once() {
 #[test]
 fn allocation_reduces_the_cluster_reservation() {
     // Two of three addresses are reserved for the cluster being provisioned. Any pool can use the third.
-    let mut w = world(3);
+    let mut w = world_with_spares(3);
     add_provisioning_cluster(&mut w, "a", 0, 1, 3);
-    pool(&mut w, "a", "w").subnet = Some("s".into());
-    add_running(&mut w, workers("z", 1, &[("w", 1)]));
-    grown(&mut w, "z");
-    pool(&mut w, "z", "w").subnet = Some("s".into());
-    subnet(&mut w, 3);
+    pool_mut(&mut w, "a", "w").subnet = Some("s".into());
+    add_running_cluster(&mut w, worker_cluster("z", 1, &[("w", 1)]));
+    add_growing_cluster(&mut w, "z");
+    pool_mut(&mut w, "z", "w").subnet = Some("s".into());
+    add_subnet(&mut w, 3);
     let expected = ["a/w/w-2/allocate", "a/w/w-3/allocate", "z/w/w-2/allocate"];
     assert_eq!(first_action_ids(&w), expected);
 }
@@ -223,12 +226,12 @@ fn allocation_reduces_the_cluster_reservation() {
 fn cluster_that_cannot_start_does_not_block_rollouts() {
     // The new cluster lacks machines or addresses. A running cluster still replaces its workers.
     for (machines, free_ips) in [(2, 9), (5, 2)] {
-        let mut w = world(machines);
-        add_running(&mut w, workers("a", 0, &[("w", 1)]));
+        let mut w = world_with_spares(machines);
+        add_running_cluster(&mut w, worker_cluster("a", 0, &[("w", 1)]));
         start_worker_rollout(&mut w, "a");
-        pool(&mut w, "a", "w").subnet = Some("s".into());
-        subnet(&mut w, free_ips);
-        let mut q = workers("q", 1, &[("w", 4)]);
+        pool_mut(&mut w, "a", "w").subnet = Some("s".into());
+        add_subnet(&mut w, free_ips);
+        let mut q = worker_cluster("q", 1, &[("w", 4)]);
         q.workers[0].subnet = Some("s".into());
         w.desired.clusters.push(q);
         assert_eq!(
@@ -242,22 +245,22 @@ fn cluster_that_cannot_start_does_not_block_rollouts() {
 }
 
 fn start_worker_rollout(w: &mut World, id: &str) {
-    pool(w, id, "w").revision = "r2".into();
+    pool_mut(w, id, "w").revision = "r2".into();
 }
 
 #[test]
 fn queue_is_not_overtaken_with_a_machine_an_earlier_cluster_can_use() {
     let queued = |id: &str, asked: i64, resource_pool: &str, n: u32| {
-        let mut spec = workers(id, asked, &[("v", 1), ("w", n)]);
+        let mut spec = worker_cluster(id, asked, &[("v", 1), ("w", n)]);
         spec.workers[1].resource_pool = resource_pool.into();
         spec
     };
-    let mut w = world(4);
-    free(&mut w, &["g"], "z1", 16);
-    machine_for(&mut w, "g").resource_pool = "gpu".into();
+    let mut w = world_with_spares(4);
+    add_free_machines(&mut w, &["g"], "z1", 16);
+    machine_mut(&mut w, "g").resource_pool = "gpu".into();
     // Resource pool gpu has one machine. Cluster q needs two, and cluster r needs one.
     w.desired.clusters.push(queued("q", 0, "gpu", 2));
-    let mut r = workers("r", 1, &[("w", 1)]);
+    let mut r = worker_cluster("r", 1, &[("w", 1)]);
     r.workers[0].resource_pool = "gpu".into();
     w.desired.clusters.push(r);
     assert_eq!(first_action_ids(&w), [""; 0]);
@@ -266,30 +269,30 @@ fn queue_is_not_overtaken_with_a_machine_an_earlier_cluster_can_use() {
 }
 
 /// Cluster z has lost `missing` workers, and no machine is free.
-fn missing_workers(missing: u32) -> World {
-    let mut w = world(0);
-    add_running(&mut w, workers("z", 0, &[("w", 4)]));
+fn world_with_missing_workers(missing: u32) -> World {
+    let mut w = world_with_spares(0);
+    add_running_cluster(&mut w, worker_cluster("z", 0, &[("w", 4)]));
     for k in 1..=missing {
-        lose(&mut w, "z", &format!("w-{k}"));
+        remove_node_and_machine(&mut w, "z", &format!("w-{k}"));
     }
     w
 }
 
 /// Adds cluster d, with one control-plane node, two outdated workers and `nodes` unfinished surge nodes.
-fn surging(w: &mut World, nodes: u32) {
+fn add_surging_cluster(w: &mut World, nodes: u32) {
     let cp = PoolSpec::control_plane("cp", 1);
     let spec = ClusterSpec::new("d").control_plane(cp);
-    add_running(w, spec.worker(PoolSpec::worker("w", 2)));
-    let p = pool(w, "d", "w");
+    add_running_cluster(w, spec.worker(PoolSpec::worker("w", 2)));
+    let p = pool_mut(w, "d", "w");
     (p.revision, p.max_parallel) = ("r2".into(), nodes.max(1));
     for k in 1..=nodes {
         let (node, machine) = (format!("w-{}", 2 + k), format!("s{k}"));
-        free(w, &[&machine], "z1", 16);
-        place(w, "d", "w", &node, &machine, MachineStatus::Deploying);
+        add_free_machines(w, &[&machine], "z1", 16);
+        add_unjoined_node(w, "d", "w", &node, &machine, MachineStatus::Deploying);
     }
 }
 
-fn frozen() -> RolloutMemory {
+fn suspended_rollout() -> RolloutMemory {
     RolloutMemory {
         revision: "r2".into(),
         failures: 2,
@@ -304,24 +307,28 @@ fn frozen() -> RolloutMemory {
 #[test]
 fn worker_refill_reclaims_only_from_gated_pools() {
     let taken = |close: &dyn Fn(&mut World)| {
-        let mut w = missing_workers(1);
-        surging(&mut w, 1);
+        let mut w = world_with_missing_workers(1);
+        add_surging_cluster(&mut w, 1);
         close(&mut w);
         first_action_ids(&w)
     };
     let given_up = ["d/w/w-3/release"];
     assert_eq!(taken(&|_| {}), [""; 0], "it is open");
-    assert_eq!(taken(&|w| down(w, "d", "cp-1", 10)), given_up, "busy");
+    assert_eq!(
+        taken(&|w| mark_not_ready(w, "d", "cp-1", 10)),
+        given_up,
+        "busy"
+    );
     let paused = |w: &mut World| w.desired.clusters[1].paused = true;
     assert_eq!(taken(&paused), given_up, "paused");
     let is_frozen = |w: &mut World| {
         let memory = w.memory.pools.entry("d/w".into()).or_default();
-        memory.rollout = Some(frozen());
+        memory.rollout = Some(suspended_rollout());
     };
     assert_eq!(taken(&is_frozen), given_up, "frozen");
     let skewed = |w: &mut World| {
-        node_of(w, "d", "cp-1").k8s_version = Some(Version::new(1, 33, 0));
-        pool(w, "d", "w").k8s_version = Some(Version::new(1, 34, 0));
+        node_mut(w, "d", "cp-1").k8s_version = Some(Version::new(1, 33, 0));
+        pool_mut(w, "d", "w").k8s_version = Some(Version::new(1, 34, 0));
     };
     assert_eq!(taken(&skewed), given_up, "too new a version");
 }
@@ -329,16 +336,16 @@ fn worker_refill_reclaims_only_from_gated_pools() {
 #[test]
 fn busy_or_locked_node_is_not_reclaimed() {
     let closed = |change: &dyn Fn(&mut World)| {
-        let mut w = missing_workers(1);
-        surging(&mut w, 1);
+        let mut w = world_with_missing_workers(1);
+        add_surging_cluster(&mut w, 1);
         w.desired.clusters[1].paused = true;
         change(&mut w);
         first_action_ids(&w)
     };
-    let locked = |w: &mut World| node_of(w, "d", "w-3").maintenance = Maintenance::Locked;
+    let locked = |w: &mut World| node_mut(w, "d", "w-3").maintenance = Maintenance::Locked;
     assert_eq!(closed(&locked), [""; 0]);
     let deploys = |w: &mut World| {
-        machine_for(w, "s1").status = MachineStatus::Allocated;
+        machine_mut(w, "s1").status = MachineStatus::Allocated;
         let verb = Verb::Deploy {
             node: "w-3".into(),
             system_id: "s1".into(),
@@ -355,8 +362,8 @@ fn busy_or_locked_node_is_not_reclaimed() {
 
 #[test]
 fn each_missing_worker_gets_a_machine_of_its_own() {
-    let mut w = missing_workers(2);
-    surging(&mut w, 2);
+    let mut w = world_with_missing_workers(2);
+    add_surging_cluster(&mut w, 2);
     w.desired.clusters[1].paused = true;
     let mut both = first_decision(&w).actions;
     both.retain(|a| a.id.ends_with("/release"));
@@ -374,28 +381,28 @@ fn each_missing_worker_gets_a_machine_of_its_own() {
 #[test]
 fn worker_refill_does_not_reclaim_from_control_planes_or_refills() {
     // A control plane's surge node is not reclaimed.
-    let mut w = missing_workers(1);
+    let mut w = world_with_missing_workers(1);
     let cp = PoolSpec::control_plane("cp", 3);
-    add_running(&mut w, ClusterSpec::new("d").control_plane(cp));
-    pool(&mut w, "d", "cp").revision = "r2".into();
-    free(&mut w, &["s1"], "z1", 16);
-    place(&mut w, "d", "cp", "cp-4", "s1", MachineStatus::Deploying);
+    add_running_cluster(&mut w, ClusterSpec::new("d").control_plane(cp));
+    pool_mut(&mut w, "d", "cp").revision = "r2".into();
+    add_free_machines(&mut w, &["s1"], "z1", 16);
+    add_unjoined_node(&mut w, "d", "cp", "cp-4", "s1", MachineStatus::Deploying);
     assert_eq!(first_action_ids(&w), [""; 0]);
     // Another pool's replacement node is not reclaimed, even while that pool may not update.
-    let mut w = missing_workers(1);
-    surging(&mut w, 1);
+    let mut w = world_with_missing_workers(1);
+    add_surging_cluster(&mut w, 1);
     w.desired.clusters[1].paused = true;
-    lose(&mut w, "d", "w-1");
-    pool(&mut w, "d", "w").revision = "r1".into();
+    remove_node_and_machine(&mut w, "d", "w-1");
+    pool_mut(&mut w, "d", "w").revision = "r1".into();
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
 fn refill_reclaims_the_growth_of_a_gated_pool() {
     let taken = |reached: u32| {
-        let mut w = missing_workers(1);
-        surging(&mut w, 1);
-        let p = pool(&mut w, "d", "w");
+        let mut w = world_with_missing_workers(1);
+        add_surging_cluster(&mut w, 1);
+        let p = pool_mut(&mut w, "d", "w");
         (p.revision, p.size) = ("r1".into(), 5);
         w.desired.clusters[1].paused = true;
         let memory = PoolMemory {
@@ -411,10 +418,10 @@ fn refill_reclaims_the_growth_of_a_gated_pool() {
 
 /// A control plane that lacks a node, and no machine is free.
 fn control_plane_missing_a_node() -> World {
-    let mut w = world(0);
+    let mut w = world_with_spares(0);
     let cp = PoolSpec::control_plane("cp", 3);
-    add_running(&mut w, ClusterSpec::new("c").control_plane(cp));
-    forget(&mut w, "c", "cp-1");
+    add_running_cluster(&mut w, ClusterSpec::new("c").control_plane(cp));
+    remove_node_and_member(&mut w, "c", "cp-1");
     w
 }
 
@@ -423,11 +430,11 @@ fn joining_control_plane_node_is_not_reclaimed() {
     let taken = |status: MachineStatus| {
         let mut w = control_plane_missing_a_node();
         let cp = PoolSpec::control_plane("cp", 1);
-        add_running(&mut w, ClusterSpec::new("d").control_plane(cp));
-        pool(&mut w, "d", "cp").size = 3;
+        add_running_cluster(&mut w, ClusterSpec::new("d").control_plane(cp));
+        pool_mut(&mut w, "d", "cp").size = 3;
         w.observed.clusters.get_mut("d").unwrap().provisioned_ms = None;
-        free(&mut w, &["s1"], "z1", 16);
-        place(&mut w, "d", "cp", "cp-2", "s1", status);
+        add_free_machines(&mut w, &["s1"], "z1", 16);
+        add_unjoined_node(&mut w, "d", "cp", "cp-2", "s1", status);
         first_action_ids(&w)
     };
     assert_eq!(taken(MachineStatus::Deploying), ["d/cp/cp-2/release"]);
@@ -438,9 +445,9 @@ fn joining_control_plane_node_is_not_reclaimed() {
 fn reclaim_counts_releasing_machines_unless_stuck() {
     let with = |status: MachineStatus| {
         let mut w = control_plane_missing_a_node();
-        surging(&mut w, 1);
-        free(&mut w, &["x"], "z1", 16);
-        let m = machine_for(&mut w, "x");
+        add_surging_cluster(&mut w, 1);
+        add_free_machines(&mut w, &["x"], "z1", 16);
+        let m = machine_mut(&mut w, "x");
         (m.status, m.status_since_ms) = (status, Some(T0 - 1000));
         m.owner = Some(Owner {
             cluster: "d".into(),
@@ -462,16 +469,16 @@ fn reclaim_counts_surplus_already_being_removed() {
     // Cluster d has one surplus worker, and an unfinished worker in another pool.
     let world = || {
         let mut w = control_plane_missing_a_node();
-        add_running(&mut w, workers("d", 0, &[("u", 2), ("w", 3)]));
-        pool(&mut w, "d", "w").size = 2;
-        pool(&mut w, "d", "u").revision = "r2".into();
-        free(&mut w, &["s1"], "z1", 16);
-        place(&mut w, "d", "u", "u-3", "s1", MachineStatus::Deploying);
+        add_running_cluster(&mut w, worker_cluster("d", 0, &[("u", 2), ("w", 3)]));
+        pool_mut(&mut w, "d", "w").size = 2;
+        pool_mut(&mut w, "d", "u").revision = "r2".into();
+        add_free_machines(&mut w, &["s1"], "z1", 16);
+        add_unjoined_node(&mut w, "d", "u", "u-3", "s1", MachineStatus::Deploying);
         w
     };
     assert_eq!(first_action_ids(&world()), ["d/w/w-1/drain"]);
     let mut w = world();
-    drains(&mut w, "d", "w-1", DrainState::Running);
+    set_drain_state(&mut w, "d", "w-1", DrainState::Running);
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
@@ -480,24 +487,24 @@ fn reclaim_order_is_unfinished_then_surplus_then_provisioning() {
     // Cluster d has two candidates: a worker in a growing pool, and a surge node that has joined.
     let world = || {
         let mut w = control_plane_missing_a_node();
-        add_running(&mut w, workers("d", 0, &[("u", 2), ("w", 2)]));
-        pool(&mut w, "d", "w").revision = "r2".into();
-        free(&mut w, &["s1", "s2"], "z1", 16);
-        place_joined(&mut w, "d", "w", "w-3", "s2");
+        add_running_cluster(&mut w, worker_cluster("d", 0, &[("u", 2), ("w", 2)]));
+        pool_mut(&mut w, "d", "w").revision = "r2".into();
+        add_free_machines(&mut w, &["s1", "s2"], "z1", 16);
+        add_joined_node(&mut w, "d", "w", "w-3", "s2");
         // Prevent the pool from starting its own drain.
         let memory = w.memory.pools.entry("d/w".into()).or_default();
         memory.last_cancel_ms = Some(T0 - 1000);
         w
     };
     let mut w = world();
-    pool(&mut w, "d", "u").size = 3;
+    pool_mut(&mut w, "d", "u").size = 3;
     w.memory.pools.entry("d/u".into()).or_default().reached = Some(2);
-    place(&mut w, "d", "u", "u-3", "s1", MachineStatus::Deploying);
+    add_unjoined_node(&mut w, "d", "u", "u-3", "s1", MachineStatus::Deploying);
     assert_eq!(first_action_ids(&w), ["d/u/u-3/release"]);
     // The unfinished node belongs to a cluster that is still provisioning.
     let mut w = world();
     add_provisioning_cluster(&mut w, "b", 0, 1, 2);
-    place(&mut w, "b", "w", "w-2", "s1", MachineStatus::Deploying);
+    add_unjoined_node(&mut w, "b", "w", "w-2", "s1", MachineStatus::Deploying);
     assert_eq!(first_action_ids(&w), ["d/w/w-1/drain"]);
 }
 
@@ -505,14 +512,14 @@ fn reclaim_order_is_unfinished_then_surplus_then_provisioning() {
 fn reclaim_does_not_drain_in_a_stopped_cluster() {
     let taken = |invalid: bool| {
         let mut w = control_plane_missing_a_node();
-        add_running(&mut w, workers("d", 0, &[("w", 2)]));
-        pool(&mut w, "d", "w").revision = "r2".into();
-        free(&mut w, &["s1"], "z1", 16);
-        place_joined(&mut w, "d", "w", "w-3", "s1");
+        add_running_cluster(&mut w, worker_cluster("d", 0, &[("w", 2)]));
+        pool_mut(&mut w, "d", "w").revision = "r2".into();
+        add_free_machines(&mut w, &["s1"], "z1", 16);
+        add_joined_node(&mut w, "d", "w", "w-3", "s1");
         let memory = w.memory.pools.entry("d/w".into()).or_default();
         memory.last_cancel_ms = Some(T0 - 1000);
         if invalid {
-            pool(&mut w, "d", "w").max_parallel = 0;
+            pool_mut(&mut w, "d", "w").max_parallel = 0;
         }
         first_action_ids(&w)
     };
@@ -524,19 +531,19 @@ fn reclaim_does_not_drain_in_a_stopped_cluster() {
 fn reclaim_respects_the_concurrent_drain_limit() {
     // Cluster z lacks two workers. Cluster d has a busy control plane and two surplus workers, one of which is being
     // removed.
-    let mut w = missing_workers(2);
-    surging(&mut w, 0);
-    down(&mut w, "d", "cp-1", 10);
-    let p = pool(&mut w, "d", "w");
+    let mut w = world_with_missing_workers(2);
+    add_surging_cluster(&mut w, 0);
+    mark_not_ready(&mut w, "d", "cp-1", 10);
+    let p = pool_mut(&mut w, "d", "w");
     p.revision = "r1".into();
-    free(&mut w, &["s1", "s2"], "z1", 16);
+    add_free_machines(&mut w, &["s1", "s2"], "z1", 16);
     for (id, machine) in [("w-3", "s1"), ("w-4", "s2")] {
-        place_joined(&mut w, "d", "w", id, machine);
-        node_of(&mut w, "d", id).revision = Some("r1".into());
+        add_joined_node(&mut w, "d", "w", id, machine);
+        node_mut(&mut w, "d", id).revision = Some("r1".into());
     }
-    drains(&mut w, "d", "w-1", DrainState::Running);
+    set_drain_state(&mut w, "d", "w-1", DrainState::Running);
     assert_eq!(first_action_ids(&w), [""; 0]);
-    pool(&mut w, "d", "w").max_parallel = 2;
+    pool_mut(&mut w, "d", "w").max_parallel = 2;
     assert_eq!(first_action_ids(&w), ["d/w/w-2/drain"]);
 }
 
@@ -544,9 +551,9 @@ fn reclaim_respects_the_concurrent_drain_limit() {
 fn control_plane_refill_overrides_a_reservation() {
     let mut w = control_plane_missing_a_node();
     add_provisioning_cluster(&mut w, "a", 0, 1, 2);
-    free(&mut w, &["x"], "z1", 16);
+    add_free_machines(&mut w, &["x"], "z1", 16);
     assert_eq!(first_action_ids(&w), ["c/cp/cp-4/allocate"]);
-    member(&mut w, "c", "cp-9", true, lifecycle_core::Tri::True);
+    add_etcd_member(&mut w, "c", "cp-9", true, lifecycle_core::Tri::True);
     assert_eq!(
         first_action_ids(&w)[0],
         "c/cp/cp-9/remove_etcd_member",

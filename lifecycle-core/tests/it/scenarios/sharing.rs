@@ -4,12 +4,15 @@ use lifecycle_core::{
     Simulation, State, Tri, Verb, World,
 };
 
-use super::{first_action_ids, first_decision, story};
+use super::{first_action_ids, first_decision, run_to_completion};
 use crate::common::scopes::{CONTRACT, EXPAND};
-use crate::common::trace::{add_gateway, down, lose, node_of, place, place_joined};
-use crate::common::{T0, add_running, machine_for, pool, world};
+use crate::common::trace::{
+    add_gateway, add_joined_node, add_unjoined_node, mark_not_ready, node_mut,
+    remove_node_and_machine,
+};
+use crate::common::{T0, add_running_cluster, machine_mut, pool_mut, world_with_spares};
 
-fn new(id: &str, cp: u32, workers: u32, asked_ms: i64) -> ClusterSpec {
+fn cluster_spec(id: &str, cp: u32, workers: u32, asked_ms: i64) -> ClusterSpec {
     let c = ClusterSpec::new(id)
         .control_plane(PoolSpec::control_plane("cp", cp))
         .requested_ms(T0 - 10_000 + asked_ms);
@@ -19,7 +22,7 @@ fn new(id: &str, cp: u32, workers: u32, asked_ms: i64) -> ClusterSpec {
     c.worker(PoolSpec::worker("w", workers))
 }
 
-fn free(w: &mut World, ids: &[&str], zone: &str) {
+fn add_free_machines(w: &mut World, ids: &[&str], zone: &str) {
     for id in ids {
         w.observed
             .machines
@@ -30,13 +33,13 @@ fn free(w: &mut World, ids: &[&str], zone: &str) {
 #[test]
 fn two_clusters_share_the_last_spare() {
     for (strategy, on_no_spare) in [(EXPAND, OnNoSpare::Wait), (EXPAND, OnNoSpare::Refuse)] {
-        let mut w = world(1);
+        let mut w = world_with_spares(1);
         for id in ["a", "b"] {
-            add_running(&mut w, new(id, 3, 0, 0));
-            let p = pool(&mut w, id, "cp");
+            add_running_cluster(&mut w, cluster_spec(id, 3, 0, 0));
+            let p = pool_mut(&mut w, id, "cp");
             (p.revision, p.strategy, p.on_no_spare) = ("r2".into(), strategy, on_no_spare);
         }
-        let s = story(w, &[]);
+        let s = run_to_completion(w, &[]);
         // Cluster a finishes before b, because a reuses each machine that it releases.
         let of = |id: &str| {
             (1..=3)
@@ -52,13 +55,13 @@ fn two_clusters_share_the_last_spare() {
 #[test]
 fn freed_machine_serves_the_most_urgent_demand() {
     // Cluster b's control-plane refill precedes a's surge, although a is older and has a higher priority.
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     for id in ["a", "b"] {
-        add_running(&mut w, new(id, 3, 2, 0));
+        add_running_cluster(&mut w, cluster_spec(id, 3, 2, 0));
     }
-    pool(&mut w, "a", "cp").revision = "r2".into();
+    pool_mut(&mut w, "a", "cp").revision = "r2".into();
     w.desired.clusters[0].priority = 0;
-    lose(&mut w, "b", "cp-1");
+    remove_node_and_machine(&mut w, "b", "cp-1");
     w.observed
         .etcd
         .get_mut("b")
@@ -67,31 +70,31 @@ fn freed_machine_serves_the_most_urgent_demand() {
         .retain(|m| m.name != "cp-1");
     assert_eq!(first_action_ids(&w), ["b/cp/cp-4/allocate"]);
     // Replacing a missing worker has priority over a control plane's surge.
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     for id in ["a", "b"] {
-        add_running(&mut w, new(id, 3, 2, 0));
+        add_running_cluster(&mut w, cluster_spec(id, 3, 2, 0));
     }
-    pool(&mut w, "a", "cp").revision = "r2".into();
-    lose(&mut w, "b", "w-1");
+    pool_mut(&mut w, "a", "cp").revision = "r2".into();
+    remove_node_and_machine(&mut w, "b", "w-1");
     assert_eq!(first_action_ids(&w), ["b/w/w-3/allocate"]);
 }
 
 #[test]
 fn gateway_refill_ranks_between_control_plane_and_worker_refills() {
     let world = |cp_short: bool| {
-        let mut w = world(1);
+        let mut w = world_with_spares(1);
         add_gateway(&mut w, "g", 3);
-        add_running(&mut w, new("a", 3, 2, 0));
-        lose(&mut w, "g", "cp-1");
+        add_running_cluster(&mut w, cluster_spec("a", 3, 2, 0));
+        remove_node_and_machine(&mut w, "g", "cp-1");
         w.observed
             .etcd
             .get_mut("g")
             .unwrap()
             .members
             .retain(|m| m.name != "cp-1");
-        lose(&mut w, "a", "w-1");
+        remove_node_and_machine(&mut w, "a", "w-1");
         if cp_short {
-            lose(&mut w, "a", "cp-1");
+            remove_node_and_machine(&mut w, "a", "cp-1");
             w.observed
                 .etcd
                 .get_mut("a")
@@ -108,13 +111,13 @@ fn gateway_refill_ranks_between_control_plane_and_worker_refills() {
 #[test]
 fn reached_size_separates_refill_from_growth() {
     // Both clusters want a third worker. That is a refill for b (class 3), and growth for a (class 5).
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     for id in ["a", "b"] {
         let spec = ClusterSpec::new(id)
             .requested_ms(T0 - 10)
             .worker(PoolSpec::worker("w", 2));
-        add_running(&mut w, spec);
-        pool(&mut w, id, "w").size = 3;
+        add_running_cluster(&mut w, spec);
+        pool_mut(&mut w, id, "w").size = 3;
     }
     let reached = |n| PoolMemory {
         reached: Some(n),
@@ -131,8 +134,8 @@ fn reached_size_separates_refill_from_growth() {
 #[test]
 fn new_cluster_starts_only_if_all_its_machines_are_available() {
     for (machines, starts) in [(4, false), (5, true)] {
-        let mut w = world(machines);
-        w.desired.clusters.push(new("c", 3, 2, 0));
+        let mut w = world_with_spares(machines);
+        w.desired.clusters.push(cluster_spec("c", 3, 2, 0));
         let expected: &[&str] = if starts { &["c/cp/cp-1/allocate"] } else { &[] };
         assert_eq!(first_action_ids(&w), expected, "{machines}");
         let c = &first_decision(&w).status.clusters["c"];
@@ -147,14 +150,14 @@ fn new_cluster_starts_only_if_all_its_machines_are_available() {
 
 #[test]
 fn queue_is_overtaken_only_with_machines_earlier_clusters_cannot_use() {
-    let mut w = world(0);
-    free(&mut w, &["x1", "x2"], "z1");
-    let mut first = new("a", 3, 0, 1);
+    let mut w = world_with_spares(0);
+    add_free_machines(&mut w, &["x1", "x2"], "z1");
+    let mut first = cluster_spec("a", 3, 0, 1);
     first.control_plane.as_mut().unwrap().azs = vec!["z1".into()];
-    let mut second = new("b", 1, 0, 2);
+    let mut second = cluster_spec("b", 1, 0, 2);
     w.desired.clusters.extend([first, second.clone()]);
     assert_eq!(first_action_ids(&w), [""; 0], "z1 is kept for a");
-    free(&mut w, &["y1"], "z2");
+    add_free_machines(&mut w, &["y1"], "z2");
     assert_eq!(
         first_action_ids(&w),
         ["b/cp/cp-1/allocate"],
@@ -175,13 +178,13 @@ fn started_cluster_reserves_its_missing_machines() {
     // Cluster c has one of three nodes and needs two workers. There are four machines. Cluster d and e's surge each
     // want one.
     let world = |machines| {
-        let mut w = world(machines);
-        w.desired.clusters.push(new("c", 3, 2, 0));
+        let mut w = world_with_spares(machines);
+        w.desired.clusters.push(cluster_spec("c", 3, 2, 0));
         w.observed
             .machines
             .push(Machine::ready("m", "z1", 16, 65_536, 500));
-        place_joined(&mut w, "c", "cp", "cp-1", "m");
-        let n = node_of(&mut w, "c", "cp-1");
+        add_joined_node(&mut w, "c", "cp", "cp-1", "m");
+        let n = node_mut(&mut w, "c", "cp-1");
         (n.revision, n.ready_since_ms) = (Some("r1".into()), Some(T0 - 10_000_000));
         w.observed
             .clusters
@@ -190,13 +193,13 @@ fn started_cluster_reserves_its_missing_machines() {
             .initialized = true;
         let view = w.observed.etcd.entry("c".into()).or_default();
         (view.as_of_ms, view.reachable) = (T0, true);
-        crate::common::trace::member(&mut w, "c", "cp-1", false, Tri::True);
-        add_running(
+        crate::common::trace::add_etcd_member(&mut w, "c", "cp-1", false, Tri::True);
+        add_running_cluster(
             &mut w,
             ClusterSpec::new("e").worker(PoolSpec::worker("w", 2)),
         );
-        pool(&mut w, "e", "w").revision = "r2".into();
-        w.desired.clusters.push(new("d", 1, 0, 5));
+        pool_mut(&mut w, "e", "w").revision = "r2".into();
+        w.desired.clusters.push(cluster_spec("d", 1, 0, 5));
         first_action_ids(&w)
     };
     let others = |a: &[String]| a.iter().filter(|a| !a.starts_with("c/")).count();
@@ -207,12 +210,12 @@ fn started_cluster_reserves_its_missing_machines() {
 
 #[test]
 fn zones_without_machines_are_skipped_and_reported() {
-    let mut w = world(0);
-    free(&mut w, &["x1"], "z1");
+    let mut w = world_with_spares(0);
+    add_free_machines(&mut w, &["x1"], "z1");
     let spec = PoolSpec::worker("w", 4).azs(["z1", "z2"]);
-    add_running(&mut w, ClusterSpec::new("c").worker(spec));
-    lose(&mut w, "c", "w-2");
-    lose(&mut w, "c", "w-4");
+    add_running_cluster(&mut w, ClusterSpec::new("c").worker(spec));
+    remove_node_and_machine(&mut w, "c", "w-2");
+    remove_node_and_machine(&mut w, "c", "w-4");
     assert_eq!(first_action_ids(&w), ["c/w/w-4/allocate"]);
     let d = first_decision(&w);
     assert!(d.status.clusters["c"].has(ConditionCode::ZoneSkewTolerated));
@@ -221,28 +224,28 @@ fn zones_without_machines_are_skipped_and_reported() {
         "one is still missing"
     );
     // Nothing is allocated if none of the pool's zones has a machine.
-    let mut w = world(3);
+    let mut w = world_with_spares(3);
     let spec = PoolSpec::worker("w", 2).azs(["z8", "z9"]);
-    add_running(&mut w, ClusterSpec::new("c").worker(spec));
-    lose(&mut w, "c", "w-2");
+    add_running_cluster(&mut w, ClusterSpec::new("c").worker(spec));
+    remove_node_and_machine(&mut w, "c", "w-2");
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 #[test]
 fn reclaim_picks_the_newest_lowest_priority_node_one_at_a_time() {
     // The control plane of c lacks a node; the workers of d have two surges under way.
-    let mut w = world(2);
-    add_running(&mut w, new("c", 3, 0, 0));
-    add_running(
+    let mut w = world_with_spares(2);
+    add_running_cluster(&mut w, cluster_spec("c", 3, 0, 0));
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("d").worker(PoolSpec::worker("w", 4)),
     );
-    let p = pool(&mut w, "d", "w");
+    let p = pool_mut(&mut w, "d", "w");
     (p.revision, p.max_parallel) = ("r2".into(), 2);
-    place(&mut w, "d", "w", "w-5", "f1", MachineStatus::Deploying);
-    place(&mut w, "d", "w", "w-6", "f2", MachineStatus::Deploying);
-    node_of(&mut w, "d", "w-6").created_ms = T0 - 1000;
-    lose(&mut w, "c", "cp-1");
+    add_unjoined_node(&mut w, "d", "w", "w-5", "f1", MachineStatus::Deploying);
+    add_unjoined_node(&mut w, "d", "w", "w-6", "f2", MachineStatus::Deploying);
+    node_mut(&mut w, "d", "w-6").created_ms = T0 - 1000;
+    remove_node_and_machine(&mut w, "c", "cp-1");
     w.observed
         .etcd
         .get_mut("c")
@@ -250,19 +253,19 @@ fn reclaim_picks_the_newest_lowest_priority_node_one_at_a_time() {
         .members
         .retain(|m| m.name != "cp-1");
     assert_eq!(first_action_ids(&w), ["d/w/w-6/release"]);
-    machine_for(&mut w, "f2").status = MachineStatus::Releasing;
+    machine_mut(&mut w, "f2").status = MachineStatus::Releasing;
     assert_eq!(first_action_ids(&w), [""; 0], "one is on its way");
     // A surplus node that has joined is drained.
-    let mut w = world(1);
-    add_running(&mut w, new("c", 3, 0, 0));
-    add_running(
+    let mut w = world_with_spares(1);
+    add_running_cluster(&mut w, cluster_spec("c", 3, 0, 0));
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("d").worker(PoolSpec::worker("w", 2)),
     );
-    pool(&mut w, "d", "w").revision = "r2".into();
-    place_joined(&mut w, "d", "w", "w-3", "f1");
-    node_of(&mut w, "d", "w-3").revision = Some("r2".into());
-    lose(&mut w, "c", "cp-1");
+    pool_mut(&mut w, "d", "w").revision = "r2".into();
+    add_joined_node(&mut w, "d", "w", "w-3", "f1");
+    node_mut(&mut w, "d", "w-3").revision = Some("r2".into());
+    remove_node_and_machine(&mut w, "c", "cp-1");
     w.observed
         .etcd
         .get_mut("c")
@@ -276,29 +279,29 @@ fn reclaim_picks_the_newest_lowest_priority_node_one_at_a_time() {
         "{all:?}"
     );
     // Without an available surplus, only the unavailable node is drained, because it is outdated.
-    down(&mut w, "d", "w-2", 10);
+    mark_not_ready(&mut w, "d", "w-2", 10);
     assert_eq!(first_action_ids(&w), ["d/w/w-2/drain"]);
-    node_of(&mut w, "d", "w-2").revision = Some("r2".into());
+    node_mut(&mut w, "d", "w-2").revision = Some("r2".into());
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
-fn with_gateway(free: u32) -> World {
-    let mut w = world(free);
+fn gateway_world(free: u32) -> World {
+    let mut w = world_with_spares(free);
     add_gateway(&mut w, "g", 1);
     w
 }
 
 fn request_cluster(w: &mut World, id: &str, at: i64) {
-    w.desired.clusters.push(new(id, 1, 0, at).pcg("g"));
+    w.desired.clusters.push(cluster_spec(id, 1, 0, at).pcg("g"));
 }
 
 #[test]
 fn cluster_operations_wait_for_a_gateway_upgrade() {
     // Two creates, a delete and an abort wait for the upgrade, and then run in order.
-    let mut w = with_gateway(4);
+    let mut w = gateway_world(4);
     w.desired.pcgs[0].pool.revision = "r2".into();
-    add_running(&mut w, new("old", 1, 0, 0).pcg("g"));
-    add_running(&mut w, new("calm", 1, 0, 0).pcg("g"));
+    add_running_cluster(&mut w, cluster_spec("old", 1, 0, 0).pcg("g"));
+    add_running_cluster(&mut w, cluster_spec("calm", 1, 0, 0).pcg("g"));
     let old = w
         .desired
         .clusters
@@ -314,7 +317,7 @@ fn cluster_operations_wait_for_a_gateway_upgrade() {
     assert_eq!((place("n1"), place("n2")), (Some(1), Some(2)));
     assert!(d.status.clusters["old"].has(ConditionCode::BlockedByPcg));
     assert_eq!(d.status.clusters["calm"].state, State::Running);
-    let s = story(w, &[]);
+    let s = run_to_completion(w, &[]);
     let order = ["+g.cp-2", "-g.cp-1", "g.cp-1✗", "old.cp-1✗", "+n1.cp-1"];
     let at: Vec<_> = order
         .iter()
@@ -330,7 +333,7 @@ fn cluster_operations_wait_for_a_gateway_upgrade() {
 
 #[test]
 fn busy_gateway_blocks_neither_queued_aborts_nor_running_clusters() {
-    let mut w = with_gateway(2);
+    let mut w = gateway_world(2);
     w.desired.pcgs[0].pool.revision = "r2".into();
     // A queued cluster is removed immediately, because it has no machines.
     request_cluster(&mut w, "n", 0);
@@ -341,17 +344,17 @@ fn busy_gateway_blocks_neither_queued_aborts_nor_running_clusters() {
         first_action_ids(&w)
     );
     // Running clusters are not blocked.
-    let mut w = with_gateway(2);
+    let mut w = gateway_world(2);
     w.desired.pcgs[0].pool.revision = "r2".into();
-    add_running(&mut w, new("r", 3, 0, 0).pcg("g"));
-    pool(&mut w, "r", "cp").revision = "r2".into();
+    add_running_cluster(&mut w, cluster_spec("r", 3, 0, 0).pcg("g"));
+    pool_mut(&mut w, "r", "cp").revision = "r2".into();
     assert_eq!(first_action_ids(&w).len(), 2, "{:?}", first_action_ids(&w));
 }
 
 #[test]
 fn gateway_resize_blocks_clusters_only_if_the_policy_requires_it() {
     for (queue, starts) in [(true, false), (false, true)] {
-        let mut w = with_gateway(3);
+        let mut w = gateway_world(3);
         w.desired.pcgs[0].pool.size = 3;
         w.policy.queue_while_resizing = queue;
         request_cluster(&mut w, "n", 0);
@@ -369,14 +372,14 @@ fn gateway_resize_blocks_clusters_only_if_the_policy_requires_it() {
 
 #[test]
 fn gateway_upgrades_one_node_at_a_time() {
-    let mut w = with_gateway(2);
+    let mut w = gateway_world(2);
     w.desired.pcgs[0].pool.revision = "r2".into();
     assert_eq!(first_decision(&w).status.pcgs["g"].state, State::Upgrading);
-    let s = story(w, &[]);
+    let s = run_to_completion(w, &[]);
     assert_eq!(s.tokens, "+cp-2 cp-2✓ -cp-1 cp-1✗");
     assert_eq!(s.last.status.pcgs["g"].state, State::Running);
     // Without a spare, the gateway waits and reports the code.
-    let mut w = with_gateway(0);
+    let mut w = gateway_world(0);
     w.desired.pcgs[0].pool.revision = "r2".into();
     assert_eq!(first_action_ids(&w), [""; 0]);
     let d = first_decision(&w);
@@ -385,11 +388,11 @@ fn gateway_upgrades_one_node_at_a_time() {
             .iter()
             .any(|e| e.subject == "g/cp" && e.rule == "E_NO_SPARE_SINGLE_NODE")
     );
-    let mut w = world(0);
+    let mut w = world_with_spares(0);
     add_gateway(&mut w, "g", 3);
     let p = &mut w.desired.pcgs[0].pool;
     (p.revision, p.strategy) = ("r2".into(), CONTRACT);
-    let s = story(w, &[]);
+    let s = run_to_completion(w, &[]);
     assert_eq!(
         s.tokens,
         "-cp-1 cp-1✗ +cp-4 cp-4✓ -cp-2 cp-2✗ +cp-5 cp-5✓ -cp-3 cp-3✗ +cp-6 cp-6✓"
@@ -400,9 +403,9 @@ fn gateway_upgrades_one_node_at_a_time() {
 fn suspended_gateway_keeps_running_and_blocks_no_cluster() {
     let fails = |sim: &mut Simulation| sim.fail_deploy("g", "cp-2");
     let again = |sim: &mut Simulation| sim.fail_deploy("g", "cp-3");
-    let mut w = with_gateway(4);
+    let mut w = gateway_world(4);
     w.desired.pcgs[0].pool.revision = "bad".into();
-    let s = story(w, &[("deploying_cp-2", &fails), ("deploying_cp-3", &again)]);
+    let s = run_to_completion(w, &[("deploying_cp-2", &fails), ("deploying_cp-3", &again)]);
     assert_eq!(s.tokens, "+cp-2 cp-2! +cp-3 cp-3!");
     let g = &s.last.status.pcgs["g"];
     assert_eq!(g.state, State::Running);
@@ -411,7 +414,7 @@ fn suspended_gateway_keeps_running_and_blocks_no_cluster() {
     request_cluster(&mut w, "n", 0);
     assert_eq!(first_action_ids(&w), ["n/cp/cp-1/allocate"]);
     // While the gateway's node is down, no new cluster starts behind it.
-    down(&mut w, "g", "cp-1", 10);
+    mark_not_ready(&mut w, "g", "cp-1", 10);
     assert!(!first_action_ids(&w).contains(&"n/cp/cp-1/allocate".to_owned()));
 }
 
@@ -423,7 +426,7 @@ fn palette_gateway_blocks_while_busy_or_unhealthy() {
         ("Upgrading", true, false),
         ("Deleting", true, false),
     ] {
-        let mut w = world(1);
+        let mut w = world_with_spares(1);
         request_cluster(&mut w, "n", 0);
         let seen = lifecycle_core::PcgObs {
             state: Some(state.into()),
@@ -440,16 +443,16 @@ fn palette_gateway_blocks_while_busy_or_unhealthy() {
 }
 
 /// The control plane of c lacks a node, and the only spare machine is d's surge node.
-fn a_surge_holds_the_spare() -> World {
-    let mut w = world(1);
-    add_running(&mut w, new("c", 3, 0, 0));
-    add_running(
+fn world_with_spare_used_by_surge() -> World {
+    let mut w = world_with_spares(1);
+    add_running_cluster(&mut w, cluster_spec("c", 3, 0, 0));
+    add_running_cluster(
         &mut w,
         ClusterSpec::new("d").worker(PoolSpec::worker("w", 2)),
     );
-    pool(&mut w, "d", "w").revision = "r2".into();
-    place_joined(&mut w, "d", "w", "w-3", "f1");
-    lose(&mut w, "c", "cp-1");
+    pool_mut(&mut w, "d", "w").revision = "r2".into();
+    add_joined_node(&mut w, "d", "w", "w-3", "f1");
+    remove_node_and_machine(&mut w, "c", "cp-1");
     let view = w.observed.etcd.get_mut("c").unwrap();
     view.members.retain(|m| m.name != "cp-1");
     w
@@ -458,11 +461,11 @@ fn a_surge_holds_the_spare() -> World {
 #[test]
 fn reclaim_and_the_pool_do_not_undo_each_other() {
     // A paused cluster cancels its drains, so reclaiming starts none.
-    let mut w = a_surge_holds_the_spare();
+    let mut w = world_with_spare_used_by_surge();
     w.desired.clusters[1].paused = true;
-    assert_eq!(story(w, &[]).tokens, "");
+    assert_eq!(run_to_completion(w, &[]).tokens, "");
     // In a suspended pool, the new node is removed and the old nodes stay (I-A4).
-    let mut w = a_surge_holds_the_spare();
+    let mut w = world_with_spare_used_by_surge();
     let rollout = lifecycle_core::RolloutMemory {
         revision: "r2".into(),
         failures: 2,
@@ -474,14 +477,14 @@ fn reclaim_and_the_pool_do_not_undo_each_other() {
     };
     let mem = w.memory.pools.entry("d/w".into()).or_default();
     mem.rollout = Some(rollout);
-    let s = story(w, &[]);
+    let s = run_to_completion(w, &[]);
     assert_eq!(s.tokens, "-d.w-3 d.w-3✗ +c.cp-4 c.cp-4✓");
 }
 
 #[test]
 fn a_paused_cluster_does_not_start() {
-    let mut w = world(1);
-    w.desired.clusters.push(new("c", 1, 0, 0));
+    let mut w = world_with_spares(1);
+    w.desired.clusters.push(cluster_spec("c", 1, 0, 0));
     w.desired.clusters[0].paused = true;
     assert_eq!(first_action_ids(&w), [""; 0]);
     w.desired.clusters[0].paused = false;
@@ -491,13 +494,13 @@ fn a_paused_cluster_does_not_start() {
 #[test]
 fn reclaim_applies_only_to_eligible_nodes() {
     let world = |status| {
-        let mut w = world(1);
-        add_running(&mut w, new("c", 3, 0, 0));
+        let mut w = world_with_spares(1);
+        add_running_cluster(&mut w, cluster_spec("c", 3, 0, 0));
         let spec = ClusterSpec::new("d").worker(PoolSpec::worker("w", 2));
-        add_running(&mut w, spec);
-        pool(&mut w, "d", "w").revision = "r2".into();
-        place(&mut w, "d", "w", "w-3", "f1", status);
-        lose(&mut w, "c", "cp-1");
+        add_running_cluster(&mut w, spec);
+        pool_mut(&mut w, "d", "w").revision = "r2".into();
+        add_unjoined_node(&mut w, "d", "w", "w-3", "f1", status);
+        remove_node_and_machine(&mut w, "c", "cp-1");
         let view = w.observed.etcd.get_mut("c").unwrap();
         view.members.retain(|m| m.name != "cp-1");
         w
@@ -509,17 +512,17 @@ fn reclaim_applies_only_to_eligible_nodes() {
     );
     // A deployment slot becomes free without help, so nothing is reclaimed for it.
     let mut w = world(MachineStatus::Deploying);
-    free(&mut w, &["x"], "z1");
+    add_free_machines(&mut w, &["x"], "z1");
     w.policy.max_concurrent_deploys = 1;
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
 /// Adds a running, workers-only cluster with `from` nodes, a previously reached size of `reached`, and a desired size
 /// of `to`.
-fn grows(w: &mut World, id: &str, from: u32, reached: u32, to: u32) {
+fn add_growing_cluster(w: &mut World, id: &str, from: u32, reached: u32, to: u32) {
     let spec = ClusterSpec::new(id).requested_ms(T0 - 10);
-    add_running(w, spec.worker(PoolSpec::worker("w", from)));
-    pool(w, id, "w").size = to;
+    add_running_cluster(w, spec.worker(PoolSpec::worker("w", from)));
+    pool_mut(w, id, "w").size = to;
     let memory = PoolMemory {
         reached: Some(reached),
         ..PoolMemory::default()
@@ -530,9 +533,9 @@ fn grows(w: &mut World, id: &str, from: u32, reached: u32, to: u32) {
 #[test]
 fn worker_growth_is_served_after_all_refills() {
     // Cluster a needs one refill and one additional node. Cluster b needs one refill.
-    let mut w = world(2);
-    grows(&mut w, "a", 2, 3, 4);
-    grows(&mut w, "b", 2, 3, 3);
+    let mut w = world_with_spares(2);
+    add_growing_cluster(&mut w, "a", 2, 3, 4);
+    add_growing_cluster(&mut w, "b", 2, 3, 3);
     assert_eq!(
         first_action_ids(&w),
         ["a/w/w-3/allocate", "b/w/w-3/allocate"]
@@ -542,10 +545,10 @@ fn worker_growth_is_served_after_all_refills() {
 #[test]
 fn invalid_cluster_does_not_start() {
     // One of the two clusters is invalid, so the other starts.
-    let mut w = world(4);
-    w.desired.clusters.push(new("c", 2, 0, 0));
+    let mut w = world_with_spares(4);
+    w.desired.clusters.push(cluster_spec("c", 2, 0, 0));
     assert_eq!(first_action_ids(&w), [""; 0]);
-    w.desired.clusters.push(new("d", 1, 0, 5));
+    w.desired.clusters.push(cluster_spec("d", 1, 0, 5));
     assert_eq!(first_action_ids(&w), ["d/cp/cp-1/allocate"]);
     w.observed.as_of_ms = T0 - 600_001;
     assert_eq!(
@@ -557,27 +560,27 @@ fn invalid_cluster_does_not_start() {
 
 #[test]
 fn surge_waits_for_a_releasing_machine_instead_of_falling_back() {
-    let mut w = super::cluster(3, 2, 1);
+    let mut w = super::cluster_world(3, 2, 1);
     for id in ["cp", "w"] {
         super::start_rollout(&mut w, id, EXPAND);
     }
-    pool(&mut w, "c", "cp").on_no_spare = OnNoSpare::FallbackContract;
-    place(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
+    pool_mut(&mut w, "c", "cp").on_no_spare = OnNoSpare::FallbackContract;
+    add_unjoined_node(&mut w, "c", "w", "w-3", "f1", MachineStatus::Deploying);
     assert_eq!(first_action_ids(&w), ["c/w/w-3/release"]);
-    lose(&mut w, "c", "w-3");
+    remove_node_and_machine(&mut w, "c", "w-3");
     assert_eq!(first_action_ids(&w), ["c/cp/cp-1/drain"]);
 }
 
 #[test]
 fn growth_does_not_use_reserved_machines() {
     for (machines, grown) in [(1, false), (2, true)] {
-        let mut w = world(machines);
-        w.desired.clusters.push(new("c", 1, 1, 0));
+        let mut w = world_with_spares(machines);
+        w.desired.clusters.push(cluster_spec("c", 1, 1, 0));
         w.observed
             .machines
             .push(Machine::ready("m", "z1", 16, 65_536, 500));
-        place(&mut w, "c", "cp", "cp-1", "m", MachineStatus::Deploying);
-        grows(&mut w, "a", 2, 2, 3);
+        add_unjoined_node(&mut w, "c", "cp", "cp-1", "m", MachineStatus::Deploying);
+        add_growing_cluster(&mut w, "a", 2, 2, 3);
         w.desired.clusters[1].priority = 0;
         let expected: &[&str] = if grown { &["a/w/w-3/allocate"] } else { &[] };
         assert_eq!(first_action_ids(&w), expected, "{machines}");
@@ -586,12 +589,12 @@ fn growth_does_not_use_reserved_machines() {
 
 #[test]
 fn several_new_workers_are_spread_over_the_zones() {
-    let mut w = world(0);
-    free(&mut w, &["x1", "x2"], "z1");
-    free(&mut w, &["y1", "y2"], "z2");
+    let mut w = world_with_spares(0);
+    add_free_machines(&mut w, &["x1", "x2"], "z1");
+    add_free_machines(&mut w, &["y1", "y2"], "z2");
     let spec = PoolSpec::worker("w", 2).azs(["z1", "z2"]);
-    add_running(&mut w, ClusterSpec::new("c").worker(spec));
-    pool(&mut w, "c", "w").size = 4;
+    add_running_cluster(&mut w, ClusterSpec::new("c").worker(spec));
+    pool_mut(&mut w, "c", "w").size = 4;
     let d = first_decision(&w);
     let zones: Vec<&str> = d
         .actions
@@ -606,11 +609,11 @@ fn several_new_workers_are_spread_over_the_zones() {
 
 #[test]
 fn zone_with_its_share_of_nodes_is_not_reported() {
-    let mut w = world(0);
-    free(&mut w, &["x1"], "z1");
+    let mut w = world_with_spares(0);
+    add_free_machines(&mut w, &["x1"], "z1");
     let spec = PoolSpec::worker("w", 4).azs(["z1", "z2"]);
-    add_running(&mut w, ClusterSpec::new("c").worker(spec));
-    lose(&mut w, "c", "w-1");
+    add_running_cluster(&mut w, ClusterSpec::new("c").worker(spec));
+    remove_node_and_machine(&mut w, "c", "w-1");
     assert_eq!(first_action_ids(&w), ["c/w/w-5/allocate"]);
     let c = &first_decision(&w).status.clusters["c"];
     assert!(!c.has(ConditionCode::ZoneSkewTolerated));
@@ -618,16 +621,16 @@ fn zone_with_its_share_of_nodes_is_not_reported() {
 
 #[test]
 fn reclaim_prefers_surge_nodes_to_scale_up_nodes() {
-    let mut w = world(2);
-    add_running(&mut w, new("c", 3, 0, 0));
-    grows(&mut w, "d", 2, 2, 2);
-    pool(&mut w, "d", "w").revision = "r2".into();
-    place(&mut w, "d", "w", "w-3", "f1", MachineStatus::Deploying);
+    let mut w = world_with_spares(2);
+    add_running_cluster(&mut w, cluster_spec("c", 3, 0, 0));
+    add_growing_cluster(&mut w, "d", 2, 2, 2);
+    pool_mut(&mut w, "d", "w").revision = "r2".into();
+    add_unjoined_node(&mut w, "d", "w", "w-3", "f1", MachineStatus::Deploying);
     // The growing cluster has the newer node.
-    grows(&mut w, "e", 2, 2, 3);
-    place(&mut w, "e", "w", "w-3", "f2", MachineStatus::Deploying);
-    node_of(&mut w, "e", "w-3").created_ms = T0 - 1000;
-    lose(&mut w, "c", "cp-1");
+    add_growing_cluster(&mut w, "e", 2, 2, 3);
+    add_unjoined_node(&mut w, "e", "w", "w-3", "f2", MachineStatus::Deploying);
+    node_mut(&mut w, "e", "w-3").created_ms = T0 - 1000;
+    remove_node_and_machine(&mut w, "c", "cp-1");
     let view = w.observed.etcd.get_mut("c").unwrap();
     view.members.retain(|m| m.name != "cp-1");
     assert_eq!(first_action_ids(&w), ["d/w/w-3/release"]);
@@ -635,10 +638,10 @@ fn reclaim_prefers_surge_nodes_to_scale_up_nodes() {
 
 #[test]
 fn suspended_gateway_is_running_during_a_repair() {
-    let mut w = world(1);
+    let mut w = world_with_spares(1);
     add_gateway(&mut w, "g", 3);
     w.desired.pcgs[0].pool.revision = "r2".into();
-    lose(&mut w, "g", "cp-1");
+    remove_node_and_machine(&mut w, "g", "cp-1");
     let view = w.observed.etcd.get_mut("g").unwrap();
     view.members.retain(|m| m.name != "cp-1");
     assert_eq!(first_decision(&w).status.pcgs["g"].state, State::Upgrading);

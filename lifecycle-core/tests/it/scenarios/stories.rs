@@ -1,28 +1,28 @@
 //! Whole rollouts, from the first step to the last.
 use lifecycle_core::{Erase, OnNoSpare, Pct, Rollout, Simulation, State, Strategy, World};
 
-use super::{Story, cluster, start_rollout, story};
-use crate::common::pool;
+use super::{CompletedRun, cluster_world, run_to_completion, start_rollout};
+use crate::common::pool_mut;
 use crate::common::scopes::{CONTRACT, EXPAND};
 
 fn resize_pool(sim: &mut Simulation, id: &str, size: u32) {
-    pool(&mut sim.world, "c", id).size = size;
+    pool_mut(&mut sim.world, "c", id).size = size;
 }
 
-fn cp(size: u32, strategy: Strategy, free: u32) -> World {
-    let mut w = cluster(size, 0, free);
+fn control_plane_rollout_world(size: u32, strategy: Strategy, free: u32) -> World {
+    let mut w = cluster_world(size, 0, free);
     start_rollout(&mut w, "cp", strategy);
     w
 }
 
 fn worker_world(size: u32, strategy: Strategy, free: u32) -> World {
-    let mut w = cluster(0, size, free);
+    let mut w = cluster_world(0, size, free);
     start_rollout(&mut w, "w", strategy);
     w
 }
 
 /// Asserts that the run matches `tokens`, and ends Running with all nodes at the target revision.
-fn assert_rollout(name: &str, s: &Story, tokens: &str) {
+fn assert_rollout(name: &str, s: &CompletedRun, tokens: &str) {
     assert_eq!(s.tokens, tokens, "{name}");
     let c = &s.last.status.clusters["c"];
     assert_eq!(c.state, State::Running, "{name}");
@@ -48,14 +48,14 @@ fn control_planes_of_every_size_roll_one_node_at_a_time() {
     };
     for n in [1, 3, 5, 7] {
         for free in [1, 2] {
-            let s = story(cp(n, EXPAND, free), &[]);
+            let s = run_to_completion(control_plane_rollout_world(n, EXPAND, free), &[]);
             assert_rollout(&format!("CP{n} expand, {free} free"), &s, &expand(n));
             assert_eq!((s.held_max["c/cp"], s.available_min["c/cp"]), (n + 1, n));
         }
     }
     for n in [3, 5, 7] {
         for free in [0, 1] {
-            let s = story(cp(n, CONTRACT, free), &[]);
+            let s = run_to_completion(control_plane_rollout_world(n, CONTRACT, free), &[]);
             assert_rollout(&format!("CP{n} contract, {free} free"), &s, &contract(n));
             assert_eq!(
                 (s.held_max["c/cp"], s.available_min["c/cp"]),
@@ -76,15 +76,19 @@ fn rollout_duration_is_the_sum_of_its_step_durations() {
         // The spare is available immediately.
         (3, CONTRACT, 1, 3 * 1280),
     ] {
-        assert_eq!(story(cp(n, strategy, free), &[]).seconds, seconds, "CP{n}");
+        assert_eq!(
+            run_to_completion(control_plane_rollout_world(n, strategy, free), &[]).seconds,
+            seconds,
+            "CP{n}"
+        );
     }
 }
 
 #[test]
 fn a_secure_erase_is_not_waited_for_while_another_machine_is_free() {
-    let mut w = cp(3, EXPAND, 3);
-    pool(&mut w, "c", "cp").erase = Erase::Secure;
-    let s = story(w, &[]);
+    let mut w = control_plane_rollout_world(3, EXPAND, 3);
+    pool_mut(&mut w, "c", "cp").erase = Erase::Secure;
+    let s = run_to_completion(w, &[]);
     assert_rollout(
         "erase",
         &s,
@@ -92,9 +96,9 @@ fn a_secure_erase_is_not_waited_for_while_another_machine_is_free() {
     );
     assert_eq!(s.seconds, 3 * 1280);
     // With only one spare, the rollout waits 3333 s for 500 GB to be erased at 150 MB/s.
-    let mut w = cp(3, EXPAND, 1);
-    pool(&mut w, "c", "cp").erase = Erase::Secure;
-    let took = story(w, &[]).seconds;
+    let mut w = control_plane_rollout_world(3, EXPAND, 1);
+    pool_mut(&mut w, "c", "cp").erase = Erase::Secure;
+    let took = run_to_completion(w, &[]).seconds;
     assert!(
         (3 * 1280 + 2 * (60 + 3333)..=3 * 1280 + 2 * (60 + 3334)).contains(&took),
         "{took}"
@@ -104,9 +108,9 @@ fn a_secure_erase_is_not_waited_for_while_another_machine_is_free() {
 #[test]
 fn a_control_plane_changes_its_size() {
     let grow = |from, to, strategy, free| {
-        let mut w = cp(from, strategy, free);
-        pool(&mut w, "c", "cp").size = to;
-        story(w, &[])
+        let mut w = control_plane_rollout_world(from, strategy, free);
+        pool_mut(&mut w, "c", "cp").size = to;
+        run_to_completion(w, &[])
     };
     let s = grow(5, 3, EXPAND, 0);
     assert_rollout(
@@ -135,36 +139,45 @@ fn a_control_plane_changes_its_size() {
         (7, 3, "-cp-1 cp-1✗ -cp-2 cp-2✗ -cp-3 cp-3✗ -cp-4 cp-4✗"),
         (5, 7, "+cp-6 cp-6✓ +cp-7 cp-7✓"),
     ] {
-        let mut w = cluster(from, 0, 2);
-        pool(&mut w, "c", "cp").size = to;
-        assert_rollout(&format!("{from}→{to}"), &story(w, &[]), tokens);
+        let mut w = cluster_world(from, 0, 2);
+        pool_mut(&mut w, "c", "cp").size = to;
+        assert_rollout(&format!("{from}→{to}"), &run_to_completion(w, &[]), tokens);
     }
 }
 
 #[test]
 fn resize_during_a_rollout_converges() {
     // CP-8 waits for the node being created. CP-13 then removes the outdated nodes, with the leader last.
-    let s = story(cp(3, EXPAND, 1), &[("+cp-4", &|s| resize_pool(s, "cp", 1))]);
+    let s = run_to_completion(
+        control_plane_rollout_world(3, EXPAND, 1),
+        &[("+cp-4", &|s| resize_pool(s, "cp", 1))],
+    );
     assert_rollout(
         "3→1 after +4",
         &s,
         "+cp-4 cp-4✓ -cp-1 cp-1✗ -cp-2 cp-2✗ -cp-3 cp-3✗",
     );
-    let s = story(cp(1, EXPAND, 3), &[("+cp-2", &|s| resize_pool(s, "cp", 3))]);
+    let s = run_to_completion(
+        control_plane_rollout_world(1, EXPAND, 3),
+        &[("+cp-2", &|s| resize_pool(s, "cp", 3))],
+    );
     assert_rollout(
         "1→3 after +2",
         &s,
         "+cp-2 cp-2✓ +cp-3 cp-3✓ +cp-4 cp-4✓ -cp-1 cp-1✗",
     );
     // An outdated node is already draining. The drain continues, because the node must still be removed.
-    let s = story(cp(3, EXPAND, 1), &[("-cp-1", &|s| resize_pool(s, "cp", 1))]);
+    let s = run_to_completion(
+        control_plane_rollout_world(3, EXPAND, 1),
+        &[("-cp-1", &|s| resize_pool(s, "cp", 1))],
+    );
     assert_rollout(
         "3→1 after -1",
         &s,
         "+cp-4 cp-4✓ -cp-1 cp-1✗ -cp-2 cp-2✗ -cp-3 cp-3✗",
     );
     // Surplus workers are removed one at a time, without replacements.
-    let s = story(
+    let s = run_to_completion(
         worker_world(3, EXPAND, 1),
         &[("w-4✓", &|s| resize_pool(s, "w", 1))],
     );
@@ -173,7 +186,7 @@ fn resize_during_a_rollout_converges() {
         &s,
         "+w-4 w-4✓ -w-1 w-1✗ -w-2 w-2✗ -w-3 w-3✗",
     );
-    let s = story(
+    let s = run_to_completion(
         worker_world(3, CONTRACT, 0),
         &[("w-1✗", &|s| resize_pool(s, "w", 1))],
     );
@@ -184,26 +197,29 @@ fn resize_during_a_rollout_converges() {
     );
     // W-c adds nodes at the target revision, and then W-e and W-f replace the old node.
     let mut w = worker_world(1, EXPAND, 3);
-    pool(&mut w, "c", "w").size = 3;
+    pool_mut(&mut w, "c", "w").size = 3;
     assert_rollout(
         "W1→3",
-        &story(w, &[]),
+        &run_to_completion(w, &[]),
         "+w-2 +w-3 w-2✓ w-3✓ +w-4 w-4✓ -w-1 w-1✗",
     );
     // The size is restored before the surplus node is removed, so its drain is cancelled.
-    let mut w = cluster(0, 3, 0);
-    pool(&mut w, "c", "w").size = 2;
+    let mut w = cluster_world(0, 3, 0);
+    pool_mut(&mut w, "c", "w").size = 2;
     assert_rollout(
         "W3→2→3",
-        &story(w, &[("-w-1", &|s| resize_pool(s, "w", 3))]),
+        &run_to_completion(w, &[("-w-1", &|s| resize_pool(s, "w", 3))]),
         "-w-1 ↺w-1",
     );
 }
 
 #[test]
 fn revision_change_during_a_rollout_converges() {
-    let newer = |s: &mut Simulation| pool(&mut s.world, "c", "cp").revision = "r3".into();
-    let s = story(cp(3, EXPAND, 1), &[("+cp-4", &newer)]);
+    let newer = |s: &mut Simulation| pool_mut(&mut s.world, "c", "cp").revision = "r3".into();
+    let s = run_to_completion(
+        control_plane_rollout_world(3, EXPAND, 1),
+        &[("+cp-4", &newer)],
+    );
     // cp-4 finishes, becomes outdated, and is replaced in the usual order: oldest first, leader last.
     assert!(
         s.tokens
@@ -213,22 +229,28 @@ fn revision_change_during_a_rollout_converges() {
     );
     assert_eq!(s.last.status.clusters["c"].pools["cp"].up_to_date, 3);
     // A rollback while the first new node is deploying removes only that node.
-    let back = |s: &mut Simulation| pool(&mut s.world, "c", "cp").revision = "r1".into();
-    let s = story(cp(3, EXPAND, 1), &[("deploying_cp-4", &back)]);
+    let back = |s: &mut Simulation| pool_mut(&mut s.world, "c", "cp").revision = "r1".into();
+    let s = run_to_completion(
+        control_plane_rollout_world(3, EXPAND, 1),
+        &[("deploying_cp-4", &back)],
+    );
     assert_rollout("rollback", &s, "+cp-4 cp-4✓ -cp-4 cp-4✗");
     // A later rollback leaves one surplus node. The new node is now the outdated node.
-    let s = story(cp(3, EXPAND, 1), &[("-cp-1", &back)]);
+    let s = run_to_completion(
+        control_plane_rollout_world(3, EXPAND, 1),
+        &[("-cp-1", &back)],
+    );
     assert_rollout("late rollback", &s, "+cp-4 cp-4✓ -cp-1 ↺cp-1 -cp-4 cp-4✗");
-    let back = |s: &mut Simulation| pool(&mut s.world, "c", "w").revision = "r1".into();
-    let s = story(worker_world(3, CONTRACT, 1), &[("-w-1", &back)]);
+    let back = |s: &mut Simulation| pool_mut(&mut s.world, "c", "w").revision = "r1".into();
+    let s = run_to_completion(worker_world(3, CONTRACT, 1), &[("-w-1", &back)]);
     assert_rollout("rollback of a drain", &s, "-w-1 ↺w-1");
 }
 
 #[test]
 fn rollout_replaces_two_workers_at_a_time() {
     let mut w = worker_world(5, EXPAND, 2);
-    pool(&mut w, "c", "w").max_parallel = 2;
-    let s = story(w, &[]);
+    pool_mut(&mut w, "c", "w").max_parallel = 2;
+    let s = run_to_completion(w, &[]);
     assert_rollout(
         "surge 2",
         &s,
@@ -236,8 +258,8 @@ fn rollout_replaces_two_workers_at_a_time() {
     );
     assert_eq!((s.held_max["c/w"], s.available_min["c/w"]), (7, 5));
     let mut w = worker_world(5, CONTRACT, 0);
-    pool(&mut w, "c", "w").max_parallel = 2;
-    let s = story(w, &[]);
+    pool_mut(&mut w, "c", "w").max_parallel = 2;
+    let s = run_to_completion(w, &[]);
     assert_rollout(
         "unavailable 2",
         &s,
@@ -246,8 +268,8 @@ fn rollout_replaces_two_workers_at_a_time() {
     assert_eq!((s.held_max["c/w"], s.available_min["c/w"]), (5, 3));
     // A surge of two with only one spare uses the spare capacity repeatedly.
     let mut w = worker_world(3, EXPAND, 1);
-    pool(&mut w, "c", "w").max_parallel = 2;
-    let s = story(w, &[]);
+    pool_mut(&mut w, "c", "w").max_parallel = 2;
+    let s = run_to_completion(w, &[]);
     assert_rollout(
         "surge 2, one spare",
         &s,
@@ -263,11 +285,11 @@ fn custom_surge_and_unavailable_limits_hold() {
             max_unavailable: down,
         };
         let mut w = worker_world(n, strategy, free);
-        pool(&mut w, "c", "w").max_parallel = parallel;
-        story(w, &[])
+        pool_mut(&mut w, "c", "w").max_parallel = parallel;
+        run_to_completion(w, &[])
     };
     let (n, pct) = (Pct::Count, Pct::Percent);
-    let figures = |s: &Story| (s.held_max["c/w"], s.available_min["c/w"]);
+    let figures = |s: &CompletedRun| (s.held_max["c/w"], s.available_min["c/w"]);
     // 25% of 4 is 1, whether rounded up or down.
     for (name, s, expected) in [
         ("1/0", custom(3, n(1), n(0), 1, 1), (4, 3)),
@@ -292,8 +314,8 @@ fn custom_surge_and_unavailable_limits_hold() {
 #[test]
 fn only_eligible_pools_fall_back_without_a_spare() {
     let mut w = worker_world(3, EXPAND, 0);
-    pool(&mut w, "c", "w").on_no_spare = OnNoSpare::FallbackContract;
-    let s = story(w, &[]);
+    pool_mut(&mut w, "c", "w").on_no_spare = OnNoSpare::FallbackContract;
+    let s = run_to_completion(w, &[]);
     assert_rollout(
         "W3",
         &s,
@@ -301,21 +323,24 @@ fn only_eligible_pools_fall_back_without_a_spare() {
     );
     assert_eq!((s.held_max["c/w"], s.available_min["c/w"]), (3, 2));
     for on_no_spare in [OnNoSpare::Wait, OnNoSpare::Refuse] {
-        for mut w in [worker_world(3, EXPAND, 0), cp(3, EXPAND, 0)] {
+        for mut w in [
+            worker_world(3, EXPAND, 0),
+            control_plane_rollout_world(3, EXPAND, 0),
+        ] {
             let id = w.desired.clusters[0].pools().next().unwrap().id.clone();
-            pool(&mut w, "c", &id).on_no_spare = on_no_spare;
-            assert_eq!(story(w, &[]).tokens, "", "{on_no_spare:?}");
+            pool_mut(&mut w, "c", &id).on_no_spare = on_no_spare;
+            assert_eq!(run_to_completion(w, &[]).tokens, "", "{on_no_spare:?}");
         }
     }
     // A single node is never removed before its replacement exists.
-    let mut w = cp(1, EXPAND, 0);
-    pool(&mut w, "c", "cp").on_no_spare = OnNoSpare::FallbackContract;
-    assert_eq!(story(w, &[]).tokens, "");
+    let mut w = control_plane_rollout_world(1, EXPAND, 0);
+    pool_mut(&mut w, "c", "cp").on_no_spare = OnNoSpare::FallbackContract;
+    assert_eq!(run_to_completion(w, &[]).tokens, "");
     // A five-node control plane can do without one node.
-    let mut w = cp(5, EXPAND, 0);
-    pool(&mut w, "c", "cp").on_no_spare = OnNoSpare::FallbackContract;
+    let mut w = control_plane_rollout_world(5, EXPAND, 0);
+    pool_mut(&mut w, "c", "cp").on_no_spare = OnNoSpare::FallbackContract;
     assert!(
-        story(w, &[])
+        run_to_completion(w, &[])
             .tokens
             .starts_with("-cp-1 cp-1✗ +cp-6 cp-6✓ -cp-2")
     );
@@ -324,8 +349,8 @@ fn only_eligible_pools_fall_back_without_a_spare() {
 #[test]
 fn peer_failure_cancels_the_drain() {
     // Expand First: cp-2 fails while cp-1 drains. Two spares are needed, because cp-2's machine is quarantined.
-    let s = story(
-        cp(3, EXPAND, 2),
+    let s = run_to_completion(
+        control_plane_rollout_world(3, EXPAND, 2),
         &[("-cp-1", &|s| s.fail_node("c", "cp-2"))],
     );
     assert!(
@@ -335,8 +360,8 @@ fn peer_failure_cancels_the_drain() {
         s.tokens
     );
     // If the peer recovers, the drain restarts after ten minutes, and nothing else changes.
-    let s = story(
-        cp(3, CONTRACT, 0),
+    let s = run_to_completion(
+        control_plane_rollout_world(3, CONTRACT, 0),
         &[
             ("-cp-1", &|s| s.fail_node("c", "cp-3")),
             ("↺cp-1", &|s| s.heal_node("c", "cp-3")),
@@ -348,7 +373,7 @@ fn peer_failure_cancels_the_drain() {
         s.tokens
     );
     // For workers, only the minimum availability matters.
-    let s = story(
+    let s = run_to_completion(
         worker_world(3, CONTRACT, 1),
         &[("-w-1", &|s| s.fail_node("c", "w-2"))],
     );

@@ -4,17 +4,20 @@ use lifecycle_core::{
     NodeMemory, Pct, Repave, Rollout, RolloutMemory, State, Subnet, Verb, Verdict, Version, World,
 };
 
-use super::{cluster, first_action_ids, first_decision, start_rollout, verdict_and_rule};
+use super::{cluster_world, first_action_ids, first_decision, start_rollout, verdict_and_rule};
 use crate::common::scopes::{CONTRACT, EXPAND};
-use crate::common::trace::{down, drains, lose, node_of, place, place_joined};
-use crate::common::{T0, machine_for, pool};
+use crate::common::trace::{
+    add_joined_node, add_unjoined_node, mark_not_ready, node_mut, remove_node_and_machine,
+    set_drain_state,
+};
+use crate::common::{T0, machine_mut, pool_mut};
 
 fn worker_world(n: u32, free: u32) -> World {
-    cluster(0, n, free)
+    cluster_world(0, n, free)
 }
 
-fn unhealthy(w: &mut World, id: &str) {
-    down(w, "c", id, 3000);
+fn mark_unhealthy(w: &mut World, id: &str) {
+    mark_not_ready(w, "c", id, 3000);
     w.memory.nodes.insert(
         format!("c/{id}"),
         NodeMemory {
@@ -39,9 +42,9 @@ fn remediation_respects_max_unhealthy() {
         (2, 1, Pct::Count(0), true),
     ] {
         let mut w = worker_world(n, 0);
-        pool(&mut w, "c", "w").max_unhealthy = limit;
+        pool_mut(&mut w, "c", "w").max_unhealthy = limit;
         for k in 1..=bad {
-            unhealthy(&mut w, &format!("w-{k}"));
+            mark_unhealthy(&mut w, &format!("w-{k}"));
         }
         let expected: &[&str] = if drained { &["c/w/w-1/drain"] } else { &[] };
         assert_eq!(first_action_ids(&w), expected, "{bad} of {n}, {limit:?}");
@@ -58,8 +61,8 @@ fn repair_steps_precede_replacement() {
     use lifecycle_core::Power::{Error, Off, On, Unknown};
     let step = |power, s: i64, on: Option<i64>, cycle: Option<i64>| {
         let mut w = worker_world(4, 0);
-        down(&mut w, "c", "w-1", s);
-        machine_for(&mut w, "c-w-1").power = power;
+        mark_not_ready(&mut w, "c", "w-1", s);
+        machine_mut(&mut w, "c-w-1").power = power;
         let ago = |s: Option<i64>| s.map(|s| T0 - s * 1000);
         let mem = NodeMemory {
             suspect_since_ms: Some(T0 - s * 1000),
@@ -102,28 +105,28 @@ fn repair_steps_precede_replacement() {
 
 #[test]
 fn repair_skips_ineligible_nodes() {
-    type Change = fn(&mut World);
-    let rows: [(&str, Change); 6] = [
-        ("locked in MAAS", |w| machine_for(w, "c-w-1").locked = true),
+    type WorldChange = fn(&mut World);
+    let rows: [(&str, WorldChange); 6] = [
+        ("locked in MAAS", |w| machine_mut(w, "c-w-1").locked = true),
         ("locked", |w| {
-            node_of(w, "c", "w-1").maintenance = Maintenance::Locked;
+            node_mut(w, "c", "w-1").maintenance = Maintenance::Locked;
         }),
         ("cordoned", |w| {
-            node_of(w, "c", "w-1").maintenance = Maintenance::Cordoned;
+            node_mut(w, "c", "w-1").maintenance = Maintenance::Cordoned;
         }),
         ("rescue", |w| {
-            machine_for(w, "c-w-1").status = MachineStatus::RescueMode;
+            machine_mut(w, "c-w-1").status = MachineStatus::RescueMode;
         }),
         ("testing", |w| {
-            machine_for(w, "c-w-1").status = MachineStatus::Testing;
+            machine_mut(w, "c-w-1").status = MachineStatus::Testing;
         }),
         ("remediation disabled", |w| w.policy.remediation = false),
     ];
     for (name, change) in rows {
         for power in [lifecycle_core::Power::On, lifecycle_core::Power::Off] {
             let mut w = worker_world(4, 1);
-            down(&mut w, "c", "w-1", 3000);
-            machine_for(&mut w, "c-w-1").power = power;
+            mark_not_ready(&mut w, "c", "w-1", 3000);
+            machine_mut(&mut w, "c-w-1").power = power;
             change(&mut w);
             assert_eq!(first_action_ids(&w), [""; 0], "{name}");
         }
@@ -134,15 +137,15 @@ fn repair_skips_ineligible_nodes() {
 fn scale_down_removes_unfinished_nodes_first() {
     // The size is three. Four nodes exist, and a fifth is being created.
     let mut w = worker_world(4, 1);
-    place(&mut w, "c", "w", "w-5", "f1", MachineStatus::Deploying);
-    node_of(&mut w, "c", "w-5").revision = Some("r1".into());
-    pool(&mut w, "c", "w").size = 3;
+    add_unjoined_node(&mut w, "c", "w", "w-5", "f1", MachineStatus::Deploying);
+    node_mut(&mut w, "c", "w-5").revision = Some("r1".into());
+    pool_mut(&mut w, "c", "w").size = 3;
     let all = first_action_ids(&w);
     assert_eq!(all[0], "c/w/w-5/release", "{all:?}");
     // Availability must not drop below the size. One of two nodes is NotReady, so the Ready node stays.
     let mut w = worker_world(2, 0);
-    pool(&mut w, "c", "w").size = 1;
-    down(&mut w, "c", "w-2", 10);
+    pool_mut(&mut w, "c", "w").size = 1;
+    mark_not_ready(&mut w, "c", "w-2", 10);
     assert_eq!(first_action_ids(&w), ["c/w/w-2/drain"]);
 }
 
@@ -151,7 +154,7 @@ fn surge_node_is_not_surplus_during_scale_down() {
     // The size is three, with four outdated nodes. Expand First allows the extra node as its surge.
     let mut w = worker_world(4, 1);
     start_rollout(&mut w, "w", EXPAND);
-    pool(&mut w, "c", "w").size = 3;
+    pool_mut(&mut w, "c", "w").size = 3;
     assert_eq!(first_action_ids(&w), ["c/w/w-1/drain"]);
 }
 
@@ -167,7 +170,7 @@ fn refill_revision_depends_on_control_plane_progress() {
             _ => None,
         });
         let (node, system_id) = node.expect("a node is created");
-        let m = machine_for(&mut w, &system_id);
+        let m = machine_mut(&mut w, &system_id);
         m.status = MachineStatus::Allocated;
         m.owner = Some(lifecycle_core::Owner {
             cluster: "c".into(),
@@ -187,23 +190,23 @@ fn refill_revision_depends_on_control_plane_progress() {
             })
     };
     // With an up-to-date control plane, the refill uses the pool's target revision.
-    let mut w = cluster(3, 3, 1);
+    let mut w = cluster_world(3, 3, 1);
     start_rollout(&mut w, "w", EXPAND);
-    lose(&mut w, "c", "w-1");
+    remove_node_and_machine(&mut w, "c", "w-1");
     assert_eq!(revision(&w).as_deref(), Some("r2"));
     // Otherwise, the refill uses the pool's majority revision.
-    let mut w = cluster(3, 3, 1);
+    let mut w = cluster_world(3, 3, 1);
     start_rollout(&mut w, "w", EXPAND);
     start_rollout(&mut w, "cp", EXPAND);
-    down(&mut w, "c", "cp-2", 10);
-    lose(&mut w, "c", "w-1");
+    mark_not_ready(&mut w, "c", "cp-2", 10);
+    remove_node_and_machine(&mut w, "c", "w-1");
     assert_eq!(revision(&w).as_deref(), Some("r1"));
 }
 
 #[test]
 fn repave_stops_under_each_blocking_condition() {
-    type Change = fn(&mut World);
-    let rows: [(&str, Change, ConditionCode); 3] = [
+    type WorldChange = fn(&mut World);
+    let rows: [(&str, WorldChange, ConditionCode); 3] = [
         (
             "paused",
             |w| w.desired.clusters[0].paused = true,
@@ -213,7 +216,7 @@ fn repave_stops_under_each_blocking_condition() {
             "pending",
             |w| {
                 w.desired.clusters[0].repave = Repave::Pending;
-                pool(w, "c", "w").approved_revision = Some("r1".into());
+                pool_mut(w, "c", "w").approved_revision = Some("r1".into());
             },
             ConditionCode::RepavePendingApproval,
         ),
@@ -235,7 +238,7 @@ fn repave_stops_under_each_blocking_condition() {
     // A pool that skips updates counts as up to date.
     let mut w = worker_world(3, 1);
     start_rollout(&mut w, "w", EXPAND);
-    pool(&mut w, "c", "w").skip_update = true;
+    pool_mut(&mut w, "c", "w").skip_update = true;
     assert_eq!(first_action_ids(&w), [""; 0]);
     assert_eq!(
         first_decision(&w).status.clusters["c"].state,
@@ -247,9 +250,9 @@ fn repave_stops_under_each_blocking_condition() {
 fn pause_cancels_drains_and_blocks_deployments() {
     let mut w = worker_world(3, 1);
     start_rollout(&mut w, "w", CONTRACT);
-    drains(&mut w, "c", "w-1", DrainState::Done);
-    place(&mut w, "c", "w", "w-4", "f1", MachineStatus::Allocated);
-    node_of(&mut w, "c", "w-4").created_ms = T0 - 1000;
+    set_drain_state(&mut w, "c", "w-1", DrainState::Done);
+    add_unjoined_node(&mut w, "c", "w", "w-4", "f1", MachineStatus::Allocated);
+    node_mut(&mut w, "c", "w-4").created_ms = T0 - 1000;
     w.desired.clusters[0].paused = true;
     assert_eq!(first_action_ids(&w), ["c/w/w-1/cancel_drain"]);
     w.desired.clusters[0].paused = false;
@@ -258,39 +261,39 @@ fn pause_cancels_drains_and_blocks_deployments() {
 
 #[test]
 fn removing_a_zone_makes_its_nodes_outdated() {
-    let mut w = crate::common::world(2);
+    let mut w = crate::common::world_with_spares(2);
     let spec = lifecycle_core::PoolSpec::worker("w", 3).azs(["z1", "z2"]);
-    crate::common::add_running(&mut w, lifecycle_core::ClusterSpec::new("c").worker(spec));
-    pool(&mut w, "c", "w").azs = vec!["z1".into()];
+    crate::common::add_running_cluster(&mut w, lifecycle_core::ClusterSpec::new("c").worker(spec));
+    pool_mut(&mut w, "c", "w").azs = vec!["z1".into()];
     assert_eq!(first_action_ids(&w), ["c/w/w-4/allocate"]);
-    let s = super::story(w, &[]);
+    let s = super::run_to_completion(w, &[]);
     assert_eq!(s.tokens, "+w-4 w-4✓ -w-2 w-2✗");
 }
 
 #[test]
 fn contract_first_needs_a_machine_for_the_replacement_now() {
-    type Change = fn(&mut World);
-    let rows: [(&str, Change, bool); 8] = [
+    type WorldChange = fn(&mut World);
+    let rows: [(&str, WorldChange, bool); 8] = [
         ("its own", |_| {}, true),
-        ("too small", |w| pool(w, "c", "w").min_cpu = 17, false),
+        ("too small", |w| pool_mut(w, "c", "w").min_cpu = 17, false),
         (
             "too little memory",
-            |w| pool(w, "c", "w").min_mem_mib = 65_537,
+            |w| pool_mut(w, "c", "w").min_mem_mib = 65_537,
             false,
         ),
         (
             "too little disk",
-            |w| pool(w, "c", "w").min_disk_gb = 501,
+            |w| pool_mut(w, "c", "w").min_disk_gb = 501,
             false,
         ),
         (
             "another pool",
-            |w| pool(w, "c", "w").resource_pool = "other".into(),
+            |w| pool_mut(w, "c", "w").resource_pool = "other".into(),
             false,
         ),
         (
             "a tag",
-            |w| pool(w, "c", "w").tags = vec!["gpu".into()],
+            |w| pool_mut(w, "c", "w").tags = vec!["gpu".into()],
             false,
         ),
         (
@@ -320,7 +323,7 @@ fn contract_first_needs_a_machine_for_the_replacement_now() {
         let expected: &[&str] = if drained { &["c/w/w-1/drain"] } else { &[] };
         assert_eq!(first_action_ids(&w), expected, "{name}");
         // A free machine that meets the constraints is enough.
-        let p = pool(&mut w, "c", "w").clone();
+        let p = pool_mut(&mut w, "c", "w").clone();
         let mut m = Machine::ready("big", "z1", 64, 262_144, 4000);
         m.resource_pool = p.resource_pool;
         m.tags = p.tags;
@@ -374,8 +377,8 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
         (7, 86_400),
     ] {
         let mut w = worker_world(2, 1);
-        pool(&mut w, "c", "w").size = 3;
-        place(
+        pool_mut(&mut w, "c", "w").size = 3;
+        add_unjoined_node(
             &mut w,
             "c",
             "w",
@@ -383,7 +386,7 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
             "f1",
             MachineStatus::FailedDeployment,
         );
-        node_of(&mut w, "c", "w-3").revision = Some("r1".into());
+        node_mut(&mut w, "c", "w-3").revision = Some("r1".into());
         let failures = (0..before).map(|i| T0 - 80_000_000 + i * 1000).collect();
         w.memory.machines.insert(
             "f1".into(),
@@ -403,8 +406,8 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
     // Failures expire after a day.
     for (ms, s) in [(86_400_001, 1800), (86_399_999, 3600)] {
         let mut w = worker_world(2, 1);
-        pool(&mut w, "c", "w").size = 3;
-        place(
+        pool_mut(&mut w, "c", "w").size = 3;
+        add_unjoined_node(
             &mut w,
             "c",
             "w",
@@ -425,7 +428,7 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
     // A machine is not allocated until its quarantine ends.
     for (until, taken) in [(T0 + 1, false), (T0, true)] {
         let mut w = worker_world(2, 1);
-        pool(&mut w, "c", "w").size = 3;
+        pool_mut(&mut w, "c", "w").size = 3;
         let mem = MachineMemory {
             failures: vec![T0 - 1000],
             quarantined_until_ms: Some(until),
@@ -442,8 +445,8 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
 fn third_machine_failure_is_reported_before_release() {
     for (before, told) in [(1, false), (2, true)] {
         let mut w = worker_world(2, 1);
-        pool(&mut w, "c", "w").size = 3;
-        place(
+        pool_mut(&mut w, "c", "w").size = 3;
+        add_unjoined_node(
             &mut w,
             "c",
             "w",
@@ -472,7 +475,7 @@ fn third_machine_failure_is_reported_before_release() {
 fn release_quarantines_unhealthy_but_not_outdated_machines() {
     let mut w = worker_world(3, 1);
     start_rollout(&mut w, "w", CONTRACT);
-    drains(&mut w, "c", "w-1", DrainState::Done);
+    set_drain_state(&mut w, "c", "w-1", DrainState::Done);
     let d = first_decision(&w);
     assert!(d.actions.iter().any(|a| a.id == "c/w/w-1/release"));
     assert!(
@@ -482,8 +485,8 @@ fn release_quarantines_unhealthy_but_not_outdated_machines() {
             .is_none_or(|m| m.quarantined_until_ms.is_none())
     );
     let mut w = worker_world(3, 1);
-    unhealthy(&mut w, "w-1");
-    drains(&mut w, "c", "w-1", DrainState::Done);
+    mark_unhealthy(&mut w, "w-1");
+    set_drain_state(&mut w, "c", "w-1", DrainState::Done);
     let d = first_decision(&w);
     assert!(d.actions.iter().any(|a| a.id == "c/w/w-1/release"));
     assert_eq!(
@@ -493,7 +496,7 @@ fn release_quarantines_unhealthy_but_not_outdated_machines() {
 }
 
 /// A five-node pool whose rollout to r2 was suspended a minute ago.
-fn frozen() -> World {
+fn suspended_world() -> World {
     let mut w = worker_world(5, 3);
     start_rollout(&mut w, "w", EXPAND);
     w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
@@ -510,31 +513,31 @@ fn frozen() -> World {
 
 #[test]
 fn suspended_pool_shrinks_repairs_and_refills_but_does_not_repave() {
-    assert_eq!(first_action_ids(&frozen()), [""; 0]);
-    let d = first_decision(&frozen());
+    assert_eq!(first_action_ids(&suspended_world()), [""; 0]);
+    let d = first_decision(&suspended_world());
     assert!(d.status.clusters["c"].has(ConditionCode::Frozen));
     assert_eq!(d.next_wakeup_ms, None);
-    let mut w = frozen();
-    lose(&mut w, "c", "w-1");
+    let mut w = suspended_world();
+    remove_node_and_machine(&mut w, "c", "w-1");
     assert_eq!(first_action_ids(&w), ["c/w/w-6/allocate"], "refill");
-    let mut w = frozen();
-    unhealthy(&mut w, "w-1");
+    let mut w = suspended_world();
+    mark_unhealthy(&mut w, "w-1");
     assert_eq!(first_action_ids(&w), ["c/w/w-1/drain"], "remediation");
-    let mut w = frozen();
-    pool(&mut w, "c", "w").size = 3;
+    let mut w = suspended_world();
+    pool_mut(&mut w, "c", "w").size = 3;
     assert_eq!(
         first_action_ids(&w),
         [""; 0],
         "I-A4: no healthy old node goes"
     );
     for id in ["w-4", "w-5"] {
-        node_of(&mut w, "c", id).revision = Some("r2".into());
-        node_of(&mut w, "c", id).joined_ms = Some(T0 - 900_000);
+        node_mut(&mut w, "c", id).revision = Some("r2".into());
+        node_mut(&mut w, "c", id).joined_ms = Some(T0 - 900_000);
     }
     assert_eq!(first_action_ids(&w), ["c/w/w-4/drain"], "scaling down");
     // A new revision ends the suspension.
-    let mut w = frozen();
-    pool(&mut w, "c", "w").revision = "r3".into();
+    let mut w = suspended_world();
+    pool_mut(&mut w, "c", "w").revision = "r3".into();
     assert_eq!(first_action_ids(&w), ["c/w/w-6/allocate"]);
     assert_eq!(
         first_decision(&w).status.clusters["c"].pools["w"].rollout,
@@ -565,9 +568,9 @@ fn only_consecutive_failures_suspend_a_rollout() {
             let mut m = w.observed.machines[0].clone();
             m.system_id = "s".into();
             w.observed.machines.push(m);
-            place_joined(&mut w, "c", "w", "w-7", "s");
+            add_joined_node(&mut w, "c", "w", "w-7", "s");
         }
-        place(
+        add_unjoined_node(
             &mut w,
             "c",
             "w",
@@ -588,10 +591,10 @@ fn only_consecutive_failures_suspend_a_rollout() {
 #[test]
 fn versions_of_workers_follow_the_control_plane() {
     let world = |cp: u32, from: u32, to: u32| {
-        let mut w = cluster(1, 2, 2);
-        pool(&mut w, "c", "cp").k8s_version = Some(Version::new(1, cp, 0));
+        let mut w = cluster_world(1, 2, 2);
+        pool_mut(&mut w, "c", "cp").k8s_version = Some(Version::new(1, cp, 0));
         start_rollout(&mut w, "w", EXPAND);
-        pool(&mut w, "c", "w").k8s_version = Some(Version::new(1, to, 0));
+        pool_mut(&mut w, "c", "w").k8s_version = Some(Version::new(1, to, 0));
         for n in &mut w.observed.nodes {
             let minor = if n.pool == "cp" { cp } else { from };
             n.k8s_version = Some(Version::new(1, minor, 0));
@@ -611,7 +614,7 @@ fn versions_of_workers_follow_the_control_plane() {
     );
     // The workers wait while the control-plane node has the previous minor version.
     let mut w = world(34, 33, 34);
-    node_of(&mut w, "c", "cp-1").k8s_version = Some(Version::new(1, 33, 0));
+    node_mut(&mut w, "c", "cp-1").k8s_version = Some(Version::new(1, 33, 0));
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
@@ -619,7 +622,7 @@ fn versions_of_workers_follow_the_control_plane() {
 fn failing_revision_is_retried_without_suspension_during_provisioning() {
     let mut w = worker_world(3, 2);
     w.observed.clusters.get_mut("c").unwrap().provisioned_ms = None;
-    pool(&mut w, "c", "w").size = 4;
+    pool_mut(&mut w, "c", "w").size = 4;
     w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
         revision: "r1".into(),
         failures: 2,
@@ -649,7 +652,7 @@ fn node_removal_counts_as_progress() {
     for (gone, stands) in [(false, true), (true, false)] {
         let mut w = worker_world(3, 2);
         start_rollout(&mut w, "w", CONTRACT);
-        drains(&mut w, "c", "w-1", DrainState::Running);
+        set_drain_state(&mut w, "c", "w-1", DrainState::Running);
         w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
             revision: "r2".into(),
             started_ms: T0 - 9_360_000,
@@ -657,7 +660,7 @@ fn node_removal_counts_as_progress() {
             ..RolloutMemory::default()
         });
         if gone {
-            down(&mut w, "c", "w-2", 10);
+            mark_not_ready(&mut w, "c", "w-2", 10);
             w.observed.machines.retain(|m| m.system_id != "c-w-2");
         }
         let frozen = first_decision(&w).status.clusters["c"].has(ConditionCode::Frozen);
@@ -671,7 +674,7 @@ fn each_free_machine_allows_one_drain() {
     for (large, drained) in [(0, 0), (1, 1), (2, 2), (3, 2)] {
         let mut w = worker_world(4, 0);
         start_rollout(&mut w, "w", CONTRACT);
-        let p = pool(&mut w, "c", "w");
+        let p = pool_mut(&mut w, "c", "w");
         (p.max_parallel, p.min_cpu) = (2, 32);
         for k in 0..large {
             let m = Machine::ready(format!("large-{k}"), "z1", 64, 262_144, 4000);
@@ -685,7 +688,7 @@ fn each_free_machine_allows_one_drain() {
 fn address_of_a_planned_node_counts_as_used() {
     for (free_ips, more) in [(1, 0), (2, 1)] {
         let mut w = worker_world(2, 3);
-        pool(&mut w, "c", "w").size = 4;
+        pool_mut(&mut w, "c", "w").size = 4;
         w.desired.clusters[0].network.subnet = Some("s".into());
         let s = serde_json::json!({"id": "s", "cidr": "10.0.0.0/24", "free_ips": free_ips});
         w.observed.subnets = vec![serde_json::from_value::<Subnet>(s).unwrap()];
@@ -704,16 +707,16 @@ fn drain_limit_applies_to_all_drain_reasons() {
     // w-2 is draining and has just become NotReady. Neither remediation nor fallback starts a second drain.
     let mut w = worker_world(5, 0);
     start_rollout(&mut w, "w", CONTRACT);
-    drains(&mut w, "c", "w-2", DrainState::Running);
-    down(&mut w, "c", "w-2", 10);
-    unhealthy(&mut w, "w-1");
+    set_drain_state(&mut w, "c", "w-2", DrainState::Running);
+    mark_not_ready(&mut w, "c", "w-2", 10);
+    mark_unhealthy(&mut w, "w-1");
     assert_eq!(first_action_ids(&w), [""; 0]);
     let mut w = worker_world(4, 0);
     start_rollout(&mut w, "w", EXPAND);
-    pool(&mut w, "c", "w").on_no_spare = lifecycle_core::OnNoSpare::FallbackContract;
-    drains(&mut w, "c", "w-1", DrainState::Running);
+    pool_mut(&mut w, "c", "w").on_no_spare = lifecycle_core::OnNoSpare::FallbackContract;
+    set_drain_state(&mut w, "c", "w-1", DrainState::Running);
     for id in ["w-1", "w-2"] {
-        down(&mut w, "c", id, 10);
+        mark_not_ready(&mut w, "c", id, 10);
     }
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
@@ -739,9 +742,9 @@ fn scale_down_lowers_the_reached_size() {
     let reached = |w: &World| first_decision(w).memory.pools["c/w"].reached;
     assert_eq!(reached(&w), Some(5));
     w.memory = first_decision(&w).memory;
-    pool(&mut w, "c", "w").size = 3;
+    pool_mut(&mut w, "c", "w").size = 3;
     assert_eq!(reached(&w), Some(3));
     w.memory = first_decision(&w).memory;
-    pool(&mut w, "c", "w").size = 7;
+    pool_mut(&mut w, "c", "w").size = 7;
     assert_eq!(reached(&w), Some(3));
 }

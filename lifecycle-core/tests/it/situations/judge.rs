@@ -26,41 +26,41 @@ pub struct Situation {
 }
 
 /// A language-independent engine call and its response.
-pub struct Asked {
+pub struct EngineCall {
     pub call: &'static str,
     pub args: Value,
     /// Canonical JSON, or the refusal.
     pub answer: Result<Value, Value>,
 }
 
-impl Asked {
+impl EngineCall {
     fn new<T: Serialize>(call: &'static str, args: Value, answer: &T) -> Self {
-        let answer = Ok(value(answer));
+        let answer = Ok(to_json(answer));
         Self { call, args, answer }
     }
 }
 
-fn value(of: &impl Serialize) -> Value {
+fn to_json(of: &impl Serialize) -> Value {
     serde_json::to_value(of).unwrap()
 }
 
 impl Situation {
     /// Runs the situation's calls in order.
-    pub fn ask(&self) -> Vec<Asked> {
+    pub fn run_calls(&self) -> Vec<EngineCall> {
         let args = &self.args;
-        let world = || read::<World>(&args["world"]);
-        let request = || args.get("request").map(read::<Request>);
+        let world = || parse_argument::<World>(&args["world"]);
+        let request = || args.get("request").map(parse_argument::<Request>);
         let judged = |request: &Request, world: &World| {
             let args = json!({"request": request, "world": world});
             match admit(request, world) {
                 Ok(admission) => (
-                    Asked::new("lifecycle.admit", args, &admission),
+                    EngineCall::new("lifecycle.admit", args, &admission),
                     Some(admission.desired),
                 ),
                 Err(refusal) => {
-                    let answer = Err(value(&refusal));
+                    let answer = Err(to_json(&refusal));
                     let call = "lifecycle.admit";
-                    (Asked { call, args, answer }, None)
+                    (EngineCall { call, args, answer }, None)
                 }
             }
         };
@@ -83,25 +83,25 @@ impl Situation {
                     }
                     let decision = decide(&world);
                     let args = json!({"world": world});
-                    all.push(Asked::new("lifecycle.decide", args, &decision));
+                    all.push(EngineCall::new("lifecycle.decide", args, &decision));
                     world.memory = decision.memory;
                 }
                 all
             }
             "admit" => vec![judged(&request().unwrap(), &world()).0],
             "preview" => {
-                let options = args.get("options").map(read::<PreviewOptions>);
+                let options = args.get("options").map(parse_argument::<PreviewOptions>);
                 let plan = preview(
                     &world(),
                     request().as_ref(),
                     &options.clone().unwrap_or_default(),
                 );
                 let args = json!({"world": world(), "request": request(), "options": options});
-                vec![Asked::new("lifecycle.preview", args, &plan)]
+                vec![EngineCall::new("lifecycle.preview", args, &plan)]
             }
             // Find the pools that a change from the first document to the second would replace.
             "replaced" => {
-                let document = |name: &str| read::<ClusterDocument>(&args[name]);
+                let document = |name: &str| parse_argument::<ClusterDocument>(&args[name]);
                 let (before, after) = (document("before"), document("after"));
                 let found = rebuilds(&before, &after);
                 let (old, new) = (before.plan(), after.plan());
@@ -110,14 +110,14 @@ impl Situation {
                         |of: &ClusterSpec| of.pool(&pool.pool).map(|p| p.revision.clone());
                     assert_eq!(pool.replaced, revision(&old) != revision(&new), "one table");
                 }
-                vec![Asked::new("lifecycle.rebuilds", args.clone(), &found)]
+                vec![EngineCall::new("lifecycle.rebuilds", args.clone(), &found)]
             }
             other => panic!("there is no call {other:?}"),
         }
     }
 
     /// Returns the unmet expectations.
-    pub fn faults(&self, all: &[Asked]) -> Vec<String> {
+    pub fn unmet_expectations(&self, all: &[EngineCall]) -> Vec<String> {
         let answers: Vec<Value> = all
             .iter()
             .map(|asked| match (&asked.answer, asked.call) {
@@ -126,7 +126,7 @@ impl Situation {
                 (Err(refusal), _) => json!({"refused": refusal}),
             })
             .collect();
-        let found = |p: &&Value| answers.iter().any(|a| somewhere(p, a));
+        let found = |p: &&Value| answers.iter().any(|a| matches_anywhere(p, a));
         let missing = self.must.iter().filter(|p| !found(p));
         let unwanted = self.must_not.iter().filter(found);
         missing
@@ -138,10 +138,10 @@ impl Situation {
 
 /// Parses an argument. Some types ignore unknown fields, so this checks that a situation cannot pass because a field
 /// was ignored.
-fn read<T: DeserializeOwned + Serialize>(given: &Value) -> T {
+fn parse_argument<T: DeserializeOwned + Serialize>(given: &Value) -> T {
     let read: T = serde_json::from_value(given.clone()).unwrap();
     let mut lost = Vec::new();
-    absent(given, &value(&read), "", &mut lost);
+    collect_dropped_fields(given, &to_json(&read), "", &mut lost);
     lost.retain(|path| {
         let mut probe = given.clone();
         *probe.pointer_mut(path).unwrap() = json!([[{}]]);
@@ -152,20 +152,20 @@ fn read<T: DeserializeOwned + Serialize>(given: &Value) -> T {
 }
 
 /// Collects the input fields that a round trip loses: defaults and ignored fields.
-fn absent(given: &Value, back: &Value, path: &str, lost: &mut Vec<String>) {
+fn collect_dropped_fields(given: &Value, back: &Value, path: &str, lost: &mut Vec<String>) {
     match (given, back) {
         (Value::Object(given), Value::Object(back)) => {
             for (name, inner) in given {
                 let path = format!("{path}/{name}");
                 match back.get(name) {
-                    Some(back) => absent(inner, back, &path, lost),
+                    Some(back) => collect_dropped_fields(inner, back, &path, lost),
                     None => lost.push(path),
                 }
             }
         }
         (Value::Array(given), Value::Array(back)) => {
             for (i, (given, back)) in given.iter().zip(back).enumerate() {
-                absent(given, back, &format!("{path}/{i}"), lost);
+                collect_dropped_fields(given, back, &format!("{path}/{i}"), lost);
             }
         }
         _ => {}
@@ -192,11 +192,11 @@ fn matches(pattern: &Value, found: &Value) -> bool {
 }
 
 /// Whether any value in the tree matches.
-fn somewhere(pattern: &Value, tree: &Value) -> bool {
+fn matches_anywhere(pattern: &Value, tree: &Value) -> bool {
     matches(pattern, tree)
         || match tree {
-            Value::Object(inner) => inner.values().any(|v| somewhere(pattern, v)),
-            Value::Array(inner) => inner.iter().any(|v| somewhere(pattern, v)),
+            Value::Object(inner) => inner.values().any(|v| matches_anywhere(pattern, v)),
+            Value::Array(inner) => inner.iter().any(|v| matches_anywhere(pattern, v)),
             _ => false,
         }
 }

@@ -68,7 +68,7 @@ impl Network {
             self.interface_ids.insert(name.to_owned(), made.id);
             return Ok(WriteEffect {
                 side_effects,
-                ..written(&made)
+                ..interface_write_effect(&made)
             });
         }
         let interface = number(&name.to_owned());
@@ -103,12 +103,12 @@ impl Network {
         };
         Ok(WriteEffect {
             side_effects,
-            ..written(&changed)
+            ..interface_write_effect(&changed)
         })
     }
 }
 
-fn written(interface: &Interface) -> WriteEffect {
+fn interface_write_effect(interface: &Interface) -> WriteEffect {
     let state = interface_fingerprint(interface);
-    WriteEffect::one(Component::Interface(interface.id), Some(state))
+    WriteEffect::for_component(Component::Interface(interface.id), Some(state))
 }

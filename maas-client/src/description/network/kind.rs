@@ -89,7 +89,7 @@ impl fmt::Display for Kind {
 }
 
 /// Returns the type of an interface.
-pub(super) fn kind(interface: &Interface) -> Kind {
+pub(super) fn interface_kind(interface: &Interface) -> Kind {
     let parameter = |name: &str| interface.params.get(name).and_then(Value::as_str);
     let parent = || interface.parents.first().cloned().unwrap_or_default();
     match interface.kind {
@@ -152,7 +152,7 @@ impl fmt::Display for Address {
 }
 
 /// Returns the address assignments of an interface with their link IDs. Omits `link_up` links, which have no address.
-pub(super) fn links(interface: &Interface) -> Vec<(Address, i64)> {
+pub(super) fn address_assignments(interface: &Interface) -> Vec<(Address, i64)> {
     let chosen = interface
         .links
         .iter()

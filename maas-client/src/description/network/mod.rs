@@ -11,8 +11,8 @@ use std::{collections::BTreeMap, net::IpAddr};
 use sdk_transport::Error;
 
 pub(super) use self::execute::Action;
-use self::kind::{Address, Kind, kind, links};
-use self::steps::own_mtu;
+use self::kind::{Address, Kind, address_assignments, interface_kind};
+use self::steps::configured_mtu;
 use super::{
     BondDescription, BridgeDescription, InterfaceDescription, LinkDescription, MachineDescription,
     VlanDescription,
@@ -63,12 +63,14 @@ impl Network {
                 .map(|interface| (interface.name.clone(), interface.id))
                 .collect(),
         };
-        network.read_addresses(client, machine, description).await?;
+        network
+            .read_used_addresses(client, machine, description)
+            .await?;
         Ok(network)
     }
 
     /// Reads the addresses in use in the subnets where static addresses are requested.
-    async fn read_addresses(
+    async fn read_used_addresses(
         &mut self,
         client: &Client,
         machine: &Machine,
@@ -77,7 +79,7 @@ impl Network {
         let links = description.links();
         let fixed = links.filter(|link| link.ip_address.is_some());
         let mut subnets: Vec<i64> = fixed
-            .filter_map(|link| self.subnet(link.subnet.as_deref()?).ok())
+            .filter_map(|link| self.resolve_subnet(link.subnet.as_deref()?).ok())
             .map(|subnet| subnet.id)
             .collect();
         subnets.sort_unstable();
@@ -110,13 +112,13 @@ impl Network {
         Ok(())
     }
 
-    fn interface(&self, name: &str) -> Option<&Interface> {
+    fn find_interface(&self, name: &str) -> Option<&Interface> {
         self.interfaces
             .iter()
             .find(|interface| interface.name == name)
     }
 
-    fn subnet(&self, wanted: &str) -> Result<&Subnet, Error> {
+    fn resolve_subnet(&self, wanted: &str) -> Result<&Subnet, Error> {
         let is_it = |subnet: &&Subnet| {
             subnet.id.to_string() == wanted || subnet.cidr == wanted || subnet.name == wanted
         };
@@ -131,14 +133,14 @@ impl Network {
         })
     }
 
-    fn vlan(&self, number: i64) -> Option<&Vlan> {
+    fn vlan_by_id(&self, number: i64) -> Option<&Vlan> {
         self.vlans.iter().find(|vlan| vlan.id == number)
     }
 
     /// The MTU that was set explicitly, as opposed to one inherited from the VLAN or a child interface.
     fn explicit_mtu(&self, is_it: impl Fn(&Interface) -> bool) -> Option<u32> {
         let interface = self.interfaces.iter().find(|interface| is_it(interface));
-        u32::try_from(own_mtu(interface?)?).ok()
+        u32::try_from(configured_mtu(interface?)?).ok()
     }
 
     /// Replaces region-specific IDs with VLAN tags and CIDRs, and omits settings that follow from the subnets.
@@ -154,12 +156,12 @@ impl Network {
             bridge.mtu = of_name(&bridge.name);
         }
         for it in &mut description.vlans {
-            let is_it = |interface: &Interface| matches!(kind(interface), Kind::Vlan { parent, vlan } if parent == it.parent && vlan == it.vlan);
+            let is_it = |interface: &Interface| matches!(interface_kind(interface), Kind::Vlan { parent, vlan } if parent == it.parent && vlan == it.vlan);
             it.mtu = self.explicit_mtu(is_it);
         }
         let tag = |number: i64| {
-            let vid = self.vlan(number).map(|vlan| vlan.vid);
-            vid.filter(|vid| self.vlan(*vid).is_none())
+            let vid = self.vlan_by_id(number).map(|vlan| vlan.vid);
+            vid.filter(|vid| self.vlan_by_id(*vid).is_none())
                 .unwrap_or(number)
         };
         for nic in description.interfaces.iter_mut().flatten() {
@@ -179,7 +181,7 @@ impl Network {
                 let subnet = link
                     .subnet
                     .as_deref()
-                    .and_then(|subnet| self.subnet(subnet).ok());
+                    .and_then(|subnet| self.resolve_subnet(subnet).ok());
                 link.subnet = subnet.map(|subnet| subnet.cidr.clone());
             }
         }
@@ -211,13 +213,13 @@ impl Network {
         described.map(|subnet| subnet.id)
     }
 
-    pub(super) fn describe(&self, description: &mut MachineDescription) {
+    pub(super) fn add_to_description(&self, description: &mut MachineDescription) {
         let mut nics = Vec::new();
         for interface in &self.interfaces {
             let name = interface.name.clone();
             let mtu = u32::try_from(interface.effective_mtu).ok();
             let vlan = interface.vlan.as_ref().map(|vlan| vlan.id);
-            let links = links(interface);
+            let links = address_assignments(interface);
             let addresses = links.iter().map(|(address, _)| LinkDescription {
                 mode: address.mode.clone(),
                 subnet: self
@@ -227,7 +229,7 @@ impl Network {
                 ..LinkDescription::default()
             });
             let links = Some(addresses.collect());
-            match kind(interface) {
+            match interface_kind(interface) {
                 Kind::Physical => nics.push(InterfaceDescription {
                     name,
                     vlan: interface.vlan.as_ref().map(|vlan| vlan.id),

@@ -6,7 +6,7 @@ use sdk_transport::Error;
 
 use super::{
     Action, Network,
-    kind::{Address, Kind, kind, links},
+    kind::{Address, Kind, address_assignments, interface_kind},
     wanted::DesiredInterface,
 };
 use crate::{
@@ -37,13 +37,13 @@ impl Network {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if MAAS would reject a step, or if an interface that
     /// the description omits would be deleted.
-    pub(in crate::description) fn steps(
+    pub(in crate::description) fn plan_steps(
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<Step>, Error> {
-        let wanted = self.wanted(description)?;
+        let wanted = self.desired_interfaces(description)?;
         let by_name: BTreeMap<_, _> = wanted.iter().map(|it| (it.name.as_str(), it)).collect();
-        let to_delete = self.to_delete(description, &by_name)?;
+        let to_delete = self.interfaces_to_delete(description, &by_name)?;
         let mut change = Planner {
             network: self,
             vlans: self.desired_vlans(&wanted, &to_delete)?,
@@ -51,24 +51,28 @@ impl Network {
             to_delete,
             steps: Vec::new(),
         };
-        check_parents(&wanted)?;
+        check_parent_conflicts(&wanted)?;
         self.check_mtus(&change.wanted)?;
-        change.delete();
+        change.plan_deletions();
         for interface in &wanted {
-            change.create_and_configure(interface);
+            change.plan_interface_setup(interface);
         }
         Ok(change.steps)
     }
 
     /// Returns the interfaces to delete: unwanted, mismatched or conflicting ones, and their children.
-    fn to_delete<'a>(
+    fn interfaces_to_delete<'a>(
         &'a self,
         description: &MachineDescription,
         wanted: &BTreeMap<&str, &DesiredInterface>,
     ) -> Result<BTreeSet<&'a str>, Error> {
         let is_complete = description.only && describes_network(description);
         let is_unwanted = |name: &String| is_complete || description.remove.contains(name);
-        let made: Vec<_> = self.interfaces.iter().map(|it| (it, kind(it))).collect();
+        let made: Vec<_> = self
+            .interfaces
+            .iter()
+            .map(|it| (it, interface_kind(it)))
+            .collect();
         let made = made.iter().filter(|(_, kind)| *kind != Kind::Physical);
         let mut to_delete: BTreeSet<&str> = BTreeSet::new();
         for (interface, is) in made.clone() {
@@ -170,7 +174,8 @@ impl Network {
                     .iter()
                     .find(|it| it.name == *parent)
                     .map(|it| it.kind.clone());
-                let parent_kind = parent_kind.or_else(|| self.interface(parent).map(kind));
+                let parent_kind =
+                    parent_kind.or_else(|| self.find_interface(parent).map(interface_kind));
                 match (&interface.kind, parent_kind) {
                     (Kind::Bond { .. }, Some(kind)) if kind != Kind::Physical => {
                         return refuse(format!(
@@ -188,8 +193,8 @@ impl Network {
                     _ => {}
                 }
                 if let Kind::Vlan { vlan, .. } = &interface.kind {
-                    let fabric = |number| self.vlan(number).map(|vlan| vlan.fabric_id);
-                    let tagged = self.vlan(*vlan).is_some_and(|vlan| vlan.vid != 0);
+                    let fabric = |number| self.vlan_by_id(number).map(|vlan| vlan.fabric_id);
+                    let tagged = self.vlan_by_id(*vlan).is_some_and(|vlan| vlan.vid != 0);
                     if !tagged {
                         return refuse(
                             "a VLAN interface cannot use the fabric's untagged VLAN".to_owned(),
@@ -237,7 +242,7 @@ impl Network {
         // Members of an interface that is kept follow its VLAN.
         for interface in wanted {
             let name = interface.name.as_str();
-            let Some(bond_or_bridge) = self.bond_or_bridge(name, to_delete) else {
+            let Some(bond_or_bridge) = self.containing_bond_or_bridge(name, to_delete) else {
                 continue;
             };
             let has_links = interface.links.as_ref().is_some_and(|it| !it.is_empty());
@@ -254,11 +259,13 @@ impl Network {
 
     /// Whether the interface gets different members. It then moves to their VLAN, unless it has an address elsewhere.
     fn replaces_all_members(&self, wanted: &DesiredInterface) -> bool {
-        self.interface(&wanted.name).is_some_and(|is| {
-            let kind = kind(is);
+        self.find_interface(&wanted.name).is_some_and(|is| {
+            let kind = interface_kind(is);
             let (before, below) = (kind.parent_names(), wanted.kind.parent_names());
-            let stays =
-                wanted.links.is_none() && links(is).iter().any(|(it, _)| it.subnet.is_some());
+            let stays = wanted.links.is_none()
+                && address_assignments(is)
+                    .iter()
+                    .any(|(it, _)| it.subnet.is_some());
             kind.uses_parents_exclusively()
                 && !stays
                 && !below.iter().any(|part| before.contains(part))
@@ -266,9 +273,13 @@ impl Network {
     }
 
     /// Returns the bond or bridge that this interface is a member of, unless it will be deleted.
-    fn bond_or_bridge(&self, name: &str, to_delete: &BTreeSet<&str>) -> Option<&Interface> {
+    fn containing_bond_or_bridge(
+        &self,
+        name: &str,
+        to_delete: &BTreeSet<&str>,
+    ) -> Option<&Interface> {
         self.interfaces.iter().find(|other| {
-            let is = kind(other);
+            let is = interface_kind(other);
             !to_delete.contains(other.name.as_str())
                 && is.uses_parents_exclusively()
                 && is.parent_names().iter().any(|below| *below == name)
@@ -280,7 +291,7 @@ impl Network {
         let below = kind.parent_names();
         below.iter().any(|name| *name == other)
             || below.iter().any(|name| {
-                let below = self.interface(name).map(self::kind);
+                let below = self.find_interface(name).map(self::interface_kind);
                 below.is_some_and(|kind| self.depends_on(&kind, other))
             })
     }
@@ -305,10 +316,10 @@ impl Network {
 }
 
 impl Planner<'_> {
-    fn push(&mut self, name: &str, what: String, action: Action) {
+    fn push_step(&mut self, name: &str, what: String, action: Action) {
         let is = self
             .network
-            .interface(name)
+            .find_interface(name)
             .map(|it| InterfaceDisplay(it).to_string());
         let should = self.wanted.get(name).map(|wanted| {
             let vlan = self.vlans.get(name).copied().flatten();
@@ -322,10 +333,10 @@ impl Planner<'_> {
         let should = should.or_else(|| {
             let stays = self
                 .network
-                .interface(name)
+                .find_interface(name)
                 .filter(|_| !self.to_delete.contains(name))?;
             let vlan = self.vlans.get(name).copied().flatten();
-            Some(format_interface(&kind(stays), vlan, None, &[]))
+            Some(format_interface(&interface_kind(stays), vlan, None, &[]))
         });
         self.steps.push(Step {
             what,
@@ -350,26 +361,26 @@ impl Planner<'_> {
     }
 
     /// Deletes the obsolete interfaces, children before their parents.
-    fn delete(&mut self) {
+    fn plan_deletions(&mut self) {
         let mut left = self.to_delete.clone();
         while let Some(name) = left.iter().copied().find(|name| {
             let stands_on_it = |other: &&str| {
-                let other = self.network.interface(other);
+                let other = self.network.find_interface(other);
                 other.is_some_and(|other| other.parents.iter().any(|parent| parent == name))
             };
             !left.iter().any(stands_on_it)
         }) {
             left.remove(name);
-            self.push(name, format!("delete {name}"), Action::Delete);
+            self.push_step(name, format!("delete {name}"), Action::Delete);
         }
     }
 
     /// Moves the members of an interface to its VLAN, creates it, and configures it.
-    fn create_and_configure(&mut self, wanted: &DesiredInterface) {
+    fn plan_interface_setup(&mut self, wanted: &DesiredInterface) {
         let name = wanted.name.as_str();
         let is = self
             .network
-            .interface(name)
+            .find_interface(name)
             .filter(|_| !self.to_delete.contains(name));
         for parent in wanted.kind.parent_names() {
             let is_new = is.is_none() && wanted.kind.uses_parents_exclusively();
@@ -378,24 +389,27 @@ impl Planner<'_> {
             }
         }
         let vlan = self.vlans.get(name).copied().flatten();
-        let before = self.network.interface(name);
-        let mut present: Vec<(Address, i64)> = is.map(links).unwrap_or_default();
+        let before = self.network.find_interface(name);
+        let mut present: Vec<(Address, i64)> = is.map(address_assignments).unwrap_or_default();
         if is.is_none() {
             let what = format!("create {name}: {}", wanted.kind);
-            self.push(name, what, Action::Create(wanted.kind.clone(), vlan));
+            self.push_step(name, what, Action::Create(wanted.kind.clone(), vlan));
             if wanted.kind.uses_parents_exclusively() {
                 let parts = wanted.kind.parent_names().into_iter();
-                let parts = parts.filter_map(|part| self.network.interface(part));
-                let addressed = parts.filter(|part| !links(part).is_empty());
+                let parts = parts.filter_map(|part| self.network.find_interface(part));
+                let addressed = parts.filter(|part| !address_assignments(part).is_empty());
                 self.record_side_effects(addressed, &format!("member of {name}, no IP address"));
             }
         } else if is.and_then(|is| is.vlan.as_ref()).map(|vlan| vlan.id) != vlan
             && let Some(vlan) = vlan
-            && self.network.bond_or_bridge(name, &self.to_delete).is_none()
+            && self
+                .network
+                .containing_bond_or_bridge(name, &self.to_delete)
+                .is_none()
         {
             // MAAS removes all links of an interface when its VLAN changes.
             present.clear();
-            self.put_on_vlan(
+            self.plan_vlan_move(
                 name,
                 &wanted.kind,
                 vlan,
@@ -404,14 +418,15 @@ impl Planner<'_> {
         }
         // A recreated interface keeps the settings that the description omits.
         let old = before.filter(|_| is.is_none());
-        let old_mtu = old.and_then(own_mtu);
+        let old_mtu = old.and_then(configured_mtu);
         let mtu = wanted.mtu.or_else(|| u32::try_from(old_mtu?).ok());
         if let Some(mtu) = mtu
             && is.is_none_or(|is| {
-                own_mtu(is).unwrap_or_else(|| self.effective_mtu(name, None)) != i64::from(mtu)
+                configured_mtu(is).unwrap_or_else(|| self.effective_mtu(name, None))
+                    != i64::from(mtu)
             })
         {
-            self.push(
+            self.push_step(
                 name,
                 format!("set the MTU of {name} to {mtu}"),
                 Action::Mtu(mtu),
@@ -419,14 +434,19 @@ impl Planner<'_> {
             // MAAS keeps the MTU of an interface at or below that of its parent.
             let mtu = i64::from(mtu);
             let related = self.network.interfaces.iter().filter(|other| {
-                own_mtu(other).is_none_or(|own| own < mtu)
+                configured_mtu(other).is_none_or(|own| own < mtu)
                     && self.network.depends_on(&wanted.kind, &other.name)
-                    || own_mtu(other).is_some_and(|own| own > mtu)
-                        && self.network.depends_on(&kind(other), name)
+                    || configured_mtu(other).is_some_and(|own| own > mtu)
+                        && self.network.depends_on(&interface_kind(other), name)
             });
             self.record_side_effects(related, &format!("MTU {mtu}, same as {name}"));
         }
-        let old_links = old.map(|old| links(old).into_iter().map(|(address, _)| address).collect());
+        let old_links = old.map(|old| {
+            address_assignments(old)
+                .into_iter()
+                .map(|(address, _)| address)
+                .collect()
+        });
         let Some(addresses) = wanted.links.clone().or(old_links) else {
             return;
         };
@@ -442,14 +462,14 @@ impl Planner<'_> {
             }
         }
         for (address, link) in present {
-            self.push(
+            self.push_step(
                 name,
                 format!("remove link from {name}: {address}"),
                 Action::Unlink(link),
             );
         }
         for address in missing.into_values() {
-            self.push(
+            self.push_step(
                 name,
                 format!("add link to {name}: {address}"),
                 Action::Link(address),
@@ -460,37 +480,41 @@ impl Planner<'_> {
     /// The final MTU of an interface: its own or else its VLAN's, and never less than that of its children.
     fn effective_mtu(&self, name: &str, own: Option<i64>) -> i64 {
         let vlan = self.vlans.get(name).copied().flatten();
-        let of_vlan = vlan.and_then(|vlan| self.network.vlan(vlan));
+        let of_vlan = vlan.and_then(|vlan| self.network.vlan_by_id(vlan));
         let own = own.or(of_vlan.map(|vlan| vlan.mtu)).unwrap_or(DEFAULT_MTU);
         let is_on_it = |other: &&String| {
-            let is = self.network.interface(other);
+            let is = self.network.find_interface(other);
             let is = is.filter(|_| !self.to_delete.contains(other.as_str()));
             let wanted = self.wanted.get(other.as_str());
-            let kind = wanted.map(|it| it.kind.clone()).or_else(|| is.map(kind));
+            let kind = wanted
+                .map(|it| it.kind.clone())
+                .or_else(|| is.map(interface_kind));
             kind.is_some_and(|kind| kind.parent_names().iter().any(|below| *below == name))
         };
         let above = self.vlans.keys().filter(is_on_it).map(|other| {
             let wanted = self.wanted.get(other.as_str()).and_then(|it| it.mtu);
-            let is = self.network.interface(other);
-            let set = wanted.map(i64::from).or_else(|| is.and_then(own_mtu));
+            let is = self.network.find_interface(other);
+            let set = wanted
+                .map(i64::from)
+                .or_else(|| is.and_then(configured_mtu));
             self.effective_mtu(other, set)
         });
         above.fold(own, i64::max)
     }
 
     /// Moves an interface to a VLAN. MAAS also moves the members of a bond or bridge.
-    fn put_on_vlan(&mut self, name: &str, kind: &Kind, vlan: i64, what: String) {
-        self.push(name, what, Action::Vlan(vlan));
+    fn plan_vlan_move(&mut self, name: &str, kind: &Kind, vlan: i64, what: String) {
+        self.push_step(name, what, Action::Vlan(vlan));
         if kind.uses_parents_exclusively() {
             let parts = kind.parent_names().into_iter();
-            let parts = parts.filter_map(|part| self.network.interface(part));
+            let parts = parts.filter_map(|part| self.network.find_interface(part));
             self.record_side_effects(parts, &format!("on VLAN {vlan}, same as {name}"));
         }
     }
 
     /// Moves a member that the description omits to the VLAN of its new bond or bridge.
     fn move_member_to_vlan(&mut self, nic: &str, bond_or_bridge: &str) {
-        let Some(is) = self.network.interface(nic) else {
+        let Some(is) = self.network.find_interface(nic) else {
             return;
         };
         let vlan = self.vlans.get(nic).copied().flatten();
@@ -498,13 +522,13 @@ impl Planner<'_> {
             && let Some(vlan) = vlan
         {
             let what = format!("move {nic} to VLAN {vlan} to match {bond_or_bridge}");
-            self.put_on_vlan(nic, &kind(is), vlan, what);
+            self.plan_vlan_move(nic, &interface_kind(is), vlan, what);
         }
     }
 }
 
 /// The MTU that was set explicitly. The effective MTU also depends on the VLAN and on child interfaces.
-pub(super) fn own_mtu(interface: &Interface) -> Option<i64> {
+pub(super) fn configured_mtu(interface: &Interface) -> Option<i64> {
     interface
         .params
         .get("mtu")
@@ -512,7 +536,7 @@ pub(super) fn own_mtu(interface: &Interface) -> Option<i64> {
 }
 
 /// Rejects interfaces that each need exclusive use of the same parent.
-fn check_parents(wanted: &[DesiredInterface]) -> Result<(), Error> {
+fn check_parent_conflicts(wanted: &[DesiredInterface]) -> Result<(), Error> {
     for (index, one) in wanted.iter().enumerate() {
         if let Some(other) = wanted
             .iter()
@@ -533,13 +557,18 @@ struct InterfaceDisplay<'a>(&'a Interface);
 
 impl std::fmt::Display for InterfaceDisplay<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let links: Vec<_> = links(self.0)
+        let links: Vec<_> = address_assignments(self.0)
             .into_iter()
             .map(|(address, _)| address)
             .collect();
         let vlan = self.0.vlan.as_ref().map(|vlan| vlan.id);
         let mtu = u32::try_from(self.0.effective_mtu).ok();
-        f.write_str(&format_interface(&kind(self.0), vlan, mtu, &links))
+        f.write_str(&format_interface(
+            &interface_kind(self.0),
+            vlan,
+            mtu,
+            &links,
+        ))
     }
 }
 

@@ -10,7 +10,7 @@ use sdk_transport::Error;
 
 use super::{
     Network,
-    kind::{Address, Kind, kind},
+    kind::{Address, Kind, interface_kind},
 };
 use crate::{
     Interface, InterfaceType, LinkMode, Vlan,
@@ -30,7 +30,7 @@ pub(super) struct DesiredInterface {
 
 impl Network {
     /// Returns the address assignments of one interface, and the VLAN of their subnets.
-    fn addresses(
+    fn resolve_addresses(
         &self,
         name: &str,
         links: Option<&Vec<LinkDescription>>,
@@ -48,7 +48,7 @@ impl Network {
             let subnet = link
                 .subnet
                 .as_deref()
-                .map(|subnet| self.subnet(subnet))
+                .map(|subnet| self.resolve_subnet(subnet))
                 .transpose()?;
             let own = subnet
                 .and_then(|subnet| subnet.vlan.as_ref())
@@ -137,10 +137,10 @@ impl Network {
         interface: &str,
         described: Option<&DesiredInterface>,
     ) -> Result<&Vlan, Error> {
-        if let Some(found) = self.vlan(given) {
+        if let Some(found) = self.vlan_by_id(given) {
             return Ok(found);
         }
-        let own = |name: &str| self.interface(name)?.vlan.as_ref().map(|vlan| vlan.id);
+        let own = |name: &str| self.find_interface(name)?.vlan.as_ref().map(|vlan| vlan.id);
         let below = described
             .map(|it| it.kind.parent_names())
             .unwrap_or_default();
@@ -149,7 +149,7 @@ impl Network {
             .or_else(|| own(interface))
             .or_else(|| below.iter().find_map(|name| own(name)));
         let fabric = beside
-            .and_then(|number| self.vlan(number))
+            .and_then(|number| self.vlan_by_id(number))
             .map(|vlan| vlan.fabric_id);
         let tagged: Vec<_> = self.vlans.iter().filter(|vlan| vlan.vid == given).collect();
         let in_fabric = tagged.iter().find(|vlan| Some(vlan.fabric_id) == fabric);
@@ -217,7 +217,7 @@ impl Network {
     }
 
     /// Returns the desired interfaces in creation order.
-    pub(super) fn wanted(
+    pub(super) fn desired_interfaces(
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<DesiredInterface>, Error> {
@@ -227,7 +227,7 @@ impl Network {
         let is_exact = description.only;
         let mut wanted = Vec::new();
         for nic in nics {
-            let (links, vlan) = self.addresses(&nic.name, nic.links.as_ref(), is_exact)?;
+            let (links, vlan) = self.resolve_addresses(&nic.name, nic.links.as_ref(), is_exact)?;
             let name = real(&nic.name);
             let own = match nic.vlan {
                 Some(given) => Some(self.resolve_vlan("interfaces", given, &name, None)?.id),
@@ -242,7 +242,8 @@ impl Network {
             });
         }
         for bond in &description.bonds {
-            let (links, vlan) = self.addresses(&bond.name, bond.links.as_ref(), is_exact)?;
+            let (links, vlan) =
+                self.resolve_addresses(&bond.name, bond.links.as_ref(), is_exact)?;
             wanted.push(DesiredInterface {
                 name: bond.name.clone(),
                 kind: Kind::Bond {
@@ -259,7 +260,7 @@ impl Network {
             let below = wanted.iter().find(|other| other.name == parent);
             let found = self.resolve_vlan("vlans", vlan.vlan, &parent, below)?;
             let name = format!("{parent}.{}", found.vid);
-            let (links, of_links) = self.addresses(&name, vlan.links.as_ref(), is_exact)?;
+            let (links, of_links) = self.resolve_addresses(&name, vlan.links.as_ref(), is_exact)?;
             consistent_vlan(&name, Some(found.id), of_links)?;
             wanted.push(DesiredInterface {
                 name,
@@ -273,7 +274,8 @@ impl Network {
             });
         }
         for bridge in &description.bridges {
-            let (links, vlan) = self.addresses(&bridge.name, bridge.links.as_ref(), is_exact)?;
+            let (links, vlan) =
+                self.resolve_addresses(&bridge.name, bridge.links.as_ref(), is_exact)?;
             wanted.push(DesiredInterface {
                 name: bridge.name.clone(),
                 kind: Kind::Bridge {
@@ -301,7 +303,7 @@ impl Network {
                     interface.name
                 )));
             }
-            let there = self.interface(&interface.name).map(kind);
+            let there = self.find_interface(&interface.name).map(interface_kind);
             let is_card = there == Some(Kind::Physical);
             if is_card != (interface.kind == Kind::Physical) && there.is_some() {
                 return Err(Error::invalid_input(format!(
@@ -311,7 +313,8 @@ impl Network {
             }
         }
         for interface in &wanted {
-            let is_known = |name: &&String| names.contains(*name) || self.interface(name).is_some();
+            let is_known =
+                |name: &&String| names.contains(*name) || self.find_interface(name).is_some();
             if let Some(missing) = interface
                 .kind
                 .parent_names()

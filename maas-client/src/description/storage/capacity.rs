@@ -6,12 +6,12 @@ use sdk_transport::Error;
 
 use super::{
     Storage,
-    device::{ALIGNMENT, Bytes, Kind},
+    device::{ALIGNMENT, DisplayBytes, Kind},
 };
 use crate::RaidLevel;
 
 /// Size of the RAID metadata on each member, in bytes.
-const RAID_HEADER: u64 = 128 * 1024;
+const RAID_METADATA_BYTES: u64 = 128 * 1024;
 /// Maximum size of a partition in an MBR table, in bytes.
 const MAX_MBR_PARTITION_BYTES: u64 = (((1 << 32) - 1) * 512 - 1024 * 1024) / ALIGNMENT * ALIGNMENT;
 
@@ -56,10 +56,10 @@ impl<'a> Capacity<'a> {
             self.storage.devices.get(name).map(|device| &device.kind),
             Some(Kind::VolumeGroup { .. })
         );
-        self.free(name, is_group)
+        self.aligned_free_bytes(name, is_group)
     }
 
-    fn free(&self, parent: &str, is_group: bool) -> u64 {
+    fn aligned_free_bytes(&self, parent: &str, is_group: bool) -> u64 {
         let size = self.sizes.get(parent).copied().unwrap_or_default();
         let used = self.used.get(parent).copied().unwrap_or_default();
         let reserved = if is_group { 0 } else { self.storage.reserved };
@@ -78,15 +78,17 @@ impl<'a> Capacity<'a> {
                 } else {
                     u64::MAX
                 };
-                self.fit_size(name, disk, *size, largest, false)?
+                self.resolve_child_size(name, disk, *size, largest, false)?
             }
-            Kind::Volume { group, size } => self.fit_size(name, group, *size, u64::MAX, true)?,
+            Kind::Volume { group, size } => {
+                self.resolve_child_size(name, group, *size, u64::MAX, true)?
+            }
             Kind::VolumeGroup { devices } => {
-                let total: u64 = devices.iter().map(|device| self.size(device)).sum();
+                let total: u64 = devices.iter().map(|device| self.device_size(device)).sum();
                 // Each member uses one extent for metadata.
                 (total / ALIGNMENT).saturating_sub(devices.len() as u64) * ALIGNMENT
             }
-            Kind::Bcache { backing, .. } => self.size(backing),
+            Kind::Bcache { backing, .. } => self.device_size(backing),
             Kind::Raid {
                 level,
                 devices,
@@ -108,9 +110,12 @@ impl<'a> Capacity<'a> {
                         "RAID \"{name}\": {level} requires at least {needed} devices{without}, found {members}"
                     )));
                 }
-                let sizes = devices.iter().chain(spares).map(|device| self.size(device));
+                let sizes = devices
+                    .iter()
+                    .chain(spares)
+                    .map(|device| self.device_size(device));
                 let smallest = sizes.min().unwrap_or_default();
-                let total: u64 = devices.iter().map(|device| self.size(device)).sum();
+                let total: u64 = devices.iter().map(|device| self.device_size(device)).sum();
                 let (usable, headers) = match level {
                     RaidLevel::Raid0 => (total, members),
                     RaidLevel::Raid5 => (smallest * (members - 1), 1),
@@ -118,18 +123,18 @@ impl<'a> Capacity<'a> {
                     RaidLevel::Raid10 => (smallest * members / 2, 1),
                     _ => (smallest, 1),
                 };
-                usable.saturating_sub(RAID_HEADER * headers)
+                usable.saturating_sub(RAID_METADATA_BYTES * headers)
             }
         };
         self.add_existing(name, kind, size);
         Ok(())
     }
 
-    fn size(&self, device: &str) -> u64 {
+    fn device_size(&self, device: &str) -> u64 {
         self.sizes.get(device).copied().unwrap_or_default()
     }
 
-    fn fit_size(
+    fn resolve_child_size(
         &self,
         name: &str,
         parent: &str,
@@ -137,7 +142,7 @@ impl<'a> Capacity<'a> {
         largest: u64,
         is_group: bool,
     ) -> Result<u64, Error> {
-        let free = self.free(parent, is_group);
+        let free = self.aligned_free_bytes(parent, is_group);
         let size = wanted.map_or(free.min(largest), |size| size / ALIGNMENT * ALIGNMENT);
         if size < ALIGNMENT {
             let message = match wanted {
@@ -153,8 +158,8 @@ impl<'a> Capacity<'a> {
             let free = free.min(largest);
             return Err(Error::invalid_input(format!(
                 "the {parts} do not fit on \"{parent}\": \"{name}\" needs {size} bytes ({}), but only {free} bytes ({}) are free",
-                Bytes(size),
-                Bytes(free)
+                DisplayBytes(size),
+                DisplayBytes(free)
             )));
         }
         Ok(size)

@@ -8,12 +8,12 @@ use super::Storage;
 use crate::{
     BlockDevice, BlockDeviceType, DiskIdentity,
     description::{DiskDescription, MachineDescription},
-    disk_identity::is_same_text,
+    disk_identity::is_same_identifier,
 };
 
 /// How specific a disk selector is. Specific selectors are matched first, so a broad selector cannot claim their disk.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Selector {
+enum SelectorKind {
     /// By the `identity` that `describe` outputs.
     Identity,
     /// By kernel device name only.
@@ -24,17 +24,17 @@ enum Selector {
     Attributes,
 }
 
-fn selector_kind(disk: &DiskDescription) -> Selector {
+fn selector_kind(disk: &DiskDescription) -> SelectorKind {
     let has_condition = disk.model.is_some()
         || disk.min_size.is_some()
         || disk.max_size.is_some()
         || !disk.tags.is_empty();
     if disk.serial.is_some() || disk.id_path.is_some() {
-        Selector::UniqueId
+        SelectorKind::UniqueId
     } else if has_condition {
-        Selector::Attributes
+        SelectorKind::Attributes
     } else {
-        Selector::Name
+        SelectorKind::Name
     }
 }
 
@@ -43,7 +43,7 @@ fn matches_selectors(disk: &DiskDescription, found: &BlockDevice) -> bool {
     let is_text = |wanted: &Option<String>, is: &Option<String>| {
         wanted
             .as_ref()
-            .is_none_or(|wanted| is.as_ref().is_some_and(|is| is_same_text(wanted, is)))
+            .is_none_or(|wanted| is.as_ref().is_some_and(|is| is_same_identifier(wanted, is)))
     };
     let has_path = |wanted: &String| {
         let named = DiskIdentity::new(None, None, Some(wanted));
@@ -51,7 +51,7 @@ fn matches_selectors(disk: &DiskDescription, found: &BlockDevice) -> bool {
         let is_same = named.is_some_and(|named| is.is_some_and(|is| named.is_same(&is)));
         is_same || found.id_path.as_ref() == Some(wanted)
     };
-    (selector_kind(disk) != Selector::Name || found.name == disk.name)
+    (selector_kind(disk) != SelectorKind::Name || found.name == disk.name)
         && is_text(&disk.model, &found.model)
         && is_text(&disk.serial, &found.serial)
         && disk.id_path.as_ref().is_none_or(has_path)
@@ -61,7 +61,7 @@ fn matches_selectors(disk: &DiskDescription, found: &BlockDevice) -> bool {
 }
 
 impl Storage {
-    fn physical(&self) -> impl Iterator<Item = &BlockDevice> {
+    fn physical_disks(&self) -> impl Iterator<Item = &BlockDevice> {
         let disks = self.disks.iter();
         disks.filter(|disk| disk.kind == BlockDeviceType::Physical)
     }
@@ -77,7 +77,7 @@ impl Storage {
     ) -> Result<BTreeMap<String, String>, Error> {
         let known = self.match_by_identity(wanted)?;
         let selector_kind = |disk: &DiskDescription| match known.get(&disk.name) {
-            Some(_) => Selector::Identity,
+            Some(_) => SelectorKind::Identity,
             None => selector_kind(disk),
         };
         let mut in_order: Vec<_> = wanted.iter().collect();
@@ -90,7 +90,7 @@ impl Storage {
                 None => matches_selectors(disk, found),
             };
             let is_it = |found: &&BlockDevice| !taken.contains(&found.name) && is_known(found);
-            let Some(found) = self.physical().find(is_it) else {
+            let Some(found) = self.physical_disks().find(is_it) else {
                 let there = self.disks.iter();
                 let there = there.map(|it| format!("{} ({} GB)", it.name, it.size / 1_000_000_000));
                 return Err(Error::invalid_input(format!(
@@ -100,8 +100,8 @@ impl Storage {
                 .with_evidence("disks", there.collect::<Vec<_>>().join(", ")));
             };
             // Reject a duplicate even if another entry has claimed it, because the installer uses the same identifiers.
-            let mut others = self.physical().filter(|it| it.name != found.name);
-            if selector_kind(disk) == Selector::UniqueId
+            let mut others = self.physical_disks().filter(|it| it.name != found.name);
+            if selector_kind(disk) == SelectorKind::UniqueId
                 && let Some(other) = others.find(|it| matches_selectors(disk, it))
             {
                 return Err(Error::invalid_input(format!(
@@ -121,7 +121,7 @@ impl Storage {
         &self,
         wanted: &[DiskDescription],
     ) -> Result<BTreeMap<String, String>, Error> {
-        let disks: Vec<BlockDevice> = self.physical().cloned().collect();
+        let disks: Vec<BlockDevice> = self.physical_disks().cloned().collect();
         let (mut known, mut missing) = (BTreeMap::new(), None);
         for disk in wanted {
             let Some(text) = disk.identity.as_deref().filter(|text| !text.is_empty()) else {
@@ -152,18 +152,18 @@ impl Storage {
     }
 
     /// Returns a warning for each disk that is selected only by kernel device name, suggesting a stable selector.
-    pub(in crate::description) fn found_by_name(
+    pub(in crate::description) fn name_only_selector_warnings(
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<String>, Error> {
         // A single disk cannot be confused with another.
-        if self.physical().nth(1).is_none() {
+        if self.physical_disks().nth(1).is_none() {
             return Ok(Vec::new());
         }
         let described = description.disks.as_deref().unwrap_or_default();
         let known = self.match_by_identity(described)?;
         let is_sure = |disk: &&DiskDescription| {
-            selector_kind(disk) != Selector::Name || known.contains_key(&disk.name)
+            selector_kind(disk) != SelectorKind::Name || known.contains_key(&disk.name)
         };
         let sure: BTreeSet<_> = described
             .iter()
@@ -190,7 +190,9 @@ impl Storage {
             .map(disk_of)
             .chain(described.iter().map(|disk| disk.name.clone()));
         let named: BTreeSet<_> = named.filter(|name| !sure.contains(name)).collect();
-        let found = self.physical().filter(|disk| named.contains(&disk.name));
+        let found = self
+            .physical_disks()
+            .filter(|disk| named.contains(&disk.name));
         Ok(found.map(|disk| self.unstable_name_warning(disk)).collect())
     }
 
@@ -201,7 +203,7 @@ impl Storage {
         let serial = DiskIdentity::new(None, disk.serial.as_deref(), None);
         let only = |serial: &String| {
             let by_serial = DiskDescription::new().serial(serial);
-            self.physical()
+            self.physical_disks()
                 .filter(|it| matches_selectors(&by_serial, it))
                 .count()
                 == 1

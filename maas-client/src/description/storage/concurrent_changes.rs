@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use super::{Storage, device::Device};
 use crate::description::{
     MachineDescription,
-    seen::{Component, Dependent},
+    seen::{Component, HardwareDependent},
 };
 
 impl Storage {
     /// Returns the physical disks that back a device.
-    pub(super) fn disks_below(&self, name: &str) -> BTreeSet<&String> {
+    pub(super) fn backing_disks(&self, name: &str) -> BTreeSet<&String> {
         let Some((name, device)) = self.devices.get_key_value(name) else {
             return BTreeSet::new();
         };
@@ -20,17 +20,17 @@ impl Storage {
         }
         below
             .into_iter()
-            .flat_map(|below| self.disks_below(below))
+            .flat_map(|below| self.backing_disks(below))
             .collect()
     }
 
     /// Returns a device and all devices that it is built on.
-    pub(in crate::description) fn device_stack(&self, name: &str) -> Vec<Component> {
+    pub(in crate::description) fn device_and_ancestors(&self, name: &str) -> Vec<Component> {
         let Some(device) = self.devices.get(name) else {
             return Vec::new();
         };
         let below = device.kind.parent_names().into_iter();
-        let below = below.flat_map(|below| self.device_stack(below));
+        let below = below.flat_map(|below| self.device_and_ancestors(below));
         device.components().into_iter().chain(below).collect()
     }
 
@@ -58,12 +58,12 @@ impl Storage {
     }
 
     /// Returns the disks of each device, and whether the device is in `components`.
-    pub(in crate::description) fn dependents(
+    pub(in crate::description) fn hardware_dependents(
         &self,
         components: &BTreeSet<Component>,
-    ) -> Vec<Dependent> {
-        let dependents = |(name, device): (&String, &Device)| Dependent {
-            by: self.disks_below(name).into_iter().cloned().collect(),
+    ) -> Vec<HardwareDependent> {
+        let dependents = |(name, device): (&String, &Device)| HardwareDependent {
+            by: self.backing_disks(name).into_iter().cloned().collect(),
             changed_externally: device
                 .components()
                 .iter()
@@ -73,12 +73,12 @@ impl Storage {
     }
 
     /// Removes from a description every device that uses a disk for which `keep` is false.
-    pub(in crate::description) fn retain(
+    pub(in crate::description) fn retain_devices_on_disks(
         &self,
         description: &mut MachineDescription,
         keep: impl Fn(&str) -> bool,
     ) {
-        let stays = |name: &String| self.disks_below(name).into_iter().all(|disk| keep(disk));
+        let stays = |name: &String| self.backing_disks(name).into_iter().all(|disk| keep(disk));
         let disks = description.disks.get_or_insert_default();
         disks.retain(|disk| keep(&disk.name));
         description.raids.retain(|raid| stays(&raid.name));

@@ -71,14 +71,14 @@ impl Kind {
     }
 }
 
-fn names(names: &BTreeSet<String>) -> String {
+fn join_names(names: &BTreeSet<String>) -> String {
     names.iter().cloned().collect::<Vec<_>>().join(", ")
 }
 
 /// Formats a byte count in MB or GB.
-pub(super) struct Bytes(pub(super) u64);
+pub(super) struct DisplayBytes(pub(super) u64);
 
-impl fmt::Display for Bytes {
+impl fmt::Display for DisplayBytes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
             small if small < 1_000_000_000 => write!(f, "{} MB", small / 1_000_000),
@@ -88,10 +88,10 @@ impl fmt::Display for Bytes {
     }
 }
 
-fn size(size: Option<u64>) -> String {
+fn format_size(size: Option<u64>) -> String {
     size.map_or_else(
         || "all remaining space".to_owned(),
-        |size| Bytes(size).to_string(),
+        |size| DisplayBytes(size).to_string(),
     )
 }
 
@@ -105,22 +105,22 @@ impl fmt::Display for Kind {
                 ..
             } => {
                 let boot = if *bootable { ", bootable" } else { "" };
-                write!(f, "partition of {}{boot}", size(*capacity))
+                write!(f, "partition of {}{boot}", format_size(*capacity))
             }
             Self::Raid {
                 level,
                 devices,
                 spares,
             } => {
-                write!(f, "{level} of {}", names(devices))?;
+                write!(f, "{level} of {}", join_names(devices))?;
                 if !spares.is_empty() {
-                    write!(f, ", {} as spare", names(spares))?;
+                    write!(f, ", {} as spare", join_names(spares))?;
                 }
                 Ok(())
             }
-            Self::VolumeGroup { devices } => write!(f, "volume group of {}", names(devices)),
+            Self::VolumeGroup { devices } => write!(f, "volume group of {}", join_names(devices)),
             Self::Volume { size: capacity, .. } => {
-                write!(f, "logical volume of {}", size(*capacity))
+                write!(f, "logical volume of {}", format_size(*capacity))
             }
             Self::CacheSet { device } => write!(f, "cache on {device}"),
             Self::Bcache { backing, mode, .. } => write!(f, "bcache of {backing}, {mode}"),

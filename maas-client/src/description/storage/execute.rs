@@ -41,14 +41,16 @@ impl Storage {
     ) -> Result<WriteEffect, Error> {
         let side_effects = |device: &Device| {
             let below = device.kind.parent_names().into_iter();
-            below.flat_map(|below| self.device_stack(below)).collect()
+            below
+                .flat_map(|below| self.device_and_ancestors(below))
+                .collect()
         };
         if let Action::Create(kind) = action {
-            let (device, filesystem) = self.create(client, system_id, name, kind).await?;
+            let (device, filesystem) = self.create_device(client, system_id, name, kind).await?;
             let components = device.components().into_iter();
             let written = WriteEffect {
                 components: components
-                    .map(|it| state(it, filesystem.as_ref()))
+                    .map(|it| component_fingerprint(it, filesystem.as_ref()))
                     .collect(),
                 side_effects: side_effects(&device),
             };
@@ -85,7 +87,7 @@ impl Storage {
         }
         if let Action::BootFrom = action {
             devices.set_boot_disk(carrier).await?;
-            return Ok(WriteEffect::one(
+            return Ok(WriteEffect::for_component(
                 Component::BootDisk,
                 Some(carrier.to_string()),
             ));
@@ -121,11 +123,11 @@ impl Storage {
             };
             (Component::Device(carrier), changed.filesystem)
         };
-        let (component, state) = state(component, filesystem.as_ref());
-        Ok(WriteEffect::one(component, state))
+        let (component, state) = component_fingerprint(component, filesystem.as_ref());
+        Ok(WriteEffect::for_component(component, state))
     }
 
-    async fn create(
+    async fn create_device(
         &self,
         client: &Client,
         system_id: &str,
@@ -254,7 +256,10 @@ fn mount_point(filesystem: &FilesystemDescription) -> &str {
 }
 
 /// Returns the state of a device with this filesystem. A group of devices has no filesystem of its own.
-fn state(component: Component, filesystem: Option<&Filesystem>) -> (Component, Option<String>) {
+fn component_fingerprint(
+    component: Component,
+    filesystem: Option<&Filesystem>,
+) -> (Component, Option<String>) {
     let state = match component {
         Component::Group(_) => String::new(),
         _ => filesystem_fingerprint(filesystem),

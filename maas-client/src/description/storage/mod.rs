@@ -35,7 +35,7 @@ const MEMBER_FSTYPES: [&str; 7] = [
     "vmfs7",
 ];
 
-fn text(text: Option<&str>) -> Option<String> {
+fn non_empty_string(text: Option<&str>) -> Option<String> {
     text.filter(|text| !text.is_empty()).map(str::to_owned)
 }
 
@@ -43,9 +43,9 @@ fn describe_filesystem(filesystem: Option<&Filesystem>) -> Option<FilesystemDesc
     let filesystem = filesystem.filter(|found| !MEMBER_FSTYPES.contains(&found.fstype.as_str()))?;
     Some(FilesystemDescription {
         fstype: filesystem.fstype.clone(),
-        label: text(filesystem.label.as_deref()),
-        mount_point: text(filesystem.mount_point.as_deref()),
-        mount_options: text(filesystem.mount_options.as_deref()),
+        label: non_empty_string(filesystem.label.as_deref()),
+        mount_point: non_empty_string(filesystem.mount_point.as_deref()),
+        mount_options: non_empty_string(filesystem.mount_options.as_deref()),
         ..FilesystemDescription::default()
     })
 }
@@ -64,7 +64,7 @@ pub(super) struct Storage {
     pending_deletions: BTreeSet<Component>,
 }
 
-fn cache_name(device: &str) -> String {
+fn cache_set_name(device: &str) -> String {
     format!("the cache on {device}")
 }
 
@@ -95,7 +95,7 @@ fn sorted_by_id(devices: &[BlockDevice]) -> Vec<BlockDevice> {
 struct MemberNames<'a>(&'a [BlockDevice]);
 
 impl MemberNames<'_> {
-    fn of(&self, device: &StorageDevice) -> String {
+    fn name_of(&self, device: &StorageDevice) -> String {
         match device {
             StorageDevice::BlockDevice(device) => device.name.clone(),
             // Use the position, because the number in the path may count a boot loader partition that MAAS adds.
@@ -111,12 +111,14 @@ impl MemberNames<'_> {
         }
     }
 
-    fn of_all(&self, devices: &[StorageDevice]) -> BTreeSet<String> {
-        devices.iter().map(|device| self.of(device)).collect()
+    fn names_of(&self, devices: &[StorageDevice]) -> BTreeSet<String> {
+        devices.iter().map(|device| self.name_of(device)).collect()
     }
 
-    fn of_one(&self, device: Option<&StorageDevice>) -> String {
-        device.map(|device| self.of(device)).unwrap_or_default()
+    fn name_or_empty(&self, device: Option<&StorageDevice>) -> String {
+        device
+            .map(|device| self.name_of(device))
+            .unwrap_or_default()
     }
 }
 
@@ -192,7 +194,7 @@ impl Storage {
             devices.insert(name.to_owned(), device);
         };
         for group in groups {
-            let members = names.of_all(&group.devices);
+            let members = names.names_of(&group.devices);
             let kind = Kind::VolumeGroup { devices: members };
             add(&group.name, kind, group.id, None, group.size);
             for volume in &group.logical_volumes {
@@ -206,24 +208,24 @@ impl Storage {
         for raid in raids {
             let kind = Kind::Raid {
                 level: raid.level.clone(),
-                devices: names.of_all(&raid.devices),
-                spares: names.of_all(&raid.spare_devices),
+                devices: names.names_of(&raid.devices),
+                spares: names.names_of(&raid.spare_devices),
             };
             let carrier = raid.virtual_device.as_ref();
             add(&raid.name, kind, raid.id, carrier, raid.size);
         }
         for cache in caches {
-            let device = names.of_one(cache.cache_device.as_ref());
-            let name = cache_name(&device);
+            let device = names.name_or_empty(cache.cache_device.as_ref());
+            let name = cache_set_name(&device);
             add(&name, Kind::CacheSet { device }, cache.id, None, 0);
         }
         for bcache in bcaches {
             let set = bcache.cache_set.as_ref();
             let set = set.and_then(|set| caches.iter().find(|known| known.id == set.id));
-            let cache = names.of_one(set.and_then(|set| set.cache_device.as_ref()));
+            let cache = names.name_or_empty(set.and_then(|set| set.cache_device.as_ref()));
             let kind = Kind::Bcache {
-                backing: names.of_one(bcache.backing_device.as_ref()),
-                cache: cache_name(&cache),
+                backing: names.name_or_empty(bcache.backing_device.as_ref()),
+                cache: cache_set_name(&cache),
                 mode: bcache.cache_mode.clone().unwrap_or_default(),
             };
             let carrier = bcache.virtual_device.as_ref();
@@ -235,7 +237,7 @@ impl Storage {
             boot_disk: machine.boot_disk.as_ref().map(|disk| disk.name.clone()),
             reserved: reserved_bytes(machine),
             mount_points: special
-                .filter_map(|found| text(found.mount_point.as_deref()))
+                .filter_map(|found| non_empty_string(found.mount_point.as_deref()))
                 .collect(),
             pending_deletions: BTreeSet::new(),
             disks,
@@ -243,7 +245,7 @@ impl Storage {
     }
 
     /// Returns the disks that a deployment wipes: every disk that MAAS knows.
-    pub(super) fn wiped(&self) -> Vec<String> {
+    pub(super) fn disks_wiped_on_deploy(&self) -> Vec<String> {
         let disks = self.devices.iter();
         disks
             .filter(|(_, device)| device.kind == Kind::Disk)
@@ -252,7 +254,7 @@ impl Storage {
     }
 
     /// Adds the current storage configuration to a description.
-    pub(super) fn describe(&self, description: &mut MachineDescription) {
+    pub(super) fn add_to_description(&self, description: &mut MachineDescription) {
         let list = |names: &BTreeSet<String>| names.iter().cloned().collect::<Vec<_>>();
         let mut disks = Vec::new();
         for (name, device) in &self.devices {
@@ -260,7 +262,7 @@ impl Storage {
             match &device.kind {
                 Kind::Disk => disks.push(DiskDescription {
                     name: name.clone(),
-                    identity: self.identity(name),
+                    identity: self.unique_disk_identity(name),
                     boot: Some(name) == self.boot_disk.as_ref(),
                     partitions: self.describe_partitions(name),
                     filesystem,
@@ -307,7 +309,7 @@ impl Storage {
         description.disks = Some(disks);
     }
 
-    fn identity(&self, name: &str) -> Option<String> {
+    fn unique_disk_identity(&self, name: &str) -> Option<String> {
         let disk = self.disks.iter().find(|disk| disk.name == name)?;
         let identity = disk.identity()?;
         // An identity that two disks share is useless.

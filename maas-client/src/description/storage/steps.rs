@@ -17,15 +17,15 @@ use crate::description::{
 
 /// What a device is used for. A device can have only one use.
 #[derive(PartialEq)]
-enum Use<'a> {
+enum DeviceUsage<'a> {
     Filesystem,
     Partitions,
     PartOf(&'a str),
 }
 
-impl Use<'_> {
+impl DeviceUsage<'_> {
     /// Whether this use accounts for the child device: any partition, or the device that `PartOf` names.
-    fn is(&self, name: &str, device: &Device) -> bool {
+    fn matches_child(&self, name: &str, device: &Device) -> bool {
         match self {
             Self::Filesystem => false,
             Self::Partitions => matches!(device.kind, Kind::Partition { .. }),
@@ -40,7 +40,7 @@ struct Planner<'a> {
     wanted: &'a [(String, Device)],
     described: BTreeMap<&'a str, &'a Device>,
     /// The use of each described device and of its underlying devices.
-    uses: BTreeMap<&'a str, Use<'a>>,
+    uses: BTreeMap<&'a str, DeviceUsage<'a>>,
     /// The devices to delete unless they are described.
     unwanted: BTreeSet<&'a str>,
     /// The devices to delete.
@@ -53,11 +53,11 @@ impl Storage {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if MAAS would reject a step, or if a device that the
     /// description omits would be deleted.
-    pub(in crate::description) fn steps(
+    pub(in crate::description) fn plan_steps(
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<Step>, Error> {
-        let wanted = self.wanted(description)?;
+        let wanted = self.desired_devices(description)?;
         let mut change = Planner {
             storage: self,
             wanted: &wanted,
@@ -65,20 +65,20 @@ impl Storage {
                 .iter()
                 .map(|(name, it)| (name.as_str(), it))
                 .collect(),
-            uses: uses(&wanted)?,
-            unwanted: self.unwanted(description, &wanted)?,
+            uses: usage_by_device(&wanted)?,
+            unwanted: self.deletion_candidates(description, &wanted)?,
             to_delete: BTreeSet::new(),
         };
         change.find_deletions();
-        let boot_disk = self.boot_disk_wanted(description)?;
+        let boot_disk = self.desired_boot_disk(description)?;
         let boots_from = boot_disk.as_deref().or(self.boot_disk.as_deref());
         change.check_boot_disk(boots_from, boot_disk != self.boot_disk)?;
         change.reject_implicit_deletions()?;
         change.check_mount_points()?;
-        change.steps(boot_disk)
+        change.build_steps(boot_disk)
     }
 
-    fn boot_disk_wanted(&self, description: &MachineDescription) -> Result<Option<String>, Error> {
+    fn desired_boot_disk(&self, description: &MachineDescription) -> Result<Option<String>, Error> {
         let disks = description.disks.as_deref().unwrap_or_default();
         let mut boot = disks.iter().filter(|disk| disk.boot);
         let Some(disk) = boot.next() else {
@@ -95,7 +95,7 @@ impl Storage {
 
     /// Returns the devices to delete unless they are described: all with `only`, or else those in `remove`, those that
     /// depend only on them, and those that are replaced.
-    fn unwanted(
+    fn deletion_candidates(
         &self,
         description: &MachineDescription,
         wanted: &[(String, Device)],
@@ -123,7 +123,7 @@ impl Storage {
             )));
         }
         let mut unwanted: BTreeSet<&str> = names.filter(|name| named.contains(*name)).collect();
-        unwanted.extend(self.replaced(wanted));
+        unwanted.extend(self.replaced_devices(wanted));
         let pending_deletions = self
             .devices
             .iter()
@@ -135,7 +135,7 @@ impl Storage {
                 let below = device.kind.parent_names();
                 let stands =
                     !below.is_empty() && below.iter().all(|it| unwanted.contains(it.as_str()));
-                if stands || self.is_idle_cache(name, device, &unwanted) {
+                if stands || self.is_unused_cache_set(name, device, &unwanted) {
                     unwanted.insert(name);
                 }
             }
@@ -147,7 +147,7 @@ impl Storage {
 
     /// Returns the devices on repartitioned disks whose mount points the description reuses, such as an old root
     /// filesystem after a boot partition or in its own volume group.
-    fn replaced(&self, wanted: &[(String, Device)]) -> BTreeSet<&str> {
+    fn replaced_devices(&self, wanted: &[(String, Device)]) -> BTreeSet<&str> {
         let place = |device: &Device| device.filesystem.as_ref()?.mount_point.clone();
         let mount_points: BTreeSet<_> = wanted.iter().filter_map(|(_, it)| place(it)).collect();
         let below = wanted.iter().flat_map(|(_, it)| it.kind.parent_names());
@@ -159,7 +159,7 @@ impl Storage {
             !is_described
                 && place.is_some_and(|place| mount_points.contains(&place))
                 && self
-                    .disks_below(name)
+                    .backing_disks(name)
                     .iter()
                     .all(|disk| divided.contains(disk))
         };
@@ -179,7 +179,12 @@ impl Storage {
     }
 
     /// Whether this is a cache set whose bcaches are all unwanted.
-    fn is_idle_cache(&self, name: &String, device: &Device, unwanted: &BTreeSet<&str>) -> bool {
+    fn is_unused_cache_set(
+        &self,
+        name: &String,
+        device: &Device,
+        unwanted: &BTreeSet<&str>,
+    ) -> bool {
         let users = || {
             self.devices
                 .iter()
@@ -191,25 +196,25 @@ impl Storage {
     }
 }
 
-fn uses(wanted: &[(String, Device)]) -> Result<BTreeMap<&str, Use<'_>>, Error> {
+fn usage_by_device(wanted: &[(String, Device)]) -> Result<BTreeMap<&str, DeviceUsage<'_>>, Error> {
     let mut uses = BTreeMap::new();
     for (name, device) in wanted {
         let filesystem = device
             .filesystem
             .iter()
-            .map(|_| (name.as_str(), Use::Filesystem));
+            .map(|_| (name.as_str(), DeviceUsage::Filesystem));
         let below = device.kind.exclusive_parents().into_iter().map(|below| {
             let used = match device.kind {
-                Kind::Partition { .. } => Use::Partitions,
-                _ => Use::PartOf(name),
+                Kind::Partition { .. } => DeviceUsage::Partitions,
+                _ => DeviceUsage::PartOf(name),
             };
             (below.as_str(), used)
         });
         for (carrier, used) in filesystem.chain(below) {
-            let describe_use = |used: &Use<'_>| match used {
-                Use::Filesystem => "a filesystem".to_owned(),
-                Use::Partitions => "partitions".to_owned(),
-                Use::PartOf(name) => format!("membership in \"{name}\""),
+            let describe_use = |used: &DeviceUsage<'_>| match used {
+                DeviceUsage::Filesystem => "a filesystem".to_owned(),
+                DeviceUsage::Partitions => "partitions".to_owned(),
+                DeviceUsage::PartOf(name) => format!("membership in \"{name}\""),
             };
             if let Some(other) = uses.get(carrier).filter(|other| **other != used) {
                 return Err(Error::invalid_input(format!(
@@ -234,7 +239,7 @@ impl<'a> Planner<'a> {
             };
             let in_the_way = |below: &&String| {
                 let used = self.uses.get(below.as_str());
-                used.is_some_and(|used| !used.is(name, device))
+                used.is_some_and(|used| !used.matches_child(name, device))
             };
             if !is_right || device.kind.exclusive_parents().iter().any(in_the_way) {
                 self.to_delete.insert(name);
@@ -385,7 +390,7 @@ impl<'a> Planner<'a> {
     }
 
     /// Returns the final filesystem of a device.
-    fn filesystem(&self, name: &str) -> Option<FilesystemDescription> {
+    fn final_filesystem(&self, name: &str) -> Option<FilesystemDescription> {
         let is = self
             .storage
             .devices
@@ -427,8 +432,8 @@ impl<'a> Planner<'a> {
             return Ok(());
         };
         let used = self.uses.get(disk);
-        let is_whole = matches!(used, Some(Use::Filesystem | Use::PartOf(_)));
-        if is_whole || is_new && used.is_none() && self.filesystem(disk).is_some() {
+        let is_whole = matches!(used, Some(DeviceUsage::Filesystem | DeviceUsage::PartOf(_)));
+        if is_whole || is_new && used.is_none() && self.final_filesystem(disk).is_some() {
             return Err(Error::invalid_input(format!(
                 "the boot disk \"{disk}\" must be partitioned and cannot be used as a whole"
             ))
@@ -447,7 +452,9 @@ impl<'a> Planner<'a> {
         };
         let described = self.wanted.iter().map(|(name, _)| name);
         for name in self.storage.devices.keys().filter(stays).chain(described) {
-            let place = self.filesystem(name).and_then(|found| found.mount_point);
+            let place = self
+                .final_filesystem(name)
+                .and_then(|found| found.mount_point);
             let Some(place) = place.filter(|place| place != "none") else {
                 continue;
             };
@@ -479,9 +486,9 @@ impl<'a> Planner<'a> {
         Ok(())
     }
 
-    fn steps(&self, boot_disk: Option<String>) -> Result<Vec<Step>, Error> {
-        let mut steps = self.clear_filesystems();
-        steps.extend(self.delete());
+    fn build_steps(&self, boot_disk: Option<String>) -> Result<Vec<Step>, Error> {
+        let mut steps = self.plan_filesystem_removals();
+        steps.extend(self.plan_deletions());
         if let Some(disk) = boot_disk.filter(|disk| Some(disk) != self.storage.boot_disk.as_ref()) {
             let before = self.storage.boot_disk.clone();
             steps.push(Step {
@@ -490,12 +497,12 @@ impl<'a> Planner<'a> {
                 action: step::Action::Device(disk, Action::BootFrom),
             });
         }
-        self.create_and_configure(&mut steps)?;
+        self.plan_device_setup(&mut steps)?;
         Ok(steps)
     }
 
     /// Builds a step that records the device's current and final state.
-    fn step(&self, name: &str, what: &str, action: Action) -> Step {
+    fn build_step(&self, name: &str, what: &str, action: Action) -> Step {
         let is = self.storage.devices.get(name).map(ToString::to_string);
         let should = self.described.get(name).copied();
         let stays = || {
@@ -505,7 +512,7 @@ impl<'a> Planner<'a> {
                 .filter(|_| !self.to_delete.contains(name))
         };
         let should = should.or_else(stays).map(|device| {
-            let device = device.with_filesystem(self.filesystem(name));
+            let device = device.with_filesystem(self.final_filesystem(name));
             device.to_string()
         });
         Step {
@@ -516,7 +523,7 @@ impl<'a> Planner<'a> {
     }
 
     /// Removes the obsolete filesystems from devices that are kept.
-    fn clear_filesystems(&self) -> Vec<Step> {
+    fn plan_filesystem_removals(&self) -> Vec<Step> {
         let mut steps = Vec::new();
         for (name, device) in &self.storage.devices {
             let Some(is) = device
@@ -526,8 +533,10 @@ impl<'a> Planner<'a> {
             else {
                 continue;
             };
-            let should = self.filesystem(name);
-            let is_kept = should.as_ref().is_some_and(|should| is_same(is, should));
+            let should = self.final_filesystem(name);
+            let is_kept = should
+                .as_ref()
+                .is_some_and(|should| filesystem_matches(is, should));
             let place = |found: &FilesystemDescription| {
                 (found.mount_point.clone(), found.mount_options.clone())
             };
@@ -535,17 +544,17 @@ impl<'a> Planner<'a> {
                 .as_ref()
                 .is_none_or(|should| place(should) != place(is));
             if is.mount_point.is_some() && (is_moved || !is_kept) {
-                steps.push(self.step(name, &format!("unmount {name}"), Action::Unmount));
+                steps.push(self.build_step(name, &format!("unmount {name}"), Action::Unmount));
             }
             if !is_kept {
-                steps.push(self.step(name, &format!("unformat {name}"), Action::Unformat));
+                steps.push(self.build_step(name, &format!("unformat {name}"), Action::Unformat));
             }
         }
         steps
     }
 
     /// Deletes the obsolete devices: children first, and the last partition first.
-    fn delete(&self) -> Vec<Step> {
+    fn plan_deletions(&self) -> Vec<Step> {
         let devices = &self.storage.devices;
         let mut left = self.to_delete.clone();
         let mut steps = Vec::new();
@@ -570,12 +579,12 @@ impl<'a> Planner<'a> {
                 return steps;
             };
             left.remove(name);
-            steps.push(self.step(name, &format!("delete {name}"), Action::Delete));
+            steps.push(self.build_step(name, &format!("delete {name}"), Action::Delete));
         }
     }
 
     /// Creates the missing devices and their filesystems in dependency order.
-    fn create_and_configure(&self, steps: &mut Vec<Step>) -> Result<(), Error> {
+    fn plan_device_setup(&self, steps: &mut Vec<Step>) -> Result<(), Error> {
         let mut capacity = Capacity::new(self.storage);
         for (name, device) in &self.storage.devices {
             if !self.to_delete.contains(name.as_str()) {
@@ -591,16 +600,16 @@ impl<'a> Planner<'a> {
             if is.is_none() {
                 capacity.add_new(name, &device.kind)?;
                 let what = format!("create {name}: {}", device.kind);
-                steps.push(self.step(name, &what, Action::Create(device.kind.clone())));
+                steps.push(self.build_step(name, &what, Action::Create(device.kind.clone())));
             }
-            let Some(should) = self.filesystem(name) else {
+            let Some(should) = self.final_filesystem(name) else {
                 continue;
             };
             let is = is.and_then(|device| device.filesystem.as_ref());
-            let is = is.filter(|is| is_same(is, &should));
+            let is = is.filter(|is| filesystem_matches(is, &should));
             if is.is_none() {
                 let what = format!("format {name} as {}", should.fstype);
-                steps.push(self.step(name, &what, Action::Format(should.clone())));
+                steps.push(self.build_step(name, &what, Action::Format(should.clone())));
             }
             let place = |found: &FilesystemDescription| {
                 (found.mount_point.clone(), found.mount_options.clone())
@@ -613,7 +622,7 @@ impl<'a> Planner<'a> {
                 } else {
                     format!("mount {name} at {at}")
                 };
-                steps.push(self.step(name, &what, Action::Mount(should)));
+                steps.push(self.build_step(name, &what, Action::Mount(should)));
             }
         }
         Ok(())
@@ -621,6 +630,6 @@ impl<'a> Planner<'a> {
 }
 
 /// Whether the existing filesystem matches the description without reformatting.
-fn is_same(is: &FilesystemDescription, should: &FilesystemDescription) -> bool {
+fn filesystem_matches(is: &FilesystemDescription, should: &FilesystemDescription) -> bool {
     (&is.fstype, &is.label) == (&should.fstype, &should.label)
 }

@@ -5,14 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use sdk_transport::Error;
 
 use super::{
-    Storage, cache_name,
+    Storage, cache_set_name,
     device::{Device, Kind},
 };
 use crate::description::{FilesystemDescription, MachineDescription};
 
 impl Storage {
     /// Returns the desired devices in creation order, with their names on this machine.
-    pub(super) fn wanted(
+    pub(super) fn desired_devices(
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<(String, Device)>, Error> {
@@ -49,7 +49,7 @@ impl Storage {
         }
         for bcache in &description.bcaches {
             let device = resolve_name(&bcache.cache_device);
-            let cache = cache_name(&device);
+            let cache = cache_set_name(&device);
             // Several bcaches may share a cache.
             add(cache.clone(), Kind::CacheSet { device }, &None)?;
             let kind = Kind::Bcache {
@@ -156,19 +156,19 @@ pub(super) fn resolve_name(chosen: &BTreeMap<String, String>, name: &str) -> Str
 }
 
 /// The filesystem types that MAAS can create.
-const FILESYSTEMS: [&str; 8] = [
+const SUPPORTED_FSTYPES: [&str; 8] = [
     "ext2", "ext4", "xfs", "fat32", "vfat", "swap", "btrfs", "zfsroot",
 ];
 
 /// Validates a filesystem and normalizes it for MAAS.
 fn normalize_filesystem(wanted: &FilesystemDescription) -> Result<FilesystemDescription, Error> {
     let mut filesystem = wanted.clone();
-    if !FILESYSTEMS.contains(&filesystem.fstype.as_str()) {
+    if !SUPPORTED_FSTYPES.contains(&filesystem.fstype.as_str()) {
         return Err(Error::invalid_input(format!(
             "`fstype`: MAAS does not support the filesystem \"{}\"",
             filesystem.fstype
         ))
-        .with_hint(format!("use one of: {}", FILESYSTEMS.join(", "))));
+        .with_hint(format!("use one of: {}", SUPPORTED_FSTYPES.join(", "))));
     }
     if filesystem.fstype == "swap" {
         // MAAS represents active swap space with the mount point `none`.

@@ -7,11 +7,11 @@ use palette_client::{
     NodePoolOptions, OsPatchPolicy, RbacOptions, RbacsOptions, RoleBindingOptions, SubjectOptions,
 };
 
-use super::{create_running_cluster, testbed, wait_options};
+use super::{create_running_cluster, start_testbed, wait_options};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cluster_setting_updates_are_persisted() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
     cluster.set_description("made so").await.unwrap();
     cluster
@@ -84,7 +84,7 @@ async fn cluster_setting_updates_are_persisted() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn node_pool_create_delete_cordon_and_ntp_update_succeed() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
     let uid = cluster
         .get()

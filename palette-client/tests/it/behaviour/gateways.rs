@@ -4,11 +4,13 @@ use palette_client::{
     ErrorKind, GatewayAccountOptions, GatewayConfigOptions, IpPoolOptions, MaasCredentials, Secret,
 };
 
-use super::{create_account, create_running_cluster, maas_credentials, testbed, wait_options};
+use super::{
+    create_account, create_running_cluster, maas_credentials, start_testbed, wait_options,
+};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn gateway_can_be_created_renamed_updated_and_deleted() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let gateways = palette.gateways();
     let code = gateways.pairing_code().await.unwrap();
     let manifest = gateways.manifest(&code).await.unwrap();
@@ -77,7 +79,7 @@ async fn gateway_can_be_created_renamed_updated_and_deleted() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_gateway_in_use_can_be_deleted_after_migrating_its_clusters() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     create_running_cluster(&testbed, &palette).await;
     let old = testbed.palette().gateway_uid();
     let error = palette.gateway(&old).delete().await.unwrap_err();
@@ -117,7 +119,7 @@ async fn a_gateway_in_use_can_be_deleted_after_migrating_its_clusters() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn replace_key_keeps_old_key_if_new_key_is_invalid() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let handle = palette.cloud_account(create_account(&testbed, &palette).await);
     let error = handle.replace_key(&Secret::new("a:b:c")).await.unwrap_err();
     assert!(!error.to_string().contains("a:b:c"), "{error}");

@@ -5,11 +5,11 @@ use std::time::Duration;
 use palette_client::{Client, ClusterUpdate, ErrorKind, WaitOptions};
 use testbed::palette::GatewayState;
 
-use super::{create_running_cluster, testbed, wait_options};
+use super::{create_running_cluster, start_testbed, wait_options};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn force_delete_ends_a_deletion_that_timed_out() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
     // Palette cannot release the machines while the gateway is down.
     testbed.palette().set_gateway_state(GatewayState::Stopped);
@@ -31,7 +31,7 @@ async fn force_delete_ends_a_deletion_that_timed_out() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn correcting_the_arguments_as_hinted_resolves_the_error() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
 
     let tags = ClusterUpdate::new().tags(["env:prod"]);

@@ -2,11 +2,11 @@
 
 use palette_client::{ClusterUpdate, ErrorKind};
 
-use super::{create_running_cluster, profile_uid, testbed};
+use super::{create_running_cluster, profile_uid, start_testbed};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn clusters_and_accounts_are_resolved_by_name() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let uid = create_running_cluster(&testbed, &palette)
         .await
         .uid()
@@ -29,7 +29,7 @@ async fn clusters_and_accounts_are_resolved_by_name() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn ambiguous_profile_name_requires_a_version() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let name = testbed.palette().profile_name();
     let first = profile_uid(&testbed, &palette, "1.0.0").await;
 

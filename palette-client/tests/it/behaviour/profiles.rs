@@ -6,11 +6,11 @@ use palette_client::{
     UpdatePackOptions, VariableOptions, VariablesOptions,
 };
 
-use super::testbed;
+use super::start_testbed;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn profile_can_be_created_copied_exported_and_imported() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let registry = palette.registries().list().await.unwrap()[0].clone();
     assert!(palette.registries().find(&registry.name).await.is_ok());
     let packs = palette.packs();
@@ -78,7 +78,7 @@ async fn profile_can_be_created_copied_exported_and_imported() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn pack_registry_sync_completes() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let registries = palette.tenant().pack_registries();
     let all = registries
         .list(&RegistryFilter::new())
@@ -95,7 +95,7 @@ async fn pack_registry_sync_completes() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn new_profile_version_requires_only_the_changed_pack() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let copy = palette
         .cluster_profile("maas-infra@1.1.0")
         .copy(&CopyProfileOptions::new().name("base"))

@@ -7,11 +7,11 @@ use palette_client::{
     BackupPolicy, ErrorKind, LogOptions, RestoreOptions, ScanOptions, ScanPolicy,
 };
 
-use super::{create_running_cluster, testbed, wait_options};
+use super::{create_running_cluster, start_testbed, wait_options};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn backup_restore_scan_and_log_download_succeed() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
     assert_eq!(cluster.backups().await.unwrap(), None);
     let policy = BackupPolicy::new()
@@ -79,7 +79,7 @@ async fn backup_restore_scan_and_log_download_succeed() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn follow_events_yields_events_in_order_without_duplicates() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
     let mut events = cluster.follow_events();
     let mut seen = Vec::new();

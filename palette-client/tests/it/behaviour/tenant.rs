@@ -8,11 +8,11 @@ use palette_client::{
     TeamOptions,
 };
 
-use super::{client, testbed};
+use super::{client_with_key, start_testbed};
 
 #[tokio::test]
 async fn tenant_settings_are_persisted() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let tenant = palette.whoami().await.unwrap().tenant_uid;
     let settings = palette.tenant_settings(&tenant);
 
@@ -83,7 +83,7 @@ async fn tenant_settings_are_persisted() {
         .iter()
         .find(|user| user.role == "Project Viewer")
         .unwrap();
-    let viewer = client(&testbed, &viewer.api_key);
+    let viewer = client_with_key(&testbed, &viewer.api_key);
     let refused = viewer
         .tenant_settings(&tenant)
         .set_fips(&FipsOptions::new())
@@ -94,7 +94,7 @@ async fn tenant_settings_are_persisted() {
 
 #[tokio::test]
 async fn replacing_with_empty_list_removes_all_items() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let tenant = palette.whoami().await.unwrap().tenant_uid;
     let macros = palette.tenant_macros(&tenant);
     let proxy = MacroOptions::new().name("proxy").value("none");
@@ -122,7 +122,7 @@ async fn replacing_with_empty_list_removes_all_items() {
 
 #[tokio::test]
 async fn cloudwatch_and_splunk_sinks_can_be_created_updated_and_deleted() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let tenant = palette.whoami().await.unwrap().tenant_uid;
     let credentials = AwsCredentials::new().access_key("key").secret_key("secret");
     let bucket = BucketCheckOptions::new()
@@ -182,7 +182,7 @@ async fn cloudwatch_and_splunk_sinks_can_be_created_updated_and_deleted() {
 
 #[tokio::test]
 async fn project_alerts_can_be_set_and_cleared() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let (projects, project) = (palette.projects(), testbed.palette().project_uid());
     let channels = [
         AlertChannelOptions::new(AlertChannelType::Email).identifiers(["ops@example.com"]),

@@ -11,7 +11,7 @@ use palette_client::{
     WorkspaceOptions, WorkspaceRolesOptions,
 };
 
-use super::testbed;
+use super::start_testbed;
 
 /// Imports a generic cluster, which needs no machines, and returns its UID.
 async fn import_cluster(palette: &Client, name: &str) -> String {
@@ -29,7 +29,7 @@ fn viewer_rbac(group: &str) -> RbacOptions {
 
 #[tokio::test]
 async fn multi_cluster_workspace_can_be_created_updated_and_deleted() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let workspaces = palette.workspaces();
     let clusters = [
         import_cluster(&palette, "east").await,
@@ -114,7 +114,7 @@ async fn multi_cluster_workspace_can_be_created_updated_and_deleted() {
 
 #[tokio::test]
 async fn workspace_roles_can_be_assigned_to_users_and_teams() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let options = WorkspaceOptions::new().name("shop");
     let workspace = palette.workspaces().create(&options).await.unwrap();
     let roles = palette
@@ -152,7 +152,7 @@ async fn workspace_roles_can_be_assigned_to_users_and_teams() {
 
 #[tokio::test]
 async fn cluster_group_can_be_created_updated_and_deleted() {
-    let (testbed, palette) = testbed().await;
+    let (testbed, palette) = start_testbed().await;
     let groups = palette.cluster_groups();
     let host = ClusterGroupHostOptions::new()
         .uid(import_cluster(&palette, "host").await)

@@ -47,11 +47,11 @@ pub(crate) fn generate_response(spec: &Spec, schema: &Value, variant: ResponseVa
         count: 0,
         ref_stack: Vec::new(),
     };
-    generator.value(schema)
+    generator.generate_value(schema)
 }
 
 impl ResponseGenerator<'_> {
-    fn value(&mut self, schema: &Value) -> Value {
+    fn generate_value(&mut self, schema: &Value) -> Value {
         if let Some(reference) = schema["$ref"].as_str() {
             // Stop at a recursive schema reference.
             if self.ref_stack.iter().any(|outer| outer == reference) {
@@ -60,23 +60,26 @@ impl ResponseGenerator<'_> {
             let name = reference.trim_start_matches("#/definitions/");
             let definition = &self.spec.published["definitions"][name];
             self.ref_stack.push(reference.to_owned());
-            let value = self.value(definition);
+            let value = self.generate_value(definition);
             self.ref_stack.pop();
             return value;
         }
         self.count += 1;
         match schema["type"].as_str() {
             Some("array") if self.variant == ResponseVariant::NullArrays => Value::Null,
-            Some("array") => json!([self.value(&schema["items"]), self.value(&schema["items"])]),
-            Some("string") => self.string(schema),
+            Some("array") => json!([
+                self.generate_value(&schema["items"]),
+                self.generate_value(&schema["items"])
+            ]),
+            Some("string") => self.generate_string(schema),
             Some("integer") => json!(self.count % 100 + 1),
             Some("number") => json!((self.count % 100) as f64 + 0.5),
             Some("boolean") => json!(true),
-            _ => self.object(schema),
+            _ => self.generate_object(schema),
         }
     }
 
-    fn string(&self, schema: &Value) -> Value {
+    fn generate_string(&self, schema: &Value) -> Value {
         if let Some(values) = schema["enum"].as_array() {
             return match self.variant {
                 ResponseVariant::UnknownEnums => json!("SomethingNew"),
@@ -92,11 +95,11 @@ impl ResponseGenerator<'_> {
         }
     }
 
-    fn object(&mut self, schema: &Value) -> Value {
+    fn generate_object(&mut self, schema: &Value) -> Value {
         let Some(properties) = schema["properties"].as_object() else {
             return match schema.get("additionalProperties") {
                 Some(values @ Value::Object(_)) if !self.is_required_only() => {
-                    json!({"some/key": self.value(values)})
+                    json!({"some/key": self.generate_value(values)})
                 }
                 _ => json!({}),
             };
@@ -111,7 +114,7 @@ impl ResponseGenerator<'_> {
                 // An empty token marks the last page.
                 json!("")
             } else if required(name) || !self.is_required_only() {
-                self.value(schema)
+                self.generate_value(schema)
             } else if self.variant == ResponseVariant::NullOptionals {
                 Value::Null
             } else {

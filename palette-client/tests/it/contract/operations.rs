@@ -9,14 +9,14 @@ use serde_json::{Map, Value, json};
 /// One operation with its minimal and its complete arguments, keyed by the client's argument names.
 ///
 /// Strings that start with `text` are free text, which tests may replace with any value.
-pub(crate) struct Exercise {
+pub(crate) struct OperationSample {
     pub(crate) call: &'static Definition,
     pub(crate) operation: &'static Operation,
     pub(crate) least: Value,
     pub(crate) everything: Value,
 }
 
-pub(crate) fn exercises() -> Vec<Exercise> {
+pub(crate) fn operation_samples() -> Vec<OperationSample> {
     let mut exercises = Vec::new();
     for block in CALLS {
         let of_class = CALLS.iter().filter(|other| other.class == block.class);
@@ -30,7 +30,7 @@ pub(crate) fn exercises() -> Vec<Exercise> {
             let everything: Map<_, _> = fields()
                 .map(|field| sample_field(field, complete_value))
                 .collect();
-            exercises.push(Exercise {
+            exercises.push(OperationSample {
                 call,
                 operation,
                 least: minimal_arguments(call, operation, fields(), &everything),

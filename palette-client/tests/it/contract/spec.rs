@@ -48,7 +48,7 @@ pub(crate) struct Prefix {
 }
 
 impl Prefix {
-    fn any(prefixes: &[Self], path: &str) -> bool {
+    fn any_matches(prefixes: &[Self], path: &str) -> bool {
         prefixes.iter().any(|prefix| {
             path.starts_with(&prefix.path) && !prefix.but.iter().any(|but| path.starts_with(but))
         })
@@ -71,7 +71,7 @@ pub(crate) struct Spec {
     pub(crate) hardening: Hardening,
 }
 
-fn read(path: &str) -> Vec<u8> {
+fn read_workspace_file(path: &str) -> Vec<u8> {
     std::fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)).unwrap()
 }
 
@@ -79,8 +79,10 @@ pub(crate) fn spec() -> &'static Spec {
     static SPEC: OnceLock<Spec> = OnceLock::new();
     SPEC.get_or_init(|| {
         let published = Palette::specification();
-        let hardening: Hardening =
-            serde_json::from_slice(&read("tests/fixtures/palette/hardening.json")).unwrap();
+        let hardening: Hardening = serde_json::from_slice(&read_workspace_file(
+            "tests/fixtures/palette/hardening.json",
+        ))
+        .unwrap();
         let mut hardened = published.clone();
         for rule in &hardening.required {
             let definition = hardened["definitions"].get_mut(&rule.definition).unwrap();
@@ -156,7 +158,7 @@ pub(crate) struct OperationSpec<'a> {
 
 impl Spec {
     /// Returns the specification's template for a client path, whose placeholders may have different names.
-    pub(crate) fn template(&'static self, path: &'static str) -> &'static str {
+    pub(crate) fn cached_path_template(&'static self, path: &'static str) -> &'static str {
         static TEMPLATE_CACHE: Mutex<BTreeMap<&str, &str>> = Mutex::new(BTreeMap::new());
         let mut found = TEMPLATE_CACHE.lock().unwrap();
         found
@@ -215,7 +217,11 @@ impl Spec {
     }
 
     /// Resolves a `$ref` to its definition name and schema. An inline schema is returned with the name `owner`.
-    pub(crate) fn resolve<'a>(&'a self, owner: &'a str, schema: &'a Value) -> (&'a str, &'a Value) {
+    pub(crate) fn resolve_ref<'a>(
+        &'a self,
+        owner: &'a str,
+        schema: &'a Value,
+    ) -> (&'a str, &'a Value) {
         match schema["$ref"].as_str() {
             Some(reference) => {
                 let name = reference.trim_start_matches("#/definitions/");
@@ -225,7 +231,7 @@ impl Spec {
         }
     }
 
-    fn validator(&self, schema: &Value) -> Validator {
+    fn build_validator(&self, schema: &Value) -> Validator {
         let mut definitions = Map::new();
         self.collect_definitions(schema, &mut definitions);
         let root = json!({"definitions": definitions, "allOf": [schema]});
@@ -278,7 +284,7 @@ impl Spec {
             None => violations.push(format!("the path is {}", sent.path)),
             Some(arguments) => {
                 for (name, value) in arguments {
-                    match operation_spec.parameter("path", name) {
+                    match operation_spec.find_parameter("path", name) {
                         None => violations.push(format!("there is no path parameter {name}")),
                         Some(parameter) => violations.extend(parameter_problem(parameter, &value)),
                     }
@@ -290,7 +296,7 @@ impl Spec {
             if !seen.insert(name) {
                 violations.push(format!("the query has {name} twice"));
             }
-            match operation_spec.parameter("query", name) {
+            match operation_spec.find_parameter("query", name) {
                 None => violations.push(format!("there is no query parameter {name}")),
                 Some(parameter) => violations.extend(parameter_problem(parameter, value)),
             }
@@ -340,7 +346,7 @@ impl Spec {
         sent: &RecordedRequest,
         violations: &mut Vec<String>,
     ) {
-        let is_anonymous = Prefix::any(&self.hardening.anonymous, contract.template);
+        let is_anonymous = Prefix::any_matches(&self.hardening.anonymous, contract.template);
         match (sent.headers.get("apikey"), is_anonymous) {
             (Some(_), true) => {
                 violations.push("there is a header ApiKey, and none is needed".to_owned());
@@ -362,7 +368,7 @@ impl Spec {
         if !sent.body.is_empty() && !declared.starts_with(expected) {
             violations.push(format!("the body is declared as {declared:?}"));
         }
-        let tenant = Prefix::any(&self.hardening.tenant, contract.template);
+        let tenant = Prefix::any_matches(&self.hardening.tenant, contract.template);
         match (sent.headers.get("projectuid"), tenant) {
             (Some(_), true) => {
                 violations.push("a resource of the tenant carries a project".to_owned());
@@ -393,13 +399,13 @@ impl RequestContract {
             template,
             body: spec
                 .body_schema(method, template)
-                .map(|schema| spec.validator(schema)),
+                .map(|schema| spec.build_validator(schema)),
         }
     }
 }
 
 impl<'a> OperationSpec<'a> {
-    fn parameter(&self, place: &str, name: &str) -> Option<&'a Value> {
+    fn find_parameter(&self, place: &str, name: &str) -> Option<&'a Value> {
         self.parameters
             .iter()
             .copied()

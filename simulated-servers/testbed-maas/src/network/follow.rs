@@ -9,14 +9,14 @@ use crate::reply::Reply;
 use crate::sequence::Sequences;
 
 /// The context for propagating a change across interfaces.
-pub(crate) struct Change<'a> {
+pub(crate) struct PropagationContext<'a> {
     pub(crate) subnets: &'a Subnets,
     pub(crate) sequences: &'a mut Sequences,
     /// Parents whose VLAN is being updated to match a child. Prevents endless recursion.
     updating_vlan: Vec<u64>,
 }
 
-impl<'a> Change<'a> {
+impl<'a> PropagationContext<'a> {
     pub(crate) fn new(subnets: &'a Subnets, sequences: &'a mut Sequences) -> Self {
         Self {
             subnets,
@@ -44,7 +44,7 @@ impl Network {
     }
 
     /// Validation that applies to every change of an interface.
-    fn check(&self, interface: &Interface) -> Result<(), Reply> {
+    fn validate_interface(&self, interface: &Interface) -> Result<(), Reply> {
         let parents = interface.parents.iter();
         let mut kinds = parents.filter_map(|id| Some(self.interface(*id)?.kind));
         let refusal = match interface.kind {
@@ -57,13 +57,13 @@ impl Network {
             Kind::Vlan if interface.vlan.is_none() => {
                 ("vlan", "VLAN interface requires connection to a VLAN.")
             }
-            _ => return self.check_unique(interface),
+            _ => return self.check_unique_name(interface),
         };
         Err(Reply::model_field_error(refusal.0, refusal.1))
     }
 
     /// Checks that the name is unique on the node. MAAS checks twice: within the interface type, then across all types.
-    fn check_unique(&self, interface: &Interface) -> Result<(), Reply> {
+    fn check_unique_name(&self, interface: &Interface) -> Result<(), Reply> {
         let mut others = self.interfaces.iter();
         let Some(other) =
             others.find(|other| other.id != interface.id && other.name == interface.name)
@@ -88,10 +88,10 @@ impl Network {
     }
 
     /// Saves a new or changed interface, and propagates the change to its parents and children.
-    pub(crate) fn store(
+    pub(crate) fn save_and_propagate(
         &mut self,
         mut interface: Interface,
-        change: &mut Change<'_>,
+        change: &mut PropagationContext<'_>,
     ) -> Result<(), Reply> {
         let id = interface.id;
         interface.enabled = self.is_enabled(&interface);
@@ -102,7 +102,7 @@ impl Network {
         if !interface.nic.link_connected {
             interface.nic.link_speed = 0;
         }
-        self.check(&interface)?;
+        self.validate_interface(&interface)?;
         let children: Vec<u64> = self.children(id).map(|child| child.id).collect();
         let old = self.interface(id).cloned();
         match self.interface_mut(id) {
@@ -126,17 +126,21 @@ impl Network {
         {
             own.links.clear();
         }
-        self.store_again(&children, change)?;
+        self.resave_interfaces(&children, change)?;
         if matches!(interface.kind, Kind::Bond | Kind::Bridge) {
             self.sync_parents(&interface, change)?;
         }
         Ok(())
     }
 
-    fn store_again(&mut self, ids: &[u64], change: &mut Change<'_>) -> Result<(), Reply> {
+    fn resave_interfaces(
+        &mut self,
+        ids: &[u64],
+        change: &mut PropagationContext<'_>,
+    ) -> Result<(), Reply> {
         for id in ids {
             if let Some(interface) = self.interface(*id).cloned() {
-                self.store(interface, change)?;
+                self.save_and_propagate(interface, change)?;
             }
         }
         Ok(())
@@ -148,7 +152,7 @@ impl Network {
         &mut self,
         id: u64,
         children: &[u64],
-        change: &mut Change<'_>,
+        change: &mut PropagationContext<'_>,
     ) -> Result<(), Reply> {
         if self.interface(id).is_some_and(|own| own.enabled) {
             for id in std::iter::once(&id).chain(children) {
@@ -177,7 +181,7 @@ impl Network {
         interface: &Interface,
         mtu: u64,
         children: &[u64],
-        change: &mut Change<'_>,
+        change: &mut PropagationContext<'_>,
     ) -> Result<(), Reply> {
         let too_large = |own: Option<u64>| own.is_some_and(|own| own > mtu);
         let too_small = |own: Option<u64>| own.is_none_or(|own| own < mtu);
@@ -195,7 +199,7 @@ impl Network {
             };
             if does_not_fit {
                 other.params.insert("mtu".to_owned(), mtu.into());
-                self.store(other, change)?;
+                self.save_and_propagate(other, change)?;
             }
         }
         Ok(())
@@ -205,7 +209,7 @@ impl Network {
     fn sync_parents(
         &mut self,
         interface: &Interface,
-        change: &mut Change<'_>,
+        change: &mut PropagationContext<'_>,
     ) -> Result<(), Reply> {
         for id in &interface.parents {
             let Some(parent) = self.interface_mut(*id) else {
@@ -216,7 +220,7 @@ impl Network {
                 let mut parent = parent.clone();
                 parent.vlan = interface.vlan;
                 change.updating_vlan.push(*id);
-                self.store(parent, change)?;
+                self.save_and_propagate(parent, change)?;
                 change.updating_vlan.pop();
             }
         }
@@ -224,13 +228,17 @@ impl Network {
     }
 
     /// Adds a `link_up` link to an interface that has a VLAN but no links.
-    pub(crate) fn ensure_link_up(&mut self, id: u64, change: &mut Change<'_>) -> Result<(), Reply> {
+    pub(crate) fn ensure_link_up(
+        &mut self,
+        id: u64,
+        change: &mut PropagationContext<'_>,
+    ) -> Result<(), Reply> {
         let Some(interface) = self.interface_mut(id) else {
             return Ok(());
         };
         if interface.ensure_link_up(change.subnets, change.sequences) {
             let interface = interface.clone();
-            self.store(interface, change)?;
+            self.save_and_propagate(interface, change)?;
         }
         Ok(())
     }

@@ -3,16 +3,16 @@
 use serde_json::{Map, Value};
 
 use super::{Interface, Kind, Nic};
-use crate::fields::Fields;
+use crate::fields::FormValidator;
 use crate::mac_address;
 use crate::node::Node;
-use crate::state::{State, is_number};
+use crate::state::{State, equals_parsed_integer};
 use crate::storage::block_device::add_unique_tag;
-use crate::storage::layout::invalid_choice;
-use crate::{call::form_bool, form::Form};
+use crate::storage::layout::invalid_choice_message;
+use crate::{call::parse_checkbox, form::Form};
 
 /// The type and default value of a parameter.
-enum Param {
+enum ParamType {
     /// A number, with its maximum and its default.
     Number(u64, u64),
     Flag(bool),
@@ -20,11 +20,11 @@ enum Param {
 }
 
 /// Bond and bridge parameters with their defaults. The first choice is the default.
-const PARAMS: [(Kind, &str, Param); 10] = [
+const BOND_AND_BRIDGE_PARAMS: [(Kind, &str, ParamType); 10] = [
     (
         Kind::Bond,
         "bond_mode",
-        Param::Choice(&[
+        ParamType::Choice(&[
             "balance-rr",
             "active-backup",
             "balance-xor",
@@ -34,27 +34,27 @@ const PARAMS: [(Kind, &str, Param); 10] = [
             "balance-alb",
         ]),
     ),
-    (Kind::Bond, "bond_miimon", Param::Number(u64::MAX, 100)),
-    (Kind::Bond, "bond_downdelay", Param::Number(u64::MAX, 0)),
-    (Kind::Bond, "bond_updelay", Param::Number(u64::MAX, 0)),
-    (Kind::Bond, "bond_num_grat_arp", Param::Number(255, 1)),
+    (Kind::Bond, "bond_miimon", ParamType::Number(u64::MAX, 100)),
+    (Kind::Bond, "bond_downdelay", ParamType::Number(u64::MAX, 0)),
+    (Kind::Bond, "bond_updelay", ParamType::Number(u64::MAX, 0)),
+    (Kind::Bond, "bond_num_grat_arp", ParamType::Number(255, 1)),
     (
         Kind::Bond,
         "bond_lacp_rate",
-        Param::Choice(&["fast", "slow"]),
+        ParamType::Choice(&["fast", "slow"]),
     ),
     (
         Kind::Bond,
         "bond_xmit_hash_policy",
-        Param::Choice(&["layer2", "layer2+3", "layer3+4", "encap2+3", "encap3+4"]),
+        ParamType::Choice(&["layer2", "layer2+3", "layer3+4", "encap2+3", "encap3+4"]),
     ),
     (
         Kind::Bridge,
         "bridge_type",
-        Param::Choice(&["standard", "ovs"]),
+        ParamType::Choice(&["standard", "ovs"]),
     ),
-    (Kind::Bridge, "bridge_stp", Param::Flag(false)),
-    (Kind::Bridge, "bridge_fd", Param::Number(u64::MAX, 15)),
+    (Kind::Bridge, "bridge_stp", ParamType::Flag(false)),
+    (Kind::Bridge, "bridge_fd", ParamType::Number(u64::MAX, 15)),
 ];
 
 /// Parses a nullable boolean. An unrecognized value gives `None`.
@@ -68,14 +68,14 @@ pub(super) fn parse_nullable_bool(text: &str) -> Option<bool> {
 
 /// Reads an interface's parameters from the form, and applies the defaults if the interface is new.
 pub(super) fn read_params(
-    fields: &mut Fields<'_>,
+    fields: &mut FormValidator<'_>,
     kind: Kind,
     is_new: bool,
     params: &mut Map<String, Value>,
 ) {
     let mtu = read_integer(fields, "mtu", 552, u64::MAX).map(Value::from);
     let accept_ra = fields
-        .text("accept_ra")
+        .trimmed_text("accept_ra")
         .and_then(parse_nullable_bool)
         .map(Value::from);
     for (field, name, value) in [("mtu", "mtu", mtu), ("accept_ra", "accept-ra", accept_ra)] {
@@ -85,25 +85,25 @@ pub(super) fn read_params(
             params.remove(name);
         }
     }
-    for (_, name, param) in PARAMS.iter().filter(|(of, ..)| *of == kind) {
+    for (_, name, param) in BOND_AND_BRIDGE_PARAMS.iter().filter(|(of, ..)| *of == kind) {
         let given = match param {
-            Param::Number(most, _) => read_integer(fields, name, 0, *most).map(Value::from),
-            Param::Flag(_) => fields
-                .text(name)
+            ParamType::Number(most, _) => read_integer(fields, name, 0, *most).map(Value::from),
+            ParamType::Flag(_) => fields
+                .trimmed_text(name)
                 .and_then(parse_nullable_bool)
                 .map(Value::from),
-            Param::Choice(known) => fields.text(name).map(|text| {
+            ParamType::Choice(known) => fields.trimmed_text(name).map(|text| {
                 if !known.contains(&text) {
                     let known = known.iter().map(|name| (*name).to_owned());
-                    fields.reject(name, invalid_choice(name, text, known));
+                    fields.reject(name, invalid_choice_message(name, text, known));
                 }
                 text.into()
             }),
         };
         let default = || match param {
-            Param::Number(_, number) => (*number).into(),
-            Param::Flag(flag) => (*flag).into(),
-            Param::Choice(known) => known[0].into(),
+            ParamType::Number(_, number) => (*number).into(),
+            ParamType::Flag(flag) => (*flag).into(),
+            ParamType::Choice(known) => known[0].into(),
         };
         if let Some(value) = given.or_else(|| is_new.then(default)) {
             params.insert((*name).to_owned(), value);
@@ -111,8 +111,8 @@ pub(super) fn read_params(
     }
 }
 
-fn read_integer(fields: &mut Fields<'_>, field: &str, least: u64, most: u64) -> Option<u64> {
-    let text = fields.text(field)?;
+fn read_integer(fields: &mut FormValidator<'_>, field: &str, least: u64, most: u64) -> Option<u64> {
+    let text = fields.trimmed_text(field)?;
     match text.parse::<i128>() {
         Ok(number) if number > most.into() => fields.reject(
             field,
@@ -129,15 +129,15 @@ fn read_integer(fields: &mut Fields<'_>, field: &str, least: u64, most: u64) -> 
 }
 
 /// Reads a MAC address, preserving its case. It must be unique among physical interfaces.
-pub(super) fn mac(
+pub(super) fn read_mac_address(
     state: &State,
-    fields: &mut Fields<'_>,
+    fields: &mut FormValidator<'_>,
     kind: Kind,
     own: Option<u64>,
 ) -> Option<String> {
-    let text = fields.text("mac_address")?;
-    if mac_address::normalised(text) != Some(text.to_ascii_lowercase()) {
-        fields.reject("mac_address", mac_address::refusal(text));
+    let text = fields.trimmed_text("mac_address")?;
+    if mac_address::normalize(text) != Some(text.to_ascii_lowercase()) {
+        fields.reject("mac_address", mac_address::invalid_mac_message(text));
         return None;
     }
     for node in state.nodes.iter().filter(|_| kind == Kind::Physical) {
@@ -158,11 +158,14 @@ pub(super) fn mac(
 }
 
 /// Returns the ID and VID of the VLAN in the form.
-pub(super) fn vlan(state: &State, fields: &mut Fields<'_>) -> Option<(u64, u64)> {
-    let text = fields.text("vlan")?;
+pub(super) fn read_vlan_id_and_vid(
+    state: &State,
+    fields: &mut FormValidator<'_>,
+) -> Option<(u64, u64)> {
+    let text = fields.trimmed_text("vlan")?;
     let found = state
         .vlan_values()
-        .find(|vlan| is_number(&vlan["id"], text));
+        .find(|vlan| equals_parsed_integer(&vlan["id"], text));
     let Some(found) = found else {
         fields.reject(
             "vlan",
@@ -173,7 +176,7 @@ pub(super) fn vlan(state: &State, fields: &mut Fields<'_>) -> Option<(u64, u64)>
     Some((found["id"].as_u64()?, found["vid"].as_u64()?))
 }
 
-pub(super) fn tags(text: &str) -> Vec<String> {
+pub(super) fn parse_tags(text: &str) -> Vec<String> {
     let mut tags = Vec::new();
     for tag in text.split(',').map(str::trim).filter(|tag| !tag.is_empty()) {
         add_unique_tag(&mut tags, tag);
@@ -181,33 +184,38 @@ pub(super) fn tags(text: &str) -> Vec<String> {
     tags
 }
 
-const BAD_NAME: &str = "The interface name must be 1 to 15 characters long and can only contain alphanumeric characters, hyphens ('-'), underscores ('_'), periods ('.'), and colons (':').";
+const INVALID_NAME_MESSAGE: &str = "The interface name must be 1 to 15 characters long and can only contain alphanumeric characters, hyphens ('-'), underscores ('_'), periods ('.'), and colons (':').";
 
 /// Validates the length and characters of an interface name.
-pub(super) fn check_name(fields: &mut Fields<'_>, name: &str) {
+pub(super) fn check_name(fields: &mut FormValidator<'_>, name: &str) {
     let is_letter = |letter: char| letter.is_alphanumeric() || "-_.:".contains(letter);
     if name.chars().count() > 15 || !name.chars().all(is_letter) {
-        fields.reject("name", BAD_NAME);
+        fields.reject("name", INVALID_NAME_MESSAGE);
     }
 }
 
 /// Checks that the name is unused. Only the forms for physical and VLAN interfaces do this.
-pub(super) fn check_free_name(node: &Node, fields: &mut Fields<'_>, name: &str, own: Option<u64>) {
+pub(super) fn check_name_unused(
+    node: &Node,
+    fields: &mut FormValidator<'_>,
+    name: &str,
+    own: Option<u64>,
+) {
     let mut interfaces = node.network.interfaces.iter();
     if interfaces.any(|interface| interface.name == name && Some(interface.id) != own) {
         let message = format!(
             "Node {} already has an interface named '{name}'.",
-            node.label()
+            node.id_and_hostname()
         );
         fields.reject("name", message);
     }
 }
 
 /// Reads a NIC's speeds and link state from a form.
-pub(super) fn nic(fields: &mut Fields<'_>, old: Option<&Nic>) -> Nic {
+pub(super) fn read_nic_settings(fields: &mut FormValidator<'_>, old: Option<&Nic>) -> Nic {
     let mut nic = old.cloned().unwrap_or_default();
-    if let Some(text) = fields.text("link_connected") {
-        nic.link_connected = form_bool(text);
+    if let Some(text) = fields.trimmed_text("link_connected") {
+        nic.link_connected = parse_checkbox(text);
     }
     if let Some(speed) = read_integer(fields, "interface_speed", 0, u64::MAX) {
         nic.interface_speed = speed;
@@ -229,15 +237,15 @@ pub(super) fn nic(fields: &mut Fields<'_>, old: Option<&Nic>) -> Nic {
 pub(super) fn submitted_parents(form: &Form, kind: Kind) -> Option<Vec<&str>> {
     let one = form.get("parent").filter(|_| kind != Kind::Bond);
     one.map(|parent| vec![parent]).or_else(|| {
-        let all = form.all("parents");
+        let all = form.get_all("parents");
         (!all.is_empty()).then_some(all)
     })
 }
 
 /// Validates the submitted parents and returns their IDs, or `None` if they are invalid.
-pub(super) fn parents(
+pub(super) fn resolve_parent_ids(
     node: &Node,
-    fields: &mut Fields<'_>,
+    fields: &mut FormValidator<'_>,
     field: &str,
     kind: Kind,
     submitted: &[&str],
@@ -248,7 +256,7 @@ pub(super) fn parents(
     for value in submitted {
         match value.parse::<u64>() {
             Ok(id) if network.interface(id).is_some() => parents.push(id),
-            Ok(_) => fields.not_a_choice(field, value),
+            Ok(_) => fields.reject_invalid_choice(field, value),
             Err(_) => fields.reject(field, format!("“{value}” is not a valid value.")),
         }
         if fields.has_field_error(field) {
@@ -290,9 +298,9 @@ pub(super) fn parents(
 }
 
 /// Checks that a bond's parents have no other children.
-pub(super) fn check_unused(
+pub(super) fn check_parents_unused(
     node: &Node,
-    fields: &mut Fields<'_>,
+    fields: &mut FormValidator<'_>,
     parents: &[u64],
     own: Option<u64>,
 ) {

@@ -1,12 +1,13 @@
 //! `nodes/{system_id}/interfaces/…`: physical interfaces, and interfaces built on others, such as bonds and bridges.
 
 use super::form::{
-    check_free_name, check_name, check_unused, mac, nic, parents, parse_nullable_bool, read_params,
-    submitted_parents, tags, vlan,
+    check_name, check_name_unused, check_parents_unused, parse_nullable_bool, parse_tags,
+    read_mac_address, read_nic_settings, read_params, read_vlan_id_and_vid, resolve_parent_ids,
+    submitted_parents,
 };
-use super::{Change, Interface, Kind, Nic};
+use super::{Interface, Kind, Nic, PropagationContext};
 use crate::call::Call;
-use crate::fields::Fields;
+use crate::fields::FormValidator;
 use crate::node::Node;
 use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
@@ -14,8 +15,8 @@ use crate::status::Status;
 use crate::storage::block_device::add_unique_tag;
 
 /// The interface that the path names, by ID or name.
-pub(crate) fn id(node: &Node, call: &Call) -> Result<u64, Reply> {
-    let named = call.argument(1);
+pub(crate) fn interface_id_from_path(node: &Node, call: &Call) -> Result<u64, Reply> {
+    let named = call.path_argument(1);
     let mut interfaces = node.network.interfaces.iter();
     interfaces
         .find(|interface| interface.id.to_string() == named || interface.name == named)
@@ -23,39 +24,41 @@ pub(crate) fn id(node: &Node, call: &Call) -> Result<u64, Reply> {
         .ok_or_else(|| Reply::not_found("Interface"))
 }
 
-pub(super) fn rendered(state: &State, at: usize, id: u64) -> HandlerResult {
+pub(super) fn interface_response(state: &State, at: usize, id: u64) -> HandlerResult {
     let view = state.network_view(at);
     let interface = view.network.interface(id);
     let interface = interface.ok_or_else(|| Reply::not_found("Interface"))?;
-    Ok(Reply::json(&view.interface(interface)))
+    Ok(Reply::json(&view.render_interface(interface)))
 }
 
 pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
-    Ok(Reply::json(&state.network_view(at).interfaces()))
+    Ok(Reply::json(&state.network_view(at).render_interfaces()))
 }
 
 pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    rendered(state, at, id(&state.nodes[at], call)?)
+    interface_response(state, at, interface_id_from_path(&state.nodes[at], call)?)
 }
 
 impl State {
     /// Saves an interface and propagates the change to related interfaces.
     pub(super) fn store_interface(&mut self, at: usize, interface: Interface) -> Result<(), Reply> {
         let subnets = self.subnets();
-        let mut change = Change::new(&subnets, &mut self.sequences);
-        self.nodes[at].network.store(interface, &mut change)
+        let mut change = PropagationContext::new(&subnets, &mut self.sequences);
+        self.nodes[at]
+            .network
+            .save_and_propagate(interface, &mut change)
     }
 
     /// Adds a `link_up` link to an interface that has a VLAN but no links.
     pub(super) fn ensure_link_up(&mut self, at: usize, id: u64) -> Result<(), Reply> {
         let subnets = self.subnets();
-        let mut change = Change::new(&subnets, &mut self.sequences);
+        let mut change = PropagationContext::new(&subnets, &mut self.sequences);
         self.nodes[at].network.ensure_link_up(id, &mut change)
     }
 }
 
 /// Adds an interface, with a `link_up` link if it is on a VLAN.
-fn add(state: &mut State, at: usize, mut interface: Interface) -> Result<u64, Reply> {
+fn add_interface(state: &mut State, at: usize, mut interface: Interface) -> Result<u64, Reply> {
     let id = state.sequences.next("interface");
     interface.id = id;
     state.store_interface(at, interface)?;
@@ -64,10 +67,10 @@ fn add(state: &mut State, at: usize, mut interface: Interface) -> Result<u64, Re
 }
 
 pub(crate) fn create_physical(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let mut fields = Fields::new(&call.form)?;
+    let mut fields = FormValidator::new(&call.form)?;
     let node = &state.nodes[at];
-    let submitted = call.form.all("parents");
-    parents(
+    let submitted = call.form.get_all("parents");
+    resolve_parent_ids(
         node,
         &mut fields,
         "parents",
@@ -75,37 +78,37 @@ pub(crate) fn create_physical(state: &mut State, call: &Call, at: usize) -> Hand
         &submitted,
         None,
     );
-    fields.required("mac_address");
-    let mac = mac(state, &mut fields, Kind::Physical, None).unwrap_or_default();
+    fields.required_text("mac_address");
+    let mac = read_mac_address(state, &mut fields, Kind::Physical, None).unwrap_or_default();
     let name = fields
-        .text("name")
+        .trimmed_text("name")
         .map_or_else(|| node.next_interface_name(), str::to_owned);
     check_name(&mut fields, &name);
     if !fields.has_field_error("name") {
-        check_free_name(node, &mut fields, &name, None);
+        check_name_unused(node, &mut fields, &name, None);
     }
-    let vlan = vlan(state, &mut fields);
+    let vlan = read_vlan_id_and_vid(state, &mut fields);
     let mut interface = Interface::new(0, name, Kind::Physical, mac);
     read_params(&mut fields, Kind::Physical, true, &mut interface.params);
     interface.nic = Nic {
         numa_node: node.is_machine().then_some(0),
-        ..nic(&mut fields, None)
+        ..read_nic_settings(&mut fields, None)
     };
-    interface.tags = tags(fields.text("tags").unwrap_or_default());
+    interface.tags = parse_tags(fields.trimmed_text("tags").unwrap_or_default());
     interface.vlan = vlan.map(|(id, _)| id);
     interface.enabled = fields
-        .text("enabled")
+        .trimmed_text("enabled")
         .and_then(parse_nullable_bool)
         .unwrap_or(interface.enabled);
     fields.finish()?;
-    let id = add(state, at, interface)?;
-    rendered(state, at, id)
+    let id = add_interface(state, at, interface)?;
+    interface_response(state, at, id)
 }
 
 /// Validates the VLAN of a VLAN interface, and returns the interface's default name.
-fn check_tagged(
+fn validate_vlan_interface(
     state: &State,
-    fields: &mut Fields<'_>,
+    fields: &mut FormValidator<'_>,
     wanted: Option<(u64, u64)>,
     parent: Option<&Interface>,
 ) -> Result<Option<String>, Reply> {
@@ -138,7 +141,7 @@ fn check_tagged(
 
 /// Creates a bond, bridge or VLAN interface on top of its parents.
 pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind) -> HandlerResult {
-    let mut fields = Fields::new(&call.form)?;
+    let mut fields = FormValidator::new(&call.form)?;
     let node = &state.nodes[at];
     if !node.is_machine() {
         return Err(Reply::not_found("Machine"));
@@ -149,33 +152,33 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
         "parent"
     };
     let submitted = submitted_parents(&call.form, kind).unwrap_or_default();
-    let parents = parents(node, &mut fields, parent_field, kind, &submitted, None);
-    if parents.is_none() && kind != Kind::Vlan && fields.text("mac_address").is_none() {
+    let parents = resolve_parent_ids(node, &mut fields, parent_field, kind, &submitted, None);
+    if parents.is_none() && kind != Kind::Vlan && fields.trimmed_text("mac_address").is_none() {
         // Without a valid parent, there is no MAC address to inherit.
         fields.reject("mac_address", "This field cannot be blank.");
     }
     let parents = parents.unwrap_or_default();
     let first = parents.first().and_then(|id| node.network.interface(*id));
     let of_first = first.and_then(|parent| parent.vlan);
-    let wanted = vlan(state, &mut fields);
-    let mut name = fields.text("name").map(str::to_owned);
+    let wanted = read_vlan_id_and_vid(state, &mut fields);
+    let mut name = fields.trimmed_text("name").map(str::to_owned);
     if let Some(name) = &name {
         check_name(&mut fields, name);
     }
     if kind == Kind::Vlan {
-        let fallback = check_tagged(state, &mut fields, wanted, first)?;
+        let fallback = validate_vlan_interface(state, &mut fields, wanted, first)?;
         if let Some(fallback) = fallback
             && !fields.has_field_error("name")
         {
             if name.is_none() {
                 check_name(&mut fields, &fallback);
             }
-            check_free_name(node, &mut fields, name.get_or_insert(fallback), None);
+            check_name_unused(node, &mut fields, name.get_or_insert(fallback), None);
         }
     } else {
-        fields.required("name");
+        fields.required_text("name");
         if kind == Kind::Bond && first.is_some() {
-            check_unused(node, &mut fields, &parents, None);
+            check_parents_unused(node, &mut fields, &parents, None);
             let vlan = wanted.map(|(id, _)| id).or(of_first);
             let mut vlans = parents
                 .iter()
@@ -186,13 +189,13 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
             }
         }
     }
-    let given_mac = mac(state, &mut fields, kind, None).filter(|_| kind != Kind::Vlan);
+    let given_mac = read_mac_address(state, &mut fields, kind, None).filter(|_| kind != Kind::Vlan);
     let mac = given_mac.or_else(|| first.map(|parent| parent.mac_address.clone()));
     let mut interface = Interface::new(0, name.unwrap_or_default(), kind, mac.unwrap_or_default());
     read_params(&mut fields, kind, true, &mut interface.params);
-    interface.tags = tags(fields.text("tags").unwrap_or_default());
+    interface.tags = parse_tags(fields.trimmed_text("tags").unwrap_or_default());
     interface.vlan = wanted.map(|(id, _)| id).or(of_first);
-    interface.nic = nic(&mut fields, None);
+    interface.nic = read_nic_settings(&mut fields, None);
     interface.parents = parents;
     fields.finish()?;
     // A bridge created on an Allocated machine takes over its parent's links.
@@ -204,12 +207,12 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
     } else {
         None
     };
-    let id = add(state, at, interface)?;
+    let id = add_interface(state, at, interface)?;
     if let Some(bridge) = state.nodes[at].network.interface_mut(id) {
         bridge.links.extend(taken_over.unwrap_or_default());
     }
     state.ensure_link_up(at, id)?;
-    rendered(state, at, id)
+    interface_response(state, at, id)
 }
 
 /// Updates the few fields that can change on an interface of a deployed machine or a controller.
@@ -219,23 +222,26 @@ fn update_restricted_fields(
     at: usize,
     mut changed: Interface,
 ) -> Result<(), Reply> {
-    let mut fields = Fields::new(&call.form)?;
+    let mut fields = FormValidator::new(&call.form)?;
     if state.nodes[at].is_controller() {
-        match (vlan(state, &mut fields), call.form.get("vlan")) {
+        match (
+            read_vlan_id_and_vid(state, &mut fields),
+            call.form.get("vlan"),
+        ) {
             (Some((vlan, _)), _) => changed.vlan = Some(vlan),
             (None, Some("")) => changed.vlan = None,
             _ => {}
         }
     } else {
-        if let Some(name) = fields.text("name") {
+        if let Some(name) = fields.trimmed_text("name") {
             check_name(&mut fields, name);
             name.clone_into(&mut changed.name);
         }
-        if let Some(mac) = mac(state, &mut fields, changed.kind, Some(changed.id)) {
+        if let Some(mac) = read_mac_address(state, &mut fields, changed.kind, Some(changed.id)) {
             changed.mac_address = mac;
         }
     }
-    changed.nic = nic(&mut fields, Some(&changed.nic));
+    changed.nic = read_nic_settings(&mut fields, Some(&changed.nic));
     fields.finish()?;
     if !state.nodes[at].is_controller() {
         return state.store_interface(at, changed);
@@ -250,16 +256,16 @@ fn update_restricted_fields(
 
 pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
-    let id = id(node, call)?;
+    let id = interface_id_from_path(node, call)?;
     let Some(old) = node.network.interface(id).cloned() else {
         return Err(Reply::not_found("Interface"));
     };
     if node.is_deployed() || node.is_controller() {
         update_restricted_fields(state, call, at, old)?;
-        return rendered(state, at, id);
+        return interface_response(state, at, id);
     }
     let kind = old.kind;
-    let mut fields = Fields::new(&call.form)?;
+    let mut fields = FormValidator::new(&call.form)?;
     let mut changed = old.clone();
     let parent_field = if kind == Kind::Vlan {
         "parent"
@@ -271,15 +277,19 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
     } else {
         submitted_parents(&call.form, Kind::Bond)
     };
-    let new_parents = submitted
-        .and_then(|submitted| parents(node, &mut fields, parent_field, kind, &submitted, Some(id)));
+    let new_parents = submitted.and_then(|submitted| {
+        resolve_parent_ids(node, &mut fields, parent_field, kind, &submitted, Some(id))
+    });
     let all_parents = new_parents.as_ref().unwrap_or(&old.parents);
-    match (vlan(state, &mut fields), call.form.get("vlan")) {
+    match (
+        read_vlan_id_and_vid(state, &mut fields),
+        call.form.get("vlan"),
+    ) {
         (Some((vlan, _)), _) => changed.vlan = Some(vlan),
         (None, Some("")) => changed.vlan = None,
         _ => {}
     }
-    if let Some(name) = fields.text("name") {
+    if let Some(name) = fields.trimmed_text("name") {
         check_name(&mut fields, name);
         name.clone_into(&mut changed.name);
     }
@@ -292,7 +302,8 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
             Kind::Vlan => {}
         }
     }
-    let own_mac = mac(state, &mut fields, kind, Some(id)).filter(|_| kind != Kind::Vlan);
+    let own_mac =
+        read_mac_address(state, &mut fields, kind, Some(id)).filter(|_| kind != Kind::Vlan);
     match kind {
         Kind::Vlan if !fields.has_field_error(parent_field) && !fields.has_field_error("vlan") => {
             let wanted = changed.vlan.and_then(|id| state.vlan(id));
@@ -301,15 +312,15 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
             let parent = all_parents
                 .first()
                 .and_then(|id| node.network.interface(*id));
-            check_tagged(state, &mut fields, wanted, parent)?;
+            validate_vlan_interface(state, &mut fields, wanted, parent)?;
         }
         Kind::Bond if !fields.has_field_error("parents") => {
-            check_unused(node, &mut fields, all_parents, Some(id));
+            check_parents_unused(node, &mut fields, all_parents, Some(id));
         }
         _ => {}
     }
     if matches!(kind, Kind::Physical | Kind::Vlan) && !fields.has_field_error("name") {
-        check_free_name(node, &mut fields, &changed.name, Some(id));
+        check_name_unused(node, &mut fields, &changed.name, Some(id));
     }
     let has_mac = |parent: &u64| {
         let parent = node.network.interface(*parent);
@@ -326,11 +337,11 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
         // The MAC address came from a parent that is being removed.
         changed.mac_address.clone_from(&parent.mac_address);
     }
-    changed.nic = nic(&mut fields, Some(&old.nic));
+    changed.nic = read_nic_settings(&mut fields, Some(&old.nic));
     if let Some(text) = call.form.get("tags") {
-        changed.tags = tags(text);
+        changed.tags = parse_tags(text);
     }
-    if let Some(enabled) = fields.text("enabled").and_then(parse_nullable_bool)
+    if let Some(enabled) = fields.trimmed_text("enabled").and_then(parse_nullable_bool)
         && kind == Kind::Physical
     {
         changed.enabled = enabled;
@@ -346,11 +357,11 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
         stored.parents = parents.unwrap_or(stored.parents);
         state.store_interface(at, stored)?;
     }
-    rendered(state, at, id)
+    interface_response(state, at, id)
 }
 
 pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let id = id(&state.nodes[at], call)?;
+    let id = interface_id_from_path(&state.nodes[at], call)?;
     state.nodes[at].network.remove(id);
     Ok(Reply::deleted())
 }
@@ -361,13 +372,13 @@ fn change_tags(
     at: usize,
     change: impl FnOnce(&mut Vec<String>, &str),
 ) -> HandlerResult {
-    let id = id(&state.nodes[at], call)?;
+    let id = interface_id_from_path(&state.nodes[at], call)?;
     let tag = call.required_field("tag")?;
     if let Some(mut interface) = state.nodes[at].network.interface(id).cloned() {
         change(&mut interface.tags, tag);
         state.store_interface(at, interface)?;
     }
-    rendered(state, at, id)
+    interface_response(state, at, id)
 }
 
 pub(crate) fn add_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {

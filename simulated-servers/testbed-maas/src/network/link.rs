@@ -6,19 +6,19 @@ use std::net::IpAddr;
 use ipnet::IpNet;
 use serde_json::Value;
 
-use super::interface::{id, rendered};
-use super::{Interface, Kind, Mode};
-use crate::call::{Call, form_bool};
-use crate::fields::Fields;
+use super::interface::{interface_id_from_path, interface_response};
+use super::{Interface, Kind, LinkMode};
+use crate::call::{Call, parse_checkbox};
+use crate::fields::FormValidator;
 use crate::object::kinds::RESERVED_IP;
 use crate::object::ranges::{free_address, ranges_of_type, to_ip, to_number};
 use crate::object::subnet;
 use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
-use crate::storage::layout::invalid_choice;
+use crate::storage::layout::invalid_choice_message;
 
 /// Formats a subnet for error messages: `lab:10.0.0.0/24(vid=0)`.
-fn label(subnet: &Value) -> String {
+fn subnet_label(subnet: &Value) -> String {
     let text = |field: &str| subnet[field].as_str().unwrap_or_default();
     format!(
         "{}:{}(vid={})",
@@ -29,19 +29,21 @@ fn label(subnet: &Value) -> String {
 }
 
 /// Returns the requested subnet. Unless `force` is set, the subnet must be on the interface's VLAN.
-fn wanted_subnet(
+fn requested_subnet(
     state: &State,
-    fields: &mut Fields<'_>,
+    fields: &mut FormValidator<'_>,
     interface: &Interface,
     force: bool,
 ) -> Option<Value> {
-    let text = fields.text("subnet")?;
-    let found = subnet::specified(state, text).into_iter().find(|subnet| {
-        force
-            || interface
-                .vlan
-                .is_none_or(|vlan| subnet["vlan"]["id"] == vlan)
-    });
+    let text = fields.trimmed_text("subnet")?;
+    let found = subnet::subnets_for_specifier(state, text)
+        .into_iter()
+        .find(|subnet| {
+            force
+                || interface
+                    .vlan
+                    .is_none_or(|vlan| subnet["vlan"]["id"] == vlan)
+        });
     if found.is_none() {
         let (kind, value) = text.split_once(':').unwrap_or(("id", text));
         fields.reject("subnet", format!("None found with {kind}={value}."));
@@ -50,7 +52,7 @@ fn wanted_subnet(
 }
 
 /// Validates a requested static IP address.
-fn check_address(state: &State, fields: &mut Fields<'_>, subnet: &Value, text: &str) {
+fn check_address(state: &State, fields: &mut FormValidator<'_>, subnet: &Value, text: &str) {
     let Ok(address) = text.parse::<IpAddr>() else {
         fields.reject("ip_address", "Enter a valid IPv4 or IPv6 address.");
         return;
@@ -61,13 +63,18 @@ fn check_address(state: &State, fields: &mut Fields<'_>, subnet: &Value, text: &
     if network.is_none_or(|network| !network.contains(&address)) {
         fields.reject(
             "ip_address",
-            format!("IP address is not in the given subnet '{}'.", label(subnet)),
+            format!(
+                "IP address is not in the given subnet '{}'.",
+                subnet_label(subnet)
+            ),
         );
     }
     let number = to_number(address);
     let ranges = ranges_of_type(state, subnet, "dynamic", &Value::Null);
-    if let (Some(range), Some(network)) = (ranges.iter().find(|range| range.holds(number)), network)
-    {
+    if let (Some(range), Some(network)) = (
+        ranges.iter().find(|range| range.contains_address(number)),
+        network,
+    ) {
         let (start, end) = (to_ip(range.start, &network), to_ip(range.end, &network));
         fields.reject(
             "ip_address",
@@ -77,9 +84,9 @@ fn check_address(state: &State, fields: &mut Fields<'_>, subnet: &Value, text: &
 }
 
 /// Checks that a static address is unused and does not conflict with a reserved IP.
-fn check_free(state: &State, interface: &Interface, address: &str) -> Result<(), Reply> {
+fn check_address_free(state: &State, interface: &Interface, address: &str) -> Result<(), Reply> {
     let mac = &interface.mac_address;
-    let reserved = state.all(&RESERVED_IP).iter();
+    let reserved = state.objects_of(&RESERVED_IP).iter();
     let concerned: Vec<&Value> = reserved
         .filter(|reserved| reserved["mac_address"] == **mac || reserved["ip"] == address)
         .collect();
@@ -109,7 +116,7 @@ fn check_free(state: &State, interface: &Interface, address: &str) -> Result<(),
 }
 
 /// Returns the next free address of a subnet.
-fn next_address(state: &State, subnet: &Value) -> Result<String, Reply> {
+fn next_free_address(state: &State, subnet: &Value) -> Result<String, Reply> {
     let address = subnet["id"].as_u64().and_then(|id| free_address(state, id));
     address.ok_or_else(|| {
         let cidr = subnet["cidr"].as_str().unwrap_or_default();
@@ -119,18 +126,18 @@ fn next_address(state: &State, subnet: &Value) -> Result<String, Reply> {
 }
 
 pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let force = call.flag("force")?;
+    let force = call.form_flag("force")?;
     let node = &state.nodes[at];
-    let id = id(node, call)?;
+    let id = interface_id_from_path(node, call)?;
     let Some(interface) = node.network.interface(id).cloned() else {
         return Err(Reply::not_found("Interface"));
     };
-    let allowed: &[Mode] = if node.is_machine() {
-        &Mode::ALL
+    let allowed: &[LinkMode] = if node.is_machine() {
+        &LinkMode::ALL
     } else {
-        &[Mode::Static]
+        &[LinkMode::Static]
     };
-    let mut fields = Fields::new(&call.form)?;
+    let mut fields = FormValidator::new(&call.form)?;
     for child in node.network.children(id) {
         if child.kind == Kind::Bond {
             let (own, bond) = (&interface.name, &child.name);
@@ -139,38 +146,38 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
             fields.reject("bond", message);
         }
     }
-    let subnet = wanted_subnet(state, &mut fields, &interface, force);
-    let wanted = fields.required("mode");
+    let subnet = requested_subnet(state, &mut fields, &interface, force);
+    let wanted = fields.required_text("mode");
     let mode = wanted
-        .and_then(Mode::named)
+        .and_then(LinkMode::from_name)
         .filter(|mode| allowed.contains(mode));
     if let (None, Some(wanted)) = (mode, wanted) {
         let known = allowed.iter().map(|mode| mode.name().to_owned());
-        fields.reject("mode", invalid_choice("mode", wanted, known));
+        fields.reject("mode", invalid_choice_message("mode", wanted, known));
     }
-    let address = fields.text("ip_address").map(str::to_owned);
+    let address = fields.trimmed_text("ip_address").map(str::to_owned);
     match (mode, &subnet) {
-        (Some(Mode::Auto | Mode::Static), None) => {
+        (Some(LinkMode::Auto | LinkMode::Static), None) => {
             fields.reject("subnet", "This field is required.");
         }
-        (Some(Mode::Static), Some(subnet)) => {
+        (Some(LinkMode::Static), Some(subnet)) => {
             if let Some(address) = &address {
                 check_address(state, &mut fields, subnet, address);
             }
         }
-        (Some(Mode::Dhcp), _) => {
-            if let Some(link) = interface.links.iter().find(|link| link.mode == Mode::Dhcp) {
-                let from = link.subnet.and_then(|id| state.subnet(id)).map(label);
+        (Some(LinkMode::Dhcp), _) => {
+            if let Some(link) = interface.links.iter().find(|link| link.mode == LinkMode::Dhcp) {
+                let from = link.subnet.and_then(|id| state.subnet(id)).map(subnet_label);
                 let from = from
                     .map(|from| format!(" from '{from}'"))
                     .unwrap_or_default();
                 fields.reject("mode", format!("Interface is already set to DHCP{from}."));
             }
         }
-        (Some(Mode::LinkUp), _)
+        (Some(LinkMode::LinkUp), _)
             // A discovered address also counts as a link.
             if !force
-                && (interface.links.iter().any(|link| link.mode != Mode::LinkUp)
+                && (interface.links.iter().any(|link| link.mode != LinkMode::LinkUp)
                     || !interface.discovered.is_empty()) =>
         {
             let message = "Cannot configure interface to link up (with no IP address) while other links are already configured. \
@@ -179,19 +186,21 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
         }
         _ => {}
     }
-    let is_gateway = fields.text("default_gateway").is_some_and(form_bool);
+    let is_gateway = fields
+        .trimmed_text("default_gateway")
+        .is_some_and(parse_checkbox);
     if let (true, Some(mode)) = (is_gateway, mode) {
         let gateway = subnet
             .as_ref()
             .and_then(|subnet| subnet["gateway_ip"].as_str());
         let message = match (mode, &subnet, gateway) {
-            (Mode::Dhcp | Mode::LinkUp, _, _) => {
+            (LinkMode::Dhcp | LinkMode::LinkUp, _, _) => {
                 Some(format!("Cannot use in mode '{}'.", mode.name()))
             }
             (_, None, _) => Some("Subnet is required when default_gateway is True.".to_owned()),
             (_, Some(subnet), None | Some("")) => Some(format!(
                 "Cannot set as default gateway because subnet {} doesn't provide a gateway IP address.",
-                label(subnet)
+                subnet_label(subnet)
             )),
             _ => None,
         };
@@ -200,19 +209,19 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
         }
     }
     fields.finish()?;
-    let mode = mode.unwrap_or(Mode::LinkUp);
+    let mode = mode.unwrap_or(LinkMode::LinkUp);
     let subnet_id = subnet.as_ref().and_then(|subnet| subnet["id"].as_u64());
     let is_given = address.is_some();
     let address = match (mode, address, &subnet) {
-        (Mode::Static, Some(address), _) => {
-            check_free(state, &interface, &address)?;
+        (LinkMode::Static, Some(address), _) => {
+            check_address_free(state, &interface, &address)?;
             Some(address)
         }
-        (Mode::Static, None, Some(subnet)) => Some(next_address(state, subnet)?),
+        (LinkMode::Static, None, Some(subnet)) => Some(next_free_address(state, subnet)?),
         _ => None,
     };
     let subnets = state.subnets();
-    if force || mode == Mode::LinkUp {
+    if force || mode == LinkMode::LinkUp {
         let interface = state.nodes[at].network.interface_mut(id);
         interface.into_iter().for_each(|own| own.links.clear());
     }
@@ -225,7 +234,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
     }
     let network = &mut state.nodes[at].network;
     if let Some(own) = network.interface_mut(id) {
-        let link = own.link(mode, subnet_id, address, &subnets, &mut state.sequences);
+        let link = own.add_link(mode, subnet_id, address, &subnets, &mut state.sequences);
         if is_gateway {
             let is_v6 = facts.is_some_and(|facts| facts.is_v6);
             network.gateway_links[usize::from(is_v6)] = Some(link);
@@ -233,18 +242,18 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
     }
     // MAAS saves the interface only in these cases. Saving also saves a child bridge, which clears the interface's
     // links.
-    if (mode == Mode::LinkUp || (mode == Mode::Static && is_given))
+    if (mode == LinkMode::LinkUp || (mode == LinkMode::Static && is_given))
         && let Some(linked) = state.nodes[at].network.interface(id).cloned()
     {
         state.store_interface(at, linked)?;
     }
-    rendered(state, at, id)
+    interface_response(state, at, id)
 }
 
 pub(crate) fn unlink_subnet(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let id = id(&state.nodes[at], call)?;
-    let mut fields = Fields::new(&call.form)?;
-    let wanted = fields.required("id").unwrap_or_default();
+    let id = interface_id_from_path(&state.nodes[at], call)?;
+    let mut fields = FormValidator::new(&call.form)?;
+    let wanted = fields.required_text("id").unwrap_or_default();
     let mut is_enabled = false;
     if let Some(interface) = state.nodes[at].network.interface_mut(id) {
         let links = interface.links.iter().map(|link| link.id);
@@ -253,7 +262,7 @@ pub(crate) fn unlink_subnet(state: &mut State, call: &Call, at: usize) -> Handle
             .collect();
         if !wanted.is_empty() && !known.iter().any(|id| id.to_string() == wanted) {
             let known = known.iter().map(u64::to_string);
-            fields.reject("id", invalid_choice("id", wanted, known));
+            fields.reject("id", invalid_choice_message("id", wanted, known));
         }
         fields.finish()?;
         interface.links.retain(|link| link.id.to_string() != wanted);
@@ -265,22 +274,22 @@ pub(crate) fn unlink_subnet(state: &mut State, call: &Call, at: usize) -> Handle
     if is_enabled {
         state.ensure_link_up(at, id)?;
     }
-    rendered(state, at, id)
+    interface_response(state, at, id)
 }
 
 pub(crate) fn disconnect(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let id = id(&state.nodes[at], call)?;
+    let id = interface_id_from_path(&state.nodes[at], call)?;
     if let Some(mut interface) = state.nodes[at].network.interface(id).cloned() {
         interface.links.clear();
         interface.discovered.clear();
         interface.vlan = None;
         state.store_interface(at, interface)?;
     }
-    rendered(state, at, id)
+    interface_response(state, at, id)
 }
 
 pub(crate) fn set_default_gateway(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let id = id(&state.nodes[at], call)?;
+    let id = interface_id_from_path(&state.nodes[at], call)?;
     let interface = state.nodes[at].network.interface(id);
     let gateway = |subnet: Option<u64>| {
         let gateway = state.subnet(subnet?)?["gateway_ip"].as_str()?;
@@ -306,17 +315,17 @@ pub(crate) fn set_default_gateway(state: &mut State, call: &Call, at: usize) -> 
         .iter()
         .map(|(link, gateway)| (*link, gateway.contains(':')))
         .collect();
-    let mut fields = Fields::new(&call.form)?;
-    if let Some(wanted) = fields.text("link_id")
+    let mut fields = FormValidator::new(&call.form)?;
+    if let Some(wanted) = fields.trimmed_text("link_id")
         && !usable.iter().any(|(id, _)| id.to_string() == wanted)
     {
         let known = usable.iter().map(|(id, _)| id.to_string());
-        fields.reject("link_id", invalid_choice("link_id", wanted, known));
+        fields.reject("link_id", invalid_choice_message("link_id", wanted, known));
     }
     if usable.is_empty() {
         fields.reject("__all__", "This interface has no usable gateways.");
     }
-    let wanted = fields.text("link_id").map(str::to_owned);
+    let wanted = fields.trimmed_text("link_id").map(str::to_owned);
     if let (None, Some(several)) = (&wanted, several) {
         let message =
             format!("This field is required; Interface has more than one usable {several}.");
@@ -332,5 +341,5 @@ pub(crate) fn set_default_gateway(state: &mut State, call: &Call, at: usize) -> 
             network.gateway_links[usize::from(is_v6)] = Some(link);
         }
     }
-    rendered(state, at, id)
+    interface_response(state, at, id)
 }

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value};
 
-pub(crate) use self::follow::Change;
+pub(crate) use self::follow::PropagationContext;
 pub(crate) use self::view::NetworkView;
 use super::sequence::Sequences;
 
@@ -26,7 +26,7 @@ pub(crate) type Subnets = BTreeMap<u64, SubnetInfo>;
 
 /// How an interface gets its address on a subnet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mode {
+pub(crate) enum LinkMode {
     /// MAAS assigns an address when the machine is deployed.
     Auto,
     Dhcp,
@@ -35,7 +35,7 @@ pub(crate) enum Mode {
     LinkUp,
 }
 
-impl Mode {
+impl LinkMode {
     pub(crate) const ALL: [Self; 4] = [Self::Auto, Self::Dhcp, Self::Static, Self::LinkUp];
 
     pub(crate) fn name(self) -> &'static str {
@@ -47,7 +47,7 @@ impl Mode {
         }
     }
 
-    pub(crate) fn named(name: &str) -> Option<Self> {
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
         Self::ALL
             .into_iter()
             .find(|mode| mode.name().eq_ignore_ascii_case(name))
@@ -58,14 +58,14 @@ impl Mode {
 #[derive(Clone, Debug)]
 pub(crate) struct Link {
     pub(crate) id: u64,
-    pub(crate) mode: Mode,
+    pub(crate) mode: LinkMode,
     pub(crate) subnet: Option<u64>,
     pub(crate) address: Option<String>,
 }
 
 /// An IP address that was observed on an interface.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Discovered {
+pub(crate) struct DiscoveredAddress {
     pub(crate) id: u64,
     pub(crate) subnet: u64,
     pub(crate) address: String,
@@ -89,7 +89,7 @@ pub(crate) struct Nic {
 pub(crate) struct CommissionedInterface {
     name: String,
     vlan: Option<u64>,
-    discovered: Vec<Discovered>,
+    discovered: Vec<DiscoveredAddress>,
 }
 
 /// The kinds of interfaces.
@@ -125,7 +125,7 @@ pub(crate) struct Interface {
     pub(crate) params: Map<String, Value>,
     pub(crate) parents: Vec<u64>,
     pub(crate) links: Vec<Link>,
-    pub(crate) discovered: Vec<Discovered>,
+    pub(crate) discovered: Vec<DiscoveredAddress>,
     pub(crate) nic: Nic,
     /// Whether the interface was created during an allocation. Such interfaces are removed on release.
     pub(crate) acquired: bool,
@@ -178,9 +178,9 @@ impl Interface {
     }
 
     /// Adds a subnet link. It replaces any `link_up` link, and any DHCP link of the same IP version.
-    pub(crate) fn link(
+    pub(crate) fn add_link(
         &mut self,
-        mode: Mode,
+        mode: LinkMode,
         subnet: Option<u64>,
         address: Option<String>,
         subnets: &Subnets,
@@ -192,12 +192,12 @@ impl Interface {
         }
         let is_v6 = |subnet| facts(subnet).map(|facts| facts.is_v6);
         self.links.retain(|link| match link.mode {
-            Mode::LinkUp => false,
-            Mode::Dhcp => match (is_v6(subnet), is_v6(link.subnet)) {
+            LinkMode::LinkUp => false,
+            LinkMode::Dhcp => match (is_v6(subnet), is_v6(link.subnet)) {
                 (Some(new), Some(old)) => new != old,
                 _ => false,
             },
-            Mode::Auto | Mode::Static => true,
+            LinkMode::Auto | LinkMode::Static => true,
         });
         let id = sequences.next("link");
         self.links.push(Link {
@@ -214,16 +214,16 @@ impl Interface {
         let Some(vlan) = self.vlan else { return };
         let mut on_vlan = subnets.iter().filter(|(_, facts)| facts.vlan == vlan);
         let subnet = on_vlan.next().map(|(id, _)| *id);
-        let mode = subnet.map_or(Mode::Dhcp, |_| Mode::Auto);
-        self.link(mode, subnet, None, subnets, sequences);
+        let mode = subnet.map_or(LinkMode::Dhcp, |_| LinkMode::Auto);
+        self.add_link(mode, subnet, None, subnets, sequences);
     }
 
     /// Adds a `link_up` link, on a discovered subnet if possible, if the interface has a VLAN but no links. Returns
     /// whether it did.
     pub(crate) fn ensure_link_up(&mut self, subnets: &Subnets, sequences: &mut Sequences) -> bool {
         if !self.links.is_empty() {
-            if self.links.iter().any(|link| link.mode != Mode::LinkUp) {
-                self.links.retain(|link| link.mode != Mode::LinkUp);
+            if self.links.iter().any(|link| link.mode != LinkMode::LinkUp) {
+                self.links.retain(|link| link.mode != LinkMode::LinkUp);
             }
             return false;
         }
@@ -232,7 +232,7 @@ impl Interface {
         }
         let mut seen = self.discovered.iter().map(|discovered| discovered.subnet);
         let subnet = seen.find(|subnet| subnets.get(subnet).map(|facts| facts.vlan) == self.vlan);
-        self.link(Mode::LinkUp, subnet, None, subnets, sequences);
+        self.add_link(LinkMode::LinkUp, subnet, None, subnets, sequences);
         true
     }
 }
@@ -311,10 +311,10 @@ impl Network {
     }
 
     /// Frees automatic addresses, and removes the allocation's bridges. Their links return to their parents.
-    pub(crate) fn release(&mut self) {
+    pub(crate) fn undo_allocation(&mut self) {
         for interface in &mut self.interfaces {
             let links = interface.links.iter_mut();
-            for link in links.filter(|link| link.mode == Mode::Auto) {
+            for link in links.filter(|link| link.mode == LinkMode::Auto) {
                 link.address = None;
             }
         }
@@ -331,9 +331,9 @@ impl Network {
     }
 
     /// Whether any link would give a deployed OS an address.
-    pub(crate) fn is_usable(&self) -> bool {
+    pub(crate) fn has_usable_link(&self) -> bool {
         self.links()
-            .any(|link| link.mode != Mode::LinkUp && link.subnet.is_some())
+            .any(|link| link.mode != LinkMode::LinkUp && link.subnet.is_some())
     }
 
     /// Removes all links, as commissioning does when it starts.
@@ -362,7 +362,12 @@ impl Network {
     }
 
     /// Restores the commissioned interfaces. The boot interface is linked with `mode`, and the others with `link_up`.
-    pub(crate) fn restore(&mut self, mode: Mode, subnets: &Subnets, sequences: &mut Sequences) {
+    pub(crate) fn restore_commissioned_interfaces(
+        &mut self,
+        mode: LinkMode,
+        subnets: &Subnets,
+        sequences: &mut Sequences,
+    ) {
         self.interfaces
             .retain(|interface| interface.found.is_some());
         self.clear_links();
@@ -376,7 +381,7 @@ impl Network {
         let boot = self.boot_interface().map(|interface| interface.id);
         if let Some(interface) = boot.and_then(|id| self.interface_mut(id)) {
             for discovered in interface.discovered.clone() {
-                interface.link(mode, Some(discovered.subnet), None, subnets, sequences);
+                interface.add_link(mode, Some(discovered.subnet), None, subnets, sequences);
             }
             if interface.discovered.is_empty() {
                 interface.link_to_vlan(subnets, sequences);
@@ -391,7 +396,10 @@ impl Network {
     pub(crate) fn bridge_all(&mut self, params: &Map<String, Value>, sequences: &mut Sequences) {
         let mut bridges = Vec::new();
         for interface in &mut self.interfaces {
-            let gets_address = interface.links.iter().any(|link| link.mode != Mode::LinkUp);
+            let gets_address = interface
+                .links
+                .iter()
+                .any(|link| link.mode != LinkMode::LinkUp);
             if interface.kind == Kind::Bridge || !gets_address {
                 continue;
             }

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
-use super::{Discovered, Interface, Kind, Link, Mode, Network};
+use super::{DiscoveredAddress, Interface, Kind, Link, LinkMode, Network};
 use crate::state::State;
 
 /// A node's network, with the system ID and region state needed to render it.
@@ -61,7 +61,7 @@ pub(crate) struct InterfaceView<'a> {
 }
 
 impl<'a> NetworkView<'a> {
-    fn mtu(&self, interface: &Interface) -> u64 {
+    fn compute_effective_mtu(&self, interface: &Interface) -> u64 {
         let own = interface.params.get("mtu").and_then(Value::as_u64);
         let of_vlan = || {
             let vlan = interface.vlan.and_then(|id| self.state.vlan(id));
@@ -70,15 +70,15 @@ impl<'a> NetworkView<'a> {
         let children = self
             .network
             .children(interface.id)
-            .map(|child| self.mtu(child));
+            .map(|child| self.compute_effective_mtu(child));
         // The effective MTU is at least that of every child.
         children.fold(own.unwrap_or_else(of_vlan), u64::max)
     }
 
     /// Renders a link. A DHCP link shows the latest discovered address and subnet, not the requested subnet.
-    fn link(&self, interface: &'a Interface, link: &'a Link) -> LinkView<'a> {
+    fn render_link(&self, interface: &'a Interface, link: &'a Link) -> LinkView<'a> {
         let seen = interface.discovered.iter().max_by_key(|seen| seen.id);
-        let seen = seen.filter(|_| link.mode == Mode::Dhcp);
+        let seen = seen.filter(|_| link.mode == LinkMode::Dhcp);
         let subnet = seen.map(|seen| seen.subnet).or(link.subnet);
         LinkView {
             id: link.id,
@@ -88,7 +88,7 @@ impl<'a> NetworkView<'a> {
         }
     }
 
-    pub(crate) fn interface(&self, interface: &'a Interface) -> InterfaceView<'a> {
+    pub(crate) fn render_interface(&self, interface: &'a Interface) -> InterfaceView<'a> {
         let mut parents: Vec<&str> = interface
             .parents
             .iter()
@@ -102,7 +102,7 @@ impl<'a> NetworkView<'a> {
             .map(|child| child.name.as_str())
             .collect();
         children.sort_unstable();
-        let discovered = |found: &'a Discovered| DiscoveredView {
+        let discovered = |found: &'a DiscoveredAddress| DiscoveredView {
             subnet: self.state.subnet(found.subnet),
             ip_address: &found.address,
         };
@@ -121,11 +121,11 @@ impl<'a> NetworkView<'a> {
             links: interface
                 .links
                 .iter()
-                .map(|link| self.link(interface, link))
+                .map(|link| self.render_link(interface, link))
                 .collect(),
             discovered: (!interface.discovered.is_empty())
                 .then(|| interface.discovered.iter().map(discovered).collect()),
-            effective_mtu: self.mtu(interface),
+            effective_mtu: self.compute_effective_mtu(interface),
             vendor: nic.vendor.as_deref(),
             product: nic.product.as_deref(),
             firmware_version: nic.firmware_version.as_deref(),
@@ -142,11 +142,11 @@ impl<'a> NetworkView<'a> {
         }
     }
 
-    pub(crate) fn interfaces(&self) -> Vec<InterfaceView<'a>> {
+    pub(crate) fn render_interfaces(&self) -> Vec<InterfaceView<'a>> {
         self.network
             .interfaces
             .iter()
-            .map(|interface| self.interface(interface))
+            .map(|interface| self.render_interface(interface))
             .collect()
     }
 
@@ -167,7 +167,7 @@ impl<'a> NetworkView<'a> {
             let boots = self.network.boot_interface().map(|interface| interface.id);
             let interfaces = self.network.interfaces.iter();
             let links = interfaces.flat_map(|own| own.links.iter().map(move |link| (own, link)));
-            let usable = links.filter(|(_, link)| link.mode != Mode::Dhcp);
+            let usable = links.filter(|(_, link)| link.mode != LinkMode::Dhcp);
             let known = usable.filter_map(|(interface, link)| {
                 let gateway = self.gateway(link.subnet, is_v6)?;
                 let has_dhcp = interface
@@ -180,7 +180,7 @@ impl<'a> NetworkView<'a> {
                     Kind::Physical => 2,
                     Kind::Vlan => 3,
                 };
-                let is_auto = link.mode == Mode::Auto;
+                let is_auto = link.mode == LinkMode::Auto;
                 Some(((!has_dhcp, rank, is_auto, interface.id), gateway))
             });
             let guess = known

@@ -7,16 +7,16 @@ use serde_json::{Value, json};
 
 use super::dns;
 use super::field::Field;
-use super::field::mac;
-use super::kind::{Guard, Kind, RenderContext, all};
+use super::field::normalize_mac;
+use super::kind::{Kind, Permission, RenderContext, collection_op};
 use super::kinds::{SUBNET, USER};
-use super::ranges::{next_free, ranges_of_type, to_ip, to_number};
+use super::ranges::{next_free_ip, ranges_of_type, to_ip, to_number};
 use super::subnet;
-use super::{embedded, rendered};
-use crate::call::{Call, last};
-use crate::clock::timestamp;
-use crate::event::stamp;
-use crate::network::{Interface, Mode};
+use super::{render_embedded, render_object};
+use crate::call::{Call, last_value};
+use crate::clock::timestamp_from_micros;
+use crate::event::format_event_time;
+use crate::network::{Interface, LinkMode};
 use crate::node::Node;
 use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
@@ -26,11 +26,11 @@ pub(crate) static ADDRESS: Kind = Kind {
     uri: "ipaddresses/{ip}/",
     numbered: false,
     render,
-    fields: &[Field::object("subnet", &SUBNET, "").cascade()],
+    fields: &[Field::object_reference("subnet", &SUBNET, "").cascade_on_delete()],
     operations: &[
-        all("GET", "", Guard::AnyUser, list),
-        all("POST", "reserve", Guard::AnyUser, reserve),
-        all("POST", "release", Guard::AnyUser, release),
+        collection_op("GET", "", Permission::AnyUser, list),
+        collection_op("POST", "reserve", Permission::AnyUser, reserve),
+        collection_op("POST", "release", Permission::AnyUser, release),
     ],
     ..Kind::new("ipaddresses/", &[""], "StaticIPAddress", "IP address")
 };
@@ -44,13 +44,13 @@ pub(crate) struct NodeAddress<'s> {
     interface: &'s Interface,
     subnet: Option<u64>,
     /// The link mode, or `None` for a discovered address.
-    mode: Option<Mode>,
+    mode: Option<LinkMode>,
     ip: &'s str,
 }
 
 /// The codes and names of allocation types.
-const OBSERVED: (u8, &str) = (6, "Observed");
-const RESERVED: (u8, &str) = (4, "User reserved");
+const ALLOC_TYPE_OBSERVED: (u8, &str) = (6, "Observed");
+const ALLOC_TYPE_RESERVED: (u8, &str) = (4, "User reserved");
 
 impl State {
     /// Returns the IP addresses of all nodes.
@@ -98,43 +98,43 @@ impl State {
 impl NodeAddress<'_> {
     /// Renders the address for `GET ipaddresses/`.
     fn render(&self, state: &State) -> Value {
-        let (kind, name) = self.kind();
+        let (kind, name) = self.allocation_type();
         json!({
-            "alloc_type": kind, "alloc_type_name": name, "created": iso(state.now), "ip": self.ip, "owner": null,
-            "interface_set": [state.network_of(self.node).interface(self.interface)],
+            "alloc_type": kind, "alloc_type_name": name, "created": format_iso8601(state.now), "ip": self.ip, "owner": null,
+            "interface_set": [state.network_view_of(self.node).render_interface(self.interface)],
             "subnet": self.subnet.and_then(|id| state.subnet(id)), "resource_uri": "/MAAS/api/2.0/ipaddresses/",
         })
     }
 
-    fn kind(&self) -> (u8, &'static str) {
+    fn allocation_type(&self) -> (u8, &'static str) {
         match self.mode {
-            None => OBSERVED,
-            Some(Mode::Auto) => (0, "Automatic"),
-            Some(Mode::Dhcp) => (5, "DHCP"),
+            None => ALLOC_TYPE_OBSERVED,
+            Some(LinkMode::Auto) => (0, "Automatic"),
+            Some(LinkMode::Dhcp) => (5, "DHCP"),
             _ => (1, "Sticky"),
         }
     }
 }
 
 /// Formats a timestamp as ISO 8601 with milliseconds.
-pub(crate) fn iso(micros: i64) -> String {
-    timestamp(micros)
+pub(crate) fn format_iso8601(micros: i64) -> String {
+    timestamp_from_micros(micros)
         .strftime("%Y-%m-%dT%H:%M:%S%.3fZ")
         .to_string()
 }
 
 /// Summarizes the addresses in a network, and the nodes that use them.
-pub(crate) fn summary(
+pub(crate) fn summarize_addresses(
     state: &State,
     network: &IpNet,
     with_username: bool,
     with_summary: bool,
 ) -> Vec<Value> {
-    let at = stamp(state.now);
+    let at = format_event_time(state.now);
     let mut addresses: Vec<(u128, Value)> = Vec::new();
     for address in state.addresses_in(network) {
         let machine = address.node;
-        let kind = address.kind().0;
+        let kind = address.allocation_type().0;
         let ip = to_ip(address.number, network).to_string();
         let mut json = json!({ "ip": ip, "alloc_type": kind, "created": at, "updated": at });
         if with_summary {
@@ -151,13 +151,12 @@ pub(crate) fn summary(
         }
         addresses.push((address.number, json));
     }
-    for address in state.all(&ADDRESS) {
+    for address in state.objects_of(&ADDRESS) {
         let ip = address["ip"]
             .as_str()
             .and_then(|ip| ip.parse::<IpAddr>().ok());
         if let Some(ip) = ip.filter(|ip| network.contains(ip)) {
-            let mut json =
-                json!({ "ip": ip, "alloc_type": RESERVED.0, "created": at, "updated": at });
+            let mut json = json!({ "ip": ip, "alloc_type": ALLOC_TYPE_RESERVED.0, "created": at, "updated": at });
             if with_username {
                 json["user"] = address["owner"]["username"].clone();
             }
@@ -169,13 +168,13 @@ pub(crate) fn summary(
 }
 
 /// An existing address, regardless of its owner.
-pub(crate) fn known(state: &State, ip: &str) -> Option<Value> {
+pub(crate) fn find_address(state: &State, ip: &str) -> Option<Value> {
     let number = ip.parse::<IpAddr>().ok().map(to_number)?;
-    let reserved = state.all(&ADDRESS).iter();
+    let reserved = state.objects_of(&ADDRESS).iter();
     let of_machine = state.addresses().into_iter();
     reserved
         .filter(|address| address["ip"] == ip)
-        .map(|address| rendered(state, &ADDRESS, address, RenderContext::Embedded))
+        .map(|address| render_object(state, &ADDRESS, address, RenderContext::Embedded))
         .next()
         .or_else(|| {
             of_machine
@@ -193,19 +192,19 @@ pub(crate) fn render(_state: &State, address: &mut Value, _render_context: Rende
 /// `GET ipaddresses/`
 pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?;
-    let (everybody, ip) = (call.query_flag("all")?, last(&call.query, "ip"));
-    let owner = last(&call.query, "owner");
+    let (everybody, ip) = (call.query_flag("all")?, last_value(&call.query, "ip"));
+    let owner = last_value(&call.query, "owner");
     if ip.is_some_and(|ip| ip.parse::<IpAddr>().is_err()) {
         let text = "Parameter 'ip' must contain an IP address.";
-        return Ok(Reply::handler_text(400, text));
+        return Ok(Reply::plain_text(400, text));
     }
     if everybody && !user.admin {
         let text = "Listing all IP addresses requires admin privileges.";
-        return Ok(Reply::handler_text(403, text));
+        return Ok(Reply::plain_text(403, text));
     }
     if owner.is_some() && !user.admin {
         let text = "Listing another user's IP addresses requires admin privileges.";
-        return Ok(Reply::handler_text(403, text));
+        return Ok(Reply::plain_text(403, text));
     }
     let wanted = owner.unwrap_or(&user.name);
     let mut addresses: Vec<Value> = if everybody && owner.is_none() {
@@ -219,12 +218,12 @@ pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
     };
     addresses.extend(
         state
-            .all(&ADDRESS)
+            .objects_of(&ADDRESS)
             .iter()
             .filter(|address| {
                 (everybody && owner.is_none()) || address["owner"]["username"] == wanted
             })
-            .map(|address| rendered(state, &ADDRESS, address, RenderContext::InList)),
+            .map(|address| render_object(state, &ADDRESS, address, RenderContext::InList)),
     );
     addresses.retain(|address| ip.is_none_or(|ip| address["ip"] == ip));
     Ok(Reply::json(&addresses))
@@ -243,12 +242,12 @@ fn reserve(state: &mut State, call: &Call) -> HandlerResult {
     }
     let reject = |text: String| Err(Reply::error(400, &text));
     let subnet = match (ip, form.get("subnet")) {
-        (Some(ip), _) => match subnet::containing_address(state, ip) {
+        (Some(ip), _) => match subnet::subnet_containing(state, ip) {
             Some(subnet) => subnet.clone(),
             None => return reject(format!("No known subnet for IP address: {ip}.")),
         },
-        (None, Some(wanted)) => match subnet::find(state, wanted) {
-            Some(at) => state.all(&SUBNET)[at].clone(),
+        (None, Some(wanted)) => match subnet::find_subnet_index(state, wanted) {
+            Some(at) => state.objects_of(&SUBNET)[at].clone(),
             None => return reject(format!("Unable to identify subnet: {wanted}.")),
         },
         (None, None) => {
@@ -257,10 +256,10 @@ fn reserve(state: &mut State, call: &Call) -> HandlerResult {
     };
     let ip = match ip {
         Some(ip) => {
-            check(state, &subnet, ip)?;
+            check_reservable(state, &subnet, ip)?;
             ip.to_owned()
         }
-        None => next_free(state, &subnet)
+        None => next_free_ip(state, &subnet)
             .map(|ip| ip.to_string())
             .ok_or_else(|| {
                 let cidr = subnet["cidr"].as_str().unwrap_or_default();
@@ -268,25 +267,25 @@ fn reserve(state: &mut State, call: &Call) -> HandlerResult {
             })?,
     };
     let wanted = form.get("mac").filter(|text| !text.is_empty());
-    if let Some(text) = wanted.filter(|text| mac(text).is_none()) {
+    if let Some(text) = wanted.filter(|text| normalize_mac(text).is_none()) {
         let message = format!("'{text}' is not a valid MAC address.");
         return Err(Reply::field_error("mac_address", &message));
     }
-    let nics = match wanted.and_then(mac) {
-        Some(mac) => json!([unknown_interface(state, &mac, &subnet)?]),
+    let nics = match wanted.and_then(normalize_mac) {
+        Some(mac) => json!([create_unknown_interface(state, &mac, &subnet)?]),
         None => json!([]),
     };
     if let Some(hostname) = form.get("hostname").filter(|name| !name.is_empty()) {
-        dns::name_address(state, hostname, &ip)?;
+        dns::add_name_for_address(state, hostname, &ip)?;
     }
-    let mut address = add(state, &ip, &user);
+    let mut address = add_reserved_address(state, &ip, &user);
     if nics != json!([]) {
         address["interface_set"] = nics;
-        if let Some(stored) = state.all_mut(&ADDRESS).last_mut() {
+        if let Some(stored) = state.objects_of_mut(&ADDRESS).last_mut() {
             stored["interface_set"] = address["interface_set"].clone();
         }
     }
-    Ok(Reply::json(&rendered(
+    Ok(Reply::json(&render_object(
         state,
         &ADDRESS,
         &address,
@@ -295,26 +294,29 @@ fn reserve(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// Reserves an address for a user, without validation.
-pub(crate) fn add(state: &mut State, ip: &str, user: &str) -> Value {
+pub(crate) fn add_reserved_address(state: &mut State, ip: &str, user: &str) -> Value {
     let subnet =
-        subnet::containing_address(state, ip).map(|subnet| embedded(state, &SUBNET, subnet));
+        subnet::subnet_containing(state, ip).map(|subnet| render_embedded(state, &SUBNET, subnet));
     let owner = state
-        .find_by(&USER, "username", user)
-        .map(|at| embedded(state, &USER, &state.all(&USER)[at]));
+        .find_index_by(&USER, "username", user)
+        .map(|at| render_embedded(state, &USER, &state.objects_of(&USER)[at]));
     let mut address = json!({
-        "ip": ip, "alloc_type": RESERVED.0, "alloc_type_name": RESERVED.1, "created": iso(state.now), "interface_set": [],
+        "ip": ip, "alloc_type": ALLOC_TYPE_RESERVED.0, "alloc_type_name": ALLOC_TYPE_RESERVED.1, "created": format_iso8601(state.now), "interface_set": [],
         "subnet": subnet, "owner": owner,
     });
     address["resource_uri"] = ADDRESS.uri(&address).into();
-    state.all_mut(&ADDRESS).push(address.clone());
+    state.objects_of_mut(&ADDRESS).push(address.clone());
     address
 }
 
 /// Checks that an address is unused, and outside all dynamic and reserved ranges.
-fn check(state: &State, subnet: &Value, ip: &str) -> Result<(), Reply> {
+fn check_reservable(state: &State, subnet: &Value, ip: &str) -> Result<(), Reply> {
     let number = ip.parse().map(to_number).unwrap_or_default();
     let ranges = |kind| ranges_of_type(state, subnet, kind, &Value::Null);
-    if ranges("dynamic").iter().any(|range| range.holds(number)) {
+    if ranges("dynamic")
+        .iter()
+        .any(|range| range.contains_address(number))
+    {
         return Err(Reply::error(
             403,
             &format!(
@@ -322,15 +324,18 @@ fn check(state: &State, subnet: &Value, ip: &str) -> Result<(), Reply> {
             ),
         ));
     }
-    if known(state, ip).is_some_and(|address| address["alloc_type"] != OBSERVED.0) {
+    if find_address(state, ip).is_some_and(|address| address["alloc_type"] != ALLOC_TYPE_OBSERVED.0)
+    {
         return Err(Reply::error(
             404,
             &format!("The IP address {ip} is already in use."),
         ));
     }
-    let network = super::ranges::network(subnet);
+    let network = super::ranges::subnet_network(subnet);
     if let (Some(range), Some(network)) = (
-        ranges("reserved").iter().find(|range| range.holds(number)),
+        ranges("reserved")
+            .iter()
+            .find(|range| range.contains_address(number)),
         network,
     ) {
         let (start, end) = (to_ip(range.start, &network), to_ip(range.end, &network));
@@ -343,7 +348,7 @@ fn check(state: &State, subnet: &Value, ip: &str) -> Result<(), Reply> {
 }
 
 /// Creates an interface of type `unknown` for a MAC address that belongs to no node.
-fn unknown_interface(state: &mut State, mac: &str, subnet: &Value) -> Result<Value, Reply> {
+fn create_unknown_interface(state: &mut State, mac: &str, subnet: &Value) -> Result<Value, Reply> {
     if let Some(machine) = state.nodes.iter().find(|machine| machine.has_mac(mac)) {
         return Err(Reply::error(
             400,
@@ -363,11 +368,11 @@ fn unknown_interface(state: &mut State, mac: &str, subnet: &Value) -> Result<Val
 /// Handles `op=release`, which frees an IP address.
 pub(crate) fn release(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?;
-    let ip = call.form.needed("ip")?;
-    let force = call.flag("force")?;
+    let ip = call.form.required_value("ip")?;
+    let force = call.form_flag("force")?;
     if force && !user.admin {
         let text = "Force-releasing an IP address requires admin privileges.";
-        return Ok(Reply::handler_text(403, text));
+        return Ok(Reply::plain_text(403, text));
     }
     if ip.parse::<IpAddr>().is_err() {
         let message = "Enter a valid IPv4 or IPv6 address.";
@@ -376,11 +381,11 @@ pub(crate) fn release(state: &mut State, call: &Call) -> HandlerResult {
     let is_requested = |address: &Value| {
         address["ip"] == ip && (force || address["owner"]["username"] == user.name.as_str())
     };
-    let addresses = state.all_mut(&ADDRESS);
+    let addresses = state.objects_of_mut(&ADDRESS);
     let before = addresses.len();
     addresses.retain(|address| !is_requested(address));
     if addresses.len() < before {
-        dns::forget_address(state, ip);
+        dns::remove_address_from_names(state, ip);
         return Ok(Reply::deleted());
     }
     let text = if force {

@@ -5,50 +5,55 @@ use std::collections::HashMap;
 use rustls::crypto::hash::{Context, Hash};
 use serde_json::{Value, json};
 
-use super::field::{Empty, Field};
-use super::kind::{Guard, Kind, RenderContext, all, named};
-use super::{Draft, boot_source, list_response};
-use crate::call::{Call, last};
-use crate::clock::timestamp;
+use super::field::{EmptyValuePolicy, Field};
+use super::kind::{Kind, Permission, RenderContext, collection_op, custom_lookup_op};
+use super::{ObjectDraft, boot_source, list_response};
+use crate::call::{Call, last_value};
+use crate::clock::timestamp_from_micros;
 use crate::node::Kind as NodeKind;
 use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
-use crate::storage::layout::invalid_choice;
+use crate::storage::layout::invalid_choice_message;
 
 /// The running hashes of incomplete uploads, by file ID.
-pub(crate) type Uploads = HashMap<u64, Box<dyn Context>>;
+pub(crate) type UploadHashes = HashMap<u64, Box<dyn Context>>;
 
 /// The ID sequence for image files.
-const FILES: &str = "boot-resource-files";
+const FILE_ID_SEQUENCE: &str = "boot-resource-files";
 
 pub(crate) static BOOT_RESOURCE: Kind = Kind {
     fields: &[
         Field::text("name").required().max_length(255),
         Field::text("title"),
         Field::text("architecture").required(),
-        Field::text("base_image").default("null").empty(Empty::Null),
+        Field::text("base_image")
+            .default("null")
+            .when_empty(EmptyValuePolicy::Null),
     ],
     created: 201,
     fixed: r#"{"type": "Uploaded", "last_deployed": null, "subarches": "generic", "sets": {}}"#,
     operations: &[
-        all("GET", "", Guard::AnyUser, list),
-        all("GET", "is_importing", Guard::AnyUser, |_, _| {
+        collection_op("GET", "", Permission::AnyUser, list),
+        collection_op("GET", "is_importing", Permission::AnyUser, |_, _| {
             Ok(Reply::json(&false))
         }),
-        all("POST", "import", Guard::Admin, |state, _| {
+        collection_op("POST", "import", Permission::Admin, |state, _| {
             boot_source::import(state);
-            Ok(Reply::handler_utf8(200, "Import of boot resources started"))
+            Ok(Reply::plain_text_utf8(
+                200,
+                "Import of boot resources started",
+            ))
         }),
-        all("POST", "stop_import", Guard::Admin, |_, _| {
-            Ok(Reply::handler_utf8(
+        collection_op("POST", "stop_import", Permission::Admin, |_, _| {
+            Ok(Reply::plain_text_utf8(
                 200,
                 "Import of boot resources is being stopped",
             ))
         }),
-        named("DELETE", "", Guard::Admin, remove),
+        custom_lookup_op("DELETE", "", Permission::Admin, remove),
     ],
-    check,
-    saved,
+    check: validate_boot_resource,
+    saved: after_save,
     render,
     ..Kind::new(
         "boot-resources/",
@@ -61,7 +66,7 @@ pub(crate) static BOOT_RESOURCE: Kind = Kind {
 /// The upload endpoint for image files.
 pub(crate) static UPLOAD: Kind = Kind {
     store: BOOT_RESOURCE.store,
-    operations: &[named("PUT", "", Guard::Admin, upload)],
+    operations: &[custom_lookup_op("PUT", "", Permission::Admin, upload)],
     ..Kind::new(
         "boot-resource-uploads/",
         &["boot-resources/{id}/upload/{file_id}/"],
@@ -73,7 +78,7 @@ pub(crate) static UPLOAD: Kind = Kind {
 /// The endpoint through which controllers query image sync progress.
 pub(crate) static SYNC_PROGRESS: Kind = Kind {
     store: BOOT_RESOURCE.store,
-    operations: &[all("GET", "", Guard::AnyUser, progress)],
+    operations: &[collection_op("GET", "", Permission::AnyUser, sync_progress)],
     ..Kind::new(
         "images-sync-progress/",
         &[""],
@@ -95,13 +100,13 @@ fn hex(bytes: &[u8]) -> String {
 fn remove(state: &mut State, call: &Call) -> HandlerResult {
     let at = state.resolve_path(&BOOT_RESOURCE, &call.arguments);
     let missing = |_| Reply::error(500, "BootResource matching query does not exist.");
-    let image = state.all(&BOOT_RESOURCE)[at.map_err(missing)?].clone();
+    let image = state.objects_of(&BOOT_RESOURCE)[at.map_err(missing)?].clone();
     state.delete(&BOOT_RESOURCE, &image)?;
     Ok(Reply::deleted())
 }
 
 fn list(state: &mut State, call: &Call) -> HandlerResult {
-    let wanted = last(&call.query, "type").unwrap_or("all");
+    let wanted = last_value(&call.query, "type").unwrap_or("all");
     if !["all", "synced", "uploaded"].contains(&wanted) {
         let text = format!(
             "'{wanted}' is not a valid boot resource type. Available types: ['synced', 'uploaded']"
@@ -112,7 +117,11 @@ fn list(state: &mut State, call: &Call) -> HandlerResult {
         let kind = resource["type"].as_str().unwrap_or_default();
         wanted == "all" || kind.eq_ignore_ascii_case(wanted)
     };
-    let mut found: Vec<&Value> = state.all(&BOOT_RESOURCE).iter().filter(is_wanted).collect();
+    let mut found: Vec<&Value> = state
+        .objects_of(&BOOT_RESOURCE)
+        .iter()
+        .filter(is_wanted)
+        .collect();
     found.sort_by_key(|resource| {
         ["type", "name", "architecture"].map(|field| resource[field].as_str())
     });
@@ -134,23 +143,23 @@ const FILE_TYPES: [(&str, &str); 11] = [
     ("ddraw", "root-dd.raw"),
 ];
 
-fn check(state: &State, draft: &mut Draft) {
-    let name = draft.text("name").to_owned();
+fn validate_boot_resource(state: &State, draft: &mut ObjectDraft) {
+    let name = draft.text_field("name").to_owned();
     let name = name.strip_prefix("custom/").unwrap_or(&name);
     draft.object["name"] = name.into();
     if !name.contains('/') && draft.object["base_image"].is_null() {
         draft.object["base_image"] = state.base_image().into();
     }
-    let images = state.all(&BOOT_RESOURCE).iter();
+    let images = state.objects_of(&BOOT_RESOURCE).iter();
     let mut known: Vec<String> = images
         .filter_map(|image| image["architecture"].as_str()?.split('/').next())
         .map(|architecture| format!("{architecture}/generic"))
         .collect();
     known.sort_unstable();
     known.dedup();
-    let architecture = draft.text("architecture").to_owned();
+    let architecture = draft.text_field("architecture").to_owned();
     if !draft.is_invalid("architecture") && !known.contains(&architecture) {
-        let message = invalid_choice("architecture", &architecture, known.into_iter());
+        let message = invalid_choice_message("architecture", &architecture, known.into_iter());
         draft.reject("architecture", &message);
     }
     let wanted = draft
@@ -202,18 +211,20 @@ fn check(state: &State, draft: &mut Draft) {
 }
 
 /// Adds the uploaded file. Uploading an existing image again adds a version to it.
-fn saved(state: &mut State, old: Option<&Value>, resource: &Value) {
+fn after_save(state: &mut State, old: Option<&Value>, resource: &Value) {
     if old.is_some() {
         return;
     }
-    let files = state.all(&BOOT_RESOURCE).iter().flat_map(files_of);
+    let files = state.objects_of(&BOOT_RESOURCE).iter().flat_map(files_of);
     let highest = files.filter_map(|file| file["_id"].as_u64()).max();
-    state.reserve_ids_through(FILES, highest.unwrap_or_default());
+    state.reserve_ids_through(FILE_ID_SEQUENCE, highest.unwrap_or_default());
     let mut file = resource["_new"].clone();
-    file["_id"] = state.allocate_id(FILES).into();
+    file["_id"] = state.allocate_id(FILE_ID_SEQUENCE).into();
     let name = file["filename"].as_str().unwrap_or_default().to_owned();
-    let today = timestamp(state.now).strftime("%Y%m%d").to_string();
-    let resources = state.all_mut(&BOOT_RESOURCE);
+    let today = timestamp_from_micros(state.now)
+        .strftime("%Y%m%d")
+        .to_string();
+    let resources = state.objects_of_mut(&BOOT_RESOURCE);
     let same = |other: &&mut Value| {
         ["name", "architecture", "type"]
             .iter()
@@ -306,7 +317,7 @@ fn upload(state: &mut State, call: &Call) -> HandlerResult {
         .get(1)
         .and_then(|id| id.parse::<u64>().ok())
         .unwrap_or_default();
-    let mut resource = state.all(&BOOT_RESOURCE)[at].clone();
+    let mut resource = state.objects_of(&BOOT_RESOURCE)[at].clone();
     let sets = resource["sets"]
         .as_object_mut()
         .into_iter()
@@ -339,23 +350,23 @@ fn upload(state: &mut State, call: &Call) -> HandlerResult {
             state.uploads.remove(&number);
             if file["sha256"] != found.as_str() {
                 file["_received"] = 0.into();
-                state.all_mut(&BOOT_RESOURCE)[at] = resource;
+                state.objects_of_mut(&BOOT_RESOURCE)[at] = resource;
                 return refused("Saved content does not match given SHA256 value.");
             }
         }
     }
     file["_received"] = received.into();
-    state.all_mut(&BOOT_RESOURCE)[at] = resource;
-    Ok(Reply::handler_text(200, "OK"))
+    state.objects_of_mut(&BOOT_RESOURCE)[at] = resource;
+    Ok(Reply::plain_text(200, "OK"))
 }
 
-fn progress(state: &mut State, _call: &Call) -> HandlerResult {
+fn sync_progress(state: &mut State, _call: &Call) -> HandlerResult {
     let regions = state
         .nodes
         .iter()
         .filter(|node| node.kind == NodeKind::RegionController);
     let sources: Vec<&str> = regions.map(crate::node::Node::system_id).collect();
-    let files = state.all(&BOOT_RESOURCE).iter().flat_map(files_of);
+    let files = state.objects_of(&BOOT_RESOURCE).iter().flat_map(files_of);
     let files = files.map(|file| {
         let rendered = json!({
             "sha256": file["sha256"], "filename_on_disk": file["filename_on_disk"], "size": file["size"], "sources": sources,

@@ -2,30 +2,30 @@
 
 use serde_json::{Map, Value, json};
 
-use super::Draft;
-use super::address::iso;
+use super::ObjectDraft;
+use super::address::format_iso8601;
 use super::boot_resource::BOOT_RESOURCE;
 use super::field::{Field, url_errors};
-use super::kind::{Guard, Kind};
-use crate::state::{State, items};
+use super::kind::{Kind, Permission};
+use crate::state::{State, array_items};
 
 /// Boot sources. The internal `_images` field lists a source's images, such as `ubuntu/noble/amd64`.
 pub(crate) static BOOT_SOURCE: Kind = Kind {
-    create: Guard::Restricted,
-    change: Guard::Restricted,
+    create: Permission::Restricted,
+    change: Permission::Restricted,
     created: 201,
     fields: &[
         Field::text("url")
             .required()
-            .validation_errors(url_errors)
+            .with_validator(url_errors)
             .unique("Url"),
         Field::text("keyring_filename"),
         Field::text("keyring_data"),
     ],
-    check,
+    check: validate_boot_source,
     delete: |state, source| {
         state
-            .all_mut(&SELECTION)
+            .objects_of_mut(&SELECTION)
             .retain(|selection| selection["boot_source_id"] != source["id"]);
         Ok(())
     },
@@ -55,7 +55,7 @@ const ARCHITECTURES: [&str; 5] = ["amd64", "arm64", "armhf", "ppc64el", "s390x"]
 const DEFAULT_RELEASE: &str = "noble";
 
 /// The title of an image. April releases of even years are LTS.
-fn title(number: &str) -> String {
+fn release_title(number: &str) -> String {
     let year = number.strip_suffix(".04").and_then(|it| it.parse().ok());
     match year.is_some_and(|year: u32| year.is_multiple_of(2)) {
         true => format!("{number} LTS"),
@@ -63,26 +63,26 @@ fn title(number: &str) -> String {
     }
 }
 
-fn published() -> Vec<String> {
+fn published_image_names() -> Vec<String> {
     let of_release = |(release, _)| ARCHITECTURES.map(|arch| format!("ubuntu/{release}/{arch}"));
     RELEASES.into_iter().flat_map(of_release).collect()
 }
 
 /// Adds the default boot source and selection if there is no source, as MAAS does at startup.
 pub(crate) fn ensure_default_source(state: &mut State) {
-    if !state.all(&BOOT_SOURCE).is_empty() {
+    if !state.objects_of(&BOOT_SOURCE).is_empty() {
         return;
     }
-    let now = iso(state.now);
+    let now = format_iso8601(state.now);
     let source = json!({
         "url": "http://images.maas.io/ephemeral-v3/stable/", "keyring_data": "",
-        "keyring_filename": "/usr/share/keyrings/ubuntu-cloudimage-keyring.gpg", "created": now, "updated": now, "_images": published(),
+        "keyring_filename": "/usr/share/keyrings/ubuntu-cloudimage-keyring.gpg", "created": now, "updated": now, "_images": published_image_names(),
     });
     state.add_objects(Map::from_iter([(
         BOOT_SOURCE.path.to_owned(),
         json!([source]),
     )]));
-    let id = &state.all(&BOOT_SOURCE)[0]["id"];
+    let id = &state.objects_of(&BOOT_SOURCE)[0]["id"];
     let selection = json!({
         "boot_source_id": id, "os": "ubuntu", "release": DEFAULT_RELEASE, "arches": ["amd64"], "subarches": ["*"], "labels": ["*"],
     });
@@ -95,26 +95,26 @@ pub(crate) fn ensure_default_source(state: &mut State) {
 /// `op=import`: adds missing selected images and removes unselected synced images. Only Ubuntu releases are simulated.
 pub(crate) fn import(state: &mut State) {
     let mut missing = Vec::new();
-    for selection in state.all(&SELECTION) {
+    for selection in state.objects_of(&SELECTION) {
         let (system, release) = (&selection["os"], &selection["release"]);
         let name = [system, release].map(|part| part.as_str().unwrap_or_default());
         let name = name.join("/");
         let number = RELEASES.iter().find(|it| *release == it.0).map(|it| it.1);
         for arch in ARCHITECTURES {
-            let arches = items(&selection["arches"]);
+            let arches = array_items(&selection["arches"]);
             let architecture = format!("{arch}/ga-{}", number.unwrap_or_default());
             let is_there = |it: &Value| it["name"] == name && it["architecture"] == architecture;
             if number.is_some()
                 && arches
                     .iter()
                     .any(|wanted| *wanted == "*" || *wanted == arch)
-                && !state.all(&BOOT_RESOURCE).iter().any(is_there)
+                && !state.objects_of(&BOOT_RESOURCE).iter().any(is_there)
             {
                 missing.push((name.clone(), architecture, number.unwrap_or_default()));
             }
         }
     }
-    let mut known = state.all(&BOOT_RESOURCE).iter();
+    let mut known = state.objects_of(&BOOT_RESOURCE).iter();
     let Some(like) = known.find(|it| it["type"] == "Synced").cloned() else {
         return;
     };
@@ -123,41 +123,44 @@ pub(crate) fn import(state: &mut State) {
         (image["id"], image["resource_uri"]) = (Value::Null, Value::Null);
         image["name"] = name.into();
         image["architecture"] = architecture.into();
-        image["title"] = title(number).into();
+        image["title"] = release_title(number).into();
         image
     });
     let images: Vec<Value> = images.collect();
     let path = BOOT_RESOURCE.path.to_owned();
     state.add_objects(Map::from_iter([(path, images.into())]));
 
-    let selections = state.all(&SELECTION).to_vec();
+    let selections = state.objects_of(&SELECTION).to_vec();
     let is_selected = |image: &Value| {
         let (name, architecture) = (image["name"].as_str(), image["architecture"].as_str());
         let arch = architecture.and_then(|text| text.split('/').next());
         let name = name.and_then(|name| name.split_once('/'));
         selections.iter().any(|selection| {
-            let mut arches = items(&selection["arches"]).iter();
+            let mut arches = array_items(&selection["arches"]).iter();
             name == selection["os"].as_str().zip(selection["release"].as_str())
                 && arches.any(|wanted| *wanted == "*" || wanted.as_str() == arch)
         })
     };
     // An import that would remove every image is treated as a mistake.
-    if state.all(&BOOT_RESOURCE).iter().any(is_selected) {
-        let images = state.all_mut(&BOOT_RESOURCE);
+    if state.objects_of(&BOOT_RESOURCE).iter().any(is_selected) {
+        let images = state.objects_of_mut(&BOOT_RESOURCE);
         images.retain(|image| image["type"] != "Synced" || is_selected(image));
     }
 }
 
-fn check(state: &State, draft: &mut Draft) {
-    let now = iso(state.now);
+fn validate_boot_source(state: &State, draft: &mut ObjectDraft) {
+    let now = format_iso8601(state.now);
     if draft.is_new() {
         draft.object["created"] = now.as_str().into();
-        if draft.text("url").contains("//images.maas.io/") {
-            draft.object["_images"] = json!(published());
+        if draft.text_field("url").contains("//images.maas.io/") {
+            draft.object["_images"] = json!(published_image_names());
         }
     }
     draft.object["updated"] = now.into();
-    match (draft.text("keyring_filename"), draft.text("keyring_data")) {
+    match (
+        draft.text_field("keyring_filename"),
+        draft.text_field("keyring_data"),
+    ) {
         ("", "") => draft.reject(
             "__all__",
             "One of keyring_data or keyring_filename must be specified.",
@@ -173,14 +176,14 @@ fn check(state: &State, draft: &mut Draft) {
 pub(crate) static SELECTION: Kind = Kind {
     list: "boot-sources/{boot_source_id}/selections/",
     within: Some((&BOOT_SOURCE, "boot_source_id")),
-    create: Guard::Restricted,
-    change: Guard::Restricted,
+    create: Permission::Restricted,
+    change: Permission::Restricted,
     fields: &[
         Field::text("os"),
         Field::text("release"),
-        Field::list("arches").default(ANY),
-        Field::list("subarches").default(ANY),
-        Field::list("labels").default(ANY),
+        Field::list("arches").default(WILDCARD_LIST_JSON),
+        Field::list("subarches").default(WILDCARD_LIST_JSON),
+        Field::list("labels").default(WILDCARD_LIST_JSON),
     ],
     check: check_selection,
     ..Kind::new(
@@ -191,18 +194,18 @@ pub(crate) static SELECTION: Kind = Kind {
     )
 };
 
-const ANY: &str = r#"["*"]"#;
+const WILDCARD_LIST_JSON: &str = r#"["*"]"#;
 
 /// Checks that the source provides the selected images.
-fn check_selection(state: &State, draft: &mut Draft) {
+fn check_selection(state: &State, draft: &mut ObjectDraft) {
     let source = &draft.object["boot_source_id"];
-    let mut sources = state.all(&BOOT_SOURCE).iter();
+    let mut sources = state.objects_of(&BOOT_SOURCE).iter();
     let source = sources.find(|other| other["id"] == *source);
     let (system, release) = (
-        draft.text("os").to_owned(),
-        draft.text("release").to_owned(),
+        draft.text_field("os").to_owned(),
+        draft.text_field("release").to_owned(),
     );
-    let images = source.map_or(&[][..], |source| items(&source["_images"]));
+    let images = source.map_or(&[][..], |source| array_items(&source["_images"]));
     let arches: Vec<&str> = images
         .iter()
         .filter_map(|image| image.as_str()?.rsplit_once('/'))
@@ -218,7 +221,7 @@ fn check_selection(state: &State, draft: &mut Draft) {
         draft.reject("os", &message);
         return;
     }
-    let wanted: Vec<String> = items(&draft.object["arches"])
+    let wanted: Vec<String> = array_items(&draft.object["arches"])
         .iter()
         .filter_map(|arch| arch.as_str().map(str::to_owned))
         .collect();
@@ -235,16 +238,16 @@ fn check_selection(state: &State, draft: &mut Draft) {
         ["boot_source_id", "os", "release"]
             .iter()
             .all(|field| other[*field] == draft.object[*field])
-            && draft.is_other(other)
+            && draft.is_other_object(other)
     };
-    if state.all(&SELECTION).iter().any(same) {
+    if state.objects_of(&SELECTION).iter().any(same) {
         draft.reject_on_save(
             "Boot source selection with this Boot source, Os and Release already exists.",
         );
     }
     let object = &mut draft.object;
     for field in ["arches", "subarches", "labels"] {
-        if items(&object[field]).is_empty() {
+        if array_items(&object[field]).is_empty() {
             object[field] = json!(["*"]);
         }
     }

@@ -4,7 +4,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 
-use super::kind::{Guard, Kind, all, one};
+use super::kind::{Kind, Permission, collection_op, object_op};
 use super::script::{self, SCRIPT};
 use crate::call::Call;
 use crate::reply::{HandlerResult, Reply};
@@ -13,13 +13,13 @@ use crate::state::State;
 pub(crate) static COMMISSIONING_SCRIPT: Kind = Kind {
     store: SCRIPT.store,
     keys: &["name"],
-    create: Guard::Restricted,
-    change: Guard::Restricted,
+    create: Permission::Restricted,
+    change: Permission::Restricted,
     operations: &[
-        all("GET", "", Guard::Restricted, list),
-        all("POST", "", Guard::Restricted, create),
-        one("GET", "", Guard::Restricted, read),
-        one("PUT", "", Guard::Restricted, update),
+        collection_op("GET", "", Permission::Restricted, list),
+        collection_op("POST", "", Permission::Restricted, create),
+        object_op("GET", "", Permission::Restricted, read),
+        object_op("PUT", "", Permission::Restricted, update),
     ],
     ..Kind::new(
         "commissioning-scripts/",
@@ -30,7 +30,7 @@ pub(crate) static COMMISSIONING_SCRIPT: Kind = Kind {
 };
 
 fn list(state: &mut State, _call: &Call) -> HandlerResult {
-    let scripts = state.all(&SCRIPT).iter();
+    let scripts = state.objects_of(&SCRIPT).iter();
     let mut names: Vec<&str> = scripts
         .filter(|script| script["type"] == 0)
         .filter_map(|script| script["name"].as_str())
@@ -40,7 +40,7 @@ fn list(state: &mut State, _call: &Call) -> HandlerResult {
 }
 
 /// Converts a legacy request to a request for the scripts API.
-fn as_script(call: &Call) -> Result<Call, Reply> {
+fn to_scripts_api_call(call: &Call) -> Result<Call, Reply> {
     let mut call = call.clone();
     let files = call.form.files.iter_mut();
     let file = files.into_iter().find(|(name, _)| name == "content");
@@ -52,21 +52,25 @@ fn as_script(call: &Call) -> Result<Call, Reply> {
 }
 
 fn create(state: &mut State, call: &Call) -> HandlerResult {
-    script::create(state, &as_script(call)?)?;
-    let script = state.all(&SCRIPT).last().cloned().unwrap_or_default();
+    script::create(state, &to_scripts_api_call(call)?)?;
+    let script = state
+        .objects_of(&SCRIPT)
+        .last()
+        .cloned()
+        .unwrap_or_default();
     Ok(Reply::json(&json!({
-        "name": script["name"], "content": STANDARD.encode(script::text(&script["history"][0])),
+        "name": script["name"], "content": STANDARD.encode(script::revision_source(&script["history"][0])),
         "deprecated": "The commissioning-scripts endpoint is deprecated. Please use the node-scripts endpoint.",
         "resource_uri": COMMISSIONING_SCRIPT.uri(&script),
     })))
 }
 
 fn read(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
-    let text = script::text(&state.all(&SCRIPT)[at]["history"][0]);
-    Ok(Reply::content("application/binary", text.into()))
+    let text = script::revision_source(&state.objects_of(&SCRIPT)[at]["history"][0]);
+    Ok(Reply::with_content_type("application/binary", text.into()))
 }
 
 fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    script::update(state, &as_script(call)?, at)?;
-    Ok(Reply::handler_text(200, "OK"))
+    script::update(state, &to_scripts_api_call(call)?, at)?;
+    Ok(Reply::plain_text(200, "OK"))
 }

@@ -2,38 +2,43 @@
 
 use serde_json::{Value, json};
 
-use super::Draft;
-use super::field::{Field, fault};
-use super::kind::{Action, Guard, Kind, RenderContext, all};
+use super::ObjectDraft;
+use super::field::{Field, error_unless};
+use super::kind::{Action, Kind, Permission, RenderContext, collection_op};
 use super::kinds::USER;
-use crate::oauth::{Key, User};
+use crate::oauth::{ApiKey, User};
 use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 use crate::{call::Call, form::Form};
 
 /// The characters used in generated tokens.
-const ALPHABET: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZabcdefghjkmnpqrstuvwxyz23456789";
+const TOKEN_ALPHABET: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZabcdefghjkmnpqrstuvwxyz23456789";
 
 /// The token operations. The tokens themselves are stored in `State::keys`.
 pub(crate) static TOKEN: Kind = Kind {
     operations: &[
-        all(
+        collection_op(
             "GET",
             "list_authorisation_tokens",
-            Guard::AnyUser,
+            Permission::AnyUser,
             list_tokens,
         ),
-        all(
+        collection_op(
             "POST",
             "create_authorisation_token",
-            Guard::AnyUser,
+            Permission::AnyUser,
             create_token,
         ),
-        all("POST", "update_token_name", Guard::AnyUser, rename_token),
-        all(
+        collection_op(
+            "POST",
+            "update_token_name",
+            Permission::AnyUser,
+            rename_token,
+        ),
+        collection_op(
             "POST",
             "delete_authorisation_token",
-            Guard::AnyUser,
+            Permission::AnyUser,
             delete_token,
         ),
     ],
@@ -52,22 +57,22 @@ fn list_tokens(state: &mut State, call: &Call) -> HandlerResult {
 fn create_token(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?.name.clone();
     let name = call.form.get("name").filter(|name| !name.is_empty());
-    Ok(Reply::json(&rendered(create_key(state, &user, name))))
+    Ok(Reply::json(&render_token(create_key(state, &user, name))))
 }
 
-fn create_key<'a>(state: &'a mut State, user: &str, name: Option<&str>) -> &'a Key {
-    let key = Key {
+fn create_key<'a>(state: &'a mut State, user: &str, name: Option<&str>) -> &'a ApiKey {
+    let key = ApiKey {
         user: user.to_owned(),
-        name: name.unwrap_or(Key::NAME).to_owned(),
-        consumer: state.sequences.text(ALPHABET, 18),
-        token: state.sequences.text(ALPHABET, 18),
-        secret: state.sequences.text(ALPHABET, 32),
+        name: name.unwrap_or(ApiKey::DEFAULT_NAME).to_owned(),
+        consumer: state.sequences.random_string(TOKEN_ALPHABET, 18),
+        token: state.sequences.random_string(TOKEN_ALPHABET, 18),
+        secret: state.sequences.random_string(TOKEN_ALPHABET, 32),
     };
     state.keys.push(key);
     &state.keys[state.keys.len() - 1]
 }
 
-fn rendered(key: &Key) -> Value {
+fn render_token(key: &ApiKey) -> Value {
     json!({ "token_key": key.token, "token_secret": key.secret, "consumer_key": key.consumer, "name": key.name })
 }
 
@@ -75,7 +80,7 @@ fn rendered(key: &Key) -> Value {
 pub(crate) fn log_in(state: &mut State, form: &Form) -> HandlerResult {
     let name = form.get("username").unwrap_or_default();
     let user = state
-        .all(&USER)
+        .objects_of(&USER)
         .iter()
         .find(|user| user["username"] == name);
     let password = user.map(|user| user["_password"].as_str().unwrap_or(name));
@@ -84,12 +89,12 @@ pub(crate) fn log_in(state: &mut State, form: &Form) -> HandlerResult {
     }
     let consumer = form.get("consumer");
     let of_user =
-        |key: &&Key| key.user == name && consumer.is_none_or(|consumer| key.name == consumer);
+        |key: &&ApiKey| key.user == name && consumer.is_none_or(|consumer| key.name == consumer);
     if let Some(key) = state.keys.iter().find(of_user) {
-        return Ok(Reply::json(&rendered(key)));
+        return Ok(Reply::json(&render_token(key)));
     }
     let (name, consumer) = (name.to_owned(), consumer.map(str::to_owned));
-    Ok(Reply::json(&rendered(create_key(
+    Ok(Reply::json(&render_token(create_key(
         state,
         &name,
         consumer.as_deref(),
@@ -97,7 +102,7 @@ pub(crate) fn log_in(state: &mut State, form: &Form) -> HandlerResult {
 }
 
 /// Returns the index of the caller's token, given alone or as a full API key.
-fn own_token(state: &State, call: &Call, text: &str) -> Result<usize, Reply> {
+fn find_own_token_index(state: &State, call: &Call, text: &str) -> Result<usize, Reply> {
     let user = call.user()?;
     let token = text.split(':').nth(1).unwrap_or(text);
     let mut keys = state.keys.iter();
@@ -106,35 +111,41 @@ fn own_token(state: &State, call: &Call, text: &str) -> Result<usize, Reply> {
 }
 
 fn rename_token(state: &mut State, call: &Call) -> HandlerResult {
-    let (token, name) = (call.form.needed("token")?, call.form.needed("name")?);
-    let at = own_token(state, call, token)?;
+    let (token, name) = (
+        call.form.required_value("token")?,
+        call.form.required_value("name")?,
+    );
+    let at = find_own_token_index(state, call, token)?;
     name.clone_into(&mut state.keys[at].name);
-    Ok(Reply::handler_text(202, "Accepted"))
+    Ok(Reply::plain_text(202, "Accepted"))
 }
 
 fn delete_token(state: &mut State, call: &Call) -> HandlerResult {
-    let at = own_token(state, call, call.form.needed("token_key")?)?;
+    let at = find_own_token_index(state, call, call.form.required_value("token_key")?)?;
     state.keys.remove(at);
     Ok(Reply::deleted())
 }
 
 pub(crate) static SSH_KEY: Kind = Kind {
-    create: Guard::AnyUser,
-    change: Guard::AnyUser,
-    fields: &[Field::text("key")
-        .required()
-        .validation_errors(ssh_key_errors)],
+    create: Permission::AnyUser,
+    change: Permission::AnyUser,
+    fields: &[Field::text("key").required().with_validator(ssh_key_errors)],
     created: 201,
     fixed: r#"{"keysource": ""}"#,
-    operations: &[all("POST", "import", Guard::AnyUser, import)],
+    operations: &[collection_op(
+        "POST",
+        "import",
+        Permission::AnyUser,
+        import_ssh_keys,
+    )],
     permits: |_, user, key, act| match act {
-        Action::List | Action::Delete if !is_own(user, key) => {
+        Action::List | Action::Delete if !is_key_owner(user, key) => {
             let text = "Can't delete a key you don't own.";
-            Err(Reply::handler_utf8(403, text))
+            Err(Reply::plain_text_utf8(403, text))
         }
         _ => Ok(()),
     },
-    check: |state, draft| check(state, draft, &SSH_KEY),
+    check: |state, draft| validate_key(state, draft, &SSH_KEY),
     render: render_new_key,
     ..Kind::new(
         "account/prefs/sshkeys/",
@@ -145,18 +156,16 @@ pub(crate) static SSH_KEY: Kind = Kind {
 };
 
 pub(crate) static SSL_KEY: Kind = Kind {
-    create: Guard::AnyUser,
-    change: Guard::AnyUser,
-    fields: &[Field::text("key")
-        .required()
-        .validation_errors(ssl_key_errors)],
+    create: Permission::AnyUser,
+    change: Permission::AnyUser,
+    fields: &[Field::text("key").required().with_validator(ssl_key_errors)],
     created: 201,
     permits: |_, user, key, act| match act {
-        _ if is_own(user, key) => Ok(()),
-        Action::Delete => Err(Reply::page(403, "Can't delete a key you don't own.")),
-        _ => Err(Reply::page(403, "Can't get a key you don't own.")),
+        _ if is_key_owner(user, key) => Ok(()),
+        Action::Delete => Err(Reply::html(403, "Can't delete a key you don't own.")),
+        _ => Err(Reply::html(403, "Can't get a key you don't own.")),
     },
-    check: |state, draft| check(state, draft, &SSL_KEY),
+    check: |state, draft| validate_key(state, draft, &SSL_KEY),
     render: render_new_key,
     ..Kind::new(
         "account/prefs/sslkeys/",
@@ -166,7 +175,7 @@ pub(crate) static SSL_KEY: Kind = Kind {
     )
 };
 
-fn is_own(user: &User, key: &Value) -> bool {
+fn is_key_owner(user: &User, key: &Value) -> bool {
     key["_user"] == user.name.as_str()
 }
 
@@ -175,7 +184,7 @@ fn ssh_key_errors(key: &str) -> Vec<String> {
     let is_known = ["ssh-", "ecdsa-sha2-", "sk-"]
         .iter()
         .any(|kind| key.starts_with(kind));
-    fault(
+    error_unless(
         parts.len() >= 2 && is_known && parts[1].starts_with("AAAA"),
         "Invalid SSH public key: Invalid value.",
     )
@@ -184,10 +193,10 @@ fn ssh_key_errors(key: &str) -> Vec<String> {
 fn ssl_key_errors(key: &str) -> Vec<String> {
     let is_certificate =
         key.contains("-----BEGIN CERTIFICATE-----") && key.contains("-----END CERTIFICATE-----");
-    fault(is_certificate, "Invalid SSL key.")
+    error_unless(is_certificate, "Invalid SSL key.")
 }
 
-fn check(state: &State, draft: &mut Draft, kind: &Kind) {
+fn validate_key(state: &State, draft: &mut ObjectDraft, kind: &Kind) {
     // Keys are stored verbatim, including line endings.
     let key = draft.submitted_value("key").unwrap_or_default().to_owned();
     draft.object["key"] = key.into();
@@ -196,7 +205,7 @@ fn check(state: &State, draft: &mut Draft, kind: &Kind) {
     let same = |other: &Value| {
         other["key"] == draft.object["key"] && other["_user"] == draft.object["_user"]
     };
-    if !draft.is_invalid("key") && state.all(kind).iter().any(same) {
+    if !draft.is_invalid("key") && state.objects_of(kind).iter().any(same) {
         draft.reject("__all__", "This key has already been added for this user.");
     }
 }
@@ -209,7 +218,7 @@ fn render_new_key(_state: &State, key: &mut Value, render_context: RenderContext
 }
 
 /// `op=import` always fails, because the region has no internet access.
-fn import(_state: &mut State, call: &Call) -> HandlerResult {
+fn import_ssh_keys(_state: &mut State, call: &Call) -> HandlerResult {
     let Some(source) = call.form.get("keysource") else {
         let text =
             "Importing SSH keys failed. Input needs to be in protocol:auth_id or auth_id format.";

@@ -2,14 +2,14 @@
 
 use serde_json::{Value, json};
 
-use super::field::{Empty, Field, INVALID_CHOICE};
-use super::history::{self, VERSIONS};
-use super::kind::{Guard, Kind, RenderContext, all, one};
+use super::field::{EmptyValuePolicy, Field, INVALID_CHOICE};
+use super::history::{self, REVISION_ID_SEQUENCE};
+use super::kind::{Kind, Permission, RenderContext, collection_op, object_op};
 use super::kinds::SUBNET;
-use super::{Draft, answer, create_from, update_from};
+use super::{ObjectDraft, create_from_fields, object_response, update_from_fields};
 use crate::call::Call;
 use crate::reply::{HandlerResult, Reply};
-use crate::state::{State, items};
+use crate::state::{State, array_items};
 
 pub(crate) static DHCP_SNIPPET: Kind = Kind {
     keys: &["id", "name"],
@@ -17,17 +17,17 @@ pub(crate) static DHCP_SNIPPET: Kind = Kind {
         Field::text("name").required().max_length(255),
         Field::text("description"),
         Field::flag("enabled", true),
-        Field::object("subnet", &SUBNET, "")
-            .empty(Empty::Null)
-            .cascade(),
+        Field::object_reference("subnet", &SUBNET, "")
+            .when_empty(EmptyValuePolicy::Null)
+            .cascade_on_delete(),
     ],
     fixed: r#"{"node": null, "history": []}"#,
     operations: &[
-        all("POST", "", Guard::Admin, create),
-        one("PUT", "", Guard::Admin, update),
-        one("POST", "revert", Guard::Admin, revert),
+        collection_op("POST", "", Permission::Admin, create),
+        object_op("PUT", "", Permission::Admin, update),
+        object_op("POST", "revert", Permission::Admin, revert),
     ],
-    check,
+    check: validate_snippet,
     render,
     ..Kind::new(
         "dhcp-snippets/",
@@ -37,41 +37,46 @@ pub(crate) static DHCP_SNIPPET: Kind = Kind {
     )
 };
 
-fn text(snippet: &Value) -> Option<&str> {
+fn current_text(snippet: &Value) -> Option<&str> {
     snippet["history"][0]["value"].as_str()
 }
 
 fn create(state: &mut State, call: &Call) -> HandlerResult {
-    let fields = history::numbered(state, call, "value", None);
-    let at = create_from(state, &DHCP_SNIPPET, call, fields)?;
-    Ok(answer(state, &DHCP_SNIPPET, at, RenderContext::Saved))
+    let fields = history::fields_with_revision_id(state, call, "value", None);
+    let at = create_from_fields(state, &DHCP_SNIPPET, call, fields)?;
+    Ok(object_response(
+        state,
+        &DHCP_SNIPPET,
+        at,
+        RenderContext::Saved,
+    ))
 }
 
 fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let snippet = state.all(&DHCP_SNIPPET)[at].clone();
-    let mut fields = history::numbered(state, call, "value", text(&snippet));
+    let snippet = state.objects_of(&DHCP_SNIPPET)[at].clone();
+    let mut fields = history::fields_with_revision_id(state, call, "value", current_text(&snippet));
     if call.form.get("value").is_none() {
         // MAAS defaults a missing value to the revision ID, and saves that ID as the new text.
         let number = snippet["history"][0]["id"].to_string();
         fields.push(("value".to_owned(), number));
-        let number = state.allocate_id(VERSIONS).to_string();
-        fields.push((VERSIONS.to_owned(), number));
+        let number = state.allocate_id(REVISION_ID_SEQUENCE).to_string();
+        fields.push((REVISION_ID_SEQUENCE.to_owned(), number));
     }
-    update_from(state, &DHCP_SNIPPET, call, at, fields)
+    update_from_fields(state, &DHCP_SNIPPET, call, at, fields)
 }
 
-fn check(state: &State, draft: &mut Draft) {
+fn validate_snippet(state: &State, draft: &mut ObjectDraft) {
     if let (Some(value), Some(number)) = (
         draft.submitted_value("value"),
-        draft.submitted_value(VERSIONS),
+        draft.submitted_value(REVISION_ID_SEQUENCE),
     ) {
         let (version, number) = (json!({ "value": value }), number.to_owned());
-        history::add(state, &mut draft.object, &number, version);
-    } else if items(&draft.object["history"]).is_empty() {
+        history::add_revision(state, &mut draft.object, &number, version);
+    } else if array_items(&draft.object["history"]).is_empty() {
         draft.reject("value", "Must be given a value");
     }
     if let Some(id) = draft.submitted_value("node") {
-        let node = state.position(id).map(|at| state.nodes[at].system_id());
+        let node = state.node_index(id).map(|at| state.nodes[at].system_id());
         if node.is_none() && !id.is_empty() {
             draft.reject("node", INVALID_CHOICE);
         }
@@ -81,7 +86,7 @@ fn check(state: &State, draft: &mut Draft) {
     }
     if draft
         .submitted_value("global_snippet")
-        .is_some_and(crate::call::form_bool)
+        .is_some_and(crate::call::parse_checkbox)
     {
         draft.object["node"] = Value::Null;
         draft.object["subnet"] = Value::Null;
@@ -103,8 +108,13 @@ fn revert(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let Some(to) = call.form.get("to") else {
         return Err(Reply::error(400, "You must specify where to revert to"));
     };
-    history::revert(&mut state.all_mut(&DHCP_SNIPPET)[at], to)?;
-    Ok(answer(state, &DHCP_SNIPPET, at, RenderContext::Detail))
+    history::revert(&mut state.objects_of_mut(&DHCP_SNIPPET)[at], to)?;
+    Ok(object_response(
+        state,
+        &DHCP_SNIPPET,
+        at,
+        RenderContext::Detail,
+    ))
 }
 
 fn render(_state: &State, snippet: &mut Value, _render_context: RenderContext) {

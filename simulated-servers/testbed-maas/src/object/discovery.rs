@@ -5,8 +5,8 @@ use std::net::IpAddr;
 use ipnet::IpNet;
 use serde_json::{Value, json};
 
-use super::field::mac;
-use super::kind::{Guard, Kind, all};
+use super::field::normalize_mac;
+use super::kind::{Kind, Permission, collection_op};
 use super::list_response;
 use crate::call::Call;
 use crate::node::Kind as NodeKind;
@@ -17,24 +17,29 @@ pub(crate) static DISCOVERY: Kind = Kind {
     keys: &["discovery_id"],
     numbered: false,
     operations: &[
-        all("GET", "", Guard::AnyUser, |state, _| {
+        collection_op("GET", "", Permission::AnyUser, |state, _| {
             list(state, false, false)
         }),
-        all("GET", "by_unknown_mac", Guard::AnyUser, |state, _| {
+        collection_op("GET", "by_unknown_mac", Permission::AnyUser, |state, _| {
             list(state, true, false)
         }),
-        all("GET", "by_unknown_ip", Guard::AnyUser, |state, _| {
+        collection_op("GET", "by_unknown_ip", Permission::AnyUser, |state, _| {
             list(state, false, true)
         }),
-        all(
+        collection_op(
             "GET",
             "by_unknown_ip_and_mac",
-            Guard::AnyUser,
+            Permission::AnyUser,
             |state, _| list(state, true, true),
         ),
-        all("POST", "clear", Guard::AnyUser, clear),
-        all("POST", "clear_by_mac_and_ip", Guard::AnyUser, clear_one),
-        all("POST", "scan", Guard::AnyUser, scan),
+        collection_op("POST", "clear", Permission::AnyUser, clear),
+        collection_op(
+            "POST",
+            "clear_by_mac_and_ip",
+            Permission::AnyUser,
+            clear_by_mac_and_ip,
+        ),
+        collection_op("POST", "scan", Permission::AnyUser, scan),
     ],
     ..Kind::new(
         "discovery/",
@@ -59,7 +64,7 @@ fn list(state: &State, unknown_mac: bool, unknown_ip: bool) -> HandlerResult {
         })
     };
     let mut found: Vec<&Value> = state
-        .all(&DISCOVERY)
+        .objects_of(&DISCOVERY)
         .iter()
         .filter(|found| !is_known(found))
         .collect();
@@ -72,19 +77,19 @@ fn check_admin(call: &Call) -> Result<(), Reply> {
         return Ok(());
     }
     let text = "Must be an administrator to clear discovery entries.";
-    Err(Reply::handler_text(403, text))
+    Err(Reply::plain_text(403, text))
 }
 
 /// `op=clear`. Clearing only mDNS data removes the hostnames.
 fn clear(state: &mut State, call: &Call) -> HandlerResult {
-    let (everything, names) = (call.flag("all")?, call.flag("mdns")?);
-    let neighbours = call.flag("neighbours")?;
+    let (everything, names) = (call.form_flag("all")?, call.form_flag("mdns")?);
+    let neighbours = call.form_flag("neighbours")?;
     check_admin(call)?;
     if !(everything || names || neighbours) {
         let text = "Bad request: could not determine what data to clear.\nMust specify mdns=True, neighbours=True, or all=True.";
-        return Err(Reply::handler_text(400, text));
+        return Err(Reply::plain_text(400, text));
     }
-    let found = state.all_mut(&DISCOVERY);
+    let found = state.objects_of_mut(&DISCOVERY);
     if everything || neighbours {
         found.clear();
     }
@@ -94,29 +99,32 @@ fn clear(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::deleted())
 }
 
-fn clear_one(state: &mut State, call: &Call) -> HandlerResult {
-    let (ip, address) = (call.form.needed("ip")?, call.form.needed("mac")?);
+fn clear_by_mac_and_ip(state: &mut State, call: &Call) -> HandlerResult {
+    let (ip, address) = (
+        call.form.required_value("ip")?,
+        call.form.required_value("mac")?,
+    );
     check_admin(call)?;
-    let address = mac(address).unwrap_or_default();
-    let found = state.all_mut(&DISCOVERY);
+    let address = normalize_mac(address).unwrap_or_default();
+    let found = state.objects_of_mut(&DISCOVERY);
     let before = found.len();
     found.retain(|found| found["ip"] != ip || found["mac_address"] != address.as_str());
     if found.len() == before {
-        return Err(Reply::handler_text(410, "Gone"));
+        return Err(Reply::plain_text(410, "Gone"));
     }
     Ok(Reply::deleted())
 }
 
 /// Handles `op=scan`. Nothing is scanned, because no rack controller is connected.
 fn scan(state: &mut State, call: &Call) -> HandlerResult {
-    if call.form.get("cidr").is_none() && !call.flag("force")? {
+    if call.form.get("cidr").is_none() && !call.form_flag("force")? {
         let text = "Bad request: scanning all subnets is not allowed unless force=True is specified.\n\n\
             **WARNING: This will scan ALL networks attached to MAAS rack controllers.\n\
             Check with your internet service provider or IT department to be sure this is\nallowed before proceeding.**\n";
-        return Err(Reply::handler_text(400, text));
+        return Err(Reply::plain_text(400, text));
     }
     let is_network = |text: &&str| text.parse::<IpNet>().is_ok() || text.parse::<IpAddr>().is_ok();
-    if !call.form.all("cidr").iter().all(is_network) {
+    if !call.form.get_all("cidr").iter().all(is_network) {
         let text =
             "Invalid cidr: Please enter a valid IP address (a.b.c.d) or IP network (a.b.c.d/e)";
         return Err(Reply::error(400, text));

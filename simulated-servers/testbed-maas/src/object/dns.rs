@@ -7,28 +7,28 @@ use serde_json::{Value, json};
 
 use super::address;
 use super::domain;
-use super::field::{Empty, Field};
-use super::kind::{Guard, Kind, RenderContext, all};
+use super::field::{EmptyValuePolicy, Field};
+use super::kind::{Kind, Permission, RenderContext, collection_op};
 use super::kinds::DOMAIN;
-use super::{Draft, create_from, list_response, rendered, visible};
-use crate::call::{Call, last};
+use super::{ObjectDraft, create_from_fields, list_response, render_object, visible_objects};
+use crate::call::{Call, last_value};
 use crate::reply::{HandlerResult, Reply};
-use crate::state::{State, items};
+use crate::state::{State, array_items};
 
-const TTL: i64 = (1 << 31) - 1;
+const MAX_TTL: i64 = (1 << 31) - 1;
 
 pub(crate) static DNS_RESOURCE: Kind = Kind {
-    change: Guard::AdminAfterLookup,
+    change: Permission::AdminAfterLookup,
     fields: &[
         Field::text("name").required().max_length(191),
-        Field::object("domain", &DOMAIN, "id").required(),
-        Field::number("address_ttl", 0, TTL).empty(Empty::Null),
+        Field::object_reference("domain", &DOMAIN, "id").required(),
+        Field::number("address_ttl", 0, MAX_TTL).when_empty(EmptyValuePolicy::Null),
     ],
     fixed: r#"{"_addresses": []}"#,
-    operations: &[all("GET", "", Guard::AnyUser, list)],
-    prepare,
-    check,
-    saved,
+    operations: &[collection_op("GET", "", Permission::AnyUser, list)],
+    prepare: resolve_name_and_domain,
+    check: validate_resource,
+    saved: after_resource_save,
     delete,
     render,
     ..Kind::new(
@@ -40,21 +40,21 @@ pub(crate) static DNS_RESOURCE: Kind = Kind {
 };
 
 pub(crate) static DNS_RECORD: Kind = Kind {
-    change: Guard::AdminAfterLookup,
+    change: Permission::AdminAfterLookup,
     fields: &[
-        Field::number("ttl", 0, TTL).empty(Empty::Null),
+        Field::number("ttl", 0, MAX_TTL).when_empty(EmptyValuePolicy::Null),
         Field::text("rrtype")
             .required()
             .max_length(8)
-            .validation_errors(record_type_errors),
+            .with_validator(record_type_errors),
         Field::text("rrdata").required(),
     ],
     operations: &[
-        all("GET", "", Guard::AnyUser, list_records),
-        all("POST", "", Guard::Admin, create_record),
+        collection_op("GET", "", Permission::AnyUser, list_records),
+        collection_op("POST", "", Permission::Admin, create_record),
     ],
     check: check_record,
-    saved: record_saved,
+    saved: after_record_save,
     delete: delete_record,
     ..Kind::new(
         "dnsresourcerecords/",
@@ -65,12 +65,12 @@ pub(crate) static DNS_RECORD: Kind = Kind {
 };
 
 /// DNS record types, in the order that MAAS's error message lists them.
-const TYPES: [&str; 6] = ["SSHFP", "CNAME", "MX", "TXT", "NS", "SRV"];
+const RECORD_TYPES: [&str; 6] = ["SSHFP", "CNAME", "MX", "TXT", "NS", "SRV"];
 
 /// Splits an FQDN into name and domain. The name of the domain itself is `@`. For SRV records, MAAS takes three labels
 /// as the name: `_sip._tcp.voip` in `example.com`.
-fn split(state: &State, fqdn: &str, rrtype: Option<&str>) -> (String, String) {
-    if state.find_by(&DOMAIN, "name", fqdn).is_some() {
+fn split_fqdn(state: &State, fqdn: &str, rrtype: Option<&str>) -> (String, String) {
+    if state.find_index_by(&DOMAIN, "name", fqdn).is_some() {
         return ("@".to_owned(), fqdn.to_owned());
     }
     let labels = if rrtype == Some("SRV") { 3 } else { 1 };
@@ -82,17 +82,17 @@ fn split(state: &State, fqdn: &str, rrtype: Option<&str>) -> (String, String) {
 }
 
 /// Returns the index of the domain with this name or ID.
-fn domain(state: &State, wanted: &str) -> Result<usize, Reply> {
+fn find_domain_index(state: &State, wanted: &str) -> Result<usize, Reply> {
     state.resolve_path(&DOMAIN, &[wanted.to_owned()])
 }
 
 /// Accepts either `fqdn`, or `name` and `domain`.
-pub(crate) fn prepare(state: &State, draft: &mut Draft) -> Result<(), Reply> {
+pub(crate) fn resolve_name_and_domain(state: &State, draft: &mut ObjectDraft) -> Result<(), Reply> {
     if draft.submitted_value("name").is_none()
         && draft.submitted_value("domain").is_none()
         && let Some(fqdn) = draft.submitted_value("fqdn").map(str::to_owned)
     {
-        let (name, domain) = split(state, &fqdn, None);
+        let (name, domain) = split_fqdn(state, &fqdn, None);
         if name.contains('_') {
             // MAAS fails to parse the label, and then looks up an empty domain name.
             return Err(Reply::not_found(DOMAIN.model));
@@ -101,15 +101,15 @@ pub(crate) fn prepare(state: &State, draft: &mut Draft) -> Result<(), Reply> {
         draft.set_submitted("domain", &domain);
     }
     if let Some(wanted) = draft.submitted_value("domain").map(str::to_owned) {
-        let at = domain(state, &wanted)?;
-        let id = state.all(&DOMAIN)[at]["id"].to_string();
+        let at = find_domain_index(state, &wanted)?;
+        let id = state.objects_of(&DOMAIN)[at]["id"].to_string();
         draft.set_submitted("domain", &id);
     }
     Ok(())
 }
 
-pub(crate) fn check(state: &State, draft: &mut Draft) {
-    let name = draft.text("name").to_owned();
+pub(crate) fn validate_resource(state: &State, draft: &mut ObjectDraft) {
+    let name = draft.text_field("name").to_owned();
     if let Some(addresses) = draft.submitted_value("ip_addresses").map(str::to_owned) {
         let is_label = |c: char| c.is_ascii_alphanumeric() || c == '-';
         if !["", "@", "*"].contains(&name.as_str()) && !name.chars().all(is_label) {
@@ -128,18 +128,22 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
     let taken = |other: &Value| {
         other["name"] == name.as_str() && other["domain"]["id"] == draft.object["domain"]["id"]
     };
-    let is_taken = draft.is_new() && state.all(&DNS_RESOURCE).iter().any(taken);
+    let is_taken = draft.is_new() && state.objects_of(&DNS_RESOURCE).iter().any(taken);
     if is_taken && !draft.is_invalid("__all__") {
         draft.reject("__all__", "Labels must be unique within their zone.");
     }
 }
 
 /// An unused address is reserved for the requesting user.
-pub(crate) fn saved(state: &mut State, _old: Option<&Value>, resource: &Value) {
-    for ip in items(&resource["_addresses"]) {
+pub(crate) fn after_resource_save(state: &mut State, _old: Option<&Value>, resource: &Value) {
+    for ip in array_items(&resource["_addresses"]) {
         let ip = ip.as_str().unwrap_or_default();
-        if address::known(state, ip).is_none() && ip.parse::<IpAddr>().is_ok() {
-            address::add(state, ip, resource["_user"].as_str().unwrap_or_default());
+        if address::find_address(state, ip).is_none() && ip.parse::<IpAddr>().is_ok() {
+            address::add_reserved_address(
+                state,
+                ip,
+                resource["_user"].as_str().unwrap_or_default(),
+            );
         }
     }
     update_record_counts(state);
@@ -147,17 +151,17 @@ pub(crate) fn saved(state: &mut State, _old: Option<&Value>, resource: &Value) {
 
 /// Deletes a resource and its records. Its addresses stay reserved until they are released.
 pub(crate) fn delete(state: &mut State, resource: &Value) -> Result<(), Reply> {
-    remove(state, resource);
+    remove_resource_and_records(state, resource);
     update_record_counts(state);
     Ok(())
 }
 
-fn remove(state: &mut State, resource: &Value) {
+fn remove_resource_and_records(state: &mut State, resource: &Value) {
     state
-        .all_mut(&DNS_RECORD)
+        .objects_of_mut(&DNS_RECORD)
         .retain(|record| record["_resource"] != resource["id"]);
     state
-        .all_mut(&DNS_RESOURCE)
+        .objects_of_mut(&DNS_RESOURCE)
         .retain(|other| other["id"] != resource["id"]);
 }
 
@@ -172,14 +176,14 @@ fn fqdn(resource: &Value) -> String {
 }
 
 pub(crate) fn render(state: &State, resource: &mut Value, _render_context: RenderContext) {
-    let records = state.all(&DNS_RECORD).iter();
+    let records = state.objects_of(&DNS_RECORD).iter();
     let records: Vec<Value> = records
         .filter(|record| record["_resource"] == resource["id"])
-        .map(|record| rendered(state, &DNS_RECORD, record, RenderContext::Embedded))
+        .map(|record| render_object(state, &DNS_RECORD, record, RenderContext::Embedded))
         .collect();
-    let addresses = items(&resource["_addresses"]).iter();
+    let addresses = array_items(&resource["_addresses"]).iter();
     let addresses: Vec<Value> = addresses
-        .filter_map(|ip| address::known(state, ip.as_str()?))
+        .filter_map(|ip| address::find_address(state, ip.as_str()?))
         .collect();
     *resource = json!({
         "id": resource["id"], "fqdn": fqdn(resource), "address_ttl": resource["address_ttl"], "ip_addresses": addresses,
@@ -189,16 +193,16 @@ pub(crate) fn render(state: &State, resource: &mut Value, _render_context: Rende
 
 /// Updates each domain's `resource_record_count`.
 fn update_record_counts(state: &mut State) {
-    for at in 0..state.all(&DOMAIN).len() {
-        let mut domain = state.all(&DOMAIN)[at].clone();
-        let resources = state.all(&DNS_RESOURCE).iter();
+    for at in 0..state.objects_of(&DOMAIN).len() {
+        let mut domain = state.objects_of(&DOMAIN)[at].clone();
+        let resources = state.objects_of(&DNS_RESOURCE).iter();
         let (mut addresses, mut count) = (BTreeSet::new(), 0);
         for resource in resources.filter(|resource| resource["domain"]["id"] == domain["id"]) {
-            let records = state.all(&DNS_RECORD).iter();
+            let records = state.objects_of(&DNS_RECORD).iter();
             let records = records.filter(|record| record["_resource"] == resource["id"]);
             count += records.count();
             addresses.extend(
-                items(&resource["_addresses"])
+                array_items(&resource["_addresses"])
                     .iter()
                     .filter_map(Value::as_str),
             );
@@ -207,17 +211,21 @@ fn update_record_counts(state: &mut State) {
         count += addresses.len();
         if domain["resource_record_count"] != count {
             domain["resource_record_count"] = count.into();
-            state.put(&DOMAIN, at, domain);
+            state.replace_object(&DOMAIN, at, domain);
         }
     }
 }
 
 /// Adds a DNS name for an address. An unqualified name uses the default domain.
-pub(crate) fn name_address(state: &mut State, hostname: &str, ip: &str) -> Result<(), Reply> {
+pub(crate) fn add_name_for_address(
+    state: &mut State,
+    hostname: &str,
+    ip: &str,
+) -> Result<(), Reply> {
     let (name, at) = match hostname.split_once('.') {
-        Some((name, wanted)) => (name, domain(state, wanted)?),
+        Some((name, wanted)) => (name, find_domain_index(state, wanted)?),
         None => {
-            let domains = state.all(&DOMAIN);
+            let domains = state.objects_of(&DOMAIN);
             let default = domains
                 .iter()
                 .position(|domain| domain["is_default"] == true);
@@ -225,7 +233,7 @@ pub(crate) fn name_address(state: &mut State, hostname: &str, ip: &str) -> Resul
         }
     };
     let at = find_or_create_resource(state, name, at);
-    if let Some(addresses) = state.all_mut(&DNS_RESOURCE)[at]["_addresses"].as_array_mut() {
+    if let Some(addresses) = state.objects_of_mut(&DNS_RESOURCE)[at]["_addresses"].as_array_mut() {
         addresses.push(ip.into());
     }
     update_record_counts(state);
@@ -234,9 +242,9 @@ pub(crate) fn name_address(state: &mut State, hostname: &str, ip: &str) -> Resul
 
 /// Returns the index of the DNS resource with this name and domain, creating the resource if needed.
 fn find_or_create_resource(state: &mut State, name: &str, domain: usize) -> usize {
-    let domain = state.all(&DOMAIN)[domain].clone();
+    let domain = state.objects_of(&DOMAIN)[domain].clone();
     let found = state
-        .all(&DNS_RESOURCE)
+        .objects_of(&DNS_RESOURCE)
         .iter()
         .position(|resource| resource["name"] == name && resource["domain"]["id"] == domain["id"]);
     found.unwrap_or_else(|| {
@@ -244,8 +252,8 @@ fn find_or_create_resource(state: &mut State, name: &str, domain: usize) -> usiz
             "name": name, "domain": domain, "address_ttl": null, "_addresses": [], "id": state.allocate_id(DNS_RESOURCE.store),
         });
         resource["resource_uri"] = DNS_RESOURCE.uri(&resource).into();
-        state.all_mut(&DNS_RESOURCE).push(resource);
-        state.all(&DNS_RESOURCE).len() - 1
+        state.objects_of_mut(&DNS_RESOURCE).push(resource);
+        state.objects_of(&DNS_RESOURCE).len() - 1
     })
 }
 
@@ -255,10 +263,10 @@ pub(crate) fn set_addresses(
     fqdn: &str,
     addresses: &[String],
 ) -> Result<(), Reply> {
-    let (name, of_domain) = split(state, fqdn, None);
-    let domain = domain(state, &of_domain)?;
+    let (name, of_domain) = split_fqdn(state, fqdn, None);
+    let domain = find_domain_index(state, &of_domain)?;
     let at = find_or_create_resource(state, &name, domain);
-    let resource = &mut state.all_mut(&DNS_RESOURCE)[at];
+    let resource = &mut state.objects_of_mut(&DNS_RESOURCE)[at];
     resource["_addresses"] = json!(addresses);
     resource["_is_palettes"] = true.into();
     update_record_counts(state);
@@ -266,9 +274,9 @@ pub(crate) fn set_addresses(
 }
 
 /// Removes a released address from its DNS names, and deletes each name that had no other address.
-pub(crate) fn forget_address(state: &mut State, ip: &str) {
+pub(crate) fn remove_address_from_names(state: &mut State, ip: &str) {
     let mut orphans = Vec::new();
-    for resource in state.all_mut(&DNS_RESOURCE) {
+    for resource in state.objects_of_mut(&DNS_RESOURCE) {
         let Some(addresses) = resource["_addresses"].as_array_mut() else {
             continue;
         };
@@ -279,7 +287,7 @@ pub(crate) fn forget_address(state: &mut State, ip: &str) {
         }
     }
     for orphan in orphans {
-        remove(state, &orphan);
+        remove_resource_and_records(state, &orphan);
     }
     update_record_counts(state);
 }
@@ -291,14 +299,14 @@ fn filter_by_name<'s>(
     mut found: Vec<&'s Value>,
     resource: impl Fn(&Value) -> Value,
 ) -> Result<Vec<&'s Value>, Reply> {
-    let asked = |name: &str| last(&call.query, name).map(str::to_owned);
+    let asked = |name: &str| last_value(&call.query, name).map(str::to_owned);
     let (mut name, mut of_domain) = (asked("name"), asked("domain"));
     if let (None, None, Some(fqdn)) = (&name, &of_domain, asked("fqdn")) {
-        let (first, rest) = split(state, &fqdn, last(&call.query, "rrtype"));
+        let (first, rest) = split_fqdn(state, &fqdn, last_value(&call.query, "rrtype"));
         (name, of_domain) = (Some(first), Some(rest));
     }
     if let Some(wanted) = of_domain {
-        let id = &state.all(&DOMAIN)[domain(state, &wanted)?]["id"];
+        let id = &state.objects_of(&DOMAIN)[find_domain_index(state, &wanted)?]["id"];
         found.retain(|object| resource(object)["domain"]["id"] == *id);
     }
     if let Some(name) = name {
@@ -314,16 +322,16 @@ fn filter_by_name<'s>(
 
 /// `GET dnsresources/`. With `all`, includes the implicit records of machines.
 pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
-    let rrtype = last(&call.query, "rrtype").map(str::to_uppercase);
+    let rrtype = last_value(&call.query, "rrtype").map(str::to_uppercase);
     let mut found = filter_by_name(
         state,
         call,
-        visible(state, &DNS_RESOURCE, call)?,
+        visible_objects(state, &DNS_RESOURCE, call)?,
         Value::clone,
     )?;
     if let Some(rrtype) = &rrtype {
         let has_type = |resource: &Value| {
-            let mut records = state.all(&DNS_RECORD).iter();
+            let mut records = state.objects_of(&DNS_RECORD).iter();
             records.any(|record| {
                 record["_resource"] == resource["id"] && record["rrtype"] == rrtype.as_str()
             })
@@ -332,7 +340,7 @@ pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
     }
     let mut found: Vec<Value> = found
         .into_iter()
-        .map(|resource| rendered(state, &DNS_RESOURCE, resource, RenderContext::InList))
+        .map(|resource| render_object(state, &DNS_RESOURCE, resource, RenderContext::InList))
         .collect();
     if call.query_flag("all")? {
         let is_address = rrtype.is_none_or(|rrtype| rrtype == "A");
@@ -351,7 +359,7 @@ pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
 /// The address records that the DNS server receives: machines' hostnames, then their other NICs, then records that
 /// users created.
 fn implicit_records(state: &State, call: &Call) -> Vec<Value> {
-    let asked = |name: &str| last(&call.query, name);
+    let asked = |name: &str| last_value(&call.query, name);
     let is_asked = |label: &str, domain: &str| {
         asked("name").is_none_or(|name| name == label)
             && asked("domain").is_none_or(|wanted| wanted == domain)
@@ -390,16 +398,16 @@ fn implicit_records(state: &State, call: &Call) -> Vec<Value> {
             }
         }
     }
-    for resource in state.all(&DNS_RESOURCE) {
+    for resource in state.objects_of(&DNS_RESOURCE) {
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let domain = text(&resource["domain"]["name"]);
         let label = text(&resource["name"]).replace('@', "");
         if !is_asked(&label, &domain) {
             continue;
         }
-        let addresses = items(&resource["_addresses"]).iter().map(text);
+        let addresses = array_items(&resource["_addresses"]).iter().map(text);
         let records = addresses.map(|ip| {
-            let owner = address::known(state, &ip).map(|known| text(&known["owner"]["username"]));
+            let owner = address::find_address(state, &ip).map(|known| text(&known["owner"]["username"]));
             json!({
                 "system_id": null, "node_type": null, "user_id": owner.and_then(|name| state.user_id(&name)),
                 "dnsresource_id": resource["id"], "ttl": resource["address_ttl"],
@@ -420,12 +428,17 @@ fn implicit_records(state: &State, call: &Call) -> Vec<Value> {
 /// `GET dnsresourcerecords/`
 fn list_records(state: &mut State, call: &Call) -> HandlerResult {
     let resource = |record: &Value| {
-        let resources = state.all(&DNS_RESOURCE).iter();
+        let resources = state.objects_of(&DNS_RESOURCE).iter();
         let mut resources = resources.filter(|resource| resource["id"] == record["_resource"]);
         resources.next().cloned().unwrap_or_default()
     };
-    let mut found = filter_by_name(state, call, visible(state, &DNS_RECORD, call)?, resource)?;
-    if let Some(rrtype) = last(&call.query, "rrtype") {
+    let mut found = filter_by_name(
+        state,
+        call,
+        visible_objects(state, &DNS_RECORD, call)?,
+        resource,
+    )?;
+    if let Some(rrtype) = last_value(&call.query, "rrtype") {
         found.retain(|record| record["rrtype"] == rrtype);
     }
     Ok(list_response(state, &DNS_RECORD, &found))
@@ -445,7 +458,7 @@ fn create_record(state: &mut State, call: &Call) -> HandlerResult {
         submitted_value("fqdn"),
     ) {
         (None, None, Some(fqdn)) => {
-            let (name, domain) = split(state, &fqdn, call.form.get("rrtype"));
+            let (name, domain) = split_fqdn(state, &fqdn, call.form.get("rrtype"));
             (Some(name), Some(domain))
         }
         (name, domain, _) => (name, domain),
@@ -454,8 +467,8 @@ fn create_record(state: &mut State, call: &Call) -> HandlerResult {
         let text = "Either name and domain (or fqdn) must be specified";
         return Err(Reply::error(400, text));
     };
-    let domain = state.all(&DOMAIN)[domain(state, &of_domain)?]["id"].clone();
-    let found = state.all(&DNS_RESOURCE).iter().position(|resource| {
+    let domain = state.objects_of(&DOMAIN)[find_domain_index(state, &of_domain)?]["id"].clone();
+    let found = state.objects_of(&DNS_RESOURCE).iter().position(|resource| {
         resource["name"] == name.as_str() && resource["domain"]["id"] == domain
     });
     let at = match found {
@@ -464,16 +477,16 @@ fn create_record(state: &mut State, call: &Call) -> HandlerResult {
             let mut fields = call.form.fields.clone();
             fields.push(("name".to_owned(), name));
             fields.push(("domain".to_owned(), of_domain));
-            create_from(state, &DNS_RESOURCE, call, fields)?
+            create_from_fields(state, &DNS_RESOURCE, call, fields)?
         }
     };
-    let resource = state.all(&DNS_RESOURCE)[at].clone();
+    let resource = state.objects_of(&DNS_RESOURCE)[at].clone();
     let mut fields = call.form.fields.clone();
     fields.push(("_resource".to_owned(), resource["id"].to_string()));
-    match create_from(state, &DNS_RECORD, call, fields) {
+    match create_from_fields(state, &DNS_RECORD, call, fields) {
         Ok(at) => {
-            let record = &state.all(&DNS_RECORD)[at];
-            Ok(Reply::json(&rendered(
+            let record = &state.objects_of(&DNS_RECORD)[at];
+            Ok(Reply::json(&render_object(
                 state,
                 &DNS_RECORD,
                 record,
@@ -491,38 +504,38 @@ fn create_record(state: &mut State, call: &Call) -> HandlerResult {
 
 fn record_type_errors(rrtype: &str) -> Vec<String> {
     let rrtype = rrtype.to_uppercase();
-    super::field::fault(
-        TYPES.contains(&rrtype.as_str()),
-        &format!("{rrtype} is not one of {}.", TYPES.join(" ")),
+    super::field::error_unless(
+        RECORD_TYPES.contains(&rrtype.as_str()),
+        &format!("{rrtype} is not one of {}.", RECORD_TYPES.join(" ")),
     )
 }
 
-fn check_record(state: &State, draft: &mut Draft) {
+fn check_record(state: &State, draft: &mut ObjectDraft) {
     if let Some(resource) = draft
         .submitted_value("_resource")
         .and_then(|id| id.parse::<u64>().ok())
     {
         draft.object["_resource"] = resource.into();
     }
-    let rrtype = draft.text("rrtype").to_uppercase();
+    let rrtype = draft.text_field("rrtype").to_uppercase();
     draft.object["rrtype"] = rrtype.as_str().into();
     let id = draft.object["_resource"].clone();
     let resource = state
-        .all(&DNS_RESOURCE)
+        .objects_of(&DNS_RESOURCE)
         .iter()
         .find(|resource| resource["id"] == id);
     draft.object["fqdn"] = resource.map(fqdn).into();
     if draft.is_invalid("rrtype") || draft.is_invalid("rrdata") {
         return;
     }
-    if let Some(fault) = record_data_error(&rrtype, draft.text("rrdata")) {
+    if let Some(fault) = record_data_error(&rrtype, draft.text_field("rrdata")) {
         draft.reject("__all__", &fault);
     } else if draft.is_new() {
-        let records = state.all(&DNS_RECORD).iter();
+        let records = state.objects_of(&DNS_RECORD).iter();
         let others: Vec<&Value> = records.filter(|record| record["_resource"] == id).collect();
         let has_cname = others.iter().any(|record| record["rrtype"] == "CNAME");
         let has_addresses =
-            resource.is_some_and(|resource| !items(&resource["_addresses"]).is_empty());
+            resource.is_some_and(|resource| !array_items(&resource["_addresses"]).is_empty());
         let has_others = others.iter().any(|record| record["rrtype"] != "CNAME") || has_addresses;
         if (rrtype == "CNAME" && has_others) || (rrtype != "CNAME" && has_cname) {
             let message = "CNAME records for a name cannot coexist with non-CNAME records.";
@@ -560,24 +573,24 @@ fn record_data_error(rrtype: &str, data: &str) -> Option<String> {
     (!is_valid).then(|| message.to_owned())
 }
 
-fn record_saved(state: &mut State, _old: Option<&Value>, _record: &Value) {
+fn after_record_save(state: &mut State, _old: Option<&Value>, _record: &Value) {
     update_record_counts(state);
 }
 
 /// Deletes a record, and also its resource if no records or addresses remain.
 fn delete_record(state: &mut State, record: &Value) -> Result<(), Reply> {
     state
-        .all_mut(&DNS_RECORD)
+        .objects_of_mut(&DNS_RECORD)
         .retain(|other| other["id"] != record["id"]);
-    let others = state.all(&DNS_RECORD).iter();
+    let others = state.objects_of(&DNS_RECORD).iter();
     let is_last = others
         .filter(|other| other["_resource"] == record["_resource"])
         .count()
         == 0;
-    let resources = state.all(&DNS_RESOURCE).iter();
+    let resources = state.objects_of(&DNS_RESOURCE).iter();
     let resource = resources
         .filter(|resource| resource["id"] == record["_resource"])
-        .find(|resource| is_last && items(&resource["_addresses"]).is_empty())
+        .find(|resource| is_last && array_items(&resource["_addresses"]).is_empty())
         .cloned();
     if let Some(resource) = resource {
         state.delete(&DNS_RESOURCE, &resource)?;

@@ -2,32 +2,37 @@
 
 use serde_json::{Value, json};
 
-use super::field::{Empty, Field, Form};
-use super::kind::{Guard, Kind, RenderContext, all, one};
+use super::field::{EmptyValuePolicy, Field, FieldType};
+use super::kind::{Kind, Permission, RenderContext, collection_op, object_op};
 use super::kinds::DNS_RESOURCE;
-use super::{Draft, answer};
+use super::{ObjectDraft, object_response};
 use crate::call::Call;
 use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 pub(crate) static DOMAIN: Kind = Kind {
     keys: &["id", "name"],
-    change: Guard::AdminAfterLookup,
+    change: Permission::AdminAfterLookup,
     fields: &[
         Field::text("name")
             .required()
             .max_length(256)
-            .validation_errors(name_errors)
+            .with_validator(name_errors)
             .unique("Name"),
-        Field::of("authoritative", Form::NullableFlag).default("true"),
-        Field::number("ttl", 1, 604_800).empty(Empty::Null),
+        Field::of_type("authoritative", FieldType::NullableFlag).default("true"),
+        Field::number("ttl", 1, 604_800).when_empty(EmptyValuePolicy::Null),
     ],
     fixed: r#"{"resource_record_count": 0, "is_default": false}"#,
     operations: &[
-        all("POST", "set_serial", Guard::Admin, set_serial),
-        one("POST", "set_default", Guard::AdminAfterLookup, set_default),
+        collection_op("POST", "set_serial", Permission::Admin, set_serial),
+        object_op(
+            "POST",
+            "set_default",
+            Permission::AdminAfterLookup,
+            set_default,
+        ),
     ],
-    check,
+    check: validate_domain,
     delete,
     ..Kind::new("domains/", &["domains/{id}/"], "Domain", "Domain")
 };
@@ -66,8 +71,12 @@ pub(crate) fn name_errors(name: &str) -> Vec<String> {
 }
 
 /// Strips a trailing dot, and rejects forwarders on an authoritative domain.
-pub(crate) fn check(_state: &State, draft: &mut Draft) {
-    if let Some(name) = draft.text("name").strip_suffix('.').map(str::to_owned) {
+pub(crate) fn validate_domain(_state: &State, draft: &mut ObjectDraft) {
+    if let Some(name) = draft
+        .text_field("name")
+        .strip_suffix('.')
+        .map(str::to_owned)
+    {
         draft.object["name"] = name.into();
     }
     let servers = draft.submitted_value("forward_dns_servers");
@@ -85,7 +94,7 @@ pub(crate) fn delete(state: &mut State, domain: &Value) -> Result<(), Reply> {
         ));
     }
     let resources: Vec<String> = state
-        .all(&DNS_RESOURCE)
+        .objects_of(&DNS_RESOURCE)
         .iter()
         .filter(|resource| resource["domain"]["id"] == domain["id"])
         .map(|resource| {
@@ -107,25 +116,25 @@ pub(crate) fn delete(state: &mut State, domain: &Value) -> Result<(), Reply> {
 
 /// `op=set_default`
 fn set_default(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
-    for other in 0..state.all(&DOMAIN).len() {
-        let mut domain = state.all(&DOMAIN)[other].clone();
+    for other in 0..state.objects_of(&DOMAIN).len() {
+        let mut domain = state.objects_of(&DOMAIN)[other].clone();
         let is_default = other == at;
         if domain["is_default"] != is_default {
             domain["is_default"] = is_default.into();
-            state.put(&DOMAIN, other, domain);
+            state.replace_object(&DOMAIN, other, domain);
         }
     }
-    Ok(answer(state, &DOMAIN, at, RenderContext::Saved))
+    Ok(object_response(state, &DOMAIN, at, RenderContext::Saved))
 }
 
 /// Handles `op=set_serial`. The serial number is not stored, because no response includes it.
 fn set_serial(_state: &mut State, call: &Call) -> HandlerResult {
-    const HIGHEST: i64 = (1 << 32) - 1;
+    const MAX_SERIAL: i64 = (1 << 32) - 1;
     let message = match call.form.get("serial").map(str::parse::<i64>) {
         None => "Missing parameter".to_owned(),
         Some(Err(_)) => "Expected a serial number".to_owned(),
-        Some(Ok(serial)) if serial == 0 || serial > HIGHEST => {
-            format!("Expected a serial number between 1 and {HIGHEST}")
+        Some(Ok(serial)) if serial == 0 || serial > MAX_SERIAL => {
+            format!("Expected a serial number between 1 and {MAX_SERIAL}")
         }
         Some(Ok(_)) => return Ok(Reply::json(&Value::Null)),
     };

@@ -2,31 +2,31 @@
 
 use serde_json::{Value, json};
 
-use super::field::{Empty, Field, model_name};
+use super::field::{EmptyValuePolicy, Field, object_name_errors};
 use super::given_name;
-use super::kind::{Guard, Kind, RenderContext};
+use super::kind::{Kind, Permission, RenderContext};
 use super::kinds::{SUBNET, VLAN};
-use super::{Draft, embedded};
+use super::{ObjectDraft, render_embedded};
 use crate::reply::Reply;
 use crate::state::State;
 
 pub(crate) static FABRIC: Kind = Kind {
     keys: &["id", "name"],
-    change: Guard::AdminAfterLookup,
+    change: Permission::AdminAfterLookup,
     fields: &[
         Field::text("name")
-            .empty(Empty::Unchanged)
+            .when_empty(EmptyValuePolicy::Unchanged)
             .max_length(256)
-            .validation_errors(name_errors)
+            .with_validator(name_errors)
             .unique("Name"),
         Field::text("class_type")
             .default("null")
-            .empty(Empty::Unchanged)
+            .when_empty(EmptyValuePolicy::Unchanged)
             .max_length(256)
-            .validation_errors(model_name),
+            .with_validator(object_name_errors),
     ],
-    check,
-    saved,
+    check: validate_fabric,
+    saved: after_save,
     delete,
     render,
     ..Kind::new("fabrics/", &["fabrics/{id}/"], "Fabric", "Fabric")
@@ -36,16 +36,16 @@ pub(crate) fn name_errors(name: &str) -> Vec<String> {
     given_name::validation_errors(name, "fabric")
 }
 
-pub(crate) fn check(_state: &State, draft: &mut Draft) {
-    given_name::check(draft, "fabric");
+pub(crate) fn validate_fabric(_state: &State, draft: &mut ObjectDraft) {
+    given_name::reject_reserved_name(draft, "fabric");
 }
 
 /// Creates the untagged VLAN of a new fabric, and keeps the fabric name on its VLANs up to date.
-pub(crate) fn saved(state: &mut State, old: Option<&Value>, new: &Value) {
+pub(crate) fn after_save(state: &mut State, old: Option<&Value>, new: &Value) {
     if old.is_none() {
-        given_name::give(state, &FABRIC, "fabric", new);
+        given_name::assign_default_name(state, &FABRIC, "fabric", new);
         let name = state
-            .all(&FABRIC)
+            .objects_of(&FABRIC)
             .iter()
             .find(|fabric| fabric["id"] == new["id"])
             .map(|fabric| fabric["name"].clone());
@@ -55,14 +55,14 @@ pub(crate) fn saved(state: &mut State, old: Option<&Value>, new: &Value) {
             "secondary_rack": null, "fabric": name, "fabric_id": new["id"], "id": id, "space": "undefined",
             "name": "untagged", "resource_uri": format!("/MAAS/api/2.0/vlans/{id}/"),
         });
-        state.all_mut(&VLAN).push(vlan);
+        state.objects_of_mut(&VLAN).push(vlan);
         return;
     }
-    for at in 0..state.all(&VLAN).len() {
-        let mut vlan = state.all(&VLAN)[at].clone();
+    for at in 0..state.objects_of(&VLAN).len() {
+        let mut vlan = state.objects_of(&VLAN)[at].clone();
         if vlan["fabric_id"] == new["id"] && vlan["fabric"] != new["name"] {
             vlan["fabric"] = new["name"].clone();
-            state.put(&VLAN, at, vlan);
+            state.replace_object(&VLAN, at, vlan);
         }
     }
 }
@@ -75,13 +75,13 @@ pub(crate) fn delete(state: &mut State, fabric: &Value) -> Result<(), Reply> {
         ));
     }
     let mut subnets: Vec<&str> = state
-        .all(&SUBNET)
+        .objects_of(&SUBNET)
         .iter()
         .filter(|subnet| subnet["vlan"]["fabric_id"] == fabric["id"])
         .filter_map(|subnet| subnet["cidr"].as_str())
         .collect();
     if !subnets.is_empty() {
-        subnets.sort_by_key(|cidr| super::ranges::order(cidr));
+        subnets.sort_by_key(|cidr| super::ranges::cidr_sort_key(cidr));
         let subnets = subnets.join(", ");
         return Err(Reply::error(
             400,
@@ -89,34 +89,38 @@ pub(crate) fn delete(state: &mut State, fabric: &Value) -> Result<(), Reply> {
         ));
     }
     state
-        .all_mut(&VLAN)
+        .objects_of_mut(&VLAN)
         .retain(|vlan| vlan["fabric_id"] != fabric["id"]);
     Ok(())
 }
 
 pub(crate) fn render(state: &State, fabric: &mut Value, _render_context: RenderContext) {
-    let vlans = state.all(&VLAN).iter();
+    let vlans = state.objects_of(&VLAN).iter();
     fabric["vlans"] = vlans
         .filter(|vlan| vlan["fabric_id"] == fabric["id"])
-        .map(|vlan| embedded(state, &VLAN, vlan))
+        .map(|vlan| render_embedded(state, &VLAN, vlan))
         .collect();
 }
 
 /// Returns the untagged VLAN of the default fabric, which is created on first use.
 pub(crate) fn default_vlan(state: &mut State) -> Value {
-    if !state.all(&FABRIC).iter().any(|fabric| fabric["id"] == 0) {
+    if !state
+        .objects_of(&FABRIC)
+        .iter()
+        .any(|fabric| fabric["id"] == 0)
+    {
         let mut fabric = json!({ "name": "", "class_type": null, "id": 0 });
         fabric["resource_uri"] = FABRIC.uri(&fabric).into();
-        state.all_mut(&FABRIC).push(fabric.clone());
-        saved(state, None, &fabric);
+        state.objects_of_mut(&FABRIC).push(fabric.clone());
+        after_save(state, None, &fabric);
     }
-    untagged(state, &json!(0)).cloned().unwrap_or_default()
+    untagged_vlan(state, &json!(0)).cloned().unwrap_or_default()
 }
 
 /// The first VLAN of a fabric.
-pub(crate) fn untagged<'s>(state: &'s State, fabric_id: &Value) -> Option<&'s Value> {
+pub(crate) fn untagged_vlan<'s>(state: &'s State, fabric_id: &Value) -> Option<&'s Value> {
     state
-        .all(&VLAN)
+        .objects_of(&VLAN)
         .iter()
         .filter(|vlan| vlan["fabric_id"] == *fabric_id)
         .min_by_key(|vlan| vlan["id"].as_u64())

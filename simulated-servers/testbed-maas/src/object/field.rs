@@ -6,19 +6,19 @@ use serde_json::{Value, json};
 use url::{Host, Url};
 
 use super::kind::Kind;
-use crate::call::form_bool;
+use crate::call::parse_checkbox;
 use crate::state::State;
 
 /// The definition of a form field.
 pub(crate) struct Field {
     pub(crate) name: &'static str,
-    pub(crate) form: Form,
+    pub(crate) form: FieldType,
     /// Whether the field must be set on creation and cannot be cleared.
     pub(crate) required: bool,
     /// The default value, as JSON.
     pub(crate) default: &'static str,
     /// How an empty value is interpreted.
-    pub(crate) empty: Empty,
+    pub(crate) empty: EmptyValuePolicy,
     pub(crate) max_length: usize,
     /// Returns the validation errors for a value.
     pub(crate) validation_errors: fn(&str) -> Vec<String>,
@@ -29,7 +29,7 @@ pub(crate) struct Field {
 }
 
 /// The type of a field.
-pub(crate) enum Form {
+pub(crate) enum FieldType {
     Text,
     Flag,
     /// A nullable boolean. An unrecognized value is ignored.
@@ -57,7 +57,7 @@ pub(crate) enum Form {
 
 /// How an empty value is interpreted.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Empty {
+pub(crate) enum EmptyValuePolicy {
     /// Store an empty string.
     Text,
     /// Store null.
@@ -66,12 +66,12 @@ pub(crate) enum Empty {
     Unchanged,
 }
 
-const REQUIRED: &str = "This field is required.";
+const REQUIRED_MESSAGE: &str = "This field is required.";
 pub(crate) const INVALID_CHOICE: &str =
     "Select a valid choice. That choice is not one of the available choices.";
 
 /// The error message for an unknown object, in a field that accepts names as well as IDs.
-pub(crate) fn not_found(wanted: &str) -> String {
+pub(crate) fn not_found_message(wanted: &str) -> String {
     if wanted.bytes().all(|digit| digit.is_ascii_digit()) {
         return format!("None found with id={wanted}.");
     }
@@ -79,7 +79,12 @@ pub(crate) fn not_found(wanted: &str) -> String {
 }
 
 impl Field {
-    const fn new(name: &'static str, form: Form, default: &'static str, empty: Empty) -> Self {
+    const fn new(
+        name: &'static str,
+        form: FieldType,
+        default: &'static str,
+        empty: EmptyValuePolicy,
+    ) -> Self {
         Self {
             name,
             form,
@@ -94,28 +99,42 @@ impl Field {
     }
 
     pub(crate) const fn text(name: &'static str) -> Self {
-        Self::new(name, Form::Text, "\"\"", Empty::Text)
+        Self::new(name, FieldType::Text, "\"\"", EmptyValuePolicy::Text)
     }
 
     pub(crate) const fn flag(name: &'static str, default: bool) -> Self {
         let default = if default { "true" } else { "false" };
-        Self::new(name, Form::Flag, default, Empty::Text)
+        Self::new(name, FieldType::Flag, default, EmptyValuePolicy::Text)
     }
 
     pub(crate) const fn number(name: &'static str, least: i64, most: i64) -> Self {
-        Self::new(name, Form::Number { least, most }, "null", Empty::Unchanged)
+        Self::new(
+            name,
+            FieldType::Number { least, most },
+            "null",
+            EmptyValuePolicy::Unchanged,
+        )
     }
 
-    pub(crate) const fn of(name: &'static str, form: Form) -> Self {
-        Self::new(name, form, "null", Empty::Unchanged)
+    pub(crate) const fn of_type(name: &'static str, form: FieldType) -> Self {
+        Self::new(name, form, "null", EmptyValuePolicy::Unchanged)
     }
 
     pub(crate) const fn list(name: &'static str) -> Self {
-        Self::new(name, Form::List, "[]", Empty::Text)
+        Self::new(name, FieldType::List, "[]", EmptyValuePolicy::Text)
     }
 
-    pub(crate) const fn object(name: &'static str, kind: &'static Kind, key: &'static str) -> Self {
-        Self::new(name, Form::Object(kind, key), "null", Empty::Unchanged)
+    pub(crate) const fn object_reference(
+        name: &'static str,
+        kind: &'static Kind,
+        key: &'static str,
+    ) -> Self {
+        Self::new(
+            name,
+            FieldType::Object(kind, key),
+            "null",
+            EmptyValuePolicy::Unchanged,
+        )
     }
 
     pub(crate) const fn required(mut self) -> Self {
@@ -128,7 +147,7 @@ impl Field {
         self
     }
 
-    pub(crate) const fn empty(mut self, empty: Empty) -> Self {
+    pub(crate) const fn when_empty(mut self, empty: EmptyValuePolicy) -> Self {
         self.empty = empty;
         self
     }
@@ -138,7 +157,7 @@ impl Field {
         self
     }
 
-    pub(crate) const fn validation_errors(
+    pub(crate) const fn with_validator(
         mut self,
         validation_errors: fn(&str) -> Vec<String>,
     ) -> Self {
@@ -151,7 +170,7 @@ impl Field {
         self
     }
 
-    pub(crate) const fn cascade(mut self) -> Self {
+    pub(crate) const fn cascade_on_delete(mut self) -> Self {
         self.cascade = true;
         self
     }
@@ -161,32 +180,36 @@ impl Field {
     }
 
     /// Parses the submitted values. Returns `None` to keep the current value, or `Err` with validation errors.
-    pub(crate) fn read(&self, state: &State, texts: &[&str]) -> Result<Option<Value>, Vec<String>> {
+    pub(crate) fn parse_submitted(
+        &self,
+        state: &State,
+        texts: &[&str],
+    ) -> Result<Option<Value>, Vec<String>> {
         let last = texts.last().copied().unwrap_or_default();
         let text = last.trim();
         match &self.form {
-            Form::Flag => {
-                return Ok(Some(form_bool(text).into()));
+            FieldType::Flag => {
+                return Ok(Some(parse_checkbox(text).into()));
             }
-            Form::NullableFlag => {
+            FieldType::NullableFlag => {
                 return Ok(match text {
                     "true" | "True" | "1" => Some(true.into()),
                     "false" | "False" | "0" => Some(false.into()),
                     _ => None,
                 });
             }
-            Form::List => return Ok(Some(list(texts).into())),
+            FieldType::List => return Ok(Some(parse_list(texts).into())),
             _ => {}
         }
         if text.is_empty() {
             return match self.empty {
-                _ if self.required => Err(vec![REQUIRED.to_owned()]),
-                Empty::Text => Ok(Some("".into())),
-                Empty::Null => Ok(Some(Value::Null)),
-                Empty::Unchanged => Ok(None),
+                _ if self.required => Err(vec![REQUIRED_MESSAGE.to_owned()]),
+                EmptyValuePolicy::Text => Ok(Some("".into())),
+                EmptyValuePolicy::Null => Ok(Some(Value::Null)),
+                EmptyValuePolicy::Unchanged => Ok(None),
             };
         }
-        let value = self.value(state, text).map_err(|fault| vec![fault])?;
+        let value = self.parse_value(state, text).map_err(|fault| vec![fault])?;
         let validation_errors = (self.validation_errors)(text);
         if validation_errors.is_empty() {
             Ok(Some(value))
@@ -195,46 +218,48 @@ impl Field {
         }
     }
 
-    fn value(&self, state: &State, text: &str) -> Result<Value, String> {
+    fn parse_value(&self, state: &State, text: &str) -> Result<Value, String> {
         let not_a_choice =
             || format!("Select a valid choice. {text} is not one of the available choices.");
         match &self.form {
-            Form::Number { least, most } => {
+            FieldType::Number { least, most } => {
                 let number: i64 = text
                     .parse()
                     .map_err(|_| "Enter a whole number.".to_owned())?;
-                within(number, *least, *most)?;
+                check_in_range(number, *least, *most)?;
                 Ok(number.into())
             }
-            Form::Ratio { least, most } => {
+            FieldType::Ratio { least, most } => {
                 let number: f64 = text.parse().map_err(|_| "Enter a number.".to_owned())?;
-                within(number, *least, *most)?;
+                check_in_range(number, *least, *most)?;
                 Ok(number.into())
             }
-            Form::Choice(choices) => choices
+            FieldType::Choice(choices) => choices
                 .contains(&text)
                 .then(|| text.into())
                 .ok_or_else(not_a_choice),
-            Form::Code(choices) => choices
+            FieldType::Code(choices) => choices
                 .contains(&text)
                 .then(|| text.parse::<i64>().unwrap_or_default().into())
                 .ok_or_else(not_a_choice),
-            Form::Address => text
+            FieldType::Address => text
                 .parse::<IpAddr>()
                 .map(|address| address.to_string().into())
                 .map_err(|_| "Enter a valid IPv4 or IPv6 address.".to_owned()),
-            Form::Mac => mac(text)
+            FieldType::Mac => normalize_mac(text)
                 .map(Value::from)
                 .ok_or_else(|| format!("'{text}' is not a valid MAC address.")),
-            Form::Json => serde_json::from_str(text).map_err(|_| "Enter a valid JSON.".to_owned()),
-            Form::Object(kind, key) => state
-                .find_by(kind, key, text)
-                .map(|at| super::embedded(state, kind, &state.all(kind)[at]))
+            FieldType::Json => {
+                serde_json::from_str(text).map_err(|_| "Enter a valid JSON.".to_owned())
+            }
+            FieldType::Object(kind, key) => state
+                .find_index_by(kind, key, text)
+                .map(|at| super::render_embedded(state, kind, &state.objects_of(kind)[at]))
                 .ok_or_else(|| match key.is_empty() {
-                    true => not_found(text),
+                    true => not_found_message(text),
                     false => INVALID_CHOICE.to_owned(),
                 }),
-            Form::Text | Form::Flag | Form::NullableFlag | Form::List => {
+            FieldType::Text | FieldType::Flag | FieldType::NullableFlag | FieldType::List => {
                 let length = text.chars().count();
                 if length > self.max_length {
                     return Err(format!(
@@ -248,7 +273,7 @@ impl Field {
     }
 }
 
-fn within<N: Copy + PartialOrd + std::fmt::Display>(
+fn check_in_range<N: Copy + PartialOrd + std::fmt::Display>(
     number: N,
     least: N,
     most: N,
@@ -266,7 +291,7 @@ fn within<N: Copy + PartialOrd + std::fmt::Display>(
     Ok(())
 }
 
-fn list(texts: &[&str]) -> Vec<Value> {
+fn parse_list(texts: &[&str]) -> Vec<Value> {
     let parts: Vec<&str> = texts
         .iter()
         .flat_map(|text| text.split(','))
@@ -279,7 +304,7 @@ fn list(texts: &[&str]) -> Vec<Value> {
 }
 
 /// A MAC address as it is stored: six pairs of lower-case digits with colons between them.
-pub(crate) fn mac(text: &str) -> Option<String> {
+pub(crate) fn normalize_mac(text: &str) -> Option<String> {
     let separator = text.chars().find(|c| ":-.".contains(*c))?;
     let parts: Vec<&str> = text.split(separator).collect();
     let width = match parts.len() {
@@ -305,11 +330,11 @@ pub(crate) fn mac(text: &str) -> Option<String> {
 
 /// Validates the name of a zone, pool or similar object. Allows Unicode letters, digits, spaces, dashes and
 /// underscores, but no leading space or dash.
-pub(crate) fn model_name(text: &str) -> Vec<String> {
+pub(crate) fn object_name_errors(text: &str) -> Vec<String> {
     let is_word = |c: char| c.is_alphanumeric() || c == '_';
     let is_valid =
         text.chars().all(|c| is_word(c) || " -".contains(c)) && text.starts_with(is_word);
-    fault(is_valid, "Enter a valid value.")
+    error_unless(is_valid, "Enter a valid value.")
 }
 
 /// Validates a URL with an optional scheme. The host must be an IP address, `localhost` or a qualified name.
@@ -330,11 +355,11 @@ pub(crate) fn url_errors(text: &str) -> Vec<String> {
         Some(Host::Domain(name)) => has_domain(name),
         address => address.is_some(),
     };
-    fault(is_valid, "Enter a valid URL.")
+    error_unless(is_valid, "Enter a valid URL.")
 }
 
 /// Returns `message` as the only error if the check failed.
-pub(crate) fn fault(is_valid: bool, message: &str) -> Vec<String> {
+pub(crate) fn error_unless(is_valid: bool, message: &str) -> Vec<String> {
     if is_valid {
         Vec::new()
     } else {

@@ -2,28 +2,28 @@
 
 use serde_json::Value;
 
-use super::Draft;
+use super::ObjectDraft;
 use super::kind::Kind;
-use crate::state::{State, is_number};
+use crate::state::{State, equals_parsed_integer};
 
 /// Rejects a name in the default format, unless it is this object's default name.
-pub(crate) fn check(draft: &mut Draft, noun: &str) {
-    let name = draft.text("name").to_owned();
+pub(crate) fn reject_reserved_name(draft: &mut ObjectDraft, noun: &str) {
+    let name = draft.text_field("name").to_owned();
     let number = name
         .strip_prefix(noun)
         .and_then(|rest| rest.strip_prefix('-'))
         .filter(|digits| !digits.is_empty() && digits.chars().all(|c| c.is_ascii_digit()));
-    let is_own = number.is_some_and(|number| is_number(&draft.object["id"], number));
+    let is_own = number.is_some_and(|number| equals_parsed_integer(&draft.object["id"], number));
     if (number.is_some() && !is_own) || (noun == "space" && name == "undefined") {
         draft.reject("name", &format!("Reserved {noun} name."));
     }
 }
 
 /// Assigns the default name to an unnamed object.
-pub(crate) fn give(state: &mut State, kind: &Kind, noun: &str, object: &Value) {
+pub(crate) fn assign_default_name(state: &mut State, kind: &Kind, noun: &str, object: &Value) {
     if object["name"] == "" {
         let name = format!("{noun}-{}", object["id"]);
-        for own in state.all_mut(kind) {
+        for own in state.objects_of_mut(kind) {
             if own["id"] == object["id"] {
                 own["name"] = name.as_str().into();
             }

@@ -4,15 +4,15 @@ use serde_json::{Value, json};
 
 use crate::call::Call;
 use crate::reply::Reply;
-use crate::script_result::stamp;
-use crate::state::{State, items};
+use crate::script_result::format_rfc2822;
+use crate::state::{State, array_items};
 
 /// The ID sequence that all script and snippet revisions share.
-pub(crate) const VERSIONS: &str = "versions";
+pub(crate) const REVISION_ID_SEQUENCE: &str = "versions";
 
 /// Returns the form fields, plus a revision ID if the text differs from `now`. The ID is consumed even if validation
 /// fails.
-pub(crate) fn numbered(
+pub(crate) fn fields_with_revision_id(
     state: &mut State,
     call: &Call,
     field: &str,
@@ -23,24 +23,24 @@ pub(crate) fn numbered(
     if submitted_value
         .is_some_and(|text| !text.is_empty() && Some(text.replace("\r\n", "\n").as_str()) != now)
     {
-        let number = state.allocate_id(VERSIONS);
-        fields.push((VERSIONS.to_owned(), number.to_string()));
+        let number = state.allocate_id(REVISION_ID_SEQUENCE);
+        fields.push((REVISION_ID_SEQUENCE.to_owned(), number.to_string()));
     }
     fields
 }
 
 /// Adds a revision at the start of the history.
-pub(crate) fn add(state: &State, object: &mut Value, number: &str, mut version: Value) {
+pub(crate) fn add_revision(state: &State, object: &mut Value, number: &str, mut version: Value) {
     version["id"] = json!(number.parse::<u64>().unwrap_or_default());
-    version["created"] = stamp(state.now).into();
+    version["created"] = format_rfc2822(state.now).into();
     let mut history = vec![version];
-    history.extend_from_slice(items(&object["history"]));
+    history.extend_from_slice(array_items(&object["history"]));
     object["history"] = history.into();
 }
 
 /// Reverts to a revision, given by ID or by negative offset, and discards newer revisions.
 pub(crate) fn revert(object: &mut Value, to: &str) -> Result<(), Reply> {
-    let history = items(&object["history"]);
+    let history = array_items(&object["history"]);
     let refused = |text: String| Err(Reply::error(400, &text));
     let place = match to.parse::<i64>() {
         Err(_) => return refused(format!("{to} is an invalid 'to' value")),

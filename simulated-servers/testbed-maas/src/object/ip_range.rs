@@ -4,41 +4,45 @@ use std::net::IpAddr;
 
 use serde_json::Value;
 
-use super::Draft;
-use super::field::{Field, Form};
-use super::kind::{Action, Guard, Kind};
+use super::ObjectDraft;
+use super::field::{Field, FieldType};
+use super::kind::{Action, Kind, Permission};
 use super::kinds::{RESERVED_IP, SUBNET, USER};
-use super::ranges::{self, UsageScope, number_of, to_number};
+use super::ranges::{self, UsageScope, json_ip_to_number, to_number};
 use super::subnet;
 use crate::oauth::User;
 use crate::reply::Reply;
 use crate::state::State;
 
 pub(crate) static IP_RANGE: Kind = Kind {
-    create: Guard::AnyUser,
-    change: Guard::AnyUser,
+    create: Permission::AnyUser,
+    change: Permission::AnyUser,
     fields: &[
-        Field::object("subnet", &SUBNET, "id").required().cascade(),
-        Field::of("type", Form::Choice(&["dynamic", "reserved"])).required(),
-        Field::of("start_ip", Form::Address).required(),
-        Field::of("end_ip", Form::Address).required(),
-        Field::object("user", &USER, "username"),
+        Field::object_reference("subnet", &SUBNET, "id")
+            .required()
+            .cascade_on_delete(),
+        Field::of_type("type", FieldType::Choice(&["dynamic", "reserved"])).required(),
+        Field::of_type("start_ip", FieldType::Address).required(),
+        Field::of_type("end_ip", FieldType::Address).required(),
+        Field::object_reference("user", &USER, "username"),
         Field::text("comment").max_length(255),
     ],
-    permits,
-    prepare,
-    check,
+    permits: check_permission,
+    prepare: fill_in_owner_and_subnet,
+    check: validate_range,
     ..Kind::new("ipranges/", &["ipranges/{id}/"], "IPRange", "IP range")
 };
 
 pub(crate) static STATIC_ROUTE: Kind = Kind {
-    change: Guard::AdminAfterLookup,
+    change: Permission::AdminAfterLookup,
     fields: &[
-        Field::object("source", &SUBNET, "").required().cascade(),
-        Field::object("destination", &SUBNET, "")
+        Field::object_reference("source", &SUBNET, "")
             .required()
-            .cascade(),
-        Field::of("gateway_ip", Form::Address).required(),
+            .cascade_on_delete(),
+        Field::object_reference("destination", &SUBNET, "")
+            .required()
+            .cascade_on_delete(),
+        Field::of_type("gateway_ip", FieldType::Address).required(),
         Field::number("metric", 0, i64::MAX).default("0"),
     ],
     check: check_route,
@@ -50,7 +54,7 @@ pub(crate) static STATIC_ROUTE: Kind = Kind {
     )
 };
 
-pub(crate) fn permits(
+pub(crate) fn check_permission(
     _state: &State,
     user: &User,
     range: &Value,
@@ -67,7 +71,10 @@ pub(crate) fn permits(
 }
 
 /// Makes the caller the owner of a new range. The subnet defaults to that of the start address.
-pub(crate) fn prepare(state: &State, draft: &mut Draft) -> Result<(), Reply> {
+pub(crate) fn fill_in_owner_and_subnet(
+    state: &State,
+    draft: &mut ObjectDraft,
+) -> Result<(), Reply> {
     if !draft.is_new() {
         return Ok(());
     }
@@ -81,16 +88,16 @@ pub(crate) fn prepare(state: &State, draft: &mut Draft) -> Result<(), Reply> {
     if let (None, Some(start)) = (
         draft.submitted_value("subnet"),
         draft.submitted_value("start_ip"),
-    ) && let Some(subnet) = subnet::containing_address(state, start)
+    ) && let Some(subnet) = subnet::subnet_containing(state, start)
     {
         draft.set_submitted("subnet", &subnet["id"].to_string());
     }
     draft.set_submitted("user", &user.name);
-    check_dynamic(state, draft)
+    check_dynamic_range(state, draft)
 }
 
 /// Reproduces the 500 errors of MAAS 3.7.3, which uses a dynamic range's fields before validating them.
-fn check_dynamic(state: &State, draft: &Draft) -> Result<(), Reply> {
+fn check_dynamic_range(state: &State, draft: &ObjectDraft) -> Result<(), Reply> {
     let crash = |text: &str| Err(Reply::error(500, text));
     let ip = |field: &str| {
         draft
@@ -111,7 +118,7 @@ fn check_dynamic(state: &State, draft: &Draft) -> Result<(), Reply> {
     }
     let subnet = draft
         .submitted_value("subnet")
-        .and_then(|wanted| subnet::find(state, wanted));
+        .and_then(|wanted| subnet::find_subnet_index(state, wanted));
     match (subnet, ip("start_ip"), ip("end_ip")) {
         (None, ..) => crash("'subnet'"),
         (_, None, _) => crash("'start_ip'"),
@@ -123,33 +130,33 @@ fn check_dynamic(state: &State, draft: &Draft) -> Result<(), Reply> {
     }
 }
 
-pub(crate) fn check(state: &State, draft: &mut Draft) {
-    const BOTH: [&str; 2] = ["start_ip", "end_ip"];
-    let reject = |draft: &mut Draft, fields: &[&str], message: &str| {
+pub(crate) fn validate_range(state: &State, draft: &mut ObjectDraft) {
+    const BOUND_FIELDS: [&str; 2] = ["start_ip", "end_ip"];
+    let reject = |draft: &mut ObjectDraft, fields: &[&str], message: &str| {
         fields.iter().for_each(|field| draft.reject(field, message));
     };
     if draft.is_invalid("type") {
         return;
     }
-    let ip = |field: &str| draft.text(field).parse::<IpAddr>().ok();
+    let ip = |field: &str| draft.text_field(field).parse::<IpAddr>().ok();
     let (Some(start), Some(end)) = (ip("start_ip"), ip("end_ip")) else {
         return reject(
             draft,
-            &BOTH,
+            &BOUND_FIELDS,
             "Start IP address and end IP address are both required.",
         );
     };
     let subnet = draft.object["subnet"].clone();
-    let Some(network) = ranges::network(&subnet) else {
+    let Some(network) = ranges::subnet_network(&subnet) else {
         return;
     };
     let (first, last) = (to_number(start), to_number(end));
-    let kind = draft.text("type").to_owned();
+    let kind = draft.text_field("type").to_owned();
     let holds_reserved = |reserved: &Value| {
         reserved["subnet"]["id"] == subnet["id"]
-            && number_of(&reserved["ip"]).is_some_and(|ip| (first..=last).contains(&ip))
+            && json_ip_to_number(&reserved["ip"]).is_some_and(|ip| (first..=last).contains(&ip))
     };
-    if kind == "dynamic" && state.all(&RESERVED_IP).iter().any(holds_reserved) {
+    if kind == "dynamic" && state.objects_of(&RESERVED_IP).iter().any(holds_reserved) {
         draft.reject(
             "__all__",
             "The dynamic IP range cannot include reserved IPs.",
@@ -159,12 +166,12 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
     let (has_start, has_end) = (network.contains(&start), network.contains(&end));
     if start.is_ipv4() != end.is_ipv4() {
         let message = "Start IP address and end IP address must be in the same address family.";
-        reject(draft, &BOTH, message);
+        reject(draft, &BOUND_FIELDS, message);
     } else if last < first {
         let message = "End IP address must not be less than Start IP address.";
         reject(draft, &["end_ip"], message);
     } else if !has_start && !has_end {
-        reject(draft, &BOTH, &format!("IP addresses {within}"));
+        reject(draft, &BOUND_FIELDS, &format!("IP addresses {within}"));
     } else if !has_start {
         reject(draft, &["start_ip"], &format!("Start IP address {within}"));
     } else if !has_end {
@@ -177,21 +184,21 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
         reject(draft, &["end_ip"], message);
     } else if start.is_ipv6() && kind == "dynamic" && last - first < 255 {
         let message = "IPv6 dynamic range must be at least 256 addresses in size.";
-        reject(draft, &BOTH, message);
+        reject(draft, &BOUND_FIELDS, message);
     } else {
         let what = if kind == "dynamic" {
             UsageScope::ExceptDiscovered
         } else {
             UsageScope::Ranges
         };
-        let taken = ranges::taken(state, &subnet, what, &draft.object["id"]);
-        let free = ranges::free(&network, &taken);
+        let taken = ranges::used_ranges(state, &subnet, what, &draft.object["id"]);
+        let free = ranges::free_ranges(&network, &taken);
         if free.is_empty() {
             let message = format!("There is no room for any {kind} ranges on this subnet.");
-            reject(draft, &BOTH, &message);
+            reject(draft, &BOUND_FIELDS, &message);
         } else if !free
             .iter()
-            .any(|range| range.holds(first) && range.holds(last))
+            .any(|range| range.contains_address(first) && range.contains_address(last))
         {
             let what = if kind == "dynamic" {
                 "IP address or range"
@@ -199,27 +206,28 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
                 "range"
             };
             let message = format!("Requested {kind} range conflicts with an existing {what}.");
-            reject(draft, &BOTH, &message);
+            reject(draft, &BOUND_FIELDS, &message);
         }
     }
 }
 
 /// Checks that a static route connects two different subnets, and that its gateway is in the source subnet.
-fn check_route(state: &State, draft: &mut Draft) {
+fn check_route(state: &State, draft: &mut ObjectDraft) {
     if draft.is_invalid("source") || draft.is_invalid("destination") {
         return;
     }
     let (source, destination) = (&draft.object["source"], &draft.object["destination"]);
-    let is_v6 = |subnet: &Value| ranges::network(subnet).map(|network| network.addr().is_ipv6());
+    let is_v6 =
+        |subnet: &Value| ranges::subnet_network(subnet).map(|network| network.addr().is_ipv6());
     let is_same = |other: &Value| {
         let same = |field: &str| other[field]["id"] == draft.object[field]["id"];
         same("source")
             && same("destination")
             && other["gateway_ip"] == draft.object["gateway_ip"]
-            && draft.is_other(other)
+            && draft.is_other_object(other)
     };
-    let gateway = draft.text("gateway_ip").parse::<IpAddr>().ok();
-    let outside = ranges::network(source)
+    let gateway = draft.text_field("gateway_ip").parse::<IpAddr>().ok();
+    let outside = ranges::subnet_network(source)
         .zip(gateway)
         .is_some_and(|(network, gateway)| !network.contains(&gateway));
     let mut refusals = Vec::new();
@@ -233,7 +241,7 @@ fn check_route(state: &State, draft: &mut Draft) {
         Some("source and destination must be the same IP version.")
     } else if outside {
         Some("gateway_ip must be with in the source subnet.")
-    } else if state.all(&STATIC_ROUTE).iter().any(is_same) {
+    } else if state.objects_of(&STATIC_ROUTE).iter().any(is_same) {
         Some("Static route with this Source, Destination and Gateway IP already exists.")
     } else {
         None

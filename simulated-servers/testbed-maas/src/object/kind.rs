@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::field::Field;
-use super::{Draft, expand_path};
+use super::{ObjectDraft, expand_path};
 use crate::call::Call;
 use crate::oauth::User;
 use crate::reply::{HandlerResult, Reply};
@@ -37,8 +37,8 @@ pub(crate) struct Kind {
     pub(crate) order: Option<&'static str>,
     /// The parent type, and the field that holds the parent's ID.
     pub(crate) within: Option<(&'static Kind, &'static str)>,
-    pub(crate) create: Guard,
-    pub(crate) change: Guard,
+    pub(crate) create: Permission,
+    pub(crate) change: Permission,
     pub(crate) fields: &'static [Field],
     /// Additional initial fields of a new object, as JSON.
     pub(crate) fixed: &'static str,
@@ -50,9 +50,9 @@ pub(crate) struct Kind {
     /// Checks a user's permission for an action on an object.
     pub(crate) permits: fn(&State, &User, &Value, Action) -> Result<(), Reply>,
     /// Runs before the fields are parsed, and can add or change fields.
-    pub(crate) prepare: fn(&State, &mut Draft) -> Result<(), Reply>,
+    pub(crate) prepare: fn(&State, &mut ObjectDraft) -> Result<(), Reply>,
     /// Rules that concern several fields or other objects.
-    pub(crate) check: fn(&State, &mut Draft),
+    pub(crate) check: fn(&State, &mut ObjectDraft),
     /// Runs after a create or update, with the old object if there was one.
     pub(crate) saved: fn(&mut State, Option<&Value>, &Value),
     /// Runs before a deletion, to reject it or to clean up related objects.
@@ -63,7 +63,7 @@ pub(crate) struct Kind {
 
 /// The permission that an operation requires.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Guard {
+pub(crate) enum Permission {
     AnyUser,
     /// Admins only. Other users get a 403 with a message, before the object lookup.
     Admin,
@@ -108,12 +108,17 @@ pub(crate) enum Handler {
 pub(crate) struct Operation {
     pub(crate) method: &'static str,
     pub(crate) name: Option<&'static str>,
-    pub(crate) guard: Guard,
+    pub(crate) guard: Permission,
     pub(crate) run: Handler,
 }
 
 impl Operation {
-    const fn new(method: &'static str, name: &'static str, guard: Guard, run: Handler) -> Self {
+    const fn new(
+        method: &'static str,
+        name: &'static str,
+        guard: Permission,
+        run: Handler,
+    ) -> Self {
         Self {
             method,
             name: if name.is_empty() { None } else { Some(name) },
@@ -124,30 +129,30 @@ impl Operation {
 }
 
 /// An operation on all objects of a kind.
-pub(crate) const fn all(
+pub(crate) const fn collection_op(
     method: &'static str,
     name: &'static str,
-    guard: Guard,
+    guard: Permission,
     run: fn(&mut State, &Call) -> HandlerResult,
 ) -> Operation {
     Operation::new(method, name, guard, Handler::All(run))
 }
 
 /// An operation on one object.
-pub(crate) const fn one(
+pub(crate) const fn object_op(
     method: &'static str,
     name: &'static str,
-    guard: Guard,
+    guard: Permission,
     run: fn(&mut State, &Call, usize) -> HandlerResult,
 ) -> Operation {
     Operation::new(method, name, guard, Handler::One(run))
 }
 
 /// An operation on one object, whose handler does its own lookup.
-pub(crate) const fn named(
+pub(crate) const fn custom_lookup_op(
     method: &'static str,
     name: &'static str,
-    guard: Guard,
+    guard: Permission,
     run: fn(&mut State, &Call) -> HandlerResult,
 ) -> Operation {
     Operation::new(method, name, guard, Handler::Named(run))
@@ -175,8 +180,8 @@ impl Kind {
             missing: None,
             order: None,
             within: None,
-            create: Guard::Admin,
-            change: Guard::Admin,
+            create: Permission::Admin,
+            change: Permission::Admin,
             fields: &[],
             fixed: "{}",
             created: 200,
@@ -194,13 +199,13 @@ impl Kind {
     /// The 404 response for an unknown object.
     pub(crate) fn not_found(&self, arguments: &[String]) -> Reply {
         match self.missing {
-            Some(text) if arguments.len() == 1 => Reply::handler_text(404, text),
+            Some(text) if arguments.len() == 1 => Reply::plain_text(404, text),
             _ => Reply::not_found(self.model),
         }
     }
 
     /// The type name in leftover reports, such as `resource_pool`.
-    pub(crate) fn noun(&self) -> String {
+    pub(crate) fn snake_case_name(&self) -> String {
         let mut noun = String::new();
         for c in self.model.chars() {
             if c.is_uppercase() && noun.ends_with(char::is_lowercase) {

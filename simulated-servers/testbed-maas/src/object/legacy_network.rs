@@ -3,8 +3,8 @@
 use ipnet::IpNet;
 use serde_json::{Value, json};
 
-use super::kind::{Guard, Kind, all, named, one};
-use super::ranges::network;
+use super::kind::{Kind, Permission, collection_op, custom_lookup_op, object_op};
+use super::ranges::subnet_network;
 use super::subnet;
 use crate::call::Call;
 use crate::reply::{HandlerResult, Reply};
@@ -12,24 +12,29 @@ use crate::state::State;
 
 pub(crate) static NETWORK: Kind = Kind {
     store: "subnets/",
-    find: Some(subnet::find),
+    find: Some(subnet::find_subnet_index),
     operations: &[
-        all("GET", "", Guard::AnyUser, list),
-        all("POST", "", Guard::Admin, gone),
-        one("GET", "", Guard::AnyUser, |state, _, at| {
-            Ok(Reply::json(&render(&state.all(&NETWORK)[at])))
+        collection_op("GET", "", Permission::AnyUser, list),
+        collection_op("POST", "", Permission::Admin, respond_gone),
+        object_op("GET", "", Permission::AnyUser, |state, _, at| {
+            Ok(Reply::json(&render(&state.objects_of(&NETWORK)[at])))
         }),
-        one("GET", "list_connected_macs", Guard::AnyUser, connected),
-        named("PUT", "", Guard::Admin, gone),
-        named("DELETE", "", Guard::Admin, gone),
-        named("POST", "connect_macs", Guard::Admin, gone),
-        named("POST", "disconnect_macs", Guard::Admin, gone),
+        object_op(
+            "GET",
+            "list_connected_macs",
+            Permission::AnyUser,
+            list_connected_macs,
+        ),
+        custom_lookup_op("PUT", "", Permission::Admin, respond_gone),
+        custom_lookup_op("DELETE", "", Permission::Admin, respond_gone),
+        custom_lookup_op("POST", "connect_macs", Permission::Admin, respond_gone),
+        custom_lookup_op("POST", "disconnect_macs", Permission::Admin, respond_gone),
     ],
     ..Kind::new("networks/", &["networks/{name}/"], "Subnet", "Subnet")
 };
 
 fn render(subnet: &Value) -> Value {
-    let network = network(subnet);
+    let network = subnet_network(subnet);
     let name = format!("subnet-{}", subnet["id"]);
     json!({
         "ip": network.map(|network| network.network()), "netmask": network.as_ref().map(IpNet::netmask),
@@ -39,13 +44,13 @@ fn render(subnet: &Value) -> Value {
 }
 
 fn list(state: &mut State, _call: &Call) -> HandlerResult {
-    let networks: Vec<Value> = state.all(&NETWORK).iter().map(render).collect();
+    let networks: Vec<Value> = state.objects_of(&NETWORK).iter().map(render).collect();
     Ok(Reply::json(&networks))
 }
 
 /// Lists the MAC addresses on the subnet's VLAN, sorted by hostname.
-fn connected(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let vlan = &state.all(&NETWORK)[at]["vlan"]["id"];
+fn list_connected_macs(state: &mut State, call: &Call, at: usize) -> HandlerResult {
+    let vlan = &state.objects_of(&NETWORK)[at]["vlan"]["id"];
     let user = call.user()?;
     let mut nics = Vec::new();
     for node in state.nodes.iter().filter(|node| node.is_visible_to(user)) {
@@ -61,6 +66,6 @@ fn connected(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     Ok(Reply::json(&nics))
 }
 
-fn gone(_state: &mut State, _call: &Call) -> HandlerResult {
-    Err(Reply::handler_text(410, "Gone"))
+fn respond_gone(_state: &mut State, _call: &Call) -> HandlerResult {
+    Err(Reply::plain_text(410, "Gone"))
 }

@@ -2,27 +2,27 @@
 
 use serde_json::json;
 
-use super::Draft;
+use super::ObjectDraft;
 use super::field::Field;
-use super::kind::{Guard, Kind};
+use super::kind::{Kind, Permission};
 use super::kinds::BOOT_RESOURCE;
 use crate::reply::Reply;
 use crate::state::State;
-use crate::storage::layout::invalid_choice;
+use crate::storage::layout::invalid_choice_message;
 
 pub(crate) static LICENSE_KEY: Kind = Kind {
     keys: &["osystem", "distro_series"],
     numbered: false,
-    create: Guard::Restricted,
-    change: Guard::Restricted,
+    create: Permission::Restricted,
+    change: Permission::Restricted,
     idempotent_delete: true,
     fields: &[
         Field::text("osystem").required(),
         Field::text("distro_series").required(),
         Field::text("license_key").required(),
     ],
-    prepare,
-    check,
+    prepare: prefix_series_with_os,
+    check: validate_license_key,
     ..Kind::new(
         "license-keys/",
         &["license-key/{osystem}/{distro_series}"],
@@ -32,7 +32,7 @@ pub(crate) static LICENSE_KEY: Kind = Kind {
 };
 
 /// Prefixes the series with the OS, as the form expects.
-fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
+fn prefix_series_with_os(_state: &State, draft: &mut ObjectDraft) -> Result<(), Reply> {
     let submitted_value = |field: &str| draft.submitted_value(field).unwrap_or_default().to_owned();
     let (system, series) = (submitted_value("osystem"), submitted_value("distro_series"));
     if !system.is_empty() && !series.is_empty() && !series.contains('/') {
@@ -42,14 +42,14 @@ fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
 }
 
 /// Whether the text has the license key format: five groups of five characters.
-fn is_key(text: &str) -> bool {
+fn is_valid_license_key(text: &str) -> bool {
     let groups: Vec<&str> = text.split('-').collect();
     let is_group = |group: &&str| group.len() == 5 && group.chars().all(char::is_alphanumeric);
     groups.len() == 5 && groups.iter().all(is_group)
 }
 
-fn check(state: &State, draft: &mut Draft) {
-    let images = state.all(&BOOT_RESOURCE).iter();
+fn validate_license_key(state: &State, draft: &mut ObjectDraft) {
+    let images = state.objects_of(&BOOT_RESOURCE).iter();
     let mut series: Vec<String> = images
         .filter_map(|image| image["name"].as_str().map(str::to_owned))
         .filter(|name| name.starts_with("windows/"))
@@ -63,17 +63,17 @@ fn check(state: &State, draft: &mut Draft) {
         .collect();
     let mut is_valid = true;
     for (field, known) in [("osystem", &systems), ("distro_series", &series)] {
-        let submitted_value = draft.text(field).to_owned();
+        let submitted_value = draft.text_field(field).to_owned();
         let is_submitted = !draft.is_invalid(field) && draft.submitted_value(field).is_some();
         if is_submitted && !known.contains(&submitted_value) {
             draft.reject(
                 field,
-                &invalid_choice(field, &submitted_value, known.iter().cloned()),
+                &invalid_choice_message(field, &submitted_value, known.iter().cloned()),
             );
             is_valid = false;
         }
     }
-    let series = draft.text("distro_series").to_owned();
+    let series = draft.text_field("distro_series").to_owned();
     let series = series
         .split_once('/')
         .map_or(series.as_str(), |(_, series)| series);
@@ -81,7 +81,7 @@ fn check(state: &State, draft: &mut Draft) {
     if !is_valid || draft.is_invalid("osystem") || draft.is_invalid("distro_series") {
         return;
     }
-    if !draft.is_invalid("license_key") && !is_key(draft.text("license_key")) {
+    if !draft.is_invalid("license_key") && !is_valid_license_key(draft.text_field("license_key")) {
         draft.reject("__all__", "Invalid license key.");
     }
     let same = |other: &&serde_json::Value| {
@@ -89,10 +89,10 @@ fn check(state: &State, draft: &mut Draft) {
             && other["distro_series"] == draft.object["distro_series"]
     };
     if state
-        .all(&LICENSE_KEY)
+        .objects_of(&LICENSE_KEY)
         .iter()
         .filter(same)
-        .any(|other| draft.is_other(other))
+        .any(|other| draft.is_other_object(other))
     {
         let message = "License key with this operating system and distro series already exists.";
         draft.reject("__all__", message);

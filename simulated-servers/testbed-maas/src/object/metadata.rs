@@ -6,10 +6,10 @@
 use serde_json::{Map, Value, json};
 
 /// The indentation and text of a line, without its comment marker.
-type Line<'t> = (usize, &'t str);
+type IndentedLine<'t> = (usize, &'t str);
 
 /// Whether a line begins or ends the metadata.
-fn is_fence(line: &str) -> bool {
+fn is_metadata_marker(line: &str) -> bool {
     let line = line
         .trim()
         .trim_start_matches(['#', '-', ' '])
@@ -19,10 +19,13 @@ fn is_fence(line: &str) -> bool {
 }
 
 /// The metadata of a script; an empty object if it has none.
-pub(crate) fn read(script: &str) -> Result<Value, String> {
+pub(crate) fn parse_metadata(script: &str) -> Result<Value, String> {
     let mut lines = Vec::new();
-    let inside = script.lines().skip(1).skip_while(|line| !is_fence(line));
-    for line in inside.skip(1).take_while(|line| !is_fence(line)) {
+    let inside = script
+        .lines()
+        .skip(1)
+        .skip_while(|line| !is_metadata_marker(line));
+    for line in inside.skip(1).take_while(|line| !is_metadata_marker(line)) {
         if line.trim().is_empty() {
             continue;
         }
@@ -37,12 +40,12 @@ pub(crate) fn read(script: &str) -> Result<Value, String> {
     let mut rest = lines.as_slice();
     match rest.first() {
         None => Ok(json!({})),
-        Some((indent, _)) => Ok(block(&mut rest, *indent)),
+        Some((indent, _)) => Ok(parse_block(&mut rest, *indent)),
     }
 }
 
 /// Parses a mapping or list at this indentation.
-fn block(rest: &mut &[Line<'_>], indent: usize) -> Value {
+fn parse_block(rest: &mut &[IndentedLine<'_>], indent: usize) -> Value {
     let (mut fields, mut list) = (Map::new(), Vec::new());
     while let Some((own, text)) = rest.first().copied().filter(|line| line.0 >= indent) {
         *rest = &rest[1..];
@@ -56,9 +59,9 @@ fn block(rest: &mut &[Line<'_>], indent: usize) -> Value {
                 let more = rest.iter().take_while(|line| line.0 > own).count();
                 lines.extend_from_slice(&rest[..more]);
                 *rest = &rest[more..];
-                list.push(block(&mut lines.as_slice(), own + 2));
+                list.push(parse_block(&mut lines.as_slice(), own + 2));
             } else {
-                list.push(scalar(item));
+                list.push(parse_inline_value(item));
             }
         } else if let Some((name, value)) = text.split_once(':') {
             let value = value.trim();
@@ -66,8 +69,8 @@ fn block(rest: &mut &[Line<'_>], indent: usize) -> Value {
                 .first()
                 .filter(|line| line.0 > own || (line.0 == own && line.1.starts_with("- ")));
             let value = match below.map(|line| line.0) {
-                Some(indent) if value.is_empty() => block(rest, indent),
-                _ => scalar(value),
+                Some(indent) if value.is_empty() => parse_block(rest, indent),
+                _ => parse_inline_value(value),
             };
             fields.insert(name.trim().trim_matches(['"', '\'']).to_owned(), value);
         }
@@ -80,19 +83,22 @@ fn block(rest: &mut &[Line<'_>], indent: usize) -> Value {
 }
 
 /// Parses a single-line YAML value.
-fn scalar(text: &str) -> Value {
+fn parse_inline_value(text: &str) -> Value {
     let inner = |open: char, close: char| text.strip_prefix(open)?.strip_suffix(close);
     if let Some(items) = inner('[', ']') {
-        return parts(items).into_iter().map(scalar).collect();
+        return split_top_level_commas(items)
+            .into_iter()
+            .map(parse_inline_value)
+            .collect();
     }
     if let Some(fields) = inner('{', '}') {
-        let pairs = parts(fields)
+        let pairs = split_top_level_commas(fields)
             .into_iter()
             .filter_map(|field| field.split_once(':'));
         let fields = pairs.map(|(name, value)| {
             (
                 name.trim().trim_matches(['"', '\'']).to_owned(),
-                scalar(value.trim()),
+                parse_inline_value(value.trim()),
             )
         });
         return Value::Object(fields.collect());
@@ -111,7 +117,7 @@ fn scalar(text: &str) -> Value {
 }
 
 /// Splits at the commas that are not within brackets.
-fn parts(text: &str) -> Vec<&str> {
+fn split_top_level_commas(text: &str) -> Vec<&str> {
     let (mut depth, mut start, mut parts) = (0, 0, Vec::new());
     for (at, c) in text.char_indices() {
         match c {

@@ -39,15 +39,15 @@ pub(crate) mod vm_host;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Map, Value, json};
 
-use self::kind::{Action, Guard, Handler, Kind, RenderContext};
+use self::kind::{Action, Handler, Kind, Permission, RenderContext};
 use self::kinds::KINDS;
-use super::call::{Call, all, last};
+use super::call::{Call, all_values, last_value};
 use super::reply::{HandlerResult, Reply};
 use super::route::not_simulated;
 use super::state::State;
 
 /// The characters to percent-encode in a path.
-const PATH: &AsciiSet = &NON_ALPHANUMERIC
+const PATH_ENCODE_SET: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'.')
     .remove(b'_')
@@ -68,7 +68,7 @@ const PATH: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'@');
 
 /// An object that is being created or updated, with the submitted fields.
-pub(crate) struct Draft<'c> {
+pub(crate) struct ObjectDraft<'c> {
     pub(crate) call: &'c Call,
     /// The submitted fields, including any that the handler added.
     pub(crate) fields: Vec<(String, String)>,
@@ -81,10 +81,10 @@ pub(crate) struct Draft<'c> {
     deferred_error: Option<Reply>,
 }
 
-impl Draft<'_> {
+impl ObjectDraft<'_> {
     /// Returns the submitted value of a field.
     pub(crate) fn submitted_value(&self, field: &str) -> Option<&str> {
-        last(&self.fields, field)
+        last_value(&self.fields, field)
     }
 
     /// Overrides the submitted value of a field.
@@ -126,12 +126,12 @@ impl Draft<'_> {
         self.deferred_error = Some(refusal);
     }
 
-    pub(crate) fn text(&self, field: &str) -> &str {
+    pub(crate) fn text_field(&self, field: &str) -> &str {
         self.object[field].as_str().unwrap_or_default()
     }
 
     /// Whether `object` is not the object being edited.
-    pub(crate) fn is_other(&self, object: &Value) -> bool {
+    pub(crate) fn is_other_object(&self, object: &Value) -> bool {
         self.old
             .as_ref()
             .is_none_or(|old| old["resource_uri"] != object["resource_uri"])
@@ -139,12 +139,12 @@ impl Draft<'_> {
 
     fn read_fields(&mut self, state: &State, kind: &Kind) {
         for field in kind.fields {
-            let submitted_value = all(&self.fields, field.name);
+            let submitted_value = all_values(&self.fields, field.name);
             let value = match (submitted_value.as_slice(), &self.old) {
                 ([], Some(_)) => continue,
-                ([], None) if field.required => field.read(state, &[]),
+                ([], None) if field.required => field.parse_submitted(state, &[]),
                 ([], None) => Ok(None),
-                (texts, _) => field.read(state, texts),
+                (texts, _) => field.parse_submitted(state, texts),
             };
             match value {
                 Ok(Some(value)) => self.object[field.name] = value,
@@ -163,8 +163,8 @@ impl Draft<'_> {
                 continue;
             };
             let value = &self.object[field.name];
-            let taken = |other: &Value| other[field.name] == *value && self.is_other(other);
-            if !value.is_null() && *value != "" && state.all(kind).iter().any(taken) {
+            let taken = |other: &Value| other[field.name] == *value && self.is_other_object(other);
+            if !value.is_null() && *value != "" && state.objects_of(kind).iter().any(taken) {
                 let message = format!("{} with this {name} already exists.", kind.title);
                 self.reject(field.name, &message);
             }
@@ -195,7 +195,7 @@ pub(crate) fn dispatch(
     if let Some(operation) = operation {
         return match operation.run {
             Handler::All(run) | Handler::Named(run) => {
-                guard(call, operation.guard)?;
+                authorize_before_lookup(call, operation.guard)?;
                 run(state, call)
             }
             Handler::One(run) => {
@@ -215,12 +215,12 @@ pub(crate) fn dispatch(
 }
 
 /// Checks the permissions that apply before the object lookup.
-fn guard(call: &Call, guard: Guard) -> Result<(), Reply> {
+fn authorize_before_lookup(call: &Call, guard: Permission) -> Result<(), Reply> {
     let admin = call.user.as_ref().is_some_and(|user| user.admin);
     match guard {
-        Guard::Admin if !admin => Err(Reply::admin_only()),
-        Guard::AdminNoMessage if !admin => Err(Reply::forbidden()),
-        Guard::Restricted if !admin => {
+        Permission::Admin if !admin => Err(Reply::admin_only()),
+        Permission::AdminNoMessage if !admin => Err(Reply::forbidden()),
+        Permission::Restricted if !admin => {
             Err(Reply::error(403, "User is not allowed access to this API."))
         }
         _ => Ok(()),
@@ -228,24 +228,29 @@ fn guard(call: &Call, guard: Guard) -> Result<(), Reply> {
 }
 
 /// Checks permissions, and returns the index of the object in the path.
-fn find_authorized(state: &State, kind: &Kind, call: &Call, needed: Guard) -> Result<usize, Reply> {
-    guard(call, needed)?;
+fn find_authorized(
+    state: &State,
+    kind: &Kind,
+    call: &Call,
+    needed: Permission,
+) -> Result<usize, Reply> {
+    authorize_before_lookup(call, needed)?;
     let at = state.resolve_path(kind, &call.arguments)?;
-    if needed == Guard::AdminAfterLookup {
-        guard(call, Guard::AdminNoMessage)?;
+    if needed == Permission::AdminAfterLookup {
+        authorize_before_lookup(call, Permission::AdminNoMessage)?;
     }
     Ok(at)
 }
 
-fn read_guard(kind: &Kind) -> Guard {
+fn permission_to_read(kind: &Kind) -> Permission {
     match kind.change {
-        Guard::Restricted => Guard::Restricted,
-        _ => Guard::AnyUser,
+        Permission::Restricted => Permission::Restricted,
+        _ => Permission::AnyUser,
     }
 }
 
 /// Renders an object without its internal fields.
-pub(crate) fn rendered(
+pub(crate) fn render_object(
     state: &State,
     kind: &Kind,
     object: &Value,
@@ -253,41 +258,42 @@ pub(crate) fn rendered(
 ) -> Value {
     let mut object = object.clone();
     (kind.render)(state, &mut object, render_context);
-    remove_hidden(&mut object);
+    remove_internal_fields(&mut object);
     object
 }
 
 /// Renders an object for embedding in another object.
-pub(crate) fn embedded(state: &State, kind: &Kind, object: &Value) -> Value {
-    rendered(state, kind, object, RenderContext::Embedded)
+pub(crate) fn render_embedded(state: &State, kind: &Kind, object: &Value) -> Value {
+    render_object(state, kind, object, RenderContext::Embedded)
 }
 
-fn remove_hidden(value: &mut Value) {
+fn remove_internal_fields(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             fields.retain(|name, _| !name.starts_with("__") || name == "__incomplete__");
             fields.retain(|name, _| name.starts_with("__") || !name.starts_with('_'));
-            fields.values_mut().for_each(remove_hidden);
+            fields.values_mut().for_each(remove_internal_fields);
         }
-        Value::Array(values) => values.iter_mut().for_each(remove_hidden),
+        Value::Array(values) => values.iter_mut().for_each(remove_internal_fields),
         _ => {}
     }
 }
 
 /// All objects of a kind that the caller may see, in MAAS's order.
-pub(crate) fn visible<'s>(
+pub(crate) fn visible_objects<'s>(
     state: &'s State,
     kind: &Kind,
     call: &Call,
 ) -> Result<Vec<&'s Value>, Reply> {
     let user = call.user()?;
     let mut objects: Vec<&Value> = state
-        .all(kind)
+        .objects_of(kind)
         .iter()
         .filter(|object| (kind.permits)(state, user, object, Action::List).is_ok())
         .collect();
     if let (Some((parent, field)), Some(id)) = (kind.within, call.arguments.first()) {
-        let parent = &state.all(parent)[state.resolve_path(parent, std::slice::from_ref(id))?];
+        let parent =
+            &state.objects_of(parent)[state.resolve_path(parent, std::slice::from_ref(id))?];
         objects.retain(|object| object[field] == parent["id"]);
     }
     if let Some(order) = kind.order {
@@ -297,60 +303,75 @@ pub(crate) fn visible<'s>(
 }
 
 fn list(state: &State, kind: &Kind, call: &Call) -> HandlerResult {
-    guard(call, read_guard(kind))?;
-    Ok(list_response(state, kind, &visible(state, kind, call)?))
+    authorize_before_lookup(call, permission_to_read(kind))?;
+    Ok(list_response(
+        state,
+        kind,
+        &visible_objects(state, kind, call)?,
+    ))
 }
 
 /// Responds with a list of objects.
 pub(crate) fn list_response(state: &State, kind: &Kind, objects: &[&Value]) -> Reply {
     let objects: Vec<Value> = objects
         .iter()
-        .map(|object| rendered(state, kind, object, RenderContext::InList))
+        .map(|object| render_object(state, kind, object, RenderContext::InList))
         .collect();
     Reply::json(&objects)
 }
 
 fn read(state: &State, kind: &Kind, call: &Call) -> HandlerResult {
-    let at = find_authorized(state, kind, call, read_guard(kind))?;
-    let object = &state.all(kind)[at];
+    let at = find_authorized(state, kind, call, permission_to_read(kind))?;
+    let object = &state.objects_of(kind)[at];
     (kind.permits)(state, call.user()?, object, Action::Read)?;
-    Ok(answer(state, kind, at, RenderContext::Detail))
+    Ok(object_response(state, kind, at, RenderContext::Detail))
 }
 
 /// Responds with the object at this index.
-pub(crate) fn answer(
+pub(crate) fn object_response(
     state: &State,
     kind: &Kind,
     at: usize,
     render_context: RenderContext,
 ) -> Reply {
-    Reply::json(&rendered(state, kind, &state.all(kind)[at], render_context))
+    Reply::json(&render_object(
+        state,
+        kind,
+        &state.objects_of(kind)[at],
+        render_context,
+    ))
 }
 
 fn create(state: &mut State, kind: &Kind, call: &Call) -> HandlerResult {
-    let at = create_from(state, kind, call, call.form.fields.clone())?;
-    let object = rendered(state, kind, &state.all(kind)[at], RenderContext::Saved);
-    Ok(Reply::json_with(kind.created, &object))
+    let at = create_from_fields(state, kind, call, call.form.fields.clone())?;
+    let object = render_object(
+        state,
+        kind,
+        &state.objects_of(kind)[at],
+        RenderContext::Saved,
+    );
+    Ok(Reply::json_with_status(kind.created, &object))
 }
 
 /// Creates an object from the given fields, and returns its index.
-pub(crate) fn create_from(
+pub(crate) fn create_from_fields(
     state: &mut State,
     kind: &Kind,
     call: &Call,
     fields: Vec<(String, String)>,
 ) -> Result<usize, Reply> {
-    guard(call, kind.create)?;
+    authorize_before_lookup(call, kind.create)?;
     let mut object: Value = serde_json::from_str(kind.fixed).unwrap_or_else(|_| json!({}));
     if let (Some((parent, field)), Some(id)) = (kind.within, call.arguments.first()) {
-        let parent = &state.all(parent)[state.resolve_path(parent, std::slice::from_ref(id))?];
+        let parent =
+            &state.objects_of(parent)[state.resolve_path(parent, std::slice::from_ref(id))?];
         object[field] = parent["id"].clone();
     }
-    if kind.create == Guard::AdminAfterLookup {
-        guard(call, Guard::AdminNoMessage)?;
+    if kind.create == Permission::AdminAfterLookup {
+        authorize_before_lookup(call, Permission::AdminNoMessage)?;
     }
-    call.form.check_kind()?;
-    let mut draft = Draft {
+    call.form.check_content_type()?;
+    let mut draft = ObjectDraft {
         call,
         fields,
         old: None,
@@ -364,13 +385,13 @@ pub(crate) fn create_from(
         object["id"] = state.allocate_id(kind.store).into();
     }
     object["resource_uri"] = kind.uri(&object).into();
-    state.all_mut(kind).push(object.clone());
+    state.objects_of_mut(kind).push(object.clone());
     (kind.saved)(state, None, &object);
-    Ok(state.all(kind).len() - 1)
+    Ok(state.objects_of(kind).len() - 1)
 }
 
 /// Parses and validates a draft, and reports all errors together.
-fn validate_draft(state: &State, kind: &Kind, draft: &mut Draft) -> Result<(), Reply> {
+fn validate_draft(state: &State, kind: &Kind, draft: &mut ObjectDraft) -> Result<(), Reply> {
     (kind.prepare)(state, draft)?;
     draft.read_fields(state, kind);
     (kind.check)(state, draft);
@@ -384,21 +405,21 @@ fn validate_draft(state: &State, kind: &Kind, draft: &mut Draft) -> Result<(), R
 
 fn update(state: &mut State, kind: &Kind, call: &Call) -> HandlerResult {
     let at = find_authorized(state, kind, call, kind.change)?;
-    update_from(state, kind, call, at, call.form.fields.clone())
+    update_from_fields(state, kind, call, at, call.form.fields.clone())
 }
 
 /// Updates the object at this index from the given fields.
-pub(crate) fn update_from(
+pub(crate) fn update_from_fields(
     state: &mut State,
     kind: &Kind,
     call: &Call,
     at: usize,
     fields: Vec<(String, String)>,
 ) -> HandlerResult {
-    let old = state.all(kind)[at].clone();
+    let old = state.objects_of(kind)[at].clone();
     (kind.permits)(state, call.user()?, &old, Action::Update)?;
-    call.form.check_kind()?;
-    let mut draft = Draft {
+    call.form.check_content_type()?;
+    let mut draft = ObjectDraft {
         call,
         fields,
         object: old.clone(),
@@ -407,8 +428,8 @@ pub(crate) fn update_from(
         deferred_error: None,
     };
     validate_draft(state, kind, &mut draft)?;
-    state.put(kind, at, draft.object);
-    Ok(answer(state, kind, at, RenderContext::Saved))
+    state.replace_object(kind, at, draft.object);
+    Ok(object_response(state, kind, at, RenderContext::Saved))
 }
 
 fn delete(state: &mut State, kind: &Kind, call: &Call) -> HandlerResult {
@@ -418,7 +439,7 @@ fn delete(state: &mut State, kind: &Kind, call: &Call) -> HandlerResult {
         }
         found => found?,
     };
-    let object = state.all(kind)[at].clone();
+    let object = state.objects_of(kind)[at].clone();
     (kind.permits)(state, call.user()?, &object, Action::Delete)?;
     state.delete(kind, &object)?;
     Ok(Reply::deleted())
@@ -431,7 +452,7 @@ pub(crate) fn expand_path(path: &str, object: &Value) -> String {
     while let Some((before, inner)) = rest.split_once('{') {
         let (name, after) = inner.split_once('}').unwrap_or((inner, ""));
         let text = match &object[name] {
-            Value::String(text) => utf8_percent_encode(text, PATH).to_string(),
+            Value::String(text) => utf8_percent_encode(text, PATH_ENCODE_SET).to_string(),
             other => other.to_string(),
         };
         uri = uri + before + &text;

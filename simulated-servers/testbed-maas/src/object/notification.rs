@@ -2,37 +2,37 @@
 
 use serde_json::{Value, json};
 
-use super::Draft;
-use super::field::{Empty, Field, Form};
-use super::kind::{Action, Guard, Kind, one};
+use super::ObjectDraft;
+use super::field::{EmptyValuePolicy, Field, FieldType};
+use super::kind::{Action, Kind, Permission, object_op};
 use super::kinds::USER;
 use crate::call::Call;
 use crate::oauth::User;
 use crate::reply::{HandlerResult, Reply};
-use crate::state::{State, items};
+use crate::state::{State, array_items};
 
 pub(crate) static NOTIFICATION: Kind = Kind {
     fields: &[
         Field::text("ident")
             .default("null")
-            .empty(Empty::Null)
+            .when_empty(EmptyValuePolicy::Null)
             .max_length(40)
             .unique("Ident"),
-        Field::object("user", &USER, "username").empty(Empty::Null),
+        Field::object_reference("user", &USER, "username").when_empty(EmptyValuePolicy::Null),
         Field::flag("users", false),
         Field::flag("admins", false),
         Field::text("message").required(),
-        Field::of("context", Form::Json).default("{}"),
-        Field::of(
+        Field::of_type("context", FieldType::Json).default("{}"),
+        Field::of_type(
             "category",
-            Form::Choice(&["error", "warning", "success", "info"]),
+            FieldType::Choice(&["error", "warning", "success", "info"]),
         )
         .default("\"info\""),
     ],
     fixed: r#"{"_dismissed": []}"#,
-    operations: &[one("POST", "dismiss", Guard::AnyUser, dismiss)],
-    permits,
-    check,
+    operations: &[object_op("POST", "dismiss", Permission::AnyUser, dismiss)],
+    permits: check_permission,
+    check: validate_notification,
     ..Kind::new(
         "notifications/",
         &["notifications/{id}/"],
@@ -41,18 +41,23 @@ pub(crate) static NOTIFICATION: Kind = Kind {
     )
 };
 
-fn is_relevant(notification: &Value, user: &User) -> bool {
+fn is_addressed_to(notification: &Value, user: &User) -> bool {
     let group = if user.admin { "admins" } else { "users" };
     notification["user"]["username"] == user.name.as_str() || notification[group] == true
 }
 
-fn permits(_state: &State, user: &User, notification: &Value, act: Action) -> Result<(), Reply> {
-    let is_dismissed = items(&notification["_dismissed"])
+fn check_permission(
+    _state: &State,
+    user: &User,
+    notification: &Value,
+    act: Action,
+) -> Result<(), Reply> {
+    let is_dismissed = array_items(&notification["_dismissed"])
         .iter()
         .any(|name| *name == user.name.as_str());
     let is_valid = match act {
-        Action::List => is_relevant(notification, user) && !is_dismissed,
-        _ => user.admin || is_relevant(notification, user),
+        Action::List => is_addressed_to(notification, user) && !is_dismissed,
+        _ => user.admin || is_addressed_to(notification, user),
     };
     if is_valid {
         Ok(())
@@ -62,7 +67,7 @@ fn permits(_state: &State, user: &User, notification: &Value, act: Action) -> Re
 }
 
 /// An update that omits `dismissable` sets it to false.
-fn check(_state: &State, draft: &mut Draft) {
+fn validate_notification(_state: &State, draft: &mut ObjectDraft) {
     let dismissable = match draft.submitted_value("dismissable") {
         None => draft.is_new(),
         Some(text) => text == "true",
@@ -70,7 +75,7 @@ fn check(_state: &State, draft: &mut Draft) {
     draft.object["dismissable"] = dismissable.into();
     if !draft.is_invalid("context") && !draft.object["context"].is_object() {
         draft.reject("context", "Context is not a mapping.");
-    } else if !can_be_rendered(draft.text("message"), &draft.object["context"]) {
+    } else if !can_be_rendered(draft.text_field("message"), &draft.object["context"]) {
         draft.reject("__all__", "Notification cannot be rendered.");
     }
 }
@@ -89,14 +94,14 @@ fn can_be_rendered(message: &str, context: &Value) -> bool {
 
 fn dismiss(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?;
-    let notification = &mut state.all_mut(&NOTIFICATION)[at];
-    if !is_relevant(notification, user) {
+    let notification = &mut state.objects_of_mut(&NOTIFICATION)[at];
+    if !is_addressed_to(notification, user) {
         return Err(Reply::forbidden());
     }
     if notification["dismissable"] != true {
         return Err(Reply::error(500, "Notification is not dismissable"));
     }
-    let mut dismissed = items(&notification["_dismissed"]).to_vec();
+    let mut dismissed = array_items(&notification["_dismissed"]).to_vec();
     dismissed.push(user.name.as_str().into());
     notification["_dismissed"] = dismissed.into();
     Ok(Reply::json(&json!(null)))

@@ -2,15 +2,15 @@
 
 use serde_json::{Value, json};
 
-use super::Draft;
-use super::field::{Field, fault, url_errors};
+use super::ObjectDraft;
+use super::field::{Field, error_unless, url_errors};
 use super::kind::Kind;
 use crate::reply::Reply;
 use crate::state::State;
 
 /// The architectures of the main archive and the ports archive.
-const MAIN: [&str; 2] = ["amd64", "i386"];
-const PORTS: [&str; 4] = ["armhf", "arm64", "ppc64el", "s390x"];
+const MAIN_ARCHITECTURES: [&str; 2] = ["amd64", "i386"];
+const PORTS_ARCHITECTURES: [&str; 4] = ["armhf", "arm64", "ppc64el", "s390x"];
 const POCKETS: [&str; 3] = ["updates", "security", "backports"];
 const COMPONENTS: [&str; 3] = ["restricted", "universe", "multiverse"];
 
@@ -20,7 +20,7 @@ pub(crate) static PACKAGE_REPOSITORY: Kind = Kind {
         Field::text("name").required().max_length(41).unique("Name"),
         Field::text("url")
             .required()
-            .validation_errors(location_errors),
+            .with_validator(url_or_ppa_errors),
         Field::list("distributions"),
         Field::list("disabled_pockets"),
         Field::list("disabled_components"),
@@ -30,7 +30,7 @@ pub(crate) static PACKAGE_REPOSITORY: Kind = Kind {
         Field::text("key"),
         Field::flag("enabled", true),
     ],
-    check,
+    check: validate_repository,
     delete: |_, repository| match is_default(repository) {
         true => Err(Reply::error(400, "Cannot delete default Ubuntu archives.")),
         false => Ok(()),
@@ -44,9 +44,9 @@ pub(crate) static PACKAGE_REPOSITORY: Kind = Kind {
 };
 
 /// Validates a repository URL or PPA name.
-fn location_errors(text: &str) -> Vec<String> {
+fn url_or_ppa_errors(text: &str) -> Vec<String> {
     let is_valid = text.starts_with("ppa:") || url_errors(text).is_empty();
-    fault(is_valid, "Enter a valid repository URL or PPA location.")
+    error_unless(is_valid, "Enter a valid repository URL or PPA location.")
 }
 
 /// Whether a repository is one of MAAS's built-in repositories.
@@ -56,19 +56,27 @@ fn is_default(repository: &Value) -> bool {
         .any(|name| repository["name"] == *name)
 }
 
-fn check(_state: &State, draft: &mut Draft) {
+fn validate_repository(_state: &State, draft: &mut ObjectDraft) {
     let is_default = draft.old.as_ref().is_some_and(is_default);
-    let texts = |draft: &Draft, field: &str| -> Vec<String> {
+    let texts = |draft: &ObjectDraft, field: &str| -> Vec<String> {
         let list = draft.object[field].as_array().into_iter().flatten();
         list.filter_map(|text| text.as_str().map(str::to_owned))
             .collect()
     };
     let arches = texts(draft, "arches");
     if arches.is_empty() {
-        let is_ports = draft.text("name") == "ports_archive";
-        draft.object["arches"] = if is_ports { json!(PORTS) } else { json!(MAIN) };
+        let is_ports = draft.text_field("name") == "ports_archive";
+        draft.object["arches"] = if is_ports {
+            json!(PORTS_ARCHITECTURES)
+        } else {
+            json!(MAIN_ARCHITECTURES)
+        };
     }
-    let mut known = [MAIN.as_slice(), PORTS.as_slice()].concat();
+    let mut known = [
+        MAIN_ARCHITECTURES.as_slice(),
+        PORTS_ARCHITECTURES.as_slice(),
+    ]
+    .concat();
     known.sort_unstable();
     if let Some(arch) = arches.iter().find(|arch| !known.contains(&arch.as_str())) {
         let known = known.join(", ");

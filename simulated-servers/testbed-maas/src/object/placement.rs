@@ -2,17 +2,17 @@
 
 use serde_json::Value;
 
-use super::field::{Field, model_name};
-use super::kind::{Guard, Kind};
+use super::field::{Field, object_name_errors};
+use super::kind::{Kind, Permission};
 use crate::reply::Reply;
 use crate::state::State;
 
 /// The `name` and `description` fields of zones and resource pools.
-const NAMED: &[Field] = &[
+const NAME_AND_DESCRIPTION_FIELDS: &[Field] = &[
     Field::text("name")
         .required()
         .max_length(256)
-        .validation_errors(model_name)
+        .with_validator(object_name_errors)
         .unique("Name"),
     Field::text("description"),
 ];
@@ -22,7 +22,7 @@ pub(crate) static ZONE: Kind = Kind {
     keys: &["name"],
     order: Some("name"),
     idempotent_delete: true,
-    fields: NAMED,
+    fields: NAME_AND_DESCRIPTION_FIELDS,
     delete: move_to_default_zone,
     ..Kind::new("zones/", &["zones/{name}/"], "Zone", "Physical zone")
 };
@@ -30,9 +30,9 @@ pub(crate) static ZONE: Kind = Kind {
 pub(crate) static POOL: Kind = Kind {
     keys: &["id", "name"],
     order: Some("name"),
-    create: Guard::AdminNoMessage,
-    change: Guard::AdminAfterLookup,
-    fields: NAMED,
+    create: Permission::AdminNoMessage,
+    change: Permission::AdminAfterLookup,
+    fields: NAME_AND_DESCRIPTION_FIELDS,
     delete: check_pool_deletable,
     ..Kind::new(
         "resourcepools/",
@@ -91,7 +91,7 @@ pub(crate) fn remove_subnet_links(state: &mut State, subnet: &Value) -> Result<(
 }
 
 /// Moves the interfaces of a deleted VLAN to another VLAN.
-pub(crate) fn change_vlan(state: &mut State, from: &Value, to: &Value) {
+pub(crate) fn move_interfaces_to_vlan(state: &mut State, from: &Value, to: &Value) {
     let (from, to) = (from["id"].as_u64(), to["id"].as_u64());
     let interfaces = state
         .nodes

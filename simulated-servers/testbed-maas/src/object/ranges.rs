@@ -7,7 +7,7 @@ use ipnet::IpNet;
 use serde_json::{Value, json};
 
 use super::kinds::{ADDRESS, IP_RANGE, STATIC_ROUTE, SUBNET};
-use crate::state::{State, items};
+use crate::state::{State, array_items};
 
 /// An inclusive address range and its purposes.
 #[derive(Clone, Debug)]
@@ -30,7 +30,7 @@ impl Range {
         self.end - self.start + 1
     }
 
-    pub(crate) fn holds(&self, address: u128) -> bool {
+    pub(crate) fn contains_address(&self, address: u128) -> bool {
         (self.start..=self.end).contains(&address)
     }
 }
@@ -51,23 +51,23 @@ pub(crate) fn to_ip(number: u128, network: &IpNet) -> IpAddr {
 }
 
 /// Converts a JSON IP address to an integer.
-pub(crate) fn number_of(ip: &Value) -> Option<u128> {
+pub(crate) fn json_ip_to_number(ip: &Value) -> Option<u128> {
     ip.as_str()?.parse().ok().map(to_number)
 }
 
-pub(crate) fn network(subnet: &Value) -> Option<IpNet> {
+pub(crate) fn subnet_network(subnet: &Value) -> Option<IpNet> {
     subnet["cidr"].as_str()?.parse().ok()
 }
 
 /// Returns the key by which MAAS's database sorts networks: IP version, address and prefix length.
-pub(crate) fn order(cidr: &str) -> Option<(bool, u128, u8)> {
+pub(crate) fn cidr_sort_key(cidr: &str) -> Option<(bool, u128, u8)> {
     let network: IpNet = cidr.parse().ok()?;
     let is_v6 = matches!(network, IpNet::V6(_));
     Some((is_v6, to_number(network.network()), network.prefix_len()))
 }
 
 /// The first and the last address that a host can have.
-pub(crate) fn bounds(network: &IpNet) -> (u128, u128) {
+pub(crate) fn host_address_bounds(network: &IpNet) -> (u128, u128) {
     let (first, last) = (to_number(network.network()), to_number(network.broadcast()));
     match network {
         IpNet::V4(v4) if v4.prefix_len() < 31 => (first + 1, last - 1),
@@ -84,12 +84,15 @@ pub(crate) fn ranges_of_type(
     except: &Value,
 ) -> Vec<Range> {
     let mut ranges: Vec<Range> = state
-        .all(&IP_RANGE)
+        .objects_of(&IP_RANGE)
         .iter()
         .filter(|range| range["subnet"]["id"] == subnet["id"])
         .filter(|range| range["type"] == kind && (except.is_null() || range["id"] != *except))
         .filter_map(|range| {
-            let (start, end) = (number_of(&range["start_ip"])?, number_of(&range["end_ip"])?);
+            let (start, end) = (
+                json_ip_to_number(&range["start_ip"])?,
+                json_ip_to_number(&range["end_ip"])?,
+            );
             Some(Range::new(start, end, kind))
         })
         .collect();
@@ -109,8 +112,13 @@ pub(crate) enum UsageScope {
 }
 
 /// Returns a subnet's used ranges, sorted. Merges overlapping ranges, and adjacent ranges with the same purpose.
-pub(crate) fn taken(state: &State, subnet: &Value, what: UsageScope, except: &Value) -> Vec<Range> {
-    let Some(network) = network(subnet) else {
+pub(crate) fn used_ranges(
+    state: &State,
+    subnet: &Value,
+    what: UsageScope,
+    except: &Value,
+) -> Vec<Range> {
+    let Some(network) = subnet_network(subnet) else {
         return Vec::new();
     };
     let mut ranges = ranges_of_type(state, subnet, "reserved", except);
@@ -132,15 +140,15 @@ pub(crate) fn taken(state: &State, subnet: &Value, what: UsageScope, except: &Va
             }
         };
         single(&subnet["gateway_ip"], "gateway-ip");
-        for server in items(&subnet["dns_servers"]) {
+        for server in array_items(&subnet["dns_servers"]) {
             single(server, "dns-server");
         }
-        for route in state.all(&STATIC_ROUTE) {
+        for route in state.objects_of(&STATIC_ROUTE) {
             if route["source"]["id"] == subnet["id"] {
                 single(&route["gateway_ip"], "gateway-ip");
             }
         }
-        for address in state.all(&ADDRESS) {
+        for address in state.objects_of(&ADDRESS) {
             single(&address["ip"], "assigned-ip");
         }
         for address in state.addresses_in(&network) {
@@ -171,8 +179,8 @@ fn merge(mut ranges: Vec<Range>) -> Vec<Range> {
 }
 
 /// Returns the gaps between the used ranges.
-pub(crate) fn free(network: &IpNet, taken: &[Range]) -> Vec<Range> {
-    let (first, last) = bounds(network);
+pub(crate) fn free_ranges(network: &IpNet, taken: &[Range]) -> Vec<Range> {
+    let (first, last) = host_address_bounds(network);
     let mut free = Vec::new();
     let mut next = first;
     for range in taken {
@@ -188,10 +196,10 @@ pub(crate) fn free(network: &IpNet, taken: &[Range]) -> Vec<Range> {
 }
 
 /// Returns the next address to assign: the first in the smallest free range, which keeps large ranges intact.
-pub(crate) fn next_free(state: &State, subnet: &Value) -> Option<IpAddr> {
-    let network = network(subnet)?;
-    let taken = taken(state, subnet, UsageScope::All, &Value::Null);
-    free(&network, &taken)
+pub(crate) fn next_free_ip(state: &State, subnet: &Value) -> Option<IpAddr> {
+    let network = subnet_network(subnet)?;
+    let taken = used_ranges(state, subnet, UsageScope::All, &Value::Null);
+    free_ranges(&network, &taken)
         .into_iter()
         .min_by_key(|range| (range.size(), range.start))
         .map(|range| to_ip(range.start, &network))
@@ -199,13 +207,13 @@ pub(crate) fn next_free(state: &State, subnet: &Value) -> Option<IpAddr> {
 
 /// Returns the next free address in the subnet with this ID.
 pub(crate) fn free_address(state: &State, subnet: u64) -> Option<String> {
-    let mut subnets = state.all(&SUBNET).iter();
+    let mut subnets = state.objects_of(&SUBNET).iter();
     let subnet = subnets.find(|known| known["id"] == subnet)?;
-    next_free(state, subnet).map(|ip| ip.to_string())
+    next_free_ip(state, subnet).map(|ip| ip.to_string())
 }
 
 /// Converts an address count to JSON. Saturates, because IPv6 counts can exceed `u64`.
-pub(crate) fn count(addresses: u128) -> Value {
+pub(crate) fn address_count_json(addresses: u128) -> Value {
     u64::try_from(addresses).unwrap_or(u64::MAX).into()
 }
 
@@ -213,7 +221,7 @@ pub(crate) fn render(network: &IpNet, range: &Range, with_purpose: bool) -> Valu
     let mut json = json!({
         "start": to_ip(range.start, network).to_string(),
         "end": to_ip(range.end, network).to_string(),
-        "num_addresses": count(range.size()),
+        "num_addresses": address_count_json(range.size()),
     });
     if with_purpose {
         json["purpose"] = json!(range.purpose);

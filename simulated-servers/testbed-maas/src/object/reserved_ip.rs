@@ -2,27 +2,27 @@
 
 use serde_json::Value;
 
-use super::address::known;
-use super::field::{Field, Form};
-use super::kind::{Guard, Kind};
+use super::address::find_address;
+use super::field::{Field, FieldType};
+use super::kind::{Kind, Permission};
 use super::kinds::SUBNET;
 use super::ranges::{self, ranges_of_type, to_ip};
 use super::subnet;
-use super::{Draft, embedded};
-use crate::state::{State, items};
+use super::{ObjectDraft, render_embedded};
+use crate::state::{State, array_items};
 
 pub(crate) static RESERVED_IP: Kind = Kind {
-    create: Guard::AnyUser,
-    change: Guard::AnyUser,
+    create: Permission::AnyUser,
+    change: Permission::AnyUser,
     fields: &[
-        Field::of("ip", Form::Address)
+        Field::of_type("ip", FieldType::Address)
             .required()
             .unique("IP address"),
-        Field::of("mac_address", Form::Mac),
-        Field::object("subnet", &SUBNET, "").cascade(),
+        Field::of_type("mac_address", FieldType::Mac),
+        Field::object_reference("subnet", &SUBNET, "").cascade_on_delete(),
         Field::text("comment").max_length(255),
     ],
-    check,
+    check: validate_reserved_ip,
     ..Kind::new(
         "reservedips/",
         &["reservedips/{id}/"],
@@ -31,7 +31,7 @@ pub(crate) static RESERVED_IP: Kind = Kind {
     )
 };
 
-pub(crate) fn check(state: &State, draft: &mut Draft) {
+pub(crate) fn validate_reserved_ip(state: &State, draft: &mut ObjectDraft) {
     if let Some(old) = &draft.old {
         let changed = ["ip", "mac_address", "subnet"]
             .iter()
@@ -48,37 +48,37 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
     if draft.is_invalid("ip") || draft.is_invalid("subnet") {
         return;
     }
-    let ip = draft.text("ip").to_owned();
+    let ip = draft.text_field("ip").to_owned();
     let mac = draft.object["mac_address"].clone();
     let has_nic = |address: &Value| {
-        let mut nics = items(&address["interface_set"]).iter();
+        let mut nics = array_items(&address["interface_set"]).iter();
         nics.any(|nic| nic["mac_address"] == mac)
     };
-    if known(state, &ip).is_some_and(|address| !has_nic(&address)) {
+    if find_address(state, &ip).is_some_and(|address| !has_nic(&address)) {
         let message = format!("The ip {ip} is already in use by another machine.");
         draft.reject("ip", &message);
     }
     if draft.object["subnet"].is_null() {
-        let Some(subnet) = subnet::containing_address(state, &ip) else {
+        let Some(subnet) = subnet::subnet_containing(state, &ip) else {
             let message = format!("There is no subnet for {ip}. Create the subnet and try again.");
             return draft.reject("subnet", &message);
         };
-        draft.object["subnet"] = embedded(state, &SUBNET, subnet);
+        draft.object["subnet"] = render_embedded(state, &SUBNET, subnet);
     }
     check_host_address(state, draft, &ip);
     let taken = |other: &Value| {
         other["mac_address"] == mac && other["subnet"]["id"] == draft.object["subnet"]["id"]
     };
-    if !draft.is_invalid("mac_address") && state.all(&RESERVED_IP).iter().any(taken) {
+    if !draft.is_invalid("mac_address") && state.objects_of(&RESERVED_IP).iter().any(taken) {
         let message = "Reserved IP with this MAC address and Subnet already exists.";
         draft.reject("__all__", message);
     }
 }
 
 /// Checks that the IP is a host address in the subnet, outside its dynamic ranges.
-fn check_host_address(state: &State, draft: &mut Draft, ip: &str) {
+fn check_host_address(state: &State, draft: &mut ObjectDraft, ip: &str) {
     let subnet = draft.object["subnet"].clone();
-    let Some((network, address)) = ranges::network(&subnet).zip(ip.parse().ok()) else {
+    let Some((network, address)) = ranges::subnet_network(&subnet).zip(ip.parse().ok()) else {
         return;
     };
     if !network.contains(&address) {
@@ -90,7 +90,7 @@ fn check_host_address(state: &State, draft: &mut Draft, ip: &str) {
     }
     let number = ranges::to_number(address);
     let dynamic = ranges_of_type(state, &subnet, "dynamic", &Value::Null);
-    if let Some(range) = dynamic.iter().find(|range| range.holds(number)) {
+    if let Some(range) = dynamic.iter().find(|range| range.contains_address(number)) {
         let (start, end) = (to_ip(range.start, &network), to_ip(range.end, &network));
         let message =
             format!("The reserved IP {ip} must be outside the dynamic range {start} - {end}.");

@@ -5,13 +5,13 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 use super::field::Field;
-use super::history::{self, VERSIONS};
-use super::kind::{Guard, Kind, RenderContext, all, one};
+use super::history::{self, REVISION_ID_SEQUENCE};
+use super::kind::{Kind, Permission, RenderContext, collection_op, object_op};
 use super::metadata;
-use super::{Draft, answer, create_from, update_from};
-use crate::call::{Call, last};
+use super::{ObjectDraft, create_from_fields, object_response, update_from_fields};
+use crate::call::{Call, last_value};
 use crate::reply::{HandlerResult, Reply};
-use crate::state::{State, is_number, items};
+use crate::state::{State, array_items, equals_parsed_integer};
 
 pub(crate) static SCRIPT: Kind = Kind {
     uri: "scripts/{name}",
@@ -34,17 +34,17 @@ pub(crate) static SCRIPT: Kind = Kind {
         "type": 2, "hardware_type": 0, "parallel": 0
     }"#,
     operations: &[
-        all("GET", "", Guard::AnyUser, list),
-        all("POST", "", Guard::Admin, create),
-        one("GET", "", Guard::AnyUser, read),
-        one("PUT", "", Guard::Admin, update),
-        one("GET", "download", Guard::AnyUser, download),
-        one("POST", "revert", Guard::Admin, revert),
-        one("POST", "add_tag", Guard::Admin, add_tag),
-        one("POST", "remove_tag", Guard::Admin, remove_tag),
+        collection_op("GET", "", Permission::AnyUser, list),
+        collection_op("POST", "", Permission::Admin, create),
+        object_op("GET", "", Permission::AnyUser, read),
+        object_op("PUT", "", Permission::Admin, update),
+        object_op("GET", "download", Permission::AnyUser, download),
+        object_op("POST", "revert", Permission::Admin, revert),
+        object_op("POST", "add_tag", Permission::Admin, add_tag),
+        object_op("POST", "remove_tag", Permission::Admin, remove_tag),
     ],
-    prepare,
-    check,
+    prepare: merge_embedded_metadata,
+    check: validate_script,
     delete: |_, script| match script["default"] == true {
         true => Err(Reply::error(400, "Unable to delete default script")),
         false => Ok(()),
@@ -53,7 +53,7 @@ pub(crate) static SCRIPT: Kind = Kind {
 };
 
 /// An enumerated field, in which each numeric code has a name.
-struct Code {
+struct EnumField {
     field: &'static str,
     /// The field that holds the display name.
     label: &'static str,
@@ -63,8 +63,8 @@ struct Code {
     refusals: [&'static str; 2],
 }
 
-const CODES: [Code; 3] = [
-    Code {
+const ENUM_FIELDS: [EnumField; 3] = [
+    EnumField {
         field: "type",
         label: "type_name",
         values: &[
@@ -77,7 +77,7 @@ const CODES: [Code; 3] = [
             "Script type must be commissioning, testing or release",
         ],
     },
-    Code {
+    EnumField {
         field: "hardware_type",
         label: "hardware_type_name",
         values: &[
@@ -97,7 +97,7 @@ const CODES: [Code; 3] = [
             "Hardware type must be node, cpu, memory, storage, or gpu",
         ],
     },
-    Code {
+    EnumField {
         field: "parallel",
         label: "parallel_name",
         values: &[
@@ -116,8 +116,8 @@ const CODES: [Code; 3] = [
     },
 ];
 
-impl Code {
-    fn read(&self, text: &str) -> Result<i64, &'static str> {
+impl EnumField {
+    fn parse_code(&self, text: &str) -> Result<i64, &'static str> {
         let number = text.parse::<i64>().ok();
         let text = text.to_ascii_lowercase();
         let mut values = self.values.iter();
@@ -130,7 +130,7 @@ impl Code {
             .ok_or(self.refusals[usize::from(number.is_none())])
     }
 
-    fn name(&self, code: &Value) -> &'static str {
+    fn display_name(&self, code: &Value) -> &'static str {
         let mut values = self.values.iter();
         values
             .find(|value| *code == value.0)
@@ -139,7 +139,7 @@ impl Code {
 }
 
 /// Copies the request, and adds the uploaded script file as a form field.
-fn with_file(call: &Call) -> Call {
+fn with_upload_as_field(call: &Call) -> Call {
     let mut call = call.clone();
     let files = &call.form.files;
     let own = files.iter().find(|(name, _)| name == "script");
@@ -154,21 +154,21 @@ fn with_file(call: &Call) -> Call {
 }
 
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
-    let call = with_file(call);
-    let fields = history::numbered(state, &call, "script", None);
-    let at = create_from(state, &SCRIPT, &call, fields)?;
-    Ok(answer(state, &SCRIPT, at, RenderContext::Saved))
+    let call = with_upload_as_field(call);
+    let fields = history::fields_with_revision_id(state, &call, "script", None);
+    let at = create_from_fields(state, &SCRIPT, &call, fields)?;
+    Ok(object_response(state, &SCRIPT, at, RenderContext::Saved))
 }
 
 pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let call = with_file(call);
-    let now = text(&state.all(&SCRIPT)[at]["history"][0]);
-    let fields = history::numbered(state, &call, "script", Some(&now));
-    update_from(state, &SCRIPT, &call, at, fields)
+    let call = with_upload_as_field(call);
+    let now = revision_source(&state.objects_of(&SCRIPT)[at]["history"][0]);
+    let fields = history::fields_with_revision_id(state, &call, "script", Some(&now));
+    update_from_fields(state, &SCRIPT, &call, at, fields)
 }
 
 /// The source of a revision. Built-in scripts were not recorded, so they return a stub.
-pub(crate) fn text(version: &Value) -> String {
+pub(crate) fn revision_source(version: &Value) -> String {
     version["_data"]
         .as_str()
         .unwrap_or("#!/bin/sh\n")
@@ -176,7 +176,7 @@ pub(crate) fn text(version: &Value) -> String {
 }
 
 /// Merges the script's embedded metadata into the form.
-fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
+fn merge_embedded_metadata(_state: &State, draft: &mut ObjectDraft) -> Result<(), Reply> {
     if let Some(kind) = draft.submitted_value("script_type").map(str::to_owned) {
         draft.set_submitted("type", &kind);
     }
@@ -189,7 +189,7 @@ fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
     if !script.starts_with("#!/") {
         draft.reject("script", "Must start with shebang.");
     }
-    let metadata = match metadata::read(&script) {
+    let metadata = match metadata::parse_metadata(&script) {
         Ok(metadata) => metadata,
         Err(fault) => {
             draft.reject("script", &fault);
@@ -214,9 +214,9 @@ fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
             "tags" | "timeout" | "packages" | "for_hardware" => {}
             _ => {
                 let submitted_value = draft.submitted_value(field).unwrap_or_default();
-                let code = CODES.iter().find(|code| code.field == field);
+                let code = ENUM_FIELDS.iter().find(|code| code.field == field);
                 let same = match code.filter(|_| field == "type") {
-                    Some(code) => code.read(submitted_value) == code.read(&value_text),
+                    Some(code) => code.parse_code(submitted_value) == code.parse_code(&value_text),
                     None => submitted_value == value_text,
                 };
                 if !same {
@@ -228,7 +228,7 @@ fn prepare(_state: &State, draft: &mut Draft) -> Result<(), Reply> {
     Ok(())
 }
 
-fn check(state: &State, draft: &mut Draft) {
+fn validate_script(state: &State, draft: &mut ObjectDraft) {
     let is_default = draft.old.as_ref().is_some_and(|old| old["default"] == true);
     if is_default {
         let known = SCRIPT.fields.iter().map(|field| field.name);
@@ -260,12 +260,12 @@ fn check(state: &State, draft: &mut Draft) {
             draft.reject("name", &message);
         }
     }
-    for code in &CODES {
+    for code in &ENUM_FIELDS {
         if let Some(submitted_value) = draft
             .submitted_value(code.field)
             .filter(|submitted_value| !submitted_value.is_empty())
         {
-            match code.read(submitted_value) {
+            match code.parse_code(submitted_value) {
                 Ok(number) => draft.object[code.field] = number.into(),
                 Err(message) => {
                     let field = if code.field == "type" {
@@ -277,10 +277,10 @@ fn check(state: &State, draft: &mut Draft) {
                 }
             }
         }
-        draft.object[code.label] = code.name(&draft.object[code.field]).into();
+        draft.object[code.label] = code.display_name(&draft.object[code.field]).into();
     }
     if let Some(submitted_value) = draft.submitted_value("timeout") {
-        match duration(submitted_value) {
+        match normalize_duration(submitted_value) {
             Some(timeout) => draft.object["timeout"] = timeout.into(),
             None => draft.reject("timeout", "Enter a valid duration."),
         }
@@ -295,9 +295,9 @@ fn check(state: &State, draft: &mut Draft) {
         }
     }
     if draft.submitted_value("for_hardware").is_some() {
-        let identifiers = items(&draft.object["for_hardware"]).to_vec();
+        let identifiers = array_items(&draft.object["for_hardware"]).to_vec();
         let identifiers = identifiers.iter().filter_map(Value::as_str);
-        for identifier in identifiers.filter(|identifier| !is_hardware(identifier)) {
+        for identifier in identifiers.filter(|identifier| !is_hardware_identifier(identifier)) {
             let message = format!(
                 "Hardware identifier '{identifier}' must be a modalias, PCI ID, USB ID, system vendor, system product, system version, mainboard vendor, or mainboard product."
             );
@@ -305,10 +305,12 @@ fn check(state: &State, draft: &mut Draft) {
         }
     }
     // A script is tagged with its own hardware type, and no other.
-    let hardware = CODES[1].name(&draft.object["hardware_type"]).to_lowercase();
-    let mut tags = items(&draft.object["tags"]).to_vec();
+    let hardware = ENUM_FIELDS[1]
+        .display_name(&draft.object["hardware_type"])
+        .to_lowercase();
+    let mut tags = array_items(&draft.object["tags"]).to_vec();
     let is_other = |tag: &Value| {
-        let kinds = CODES[1]
+        let kinds = ENUM_FIELDS[1]
             .values
             .iter()
             .map(|(_, kind, _)| kind.to_lowercase());
@@ -324,10 +326,12 @@ fn check(state: &State, draft: &mut Draft) {
         tags.push(hardware.into());
     }
     draft.object["tags"] = tags.into();
-    let number = draft.submitted_value(VERSIONS).map(str::to_owned);
+    let number = draft
+        .submitted_value(REVISION_ID_SEQUENCE)
+        .map(str::to_owned);
     if let (Some(script), Some(number)) = (draft.submitted_value("script"), number) {
         let version = json!({ "comment": draft.submitted_value("comment"), "_data": script.replace("\r\n", "\n") });
-        history::add(state, &mut draft.object, &number, version);
+        history::add_revision(state, &mut draft.object, &number, version);
     } else if draft.submitted_value("comment").is_some()
         && draft.submitted_value("script").is_none()
     {
@@ -337,7 +341,7 @@ fn check(state: &State, draft: &mut Draft) {
 }
 
 /// Whether the text is a hardware identifier that MAAS accepts, such as `pci:8086:1918`.
-fn is_hardware(text: &str) -> bool {
+fn is_hardware_identifier(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
     let (kind, value) = text.split_once(':').unwrap_or_default();
     let is_id = |id: &str| id.len() == 4 && id.bytes().all(|digit| digit.is_ascii_hexdigit());
@@ -353,7 +357,7 @@ fn is_hardware(text: &str) -> bool {
 }
 
 /// Parses `[days ][[hours:]minutes:]seconds`, and formats it like a Python `timedelta`.
-fn duration(text: &str) -> Option<String> {
+fn normalize_duration(text: &str) -> Option<String> {
     let (days, time) = match text.trim().split_once(' ') {
         Some((days, time)) => (days.parse::<u64>().ok()?, time.trim_start_matches("days, ")),
         None => (0, text.trim()),
@@ -377,15 +381,15 @@ fn duration(text: &str) -> Option<String> {
 }
 
 /// Renders a script, including the source of its revisions if the query requests it.
-fn rendered(state: &State, call: &Call, script: &Value) -> Result<Value, Reply> {
+fn render_script(state: &State, call: &Call, script: &Value) -> Result<Value, Reply> {
     let with_texts = call.query_flag("include_script")?;
     let mut script = script.clone();
     for version in script["history"].as_array_mut().into_iter().flatten() {
         if with_texts {
-            version["data"] = STANDARD.encode(text(version)).into();
+            version["data"] = STANDARD.encode(revision_source(version)).into();
         }
     }
-    Ok(super::rendered(
+    Ok(super::render_object(
         state,
         &SCRIPT,
         &script,
@@ -395,45 +399,46 @@ fn rendered(state: &State, call: &Call, script: &Value) -> Result<Value, Reply> 
 
 fn list(state: &mut State, call: &Call) -> HandlerResult {
     let mut kinds = Vec::new();
-    for code in &CODES[..2] {
-        let wanted = last(&call.query, code.field).map(|text| code.read(text));
+    for code in &ENUM_FIELDS[..2] {
+        let wanted = last_value(&call.query, code.field).map(|text| code.parse_code(text));
         let wanted = wanted.transpose();
         kinds.push((
             code.field,
             wanted.map_err(|message| Reply::error(400, message))?,
         ));
     }
-    let filters: Vec<&str> = last(&call.query, "filters")
+    let filters: Vec<&str> = last_value(&call.query, "filters")
         .into_iter()
         .flat_map(|filters| filters.split(','))
         .collect();
     let is_wanted = |script: &&Value| {
         let is_named = |filter: &&str| {
-            script["name"] == *filter || items(&script["tags"]).iter().any(|tag| tag == filter)
+            script["name"] == *filter
+                || array_items(&script["tags"]).iter().any(|tag| tag == filter)
         };
         kinds
             .iter()
             .all(|(field, wanted)| wanted.is_none_or(|wanted| script[*field] == wanted))
             && (filters.is_empty() || filters.iter().any(is_named))
     };
-    let scripts = state.all(&SCRIPT).iter().filter(is_wanted);
+    let scripts = state.objects_of(&SCRIPT).iter().filter(is_wanted);
     let scripts: Vec<Value> = scripts
-        .map(|script| rendered(state, call, script))
+        .map(|script| render_script(state, call, script))
         .collect::<Result<_, _>>()?;
     Ok(Reply::json(&scripts))
 }
 
 fn read(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    Ok(Reply::json(&rendered(
+    Ok(Reply::json(&render_script(
         state,
         call,
-        &state.all(&SCRIPT)[at],
+        &state.objects_of(&SCRIPT)[at],
     )?))
 }
 
 fn download(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let history = items(&state.all(&SCRIPT)[at]["history"]);
-    let wanted = last(&call.query, "revision").or(last(&call.query, "rev"));
+    let history = array_items(&state.objects_of(&SCRIPT)[at]["history"]);
+    let wanted = last_value(&call.query, "revision").or(last_value(&call.query, "rev"));
     let version = match wanted {
         None => history.first(),
         Some(number) if number.parse::<i64>().is_err() => {
@@ -442,42 +447,42 @@ fn download(state: &mut State, call: &Call, at: usize) -> HandlerResult {
         }
         Some(number) => {
             let mut versions = history.iter();
-            let found = versions.find(|version| is_number(&version["id"], number));
+            let found = versions.find(|version| equals_parsed_integer(&version["id"], number));
             let missing = || Reply::error(400, &format!("{number} not found in history"));
             Some(found.ok_or_else(missing)?)
         }
     };
-    let text = version.map(text).unwrap_or_default();
-    Ok(Reply::content("application/binary", text.into()))
+    let text = version.map(revision_source).unwrap_or_default();
+    Ok(Reply::with_content_type("application/binary", text.into()))
 }
 
 fn revert(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let to = call.form.needed("to")?;
-    let script = &mut state.all_mut(&SCRIPT)[at];
+    let to = call.form.required_value("to")?;
+    let script = &mut state.objects_of_mut(&SCRIPT)[at];
     if script["default"] == true {
         return Err(Reply::error(400, "Unable to revert default script"));
     }
     history::revert(script, to)?;
-    Ok(answer(state, &SCRIPT, at, RenderContext::Detail))
+    Ok(object_response(state, &SCRIPT, at, RenderContext::Detail))
 }
 
 fn add_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let tag = call.form.needed("tag")?;
+    let tag = call.form.required_value("tag")?;
     if tag.contains(',') {
         return Err(Reply::error(400, "Tag may not contain a \",\"."));
     }
-    if let Some(tags) = state.all_mut(&SCRIPT)[at]["tags"].as_array_mut()
+    if let Some(tags) = state.objects_of_mut(&SCRIPT)[at]["tags"].as_array_mut()
         && !tags.iter().any(|known| known == tag)
     {
         tags.push(tag.into());
     }
-    Ok(answer(state, &SCRIPT, at, RenderContext::Detail))
+    Ok(object_response(state, &SCRIPT, at, RenderContext::Detail))
 }
 
 fn remove_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let tag = call.form.needed("tag")?;
-    if let Some(tags) = state.all_mut(&SCRIPT)[at]["tags"].as_array_mut() {
+    let tag = call.form.required_value("tag")?;
+    if let Some(tags) = state.objects_of_mut(&SCRIPT)[at]["tags"].as_array_mut() {
         tags.retain(|known| known != tag);
     }
-    Ok(answer(state, &SCRIPT, at, RenderContext::Detail))
+    Ok(object_response(state, &SCRIPT, at, RenderContext::Detail))
 }

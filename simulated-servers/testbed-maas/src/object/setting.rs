@@ -4,74 +4,75 @@ use std::net::IpAddr;
 
 use serde_json::{Value, json};
 
-use super::field::{Empty, Field, Form, url_errors};
-use super::kind::{Guard, Kind, all};
+use super::field::{EmptyValuePolicy, Field, FieldType, url_errors};
+use super::kind::{Kind, Permission, collection_op};
 use super::kinds::BOOT_RESOURCE;
-use crate::call::{Call, last};
+use crate::call::{Call, last_value};
 use crate::hostname;
 use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
-use crate::storage::layout::invalid_choice;
+use crate::storage::layout::invalid_choice_message;
 
 /// Stores only the settings that have been set. The others use their defaults.
 pub(crate) static SETTING: Kind = Kind {
     keys: &["name"],
     numbered: false,
     operations: &[
-        all("GET", "get_config", Guard::AnyUser, get),
-        all("POST", "set_config", Guard::Admin, set),
+        collection_op("GET", "get_config", Permission::AnyUser, get),
+        collection_op("POST", "set_config", Permission::Admin, set),
     ],
     ..Kind::new("maas/", &[""], "Config", "Config")
 };
 
 /// A text setting that defaults to null.
-const fn unset(name: &'static str) -> Field {
+const fn nullable_text_setting(name: &'static str) -> Field {
     Field::text(name).default("null")
 }
 
-const fn count(name: &'static str, fallback: &'static str) -> Field {
+const fn positive_integer_setting(name: &'static str, fallback: &'static str) -> Field {
     Field::number(name, 1, i64::MAX).default(fallback)
 }
 
-const fn number(name: &'static str, fallback: &'static str) -> Field {
+const fn integer_setting(name: &'static str, fallback: &'static str) -> Field {
     Field::number(name, i64::MIN, i64::MAX).default(fallback)
 }
 
-const LAYOUTS: Form = Form::Choice(&["bcache", "blank", "custom", "flat", "lvm", "vmfs6", "vmfs7"]);
+const STORAGE_LAYOUT_CHOICES: FieldType =
+    FieldType::Choice(&["bcache", "blank", "custom", "flat", "lvm", "vmfs6", "vmfs7"]);
 
 /// All settings in the order in which MAAS names them.
 const SETTINGS: &[Field] = &[
     Field::text("maas_name").default("\"vm\"").required(),
     Field::text("theme"),
-    unset("kernel_opts"),
+    nullable_text_setting("kernel_opts"),
     Field::flag("enable_http_proxy", true),
-    number("maas_proxy_port", "8000"),
+    integer_setting("maas_proxy_port", "8000"),
     Field::flag("use_peer_proxy", false),
     Field::flag("prefer_v4_proxy", false),
-    unset("http_proxy").validation_errors(url_errors),
-    number("default_dns_ttl", "30"),
-    unset("upstream_dns"),
+    nullable_text_setting("http_proxy").with_validator(url_errors),
+    integer_setting("default_dns_ttl", "30"),
+    nullable_text_setting("upstream_dns"),
     Field::text("dnssec_validation").default("\"auto\""),
     Field::text("maas_internal_domain").default("\"maas-internal\""),
-    unset("dns_trusted_acl"),
+    nullable_text_setting("dns_trusted_acl"),
     Field::text("ntp_servers").default("\"ntp.ubuntu.com\""),
     Field::flag("ntp_external_only", false),
-    unset("allow_only_trusted_transfers"),
-    unset("remote_syslog").empty(Empty::Null),
-    number("maas_syslog_port", "5247"),
+    nullable_text_setting("allow_only_trusted_transfers"),
+    nullable_text_setting("remote_syslog").when_empty(EmptyValuePolicy::Null),
+    integer_setting("maas_syslog_port", "5247"),
     Field::text("network_discovery").default("\"enabled\""),
-    number("active_discovery_interval", "10800"),
+    integer_setting("active_discovery_interval", "10800"),
     Field::text("default_boot_interface_link_type").default("\"auto\""),
     Field::text("default_osystem").default("\"ubuntu\""),
     Field::text("default_distro_series").default("\"noble\""),
     Field::text("default_min_hwe_kernel"),
     Field::flag("enable_kernel_crash_dump", false),
-    Field::of("default_storage_layout", LAYOUTS)
+    Field::of_type("default_storage_layout", STORAGE_LAYOUT_CHOICES)
         .default("\"flat\"")
         .required(),
     Field::text("commissioning_distro_series").default("\"noble\""),
     Field::flag("enable_third_party_drivers", true),
-    unset("windows_kms_host"),
+    nullable_text_setting("windows_kms_host"),
     Field::flag("enable_disk_erasing_on_release", false),
     Field::flag("disk_erase_with_secure_erase", true),
     Field::flag("disk_erase_with_quick_erase", false),
@@ -81,19 +82,19 @@ const SETTINGS: &[Field] = &[
     Field::flag("force_v1_network_yaml", false),
     Field::flag("enable_analytics", true),
     Field::flag("completed_intro", true),
-    count("max_node_commissioning_results", "10"),
-    count("max_node_testing_results", "10"),
-    count("max_node_installation_results", "3"),
-    count("max_node_release_results", "3"),
-    count("subnet_ip_exhaustion_threshold_count", "16"),
+    positive_integer_setting("max_node_commissioning_results", "10"),
+    positive_integer_setting("max_node_testing_results", "10"),
+    positive_integer_setting("max_node_installation_results", "3"),
+    positive_integer_setting("max_node_release_results", "3"),
+    positive_integer_setting("subnet_ip_exhaustion_threshold_count", "16"),
     Field::flag("release_notifications", true),
     Field::flag("use_rack_proxy", true),
-    count("node_timeout", "30"),
+    positive_integer_setting("node_timeout", "30"),
     Field::flag("prometheus_enabled", false),
-    unset("prometheus_push_gateway"),
-    number("prometheus_push_interval", "60"),
+    nullable_text_setting("prometheus_push_gateway"),
+    integer_setting("prometheus_push_interval", "60"),
     Field::flag("promtail_enabled", false),
-    number("promtail_port", "5238"),
+    integer_setting("promtail_port", "5238"),
     Field::flag("enlist_commissioning", true),
     Field::text("maas_auto_ipmi_user")
         .default("\"maas\"")
@@ -101,21 +102,21 @@ const SETTINGS: &[Field] = &[
     Field::text("maas_auto_ipmi_user_privilege_level").default("\"ADMIN\""),
     Field::text("maas_auto_ipmi_k_g_bmc_key").max_length(20),
     Field::text("maas_auto_ipmi_cipher_suite_id").default("\"3\""),
-    unset("maas_auto_ipmi_workaround_flags"),
+    nullable_text_setting("maas_auto_ipmi_workaround_flags"),
     Field::text("vcenter_server"),
     Field::text("vcenter_username"),
     Field::text("vcenter_password"),
     Field::text("vcenter_datacenter"),
     Field::text("hardware_sync_interval").default("\"15m\""),
     Field::flag("tls_cert_expiration_notification_enabled", false),
-    count("tls_cert_expiration_notification_interval", "30"),
+    positive_integer_setting("tls_cert_expiration_notification_interval", "30"),
     Field::number("session_length", 10, 1_209_600).default("1209600"),
     Field::flag("auto_vlan_creation", true),
 ];
 
 /// Returns a setting's name in error messages, and its allowed values.
-fn choices(state: &State, name: &str) -> Option<(&'static str, Vec<String>)> {
-    let images = state.all(&BOOT_RESOURCE).iter();
+fn setting_choices(state: &State, name: &str) -> Option<(&'static str, Vec<String>)> {
+    let images = state.objects_of(&BOOT_RESOURCE).iter();
     let images = images.filter_map(|image| image["name"].as_str()?.split_once('/'));
     let mut known: Vec<&str> = match name {
         "default_osystem" => images.map(|(system, _)| system).chain(["custom"]).collect(),
@@ -123,7 +124,7 @@ fn choices(state: &State, name: &str) -> Option<(&'static str, Vec<String>)> {
             .filter(|(system, _)| *system == "ubuntu")
             .map(|(_, series)| series)
             .collect(),
-        "default_min_hwe_kernel" => state.kernels().collect(),
+        "default_min_hwe_kernel" => state.commissioning_kernels().collect(),
         "active_discovery_interval" => vec![
             "0", "604800", "86400", "43200", "21600", "10800", "3600", "1800", "600",
         ],
@@ -147,7 +148,7 @@ fn choices(state: &State, name: &str) -> Option<(&'static str, Vec<String>)> {
 }
 
 /// Validates and normalizes list and interval settings, as MAAS does.
-fn normalised(name: &str, text: &str) -> Result<String, String> {
+fn normalize_value(name: &str, text: &str) -> Result<String, String> {
     let parts = || {
         let parts = text.split(|c: char| c == ',' || c.is_whitespace());
         parts.filter(|part| !part.is_empty())
@@ -163,7 +164,7 @@ fn normalised(name: &str, text: &str) -> Result<String, String> {
         }
         "ntp_servers" => {
             let mut hosts = parts().filter(|part| !is_address(part));
-            if let Some(refusal) = hosts.find_map(hostname::refusal) {
+            if let Some(refusal) = hosts.find_map(hostname::hostname_error) {
                 return Err(format!("Invalid hostname: {refusal}"));
             }
         }
@@ -183,12 +184,12 @@ fn normalised(name: &str, text: &str) -> Result<String, String> {
     Ok(parts().collect::<Vec<_>>().join(" "))
 }
 
-fn find(name: &str) -> Option<&'static Field> {
+fn find_setting(name: &str) -> Option<&'static Field> {
     SETTINGS.iter().find(|setting| setting.name == name)
 }
 
-fn setting(name: &str) -> Result<&'static Field, Reply> {
-    find(name).ok_or_else(|| {
+fn require_setting(name: &str) -> Result<&'static Field, Reply> {
+    find_setting(name).ok_or_else(|| {
         let known: Vec<&str> = SETTINGS.iter().map(|setting| setting.name).collect();
         let known = known.join(", ");
         let message =
@@ -200,10 +201,12 @@ fn setting(name: &str) -> Result<&'static Field, Reply> {
 impl State {
     /// Returns a setting's value or default. An unknown setting is null.
     pub(crate) fn setting(&self, name: &str) -> Value {
-        if let Some(at) = self.find_by(&SETTING, "name", name) {
-            return self.all(&SETTING)[at]["value"].clone();
+        if let Some(at) = self.find_index_by(&SETTING, "name", name) {
+            return self.objects_of(&SETTING)[at]["value"].clone();
         }
-        find(name).map(Field::default_value).unwrap_or_default()
+        find_setting(name)
+            .map(Field::default_value)
+            .unwrap_or_default()
     }
 
     /// Returns the value of a string setting.
@@ -213,32 +216,35 @@ impl State {
 }
 
 fn get(state: &mut State, call: &Call) -> HandlerResult {
-    let name = last(&call.query, "name");
+    let name = last_value(&call.query, "name");
     let name = name.ok_or_else(|| Reply::error(400, "No provided name!"))?;
-    setting(name)?;
+    require_setting(name)?;
     let value = state.setting(name);
-    Ok(Reply::content("application/json", value.to_string().into()))
+    Ok(Reply::with_content_type(
+        "application/json",
+        value.to_string().into(),
+    ))
 }
 
 fn set(state: &mut State, call: &Call) -> HandlerResult {
-    let name = call.form.needed("name")?;
-    let setting = setting(name)?;
-    let text = call.form.needed("value")?;
-    if let Some((noun, known)) = choices(state, name)
+    let name = call.form.required_value("name")?;
+    let setting = require_setting(name)?;
+    let text = call.form.required_value("value")?;
+    if let Some((noun, known)) = setting_choices(state, name)
         && !text.is_empty()
         && !known.iter().any(|choice| choice == text)
     {
-        let message = invalid_choice(noun, text, known.into_iter());
+        let message = invalid_choice_message(noun, text, known.into_iter());
         return Err(Reply::field_error(name, &message));
     }
-    let text = normalised(name, text).map_err(|fault| Reply::field_error(name, &fault))?;
+    let text = normalize_value(name, text).map_err(|fault| Reply::field_error(name, &fault))?;
     let value = setting
-        .read(state, &[&text])
+        .parse_submitted(state, &[&text])
         .map_err(|validation_errors| Reply::form_errors(&json!({ name: validation_errors })))?;
     let object = json!({ "name": name, "value": value.unwrap_or(Value::Null) });
-    match state.find_by(&SETTING, "name", name) {
-        Some(at) => state.all_mut(&SETTING)[at] = object,
-        None => state.all_mut(&SETTING).push(object),
+    match state.find_index_by(&SETTING, "name", name) {
+        Some(at) => state.objects_of_mut(&SETTING)[at] = object,
+        None => state.objects_of_mut(&SETTING).push(object),
     }
-    Ok(Reply::handler_text(200, "OK"))
+    Ok(Reply::plain_text(200, "OK"))
 }

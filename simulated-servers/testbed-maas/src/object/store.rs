@@ -4,12 +4,12 @@ use std::collections::{HashMap, HashSet};
 
 use serde_json::{Map, Value};
 
-use super::field::Form;
-use super::history::VERSIONS;
+use super::field::FieldType;
+use super::history::REVISION_ID_SEQUENCE;
 use super::kind::Kind;
 use super::kinds::KINDS;
 use crate::reply::Reply;
-use crate::state::{State, is_number, items};
+use crate::state::{State, array_items, equals_parsed_integer};
 
 /// All generic objects by the path of their kind.
 #[derive(Default)]
@@ -21,7 +21,7 @@ pub(crate) struct Store {
 
 impl State {
     /// The objects of a kind.
-    pub(crate) fn all(&self, kind: &Kind) -> &[Value] {
+    pub(crate) fn objects_of(&self, kind: &Kind) -> &[Value] {
         self.store
             .objects
             .get(kind.store)
@@ -29,13 +29,13 @@ impl State {
     }
 
     /// Mutable access to the objects of a kind. Changes are not propagated, and no hooks run.
-    pub(crate) fn all_mut(&mut self, kind: &Kind) -> &mut Vec<Value> {
+    pub(crate) fn objects_of_mut(&mut self, kind: &Kind) -> &mut Vec<Value> {
         self.store.changes += 1;
         self.store.objects.entry(kind.store).or_default()
     }
 
     /// The paths of all objects.
-    pub(crate) fn uris(&self) -> HashSet<String> {
+    pub(crate) fn object_uris(&self) -> HashSet<String> {
         let objects = self.store.objects.values().flatten();
         objects
             .filter_map(|object| object["resource_uri"].as_str().map(str::to_owned))
@@ -53,7 +53,7 @@ impl State {
     }
 
     /// Returns the index of the object whose `key` field equals `text`. An empty `key` tries all lookup keys.
-    pub(crate) fn find_by(&self, kind: &Kind, key: &str, text: &str) -> Option<usize> {
+    pub(crate) fn find_index_by(&self, kind: &Kind, key: &str, text: &str) -> Option<usize> {
         if key.is_empty()
             && let Some(find) = kind.find
         {
@@ -62,28 +62,28 @@ impl State {
         let own = [key];
         let keys = if key.is_empty() { kind.keys } else { &own[..] };
         keys.iter().find_map(|key| {
-            self.all(kind)
-                .iter()
-                .position(|object| object[*key] == text || is_number(&object[*key], text))
+            self.objects_of(kind).iter().position(|object| {
+                object[*key] == text || equals_parsed_integer(&object[*key], text)
+            })
         })
     }
 
     /// The index of the object that a path names.
     pub(crate) fn resolve_path(&self, kind: &Kind, arguments: &[String]) -> Result<usize, Reply> {
         let is = |object: &Value, key: &str, text: &str| {
-            object[key] == text || is_number(&object[key], text)
+            object[key] == text || equals_parsed_integer(&object[key], text)
         };
         let found = match (arguments, kind.within) {
             ([parent, wanted], Some((kind_of_parent, field))) => {
                 let parent = self.resolve_path(kind_of_parent, std::slice::from_ref(parent))?;
-                let id = &self.all(kind_of_parent)[parent]["id"];
-                self.all(kind).iter().position(|object| {
+                let id = &self.objects_of(kind_of_parent)[parent]["id"];
+                self.objects_of(kind).iter().position(|object| {
                     object[field] == *id && kind.keys.iter().any(|key| is(object, key, wanted))
                 })
             }
-            ([wanted], Some(_)) => self.find_by(kind, "id", wanted),
-            ([wanted], None) => self.find_by(kind, "", wanted),
-            (several, _) => self.all(kind).iter().position(|object| {
+            ([wanted], Some(_)) => self.find_index_by(kind, "id", wanted),
+            ([wanted], None) => self.find_index_by(kind, "", wanted),
+            (several, _) => self.objects_of(kind).iter().position(|object| {
                 let mut pairs = kind.keys.iter().zip(several);
                 pairs.all(|(key, wanted)| is(object, key, wanted))
             }),
@@ -92,22 +92,22 @@ impl State {
     }
 
     /// Replaces an object and all embedded copies of it.
-    pub(crate) fn put(&mut self, kind: &Kind, at: usize, mut object: Value) {
+    pub(crate) fn replace_object(&mut self, kind: &Kind, at: usize, mut object: Value) {
         object["resource_uri"] = kind.uri(&object).into();
-        let old = std::mem::replace(&mut self.all_mut(kind)[at], object.clone());
-        self.refresh(kind, &old, &object);
+        let old = std::mem::replace(&mut self.objects_of_mut(kind)[at], object.clone());
+        self.update_embedded_copies(kind, &old, &object);
         (kind.saved)(self, Some(&old), &object);
     }
 
     /// Updates the copies of an object that other objects embed. Nodes hold no copies, and look it up when rendered.
-    pub(crate) fn refresh(&mut self, kind: &Kind, old: &Value, new: &Value) {
-        let rendered = super::embedded(self, kind, new);
+    pub(crate) fn update_embedded_copies(&mut self, kind: &Kind, old: &Value, new: &Value) {
+        let rendered = super::render_embedded(self, kind, new);
         let uri = &old["resource_uri"];
         self.store.changes += 1;
         let others = self.store.objects.iter_mut();
         for object in others.flat_map(|(_, objects)| objects) {
             if object["resource_uri"] != new["resource_uri"] {
-                replace(object, uri, &rendered);
+                replace_embedded(object, uri, &rendered);
             }
         }
     }
@@ -116,20 +116,21 @@ impl State {
     pub(crate) fn delete(&mut self, kind: &Kind, object: &Value) -> Result<(), Reply> {
         (kind.delete)(self, object)?;
         let uri = &object["resource_uri"];
-        self.all_mut(kind)
+        self.objects_of_mut(kind)
             .retain(|other| other["resource_uri"] != *uri);
         for other in KINDS {
             for field in other.fields {
-                if !matches!(&field.form, Form::Object(of, _) if of.store == kind.store) {
+                if !matches!(&field.form, FieldType::Object(of, _) if of.store == kind.store) {
                     continue;
                 }
-                let (gone, stay): (Vec<Value>, Vec<Value>) = std::mem::take(self.all_mut(other))
-                    .into_iter()
-                    .partition(|object| {
-                        field.cascade && object[field.name]["resource_uri"] == *uri
-                    });
-                *self.all_mut(other) = stay;
-                for object in self.all_mut(other) {
+                let (gone, stay): (Vec<Value>, Vec<Value>) =
+                    std::mem::take(self.objects_of_mut(other))
+                        .into_iter()
+                        .partition(|object| {
+                            field.cascade && object[field.name]["resource_uri"] == *uri
+                        });
+                *self.objects_of_mut(other) = stay;
+                for object in self.objects_of_mut(other) {
                     if object[field.name]["resource_uri"] == *uri {
                         object[field.name] = Value::Null;
                     }
@@ -151,7 +152,7 @@ impl State {
             };
             for mut object in given {
                 for field in kind.fields {
-                    let Form::Object(of, key) = &field.form else {
+                    let FieldType::Object(of, key) = &field.form else {
                         continue;
                     };
                     let text = match &object[field.name] {
@@ -160,16 +161,17 @@ impl State {
                         _ => continue,
                     };
                     let found = self
-                        .find_by(of, key, &text)
-                        .or_else(|| self.find_by(of, "", &text))
-                        .or_else(|| self.find_by(of, "id", &text));
+                        .find_index_by(of, key, &text)
+                        .or_else(|| self.find_index_by(of, "", &text))
+                        .or_else(|| self.find_index_by(of, "id", &text));
                     if let Some(at) = found {
-                        object[field.name] = super::embedded(self, of, &self.all(of)[at]);
+                        object[field.name] =
+                            super::render_embedded(self, of, &self.objects_of(of)[at]);
                     }
                 }
-                for version in items(&object["history"]) {
+                for version in array_items(&object["history"]) {
                     let number = version["id"].as_u64().unwrap_or_default();
-                    self.reserve_ids_through(VERSIONS, number);
+                    self.reserve_ids_through(REVISION_ID_SEQUENCE, number);
                 }
                 if let Some(id) = object["id"].as_u64() {
                     self.reserve_ids_through(kind.store, id);
@@ -179,7 +181,7 @@ impl State {
                 if object["resource_uri"].is_null() {
                     object["resource_uri"] = kind.uri(&object).into();
                 }
-                self.all_mut(kind).push(object);
+                self.objects_of_mut(kind).push(object);
             }
         }
         objects.keys().cloned().collect()
@@ -187,18 +189,20 @@ impl State {
 }
 
 /// Replaces every embedded object whose `resource_uri` is `uri`.
-fn replace(json: &mut Value, uri: &Value, new: &Value) {
+fn replace_embedded(json: &mut Value, uri: &Value, new: &Value) {
     match json {
         Value::Object(fields) => {
             for inner in fields.values_mut() {
                 if inner.is_object() && inner["resource_uri"] == *uri {
                     inner.clone_from(new);
                 } else {
-                    replace(inner, uri, new);
+                    replace_embedded(inner, uri, new);
                 }
             }
         }
-        Value::Array(values) => values.iter_mut().for_each(|inner| replace(inner, uri, new)),
+        Value::Array(values) => values
+            .iter_mut()
+            .for_each(|inner| replace_embedded(inner, uri, new)),
         _ => {}
     }
 }

@@ -6,33 +6,33 @@ use std::net::IpAddr;
 use ipnet::IpNet;
 use serde_json::{Value, json};
 
-use super::address::summary;
-use super::fabric::{default_vlan, untagged};
-use super::field::{Empty, Field, Form, INVALID_CHOICE, fault};
-use super::kind::{Guard, Kind, RenderContext, all, one};
+use super::address::summarize_addresses;
+use super::fabric::{default_vlan, untagged_vlan};
+use super::field::{EmptyValuePolicy, Field, FieldType, INVALID_CHOICE, error_unless};
+use super::kind::{Kind, Permission, RenderContext, collection_op, object_op};
 use super::kinds::{FABRIC, VLAN};
 use super::placement::remove_subnet_links;
-use super::ranges::{self, UsageScope, network, to_ip};
-use super::{Draft, create_from, rendered};
-use crate::call::{Call, last};
+use super::ranges::{self, UsageScope, subnet_network, to_ip};
+use super::{ObjectDraft, create_from_fields, render_object};
+use crate::call::{Call, last_value};
 use crate::reply::{HandlerResult, Reply};
-use crate::state::{State, is_number, items};
+use crate::state::{State, array_items, equals_parsed_integer};
 
 pub(crate) static SUBNET: Kind = Kind {
-    find: Some(find),
-    change: Guard::AdminAfterLookup,
+    find: Some(find_subnet_index),
+    change: Permission::AdminAfterLookup,
     fields: &[
         Field::text("name")
             .max_length(255)
-            .validation_errors(name_errors),
+            .with_validator(name_errors),
         Field::text("description"),
-        Field::object("vlan", &VLAN, "id"),
+        Field::object_reference("vlan", &VLAN, "id"),
         Field::text("cidr")
             .required()
-            .validation_errors(cidr_errors)
+            .with_validator(cidr_errors)
             .unique("Cidr"),
-        Field::of("gateway_ip", Form::Address).empty(Empty::Null),
-        Field::of("rdns_mode", Form::Code(&["0", "1", "2"])).default("2"),
+        Field::of_type("gateway_ip", FieldType::Address).when_empty(EmptyValuePolicy::Null),
+        Field::of_type("rdns_mode", FieldType::Code(&["0", "1", "2"])).default("2"),
         Field::flag("active_discovery", false),
         Field::flag("allow_dns", true),
         Field::flag("allow_proxy", true),
@@ -41,36 +41,41 @@ pub(crate) static SUBNET: Kind = Kind {
         Field::list("disabled_boot_architectures"),
     ],
     operations: &[
-        all("POST", "", Guard::Admin, create),
-        one("GET", "reserved_ip_ranges", Guard::AnyUser, reserved_ranges),
-        one(
+        collection_op("POST", "", Permission::Admin, create),
+        object_op(
+            "GET",
+            "reserved_ip_ranges",
+            Permission::AnyUser,
+            reserved_ranges,
+        ),
+        object_op(
             "GET",
             "unreserved_ip_ranges",
-            Guard::AnyUser,
+            Permission::AnyUser,
             unreserved_ranges,
         ),
-        one("GET", "statistics", Guard::AnyUser, statistics),
-        one("GET", "ip_addresses", Guard::AnyUser, ip_addresses),
+        object_op("GET", "statistics", Permission::AnyUser, statistics),
+        object_op("GET", "ip_addresses", Permission::AnyUser, ip_addresses),
     ],
-    check,
+    check: validate_subnet,
     delete: remove_subnet_links,
     render,
     ..Kind::new("subnets/", &["subnets/{id}/"], "Subnet", "Subnet")
 };
 
 /// Returns the index of the subnet that matches an ID, a CIDR, `name:…` or `ip:…`.
-pub(crate) fn find(state: &State, specifier: &str) -> Option<usize> {
+pub(crate) fn find_subnet_index(state: &State, specifier: &str) -> Option<usize> {
     // Legacy networks are named `subnet-<id>`.
     let specifier = specifier.strip_prefix("subnet-").unwrap_or(specifier);
-    let id = specified(state, specifier).first()?["id"].clone();
+    let id = subnets_for_specifier(state, specifier).first()?["id"].clone();
     state
-        .all(&SUBNET)
+        .objects_of(&SUBNET)
         .iter()
         .position(|subnet| subnet["id"] == id)
 }
 
 /// The subnets that a specifier names.
-pub(crate) fn specified<'s>(state: &'s State, specifier: &str) -> Vec<&'s Value> {
+pub(crate) fn subnets_for_specifier<'s>(state: &'s State, specifier: &str) -> Vec<&'s Value> {
     let (kind, wanted) = match specifier.split_once(':') {
         Some((
             kind @ ("name" | "cidr" | "ip" | "space" | "fabric" | "vlan" | "vid" | "id"),
@@ -82,23 +87,26 @@ pub(crate) fn specified<'s>(state: &'s State, specifier: &str) -> Vec<&'s Value>
     let cidr = wanted.parse::<IpNet>().ok();
     let ip = wanted.parse::<IpAddr>().ok();
     let mut found: Vec<&Value> = state
-        .all(&SUBNET)
+        .objects_of(&SUBNET)
         .iter()
         .filter(|subnet| match kind {
             "name" => subnet["name"] == wanted,
-            "cidr" => cidr.is_some() && network(subnet) == cidr,
-            "ip" => network(subnet)
+            "cidr" => cidr.is_some() && subnet_network(subnet) == cidr,
+            "ip" => subnet_network(subnet)
                 .zip(ip)
                 .is_some_and(|(network, ip)| network.contains(&ip)),
             "space" => subnet["space"] == wanted,
             "fabric" => subnet["vlan"]["fabric"] == wanted,
-            "vlan" => is_number(&subnet["vlan"]["vid"], wanted) || subnet["vlan"]["name"] == wanted,
-            "vid" => is_number(&subnet["vlan"]["vid"], wanted),
-            _ => is_number(&subnet["id"], wanted) || subnet["name"] == wanted,
+            "vlan" => {
+                equals_parsed_integer(&subnet["vlan"]["vid"], wanted)
+                    || subnet["vlan"]["name"] == wanted
+            }
+            "vid" => equals_parsed_integer(&subnet["vlan"]["vid"], wanted),
+            _ => equals_parsed_integer(&subnet["id"], wanted) || subnet["name"] == wanted,
         })
         .collect();
     // An address belongs to the subnet with the longest matching prefix.
-    found.sort_by_key(|subnet| Reverse(network(subnet).map(|network| network.prefix_len())));
+    found.sort_by_key(|subnet| Reverse(subnet_network(subnet).map(|network| network.prefix_len())));
     if kind == "ip" {
         found.truncate(1);
     }
@@ -106,19 +114,21 @@ pub(crate) fn specified<'s>(state: &'s State, specifier: &str) -> Vec<&'s Value>
 }
 
 /// The subnet that an address belongs to.
-pub(crate) fn containing_address<'s>(state: &'s State, ip: &str) -> Option<&'s Value> {
-    specified(state, &format!("ip:{ip}")).first().copied()
+pub(crate) fn subnet_containing<'s>(state: &'s State, ip: &str) -> Option<&'s Value> {
+    subnets_for_specifier(state, &format!("ip:{ip}"))
+        .first()
+        .copied()
 }
 
 pub(crate) fn name_errors(name: &str) -> Vec<String> {
     let is_valid = |c: char| c.is_alphanumeric() || "_.: /-".contains(c);
-    fault(name.chars().all(is_valid), "Enter a valid value.")
+    error_unless(name.chars().all(is_valid), "Enter a valid value.")
 }
 
 fn cidr_errors(cidr: &str) -> Vec<String> {
     match parse(cidr) {
-        None => fault(false, "Required format: <network>/<prefixlen>."),
-        Some(network) => fault(
+        None => error_unless(false, "Required format: <network>/<prefixlen>."),
+        Some(network) => error_unless(
             network.prefix_len() > 0,
             "Prefix length must be greater than 0.",
         ),
@@ -131,16 +141,16 @@ fn parse(cidr: &str) -> Option<IpNet> {
     cidr.parse::<IpNet>().ok().or_else(whole)
 }
 
-pub(crate) fn check(state: &State, draft: &mut Draft) {
-    if draft.text("name").is_empty() {
+pub(crate) fn validate_subnet(state: &State, draft: &mut ObjectDraft) {
+    if draft.text_field("name").is_empty() {
         // The default name is the submitted CIDR, including any host bits.
         let cidr = draft
             .submitted_value("cidr")
-            .unwrap_or(draft.text("cidr"))
+            .unwrap_or(draft.text_field("cidr"))
             .to_owned();
         draft.object["name"] = cidr.into();
     }
-    if check_servers(draft) && draft.is_new() {
+    if check_dns_servers(draft) && draft.is_new() {
         choose_vlan(state, draft);
     }
     if draft.submitted_value("space").is_some() {
@@ -154,24 +164,25 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
             draft.object[field] = ["true", "t", "1"].contains(&text.as_str()).into();
         }
     }
-    check_architectures(draft);
+    check_boot_architectures(draft);
     draft.object["space"] = draft.object["vlan"]["space"].clone();
-    let Some(cidr) = parse(draft.text("cidr")).filter(|_| !draft.is_invalid("cidr")) else {
+    let Some(cidr) = parse(draft.text_field("cidr")).filter(|_| !draft.is_invalid("cidr")) else {
         return;
     };
     let cidr = cidr.trunc();
     draft.object["cidr"] = cidr.to_string().into();
-    let gateway = draft.text("gateway_ip").parse::<IpAddr>().ok();
+    let gateway = draft.text_field("gateway_ip").parse::<IpAddr>().ok();
     let is_local = |ip: &IpAddr| matches!(ip, IpAddr::V6(ip) if ip.is_unicast_link_local());
     if gateway.is_some_and(|ip| !cidr.contains(&ip) && !is_local(&ip)) {
         draft.reject("gateway_ip", "Gateway IP must be within CIDR range.");
         return;
     }
     let overlaps = |subnet: &Value| {
-        draft.is_other(subnet)
-            && network(subnet).is_some_and(|other| other.contains(&cidr) || cidr.contains(&other))
+        draft.is_other_object(subnet)
+            && subnet_network(subnet)
+                .is_some_and(|other| other.contains(&cidr) || cidr.contains(&other))
     };
-    if state.all(&SUBNET).iter().any(overlaps) {
+    if state.objects_of(&SUBNET).iter().any(overlaps) {
         draft.reject(
             "__all__",
             &format!("Subnet {cidr} would overlap with existing subnets."),
@@ -180,8 +191,8 @@ pub(crate) fn check(state: &State, draft: &mut Draft) {
 }
 
 /// Checks that the DNS servers are IP addresses. Accepts spaces as well as commas between them.
-fn check_servers(draft: &mut Draft) -> bool {
-    let servers: Vec<String> = items(&draft.object["dns_servers"])
+fn check_dns_servers(draft: &mut ObjectDraft) -> bool {
+    let servers: Vec<String> = array_items(&draft.object["dns_servers"])
         .iter()
         .filter_map(Value::as_str)
         .flat_map(str::split_whitespace)
@@ -214,9 +225,9 @@ const BOOT_METHODS: [(&str, &str); 10] = [
 ];
 
 /// Validates `disabled_boot_architectures`, and converts codes to names.
-fn check_architectures(draft: &mut Draft) {
+fn check_boot_architectures(draft: &mut ObjectDraft) {
     let mut names: Vec<&str> = Vec::new();
-    let given = items(&draft.object["disabled_boot_architectures"]).to_vec();
+    let given = array_items(&draft.object["disabled_boot_architectures"]).to_vec();
     let given = given.iter().filter_map(Value::as_str);
     for wanted in given.flat_map(str::split_whitespace) {
         let octet = wanted.replace("0x", "00:");
@@ -234,7 +245,7 @@ fn check_architectures(draft: &mut Draft) {
 }
 
 /// Selects a new subnet's VLAN by fabric or VID, if the request does not specify a VLAN.
-fn choose_vlan(state: &State, draft: &mut Draft) {
+fn choose_vlan(state: &State, draft: &mut ObjectDraft) {
     let submitted_value =
         |field: &str| draft.submitted_value(field).filter(|text| !text.is_empty());
     if draft.is_invalid("vlan") {
@@ -244,10 +255,10 @@ fn choose_vlan(state: &State, draft: &mut Draft) {
         let Some(fabric) = submitted_value("fabric") else {
             return;
         };
-        let Some(at) = state.find_by(&FABRIC, "id", fabric) else {
+        let Some(at) = state.find_index_by(&FABRIC, "id", fabric) else {
             return draft.reject("fabric", INVALID_CHOICE);
         };
-        let fabric = &state.all(&FABRIC)[at];
+        let fabric = &state.objects_of(&FABRIC)[at];
         let vlan = draft.object["vlan"].clone();
         if vlan["fabric_id"] != fabric["id"] {
             let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
@@ -258,26 +269,27 @@ fn choose_vlan(state: &State, draft: &mut Draft) {
         }
         return;
     }
-    let fabric = match submitted_value("fabric").map(|fabric| state.find_by(&FABRIC, "id", fabric))
-    {
-        None => json!(0),
-        Some(Some(at)) => state.all(&FABRIC)[at]["id"].clone(),
-        Some(None) => return draft.reject("fabric", INVALID_CHOICE),
-    };
+    let fabric =
+        match submitted_value("fabric").map(|fabric| state.find_index_by(&FABRIC, "id", fabric)) {
+            None => json!(0),
+            Some(Some(at)) => state.objects_of(&FABRIC)[at]["id"].clone(),
+            Some(None) => return draft.reject("fabric", INVALID_CHOICE),
+        };
     let vid = submitted_value("vid").unwrap_or("0").to_owned();
-    let of_vid = |vlan: &&Value| vlan["fabric_id"] == fabric && is_number(&vlan["vid"], &vid);
+    let of_vid =
+        |vlan: &&Value| vlan["fabric_id"] == fabric && equals_parsed_integer(&vlan["vid"], &vid);
     let found = if vid == "0" {
-        untagged(state, &fabric)
+        untagged_vlan(state, &fabric)
     } else {
-        state.all(&VLAN).iter().find(of_vid)
+        state.objects_of(&VLAN).iter().find(of_vid)
     };
     match (found, submitted_value("fabric")) {
         (Some(vlan), _) => draft.object["vlan"] = vlan.clone(),
         (None, None) => draft.reject("vid", &format!("No VLAN with vid {vid} in default fabric.")),
         (None, Some(fabric)) => {
             let fabric = state
-                .find_by(&FABRIC, "id", fabric)
-                .map(|at| &state.all(&FABRIC)[at]);
+                .find_index_by(&FABRIC, "id", fabric)
+                .map(|at| &state.objects_of(&FABRIC)[at]);
             let name = fabric
                 .and_then(|fabric| fabric["name"].as_str())
                 .unwrap_or_default();
@@ -292,24 +304,27 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let is_placed = ["vlan", "fabric"]
         .iter()
         .any(|field| call.form.get(field).is_some_and(|text| !text.is_empty()));
-    let (fabrics, vlans) = (state.all(&FABRIC).len(), state.all(&VLAN).len());
+    let (fabrics, vlans) = (
+        state.objects_of(&FABRIC).len(),
+        state.objects_of(&VLAN).len(),
+    );
     if !is_placed {
         default_vlan(state);
     }
-    match create_from(state, &SUBNET, call, call.form.fields.clone()) {
+    match create_from_fields(state, &SUBNET, call, call.form.fields.clone()) {
         Ok(at) => {
-            let subnet = rendered(
+            let subnet = render_object(
                 state,
                 &SUBNET,
-                &state.all(&SUBNET)[at],
+                &state.objects_of(&SUBNET)[at],
                 RenderContext::Saved,
             );
             Ok(Reply::json(&subnet))
         }
         Err(refusal) => {
             // Roll the request back. The IDs remain consumed.
-            state.all_mut(&FABRIC).truncate(fabrics);
-            state.all_mut(&VLAN).truncate(vlans);
+            state.objects_of_mut(&FABRIC).truncate(fabrics);
+            state.objects_of_mut(&VLAN).truncate(vlans);
             Err(refusal)
         }
     }
@@ -323,14 +338,14 @@ pub(crate) fn render(_state: &State, subnet: &mut Value, render_context: RenderC
 }
 
 fn subnet_at(state: &State, at: usize) -> Result<(&Value, IpNet), Reply> {
-    let subnet = &state.all(&SUBNET)[at];
-    let network = network(subnet).ok_or_else(|| Reply::not_found("Subnet"))?;
+    let subnet = &state.objects_of(&SUBNET)[at];
+    let network = subnet_network(subnet).ok_or_else(|| Reply::not_found("Subnet"))?;
     Ok((subnet, network))
 }
 
 fn reserved_ranges(state: &mut State, _call: &Call, place: usize) -> HandlerResult {
     let (subnet, network) = subnet_at(state, place)?;
-    let taken = ranges::taken(state, subnet, UsageScope::All, &Value::Null);
+    let taken = ranges::used_ranges(state, subnet, UsageScope::All, &Value::Null);
     let taken = taken
         .iter()
         .map(|range| ranges::render(&network, range, true));
@@ -339,8 +354,8 @@ fn reserved_ranges(state: &mut State, _call: &Call, place: usize) -> HandlerResu
 
 fn unreserved_ranges(state: &mut State, _call: &Call, place: usize) -> HandlerResult {
     let (subnet, network) = subnet_at(state, place)?;
-    let taken = ranges::taken(state, subnet, UsageScope::All, &Value::Null);
-    let free = ranges::free(&network, &taken);
+    let taken = ranges::used_ranges(state, subnet, UsageScope::All, &Value::Null);
+    let free = ranges::free_ranges(&network, &taken);
     let free = free
         .iter()
         .map(|range| ranges::render(&network, range, false));
@@ -350,18 +365,18 @@ fn unreserved_ranges(state: &mut State, _call: &Call, place: usize) -> HandlerRe
 #[allow(clippy::cast_precision_loss)]
 fn statistics(state: &mut State, call: &Call, place: usize) -> HandlerResult {
     let (subnet, network) = subnet_at(state, place)?;
-    let taken = ranges::taken(state, subnet, UsageScope::All, &Value::Null);
-    let free = ranges::free(&network, &taken);
-    let (first, last) = ranges::bounds(&network);
+    let taken = ranges::used_ranges(state, subnet, UsageScope::All, &Value::Null);
+    let free = ranges::free_ranges(&network, &taken);
+    let (first, last) = ranges::host_address_bounds(&network);
     let total = last - first + 1;
     let available: u128 = free.iter().map(ranges::Range::size).sum();
     let usage = (total - available) as f64 / total as f64;
     let percent = (usage * 100.0).round();
     let mut statistics = json!({
-        "num_available": ranges::count(available),
-        "largest_available": ranges::count(free.iter().map(ranges::Range::size).max().unwrap_or(0)),
-        "num_unavailable": ranges::count(total - available),
-        "total_addresses": ranges::count(total),
+        "num_available": ranges::address_count_json(available),
+        "largest_available": ranges::address_count_json(free.iter().map(ranges::Range::size).max().unwrap_or(0)),
+        "num_unavailable": ranges::address_count_json(total - available),
+        "total_addresses": ranges::address_count_json(total),
         "usage": usage,
         "usage_string": format!("{percent:.0}%"),
         "available_string": format!("{:.0}%", 100.0 - percent),
@@ -378,7 +393,7 @@ fn statistics(state: &mut State, call: &Call, place: usize) -> HandlerResult {
         statistics["ranges"] = all.collect();
     }
     if call.query_flag("include_suggestions")? {
-        let (gateway, dynamic) = suggestions(&network, &taken, &free);
+        let (gateway, dynamic) = suggest_gateway_and_range(&network, &taken, &free);
         statistics["suggested_gateway"] = gateway.map(|ip| to_ip(ip, &network).to_string()).into();
         statistics["suggested_dynamic_range"] = dynamic
             .map(|range| ranges::render(&network, &range, true))
@@ -388,14 +403,14 @@ fn statistics(state: &mut State, call: &Call, place: usize) -> HandlerResult {
 }
 
 /// Returns the gateway and dynamic range that MAAS suggests for a subnet that lacks them.
-fn suggestions(
+fn suggest_gateway_and_range(
     network: &IpNet,
     taken: &[ranges::Range],
     free: &[ranges::Range],
 ) -> (Option<u128>, Option<ranges::Range>) {
-    let (first, last) = ranges::bounds(network);
+    let (first, last) = ranges::host_address_bounds(network);
     let has = |purpose: &str| taken.iter().any(|range| range.purpose.contains(purpose));
-    let is_free = |ip: u128| free.iter().any(|range| range.holds(ip));
+    let is_free = |ip: u128| free.iter().any(|range| range.contains_address(ip));
     let gateway = match network {
         _ if has("gateway-ip") => None,
         IpNet::V6(_) => (last - first > 1).then(|| first - 1),
@@ -435,10 +450,10 @@ fn suggestions(
 pub(crate) fn ip_addresses(state: &mut State, call: &Call, place: usize) -> HandlerResult {
     let (_, network) = subnet_at(state, place)?;
     let with_summary =
-        last(&call.query, "with_summary").is_none() || call.query_flag("with_summary")?;
+        last_value(&call.query, "with_summary").is_none() || call.query_flag("with_summary")?;
     let with_username =
-        last(&call.query, "with_username").is_none() || call.query_flag("with_username")?;
-    Ok(Reply::json(&summary(
+        last_value(&call.query, "with_username").is_none() || call.query_flag("with_username")?;
+    Ok(Reply::json(&summarize_addresses(
         state,
         &network,
         with_username,

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use super::field::{Field, fault};
-use super::kind::{Guard, Kind, one};
+use super::field::{Field, error_unless};
+use super::kind::{Kind, Permission, object_op};
 use crate::call::Call;
 use crate::node::{Kind as NodeKind, Node};
 use crate::reply::{HandlerResult, Reply};
@@ -15,28 +15,43 @@ pub(crate) static TAG: Kind = Kind {
     uri: "tags/{name}/",
     keys: &["name"],
     numbered: false,
-    create: Guard::AdminNoMessage,
-    change: Guard::AdminNoMessage,
+    create: Permission::AdminNoMessage,
+    change: Permission::AdminNoMessage,
     fields: &[
         Field::text("name")
             .required()
             .max_length(256)
-            .validation_errors(name_errors)
+            .with_validator(name_errors)
             .unique("Name"),
         Field::text("comment"),
-        Field::text("definition").validation_errors(definition_errors),
+        Field::text("definition").with_validator(definition_errors),
         Field::text("kernel_opts"),
     ],
     operations: &[
-        one("GET", "nodes", Guard::AnyUser, nodes),
-        one("GET", "machines", Guard::AnyUser, machines),
-        one("GET", "devices", Guard::AnyUser, devices),
-        one("GET", "rack_controllers", Guard::AnyUser, racks),
-        one("GET", "region_controllers", Guard::AnyUser, regions),
-        one("POST", "update_nodes", Guard::AdminNoMessage, update_nodes),
-        one("POST", "rebuild", Guard::AdminNoMessage, rebuild),
+        object_op("GET", "nodes", Permission::AnyUser, list_nodes),
+        object_op("GET", "machines", Permission::AnyUser, list_machines),
+        object_op("GET", "devices", Permission::AnyUser, list_devices),
+        object_op(
+            "GET",
+            "rack_controllers",
+            Permission::AnyUser,
+            list_rack_controllers,
+        ),
+        object_op(
+            "GET",
+            "region_controllers",
+            Permission::AnyUser,
+            list_region_controllers,
+        ),
+        object_op(
+            "POST",
+            "update_nodes",
+            Permission::AdminNoMessage,
+            update_nodes,
+        ),
+        object_op("POST", "rebuild", Permission::AdminNoMessage, rebuild),
     ],
-    saved,
+    saved: after_save,
     delete,
     ..Kind::new("tags/", &["tags/{name}/"], "Tag", "Tag")
 };
@@ -45,24 +60,24 @@ pub(crate) fn name_errors(name: &str) -> Vec<String> {
     let is_valid = name
         .chars()
         .all(|c| c.is_ascii_alphanumeric() || "_-".contains(c));
-    fault(is_valid, "Enter a valid value.")
+    error_unless(is_valid, "Enter a valid value.")
 }
 
 /// Checks only that the XPath has as many opening as closing brackets.
 fn definition_errors(definition: &str) -> Vec<String> {
     let is_valid = definition.matches('[').count() == definition.matches(']').count();
-    fault(is_valid, "Invalid xpath expression: Invalid expression")
+    error_unless(is_valid, "Invalid xpath expression: Invalid expression")
 }
 
 /// Updates the tag's name on its machines after a rename.
-pub(crate) fn saved(state: &mut State, old: Option<&Value>, new: &Value) {
+pub(crate) fn after_save(state: &mut State, old: Option<&Value>, new: &Value) {
     let name = |tag: &Value| tag["name"].as_str().unwrap_or_default().to_owned();
     let Some(old) = old.map(name).filter(|old| *old != name(new)) else {
         return;
     };
     for machine in &mut state.nodes {
         if machine.has_tag(&old) {
-            replace(machine, &old, Some(&name(new)));
+            replace_tag(machine, &old, Some(&name(new)));
         }
     }
 }
@@ -70,15 +85,15 @@ pub(crate) fn saved(state: &mut State, old: Option<&Value>, new: &Value) {
 pub(crate) fn delete(state: &mut State, tag: &Value) -> Result<(), Reply> {
     let name = tag["name"].as_str().unwrap_or_default();
     for machine in &mut state.nodes {
-        replace(machine, name, None);
+        replace_tag(machine, name, None);
     }
     Ok(())
 }
 
 /// Removes a tag from a machine, and adds the tag `by` if it is given.
-fn replace(machine: &mut Node, tag: &str, by: Option<&str>) {
+fn replace_tag(machine: &mut Node, tag: &str, by: Option<&str>) {
     let tags: Vec<Value> = machine
-        .list("tag_names")
+        .list_field("tag_names")
         .iter()
         .filter(|name| *name != tag)
         .cloned()
@@ -88,45 +103,45 @@ fn replace(machine: &mut Node, tag: &str, by: Option<&str>) {
 }
 
 /// Lists the nodes that have the tag, optionally filtered by node type.
-fn tagged(state: &State, call: &Call, kind: Option<NodeKind>) -> HandlerResult {
+fn list_tagged(state: &State, call: &Call, kind: Option<NodeKind>) -> HandlerResult {
     let user = call.user()?;
     let found = state.nodes.iter().filter(|node| {
         kind.is_none_or(|kind| kind == node.kind)
-            && node.has_tag(call.id())
+            && node.has_tag(call.path_id())
             && node.is_visible_to(user)
     });
-    Ok(state.list(found))
+    Ok(state.node_list_reply(found))
 }
 
-pub(crate) fn nodes(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
-    tagged(state, call, None)
+pub(crate) fn list_nodes(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
+    list_tagged(state, call, None)
 }
 
-pub(crate) fn machines(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
-    tagged(state, call, Some(NodeKind::Machine))
+pub(crate) fn list_machines(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
+    list_tagged(state, call, Some(NodeKind::Machine))
 }
 
-pub(crate) fn devices(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
-    tagged(state, call, Some(NodeKind::Device))
+pub(crate) fn list_devices(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
+    list_tagged(state, call, Some(NodeKind::Device))
 }
 
-pub(crate) fn racks(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
-    tagged(state, call, Some(NodeKind::RackController))
+pub(crate) fn list_rack_controllers(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
+    list_tagged(state, call, Some(NodeKind::RackController))
 }
 
-pub(crate) fn regions(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
-    tagged(state, call, Some(NodeKind::RegionController))
+pub(crate) fn list_region_controllers(state: &mut State, call: &Call, _at: usize) -> HandlerResult {
+    list_tagged(state, call, Some(NodeKind::RegionController))
 }
 
 fn rebuild(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
     Ok(Reply::json(
-        &json!({ "rebuilding": state.all(&TAG)[at]["name"] }),
+        &json!({ "rebuilding": state.objects_of(&TAG)[at]["name"] }),
     ))
 }
 
 /// `op=update_nodes`. Ignores unknown system IDs.
 fn update_nodes(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let definition = &state.all(&TAG)[at]["definition"];
+    let definition = &state.objects_of(&TAG)[at]["definition"];
     if let Some(supplied) = call.form.get("definition")
         && *definition != supplied
     {
@@ -134,19 +149,19 @@ fn update_nodes(state: &mut State, call: &Call, at: usize) -> HandlerResult {
         let text = format!(
             "Definition supplied '{supplied}' doesn't match current definition '{current}'"
         );
-        return Ok(Reply::handler_utf8(409, &text));
+        return Ok(Reply::plain_text_utf8(409, &text));
     }
     let mut changed = |field: &str, wanted: bool| {
-        let ids: BTreeSet<&str> = call.form.all(field).into_iter().collect();
+        let ids: BTreeSet<&str> = call.form.get_all(field).into_iter().collect();
         let mut count = 0;
         for id in ids {
-            let Some(at) = state.position(id) else {
+            let Some(at) = state.node_index(id) else {
                 continue;
             };
             let machine = &mut state.nodes[at];
             count += 1;
-            if machine.has_tag(call.id()) != wanted {
-                replace(machine, call.id(), wanted.then_some(call.id()));
+            if machine.has_tag(call.path_id()) != wanted {
+                replace_tag(machine, call.path_id(), wanted.then_some(call.path_id()));
             }
         }
         count

@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::kind::{Guard, Kind, RenderContext, all, named};
+use super::kind::{Kind, Permission, RenderContext, collection_op, custom_lookup_op};
 use super::kinds::{ADDRESS, IP_RANGE};
-use super::{answer, embedded};
-use crate::call::{Call, last};
+use super::{object_response, render_embedded};
+use crate::call::{Call, last_value};
 use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
@@ -16,23 +16,23 @@ pub(crate) static USER: Kind = Kind {
     order: Some("username"),
     idempotent_delete: true,
     operations: &[
-        all("POST", "", Guard::Admin, create),
-        all("GET", "whoami", Guard::AnyUser, whoami),
-        named("DELETE", "", Guard::Admin, remove),
+        collection_op("POST", "", Permission::Admin, create),
+        collection_op("GET", "whoami", Permission::AnyUser, whoami),
+        custom_lookup_op("DELETE", "", Permission::Admin, delete_user),
     ],
-    delete,
+    delete: before_delete,
     ..Kind::new("users/", &["users/{username}/"], "User", "User")
 };
 
 fn whoami(state: &mut State, call: &Call) -> HandlerResult {
     let name = [call.user()?.name.clone()];
     let at = state.resolve_path(&USER, &name)?;
-    Ok(answer(state, &USER, at, RenderContext::Detail))
+    Ok(object_response(state, &USER, at, RenderContext::Detail))
 }
 
 /// `POST users/`. Reports only the first missing field.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
-    let needed = |name: &str| call.form.needed(name);
+    let needed = |name: &str| call.form.required_value(name);
     let (username, email) = (needed("username")?, needed("email")?);
     let password = needed("password")?;
     let superuser = match needed("is_superuser")? {
@@ -48,7 +48,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     if username.is_empty() {
         return Err(Reply::error(500, "The given username must be set"));
     }
-    let is_taken = |key: &str, text: &str| state.find_by(&USER, key, text).is_some();
+    let is_taken = |key: &str, text: &str| state.find_index_by(&USER, key, text).is_some();
     if is_taken("username", username) || (!email.is_empty() && is_taken("email", email)) {
         // MAAS retries the database's uniqueness violation, and finally returns 409.
         return Err(Reply::conflict());
@@ -59,39 +59,39 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     user["resource_uri"] = USER.uri(&user).into();
     let reply = Reply::json(&user);
     user["_password"] = password.into();
-    state.all_mut(&USER).push(user);
+    state.objects_of_mut(&USER).push(user);
     Ok(reply)
 }
 
 /// `DELETE users/{username}/`. Can transfer the user's resources to another user.
-fn remove(state: &mut State, call: &Call) -> HandlerResult {
-    if call.user()?.name == call.id() {
+fn delete_user(state: &mut State, call: &Call) -> HandlerResult {
+    if call.user()?.name == call.path_id() {
         return Err(Reply::error(400, "An administrator cannot self-delete."));
     }
-    let Some(at) = state.find_by(&USER, "username", call.id()) else {
+    let Some(at) = state.find_index_by(&USER, "username", call.path_id()) else {
         return Ok(Reply::deleted());
     };
-    let user = state.all(&USER)[at].clone();
+    let user = state.objects_of(&USER)[at].clone();
     let new_owner =
-        last(&call.query, "transfer_resources_to").filter(|new_owner| !new_owner.is_empty());
+        last_value(&call.query, "transfer_resources_to").filter(|new_owner| !new_owner.is_empty());
     if let Some(new_owner) = new_owner {
         let new_owner = state.resolve_path(&USER, &[new_owner.to_owned()])?;
-        let new_owner = embedded(state, &USER, &state.all(&USER)[new_owner]);
-        transfer(state, call.id(), &new_owner);
+        let new_owner = render_embedded(state, &USER, &state.objects_of(&USER)[new_owner]);
+        transfer_resources(state, call.path_id(), &new_owner);
     }
     state.delete(&USER, &user)?;
     Ok(Reply::deleted())
 }
 
 /// User-owned object types, with their owner field and their name in error messages.
-static OWNED: [(&Kind, &str, &str); 2] = [
+static USER_OWNED_KINDS: [(&Kind, &str, &str); 2] = [
     (&ADDRESS, "owner", "static IP address(es)"),
     (&IP_RANGE, "user", "IP range(s)"),
 ];
 
-fn transfer(state: &mut State, from: &str, to: &Value) {
-    for (kind, field, _) in OWNED {
-        let objects = state.all_mut(kind).iter_mut();
+fn transfer_resources(state: &mut State, from: &str, to: &Value) {
+    for (kind, field, _) in USER_OWNED_KINDS {
+        let objects = state.objects_of_mut(kind).iter_mut();
         for object in objects.filter(|object| object[field]["username"] == from) {
             object[field] = to.clone();
         }
@@ -103,11 +103,11 @@ fn transfer(state: &mut State, from: &str, to: &Value) {
 }
 
 /// Rejects deleting a user who still owns resources, and otherwise removes the user's API keys.
-fn delete(state: &mut State, user: &Value) -> Result<(), Reply> {
+fn before_delete(state: &mut State, user: &Value) -> Result<(), Reply> {
     let name = user["username"].as_str().unwrap_or_default();
     let mut left: Vec<(usize, &str)> = Vec::new();
-    for (kind, field, noun) in OWNED {
-        let objects = state.all(kind).iter();
+    for (kind, field, noun) in USER_OWNED_KINDS {
+        let objects = state.objects_of(kind).iter();
         let own = objects.filter(|object| object[field]["username"] == name);
         left.push((own.count(), noun));
     }
@@ -131,7 +131,7 @@ fn delete(state: &mut State, user: &Value) -> Result<(), Reply> {
 impl State {
     /// The ID of a user, which only DNS records expose.
     pub(crate) fn user_id(&self, name: &str) -> Option<u64> {
-        let at = self.find_by(&USER, "username", name)?;
-        self.all(&USER)[at]["_id"].as_u64()
+        let at = self.find_index_by(&USER, "username", name)?;
+        self.objects_of(&USER)[at]["_id"].as_u64()
     }
 }

@@ -4,29 +4,29 @@ use serde_json::{Value, json};
 
 use super::kind::RenderContext;
 use super::kinds::{DOMAIN, POOL, TAG, VM_HOST, ZONE};
-use super::rendered;
-use crate::call::{Call, form_bool};
-use crate::commissioning::{SkippedSteps, Tests};
-use crate::fields::Fields;
+use super::render_object;
+use crate::call::{Call, parse_checkbox};
+use crate::commissioning::{SkippedSteps, TestSelection};
+use crate::fields::FormValidator;
 use crate::form::Form;
-use crate::hardware_filter::{Condition, DiskConstraint, parse_interfaces, parse_storage};
+use crate::hardware_filter::{DiskConstraint, InterfaceCondition, parse_interfaces, parse_storage};
 use crate::hostname;
-use crate::network::Mode;
-use crate::new_hardware::disk;
+use crate::network::LinkMode;
+use crate::new_hardware::new_disk;
 use crate::node::{Kind, Node};
 use crate::node_form::INVALID_CHOICE;
 use crate::reply::{HandlerResult, Reply};
-use crate::state::{State, is_number, items};
+use crate::state::{State, array_items, equals_parsed_integer};
 use crate::status::Status;
 
 /// The default resources of a VM.
-const CORES: u64 = 1;
-const MEMORY_MIB: u64 = 2048;
-const DISK_GB: f64 = 8.0;
+const DEFAULT_CORES: u64 = 1;
+const DEFAULT_MEMORY_MIB: u64 = 2048;
+const DEFAULT_DISK_GB: f64 = 8.0;
 
 /// Marks a host that composes VMs when no free machine matches an allocation. Only hosts that clients create have it,
 /// because the recorded hosts were unreachable.
-pub(crate) const COMPOSES: &str = "_composes";
+pub(crate) const COMPOSES_ON_DEMAND_FIELD: &str = "_composes";
 
 /// A NIC of a new VM, and its network attachment.
 struct Nic {
@@ -51,8 +51,8 @@ struct VmSpec {
 }
 
 /// Reads an integer field, and checks that it is between `least` and `most`.
-fn number(fields: &mut Fields<'_>, field: &str, least: u64, most: u64) -> Option<u64> {
-    let message = match fields.text(field)?.parse::<u64>() {
+fn read_integer(fields: &mut FormValidator<'_>, field: &str, least: u64, most: u64) -> Option<u64> {
+    let message = match fields.trimmed_text(field)?.parse::<u64>() {
         Err(_) => "Enter a whole number.".to_owned(),
         Ok(number) if number < least => {
             format!("Ensure this value is greater than or equal to {least}.")
@@ -67,9 +67,11 @@ fn number(fields: &mut Fields<'_>, field: &str, least: u64, most: u64) -> Option
 }
 
 /// Reads a field that refers to an object by ID.
-fn read_object_id(fields: &mut Fields<'_>, field: &str, known: &[Value]) -> Option<u64> {
-    let text = fields.text(field)?;
-    let found = known.iter().find(|object| is_number(&object["id"], text));
+fn read_object_id(fields: &mut FormValidator<'_>, field: &str, known: &[Value]) -> Option<u64> {
+    let text = fields.trimmed_text(field)?;
+    let found = known
+        .iter()
+        .find(|object| equals_parsed_integer(&object["id"], text));
     if found.is_none() {
         fields.reject(field, INVALID_CHOICE);
     }
@@ -77,60 +79,62 @@ fn read_object_id(fields: &mut Fields<'_>, field: &str, known: &[Value]) -> Opti
 }
 
 impl VmSpec {
-    fn read(state: &State, form: &Form, host: &Value) -> Result<Self, Reply> {
-        let mut fields = Fields::new(form)?;
+    fn from_form(state: &State, form: &Form, host: &Value) -> Result<Self, Reply> {
+        let mut fields = FormValidator::new(form)?;
         let total = |field: &str| host["total"][field].as_u64().unwrap_or_default();
-        let cores = number(&mut fields, "cores", 1, total("cores"));
-        let memory = number(&mut fields, "memory", 1024, total("memory"));
-        let pinned = form.all("pinned_cores");
+        let cores = read_integer(&mut fields, "cores", 1, total("cores"));
+        let memory = read_integer(&mut fields, "memory", 1024, total("memory"));
+        let pinned = form.get_all("pinned_cores");
         for core in &pinned {
             if core
                 .parse()
                 .map_or(true, |core: u64| core >= total("cores"))
             {
-                fields.not_a_choice("pinned_cores", core);
+                fields.reject_invalid_choice("pinned_cores", core);
             }
         }
-        let architectures = items(&host["architectures"]);
-        let architecture = fields.text("architecture").or(architectures[0].as_str());
+        let architectures = array_items(&host["architectures"]);
+        let architecture = fields
+            .trimmed_text("architecture")
+            .or(architectures[0].as_str());
         let architecture = architecture.unwrap_or_default().to_owned();
         if !architectures.iter().any(|known| *known == *architecture) {
-            fields.not_a_choice("architecture", &architecture);
+            fields.reject_invalid_choice("architecture", &architecture);
         }
-        let hostname = fields.text("hostname").map(str::to_owned);
+        let hostname = fields.trimmed_text("hostname").map(str::to_owned);
         if let Some(name) = &hostname {
             if state.nodes.iter().any(|node| node.hostname() == name) {
                 let message = format!("Node with hostname \"{name}\" already exists");
                 fields.reject("hostname", message);
-            } else if let Err(refusal) = hostname::check(state, name, None) {
+            } else if let Err(refusal) = hostname::validate_hostname(state, name, None) {
                 fields.reject("hostname", refusal);
             }
         }
-        let disks = match fields.text("storage") {
+        let disks = match fields.trimmed_text("storage") {
             None => Some(vec![DiskConstraint {
                 label: None,
-                gigabytes: DISK_GB,
+                gigabytes: DEFAULT_DISK_GB,
                 tags: Vec::new(),
             }]),
             Some(text) => parse_storage(text),
         };
         if disks.is_none() {
-            let text = fields.text("storage").unwrap_or_default();
+            let text = fields.trimmed_text("storage").unwrap_or_default();
             fields.reject(
                 "storage",
                 format!("Malformed storage constraint, \"{text}\"."),
             );
         }
-        let domain = read_object_id(&mut fields, "domain", state.all(&DOMAIN));
-        let zone = read_object_id(&mut fields, "zone", state.all(&ZONE));
-        let pool = read_object_id(&mut fields, "pool", state.all(&POOL));
+        let domain = read_object_id(&mut fields, "domain", state.objects_of(&DOMAIN));
+        let zone = read_object_id(&mut fields, "zone", state.objects_of(&ZONE));
+        let pool = read_object_id(&mut fields, "pool", state.objects_of(&POOL));
         fields.finish()?;
         let pinned = u64::try_from(pinned.len()).ok().filter(|count| *count > 0);
         Ok(Self {
             hostname,
             architecture,
-            cores: pinned.or(cores).unwrap_or(CORES),
-            memory: memory.unwrap_or(MEMORY_MIB),
+            cores: pinned.or(cores).unwrap_or(DEFAULT_CORES),
+            memory: memory.unwrap_or(DEFAULT_MEMORY_MIB),
             disks: disks.unwrap_or_default(),
             domain,
             zone: zone.or(host["zone"]["id"].as_u64()),
@@ -173,7 +177,7 @@ fn requested_nics(state: &State, form: &Form, host: &Value) -> Result<Vec<Nic>, 
     let wanted =
         parse_interfaces(state, text).map_err(|refused| refused.into_reply("interfaces"))?;
     let system_id = host["host"]["system_id"].as_str().unwrap_or_default();
-    let Some(at) = state.position(system_id) else {
+    let Some(at) = state.node_index(system_id) else {
         let message = "Pod must be on a known host if interfaces are specified.";
         return Err(Reply::error(400, message));
     };
@@ -191,12 +195,15 @@ fn requested_nics(state: &State, form: &Form, host: &Value) -> Result<Vec<Nic>, 
             return Err(Reply::error(400, message));
         };
         let mut addresses = nic.conditions.iter();
-        let address = addresses.find_map(|condition| condition.address(state));
+        let address = addresses.find_map(|condition| condition.requested_address(state));
         nics.push(Nic {
             name: nic.label,
             vlan: plug.vlan,
             address,
-            is_unconfigured: nic.conditions.iter().any(Condition::is_unconfigured),
+            is_unconfigured: nic
+                .conditions
+                .iter()
+                .any(InterfaceCondition::is_unconfigured),
         });
     }
     Ok(nics)
@@ -206,11 +213,11 @@ fn requested_nics(state: &State, form: &Form, host: &Value) -> Result<Vec<Nic>, 
 pub(crate) fn compose(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let (at, skip) = create_vm(state, &call.form, at)?;
     let skips_commissioning = call.form.get("skip_commissioning");
-    if skips_commissioning.is_some_and(form_bool) {
-        set_up(state, at, skip);
+    if skips_commissioning.is_some_and(parse_checkbox) {
+        make_ready(state, at, skip);
     } else {
         let user = call.user()?.name.clone();
-        let tests = Tests::default_selection(state);
+        let tests = TestSelection::default_selection(state);
         state.commission(at, &user, &tests, skip);
     }
     let system_id = state.nodes[at].system_id();
@@ -220,15 +227,15 @@ pub(crate) fn compose(state: &mut State, call: &Call, at: usize) -> HandlerResul
 }
 
 /// Composes a VM for an in-process caller. The VM is deleted when it is released.
-pub(crate) fn compose_for(
+pub(crate) fn compose_on_host(
     state: &mut State,
     vm_host: u64,
     wanted: &[(&str, String)],
 ) -> Result<usize, Reply> {
-    let mut hosts = state.all(&VM_HOST).iter();
+    let mut hosts = state.objects_of(&VM_HOST).iter();
     let host = hosts.position(|host| host["id"] == vm_host);
     let host = host.ok_or_else(|| Reply::not_found("Pod"))?;
-    let own = &state.all(&VM_HOST)[host];
+    let own = &state.objects_of(&VM_HOST)[host];
     let places = ["zone", "pool"].map(|place| (place, own[place]["id"].to_string()));
     let fields = wanted.iter().chain(&places);
     let form = Form {
@@ -239,7 +246,7 @@ pub(crate) fn compose_for(
     };
     let (at, skip) = create_vm(state, &form, host)?;
     state.nodes[at].is_dynamic = true;
-    let tests = Tests::default_selection(state);
+    let tests = TestSelection::default_selection(state);
     state.commission(at, "admin", &tests, skip);
     Ok(at)
 }
@@ -248,11 +255,11 @@ pub(crate) fn compose_for(
 /// when it is released.
 pub(crate) fn compose_for_allocation(state: &mut State, form: &Form) -> Option<usize> {
     let least = |field: &str| {
-        let numbers = form.all(field).into_iter();
+        let numbers = form.get_all(field).into_iter();
         let numbers = numbers.filter_map(|text| text.parse::<f64>().ok());
         numbers.min_by(f64::total_cmp)
     };
-    let architectures = form.all("arch").into_iter();
+    let architectures = form.get_all("arch").into_iter();
     let architecture = architectures.min().map(|text| match text.contains('/') {
         true => text.to_owned(),
         false => format!("{text}/generic"),
@@ -278,23 +285,25 @@ pub(crate) fn compose_for_allocation(state: &mut State, form: &Form) -> Option<u
             .collect(),
         ..form.clone()
     };
-    let hosts = state.all(&VM_HOST).iter().enumerate();
-    let hosts = hosts.filter(|(_, host)| host[COMPOSES] == true && may_compose(host, form));
+    let hosts = state.objects_of(&VM_HOST).iter().enumerate();
+    let hosts = hosts.filter(|(_, host)| {
+        host[COMPOSES_ON_DEMAND_FIELD] == true && host_matches_constraints(host, form)
+    });
     let hosts: Vec<usize> = hosts.map(|(at, _)| at).collect();
     let (at, skip) = hosts
         .into_iter()
         .find_map(|host| create_vm(state, &wanted, host).ok())?;
-    set_up(state, at, skip);
+    make_ready(state, at, skip);
     state.nodes[at].is_dynamic = true;
     Some(at)
 }
 
 /// Whether an allocation allows this host.
-fn may_compose(host: &Value, form: &Form) -> bool {
-    let has = |tag: &&str| items(&host["tags"]).iter().any(|own| own == *tag);
-    let (tags, not_tags) = (form.all("tags"), form.all("not_tags"));
+fn host_matches_constraints(host: &Value, form: &Form) -> bool {
+    let has = |tag: &&str| array_items(&host["tags"]).iter().any(|own| own == *tag);
+    let (tags, not_tags) = (form.get_all("tags"), form.get_all("not_tags"));
     let is_one_of = |field: &str, constraint: &str| {
-        let mut wanted = form.all(constraint).into_iter();
+        let mut wanted = form.get_all(constraint).into_iter();
         wanted.any(|wanted| host[field] == wanted)
     };
     let is_named = |field: &str, constraint: &str| {
@@ -312,21 +321,21 @@ fn may_compose(host: &Value, form: &Form) -> bool {
 
 /// Creates a VM from a form. Returns its index and the commissioning steps to skip.
 fn create_vm(state: &mut State, form: &Form, at: usize) -> Result<(usize, SkippedSteps), Reply> {
-    let host = rendered(
+    let host = render_object(
         state,
         &VM_HOST,
-        &state.all(&VM_HOST)[at],
+        &state.objects_of(&VM_HOST)[at],
         RenderContext::Detail,
     );
-    if items(&host["capabilities"]).is_empty() {
+    if array_items(&host["capabilities"]).is_empty() {
         let text = "VM host does not support composability.";
         return Err(Reply::error(400, text));
     }
-    let wanted = VmSpec::read(state, form, &host)?;
+    let wanted = VmSpec::from_form(state, form, &host)?;
     wanted.check_capacity(&host)?;
     let nics = requested_nics(state, form, &host)?;
-    let parameters = state.all(&VM_HOST)[at]["_parameters"].clone();
-    let node = machine(state, &host, parameters, &wanted, nics.len().max(1));
+    let parameters = state.objects_of(&VM_HOST)[at]["_parameters"].clone();
+    let node = build_vm_node(state, &host, parameters, &wanted, nics.len().max(1));
     let at = state.nodes.push(node);
     let networking = !nics.is_empty();
     connect_nics(state, at, nics);
@@ -338,21 +347,23 @@ fn create_vm(state: &mut State, form: &Form, at: usize) -> Result<(usize, Skippe
 }
 
 /// Makes a new machine ready without commissioning.
-fn set_up(state: &mut State, at: usize, skip: SkippedSteps) {
+fn make_ready(state: &mut State, at: usize, skip: SkippedSteps) {
     state.nodes[at].skipped = skip;
     state.discover_configuration(at);
     state.nodes[at].set("status", Status::Ready.code());
 }
 
 /// Builds the node for a new VM.
-fn machine(
+fn build_vm_node(
     state: &mut State,
     host: &Value,
     mut parameters: Value,
     wanted: &VmSpec,
     nics: usize,
 ) -> Node {
-    let macs: Vec<String> = (0..nics).map(|_| state.sequences.mac("00:16:3e")).collect();
+    let macs: Vec<String> = (0..nics)
+        .map(|_| state.sequences.random_mac("00:16:3e"))
+        .collect();
     let mut node = state.new_node(Kind::Machine, &macs);
     if let Some(name) = &wanted.hostname {
         node.set("hostname", name.as_str());
@@ -378,10 +389,10 @@ fn machine(
         let parent = json!({ "system_id": system_id, "resource_uri": uri, "__incomplete__": true });
         node.set("parent", parent);
     }
-    let tags = items(&host["tags"]).iter();
+    let tags = array_items(&host["tags"]).iter();
     let known = tags.filter(|tag| {
         state
-            .find_by(&TAG, "name", tag.as_str().unwrap_or(""))
+            .find_index_by(&TAG, "name", tag.as_str().unwrap_or(""))
             .is_some()
     });
     let tags: Vec<Value> = known.cloned().collect();
@@ -392,7 +403,7 @@ fn machine(
     let disks = ('a'..='z').zip(&wanted.disks).map(|(letter, wanted)| {
         #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
         let size = (wanted.gigabytes * 1e9) as u64;
-        disk(&format!("sd{letter}"), size, &[])
+        new_disk(&format!("sd{letter}"), size, &[])
     });
     node.disks = disks.collect();
     node
@@ -409,7 +420,7 @@ fn connect_nics(state: &mut State, at: usize, nics: Vec<Nic>) {
         match nic.address {
             Some((subnet, address)) => {
                 let address = Some(address);
-                interface.link(Mode::Static, Some(subnet), address, &subnets, sequences);
+                interface.add_link(LinkMode::Static, Some(subnet), address, &subnets, sequences);
             }
             None if nic.is_unconfigured => {
                 interface.ensure_link_up(&subnets, sequences);

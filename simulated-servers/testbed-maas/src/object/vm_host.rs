@@ -2,41 +2,43 @@
 
 use serde_json::{Value, json};
 
-use super::field::{Empty, Field, Form, INVALID_CHOICE};
-use super::kind::{Guard, Kind, RenderContext, one};
+use super::field::{EmptyValuePolicy, Field, FieldType, INVALID_CHOICE};
+use super::kind::{Kind, Permission, RenderContext, object_op};
 use super::kinds::{POOL, TAG, ZONE};
-use super::virtual_machine::{COMPOSES, compose};
-use super::{Draft, answer, embedded, rendered};
+use super::virtual_machine::{COMPOSES_ON_DEMAND_FIELD, compose};
+use super::{ObjectDraft, object_response, render_embedded, render_object};
 use crate::call::Call;
 use crate::hostname;
-use crate::network::Mode;
-use crate::new_hardware::disk;
+use crate::network::LinkMode;
+use crate::new_hardware::new_disk;
 use crate::node::{Kind as NodeKind, Node};
 use crate::power_type;
 use crate::reply::{HandlerResult, Reply};
-use crate::state::{State, items};
+use crate::state::{State, array_items};
 use crate::status::Status;
 use crate::summary::VmHostSummary;
 
 /// The tag that makes a VM's kernel log to the serial console.
 const CONSOLE_TAG: &str = "pod-console-logging";
-const CONSOLE: &str = "console=tty1 console=ttyS0";
+const CONSOLE_KERNEL_OPTIONS: &str = "console=tty1 console=ttyS0";
 
 pub(crate) static VM_HOST: Kind = Kind {
     missing: Some("Not Found"),
     fields: &[
-        Field::of("type", Form::Choice(&["lxd", "virsh"])).required(),
-        Field::text("name").empty(Empty::Unchanged).unique("Name"),
+        Field::of_type("type", FieldType::Choice(&["lxd", "virsh"])).required(),
+        Field::text("name")
+            .when_empty(EmptyValuePolicy::Unchanged)
+            .unique("Name"),
         Field::list("tags"),
-        Field::object("zone", &ZONE, "name"),
-        Field::object("pool", &POOL, "name"),
-        Field::of("cpu_over_commit_ratio", RATIO).default("1.0"),
-        Field::of("memory_over_commit_ratio", RATIO).default("1.0"),
-        Field::of(
+        Field::object_reference("zone", &ZONE, "name"),
+        Field::object_reference("pool", &POOL, "name"),
+        Field::of_type("cpu_over_commit_ratio", OVERCOMMIT_RATIO_TYPE).default("1.0"),
+        Field::of_type("memory_over_commit_ratio", OVERCOMMIT_RATIO_TYPE).default("1.0"),
+        Field::of_type(
             "default_macvlan_mode",
-            Form::Choice(&["bridge", "passthru", "private", "vepa"]),
+            FieldType::Choice(&["bridge", "passthru", "private", "vepa"]),
         )
-        .empty(Empty::Text),
+        .when_empty(EmptyValuePolicy::Text),
     ],
     fixed: r#"{
         "architectures": [], "capabilities": [], "storage_pools": [], "version": "", "host": {"system_id": null, "__incomplete__": true},
@@ -44,14 +46,14 @@ pub(crate) static VM_HOST: Kind = Kind {
         "available": {"cores": 0, "memory": 0, "local_storage": 0}
     }"#,
     operations: &[
-        one("GET", "parameters", Guard::Admin, parameters),
-        one("POST", "add_tag", Guard::Admin, add_tag),
-        one("POST", "remove_tag", Guard::Admin, remove_tag),
-        one("POST", "refresh", Guard::Admin, refresh),
-        one("POST", "compose", Guard::Admin, compose),
+        object_op("GET", "parameters", Permission::Admin, get_parameters),
+        object_op("POST", "add_tag", Permission::Admin, add_tag),
+        object_op("POST", "remove_tag", Permission::Admin, remove_tag),
+        object_op("POST", "refresh", Permission::Admin, refresh),
+        object_op("POST", "compose", Permission::Admin, compose),
     ],
-    check,
-    saved,
+    check: validate_vm_host,
+    saved: after_save,
     delete,
     render,
     ..Kind::new("vm-hosts/", &["vm-hosts/{id}/"], "Pod", "Pod")
@@ -67,13 +69,13 @@ const CAPABILITIES: [&str; 4] = [
 /// The storage pool that every host has.
 const STORAGE_POOL: &str = "default";
 
-const RATIO: Form = Form::Ratio {
+const OVERCOMMIT_RATIO_TYPE: FieldType = FieldType::Ratio {
     least: 0.0,
     most: 10.0,
 };
 
-fn check(state: &State, draft: &mut Draft) {
-    let kind = draft.text("type").to_owned();
+fn validate_vm_host(state: &State, draft: &mut ObjectDraft) {
+    let kind = draft.text_field("type").to_owned();
     match &draft.old {
         Some(old) if old["type"] != kind.as_str() => draft.reject(
             "type",
@@ -86,7 +88,7 @@ fn check(state: &State, draft: &mut Draft) {
     }
     if !draft.is_invalid("type") {
         let mut parameters = draft.object["_parameters"].clone();
-        for field in power_type::parameters(&kind, "bmc") {
+        for field in power_type::parameters_in_scope(&kind, "bmc") {
             let name = field["name"].as_str().unwrap_or_default();
             if let Some(text) = draft.submitted_value(name) {
                 parameters[name] = text.into();
@@ -99,7 +101,7 @@ fn check(state: &State, draft: &mut Draft) {
         }
         let is_unknown = parameters["certificate"] == "" && parameters["key"] == "";
         if kind == "lxd" && is_unknown {
-            let (certificate, key) = certificate(draft.text("name"));
+            let (certificate, key) = generate_client_certificate(draft.text_field("name"));
             parameters["certificate"] = certificate.into();
             parameters["key"] = key.into();
         }
@@ -108,7 +110,7 @@ fn check(state: &State, draft: &mut Draft) {
                 && without_secrets(&host["_parameters"]) == without_secrets(&parameters)
         };
         if draft.is_new()
-            && let Some(host) = state.all(&VM_HOST).iter().find(same)
+            && let Some(host) = state.objects_of(&VM_HOST).iter().find(same)
         {
             let name = host["name"].as_str().unwrap_or_default();
             let message = format!("Pod {name} with type and parameters already exist.");
@@ -126,7 +128,7 @@ fn check(state: &State, draft: &mut Draft) {
     // The submitted tags replace all existing tags, except the console tag.
     let submitted_value = draft.submitted_value("tags").is_some();
     let mut tags = match submitted_value {
-        true => items(&draft.object["tags"]).to_vec(),
+        true => array_items(&draft.object["tags"]).to_vec(),
         false => Vec::new(),
     };
     if !tags.iter().any(|tag| tag == CONSOLE_TAG) {
@@ -135,9 +137,9 @@ fn check(state: &State, draft: &mut Draft) {
     draft.object["tags"] = tags.into();
     for (field, kind) in [("zone", &ZONE), ("pool", &POOL)] {
         if draft.object[field].is_null()
-            && let Some(at) = state.find_by(kind, "name", "default")
+            && let Some(at) = state.find_index_by(kind, "name", "default")
         {
-            draft.object[field] = state.all(kind)[at].clone();
+            draft.object[field] = state.objects_of(kind)[at].clone();
         }
     }
 }
@@ -151,35 +153,35 @@ fn without_secrets(parameters: &Value) -> Value {
     public
 }
 
-fn saved(state: &mut State, old: Option<&Value>, host: &Value) {
+fn after_save(state: &mut State, old: Option<&Value>, host: &Value) {
     if old.is_none() {
-        let hosts = state.all_mut(&VM_HOST);
+        let hosts = state.objects_of_mut(&VM_HOST);
         if let Some(new) = hosts.iter_mut().find(|other| other["id"] == host["id"]) {
-            new[COMPOSES] = true.into();
+            new[COMPOSES_ON_DEMAND_FIELD] = true.into();
         }
     }
     if host["name"].as_str().is_none_or(str::is_empty) {
         let name = state.new_hostname();
-        let hosts = state.all_mut(&VM_HOST);
+        let hosts = state.objects_of_mut(&VM_HOST);
         if let Some(new) = hosts.iter_mut().find(|other| other["id"] == host["id"]) {
             new["name"] = name.into();
         }
     }
     if old.is_none() && state.timings.has_racks && host["type"] == "lxd" {
         let system_id = find_host_machine(state, host).unwrap_or_else(|| {
-            let rendered_host = embedded(state, &VM_HOST, host);
+            let rendered_host = render_embedded(state, &VM_HOST, host);
             add_host_machine(state, &rendered_host)
         });
-        let hosts = state.all_mut(&VM_HOST);
+        let hosts = state.objects_of_mut(&VM_HOST);
         if let Some(new) = hosts.iter_mut().find(|other| other["id"] == host["id"]) {
             new["host"]["system_id"] = system_id.into();
         }
     }
     let name = host["name"].clone();
-    let own = machines(state, host).map(|machine| machine.system_id().to_owned());
+    let own = vms_on_host(state, host).map(|machine| machine.system_id().to_owned());
     for system_id in own.collect::<Vec<_>>() {
         if let Some(pod) = state
-            .position(&system_id)
+            .node_index(&system_id)
             .and_then(|at| state.nodes[at].own.get_mut("pod"))
         {
             pod["name"] = name.clone();
@@ -189,38 +191,37 @@ fn saved(state: &mut State, old: Option<&Value>, host: &Value) {
 }
 
 fn ensure_console_tag(state: &mut State) {
-    if state.find_by(&TAG, "name", CONSOLE_TAG).is_none() {
-        let mut tag =
-            json!({ "name": CONSOLE_TAG, "definition": "", "comment": "", "kernel_opts": CONSOLE });
+    if state.find_index_by(&TAG, "name", CONSOLE_TAG).is_none() {
+        let mut tag = json!({ "name": CONSOLE_TAG, "definition": "", "comment": "", "kernel_opts": CONSOLE_KERNEL_OPTIONS });
         tag["resource_uri"] = TAG.uri(&tag).into();
-        state.all_mut(&TAG).push(tag);
+        state.objects_of_mut(&TAG).push(tag);
     }
 }
 
-fn parameters(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
-    Ok(Reply::json(&state.all(&VM_HOST)[at]["_parameters"]))
+fn get_parameters(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
+    Ok(Reply::json(&state.objects_of(&VM_HOST)[at]["_parameters"]))
 }
 
 fn add_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let tag = call.form.needed("tag")?;
+    let tag = call.form.required_value("tag")?;
     if tag.contains(',') {
         return Err(Reply::error(400, "Tag may not contain a \",\"."));
     }
-    let host = &mut state.all_mut(&VM_HOST)[at];
-    let mut tags = items(&host["tags"]).to_vec();
+    let host = &mut state.objects_of_mut(&VM_HOST)[at];
+    let mut tags = array_items(&host["tags"]).to_vec();
     if !tags.iter().any(|known| known == tag) {
         tags.push(tag.into());
     }
     host["tags"] = tags.into();
-    Ok(answer(state, &VM_HOST, at, RenderContext::Detail))
+    Ok(object_response(state, &VM_HOST, at, RenderContext::Detail))
 }
 
 fn remove_tag(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let tag = call.form.needed("tag")?;
-    if let Some(tags) = state.all_mut(&VM_HOST)[at]["tags"].as_array_mut() {
+    let tag = call.form.required_value("tag")?;
+    if let Some(tags) = state.objects_of_mut(&VM_HOST)[at]["tags"].as_array_mut() {
         tags.retain(|known| known != tag);
     }
-    Ok(answer(state, &VM_HOST, at, RenderContext::Detail))
+    Ok(object_response(state, &VM_HOST, at, RenderContext::Detail))
 }
 
 /// `op=refresh` changes nothing, because a host's resources are computed on each read.
@@ -229,11 +230,11 @@ fn refresh(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
         let text = "Unable to start the VM host discovery process. No rack controllers connected.";
         return Err(Reply::error(503, text));
     }
-    Ok(answer(state, &VM_HOST, at, RenderContext::Detail))
+    Ok(object_response(state, &VM_HOST, at, RenderContext::Detail))
 }
 
 /// The VMs on a host.
-fn machines<'s>(state: &'s State, host: &Value) -> impl Iterator<Item = &'s Node> {
+fn vms_on_host<'s>(state: &'s State, host: &Value) -> impl Iterator<Item = &'s Node> {
     let id = host["id"].clone();
     let nodes = state.nodes.iter();
     nodes.filter(move |node| node.own.get("pod").is_some_and(|pod| pod["id"] == id))
@@ -244,7 +245,7 @@ fn render(state: &State, host: &mut Value, _render_context: RenderContext) {
     let is_lxd = host["type"] == "lxd";
     if state.timings.has_racks {
         host["capabilities"] = CAPABILITIES.into();
-        if items(&host["architectures"]).is_empty() {
+        if array_items(&host["architectures"]).is_empty() {
             host["architectures"] = json!(["amd64/generic"]);
         }
         if host["total"]["cores"] == 0 {
@@ -256,7 +257,7 @@ fn render(state: &State, host: &mut Value, _render_context: RenderContext) {
         }
     }
     for field in ["cores", "memory", "local_storage"] {
-        let used: i64 = machines(state, host)
+        let used: i64 = vms_on_host(state, host)
             .map(|machine| resource_usage(machine, field))
             .sum();
         let total = host["total"][field].as_i64().unwrap_or_default();
@@ -280,8 +281,8 @@ fn render(state: &State, host: &mut Value, _render_context: RenderContext) {
 fn resource_usage(machine: &Node, field: &str) -> i64 {
     #[allow(clippy::cast_possible_truncation)]
     match field {
-        "cores" => machine.number("cpu_count") as i64,
-        "memory" => machine.number("memory") as i64,
+        "cores" => machine.number_field("cpu_count") as i64,
+        "memory" => machine.number_field("memory") as i64,
         _ => {
             let disks = machine.disks.iter().map(|disk| disk.found.size);
             i64::try_from(disks.sum::<u64>()).unwrap_or(i64::MAX)
@@ -301,10 +302,10 @@ fn find_host_machine(state: &State, host: &Value) -> Option<String> {
 
 /// Adds the machine on which an LXD host runs. MAAS has no power control for it.
 fn add_host_machine(state: &mut State, host: &Value) -> String {
-    let mac = state.sequences.mac("52:54:00");
+    let mac = state.sequences.random_mac("52:54:00");
     let mut node = state.new_node(NodeKind::Machine, &[mac]);
     let name = host["name"].as_str().unwrap_or_default();
-    if hostname::check(state, name, None).is_ok() {
+    if hostname::validate_hostname(state, name, None).is_ok() {
         node.set("hostname", name);
     }
     for (field, value) in [
@@ -319,14 +320,14 @@ fn add_host_machine(state: &mut State, host: &Value) -> String {
         node.set(field, value);
     }
     let size = host["total"]["local_storage"].as_u64();
-    node.disks = vec![disk("sda", size.unwrap_or_default(), &[])];
+    node.disks = vec![new_disk("sda", size.unwrap_or_default(), &[])];
     node.discover_disks(&mut state.sequences);
     node.is_dynamic = true;
     let system_id = node.system_id().to_owned();
     let at = state.nodes.push(node);
     state.discover_nics(at, None);
     state.restore_network(at);
-    state.assign_addresses(at, Mode::Auto);
+    state.assign_addresses(at, LinkMode::Auto);
     system_id
 }
 
@@ -334,10 +335,10 @@ fn add_host_machine(state: &mut State, host: &Value) -> String {
 fn delete(state: &mut State, host: &Value) -> Result<(), Reply> {
     let server = state.nodes.iter().filter(|node| node.is_dynamic);
     let server = server.filter(|node| host["host"]["system_id"] == node.system_id());
-    let gone = machines(state, host).chain(server);
+    let gone = vms_on_host(state, host).chain(server);
     let gone = gone.map(|machine| machine.system_id().to_owned());
     for system_id in gone.collect::<Vec<_>>() {
-        if let Some(at) = state.position(&system_id) {
+        if let Some(at) = state.node_index(&system_id) {
             state.nodes.remove(at);
         }
     }
@@ -345,7 +346,7 @@ fn delete(state: &mut State, host: &Value) -> Result<(), Reply> {
 }
 
 /// Registers the VM hosts that the machine's deployment requested.
-pub(crate) fn register(state: &mut State, at: usize) {
+pub(crate) fn register_requested_hosts(state: &mut State, at: usize) {
     let kinds = std::mem::take(&mut state.nodes[at].vm_hosts);
     for kind in &kinds {
         let node = &state.nodes[at];
@@ -353,12 +354,12 @@ pub(crate) fn register(state: &mut State, at: usize) {
             1 => node.hostname().to_owned(),
             _ => format!("{}-{kind}", node.hostname()),
         };
-        make(state, at, kind, &name);
+        register_machine_as_host(state, at, kind, &name);
     }
 }
 
 /// Registers a machine as a VM host.
-pub(crate) fn make(state: &mut State, at: usize, kind: &str, name: &str) {
+pub(crate) fn register_machine_as_host(state: &mut State, at: usize, kind: &str, name: &str) {
     let node = &state.nodes[at];
     let address = match node.network.addresses().first() {
         Some(address) if address.contains(':') => format!("[{address}]"),
@@ -367,7 +368,7 @@ pub(crate) fn make(state: &mut State, at: usize, kind: &str, name: &str) {
     };
     let parameters = match kind {
         "lxd" => {
-            let (certificate, key) = certificate(name);
+            let (certificate, key) = generate_client_certificate(name);
             json!({ "power_address": address, "project": "maas", "certificate": certificate, "key": key })
         }
         _ => {
@@ -380,14 +381,14 @@ pub(crate) fn make(state: &mut State, at: usize, kind: &str, name: &str) {
         ("type", json!(kind)),
         ("name", json!(name)),
         ("tags", json!([CONSOLE_TAG])),
-        ("architectures", json!([node.text("architecture")])),
+        ("architectures", json!([node.text_field("architecture")])),
         ("zone", json!(state.zone(node.zone))),
         ("pool", json!(node.pool.and_then(|id| state.pool(id)))),
         ("cpu_over_commit_ratio", json!(1.0)),
         ("memory_over_commit_ratio", json!(1.0)),
         ("default_macvlan_mode", Value::Null),
         ("_parameters", parameters),
-        (COMPOSES, json!(true)),
+        (COMPOSES_ON_DEMAND_FIELD, json!(true)),
     ] {
         host[field] = value;
     }
@@ -395,18 +396,18 @@ pub(crate) fn make(state: &mut State, at: usize, kind: &str, name: &str) {
     host["total"] = json!({ "cores": node.own["cpu_count"], "memory": node.own["memory"], "local_storage": storage });
     host["id"] = state.allocate_id(VM_HOST.store).into();
     host["resource_uri"] = VM_HOST.uri(&host).into();
-    state.all_mut(&VM_HOST).push(host);
+    state.objects_of_mut(&VM_HOST).push(host);
     ensure_console_tag(state);
 }
 
 /// Summarizes the VM hosts for the in-process API.
 pub(crate) fn summaries(state: &State) -> Vec<VmHostSummary> {
-    let hosts = state.all(&VM_HOST).iter();
+    let hosts = state.objects_of(&VM_HOST).iter();
     let summaries = hosts.map(|host| {
-        let host = rendered(state, &VM_HOST, host, RenderContext::Detail);
+        let host = render_object(state, &VM_HOST, host, RenderContext::Detail);
         let text = |of: &Value| of.as_str().unwrap_or_default().to_owned();
         let left = |field: &str| host["available"][field].as_u64().unwrap_or_default();
-        let tags = items(&host["tags"]).iter();
+        let tags = array_items(&host["tags"]).iter();
         VmHostSummary {
             id: host["id"].as_u64().unwrap_or_default(),
             name: text(&host["name"]),
@@ -425,7 +426,7 @@ pub(crate) fn summaries(state: &State) -> Vec<VmHostSummary> {
 /// Deletes the VM hosts on a machine. Without `force`, fails if there are any.
 pub(crate) fn delete_hosts_on(state: &mut State, at: usize, force: bool) -> Result<(), Reply> {
     let system_id = state.nodes[at].system_id();
-    let hosts = state.all(&VM_HOST).iter();
+    let hosts = state.objects_of(&VM_HOST).iter();
     let own = hosts.filter(|host| host["host"]["system_id"] == system_id);
     let own: Vec<Value> = own.cloned().collect();
     if !own.is_empty() && !force {
@@ -445,7 +446,7 @@ pub(crate) fn delete_hosts_on(state: &mut State, at: usize, force: bool) -> Resu
 }
 
 /// Generates the client certificate and key with which the region authenticates to LXD.
-fn certificate(name: &str) -> (String, String) {
+fn generate_client_certificate(name: &str) -> (String, String) {
     let made = rcgen::generate_simple_self_signed([format!("{name}.maas")]);
     made.map(|made| (made.cert.pem(), made.signing_key.serialize_pem()))
         .unwrap_or_default()
@@ -456,10 +457,10 @@ pub(crate) static VM_CLUSTER: Kind = Kind {
     missing: Some("Not Found"),
     fields: &[
         Field::text("name").required(),
-        Field::object("zone", &ZONE, "name"),
-        Field::object("pool", &POOL, "name"),
+        Field::object_reference("zone", &ZONE, "name"),
+        Field::object_reference("pool", &POOL, "name"),
     ],
-    saved: cluster_saved,
+    saved: after_cluster_save,
     delete: delete_cluster,
     render: render_cluster,
     ..Kind::new(
@@ -471,39 +472,39 @@ pub(crate) static VM_CLUSTER: Kind = Kind {
 };
 
 /// The indexes of a cluster's hosts.
-fn hosts(state: &State, cluster: &Value) -> Vec<usize> {
-    let numbers = items(&cluster["_hosts"]);
-    let all = state.all(&VM_HOST).iter().enumerate();
+fn cluster_host_indexes(state: &State, cluster: &Value) -> Vec<usize> {
+    let numbers = array_items(&cluster["_hosts"]);
+    let all = state.objects_of(&VM_HOST).iter().enumerate();
     all.filter(|(_, host)| numbers.contains(&host["id"]))
         .map(|(at, _)| at)
         .collect()
 }
 
 /// Moves a cluster's VM hosts to the cluster's zone and resource pool.
-fn cluster_saved(state: &mut State, _old: Option<&Value>, cluster: &Value) {
-    for at in hosts(state, cluster) {
-        let mut host = state.all(&VM_HOST)[at].clone();
+fn after_cluster_save(state: &mut State, _old: Option<&Value>, cluster: &Value) {
+    for at in cluster_host_indexes(state, cluster) {
+        let mut host = state.objects_of(&VM_HOST)[at].clone();
         for field in ["zone", "pool"] {
             if !cluster[field].is_null() {
                 host[field] = cluster[field].clone();
             }
         }
-        state.all_mut(&VM_HOST)[at] = host;
+        state.objects_of_mut(&VM_HOST)[at] = host;
     }
 }
 
 fn delete_cluster(state: &mut State, cluster: &Value) -> Result<(), Reply> {
-    let numbers = items(&cluster["_hosts"]);
-    let hosts = state.all_mut(&VM_HOST);
+    let numbers = array_items(&cluster["_hosts"]);
+    let hosts = state.objects_of_mut(&VM_HOST);
     hosts.retain(|host| !numbers.contains(&host["id"]));
     Ok(())
 }
 
 /// Sums the resources of a cluster's VM hosts. A cluster reports memory in bytes, not MiB.
 fn render_cluster(state: &State, cluster: &mut Value, _render_context: RenderContext) {
-    let hosts: Vec<Value> = hosts(state, cluster)
+    let hosts: Vec<Value> = cluster_host_indexes(state, cluster)
         .into_iter()
-        .map(|at| embedded(state, &VM_HOST, &state.all(&VM_HOST)[at]))
+        .map(|at| render_embedded(state, &VM_HOST, &state.objects_of(&VM_HOST)[at]))
         .collect();
     let sum = |part: &str, field: &str| -> u64 {
         let numbers = hosts.iter().map(|host| host[part][field].as_u64());
@@ -515,7 +516,7 @@ fn render_cluster(state: &State, cluster: &mut Value, _render_context: RenderCon
             json!({ "cores": sum(part, "cores"), "memory": memory, "local_storage": 0 });
     }
     cluster["vmhost_count"] = hosts.len().into();
-    let machines = hosts.iter().map(|host| machines(state, host).count());
+    let machines = hosts.iter().map(|host| vms_on_host(state, host).count());
     cluster["vm_count"] = machines.sum::<usize>().into();
     let version = hosts
         .first()

@@ -3,50 +3,50 @@
 use serde_json::json;
 
 use super::{
-    Backing, BlockDevice, FileSystem, FileSystemSlots, Group, GroupKind, PartOf, Partition,
-    Storage, Volume, size,
+    BlockDevice, DeviceBacking, DeviceGroup, FileSystem, FileSystemSlots, GroupKind, Membership,
+    Partition, Storage, Volume, size,
 };
-use crate::call::{Call, form_bool};
-use crate::fields::Fields;
+use crate::call::{Call, parse_checkbox};
+use crate::fields::FormValidator;
 use crate::node::Node;
 use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 /// The device that the path names, by ID or name.
 pub(crate) fn device_id(node: &Node, call: &Call) -> Result<u64, Reply> {
-    let named = call.argument(1);
-    match node.storage_view().named(named, false) {
+    let named = call.path_argument(1);
+    match node.storage_view().find_volume(named, false) {
         Some(Volume::Device(id)) => Ok(id),
         _ => Err(Reply::not_found("BlockDevice")),
     }
 }
 
 /// Returns the block device or partition in the request path. The partition may be on any device of the machine.
-pub(crate) fn volume(node: &Node, call: &Call) -> Result<Volume, Reply> {
+pub(crate) fn volume_from_path(node: &Node, call: &Call) -> Result<Volume, Reply> {
     let id = device_id(node, call)?;
     if call.arguments.len() < 3 {
         return Ok(Volume::Device(id));
     }
-    let found = node.storage_view().named(call.argument(2), true);
-    found.ok_or_else(|| Reply::handler_text(404, ""))
+    let found = node.storage_view().find_volume(call.path_argument(2), true);
+    found.ok_or_else(|| Reply::plain_text(404, ""))
 }
 
-pub(super) fn rendered(node: &Node, volume: Volume) -> HandlerResult {
+pub(super) fn volume_response(node: &Node, volume: Volume) -> HandlerResult {
     let view = node.storage_view();
     for device in &node.storage.devices {
         if volume == Volume::Device(device.id) {
-            return Ok(Reply::json(&view.device(device)));
+            return Ok(Reply::json(&view.render_device(device)));
         }
         let is_match = |partition: &Partition| volume == Volume::Partition(partition.id);
         if let Some(at) = device.partitions().iter().position(is_match) {
-            return Ok(Reply::json(&view.partition(device, at)));
+            return Ok(Reply::json(&view.render_partition(device, at)));
         }
     }
     Err(Reply::not_found("BlockDevice"))
 }
 
 pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> HandlerResult {
-    let mut devices = json!(state.nodes[at].storage_view().devices(|_| true));
+    let mut devices = json!(state.nodes[at].storage_view().render_devices(|_| true));
     for device in devices.as_array_mut().into_iter().flatten() {
         // The list omits the firmware version.
         device
@@ -58,7 +58,7 @@ pub(crate) fn list(state: &mut State, _call: &Call, at: usize) -> HandlerResult 
 
 pub(crate) fn read(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &state.nodes[at];
-    rendered(node, volume(node, call)?)
+    volume_response(node, volume_from_path(node, call)?)
 }
 
 pub(crate) fn list_partitions(state: &mut State, call: &Call, at: usize) -> HandlerResult {
@@ -70,20 +70,20 @@ pub(crate) fn list_partitions(state: &mut State, call: &Call, at: usize) -> Hand
         let message = "PartitionTable matching query does not exist.";
         return Err(Reply::error(500, message));
     }
-    Ok(Reply::json(&node.storage_view().partitions(device)))
+    Ok(Reply::json(&node.storage_view().render_partitions(device)))
 }
 
 /// Validates the NUMA node field. Every simulated machine has exactly one NUMA node.
-fn check_numa_node(fields: &mut Fields<'_>) {
-    match fields.text("numa_node").map(str::parse::<u64>) {
+fn check_numa_node(fields: &mut FormValidator<'_>) {
+    match fields.trimmed_text("numa_node").map(str::parse::<u64>) {
         None | Some(Ok(0)) => {}
         Some(Ok(_)) => fields.reject("numa_node", "Invalid NUMA node"),
         Some(Err(_)) => fields.reject("numa_node", "Enter a whole number."),
     }
 }
 
-fn id_path(fields: &mut Fields<'_>) -> Option<String> {
-    let path = fields.text("id_path")?;
+fn read_id_path(fields: &mut FormValidator<'_>) -> Option<String> {
+    let path = fields.trimmed_text("id_path")?;
     if !path.starts_with('/') {
         fields.reject("id_path", "Enter a valid value.");
     }
@@ -91,17 +91,17 @@ fn id_path(fields: &mut Fields<'_>) -> Option<String> {
 }
 
 pub(crate) fn create(state: &mut State, call: &Call, at: usize) -> HandlerResult {
-    let mut fields = Fields::new(&call.form)?;
-    let name = fields.required("name").unwrap_or_default().to_owned();
+    let mut fields = FormValidator::new(&call.form)?;
+    let name = fields.required_text("name").unwrap_or_default().to_owned();
     let mut needed = |field: &str, least: u64| {
-        fields.required(field)?;
-        fields.bytes(field, least, u64::MAX)
+        fields.required_text(field)?;
+        fields.read_byte_size(field, least, u64::MAX)
     };
     let size = needed("size", size::MIN_DEVICE_SIZE).unwrap_or(0);
     let block_size = needed("block_size", 512).unwrap_or(0);
-    let id_path = id_path(&mut fields).unwrap_or_default();
+    let id_path = read_id_path(&mut fields).unwrap_or_default();
     check_numa_node(&mut fields);
-    let text = |field: &str| fields.text(field).unwrap_or_default().to_owned();
+    let text = |field: &str| fields.trimmed_text(field).unwrap_or_default().to_owned();
     let (model, serial) = (text("model"), text("serial"));
     if id_path.is_empty() && (model.is_empty() || serial.is_empty()) {
         fields.reject(
@@ -119,7 +119,7 @@ pub(crate) fn create(state: &mut State, call: &Call, at: usize) -> HandlerResult
         size,
         block_size,
         tags: Vec::new(),
-        backing: Backing::Disk {
+        backing: DeviceBacking::Disk {
             model,
             serial,
             id_path,
@@ -129,15 +129,15 @@ pub(crate) fn create(state: &mut State, call: &Call, at: usize) -> HandlerResult
         table: None,
         formatted: FileSystemSlots::default(),
     };
-    node.plug_in(&device);
+    node.attach_disk(&device);
     node.storage.devices.push(device);
-    rendered(node, Volume::Device(id))
+    volume_response(node, Volume::Device(id))
 }
 
 /// Applies a form to a physical disk.
-fn update_disk(fields: &mut Fields<'_>, changed: &mut BlockDevice, is_deployed: bool) {
-    let new_path = id_path(fields);
-    if let Backing::Disk {
+fn update_disk(fields: &mut FormValidator<'_>, changed: &mut BlockDevice, is_deployed: bool) {
+    let new_path = read_id_path(fields);
+    if let DeviceBacking::Disk {
         model,
         serial,
         id_path,
@@ -145,7 +145,7 @@ fn update_disk(fields: &mut Fields<'_>, changed: &mut BlockDevice, is_deployed: 
     } = &mut changed.backing
     {
         for (field, value) in [("model", model), ("serial", serial)] {
-            if let Some(text) = fields.text(field) {
+            if let Some(text) = fields.trimmed_text(field) {
                 text.clone_into(value);
             }
         }
@@ -157,26 +157,27 @@ fn update_disk(fields: &mut Fields<'_>, changed: &mut BlockDevice, is_deployed: 
         return;
     }
     check_numa_node(fields);
-    if let Some(size) = fields.bytes("size", size::MIN_DEVICE_SIZE, u64::MAX) {
+    if let Some(size) = fields.read_byte_size("size", size::MIN_DEVICE_SIZE, u64::MAX) {
         changed.size = size;
     }
-    if let Some(size) = fields.bytes("block_size", 512, u64::MAX) {
+    if let Some(size) = fields.read_byte_size("block_size", 512, u64::MAX) {
         changed.block_size = size;
     }
 }
 
 /// Applies a form to a virtual device. Only logical volumes can be resized.
-fn update_virtual(
+fn update_virtual_device(
     storage: &Storage,
-    fields: &mut Fields<'_>,
+    fields: &mut FormValidator<'_>,
     changed: &mut BlockDevice,
-    group: &Group,
+    group: &DeviceGroup,
 ) {
-    if let (Some(given), Backing::Group { uuid, .. }) = (fields.uuid("uuid"), &mut changed.backing)
+    if let (Some(given), DeviceBacking::Group { uuid, .. }) =
+        (fields.read_uuid("uuid"), &mut changed.backing)
     {
         *uuid = given;
     }
-    let Some(size) = fields.bytes("size", size::MIN_DEVICE_SIZE, u64::MAX) else {
+    let Some(size) = fields.read_byte_size("size", size::MIN_DEVICE_SIZE, u64::MAX) else {
         return;
     };
     if group.kind != GroupKind::VolumeGroup {
@@ -185,12 +186,14 @@ fn update_virtual(
         }
         return;
     }
-    let others = storage.allocated(group.id).saturating_sub(changed.size);
-    changed.size = size::aligned(size);
+    let others = storage
+        .logical_volumes_size(group.id)
+        .saturating_sub(changed.size);
+    changed.size = size::align_down(size);
     if changed.size > storage.group_size(group).saturating_sub(others) {
         let message = format!(
             "There is not enough free space ({}) on volume group {}.",
-            size::human(changed.size),
+            size::format_size(changed.size),
             group.name
         );
         fields.reject("__all__", message);
@@ -210,19 +213,20 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
         return Err(Reply::error(409, message));
     }
     let group = match device.backing {
-        Backing::Group { group, .. } => storage.group(group).cloned(),
-        Backing::Disk { .. } => None,
+        DeviceBacking::Group { group, .. } => storage.group(group).cloned(),
+        DeviceBacking::Disk { .. } => None,
     };
-    let mut fields = Fields::new(&call.form)?;
+    let mut fields = FormValidator::new(&call.form)?;
     let mut changed = device;
-    if let Some(name) = fields.text("name") {
+    if let Some(name) = fields.trimmed_text("name") {
         name.clone_into(&mut changed.name);
     }
     match &group {
-        Some(group) => update_virtual(storage, &mut fields, &mut changed, group),
+        Some(group) => update_virtual_device(storage, &mut fields, &mut changed, group),
         None => update_disk(&mut fields, &mut changed, is_deployed),
     }
-    if !is_deployed && let Some(kind) = fields.choice("partition_table_type", &["MBR", "GPT"]) {
+    if !is_deployed && let Some(kind) = fields.read_choice("partition_table_type", &["MBR", "GPT"])
+    {
         match &mut changed.table {
             Some((own, _)) => *own = kind.into(),
             None => fields.reject(
@@ -249,24 +253,27 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
         storage.check_volumes_fit(group)?;
         storage.sync_virtual_device(group, &mut state.sequences);
     }
-    rendered(node, Volume::Device(id))
+    volume_response(node, Volume::Device(id))
 }
 
 /// The type of the group that a file system belongs to, for error messages.
-pub(super) fn part_of(storage: &Storage, file_system: Option<&FileSystem>) -> Option<&'static str> {
+pub(super) fn group_type_name(
+    storage: &Storage,
+    file_system: Option<&FileSystem>,
+) -> Option<&'static str> {
     match file_system?.part_of? {
-        PartOf::Group(id) => Some(match storage.group(id)?.kind {
+        Membership::Group(id) => Some(match storage.group(id)?.kind {
             GroupKind::Raid(_) => "RAID",
             GroupKind::VolumeGroup => "volume group",
             GroupKind::Bcache { .. } => "Bcache",
             GroupKind::Vmfs => "VMFS",
         }),
-        PartOf::CacheSet(_) => None,
+        Membership::CacheSet(_) => None,
     }
 }
 
 /// The type of a volume, for error messages.
-pub(super) fn noun(volume: Volume) -> &'static str {
+pub(super) fn volume_type_name(volume: Volume) -> &'static str {
     match volume {
         Volume::Device(_) => "block device",
         Volume::Partition(_) => "partition",
@@ -277,11 +284,11 @@ impl Storage {
     /// Rejects deleting a member of a group. MAAS does not check a disk's partitions.
     pub(super) fn check_deletable(&mut self, volume: Volume) -> Result<(), Reply> {
         let own = self
-            .formatted_mut(volume)
+            .file_system_slots_mut(volume)
             .and_then(|formatted| formatted.own.clone());
-        match part_of(self, own.as_ref()) {
+        match group_type_name(self, own.as_ref()) {
             Some(group) => {
-                let what = noun(volume);
+                let what = volume_type_name(volume);
                 let message = format!("Cannot delete {what} because its part of a {group}.");
                 Err(Reply::error(400, &message))
             }
@@ -296,8 +303,8 @@ pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> HandlerResult
     let storage = &mut node.storage;
     storage.check_deletable(Volume::Device(id))?;
     let provided_by = storage.device(id).and_then(|device| match device.backing {
-        Backing::Group { group, .. } => storage.group(group),
-        Backing::Disk { .. } => None,
+        DeviceBacking::Group { group, .. } => storage.group(group),
+        DeviceBacking::Disk { .. } => None,
     });
     match provided_by {
         Some(group) if group.kind != GroupKind::VolumeGroup => {
@@ -322,8 +329,8 @@ pub(crate) fn delete_partition(state: &mut State, call: &Call, at: usize) -> Han
         .and_then(|own| own.table.as_ref());
     let (_, partitions) = table.ok_or_else(|| Reply::not_found("PartitionTable"))?;
     let ids: Vec<u64> = partitions.iter().map(|partition| partition.id).collect();
-    let Volume::Partition(id) = volume(node, call)? else {
-        return Err(Reply::handler_text(404, ""));
+    let Volume::Partition(id) = volume_from_path(node, call)? else {
+        return Err(Reply::plain_text(404, ""));
     };
     if !ids.contains(&id) {
         let message = "Partition doesn't belong to the partition table";
@@ -346,12 +353,12 @@ pub(crate) fn create_partition(state: &mut State, call: &Call, at: usize) -> Han
     let Some(device) = storage.device(id) else {
         return Err(Reply::not_found("BlockDevice"));
     };
-    let mut fields = Fields::new(&call.form)?;
-    let size = fields.bytes("size", size::ALIGNMENT, device.size);
-    let bootable = fields.text("bootable").is_some_and(form_bool);
-    let uuid = fields.uuid("uuid");
+    let mut fields = FormValidator::new(&call.form)?;
+    let size = fields.read_byte_size("size", size::ALIGNMENT, device.size);
+    let bootable = fields.trimmed_text("bootable").is_some_and(parse_checkbox);
+    let uuid = fields.read_uuid("uuid");
     fields.finish()?;
-    if let (Backing::Group { group, .. }, None) = (&device.backing, &device.table) {
+    if let (DeviceBacking::Group { group, .. }, None) = (&device.backing, &device.table) {
         let kind = match storage.group(*group).map(|group| &group.kind) {
             Some(GroupKind::VolumeGroup) => Some("logical"),
             Some(GroupKind::Bcache { .. }) => Some("Bcache"),
@@ -364,7 +371,7 @@ pub(crate) fn create_partition(state: &mut State, call: &Call, at: usize) -> Han
     }
     let free = size::free_for_partitions(device, storage.firmware);
     let is_mbr = device.table.as_ref().is_some_and(|(kind, _)| kind == "MBR");
-    let refusal = match size.map(size::aligned) {
+    let refusal = match size.map(size::align_down) {
         None if free < size::ALIGNMENT => "Ensure this value is greater than or equal to 4194304.",
         Some(size) if size > free => {
             "Partition cannot be saved; not enough free space on the block device."
@@ -386,7 +393,7 @@ pub(crate) fn create_partition(state: &mut State, call: &Call, at: usize) -> Han
     if let (Some(uuid), Some(made)) = (uuid, partitions.find(|found| Some(found.id) == partition)) {
         made.uuid = uuid;
     }
-    rendered(
+    volume_response(
         node,
         partition.map_or(Volume::Device(id), Volume::Partition),
     )
@@ -399,12 +406,12 @@ fn change_tags(
     change: impl FnOnce(&mut Vec<String>, &str),
 ) -> HandlerResult {
     let node = &mut state.nodes[at];
-    let volume = volume(node, call)?;
+    let volume = volume_from_path(node, call)?;
     let tag = call.required_field("tag")?;
     for device in &mut node.storage.devices {
         if volume == Volume::Device(device.id) {
             change(&mut device.tags, tag);
-            return rendered(node, volume);
+            return volume_response(node, volume);
         }
         if let Some((_, partitions)) = &mut device.table {
             let is_match = |found: &Partition| volume == Volume::Partition(found.id);
@@ -413,7 +420,7 @@ fn change_tags(
                 let mut found = partitions.remove(place);
                 change(&mut found.tags, tag);
                 partitions.push(found);
-                return rendered(node, volume);
+                return volume_response(node, volume);
             }
         }
     }
@@ -449,7 +456,7 @@ pub(crate) fn set_boot_disk(state: &mut State, call: &Call, at: usize) -> Handle
         ));
     }
     node.storage.chosen_boot_disk = Some(id);
-    Ok(Reply::handler_text(200, "OK"))
+    Ok(Reply::plain_text(200, "OK"))
 }
 
 impl Storage {
@@ -466,10 +473,10 @@ impl Storage {
         };
         let taken = self.devices.iter().any(|device| {
             (except != Some(Volume::Device(device.id))
-                && is_there(device.formatted.current(in_use)))
+                && is_there(device.formatted.effective_file_system(in_use)))
                 || device.partitions().iter().any(|partition| {
                     except != Some(Volume::Partition(partition.id))
-                        && is_there(partition.formatted.current(in_use))
+                        && is_there(partition.formatted.effective_file_system(in_use))
                 })
         }) || self
             .special

@@ -3,11 +3,11 @@
 
 use serde_json::{Value, json};
 
-use super::cache::{chosen_cache_set, new_backing};
+use super::cache::{read_backing_volume, requested_cache_set};
 use super::size::MIN_DEVICE_SIZE;
-use super::{Backing, Group, GroupKind, PartOf, Storage, StorageView, Volume};
+use super::{DeviceBacking, DeviceGroup, GroupKind, Membership, Storage, StorageView, Volume};
 use crate::call::Call;
-use crate::fields::Fields;
+use crate::fields::FormValidator;
 use crate::node::Node;
 use crate::reply::{HandlerResult, Reply};
 use crate::sequence::Sequences;
@@ -18,7 +18,7 @@ pub(super) const CACHE_MODES: [&str; 3] = ["writeback", "writethrough", "writear
 
 impl GroupKind {
     /// The model name in 404 messages.
-    fn noun(&self) -> &'static str {
+    fn model_name(&self) -> &'static str {
         match self {
             Self::Raid(_) => "RAID",
             Self::VolumeGroup => "VolumeGroup",
@@ -35,20 +35,26 @@ pub(crate) fn list(state: &State, at: usize, noun: &str) -> HandlerResult {
         .storage
         .groups
         .iter()
-        .filter(|group| group.kind.noun() == noun && node.storage.has_members(group));
+        .filter(|group| group.kind.model_name() == noun && node.storage.has_members(group));
     let view = node.storage_view();
     Ok(Reply::json(
-        &groups.map(|group| view.group(group)).collect::<Vec<_>>(),
+        &groups
+            .map(|group| view.render_group(group))
+            .collect::<Vec<_>>(),
     ))
 }
 
 /// The group that the path names, by ID or name.
-pub(crate) fn find<'n>(node: &'n Node, call: &Call, noun: &str) -> Result<&'n Group, Reply> {
-    let named = call.argument(1);
+pub(crate) fn find_group<'n>(
+    node: &'n Node,
+    call: &Call,
+    noun: &str,
+) -> Result<&'n DeviceGroup, Reply> {
+    let named = call.path_argument(1);
     let mut groups = node.storage.groups.iter();
     groups
         .find(|group| {
-            group.kind.noun() == noun
+            group.kind.model_name() == noun
                 && (group.id.to_string() == named || group.name == named)
                 && node.storage.has_members(group)
         })
@@ -58,19 +64,21 @@ pub(crate) fn find<'n>(node: &'n Node, call: &Call, noun: &str) -> Result<&'n Gr
 pub(crate) fn read(state: &State, call: &Call, at: usize, noun: &str) -> HandlerResult {
     let node = &state.nodes[at];
     Ok(Reply::json(
-        &node.storage_view().group(find(node, call, noun)?),
+        &node
+            .storage_view()
+            .render_group(find_group(node, call, noun)?),
     ))
 }
 
-pub(super) fn rendered(node: &Node, id: u64) -> HandlerResult {
+pub(super) fn group_response(node: &Node, id: u64) -> HandlerResult {
     let group = node.storage.group(id);
     Ok(Reply::json(
-        &group.map(|group| node.storage_view().group(group)),
+        &group.map(|group| node.storage_view().render_group(group)),
     ))
 }
 
 pub(crate) fn delete(state: &mut State, call: &Call, at: usize, noun: &str) -> HandlerResult {
-    let group = find(&state.nodes[at], call, noun)?;
+    let group = find_group(&state.nodes[at], call, noun)?;
     let (id, is_volume_group) = (group.id, group.kind == GroupKind::VolumeGroup);
     let storage = &mut state.nodes[at].storage;
     if is_volume_group && storage.virtual_devices(id).next().is_some() {
@@ -82,7 +90,7 @@ pub(crate) fn delete(state: &mut State, call: &Call, at: usize, noun: &str) -> H
 }
 
 /// Returns the volume to use as a group member. The boot disk cannot be a member, so it gets a new partition.
-pub(super) fn as_member(
+pub(super) fn prepare_member_volume(
     storage: &mut Storage,
     volume: Volume,
     sequences: &mut Sequences,
@@ -110,14 +118,14 @@ pub(super) fn whole_device_partition(
 }
 
 /// Resolves the two form fields in `names` to unused disks and partitions.
-pub(super) fn members(
-    fields: &mut Fields<'_>,
+pub(super) fn read_member_volumes(
+    fields: &mut FormValidator<'_>,
     view: &StorageView<'_>,
     names: [&str; 2],
 ) -> Vec<Volume> {
     let mut chosen = Vec::new();
     for name in names {
-        chosen.extend(fields.volumes(name, view, |volume| view.storage.is_free(volume)));
+        chosen.extend(fields.read_volumes(name, view, |volume| view.storage.is_free(volume)));
     }
     chosen
 }
@@ -157,11 +165,13 @@ pub(super) fn check_group_name(name: &str) -> Result<(), Reply> {
 
 pub(crate) fn create_raid(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
-    let mut fields = Fields::new(&call.form)?;
-    fields.required("level");
-    let level = fields.choice("level", &RAID_LEVELS).unwrap_or_default();
+    let mut fields = FormValidator::new(&call.form)?;
+    fields.required_text("level");
+    let level = fields
+        .read_choice("level", &RAID_LEVELS)
+        .unwrap_or_default();
     let view = node.storage_view();
-    let active = members(&mut fields, &view, ["block_devices", "partitions"]);
+    let active = read_member_volumes(&mut fields, &view, ["block_devices", "partitions"]);
     if active.is_empty()
         && !fields.has_field_error("block_devices")
         && !fields.has_field_error("partitions")
@@ -171,9 +181,9 @@ pub(crate) fn create_raid(state: &mut State, call: &Call, at: usize) -> HandlerR
             "At least one block device or partition must be added to the array.",
         );
     }
-    let spares = members(&mut fields, &view, ["spare_devices", "spare_partitions"]);
-    let name = fields.text("name").unwrap_or_default().to_owned();
-    let uuid = fields.uuid("uuid");
+    let spares = read_member_volumes(&mut fields, &view, ["spare_devices", "spare_partitions"]);
+    let name = fields.trimmed_text("name").unwrap_or_default().to_owned();
+    let uuid = fields.read_uuid("uuid");
     fields.finish()?;
     check_group_name(&name)?;
     let sequences = &mut state.sequences;
@@ -201,7 +211,7 @@ pub(crate) fn create_raid(state: &mut State, call: &Call, at: usize) -> HandlerR
     }
     let id = storage.add_group(&name, GroupKind::Raid(level.to_owned()), &parts, sequences);
     storage.set_group_uuid(id, uuid);
-    rendered(node, id)
+    group_response(node, id)
 }
 
 impl Storage {
@@ -218,7 +228,8 @@ impl Storage {
         let Some(group) = self.group(group) else {
             return Ok(());
         };
-        if group.kind == GroupKind::VolumeGroup && self.group_size(group) < self.allocated(group.id)
+        if group.kind == GroupKind::VolumeGroup
+            && self.group_size(group) < self.logical_volumes_size(group.id)
         {
             return Err(Reply::model_error(
                 "Volume group cannot be smaller than its logical volumes.",
@@ -229,7 +240,7 @@ impl Storage {
 
     fn check_group(&self, id: u64) -> Result<(), Reply> {
         self.check_volumes_fit(id)?;
-        let parts = || self.parts(PartOf::Group(id));
+        let parts = || self.members_with_sizes(Membership::Group(id));
         if parts().next().is_none() {
             let message = "At least one filesystem must have been added.";
             return Err(Reply::model_error(message));
@@ -240,7 +251,7 @@ impl Storage {
                 let spares = spares.count();
                 check_raid(level, parts().count() - spares, spares)
             }
-            Some(GroupKind::Bcache { .. }) => self.check_backing(id),
+            Some(GroupKind::Bcache { .. }) => self.check_backing_device(id),
             _ => Ok(()),
         }
     }
@@ -255,42 +266,42 @@ struct MemberChange {
 /// The members that the fields of an update add and remove.
 fn member_changes(
     node: &Node,
-    fields: &mut Fields<'_>,
+    fields: &mut FormValidator<'_>,
     group: u64,
     kinds: &[([&str; 2], &'static str)],
 ) -> (Vec<MemberChange>, Vec<Volume>) {
     let view = node.storage_view();
     let is_member = |volume| {
-        let mut parts = view.storage.parts(PartOf::Group(group));
+        let mut parts = view.storage.members_with_sizes(Membership::Group(group));
         parts.any(|(own, _, _)| own == volume)
     };
     let (mut added, mut removed) = (Vec::new(), Vec::new());
     for place in [0, 1] {
         for (names, fstype) in kinds {
             let name = names[place];
-            let volumes = fields.volumes(&format!("add_{name}"), &view, |volume| {
+            let volumes = fields.read_volumes(&format!("add_{name}"), &view, |volume| {
                 view.storage.is_free(volume)
             });
             added.push(MemberChange { volumes, fstype });
-            removed.extend(fields.volumes(&format!("remove_{name}"), &view, is_member));
+            removed.extend(fields.read_volumes(&format!("remove_{name}"), &view, is_member));
         }
     }
     (added, removed)
 }
 
 pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> HandlerResult {
-    const PLAIN: [&str; 2] = ["block_devices", "partitions"];
+    const MEMBER_FIELDS: [&str; 2] = ["block_devices", "partitions"];
     let node = &mut state.nodes[at];
-    let group = find(node, call, noun)?;
+    let group = find_group(node, call, noun)?;
     let (id, mut kind) = (group.id, group.kind.clone());
-    let mut fields = Fields::new(&call.form)?;
+    let mut fields = FormValidator::new(&call.form)?;
     let kinds: &[([&str; 2], &'static str)] = match &kind {
         GroupKind::Raid(_) => &[
-            (PLAIN, "raid"),
+            (MEMBER_FIELDS, "raid"),
             (["spare_devices", "spare_partitions"], "raid-spare"),
         ],
-        GroupKind::VolumeGroup => &[(PLAIN, "lvm-pv")],
-        GroupKind::Vmfs => &[(PLAIN, "vmfs6")],
+        GroupKind::VolumeGroup => &[(MEMBER_FIELDS, "lvm-pv")],
+        GroupKind::Vmfs => &[(MEMBER_FIELDS, "vmfs6")],
         GroupKind::Bcache { .. } => &[],
     };
     let (added, removed) = member_changes(node, &mut fields, id, kinds);
@@ -300,21 +311,21 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> H
         cache_set,
     } = &mut kind
     {
-        backing = new_backing(node, &mut fields, id);
-        if let Some(mode) = fields.choice("cache_mode", &CACHE_MODES) {
+        backing = read_backing_volume(node, &mut fields, id);
+        if let Some(mode) = fields.read_choice("cache_mode", &CACHE_MODES) {
             mode.clone_into(cache_mode);
         }
-        if let Some(set) = chosen_cache_set(&node.storage, &mut fields) {
+        if let Some(set) = requested_cache_set(&node.storage, &mut fields) {
             *cache_set = set;
         }
     }
-    let name = fields.text("name");
-    let uuid = fields.uuid("uuid");
+    let name = fields.trimmed_text("name");
+    let uuid = fields.read_uuid("uuid");
     fields.finish()?;
     let storage = &mut node.storage;
     let sequences = &mut state.sequences;
     for volume in removed {
-        if let Some(formatted) = storage.formatted_mut(volume) {
+        if let Some(formatted) = storage.file_system_slots_mut(volume) {
             formatted.own = None;
         }
         // A RAID must be valid after each removal, even if the request also adds members.
@@ -327,15 +338,15 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> H
             let volume = if fstype == "vmfs6" {
                 whole_device_partition(storage, volume, sequences)
             } else {
-                as_member(storage, volume, sequences)
+                prepare_member_volume(storage, volume, sequences)
             };
-            storage.join(volume, fstype, PartOf::Group(id), sequences);
+            storage.add_member(volume, fstype, Membership::Group(id), sequences);
         }
     }
     if let Some(volume) = backing {
-        storage.free(PartOf::Group(id));
-        let volume = as_member(storage, volume, sequences);
-        storage.join(volume, "bcache-backing", PartOf::Group(id), sequences);
+        storage.remove_members(Membership::Group(id));
+        let volume = prepare_member_volume(storage, volume, sequences);
+        storage.add_member(volume, "bcache-backing", Membership::Group(id), sequences);
     }
     if let Some(group) = storage.groups.iter_mut().find(|group| group.id == id) {
         group.kind = kind;
@@ -350,33 +361,33 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> H
         storage.check_name(name, own)?;
     }
     storage.sync_virtual_device(id, sequences);
-    rendered(node, id)
+    group_response(node, id)
 }
 
 pub(crate) fn create_volume_group(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
-    let (name, uuid, members) = named_group(node, call, |_| None)?;
+    let (name, uuid, members) = read_new_group_fields(node, call, |_| None)?;
     let storage = &mut node.storage;
     let sequences = &mut state.sequences;
     let parts: Vec<_> = members
         .into_iter()
-        .map(|volume| (as_member(storage, volume, sequences), "lvm-pv"))
+        .map(|volume| (prepare_member_volume(storage, volume, sequences), "lvm-pv"))
         .collect();
     let id = storage.add_group(&name, GroupKind::VolumeGroup, &parts, sequences);
     storage.set_group_uuid(id, uuid);
-    rendered(node, id)
+    group_response(node, id)
 }
 
 /// Reads a new group's name, UUID and members. The name and members are required.
-fn named_group(
+fn read_new_group_fields(
     node: &Node,
     call: &Call,
     reject: impl FnOnce(&Storage) -> Option<(&'static str, &'static str)>,
 ) -> Result<(String, Option<String>, Vec<Volume>), Reply> {
-    let mut fields = Fields::new(&call.form)?;
-    let name = fields.required("name").unwrap_or_default().to_owned();
-    let uuid = fields.uuid("uuid");
-    let members = members(
+    let mut fields = FormValidator::new(&call.form)?;
+    let name = fields.required_text("name").unwrap_or_default().to_owned();
+    let uuid = fields.read_uuid("uuid");
+    let members = read_member_volumes(
         &mut fields,
         &node.storage_view(),
         ["block_devices", "partitions"],
@@ -398,7 +409,7 @@ fn named_group(
 
 pub(crate) fn create_datastore(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
-    let (name, uuid, members) = named_group(node, call, |storage| {
+    let (name, uuid, members) = read_new_group_fields(node, call, |storage| {
         let message = "VMFS Datastores may only be created after the VMFS6 or VMFS7 storage layout has been applied.";
         storage.esxi.is_none().then_some(("VMFS", message))
     })?;
@@ -413,20 +424,20 @@ pub(crate) fn create_datastore(state: &mut State, call: &Call, at: usize) -> Han
     }
     let id = storage.add_datastore(&name, &partitions, sequences);
     storage.set_group_uuid(id, uuid);
-    rendered(node, id)
+    group_response(node, id)
 }
 
 pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
-    let group = find(node, call, "VolumeGroup")?;
+    let group = find_group(node, call, "VolumeGroup")?;
     let (id, name_of_group) = (group.id, group.name.clone());
     let storage = &mut node.storage;
     let free = storage
         .group(id)
         .map_or(0, |group| storage.group_size(group))
-        .saturating_sub(storage.allocated(id));
-    let mut fields = Fields::new(&call.form)?;
-    let name = fields.required("name").unwrap_or_default().to_owned();
+        .saturating_sub(storage.logical_volumes_size(id));
+    let mut fields = FormValidator::new(&call.form)?;
+    let name = fields.required_text("name").unwrap_or_default().to_owned();
     let mut size = None;
     if free < MIN_DEVICE_SIZE {
         fields.reject(
@@ -434,13 +445,13 @@ pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -
             format!("Volume group ({name_of_group}) cannot hold any more logical volumes, because it doesn't have enough free space."),
         );
     } else {
-        size = fields.bytes("size", MIN_DEVICE_SIZE, free);
+        size = fields.read_byte_size("size", MIN_DEVICE_SIZE, free);
     }
-    let given = fields.uuid("uuid");
+    let given = fields.read_uuid("uuid");
     fields.finish()?;
     storage.check_name(&name, None)?;
     let volume = storage.add_logical_volume(id, &name, size.unwrap_or(free), &mut state.sequences);
-    if let (Some(given), Some(Backing::Group { uuid, .. })) = (
+    if let (Some(given), Some(DeviceBacking::Group { uuid, .. })) = (
         given,
         storage.device_mut(volume).map(|device| &mut device.backing),
     ) {
@@ -450,7 +461,7 @@ pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -
     let rendered = node
         .storage
         .device(volume)
-        .map(|device| json!(view.device(device)));
+        .map(|device| json!(view.render_device(device)));
     // The response has only those fields that a volume group has too.
     Ok(Reply::json(&retain_fields(
         rendered.unwrap_or_default(),
@@ -477,7 +488,7 @@ pub(super) fn retain_fields(mut object: Value, rendered: &[&str]) -> Value {
 
 pub(crate) fn delete_logical_volume(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
-    let group = find(node, call, "VolumeGroup")?.id;
+    let group = find_group(node, call, "VolumeGroup")?.id;
     let id = call.required_field("id")?;
     let volume = node
         .storage

@@ -1,25 +1,27 @@
 //! Formats, mounts and removes file systems on disks and partitions.
 
-use super::block_device::{noun, part_of, rendered, volume};
-use super::{FileSystem, MOUNTABLE, PartOf, Volume};
+use super::block_device::{group_type_name, volume_from_path, volume_response, volume_type_name};
+use super::{FileSystem, MOUNTABLE_FILE_SYSTEMS, Membership, Volume};
 use crate::call::Call;
-use crate::fields::Fields;
+use crate::fields::FormValidator;
 use crate::node::Node;
 use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
 
 /// Maximum length of labels, mount points and mount options, in characters.
-const MOST_LETTERS: usize = 255;
+const MAX_FIELD_LENGTH: usize = 255;
 
 pub(crate) fn format(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
-    let volume = volume(node, call)?;
+    let volume = volume_from_path(node, call)?;
     let in_use = node.is_in_use();
-    let mut fields = Fields::new(&call.form)?;
-    fields.required("fstype");
-    let fstype = fields.choice("fstype", &MOUNTABLE).unwrap_or_default();
-    let label = fields.text("label").unwrap_or_default().to_owned();
-    let uuid = fields.uuid("uuid");
+    let mut fields = FormValidator::new(&call.form)?;
+    fields.required_text("fstype");
+    let fstype = fields
+        .read_choice("fstype", &MOUNTABLE_FILE_SYSTEMS)
+        .unwrap_or_default();
+    let label = fields.trimmed_text("label").unwrap_or_default().to_owned();
+    let uuid = fields.read_uuid("uuid");
     let storage = &mut node.storage;
     match volume {
         Volume::Device(id) => {
@@ -39,20 +41,21 @@ pub(crate) fn format(state: &mut State, call: &Call, at: usize) -> HandlerResult
     }
     fields.finish()?;
     let old = storage
-        .formatted_mut(volume)
-        .and_then(|formatted| formatted.new_slot(in_use).as_ref());
-    if let Some(old) = old.filter(|old| !MOUNTABLE.contains(&&*old.fstype)) {
+        .file_system_slots_mut(volume)
+        .and_then(|formatted| formatted.slot_for_new_file_system(in_use).as_ref());
+    if let Some(old) = old.filter(|old| !MOUNTABLE_FILE_SYSTEMS.contains(&&*old.fstype)) {
         let message = format!(
             "Cannot format a {} that has a filesystem type of {}.",
-            noun(volume),
+            volume_type_name(volume),
             old.fstype
         );
         return Err(Reply::model_error(&message));
     }
     let length = label.chars().count();
-    if length > MOST_LETTERS {
-        let message =
-            format!("Ensure this value has at most {MOST_LETTERS} characters (it has {length}).");
+    if length > MAX_FIELD_LENGTH {
+        let message = format!(
+            "Ensure this value has at most {MAX_FIELD_LENGTH} characters (it has {length})."
+        );
         return Err(Reply::model_field_error("label", &message));
     }
     storage.check_boot_disk(volume)?;
@@ -61,18 +64,18 @@ pub(crate) fn format(state: &mut State, call: &Call, at: usize) -> HandlerResult
     }
     let mut made = FileSystem::new(fstype, uuid.unwrap_or_else(|| state.sequences.uuid()));
     made.label = Some(label);
-    if let Some(formatted) = storage.formatted_mut(volume) {
-        *formatted.new_slot(in_use) = Some(made);
+    if let Some(formatted) = storage.file_system_slots_mut(volume) {
+        *formatted.slot_for_new_file_system(in_use) = Some(made);
     }
-    rendered(node, volume)
+    volume_response(node, volume)
 }
 
 pub(crate) fn unformat(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
-    let volume = volume(node, call)?;
+    let volume = volume_from_path(node, call)?;
     let in_use = node.is_in_use();
-    let current = current(node, volume)?;
-    let what = noun(volume);
+    let current = require_file_system(node, volume)?;
+    let what = volume_type_name(volume);
     if current.mount_point.is_some() {
         return Err(Reply::error(
             400,
@@ -81,7 +84,7 @@ pub(crate) fn unformat(state: &mut State, call: &Call, at: usize) -> HandlerResu
             ),
         ));
     }
-    if let Some(group) = part_of(&node.storage, Some(&current)) {
+    if let Some(group) = group_type_name(&node.storage, Some(&current)) {
         return Err(Reply::error(
             400,
             &format!(
@@ -89,18 +92,18 @@ pub(crate) fn unformat(state: &mut State, call: &Call, at: usize) -> HandlerResu
             ),
         ));
     }
-    if let Some(formatted) = node.storage.formatted_mut(volume) {
-        *formatted.slot(in_use) = None;
+    if let Some(formatted) = node.storage.file_system_slots_mut(volume) {
+        *formatted.effective_slot_mut(in_use) = None;
     }
     node.storage.prune_cache_sets();
-    rendered(node, volume)
+    volume_response(node, volume)
 }
 
 /// Returns a volume's file system, or an error if the volume is not formatted.
-pub(super) fn current(node: &mut Node, volume: Volume) -> Result<FileSystem, Reply> {
+pub(super) fn require_file_system(node: &mut Node, volume: Volume) -> Result<FileSystem, Reply> {
     let in_use = node.is_in_use();
-    let formatted = node.storage.formatted_mut(volume);
-    let current = formatted.and_then(|formatted| formatted.current(in_use).cloned());
+    let formatted = node.storage.file_system_slots_mut(volume);
+    let current = formatted.and_then(|formatted| formatted.effective_file_system(in_use).cloned());
     let what = if matches!(volume, Volume::Device(_)) {
         "Block device"
     } else {
@@ -110,9 +113,9 @@ pub(super) fn current(node: &mut Node, volume: Volume) -> Result<FileSystem, Rep
 }
 
 /// Reads and validates the `mount_point` field.
-pub(crate) fn mount_point(fields: &mut Fields<'_>) -> Option<String> {
-    fields.required("mount_point")?;
-    let mount_point = fields.short("mount_point", MOST_LETTERS)?;
+pub(crate) fn read_mount_point(fields: &mut FormValidator<'_>) -> Option<String> {
+    fields.required_text("mount_point")?;
+    let mount_point = fields.text_with_max_length("mount_point", MAX_FIELD_LENGTH)?;
     if !mount_point.starts_with('/') {
         fields.reject("mount_point", "Enter a valid value.");
     }
@@ -121,10 +124,10 @@ pub(crate) fn mount_point(fields: &mut Fields<'_>) -> Option<String> {
 
 pub(crate) fn mount(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
-    let volume = volume(node, call)?;
+    let volume = volume_from_path(node, call)?;
     let in_use = node.is_in_use();
-    let mut fields = Fields::new(&call.form)?;
-    let current = current(node, volume).ok();
+    let mut fields = FormValidator::new(&call.form)?;
+    let current = require_file_system(node, volume).ok();
     let mut point = None;
     match &current {
         None => fields.reject(
@@ -136,9 +139,9 @@ pub(crate) fn mount(state: &mut State, call: &Call, at: usize) -> HandlerResult 
             point = if current.fstype == "swap" {
                 Some("none".to_owned())
             } else {
-                mount_point(&mut fields)
+                read_mount_point(&mut fields)
             };
-            if matches!(current.part_of, Some(PartOf::Group(_))) {
+            if matches!(current.part_of, Some(Membership::Group(_))) {
                 fields.reject(
                     "__all__",
                     "Filesystem is part of a filesystem group, and cannot be mounted.",
@@ -146,7 +149,7 @@ pub(crate) fn mount(state: &mut State, call: &Call, at: usize) -> HandlerResult 
             }
         }
     }
-    let options = fields.short("mount_options", MOST_LETTERS);
+    let options = fields.text_with_max_length("mount_options", MAX_FIELD_LENGTH);
     let options = options.unwrap_or_default().to_owned();
     fields.finish()?;
     // A disk can have become the boot disk after it was formatted.
@@ -157,30 +160,30 @@ pub(crate) fn mount(state: &mut State, call: &Call, at: usize) -> HandlerResult 
     }
     if let Some(own) = node
         .storage
-        .formatted_mut(volume)
-        .and_then(|formatted| formatted.slot(in_use).as_mut())
+        .file_system_slots_mut(volume)
+        .and_then(|formatted| formatted.effective_slot_mut(in_use).as_mut())
     {
         own.mount_point = point;
         own.mount_options = Some(options);
     }
-    rendered(node, volume)
+    volume_response(node, volume)
 }
 
 pub(crate) fn unmount(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
-    let volume = volume(node, call)?;
+    let volume = volume_from_path(node, call)?;
     let in_use = node.is_in_use();
-    if current(node, volume)?.mount_point.is_none() {
+    if require_file_system(node, volume)?.mount_point.is_none() {
         return Err(Reply::error(400, "Filesystem is already unmounted."));
     }
     node.storage.check_boot_disk(volume)?;
     if let Some(own) = node
         .storage
-        .formatted_mut(volume)
-        .and_then(|formatted| formatted.slot(in_use).as_mut())
+        .file_system_slots_mut(volume)
+        .and_then(|formatted| formatted.effective_slot_mut(in_use).as_mut())
     {
         own.mount_point = None;
         own.mount_options = None;
     }
-    rendered(node, volume)
+    volume_response(node, volume)
 }

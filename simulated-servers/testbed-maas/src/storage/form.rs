@@ -1,11 +1,11 @@
 //! Resolves references to disks and partitions in form fields.
 
 use super::{FileSystemSlots, Storage, StorageView, Volume};
-use crate::fields::Fields;
+use crate::fields::FormValidator;
 
-impl Fields<'_> {
+impl FormValidator<'_> {
     /// Resolves a field's IDs or names to disks or partitions that satisfy `may_be_chosen`.
-    pub(crate) fn volumes(
+    pub(crate) fn read_volumes(
         &mut self,
         field: &str,
         view: &StorageView<'_>,
@@ -14,38 +14,38 @@ impl Fields<'_> {
         let mut chosen = Vec::new();
         for value in self
             .form
-            .all(field)
+            .get_all(field)
             .into_iter()
             .filter(|value| !value.is_empty())
         {
-            let volume = self.named_volume(field, value, view, &may_be_chosen);
+            let volume = self.resolve_volume(field, value, view, &may_be_chosen);
             chosen.extend(volume.filter(|volume| !chosen.contains(volume)));
         }
         chosen
     }
 
     /// Resolves the last value of a field to a disk or partition.
-    pub(crate) fn volume(
+    pub(crate) fn read_volume(
         &mut self,
         field: &str,
         view: &StorageView<'_>,
         may_be_chosen: impl Fn(Volume) -> bool,
     ) -> Option<Volume> {
-        let value = self.text(field)?;
-        self.named_volume(field, value, view, &may_be_chosen)
+        let value = self.trimmed_text(field)?;
+        self.resolve_volume(field, value, view, &may_be_chosen)
     }
 
-    fn named_volume(
+    fn resolve_volume(
         &mut self,
         field: &str,
         value: &str,
         view: &StorageView<'_>,
         may_be_chosen: &impl Fn(Volume) -> bool,
     ) -> Option<Volume> {
-        let found = view.named(value, field.contains("partition"));
+        let found = view.find_volume(value, field.contains("partition"));
         let found = found.filter(|volume| may_be_chosen(*volume));
         if found.is_none() {
-            self.not_a_choice(field, value);
+            self.reject_invalid_choice(field, value);
         }
         found
     }
@@ -53,7 +53,7 @@ impl Fields<'_> {
 
 impl StorageView<'_> {
     /// The disk or partition with this ID or name.
-    pub(crate) fn named(&self, value: &str, partition: bool) -> Option<Volume> {
+    pub(crate) fn find_volume(&self, value: &str, partition: bool) -> Option<Volume> {
         let number = value.parse::<u64>().ok();
         for device in &self.storage.devices {
             if !partition && (number == Some(device.id) || device.name == value) {

@@ -1,9 +1,11 @@
 //! Validates a machine's storage before deployment, as MAAS's `Node.retrieve_storage_layout_issues` does.
 
-use super::{Backing, BlockDevice, FileSystem, Firmware, GroupKind, PartOf, Storage, Volume};
+use super::{
+    BlockDevice, DeviceBacking, FileSystem, Firmware, GroupKind, Membership, Storage, Volume,
+};
 
 /// The OS and machine properties that storage validation depends on.
-pub(crate) struct Installation<'a> {
+pub(crate) struct DeploymentTarget<'a> {
     /// The operating system, such as `ubuntu`, `centos`, `esxi` or `custom`.
     pub(crate) system: &'a str,
     pub(crate) series: &'a str,
@@ -15,16 +17,18 @@ pub(crate) struct Installation<'a> {
 impl Storage {
     /// Whether a device is a bcache or lies on one.
     fn is_on_bcache(&self, device: &BlockDevice) -> bool {
-        let Backing::Group { group, .. } = device.backing else {
+        let DeviceBacking::Group { group, .. } = device.backing else {
             return false;
         };
-        self.parts(PartOf::Group(group)).any(|(volume, _, own)| {
-            let below = self.devices.iter().find(|below| match volume {
-                Volume::Device(id) => below.id == id,
-                Volume::Partition(id) => below.partitions().iter().any(|it| it.id == id),
-            });
-            own.fstype.starts_with("bcache-") || below.is_some_and(|below| self.is_on_bcache(below))
-        })
+        self.members_with_sizes(Membership::Group(group))
+            .any(|(volume, _, own)| {
+                let below = self.devices.iter().find(|below| match volume {
+                    Volume::Device(id) => below.id == id,
+                    Volume::Partition(id) => below.partitions().iter().any(|it| it.id == id),
+                });
+                own.fstype.starts_with("bcache-")
+                    || below.is_some_and(|below| self.is_on_bcache(below))
+            })
     }
 
     /// All effective file systems, with their devices. A partition table hides the device's own file system.
@@ -33,7 +37,9 @@ impl Storage {
             let whole = device.table.is_none().then_some(&device.formatted);
             let partitions = device.partitions().iter().map(|it| &it.formatted);
             let all = whole.into_iter().chain(partitions);
-            all.filter_map(move |formatted| Some((device, formatted.current(in_use)?)))
+            all.filter_map(move |formatted| {
+                Some((device, formatted.effective_file_system(in_use)?))
+            })
         })
     }
 
@@ -51,8 +57,8 @@ impl Storage {
     }
 
     /// Returns MAAS's messages for the storage problems that prevent deployment.
-    pub(crate) fn issues(&self, what: &Installation<'_>) -> Vec<String> {
-        let &Installation { system, series, .. } = what;
+    pub(crate) fn deployment_issues(&self, what: &DeploymentTarget<'_>) -> Vec<String> {
+        let &DeploymentTarget { system, series, .. } = what;
         if system == "esxi" && self.lacks_datastore() {
             return vec!["A datastore must be defined when deploying VMware ESXi.".to_owned()];
         }

@@ -4,16 +4,17 @@ use serde_json::{Map, json};
 
 use super::size::{self, MIN_DEVICE_SIZE};
 use super::{
-    CacheSet, Esxi, FileSystem, Firmware, Group, GroupKind, PartOf, Partition, Storage, Volume,
+    CacheSet, DeviceGroup, EsxiLayout, FileSystem, Firmware, GroupKind, Membership, Partition,
+    Storage, Volume,
 };
-use crate::call::form_bool;
+use crate::call::parse_checkbox;
 use crate::form::Form;
 use crate::reply::Reply;
 use crate::sequence::Sequences;
 
 const MIB: u64 = 1024 * 1024;
 const GIB: u64 = 1024 * MIB;
-const EFI_PARTITION: u64 = 512 * MIB;
+const EFI_PARTITION_SIZE: u64 = 512 * MIB;
 const MIN_BOOT_SIZE: u64 = 512 * MIB;
 const MIN_ROOT_SIZE: u64 = 3 * GIB;
 
@@ -61,7 +62,7 @@ const ESXI_IMAGES: [EsxiImage; 2] = [
 
 /// The options of a storage layout.
 #[derive(Debug, Default)]
-struct Options {
+struct LayoutOptions {
     boot_size: Option<u64>,
     root_size: Option<u64>,
     root_disk: Option<u64>,
@@ -71,11 +72,11 @@ struct Options {
     cache_no_part: bool,
 }
 
-impl Options {
-    fn read(storage: &Storage, form: &Form, boot_disk: u64) -> Result<Self, Reply> {
+impl LayoutOptions {
+    fn from_form(storage: &Storage, form: &Form, boot_disk: u64) -> Result<Self, Reply> {
         let mut errors = Map::new();
         let whole = storage.device(boot_disk).map_or(0, |disk| disk.size);
-        let usable = whole.saturating_sub(EFI_PARTITION);
+        let usable = whole.saturating_sub(EFI_PARTITION_SIZE);
         let mut size = |field: &str, least: u64, most: u64| {
             let text = form.get(field).filter(|text| !text.is_empty())?;
             let percent = text
@@ -109,7 +110,7 @@ impl Options {
             volume_size: size("lv_size", MIN_ROOT_SIZE, usable),
             cache_size: size("cache_size", MIN_DEVICE_SIZE, u64::MAX),
             root_disk: None,
-            cache_no_part: form.get("cache_no_part").is_some_and(form_bool),
+            cache_no_part: form.get("cache_no_part").is_some_and(parse_checkbox),
         };
         if this.cache_no_part && this.cache_size.is_some() {
             let message = "Cannot use cache_size and cache_no_part at the same time.";
@@ -126,7 +127,7 @@ impl Options {
                 let known = storage.disks().map(|disk| disk.id.to_string());
                 errors.insert(
                     "root_device".to_owned(),
-                    json!([invalid_choice("root_device", text, known)]),
+                    json!([invalid_choice_message("root_device", text, known)]),
                 );
             }
         }
@@ -145,7 +146,7 @@ impl Options {
 }
 
 /// MAAS's error message for an invalid choice, which lists the valid choices.
-pub(crate) fn invalid_choice(
+pub(crate) fn invalid_choice_message(
     field: &str,
     value: &str,
     known: impl Iterator<Item = String>,
@@ -158,7 +159,7 @@ pub(crate) fn invalid_choice(
 }
 
 /// `op=set_storage_layout`
-pub(crate) fn set(
+pub(crate) fn apply_requested_layout(
     storage: &mut Storage,
     form: &Form,
     sequences: &mut Sequences,
@@ -174,7 +175,7 @@ pub(crate) fn set(
         let known = LAYOUTS.iter().map(|name| (*name).to_owned());
         return Err(Reply::field_error(
             "storage_layout",
-            &invalid_choice("storage_layout", name, known),
+            &invalid_choice_message("storage_layout", name, known),
         ));
     }
     let Some(boot_disk) = storage.boot_disk().map(|disk| disk.id) else {
@@ -183,7 +184,7 @@ pub(crate) fn set(
             "Machine is missing a boot disk; no storage layout can be applied.",
         ));
     };
-    let options = Options::read(storage, form, boot_disk)?;
+    let options = LayoutOptions::from_form(storage, form, boot_disk)?;
     let fails = |reason: &str| {
         Err(Reply::error(
             400,
@@ -204,7 +205,7 @@ pub(crate) fn set(
             storage.lay_out_lvm(&options, names, sequences);
         }
         "bcache" => {
-            let Some(cache) = storage.best_cache(form.get("cache_device")) else {
+            let Some(cache) = storage.select_cache_disk(form.get("cache_device")) else {
                 return fails("Node doesn't have an available cache device to setup bcache.");
             };
             storage.lay_out_bcache(
@@ -233,8 +234,8 @@ pub(crate) fn set(
 }
 
 /// Applies the region's default layout. `bcache` falls back to `flat` if there is no cache disk.
-pub(crate) fn set_default(storage: &mut Storage, name: &str, sequences: &mut Sequences) {
-    let has_cache = storage.best_cache(None).is_some();
+pub(crate) fn apply_default_layout(storage: &mut Storage, name: &str, sequences: &mut Sequences) {
+    let has_cache = storage.select_cache_disk(None).is_some();
     let name = if name == "bcache" && !has_cache {
         "flat"
     } else {
@@ -245,11 +246,11 @@ pub(crate) fn set_default(storage: &mut Storage, name: &str, sequences: &mut Seq
         ..Form::default()
     };
     // If the disks are too small, MAAS only logs the error.
-    let _refusal = set(storage, &form, sequences);
+    let _refusal = apply_requested_layout(storage, &form, sequences);
 }
 
 impl Storage {
-    fn format(
+    fn format_and_mount(
         &mut self,
         partition: u64,
         fstype: &'static str,
@@ -257,7 +258,7 @@ impl Storage {
         mount_point: &str,
         sequences: &mut Sequences,
     ) {
-        if let Some(formatted) = self.formatted_mut(Volume::Partition(partition)) {
+        if let Some(formatted) = self.file_system_slots_mut(Volume::Partition(partition)) {
             formatted.own =
                 Some(FileSystem::new(fstype, sequences.uuid()).mounted_at(label, mount_point));
         }
@@ -266,29 +267,29 @@ impl Storage {
     /// Clears the disks and creates the boot and root partitions. Returns the root partition's ID.
     fn create_base_partitions(
         &mut self,
-        options: &Options,
+        options: &LayoutOptions,
         boot_size: Option<u64>,
         sequences: &mut Sequences,
     ) -> Option<u64> {
         let boot_disk = self.boot_disk()?.id;
         self.clear();
         if self.firmware == Firmware::Uefi {
-            let efi = self.add_partition(boot_disk, Some(EFI_PARTITION), true, sequences)?;
-            self.format(efi, "fat32", "efi", "/boot/efi", sequences);
+            let efi = self.add_partition(boot_disk, Some(EFI_PARTITION_SIZE), true, sequences)?;
+            self.format_and_mount(efi, "fat32", "efi", "/boot/efi", sequences);
         }
         let needs_boot = self.firmware == Firmware::Other;
         let boot_size = boot_size.or_else(|| needs_boot.then_some(MIN_BOOT_SIZE));
         if let Some(size) = boot_size {
             let boot = self.add_partition(boot_disk, Some(size), true, sequences)?;
-            self.format(boot, "ext4", "boot", "/boot", sequences);
+            self.format_and_mount(boot, "ext4", "boot", "/boot", sequences);
         }
         let root_disk = options.root_disk.unwrap_or(boot_disk);
         self.add_partition(root_disk, options.root_size, false, sequences)
     }
 
-    fn lay_out_flat(&mut self, options: &Options, sequences: &mut Sequences) {
+    fn lay_out_flat(&mut self, options: &LayoutOptions, sequences: &mut Sequences) {
         if let Some(root) = self.create_base_partitions(options, options.boot_size, sequences) {
-            self.format(root, "ext4", "root", "/", sequences);
+            self.format_and_mount(root, "ext4", "root", "/", sequences);
         }
     }
 
@@ -301,14 +302,14 @@ impl Storage {
         sequences: &mut Sequences,
     ) -> u64 {
         let id = sequences.next("group");
-        self.groups.push(Group {
+        self.groups.push(DeviceGroup {
             id,
             uuid: sequences.uuid(),
             name: name.to_owned(),
             kind,
         });
         for (volume, fstype) in members {
-            self.join(*volume, fstype, PartOf::Group(id), sequences);
+            self.add_member(*volume, fstype, Membership::Group(id), sequences);
         }
         self.sync_virtual_device(id, sequences);
         id
@@ -323,7 +324,7 @@ impl Storage {
 
     fn lay_out_lvm(
         &mut self,
-        options: &Options,
+        options: &LayoutOptions,
         (group, volume): (String, String),
         sequences: &mut Sequences,
     ) {
@@ -340,7 +341,7 @@ impl Storage {
     }
 
     /// The requested cache disk, or else the smallest SSD that is not the boot disk.
-    fn best_cache(&self, wanted: Option<&str>) -> Option<u64> {
+    fn select_cache_disk(&self, wanted: Option<&str>) -> Option<u64> {
         let others = || self.disks().filter(|disk| !self.is_boot_disk(disk.id));
         if let Some(wanted) = wanted.filter(|wanted| !wanted.is_empty()) {
             return others()
@@ -355,13 +356,13 @@ impl Storage {
     pub(crate) fn add_cache_set(&mut self, volume: Volume, sequences: &mut Sequences) -> u64 {
         let id = sequences.next("cacheset");
         self.cache_sets.push(CacheSet { id });
-        self.join(volume, "bcache-cache", PartOf::CacheSet(id), sequences);
+        self.add_member(volume, "bcache-cache", Membership::CacheSet(id), sequences);
         id
     }
 
     fn lay_out_bcache(
         &mut self,
-        options: &Options,
+        options: &LayoutOptions,
         cache: u64,
         cache_mode: String,
         sequences: &mut Sequences,
@@ -416,7 +417,12 @@ impl Storage {
         group
     }
 
-    fn lay_out_esxi(&mut self, image: &EsxiImage, options: &Options, sequences: &mut Sequences) {
+    fn lay_out_esxi(
+        &mut self,
+        image: &EsxiImage,
+        options: &LayoutOptions,
+        sequences: &mut Sequences,
+    ) {
         let Some(disk) = options
             .root_disk
             .or_else(|| self.boot_disk().map(|disk| disk.id))
@@ -440,9 +446,13 @@ impl Storage {
             .device(disk)
             .map(|disk| size::free_for_partitions(disk, firmware));
         if let Some(partition) = datastore.and_then(|id| self.partition_mut(id)) {
-            partition.size = options.root_size.map(size::aligned).or(rest).unwrap_or(0);
+            partition.size = options
+                .root_size
+                .map(size::align_down)
+                .or(rest)
+                .unwrap_or(0);
         }
-        self.esxi = Some(Esxi {
+        self.esxi = Some(EsxiLayout {
             disk,
             partitions: image.partitions.len(),
             last_fixed: image.last_fixed,
@@ -471,10 +481,10 @@ impl Storage {
         self.devices.push(super::BlockDevice {
             id,
             name: name.to_owned(),
-            size: size::aligned(size),
+            size: size::align_down(size),
             block_size: 4096,
             tags: Vec::new(),
-            backing: super::Backing::Group {
+            backing: super::DeviceBacking::Group {
                 group,
                 uuid: sequences.uuid(),
             },

@@ -19,7 +19,7 @@ use super::reply::Reply;
 use super::sequence::Sequences;
 
 /// Mountable file system types. Other types mark a member of a group or cache set.
-pub(crate) const MOUNTABLE: [&str; 10] = [
+pub(crate) const MOUNTABLE_FILE_SYSTEMS: [&str; 10] = [
     "fat32", "vfat", "ext2", "ext4", "xfs", "btrfs", "swap", "ramfs", "tmpfs", "zfsroot",
 ];
 
@@ -33,12 +33,12 @@ pub(crate) struct FileSystem {
     pub(crate) mount_options: Option<String>,
     /// The group or cache set that a device belongs to.
     #[serde(skip)]
-    pub(crate) part_of: Option<PartOf>,
+    pub(crate) part_of: Option<Membership>,
 }
 
 /// The group or cache set that a device belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum PartOf {
+pub(crate) enum Membership {
     Group(u64),
     CacheSet(u64),
 }
@@ -62,7 +62,7 @@ impl FileSystem {
     }
 
     fn is_mountable(&self) -> bool {
-        MOUNTABLE.contains(&&*self.fstype)
+        MOUNTABLE_FILE_SYSTEMS.contains(&&*self.fstype)
     }
 }
 
@@ -76,7 +76,7 @@ pub(crate) struct FileSystemSlots {
 
 impl FileSystemSlots {
     /// The effective file system.
-    pub(crate) fn current(&self, in_use: bool) -> Option<&FileSystem> {
+    pub(crate) fn effective_file_system(&self, in_use: bool) -> Option<&FileSystem> {
         if !in_use {
             return self.own.as_ref();
         }
@@ -86,7 +86,7 @@ impl FileSystemSlots {
     }
 
     /// The slot in which to store a new file system.
-    pub(crate) fn new_slot(&mut self, in_use: bool) -> &mut Option<FileSystem> {
+    pub(crate) fn slot_for_new_file_system(&mut self, in_use: bool) -> &mut Option<FileSystem> {
         if in_use {
             &mut self.acquired
         } else {
@@ -95,7 +95,7 @@ impl FileSystemSlots {
     }
 
     /// The slot that holds the effective file system.
-    pub(crate) fn slot(&mut self, in_use: bool) -> &mut Option<FileSystem> {
+    pub(crate) fn effective_slot_mut(&mut self, in_use: bool) -> &mut Option<FileSystem> {
         if in_use
             && (self.acquired.is_some() || self.own.as_ref().is_none_or(FileSystem::is_mountable))
         {
@@ -121,7 +121,7 @@ pub(crate) struct Partition {
 
 /// The physical disk or group that backs a block device.
 #[derive(Clone, Debug)]
-pub(crate) enum Backing {
+pub(crate) enum DeviceBacking {
     Disk {
         model: String,
         serial: String,
@@ -141,7 +141,7 @@ pub(crate) struct BlockDevice {
     pub(crate) size: u64,
     pub(crate) block_size: u64,
     pub(crate) tags: Vec<String>,
-    pub(crate) backing: Backing,
+    pub(crate) backing: DeviceBacking,
     /// The partition table's type and partitions.
     pub(crate) table: Option<(Cow<'static, str>, Vec<Partition>)>,
     pub(crate) formatted: FileSystemSlots,
@@ -149,14 +149,14 @@ pub(crate) struct BlockDevice {
 
 impl BlockDevice {
     pub(crate) fn is_disk(&self) -> bool {
-        matches!(self.backing, Backing::Disk { .. })
+        matches!(self.backing, DeviceBacking::Disk { .. })
     }
 
     /// The disk's device path in the machine's OS.
     pub(crate) fn id_path(&self) -> &str {
         match &self.backing {
-            Backing::Disk { id_path, .. } => id_path,
-            Backing::Group { .. } => "",
+            DeviceBacking::Disk { id_path, .. } => id_path,
+            DeviceBacking::Group { .. } => "",
         }
     }
 
@@ -167,7 +167,7 @@ impl BlockDevice {
     }
 
     /// The file system slots of the device and its partitions.
-    fn all_formatted(&mut self) -> impl Iterator<Item = &mut FileSystemSlots> {
+    fn all_file_system_slots(&mut self) -> impl Iterator<Item = &mut FileSystemSlots> {
         let partitions = self.table.iter_mut().flat_map(|(_, partitions)| partitions);
         std::iter::once(&mut self.formatted)
             .chain(partitions.map(|partition| &mut partition.formatted))
@@ -176,7 +176,7 @@ impl BlockDevice {
 
 /// A RAID, volume group, bcache or datastore.
 #[derive(Clone, Debug)]
-pub(crate) struct Group {
+pub(crate) struct DeviceGroup {
     pub(crate) id: u64,
     pub(crate) uuid: String,
     pub(crate) name: String,
@@ -227,7 +227,7 @@ pub(crate) enum Firmware {
 pub(crate) struct Storage {
     /// Sorted by ID, which is creation order.
     pub(crate) devices: Vec<BlockDevice>,
-    pub(crate) groups: Vec<Group>,
+    pub(crate) groups: Vec<DeviceGroup>,
     pub(crate) cache_sets: Vec<CacheSet>,
     /// File systems without a device, and whether each is an acquired copy.
     pub(crate) special: Vec<(FileSystem, bool)>,
@@ -235,12 +235,12 @@ pub(crate) struct Storage {
     pub(crate) chosen_boot_disk: Option<u64>,
     pub(crate) firmware: Firmware,
     /// The disk that is laid out for VMware ESXi.
-    pub(crate) esxi: Option<Esxi>,
+    pub(crate) esxi: Option<EsxiLayout>,
 }
 
 /// The VMware ESXi layout of a disk.
 #[derive(Clone, Debug)]
-pub(crate) struct Esxi {
+pub(crate) struct EsxiLayout {
     pub(crate) disk: u64,
     /// The image's partition count. A disk with fewer partitions no longer has the ESXi layout.
     pub(crate) partitions: usize,
@@ -315,25 +315,29 @@ impl Storage {
 
     /// Whether the group still has a member. MAAS finds groups through their members, whose disks may have been
     /// deleted.
-    pub(crate) fn has_members(&self, group: &Group) -> bool {
+    pub(crate) fn has_members(&self, group: &DeviceGroup) -> bool {
         let cache = match group.kind {
-            GroupKind::Bcache { cache_set, .. } => self.member(PartOf::CacheSet(cache_set)),
+            GroupKind::Bcache { cache_set, .. } => {
+                self.first_member(Membership::CacheSet(cache_set))
+            }
             _ => None,
         };
         cache
-            .or_else(|| self.member(PartOf::Group(group.id)))
+            .or_else(|| self.first_member(Membership::Group(group.id)))
             .is_some()
     }
 
     /// The first member of a group or cache set.
-    pub(crate) fn member(&self, of: PartOf) -> Option<Volume> {
-        self.parts(of).next().map(|(volume, ..)| volume)
+    pub(crate) fn first_member(&self, of: Membership) -> Option<Volume> {
+        self.members_with_sizes(of)
+            .next()
+            .map(|(volume, ..)| volume)
     }
 
     /// Removes the cache sets whose device was deleted or unformatted.
     pub(crate) fn prune_cache_sets(&mut self) {
         let sets = std::mem::take(&mut self.cache_sets);
-        let has_device = |set: &CacheSet| self.member(PartOf::CacheSet(set.id)).is_some();
+        let has_device = |set: &CacheSet| self.first_member(Membership::CacheSet(set.id)).is_some();
         let kept = sets.into_iter().filter(has_device).collect();
         self.cache_sets = kept;
     }
@@ -343,7 +347,7 @@ impl Storage {
     }
 
     /// The total size of all disks, in MB.
-    pub(crate) fn megabytes(&self) -> f64 {
+    pub(crate) fn total_megabytes(&self) -> f64 {
         #[allow(clippy::cast_precision_loss)]
         let bytes = self.disks().map(|disk| disk.size).sum::<u64>() as f64;
         bytes / 1e6
@@ -357,11 +361,11 @@ impl Storage {
         self.devices.iter_mut().find(|device| device.id == id)
     }
 
-    pub(crate) fn group(&self, id: u64) -> Option<&Group> {
+    pub(crate) fn group(&self, id: u64) -> Option<&DeviceGroup> {
         self.groups.iter().find(|group| group.id == id)
     }
 
-    pub(crate) fn formatted_mut(&mut self, volume: Volume) -> Option<&mut FileSystemSlots> {
+    pub(crate) fn file_system_slots_mut(&mut self, volume: Volume) -> Option<&mut FileSystemSlots> {
         match volume {
             Volume::Device(id) => self.device_mut(id).map(|device| &mut device.formatted),
             Volume::Partition(id) => self
@@ -375,8 +379,12 @@ impl Storage {
     }
 
     /// Copies the mountable file systems on allocation, so that the owner can change them.
-    pub(crate) fn acquire(&mut self) {
-        for formatted in self.devices.iter_mut().flat_map(BlockDevice::all_formatted) {
+    pub(crate) fn acquire_file_systems(&mut self) {
+        for formatted in self
+            .devices
+            .iter_mut()
+            .flat_map(BlockDevice::all_file_system_slots)
+        {
             formatted.acquired = formatted.own.clone().filter(FileSystem::is_mountable);
         }
         let own: Vec<_> = self
@@ -390,8 +398,12 @@ impl Storage {
     }
 
     /// Discards the acquired file systems.
-    pub(crate) fn release(&mut self) {
-        for formatted in self.devices.iter_mut().flat_map(BlockDevice::all_formatted) {
+    pub(crate) fn release_file_systems(&mut self) {
+        for formatted in self
+            .devices
+            .iter_mut()
+            .flat_map(BlockDevice::all_file_system_slots)
+        {
             formatted.acquired = None;
         }
         self.special.retain(|(_, acquired)| !acquired);
@@ -411,8 +423,12 @@ impl Storage {
     }
 
     /// Removes all members from a group or cache set.
-    pub(crate) fn free(&mut self, part_of: PartOf) {
-        for formatted in self.devices.iter_mut().flat_map(BlockDevice::all_formatted) {
+    pub(crate) fn remove_members(&mut self, part_of: Membership) {
+        for formatted in self
+            .devices
+            .iter_mut()
+            .flat_map(BlockDevice::all_file_system_slots)
+        {
             if formatted
                 .own
                 .as_ref()
@@ -424,14 +440,14 @@ impl Storage {
     }
 
     /// Formats a volume as a member of a group or cache set.
-    pub(crate) fn join(
+    pub(crate) fn add_member(
         &mut self,
         volume: Volume,
         fstype: &'static str,
-        part_of: PartOf,
+        part_of: Membership,
         sequences: &mut Sequences,
     ) {
-        if let Some(formatted) = self.formatted_mut(volume) {
+        if let Some(formatted) = self.file_system_slots_mut(volume) {
             let mut own = FileSystem::new(fstype, sequences.uuid());
             own.part_of = Some(part_of);
             formatted.own = Some(own);
@@ -440,16 +456,16 @@ impl Storage {
 
     /// Removes a group with the devices it provides.
     pub(crate) fn remove_group(&mut self, id: u64) {
-        self.free(PartOf::Group(id));
+        self.remove_members(Membership::Group(id));
         self.groups.retain(|group| group.id != id);
         self.devices.retain(
-            |device| !matches!(device.backing, Backing::Group { group, .. } if group == id),
+            |device| !matches!(device.backing, DeviceBacking::Group { group, .. } if group == id),
         );
         self.prune_cache_sets();
     }
 
     /// The next partition number. Skips 1 if the boot loader needs it, and 4 on MBR, which is the extended partition.
-    fn next_index(&self, device: &BlockDevice) -> u64 {
+    fn next_partition_number(&self, device: &BlockDevice) -> u64 {
         let last = device
             .partitions()
             .iter()
@@ -497,15 +513,15 @@ impl Storage {
     ) -> Option<u64> {
         let found = self.device(device)?;
         let (index, free) = (
-            self.next_index(found),
-            size::largest_partition(found, self.firmware),
+            self.next_partition_number(found),
+            size::max_partition_size(found, self.firmware),
         );
         let device = self.device_mut(device)?;
         let partition = Partition {
             id: sequences.next("partition"),
             index,
             uuid: sequences.uuid(),
-            size: size::aligned(size.unwrap_or(free)),
+            size: size::align_down(size.unwrap_or(free)),
             bootable,
             tags: Vec::new(),
             formatted: FileSystemSlots::default(),
@@ -520,8 +536,8 @@ impl Storage {
     }
 
     /// The size of the blocks of a group's first member.
-    fn block_size_below(&self, group: u64) -> u64 {
-        let member = self.member(PartOf::Group(group));
+    fn first_member_block_size(&self, group: u64) -> u64 {
+        let member = self.first_member(Membership::Group(group));
         let device = member.and_then(|volume| self.device_of(volume));
         device.map_or(512, |device| device.block_size)
     }
@@ -549,11 +565,11 @@ impl Storage {
         let block_size = match found.kind {
             GroupKind::Vmfs => 1024,
             // A bcache inherits the block size of its backing device.
-            GroupKind::Bcache { .. } => self.block_size_below(group),
+            GroupKind::Bcache { .. } => self.first_member_block_size(group),
             _ => 512,
         };
         let virtual_devices = self.devices.iter_mut().find(
-            |device| matches!(device.backing, Backing::Group { group: of, .. } if of == group),
+            |device| matches!(device.backing, DeviceBacking::Group { group: of, .. } if of == group),
         );
         if let Some(device) = virtual_devices {
             (device.name, device.size, device.block_size) = (name, size, block_size);
@@ -565,7 +581,7 @@ impl Storage {
             size,
             block_size,
             tags: Vec::new(),
-            backing: Backing::Group {
+            backing: DeviceBacking::Group {
                 group,
                 uuid: sequences.uuid(),
             },

@@ -1,6 +1,8 @@
 //! Calculates the size and free space of partitions and composite devices.
 
-use super::{BlockDevice, FileSystem, Firmware, Group, GroupKind, PartOf, Storage, Volume};
+use super::{
+    BlockDevice, DeviceGroup, FileSystem, Firmware, GroupKind, Membership, Storage, Volume,
+};
 
 const MIB: u64 = 1024 * 1024;
 /// Partitions and logical volumes are multiples of this.
@@ -14,7 +16,7 @@ pub(crate) const MAX_MBR_PARTITION_SIZE: u64 =
 const RAID_OVERHEAD: u64 = 128 * 1024;
 
 /// Rounded down to a multiple of the alignment.
-pub(crate) fn aligned(size: u64) -> u64 {
+pub(crate) fn align_down(size: u64) -> u64 {
     size / ALIGNMENT * ALIGNMENT
 }
 
@@ -34,7 +36,7 @@ fn used_by_partitions(device: &BlockDevice, firmware: Firmware) -> u64 {
 
 /// The space available for new partitions, in bytes.
 pub(crate) fn free_for_partitions(device: &BlockDevice, firmware: Firmware) -> u64 {
-    aligned(
+    align_down(
         device
             .size
             .saturating_sub(used_by_partitions(device, firmware)),
@@ -42,7 +44,7 @@ pub(crate) fn free_for_partitions(device: &BlockDevice, firmware: Firmware) -> u
 }
 
 /// Maximum size of a new partition on the device, in bytes.
-pub(crate) fn largest_partition(device: &BlockDevice, firmware: Firmware) -> u64 {
+pub(crate) fn max_partition_size(device: &BlockDevice, firmware: Firmware) -> u64 {
     let free = free_for_partitions(device, firmware);
     match &device.table {
         Some((kind, _)) if kind == "MBR" => free.min(MAX_MBR_PARTITION_SIZE),
@@ -68,7 +70,7 @@ pub(crate) fn used_and_available(
 }
 
 /// Formats a size for display: `248.5 GB`.
-pub(crate) fn human(bytes: u64) -> String {
+pub(crate) fn format_size(bytes: u64) -> String {
     const UNITS: [&str; 6] = ["kB", "MB", "GB", "TB", "PB", "EB"];
     if bytes < 1000 {
         return format!("{bytes} bytes");
@@ -101,7 +103,10 @@ pub(crate) fn parse(text: &str) -> Option<u64> {
 
 impl Storage {
     /// The members of a group or cache set, with their sizes and file systems.
-    pub(crate) fn parts(&self, of: PartOf) -> impl Iterator<Item = (Volume, u64, &FileSystem)> {
+    pub(crate) fn members_with_sizes(
+        &self,
+        of: Membership,
+    ) -> impl Iterator<Item = (Volume, u64, &FileSystem)> {
         self.devices
             .iter()
             .flat_map(|device| {
@@ -122,9 +127,9 @@ impl Storage {
     }
 
     /// The usable size of a group, in bytes.
-    pub(crate) fn group_size(&self, group: &Group) -> u64 {
+    pub(crate) fn group_size(&self, group: &DeviceGroup) -> u64 {
         let sizes: Vec<(u64, bool)> = self
-            .parts(PartOf::Group(group.id))
+            .members_with_sizes(Membership::Group(group.id))
             .map(|(_, size, file_system)| (size, file_system.fstype != "raid-spare"))
             .collect();
         let total: u64 = sizes.iter().map(|(size, _)| size).sum();
@@ -146,7 +151,7 @@ impl Storage {
     }
 
     /// The total size of a group's logical volumes.
-    pub(crate) fn allocated(&self, group: u64) -> u64 {
+    pub(crate) fn logical_volumes_size(&self, group: u64) -> u64 {
         self.virtual_devices(group).map(|device| device.size).sum()
     }
 }

@@ -4,7 +4,8 @@ use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
 use super::{
-    Backing, BlockDevice, FileSystem, Group, GroupKind, PartOf, Partition, Storage, Volume, size,
+    BlockDevice, DeviceBacking, DeviceGroup, FileSystem, GroupKind, Membership, Partition, Storage,
+    Volume, size,
 };
 
 /// A machine's storage, with the context needed to render it.
@@ -68,15 +69,15 @@ impl<'a> StorageView<'a> {
     }
 
     /// The display name of a device. Logical volumes are prefixed with their group's name.
-    pub(crate) fn name(&self, device: &BlockDevice) -> String {
+    pub(crate) fn device_name(&self, device: &BlockDevice) -> String {
         match device.backing {
-            Backing::Group { group, .. } => match self.storage.group(group) {
+            DeviceBacking::Group { group, .. } => match self.storage.group(group) {
                 Some(group) if group.kind == GroupKind::VolumeGroup => {
                     format!("{}-{}", group.name, device.name)
                 }
                 _ => device.name.clone(),
             },
-            Backing::Disk { .. } => device.name.clone(),
+            DeviceBacking::Disk { .. } => device.name.clone(),
         }
     }
 
@@ -89,8 +90,8 @@ impl<'a> StorageView<'a> {
             ));
         }
         let group = match file_system.part_of {
-            Some(PartOf::Group(id)) => self.storage.group(id),
-            Some(PartOf::CacheSet(id)) => {
+            Some(Membership::Group(id)) => self.storage.group(id),
+            Some(Membership::CacheSet(id)) => {
                 return Some(format!(
                     "Cache device for {}",
                     self.storage.cache_set_name(id)
@@ -116,15 +117,22 @@ impl<'a> StorageView<'a> {
         })
     }
 
-    pub(crate) fn partition(&self, device: &'a BlockDevice, index: usize) -> PartitionView<'a> {
+    pub(crate) fn render_partition(
+        &self,
+        device: &'a BlockDevice,
+        index: usize,
+    ) -> PartitionView<'a> {
         let partition: &Partition = &device.partitions()[index];
-        let filesystem = partition.formatted.current(self.in_use);
+        let filesystem = partition.formatted.effective_file_system(self.in_use);
         let number = partition.index;
         PartitionView {
             id: partition.id,
             uuid: &partition.uuid,
             kind: "partition",
-            path: format!("/dev/disk/by-dname/{}-part{number}", self.name(device)),
+            path: format!(
+                "/dev/disk/by-dname/{}-part{number}",
+                self.device_name(device)
+            ),
             size: partition.size,
             bootable: partition.bootable,
             tags: &partition.tags,
@@ -141,14 +149,14 @@ impl<'a> StorageView<'a> {
         }
     }
 
-    pub(crate) fn partitions(&self, device: &'a BlockDevice) -> Vec<PartitionView<'a>> {
+    pub(crate) fn render_partitions(&self, device: &'a BlockDevice) -> Vec<PartitionView<'a>> {
         (0..device.partitions().len())
-            .map(|index| self.partition(device, index))
+            .map(|index| self.render_partition(device, index))
             .collect()
     }
 
-    pub(crate) fn device(&self, device: &'a BlockDevice) -> DeviceView<'a> {
-        let filesystem = device.formatted.current(self.in_use);
+    pub(crate) fn render_device(&self, device: &'a BlockDevice) -> DeviceView<'a> {
+        let filesystem = device.formatted.effective_file_system(self.in_use);
         let (used_size, available_size) =
             size::used_and_available(device, filesystem, self.storage.firmware);
         let partitions = device.partitions().len();
@@ -161,7 +169,7 @@ impl<'a> StorageView<'a> {
                 }
                 None => "Unused".to_owned(),
             });
-        let name = self.name(device);
+        let name = self.device_name(device);
         let mut view = DeviceView {
             id: device.id,
             uuid: None,
@@ -181,13 +189,13 @@ impl<'a> StorageView<'a> {
             tags: &device.tags,
             filesystem,
             partition_table_type: device.table.as_ref().map(|(kind, _)| &**kind),
-            partitions: self.partitions(device),
+            partitions: self.render_partitions(device),
             storage_pool: None,
             system_id: self.system_id,
             resource_uri: self.uri(&format!("blockdevices/{}/", device.id)),
         };
         match &device.backing {
-            Backing::Disk {
+            DeviceBacking::Disk {
                 model,
                 serial,
                 id_path,
@@ -200,7 +208,7 @@ impl<'a> StorageView<'a> {
                 view.firmware_version = Some(firmware_version.as_deref());
                 view.numa_node = Some(*numa_node);
             }
-            Backing::Group { uuid, .. } => {
+            DeviceBacking::Group { uuid, .. } => {
                 view.kind = "virtual";
                 view.uuid = Some(uuid);
             }
@@ -209,75 +217,78 @@ impl<'a> StorageView<'a> {
     }
 
     /// Renders the devices that match `keep`.
-    pub(crate) fn devices(&self, keep: impl Fn(&BlockDevice) -> bool) -> Vec<DeviceView<'a>> {
+    pub(crate) fn render_devices(
+        &self,
+        keep: impl Fn(&BlockDevice) -> bool,
+    ) -> Vec<DeviceView<'a>> {
         self.storage
             .devices
             .iter()
             .filter(|device| keep(device))
-            .map(|device| self.device(device))
+            .map(|device| self.render_device(device))
             .collect()
     }
 
     /// A disk or partition as JSON.
-    fn volume(&self, volume: Volume) -> Value {
+    fn render_volume(&self, volume: Volume) -> Value {
         for device in &self.storage.devices {
             if volume == Volume::Device(device.id) {
-                return json!(self.device(device));
+                return json!(self.render_device(device));
             }
             let at = device
                 .partitions()
                 .iter()
                 .position(|partition| volume == Volume::Partition(partition.id));
             if let Some(at) = at {
-                return json!(self.partition(device, at));
+                return json!(self.render_partition(device, at));
             }
         }
         Value::Null
     }
 
-    fn parts(&self, of: PartOf, spare: bool) -> Vec<Value> {
+    fn render_members(&self, of: Membership, spare: bool) -> Vec<Value> {
         self.storage
-            .parts(of)
+            .members_with_sizes(of)
             .filter(|(_, _, file_system)| (file_system.fstype == "raid-spare") == spare)
-            .map(|(volume, _, _)| self.volume(volume))
+            .map(|(volume, _, _)| self.render_volume(volume))
             .collect()
     }
 
-    pub(crate) fn cache_set(&self, id: u64) -> Value {
+    pub(crate) fn render_cache_set(&self, id: u64) -> Value {
         json!({
             "id": id, "name": self.storage.cache_set_name(id), "system_id": self.system_id,
-            "cache_device": self.parts(PartOf::CacheSet(id), false).pop(),
+            "cache_device": self.render_members(Membership::CacheSet(id), false).pop(),
             "resource_uri": self.uri(&format!("bcache-cache-set/{id}/")),
         })
     }
 
     /// A RAID, volume group, bcache or datastore.
-    pub(crate) fn group(&self, group: &Group) -> Value {
+    pub(crate) fn render_group(&self, group: &DeviceGroup) -> Value {
         let id = group.id;
-        let (of, size) = (PartOf::Group(id), self.storage.group_size(group));
+        let (of, size) = (Membership::Group(id), self.storage.group_size(group));
         let virtual_devices = || {
             let virtual_devices = self.storage.virtual_devices(id);
             virtual_devices
-                .map(|device| json!(self.device(device)))
+                .map(|device| json!(self.render_device(device)))
                 .collect::<Vec<_>>()
         };
         let (path, more) = match &group.kind {
             GroupKind::Raid(level) => (
                 "raid",
                 json!({
-                    "level": level, "devices": self.parts(of, false), "spare_devices": self.parts(of, true),
+                    "level": level, "devices": self.render_members(of, false), "spare_devices": self.render_members(of, true),
                     "virtual_device": virtual_devices().pop(),
                 }),
             ),
             GroupKind::VolumeGroup => {
-                let used = self.storage.allocated(id);
+                let used = self.storage.logical_volumes_size(id);
                 let available = size.saturating_sub(used);
                 (
                     "volume-group",
                     json!({
-                        "devices": self.parts(of, false), "logical_volumes": virtual_devices(),
-                        "used_size": used, "human_used_size": size::human(used),
-                        "available_size": available, "human_available_size": size::human(available),
+                        "devices": self.render_members(of, false), "logical_volumes": virtual_devices(),
+                        "used_size": used, "human_used_size": size::format_size(used),
+                        "available_size": available, "human_available_size": size::format_size(available),
                     }),
                 )
             }
@@ -287,8 +298,8 @@ impl<'a> StorageView<'a> {
             } => (
                 "bcache",
                 json!({
-                    "backing_device": self.parts(of, false).pop(), "virtual_device": virtual_devices().pop(),
-                    "cache_mode": cache_mode, "cache_set": self.cache_set(*cache_set),
+                    "backing_device": self.render_members(of, false).pop(), "virtual_device": virtual_devices().pop(),
+                    "cache_mode": cache_mode, "cache_set": self.render_cache_set(*cache_set),
                 }),
             ),
             GroupKind::Vmfs => {
@@ -300,7 +311,7 @@ impl<'a> StorageView<'a> {
                 (
                     "vmfs-datastore",
                     json!({
-                        "devices": self.parts(of, false),
+                        "devices": self.render_members(of, false),
                         "filesystem": filesystem.map(|own| json!({ "fstype": own.fstype, "mount_point": own.mount_point })),
                     }),
                 )
@@ -308,7 +319,7 @@ impl<'a> StorageView<'a> {
         };
         let mut rendered = json!({
             "id": id, "uuid": group.uuid, "name": group.name, "system_id": self.system_id, "size": size,
-            "human_size": size::human(size), "resource_uri": self.uri(&format!("{path}/{id}/")),
+            "human_size": size::format_size(size), "resource_uri": self.uri(&format!("{path}/{id}/")),
         });
         if let (Some(rendered), Value::Object(more)) = (rendered.as_object_mut(), more) {
             rendered.extend(more);
@@ -317,7 +328,7 @@ impl<'a> StorageView<'a> {
     }
 
     /// File systems without a device.
-    pub(crate) fn special(&self) -> Vec<&'a FileSystem> {
+    pub(crate) fn special_file_systems(&self) -> Vec<&'a FileSystem> {
         self.storage
             .special
             .iter()
@@ -327,12 +338,12 @@ impl<'a> StorageView<'a> {
     }
 
     /// The abbreviated reference to a group or cache set in a machine response.
-    fn reference(&self, id: u64) -> Value {
+    fn render_reference(&self, id: u64) -> Value {
         json!({ "id": id, "system_id": self.system_id, "__incomplete__": true })
     }
 
     /// Writes the fields of a machine that are about its storage.
-    pub(crate) fn write<S: Serializer>(
+    pub(crate) fn serialize_storage_fields<S: Serializer>(
         &self,
         map: &mut impl serde::ser::SerializeMap<Ok = S::Ok, Error = S::Error>,
     ) -> Result<(), S::Error> {
@@ -342,27 +353,32 @@ impl<'a> StorageView<'a> {
                 .groups
                 .iter()
                 .filter(|group| wanted(&group.kind) && self.storage.has_members(group));
-            groups.map(|group| self.reference(group.id)).collect()
+            groups
+                .map(|group| self.render_reference(group.id))
+                .collect()
         };
         let cache_sets: Vec<Value> = self
             .storage
             .cache_sets
             .iter()
-            .map(|set| self.reference(set.id))
+            .map(|set| self.render_reference(set.id))
             .collect();
-        map.serialize_entry("storage", &self.storage.megabytes())?;
-        map.serialize_entry("blockdevice_set", &self.devices(|_| true))?;
+        map.serialize_entry("storage", &self.storage.total_megabytes())?;
+        map.serialize_entry("blockdevice_set", &self.render_devices(|_| true))?;
         map.serialize_entry(
             "physicalblockdevice_set",
-            &self.devices(BlockDevice::is_disk),
+            &self.render_devices(BlockDevice::is_disk),
         )?;
         map.serialize_entry(
             "virtualblockdevice_set",
-            &self.devices(|device| !device.is_disk()),
+            &self.render_devices(|device| !device.is_disk()),
         )?;
         map.serialize_entry(
             "boot_disk",
-            &self.storage.boot_disk().map(|disk| self.device(disk)),
+            &self
+                .storage
+                .boot_disk()
+                .map(|disk| self.render_device(disk)),
         )?;
         map.serialize_entry(
             "volume_groups",
@@ -374,7 +390,7 @@ impl<'a> StorageView<'a> {
             &groups(|kind| matches!(kind, GroupKind::Bcache { .. })),
         )?;
         map.serialize_entry("cache_sets", &cache_sets)?;
-        map.serialize_entry("special_filesystems", &self.special())
+        map.serialize_entry("special_filesystems", &self.special_file_systems())
     }
 }
 
@@ -388,7 +404,7 @@ impl Storage {
     /// The devices that a group provides.
     pub(crate) fn virtual_devices(&self, of: u64) -> impl Iterator<Item = &BlockDevice> {
         self.devices.iter().filter(
-            move |device| matches!(device.backing, Backing::Group { group, .. } if group == of),
+            move |device| matches!(device.backing, DeviceBacking::Group { group, .. } if group == of),
         )
     }
 }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::Failure;
 
 /// Returns the server's version, or a list of its API groups or resources.
-pub(super) fn document(path: &[&str], version: &str) -> Result<Value, Failure> {
+pub(super) fn discovery_document(path: &[&str], version: &str) -> Result<Value, Failure> {
     let group = |name: &str| {
         let version = json!({"groupVersion": format!("{name}/v1"), "version": "v1"});
         json!({"name": name, "versions": [version], "preferredVersion": version})

@@ -21,9 +21,9 @@ use http::{HeaderName, Response, header};
 use serde_json::{Value, json};
 
 pub use self::nodes::is_ready;
-pub(crate) use self::patch::{compose, merge};
+pub(crate) use self::patch::{apply_merge_patch, combine_patches};
 pub use self::reply::Failure;
-use self::reply::{list, respond};
+use self::reply::{json_response, list_json};
 use self::selector::Selector;
 
 /// The objects of a cluster. Tests can read and edit them directly.
@@ -73,11 +73,11 @@ struct Request<'r> {
 }
 
 impl Request<'_> {
-    fn list<'v>(&self, kind: &str, objects: impl IntoIterator<Item = &'v Value>) -> Value {
+    fn list_matching<'v>(&self, kind: &str, objects: impl IntoIterator<Item = &'v Value>) -> Value {
         let objects = objects
             .into_iter()
             .filter(|it| self.selector.matches_object(it));
-        list(kind, &Vec::from_iter(objects))
+        list_json(kind, &Vec::from_iter(objects))
     }
 }
 
@@ -95,7 +95,7 @@ impl Cluster {
     pub fn respond(&mut self, path: &str, parts: &Parts, body: &[u8]) -> Response<Bytes> {
         let header = |name: HeaderName| parts.headers.get(name).and_then(|it| it.to_str().ok());
         let path = Vec::from_iter(path.trim_matches('/').split('/'));
-        let selector = Selector::read(parts.uri.query().unwrap_or_default());
+        let selector = Selector::from_query(parts.uri.query().unwrap_or_default());
         let result = selector.and_then(|selector| {
             self.route(&Request {
                 method: parts.method.as_str(),
@@ -109,8 +109,10 @@ impl Cluster {
         });
         let wants_table = header(header::ACCEPT).is_some_and(|it| it.contains("as=Table"));
         match result {
-            Ok((status, body)) if wants_table => respond(status, &table::of(body, self.now_ms)),
-            Ok((status, body)) => respond(status, &body),
+            Ok((status, body)) if wants_table => {
+                json_response(status, &table::to_table(body, self.now_ms))
+            }
+            Ok((status, body)) => json_response(status, &body),
             Err(failure) => failure.into_response(),
         }
     }
@@ -122,12 +124,14 @@ impl Cluster {
             ("GET", ["api", "v1", path @ ..]) if !path.is_empty() => {
                 Ok((200, self.get_core_object(path, request)?))
             }
-            ("GET", ["apis", "storage.k8s.io", "v1", "volumeattachments"]) => {
-                Ok((200, request.list("VolumeAttachment", &self.attachments)))
-            }
-            ("GET", ["apis", "policy", "v1", "poddisruptionbudgets"]) => {
-                Ok((200, request.list("PodDisruptionBudget", &self.web_budget())))
-            }
+            ("GET", ["apis", "storage.k8s.io", "v1", "volumeattachments"]) => Ok((
+                200,
+                request.list_matching("VolumeAttachment", &self.attachments),
+            )),
+            ("GET", ["apis", "policy", "v1", "poddisruptionbudgets"]) => Ok((
+                200,
+                request.list_matching("PodDisruptionBudget", &self.web_disruption_budget()),
+            )),
             (
                 "GET",
                 [
@@ -140,7 +144,7 @@ impl Cluster {
                     name,
                 ],
             ) => Ok((200, self.daemon_set(namespace, name)?)),
-            ("GET", path) => Ok((200, discovery::document(path, &self.version)?)),
+            ("GET", path) => Ok((200, discovery::discovery_document(path, &self.version)?)),
             ("PATCH", ["api", "v1", "nodes", name]) => {
                 Ok((200, self.patch_node(name, request.manager, body)?))
             }
@@ -179,14 +183,14 @@ impl Cluster {
 
     fn get_core_object(&self, path: &[&str], request: &Request<'_>) -> Result<Value, Failure> {
         Ok(match path {
-            ["namespaces"] => request.list("Namespace", &self.namespace_objects()),
-            ["persistentvolumes"] => request.list("PersistentVolume", &self.volumes),
-            ["nodes"] => request.list("Node", self.nodes.values()),
+            ["namespaces"] => request.list_matching("Namespace", &self.namespace_objects()),
+            ["persistentvolumes"] => request.list_matching("PersistentVolume", &self.volumes),
+            ["nodes"] => request.list_matching("Node", self.nodes.values()),
             ["nodes", name] => self.node(name)?.clone(),
-            ["pods"] => request.list("Pod", self.pods.values()),
+            ["pods"] => request.list_matching("Pod", self.pods.values()),
             ["namespaces", namespace, "pods"] => {
                 let pods = self.pods.values();
-                request.list(
+                request.list_matching(
                     "Pod",
                     pods.filter(|it| it["metadata"]["namespace"] == *namespace),
                 )
@@ -236,7 +240,7 @@ fn new_object(kind: &str, namespace: &str, name: &str, serial: usize) -> Value {
 }
 
 /// Checks the precondition in the `DeleteOptions` of a request.
-fn check_uid(object: &Value, options: &Value) -> Result<(), Failure> {
+fn check_uid_precondition(object: &Value, options: &Value) -> Result<(), Failure> {
     let expected = &options["preconditions"]["uid"];
     if expected.is_null() || *expected == object["metadata"]["uid"] {
         return Ok(());

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::patch::{merge, record_manager};
-use super::{Cluster, Failure, check_uid, new_object};
+use super::patch::{apply_merge_patch, record_manager};
+use super::{Cluster, Failure, check_uid_precondition, new_object};
 
 /// Returns whether a Node object is Ready.
 #[must_use]
@@ -72,7 +72,7 @@ impl Cluster {
             return Err(Failure::new(409, "Conflict", message));
         }
         record_manager(&mut node, manager, patch);
-        merge(&mut node, patch);
+        apply_merge_patch(&mut node, patch);
         node["metadata"]["resourceVersion"] = self.next_serial().to_string().into();
         self.nodes.insert(name.to_owned(), node.clone());
         self.clear_out_of_service_node(&node);
@@ -82,7 +82,7 @@ impl Cluster {
 
     pub(super) fn delete_node(&mut self, name: &str, options: &Value) -> Result<Value, Failure> {
         let node = self.node(name)?.clone();
-        check_uid(&node, options)?;
+        check_uid_precondition(&node, options)?;
         self.nodes.remove(name);
         self.pods.retain(|_, pod| pod["spec"]["nodeName"] != name);
         Ok(node)

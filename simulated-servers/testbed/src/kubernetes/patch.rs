@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 /// Applies a patch. A null value removes its field.
-pub(crate) fn merge(object: &mut Value, patch: &Value) {
+pub(crate) fn apply_merge_patch(object: &mut Value, patch: &Value) {
     let Value::Object(fields) = patch else {
         *object = patch.clone();
         return;
@@ -13,7 +13,7 @@ pub(crate) fn merge(object: &mut Value, patch: &Value) {
     }
     for (name, value) in fields {
         if !value.is_null() {
-            merge(&mut object[name], value);
+            apply_merge_patch(&mut object[name], value);
         } else if let Some(object) = object.as_object_mut() {
             object.remove(name);
         }
@@ -21,11 +21,11 @@ pub(crate) fn merge(object: &mut Value, patch: &Value) {
 }
 
 /// Adds a patch to an earlier one, so that both can be applied at once.
-pub(crate) fn compose(earlier: &mut Value, patch: &Value) {
+pub(crate) fn combine_patches(earlier: &mut Value, patch: &Value) {
     match (earlier, patch) {
         (Value::Object(earlier), Value::Object(fields)) => {
             for (name, value) in fields {
-                compose(earlier.entry(name).or_insert(Value::Null), value);
+                combine_patches(earlier.entry(name).or_insert(Value::Null), value);
             }
         }
         (earlier, patch) => *earlier = patch.clone(),
@@ -36,7 +36,7 @@ pub(crate) fn compose(earlier: &mut Value, patch: &Value) {
 /// changes.
 pub(super) fn record_manager(object: &mut Value, manager: &str, patch: &Value) {
     let (mut released, mut claimed) = (json!({}), json!({}));
-    changed_fields(object, patch, &mut released, &mut claimed);
+    collect_changed_fields(object, patch, &mut released, &mut claimed);
     let mut entries = object["metadata"]["managedFields"]
         .as_array()
         .cloned()
@@ -46,21 +46,26 @@ pub(super) fn record_manager(object: &mut Value, manager: &str, patch: &Value) {
     }
     for entry in &mut entries {
         let is_own = entry["manager"] == manager;
-        merge(&mut entry["fieldsV1"], &released);
+        apply_merge_patch(&mut entry["fieldsV1"], &released);
         if is_own {
-            merge(&mut entry["fieldsV1"], &claimed);
+            apply_merge_patch(&mut entry["fieldsV1"], &claimed);
         }
     }
     object["metadata"]["managedFields"] = entries.into();
 }
 
 /// Builds two patches of a field set: one removes every changed field, and the other adds those that have a value.
-fn changed_fields(object: &Value, patch: &Value, released: &mut Value, claimed: &mut Value) {
+fn collect_changed_fields(
+    object: &Value,
+    patch: &Value,
+    released: &mut Value,
+    claimed: &mut Value,
+) {
     for (name, value) in patch.as_object().into_iter().flatten() {
         let key = format!("f:{name}");
         if value.is_object() {
             (released[&key], claimed[&key]) = (json!({}), json!({}));
-            changed_fields(
+            collect_changed_fields(
                 &object[name],
                 value,
                 &mut released[&key],

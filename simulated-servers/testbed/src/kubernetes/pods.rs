@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Cluster, Failure, check_uid, is_ready, new_object};
+use super::{Cluster, Failure, check_uid_precondition, is_ready, new_object};
 
 impl Cluster {
     pub(super) fn pod(&self, namespace: &str, name: &str) -> Result<&Value, Failure> {
@@ -27,7 +27,7 @@ impl Cluster {
         pod["spec"]["containers"] = json!([{"name": "main", "image": "main"}]);
         pod["status"]["phase"] = "Pending".into();
         if let Some(node) = node {
-            bind(&mut pod, node);
+            bind_to_node(&mut pod, node);
         }
         let stored = self.pods.entry(format!("{namespace}/{name}")).or_default();
         *stored = pod;
@@ -52,7 +52,7 @@ impl Cluster {
             };
             let node = nodes.map(|(name, _)| name).min_by_key(load);
             if let Some((node, pod)) = node.zip(self.pods.get_mut(&key)) {
-                bind(pod, node);
+                bind_to_node(pod, node);
             }
         }
     }
@@ -64,7 +64,7 @@ impl Cluster {
         name: &str,
         options: &Value,
     ) -> Result<(u16, Value), Failure> {
-        check_uid(self.pod(namespace, name)?, options)?;
+        check_uid_precondition(self.pod(namespace, name)?, options)?;
         let key = format!("{namespace}/{name}");
         let mut status = json!({"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Success", "code": 201});
         if let Some(cause) = self.budget_violation(namespace) {
@@ -91,7 +91,7 @@ impl Cluster {
         options: &Value,
     ) -> Result<Value, Failure> {
         let pod = self.pod(namespace, name)?.clone();
-        check_uid(&pod, options)?;
+        check_uid_precondition(&pod, options)?;
         self.deleted += 1;
         self.terminate_pod(&format!("{namespace}/{name}"));
         Ok(pod)
@@ -137,7 +137,7 @@ impl Cluster {
     }
 }
 
-fn bind(pod: &mut Value, node: &str) {
+fn bind_to_node(pod: &mut Value, node: &str) {
     pod["spec"]["nodeName"] = node.into();
     pod["status"]["phase"] = "Running".into();
 }

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use http::{HeaderValue, Response, StatusCode, header};
 use serde_json::{Value, json};
 
-pub(super) fn respond(status: u16, body: &Value) -> Response<Bytes> {
+pub(super) fn json_response(status: u16, body: &Value) -> Response<Bytes> {
     let mut response = Response::new(Bytes::from(body.to_string()));
     *response.status_mut() =
         StatusCode::from_u16(status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
@@ -14,7 +14,7 @@ pub(super) fn respond(status: u16, body: &Value) -> Response<Bytes> {
 }
 
 /// Builds a list object, such as a `NodeList`.
-pub(super) fn list(kind: &str, items: &[&Value]) -> Value {
+pub(super) fn list_json(kind: &str, items: &[&Value]) -> Value {
     let version = match kind {
         "PodDisruptionBudget" => "policy/v1",
         _ => "v1",
@@ -84,6 +84,6 @@ impl Failure {
         let body = json!({
             "kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "reason": reason, "message": message, "details": details, "code": status,
         });
-        respond(status, &body)
+        json_response(status, &body)
     }
 }

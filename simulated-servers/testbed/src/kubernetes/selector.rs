@@ -17,7 +17,7 @@ struct Requirement {
 
 impl Selector {
     /// Reads the query of a request.
-    pub(super) fn read(query: &str) -> Result<Self, Failure> {
+    pub(super) fn from_query(query: &str) -> Result<Self, Failure> {
         let mut conditions = Vec::new();
         for (name, value) in url::form_urlencoded::parse(query.as_bytes()) {
             let value_pointer = |key: &str| match &*name {

@@ -20,24 +20,25 @@ const NODE_COLUMNS: (&[&str], usize) = (
 const POD_COLUMNS: (&[&str], usize) = (&["Name", "Ready", "Status", "Restarts", "Age", "Node"], 5);
 
 /// Converts an object or list to a table. Kinds without columns are returned unchanged.
-pub(super) fn of(body: Value, now_ms: i64) -> Value {
+pub(super) fn to_table(body: Value, now_ms: i64) -> Value {
     let objects = match body.get("items") {
-        Some(list) => items(list),
+        Some(list) => array_items(list),
         None => std::slice::from_ref(&body),
     };
-    let ((columns, narrow), cells): (_, fn(&Value, &str) -> Value) = match text(&body, "kind") {
-        "Node" | "NodeList" => (NODE_COLUMNS, node),
-        "Pod" | "PodList" => (POD_COLUMNS, pod),
-        _ => return body,
-    };
+    let ((columns, narrow), cells): (_, fn(&Value, &str) -> Value) =
+        match string_field(&body, "kind") {
+            "Node" | "NodeList" => (NODE_COLUMNS, node_cells),
+            "Pod" | "PodList" => (POD_COLUMNS, pod_cells),
+            _ => return body,
+        };
     let columns = columns.iter().enumerate().map(|(at, name)| {
         json!({"name": name, "type": "string", "format": if at == 0 { "name" } else { "" }, "description": "", "priority": i32::from(at >= narrow)})
     });
     let rows = objects.iter().map(|object| {
-        let since = text(&object["metadata"], "creationTimestamp").parse::<jiff::Timestamp>();
+        let since = string_field(&object["metadata"], "creationTimestamp").parse::<jiff::Timestamp>();
         let age_ms = since.map_or(0, |since| now_ms - since.as_millisecond());
         let named = json!({"kind": "PartialObjectMetadata", "apiVersion": "meta.k8s.io/v1", "metadata": object["metadata"]});
-        json!({"cells": cells(object, &age(age_ms)), "object": named})
+        json!({"cells": cells(object, &format_age(age_ms)), "object": named})
     });
     json!({
         "kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": {"resourceVersion": "1"},
@@ -46,7 +47,7 @@ pub(super) fn of(body: Value, now_ms: i64) -> Value {
 }
 
 /// Formats an age in the largest unit that gives a value of at least 2.
-fn age(ms: i64) -> String {
+fn format_age(ms: i64) -> String {
     let seconds = ms / 1000;
     match seconds {
         172_800.. => format!("{}d", seconds / 86_400),
@@ -56,8 +57,8 @@ fn age(ms: i64) -> String {
     }
 }
 
-fn node(node: &Value, age: &str) -> Value {
-    let mut status = match text(&node["status"]["conditions"][0], "status") {
+fn node_cells(node: &Value, age: &str) -> Value {
+    let mut status = match string_field(&node["status"]["conditions"][0], "status") {
         "True" => "Ready".to_owned(),
         _ => "NotReady".to_owned(),
     };
@@ -87,7 +88,7 @@ fn node(node: &Value, age: &str) -> Value {
     ])
 }
 
-fn pod(pod: &Value, age: &str) -> Value {
+fn pod_cells(pod: &Value, age: &str) -> Value {
     let state = &pod["status"]["containerStatuses"][0];
     let ready = if state["ready"] == true { "1/1" } else { "0/1" };
     json!([
@@ -100,10 +101,10 @@ fn pod(pod: &Value, age: &str) -> Value {
     ])
 }
 
-fn text<'v>(value: &'v Value, name: &str) -> &'v str {
+fn string_field<'v>(value: &'v Value, name: &str) -> &'v str {
     value[name].as_str().unwrap_or_default()
 }
 
-fn items(value: &Value) -> &[Value] {
+fn array_items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }

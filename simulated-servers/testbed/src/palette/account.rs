@@ -3,10 +3,10 @@
 use serde_json::{Map, Value, json};
 
 use super::call::Call;
-use super::object::MASK;
+use super::object::SECRET_MASK;
 use super::region_client::RegionClient;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, items, text};
+use super::state::{State, array_items, string_field};
 use crate::maas::Region;
 
 /// A MAAS endpoint and its API key.
@@ -33,14 +33,17 @@ pub(crate) struct Account {
 impl Account {
     fn from_request(state: &mut State, region: &Region, call: &Call) -> Result<Self, ApiError> {
         let (metadata, spec) = (&call.body["metadata"], &call.body["spec"]);
-        let name = text(metadata, "name");
+        let name = string_field(metadata, "name");
         if name.is_empty() {
             return Err(ApiError::invalid("metadata.name: is required"));
         }
         let gateway = metadata["annotations"]["overlordUid"].as_str();
         state.ensure_gateway_running(gateway.filter(|uid| !uid.is_empty()))?;
-        let (endpoint, api_key) = (text(spec, "apiEndpoint"), text(spec, "apiKey"));
-        let user = check(state, region, endpoint, api_key)?;
+        let (endpoint, api_key) = (
+            string_field(spec, "apiEndpoint"),
+            string_field(spec, "apiKey"),
+        );
+        let user = verify_maas_api_key(state, region, endpoint, api_key)?;
         Ok(Self {
             uid: state.uids.next(),
             name: name.to_owned(),
@@ -51,7 +54,7 @@ impl Account {
             endpoint: endpoint.to_owned(),
             api_key: api_key.to_owned(),
             user,
-            preferred_subnets: items(&spec["preferredSubnets"]).to_vec(),
+            preferred_subnets: array_items(&spec["preferredSubnets"]).to_vec(),
             created_ms: state.now_ms,
             modified_ms: state.now_ms,
         })
@@ -64,7 +67,7 @@ impl Account {
     }
 
     /// Moves the account to the `target` gateway, if it uses the `source` gateway.
-    pub(crate) fn migrate(&mut self, source: &str, target: &str) {
+    pub(crate) fn migrate_gateway(&mut self, source: &str, target: &str) {
         if self.gateway() == Some(source) {
             self.metadata["annotations"]["overlordUid"] = target.into();
         }
@@ -72,10 +75,10 @@ impl Account {
 
     /// Stores an endpoint and an API key that MAAS has accepted for `user`.
     pub(crate) fn set_credentials(&mut self, spec: &Value, user: &str) {
-        text(spec, "apiEndpoint").clone_into(&mut self.endpoint);
-        text(spec, "apiKey").clone_into(&mut self.api_key);
+        string_field(spec, "apiEndpoint").clone_into(&mut self.endpoint);
+        string_field(spec, "apiKey").clone_into(&mut self.api_key);
         user.clone_into(&mut self.user);
-        self.preferred_subnets = items(&spec["preferredSubnets"]).to_vec();
+        self.preferred_subnets = array_items(&spec["preferredSubnets"]).to_vec();
     }
 
     /// Whether the account is visible in the request's scope.
@@ -83,18 +86,18 @@ impl Account {
         state.is_in_scope(call, self.project.as_deref(), self.is_shared)
     }
 
-    fn json(&self, state: &State) -> Value {
-        let mut metadata = state.metadata(
+    fn to_json(&self, state: &State) -> Value {
+        let mut metadata = state.resource_metadata_json(
             self.project.as_deref(),
             &self.name,
             &self.uid,
             self.created_ms,
             self.modified_ms,
         );
-        state.describe(&mut metadata, &self.metadata);
+        state.add_labels_and_annotations(&mut metadata, &self.metadata);
         let key = match state.rules.shows_keys {
             true => &self.api_key,
-            false => MASK,
+            false => SECRET_MASK,
         };
         json!({
             "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": "maas", "metadata": metadata,
@@ -126,32 +129,36 @@ pub(crate) fn create_default(state: &mut State, gateway: &str, name: &str) -> St
 }
 
 /// Validates the API key with MAAS, and returns the username.
-pub(crate) fn check(
+pub(crate) fn verify_maas_api_key(
     state: &mut State,
     region: &Region,
     endpoint: &str,
     api_key: &str,
 ) -> Result<String, ApiError> {
     let nonce = state.uids.next();
-    RegionClient::new(region, &state.origin, endpoint, api_key, nonce).user()
+    RegionClient::new(region, &state.origin, endpoint, api_key, nonce).fetch_username()
 }
 
 /// Handles `POST /v1/clouds/maas/account/validate`.
-pub(crate) fn validate(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
-    check(
+pub(crate) fn validate_credentials(
+    state: &mut State,
+    region: &Region,
+    call: &Call,
+) -> HandlerResult {
+    verify_maas_api_key(
         state,
         region,
-        text(&call.body, "apiEndpoint"),
-        text(&call.body, "apiKey"),
+        string_field(&call.body, "apiEndpoint"),
+        string_field(&call.body, "apiKey"),
     )?;
     Ok(Reply::no_content())
 }
 
 /// Handles `GET /v1/cloudaccounts/maas`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
-    call.page(
+    call.page_reply(
         visible_accounts(state, call)
-            .map(|it| it.json(state))
+            .map(|it| it.to_json(state))
             .collect(),
     )
 }
@@ -163,21 +170,21 @@ fn visible_accounts<'s>(state: &'s State, call: &'s Call) -> impl Iterator<Item 
 }
 
 /// Handles `GET /v1/cloudaccounts/summary`.
-pub(crate) fn summary(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn list_summaries(state: &State, call: &Call) -> HandlerResult {
     let entry = |account: &Account| {
-        let json = account.json(state);
+        let json = account.to_json(state);
         json!({"kind": "maas", "metadata": json["metadata"], "specSummary": {"accountId": ""}, "status": json["status"]})
     };
-    call.page(visible_accounts(state, call).map(entry).collect())
+    call.page_reply(visible_accounts(state, call).map(entry).collect())
 }
 
 /// Handles `GET /v1/dashboard/cloudaccounts/metadata`.
-pub(crate) fn metadata(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn list_metadata(state: &State, call: &Call) -> HandlerResult {
     let is_maas = call
-        .query("environment")
+        .query_param("environment")
         .is_none_or(|environment| environment == "maas");
     let entry =
-        |account: &Account| json!({"kind": "maas", "metadata": account.json(state)["metadata"]});
+        |account: &Account| json!({"kind": "maas", "metadata": account.to_json(state)["metadata"]});
     Ok(Reply::ok(
         json!({"items": visible_accounts(state, call).filter(|_| is_maas).map(entry).collect::<Vec<_>>()}),
     ))
@@ -198,14 +205,14 @@ pub(crate) fn create(state: &mut State, region: &Region, call: &Call) -> Handler
 }
 
 /// Handles `GET /v1/cloudaccounts/maas/{uid}`.
-pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn get_account(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(
-        account_for(state, call, call.id("uid"))?.json(state),
+        find_account_in_scope(state, call, call.path_param("uid"))?.to_json(state),
     ))
 }
 
 /// Looks up an account in the request's scope.
-pub(crate) fn account_for<'s>(
+pub(crate) fn find_account_in_scope<'s>(
     state: &'s State,
     call: &Call,
     uid: &str,
@@ -219,7 +226,7 @@ pub(crate) fn account_for<'s>(
 
 /// Handles `PUT /v1/cloudaccounts/maas/{uid}`.
 pub(crate) fn update(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
-    let uid = state.account(call.id("uid"))?.uid.clone();
+    let uid = state.account(call.path_param("uid"))?.uid.clone();
     let fresh = Account::from_request(state, region, call)?;
     if let Some(account) = state.accounts.iter_mut().find(|account| account.uid == uid) {
         let old = account.clone();
@@ -237,21 +244,21 @@ pub(crate) fn update(state: &mut State, region: &Region, call: &Call) -> Handler
 
 /// `PATCH /v1/cloudaccounts/maas/{uid}`: applies a JSON Patch. The API key changes only if the patch sets it.
 pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
-    let account = state.account(call.id("uid"))?;
+    let account = state.account(call.path_param("uid"))?;
     let mut whole = json!({
         "metadata": account.metadata, "spec": {"apiEndpoint": account.endpoint, "apiKey": account.api_key},
     });
     whole["metadata"]["name"] = account.name.clone().into();
     whole["spec"]["preferredSubnets"] = account.preferred_subnets.clone().into();
-    for (at, change) in items(&call.body).iter().enumerate() {
-        let path = text(change, "path");
+    for (at, change) in array_items(&call.body).iter().enumerate() {
+        let path = string_field(change, "path");
         let (parent, field) = path.rsplit_once('/').unwrap_or_default();
         let Some(parent) = whole.pointer_mut(parent).and_then(Value::as_object_mut) else {
             return Err(ApiError::invalid(format!(
                 "[{at}].path: '{path}' does not exist"
             )));
         };
-        match text(change, "op") {
+        match string_field(change, "op") {
             "remove" => drop(parent.remove(field)),
             "add" | "replace" => drop(parent.insert(field.to_owned(), change["value"].clone())),
             other => {
@@ -270,7 +277,7 @@ pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> HandlerR
 
 /// Handles `DELETE /v1/cloudaccounts/maas/{uid}`.
 pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
-    let account = state.account(call.id("uid"))?;
+    let account = state.account(call.path_param("uid"))?;
     let (uid, name) = (account.uid.clone(), account.name.clone());
     let users = state
         .clusters
@@ -288,12 +295,16 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
 
 /// `GET /v1/cloudaccounts/maas/{uid}/properties/…` and `GET /v1/clouds/maas/…?cloudAccountUid=`: queries MAAS through
 /// the gateway.
-pub(crate) fn look_up(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
+pub(crate) fn list_maas_resources(
+    state: &mut State,
+    region: &Region,
+    call: &Call,
+) -> HandlerResult {
     let what = call.url.rsplit('/').next().unwrap_or_default();
     let uid = call
-        .query("cloudAccountUid")
-        .unwrap_or_else(|| call.id("uid"));
-    let account = account_for(state, call, uid)?.clone();
+        .query_param("cloudAccountUid")
+        .unwrap_or_else(|| call.path_param("uid"));
+    let account = find_account_in_scope(state, call, uid)?.clone();
     state.ensure_gateway_running(account.gateway())?;
     let (origin, nonce) = (std::sync::Arc::clone(&state.origin), state.uids.next());
     let maas = RegionClient::new(region, &origin, &account.endpoint, &account.api_key, nonce);
@@ -316,6 +327,6 @@ pub(crate) fn look_up(state: &mut State, region: &Region, call: &Call) -> Handle
         _ => json!({"name": value["name"], "description": value["description"]}),
     };
     Ok(Reply::ok(
-        json!({"items": items(&found).iter().map(entry).collect::<Vec<_>>()}),
+        json!({"items": array_items(&found).iter().map(entry).collect::<Vec<_>>()}),
     ))
 }

@@ -5,11 +5,11 @@ use lifecycle_core::{Action, Decision, DeployMode, Erase, Planner, RecordField, 
 use super::node::{self, CLUSTER_ANNOTATION, NODE_ANNOTATION, Node, POOL_ANNOTATION};
 use super::state::State;
 use super::trouble::Trouble;
-use super::vm_host::{ON_VM_HOST, delete_if_undeployed};
+use super::vm_host::{VM_HOST_ID_PREFIX, delete_if_undeployed};
 use crate::maas::{Region, RegionError};
 
 /// The reason why an action failed.
-enum Failure {
+enum ActionError {
     /// The action's guard no longer holds. The planner will observe the cause.
     Guard(&'static str),
     /// MAAS rejected the request.
@@ -18,7 +18,7 @@ enum Failure {
     Missing,
 }
 
-impl From<RegionError> for Failure {
+impl From<RegionError> for ActionError {
     fn from(error: RegionError) -> Self {
         Self::Region(error)
     }
@@ -35,17 +35,19 @@ impl State {
             };
             let outcome = match self.planner {
                 Planner::ClusterApi => Ok(()),
-                Planner::Engine => self.guard(region, &cluster, action),
+                Planner::Engine => self.check_action_guard(region, &cluster, action),
             };
-            match outcome.and_then(|()| self.act(region, &cluster, action)) {
+            match outcome.and_then(|()| self.execute_action(region, &cluster, action)) {
                 Ok(changed) => acted |= changed,
-                Err(Failure::Guard(broken)) => {
+                Err(ActionError::Guard(broken)) => {
                     tracing::debug!(action = %action.id, broken, "guard failed");
                 }
-                Err(Failure::Missing) => tracing::debug!(action = %action.id, "nothing to act on"),
-                Err(Failure::Region(error)) => {
+                Err(ActionError::Missing) => {
+                    tracing::debug!(action = %action.id, "nothing to act on")
+                }
+                Err(ActionError::Region(error)) => {
                     if let Ok(cluster) = self.cluster_mut(&cluster) {
-                        cluster.event(
+                        cluster.record_event(
                             now_ms,
                             "Warning",
                             "MachineOperationFailed",
@@ -59,18 +61,28 @@ impl State {
     }
 
     /// Checks an engine action against the current state, which earlier actions of the same decision may have changed.
-    fn guard(&self, region: &Region, uid: &str, action: &Action) -> Result<(), Failure> {
+    fn check_action_guard(
+        &self,
+        region: &Region,
+        uid: &str,
+        action: &Action,
+    ) -> Result<(), ActionError> {
         // A guard refers to only one cluster and one machine.
         let target = action.verb.system_id();
         let machines = region.machines_that(|system_id, annotations| {
             let owner = annotations.get(CLUSTER_ANNOTATION);
             Some(system_id) == target || owner.is_some_and(|owner| owner == uid)
         });
-        let world = self.world(&machines, Some(uid));
-        lifecycle_core::guard_holds(&world, action).map_err(Failure::Guard)
+        let world = self.build_engine_input(&machines, Some(uid));
+        lifecycle_core::guard_holds(&world, action).map_err(ActionError::Guard)
     }
 
-    fn act(&mut self, region: &Region, uid: &str, action: &Action) -> Result<bool, Failure> {
+    fn execute_action(
+        &mut self,
+        region: &Region,
+        uid: &str,
+        action: &Action,
+    ) -> Result<bool, ActionError> {
         let now_ms = self.now_ms;
         if matches!(
             action.verb,
@@ -86,8 +98,8 @@ impl State {
             Verb::Allocate {
                 node, system_id, ..
             } => {
-                let pool = action.pool().ok_or(Failure::Missing)?.to_owned();
-                self.allocate(region, uid, &pool, node, system_id)?;
+                let pool = action.pool().ok_or(ActionError::Missing)?.to_owned();
+                self.allocate_machine(region, uid, &pool, node, system_id)?;
             }
             Verb::Deploy {
                 node,
@@ -96,7 +108,7 @@ impl State {
                 mode,
             } => {
                 let cluster = self.target_cluster(uid)?;
-                let fails = cluster.has(Trouble::FailedDeployments, now_ms);
+                let fails = cluster.has_trouble(Trouble::FailedDeployments, now_ms);
                 if let Some(host) = self.edge_hosts.get_mut(system_id) {
                     host.install(now_ms, fails);
                 } else {
@@ -123,7 +135,7 @@ impl State {
                 (RecordField::JoinedMs, Some(node)) => {
                     self.node_mut(uid, node)?.joined_ms = Some(*value);
                 }
-                (RecordField::JoinedMs, None) => return Err(Failure::Missing),
+                (RecordField::JoinedMs, None) => return Err(ActionError::Missing),
                 (RecordField::ProvisionedMs, _) => {
                     self.target_cluster(uid)?.provisioned_ms = Some(*value);
                 }
@@ -144,16 +156,16 @@ impl State {
                     node.hostname, node.pool
                 );
                 self.target_cluster(uid)?
-                    .event(now_ms, "Normal", "NodeDraining", message);
+                    .record_event(now_ms, "Normal", "NodeDraining", message);
             }
             Verb::CancelDrain { node } => {
                 let node = self.node_mut(uid, node)?;
                 node.is_cordoned = false;
                 node.drain_started_ms = None;
             }
-            Verb::MoveEtcdLeader { to, .. } => node::move_leader(&mut self.nodes, uid, to),
+            Verb::MoveEtcdLeader { to, .. } => node::move_etcd_leader(&mut self.nodes, uid, to),
             Verb::RemoveEtcdMember { member_id, .. } => {
-                node::remove_member(&mut self.nodes, uid, member_id);
+                node::remove_etcd_member(&mut self.nodes, uid, member_id);
             }
             Verb::Release { system_id, erase } => {
                 if self.target_cluster(uid)?.has_vm_hosts() {
@@ -185,8 +197,12 @@ impl State {
                 if let Some(node) = its.filter(|_| self.planner == Planner::ClusterApi) {
                     node.released_ms = Some(now_ms);
                 }
-                self.target_cluster(uid)?
-                    .event(now_ms, "Normal", "MachineReleased", message);
+                self.target_cluster(uid)?.record_event(
+                    now_ms,
+                    "Normal",
+                    "MachineReleased",
+                    message,
+                );
             }
             Verb::DeleteNodeObject { node } => {
                 let node = self.node_mut(uid, node)?;
@@ -215,7 +231,7 @@ impl State {
                 let cluster = self.target_cluster(uid)?;
                 cluster.deleted_ms = Some(now_ms);
                 cluster.orphans.clone_from(orphans);
-                cluster.event(
+                cluster.record_event(
                     now_ms,
                     "Normal",
                     "ClusterDeleted",
@@ -228,7 +244,7 @@ impl State {
                     .map(|(name, value)| format!("{name}={value}"))
                     .collect();
                 self.target_cluster(uid)?
-                    .event(now_ms, "Warning", code, args.join(" "));
+                    .record_event(now_ms, "Warning", code, args.join(" "));
                 return Ok(false);
             }
             Verb::Unknown => return Ok(false),
@@ -237,20 +253,20 @@ impl State {
     }
 
     /// Fails if MAAS does not accept the API key of the cluster's cloud account.
-    fn ensure_key_accepted(&mut self, region: &Region, uid: &str) -> Result<(), Failure> {
+    fn ensure_key_accepted(&mut self, region: &Region, uid: &str) -> Result<(), ActionError> {
         let now_ms = self.now_ms;
-        let cluster = self.cluster(uid).map_err(|_| Failure::Missing)?;
+        let cluster = self.cluster(uid).map_err(|_| ActionError::Missing)?;
         if cluster.is_on_edge {
             return Ok(());
         }
-        let has_expired = cluster.has(Trouble::ExpiredCredentials, now_ms);
+        let has_expired = cluster.has_trouble(Trouble::ExpiredCredentials, now_ms);
         let account = self
             .account(&cluster.account_uid)
-            .map_err(|_| Failure::Missing)?;
+            .map_err(|_| ActionError::Missing)?;
         if !has_expired && region.accepts(&account.api_key) {
             return Ok(());
         }
-        Err(Failure::Region(RegionError::new(
+        Err(ActionError::Region(RegionError::new(
             401,
             format!(
                 "MAAS rejected the API key of cloud account '{}'",
@@ -260,16 +276,16 @@ impl State {
     }
 
     /// Allocates a machine as the account's user, and sets its ownership annotations.
-    fn allocate(
+    fn allocate_machine(
         &mut self,
         region: &Region,
         uid: &str,
         pool: &str,
         id: &str,
         system_id: &str,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), ActionError> {
         let now_ms = self.now_ms;
-        let cluster = self.cluster(uid).map_err(|_| Failure::Missing)?;
+        let cluster = self.cluster(uid).map_err(|_| ActionError::Missing)?;
         let is_control_plane = cluster
             .pools
             .iter()
@@ -281,15 +297,15 @@ impl State {
             (POOL_ANNOTATION, pool),
             (NODE_ANNOTATION, id),
         ];
-        let vm_host = system_id.strip_prefix(ON_VM_HOST);
+        let vm_host = system_id.strip_prefix(VM_HOST_ID_PREFIX);
         let vm_host = vm_host.and_then(|id| id.parse().ok());
         let machine = if let Some(vm_host) = vm_host {
-            self.compose(region, (uid, pool, id), vm_host, &owner_annotations)?
+            self.compose_vm(region, (uid, pool, id), vm_host, &owner_annotations)?
         } else if let Some(host) = self.edge_hosts.get_mut(system_id) {
             host.allocate(owner_annotations);
             host.machine.clone()
         } else {
-            region.allocate(system_id, &user.map_err(|_| Failure::Missing)?, uid)?;
+            region.allocate(system_id, &user.map_err(|_| ActionError::Missing)?, uid)?;
             region.annotate(system_id, owner_annotations)?
         };
         let node = Node {
@@ -320,7 +336,7 @@ impl State {
         );
         self.nodes.push(node);
         self.target_cluster(uid)?
-            .event(now_ms, "Normal", "MachineAllocated", message);
+            .record_event(now_ms, "Normal", "MachineAllocated", message);
         Ok(())
     }
 
@@ -337,7 +353,7 @@ impl State {
         let Some(pool) = cluster.pools.iter().find(|known| known.name == pool) else {
             return (None, None);
         };
-        let spec = pool.spec(cluster);
+        let spec = pool.to_pool_spec(cluster);
         let version = if spec.revision == revision {
             spec.k8s_version
         } else {
@@ -346,14 +362,14 @@ impl State {
         (version, spec.inplace_revision)
     }
 
-    fn node_mut(&mut self, uid: &str, id: &str) -> Result<&mut Node, Failure> {
+    fn node_mut(&mut self, uid: &str, id: &str) -> Result<&mut Node, ActionError> {
         self.nodes
             .iter_mut()
             .find(|node| node.cluster == uid && node.id == id)
-            .ok_or(Failure::Missing)
+            .ok_or(ActionError::Missing)
     }
 
-    fn target_cluster(&mut self, uid: &str) -> Result<&mut super::cluster::Cluster, Failure> {
-        self.cluster_mut(uid).map_err(|_| Failure::Missing)
+    fn target_cluster(&mut self, uid: &str) -> Result<&mut super::cluster::Cluster, ActionError> {
+        self.cluster_mut(uid).map_err(|_| ActionError::Missing)
     }
 }

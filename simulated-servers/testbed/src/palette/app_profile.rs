@@ -5,12 +5,12 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::object::{self, Object};
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, items, text};
+use super::state::{State, array_items, string_field};
 
 /// Builds a stored tier: the request's fields, plus the copies that responses need.
-fn tier(state: &mut State, uid: String, wanted: &Value) -> Value {
-    let manifests = items(&wanted["manifests"]).iter().map(|manifest| {
-        let uid = match text(manifest, "uid") {
+fn build_tier(state: &mut State, uid: String, wanted: &Value) -> Value {
+    let manifests = array_items(&wanted["manifests"]).iter().map(|manifest| {
+        let uid = match string_field(manifest, "uid") {
             "" => state.uids.next(),
             uid => uid.to_owned(),
         };
@@ -25,15 +25,21 @@ fn tier(state: &mut State, uid: String, wanted: &Value) -> Value {
 }
 
 /// Assigns UIDs to new tiers, and stores the tiers in both fields that clients read.
-pub(crate) fn check(state: &mut State, _: &Call, profile: &mut Object) -> Result<(), ApiError> {
-    let tiers = items(&profile.spec["template"]["appTiers"]).to_vec();
-    let tiers = tiers.iter().map(|wanted| match text(wanted, "uid") {
-        "" => {
-            let uid = state.uids.next();
-            tier(state, uid, wanted)
-        }
-        _ => wanted.clone(),
-    });
+pub(crate) fn normalize_tiers(
+    state: &mut State,
+    _: &Call,
+    profile: &mut Object,
+) -> Result<(), ApiError> {
+    let tiers = array_items(&profile.spec["template"]["appTiers"]).to_vec();
+    let tiers = tiers
+        .iter()
+        .map(|wanted| match string_field(wanted, "uid") {
+            "" => {
+                let uid = state.uids.next();
+                build_tier(state, uid, wanted)
+            }
+            _ => wanted.clone(),
+        });
     let tiers: Value = tiers.collect();
     profile.spec["template"]["appTiers"] = tiers.clone();
     profile.spec["appTiers"] = tiers;
@@ -43,16 +49,16 @@ pub(crate) fn check(state: &mut State, _: &Call, profile: &mut Object) -> Result
 
 /// Handles `POST /v1/appProfiles/{uid}/tiers`, `PUT` and `DELETE …/{tierUid}`.
 pub(crate) fn change_tiers(state: &mut State, call: &Call) -> HandlerResult {
-    let (uid, tier_uid) = (call.id("uid"), call.id("tierUid"));
+    let (uid, tier_uid) = (call.path_param("uid"), call.path_param("tierUid"));
     let fresh_uid = match tier_uid {
         "" => state.uids.next(),
         uid => uid.to_owned(),
     };
-    let fresh = tier(state, fresh_uid.clone(), &call.body);
+    let fresh = build_tier(state, fresh_uid.clone(), &call.body);
     let mut profiles = state.objects.iter_mut();
     let profile = profiles.find(|it| it.kind_name == "appprofile" && it.uid == uid);
     let profile = profile.ok_or_else(|| ApiError::not_found("appprofile", uid))?;
-    let mut tiers = items(&profile.spec["appTiers"]).to_vec();
+    let mut tiers = array_items(&profile.spec["appTiers"]).to_vec();
     let at = tiers.iter().position(|tier| tier["uid"] == tier_uid);
     match (call.operation.method, at) {
         ("POST", _) => tiers.push(fresh),
@@ -62,7 +68,7 @@ pub(crate) fn change_tiers(state: &mut State, call: &Call) -> HandlerResult {
         (_, Some(at)) => {
             let mut changed = tiers[at].clone();
             for part in ["spec", "metadata"] {
-                object::merge(&mut changed[part], &fresh[part]);
+                object::merge_objects(&mut changed[part], &fresh[part]);
             }
             tiers[at] = changed;
         }
@@ -77,11 +83,11 @@ pub(crate) fn change_tiers(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// Handles `GET /v1/appProfiles/{uid}/tiers/{tierUid}/manifests/{manifestUid}`.
-pub(crate) fn manifest(state: &State, call: &Call) -> HandlerResult {
-    let uid = call.id("manifestUid");
-    let profiles = state.objects_of("appprofile");
-    let tiers = profiles.flat_map(|profile| items(&profile.spec["appTiers"]));
-    let mut manifests = tiers.flat_map(|tier| items(&tier["spec"]["manifests"]));
+pub(crate) fn get_tier_manifest(state: &State, call: &Call) -> HandlerResult {
+    let uid = call.path_param("manifestUid");
+    let profiles = state.objects_of_kind("appprofile");
+    let tiers = profiles.flat_map(|profile| array_items(&profile.spec["appTiers"]));
+    let mut manifests = tiers.flat_map(|tier| array_items(&tier["spec"]["manifests"]));
     let found = manifests.find(|manifest| manifest["uid"] == uid);
     let found = found.ok_or_else(|| ApiError::not_found("manifest", uid))?;
     let content = json!({"content": found["content"]});
@@ -93,7 +99,7 @@ pub(crate) fn manifest(state: &State, call: &Call) -> HandlerResult {
 
 /// Handles `POST /v1/dashboard/appProfiles`.
 pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
-    let mut page = call.paginate(object::listed(state, "appprofile", call))?;
+    let mut page = call.paginate(object::visible_objects_of_kind(state, "appprofile", call))?;
     page["appProfiles"] = page["items"].take();
     call.shaped_reply(state, &page)
 }

@@ -11,7 +11,7 @@ const MAX_RECORDS: usize = 1000;
 
 /// The audit record of one change.
 #[derive(Clone, Debug)]
-pub(crate) struct Record {
+pub(crate) struct AuditRecord {
     uid: String,
     at_ms: i64,
     user: String,
@@ -24,14 +24,14 @@ pub(crate) struct Record {
 
 impl State {
     /// Adds an audit record for a changed resource.
-    pub(crate) fn record(&mut self, call: &Call, uid: &str, resource: &str) {
-        let permission = super::user::permission(call);
+    pub(crate) fn add_audit_record(&mut self, call: &Call, uid: &str, resource: &str) {
+        let permission = super::user::required_permission(call);
         let action = match call.operation.method {
             "DELETE" => "delete",
             "POST" if permission.ends_with(".create") => "create",
             _ => "update",
         };
-        self.audits.push(Record {
+        self.audits.push(AuditRecord {
             uid: uid.to_owned(),
             at_ms: self.now_ms,
             user: call.user.clone(),
@@ -46,12 +46,12 @@ impl State {
     }
 }
 
-fn json(state: &State, record: &Record) -> Value {
+fn record_json(state: &State, record: &AuditRecord) -> Value {
     let (action, kind) = (record.action, &record.kind);
-    let name = state.name_of(&record.resource).unwrap_or_default();
-    let user = json!({"uid": record.user, "org": super::tenant::ORGANISATION});
+    let name = state.resource_name(&record.resource).unwrap_or_default();
+    let user = json!({"uid": record.user, "org": super::tenant::ORGANIZATION_NAME});
     json!({
-        "metadata": state.metadata(record.project.as_deref(), &record.uid, &record.uid, record.at_ms, record.at_ms),
+        "metadata": state.resource_metadata_json(record.project.as_deref(), &record.uid, &record.uid, record.at_ms, record.at_ms),
         "actionMsg": format!("{action} {kind}"), "contentMsg": format!("{kind} '{name}'"),
         "spec": {
             "actionType": action, "actionMsg": format!("{action} {kind}"), "contentMsg": format!("{kind} '{name}'"),
@@ -62,9 +62,9 @@ fn json(state: &State, record: &Record) -> Value {
 
 /// `GET /v1/audits`, the newest first
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
-    let time = |name: &str| call.query(name)?.parse::<jiff::Timestamp>().ok();
+    let time = |name: &str| call.query_param(name)?.parse::<jiff::Timestamp>().ok();
     let (start, end) = (time("startTime"), time("endTime"));
-    let is = |name: &str, found: &str| call.query(name).is_none_or(|wanted| wanted == found);
+    let is = |name: &str, found: &str| call.query_param(name).is_none_or(|wanted| wanted == found);
     let found = state.audits.iter().rev().filter(|record| {
         start.is_none_or(|at| record.at_ms >= at.as_millisecond())
             && end.is_none_or(|at| record.at_ms <= at.as_millisecond())
@@ -74,13 +74,16 @@ pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
             && is("resourceUid", &record.resource)
             && is("actionType", record.action)
     });
-    call.list(state, found.map(|record| json(state, record)).collect())
+    call.list_reply(
+        state,
+        found.map(|record| record_json(state, record)).collect(),
+    )
 }
 
 /// Handles `GET /v1/audits/{uid}` and `…/sysMsg`.
-pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
-    let uid = call.id("uid");
+pub(crate) fn get_record(state: &State, call: &Call) -> HandlerResult {
+    let uid = call.path_param("uid");
     let found = state.audits.iter().find(|record| record.uid == uid);
     let found = found.ok_or_else(|| ApiError::not_found("audit", uid))?;
-    call.shaped_reply(state, &json(state, found))
+    call.shaped_reply(state, &record_json(state, found))
 }

@@ -31,12 +31,12 @@ const PAGE_SIZE: usize = 50;
 
 impl Call {
     /// Returns the value of a path parameter.
-    pub(crate) fn id(&self, name: &str) -> &str {
+    pub(crate) fn path_param(&self, name: &str) -> &str {
         self.path.get(name).map_or("", String::as_str)
     }
 
     /// Returns the value of a query parameter.
-    pub(crate) fn query(&self, name: &str) -> Option<&str> {
+    pub(crate) fn query_param(&self, name: &str) -> Option<&str> {
         self.query
             .iter()
             .find(|(known, _)| known == name)
@@ -44,14 +44,14 @@ impl Call {
     }
 
     /// Whether a query parameter is `true`.
-    pub(crate) fn flag(&self, name: &str) -> bool {
-        self.query(name) == Some("true")
+    pub(crate) fn query_flag(&self, name: &str) -> bool {
+        self.query_param(name) == Some("true")
     }
 
     /// Responds with 200, and shapes the body to the operation's response schema.
     pub(crate) fn shaped_reply(&self, state: &State, body: &Value) -> HandlerResult {
-        let name_of = |uid: &str| state.name_of(uid);
-        Ok(Reply::ok(Spec::published().shape(
+        let name_of = |uid: &str| state.resource_name(uid);
+        Ok(Reply::ok(Spec::published().conform_to_response_schema(
             self.operation,
             body,
             &name_of,
@@ -59,12 +59,12 @@ impl Call {
     }
 
     /// Responds with a list, which is paginated if the operation supports it.
-    pub(crate) fn list(&self, state: &State, items: Vec<Value>) -> HandlerResult {
-        let mut items = self.filtered(items)?;
-        if let Some(order) = self.query("orderBy") {
-            sort(&mut items, order)?;
+    pub(crate) fn list_reply(&self, state: &State, items: Vec<Value>) -> HandlerResult {
+        let mut items = self.apply_filters(items)?;
+        if let Some(order) = self.query_param("orderBy") {
+            sort_items(&mut items, order)?;
         }
-        if self.operation.has_pages() {
+        if self.operation.is_paginated() {
             return self.shaped_reply(state, &self.paginate(items)?);
         }
         self.shaped_reply(
@@ -74,22 +74,27 @@ impl Call {
     }
 
     /// Responds with one page, applying `filters`, `orderBy`, `limit`, `offset` and `continue`.
-    pub(crate) fn page(&self, items: Vec<Value>) -> Result<Reply, ApiError> {
-        let mut items = self.filtered(items)?;
-        if let Some(order) = self.query("orderBy") {
-            sort(&mut items, order)?;
+    pub(crate) fn page_reply(&self, items: Vec<Value>) -> Result<Reply, ApiError> {
+        let mut items = self.apply_filters(items)?;
+        if let Some(order) = self.query_param("orderBy") {
+            sort_items(&mut items, order)?;
         }
         Ok(Reply::ok(self.paginate(items)?))
     }
 
     /// Returns the items that match the `filters` parameter.
-    pub(crate) fn filtered(&self, items: Vec<Value>) -> Result<Vec<Value>, ApiError> {
-        let Some(filters) = self.query("filters").filter(|filters| !filters.is_empty()) else {
+    pub(crate) fn apply_filters(&self, items: Vec<Value>) -> Result<Vec<Value>, ApiError> {
+        let Some(filters) = self
+            .query_param("filters")
+            .filter(|filters| !filters.is_empty())
+        else {
             return Ok(items);
         };
         let mut alternatives = Vec::new();
         for alternative in filters.split("OR") {
-            let conditions = alternative.split("AND").map(Condition::read);
+            let conditions = alternative
+                .split("AND")
+                .map(FilterCondition::from_expression);
             alternatives.push(conditions.collect::<Result<Vec<_>, _>>()?);
         }
         let fits = |item: &Value| {
@@ -102,14 +107,17 @@ impl Call {
     /// Returns the requested page as `{items, listmeta}`.
     pub(crate) fn paginate(&self, items: Vec<Value>) -> Result<Value, ApiError> {
         let number = |name: &str| {
-            self.query(name)
+            self.query_param(name)
                 .and_then(|value| value.parse::<usize>().ok())
         };
         let limit = match number("limit") {
             Some(0) => items.len().max(1),
             limit => limit.unwrap_or(PAGE_SIZE).min(PAGE_SIZE),
         };
-        let start = match self.query("continue").filter(|token| !token.is_empty()) {
+        let start = match self
+            .query_param("continue")
+            .filter(|token| !token.is_empty())
+        {
             Some(token) => token
                 .strip_prefix("after-")
                 .and_then(|start| start.parse().ok())
@@ -134,14 +142,14 @@ impl Call {
 }
 
 /// One condition of `filters`: `path=value`, `path_in_value,value`, or `path>version`.
-struct Condition<'a> {
+struct FilterCondition<'a> {
     path: &'a str,
     values: Vec<&'a str>,
     is_newer: bool,
 }
 
-impl<'a> Condition<'a> {
-    fn read(text: &'a str) -> Result<Self, ApiError> {
+impl<'a> FilterCondition<'a> {
+    fn from_expression(text: &'a str) -> Result<Self, ApiError> {
         let (list, newer) = (text.split_once("_in_"), text.split_once('>'));
         let is_newer = list.is_none() && newer.is_some();
         let Some((path, values)) = list.or(newer).or_else(|| text.split_once('=')) else {
@@ -162,14 +170,14 @@ impl<'a> Condition<'a> {
 
     fn matches_item(&self, item: &Value) -> bool {
         let is_match = |found: &Value| {
-            let found = text(found);
+            let found = value_to_string(found);
             if self.is_newer {
-                numbers(&found) > numbers(self.values[0])
+                version_numbers(&found) > version_numbers(self.values[0])
             } else {
                 self.values.contains(&found.as_str())
             }
         };
-        match at(item, self.path) {
+        match value_at_path(item, self.path) {
             Some(Value::Array(found)) => found.iter().any(is_match),
             Some(found) => is_match(found),
             None => false,
@@ -178,13 +186,13 @@ impl<'a> Condition<'a> {
 }
 
 /// Splits a version into numbers, so that 3.30 sorts after 3.4.
-pub(crate) fn numbers(version: &str) -> Vec<u64> {
+pub(crate) fn version_numbers(version: &str) -> Vec<u64> {
     let parts = version.split(|letter: char| !letter.is_ascii_digit());
     parts.filter_map(|part| part.parse().ok()).collect()
 }
 
 /// Sorts items by an `orderBy` parameter, such as `metadata.name=1,metadata.uid=-1`.
-fn sort(items: &mut [Value], order: &str) -> Result<(), ApiError> {
+fn sort_items(items: &mut [Value], order: &str) -> Result<(), ApiError> {
     let mut keys = Vec::new();
     for key in order.split(',') {
         match key.split_once('=') {
@@ -200,7 +208,11 @@ fn sort(items: &mut [Value], order: &str) -> Result<(), ApiError> {
     items.sort_by(|a, b| {
         keys.iter()
             .map(|(path, is_descending)| {
-                let text = |item| at(item, path).map(text).unwrap_or_default();
+                let text = |item| {
+                    value_at_path(item, path)
+                        .map(value_to_string)
+                        .unwrap_or_default()
+                };
                 let order = text(a).cmp(&text(b));
                 if *is_descending {
                     order.reverse()
@@ -214,12 +226,12 @@ fn sort(items: &mut [Value], order: &str) -> Result<(), ApiError> {
     Ok(())
 }
 
-fn at<'v>(item: &'v Value, path: &str) -> Option<&'v Value> {
+fn value_at_path<'v>(item: &'v Value, path: &str) -> Option<&'v Value> {
     path.split('.')
         .try_fold(item, |value, name| value.get(name))
 }
 
-fn text(value: &Value) -> String {
+fn value_to_string(value: &Value) -> String {
     value
         .as_str()
         .map_or_else(|| value.to_string(), str::to_owned)

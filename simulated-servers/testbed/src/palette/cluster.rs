@@ -12,7 +12,7 @@ use super::job::Job;
 use super::pool::Pool;
 use super::profile::Profile;
 use super::repave::Repave;
-use super::state::{State, text, time};
+use super::state::{State, format_time, string_field};
 use super::trouble::{ActiveTrouble, Trouble};
 
 /// A cluster.
@@ -108,17 +108,17 @@ pub(crate) struct Condition {
 }
 
 /// Time until a new cluster has a status, in milliseconds.
-const STATUS_AFTER_MS: i64 = 2_000;
+const FIRST_STATUS_DELAY_MS: i64 = 2_000;
 /// A cluster is unhealthy after its agent has been unreachable for this long.
 pub(crate) const AGENT_TIMEOUT_MS: i64 = 600_000;
 /// Delay until the agent receives a change. Changes within this period are rolled out together.
 pub(crate) const AGENT_SYNC_DELAY_MS: i64 = 20_000;
 /// Time that the agent needs to download packs.
-const DOWNLOAD_MS: i64 = 30_000;
+const PACK_DOWNLOAD_MS: i64 = 30_000;
 /// Time from the end of provisioning until add-ons are deployed.
-pub(crate) const ADD_ONS_MS: i64 = 45_000;
+pub(crate) const ADD_ON_DEPLOY_MS: i64 = 45_000;
 /// Time from the end of provisioning until the cluster is healthy.
-pub(crate) const HEALTHY_MS: i64 = 60_000;
+pub(crate) const TIME_TO_HEALTHY_MS: i64 = 60_000;
 
 impl Cluster {
     pub(crate) fn is_deleted(&self) -> bool {
@@ -126,7 +126,7 @@ impl Cluster {
     }
 
     /// Returns the cloud type, which search filters call `environment`.
-    pub(crate) fn environment(&self) -> &'static str {
+    pub(crate) fn cloud_type(&self) -> &'static str {
         match self {
             Self {
                 is_nested: true, ..
@@ -168,14 +168,14 @@ impl Cluster {
     /// The API server's hostname.
     pub(crate) fn api_host(&self) -> String {
         if self.is_on_edge {
-            return text(&self.cloud_config["controlPlaneEndpoint"], "host").to_owned();
+            return string_field(&self.cloud_config["controlPlaneEndpoint"], "host").to_owned();
         }
         let end = self.uid.len().min(6);
         format!(
             "{}-{}.{}",
             self.name,
             &self.uid[..end],
-            text(&self.cloud_config, "domain")
+            string_field(&self.cloud_config, "domain")
         )
     }
 
@@ -184,14 +184,14 @@ impl Cluster {
     }
 
     /// Returns the infrastructure profile, which has the Kubernetes layer.
-    pub(crate) fn infra(&self) -> Option<&Profile> {
+    pub(crate) fn infra_profile(&self) -> Option<&Profile> {
         self.profiles
             .iter()
-            .find(|profile| profile.layer("k8s").is_some())
+            .find(|profile| profile.pack_for_layer("k8s").is_some())
     }
 
     /// Requests deletion, or an abort if the cluster is still provisioning.
-    pub(crate) fn end(&mut self, now_ms: i64) {
+    pub(crate) fn request_deletion(&mut self, now_ms: i64) {
         if self.terminating_since_ms().is_some() {
             return;
         }
@@ -205,7 +205,7 @@ impl Cluster {
                 format!("provisioning of cluster '{}' was aborted", self.name)
             }
         };
-        self.event(now_ms, "Normal", "ClusterDeleting", message);
+        self.record_event(now_ms, "Normal", "ClusterDeleting", message);
     }
 
     /// Sets a condition, and records an event if it changed.
@@ -245,11 +245,11 @@ impl Cluster {
             }
             None => self.conditions.push(fresh.clone()),
         }
-        self.event(now_ms, "Normal", kind, fresh.message);
+        self.record_event(now_ms, "Normal", kind, fresh.message);
     }
 
-    pub(crate) fn metadata(&self, state: &State) -> Value {
-        let mut metadata = state.metadata(
+    pub(crate) fn metadata_json(&self, state: &State) -> Value {
+        let mut metadata = state.resource_metadata_json(
             self.project.as_deref(),
             &self.name,
             &self.uid,
@@ -268,25 +268,25 @@ impl Cluster {
             );
         }
         if let Some(since_ms) = self.terminating_since_ms() {
-            metadata["deletionTimestamp"] = time(since_ms).into();
+            metadata["deletionTimestamp"] = format_time(since_ms).into();
         }
         metadata
     }
 
     /// Builds the JSON for Palette's `v1SpectroCluster` schema.
-    pub(crate) fn json(&self, state: &State) -> Value {
+    pub(crate) fn to_json(&self, state: &State) -> Value {
         let mut json = json!({
-            "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": "SpectroCluster", "metadata": self.metadata(state),
+            "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": "SpectroCluster", "metadata": self.metadata_json(state),
             "spec": {
-                "cloudConfigRef": {"kind": self.environment(), "name": format!("{}-cloudconfig", self.name), "uid": self.config_uid},
-                "cloudType": self.environment(), "clusterConfig": self.cluster_config_json(), "clusterType": "PureManage",
-                "clusterProfileTemplates": self.profiles.iter().map(Profile::template).collect::<Vec<_>>(),
+                "cloudConfigRef": {"kind": self.cloud_type(), "name": format!("{}-cloudconfig", self.name), "uid": self.config_uid},
+                "cloudType": self.cloud_type(), "clusterConfig": self.cluster_config_json(), "clusterType": "PureManage",
+                "clusterProfileTemplates": self.profiles.iter().map(Profile::template_json).collect::<Vec<_>>(),
             },
         });
         if let Some(template) = &self.template_uid {
             json["spec"]["clusterTemplate"] = json!({"uid": template, "projectUid": self.project});
         }
-        if state.now_ms >= self.created_ms + STATUS_AFTER_MS {
+        if state.now_ms >= self.created_ms + FIRST_STATUS_DELAY_MS {
             json["status"] = self.status_json(state);
         }
         json
@@ -308,7 +308,10 @@ impl Cluster {
             .iter()
             .filter_map(|name| Some(((*name).to_owned(), self.cluster_config.get(*name)?.clone())))
             .collect();
-        config.insert("machineHealthConfig".to_owned(), HealthCheck::json());
+        config.insert(
+            "machineHealthConfig".to_owned(),
+            HealthCheck::default_config_json(),
+        );
         let references = |list: &str| {
             let resources = self.resources.get(list).into_iter().flatten();
             let reference = |it: &Value| json!({"kind": list, "name": it["metadata"]["name"], "uid": it["metadata"]["uid"]});
@@ -322,18 +325,18 @@ impl Cluster {
     }
 
     /// `v1SpcApply`: whether the agent has downloaded the change and can apply it.
-    pub(crate) fn apply_json(&self, state: &State) -> Value {
-        let downloading = |(since_ms, _): &(i64, _)| state.now_ms < since_ms + DOWNLOAD_MS;
+    pub(crate) fn profile_apply_status_json(&self, state: &State) -> Value {
+        let downloading = |(since_ms, _): &(i64, _)| state.now_ms < since_ms + PACK_DOWNLOAD_MS;
         let can_be_applied = self.state() == "Running"
             && !self.deferred_profiles.as_ref().is_some_and(downloading)
-            && !self.has(Trouble::SilentAgent, state.now_ms);
+            && !self.has_trouble(Trouble::SilentAgent, state.now_ms);
         let action = match self.apply_action.as_str() {
             "" => "DownloadAndInstall",
             action => action,
         };
         let mut status = json!({"actionType": action, "canBeApplied": can_be_applied});
         if let Some(applied_ms) = self.applied_ms {
-            status["patchAppliedTime"] = time(applied_ms).into();
+            status["patchAppliedTime"] = format_time(applied_ms).into();
         }
         status
     }
@@ -344,8 +347,8 @@ impl Cluster {
             .map(|condition| {
                 json!({
                     "type": condition.kind, "status": if condition.is_true { "True" } else { "False" }, "reason": condition.reason,
-                    "message": condition.message, "lastTransitionTime": time(condition.since_ms),
-                    "lastProbeTime": time(condition.since_ms),
+                    "message": condition.message, "lastTransitionTime": format_time(condition.since_ms),
+                    "lastProbeTime": format_time(condition.since_ms),
                 })
             })
             .collect()
@@ -363,7 +366,7 @@ impl Cluster {
     pub(crate) fn packs_json(&self, state: &State) -> Vec<Value> {
         let ready_ms = self
             .provisioned_ms
-            .map(|at| at + ADD_ONS_MS)
+            .map(|at| at + ADD_ON_DEPLOY_MS)
             .filter(|at| *at <= state.now_ms);
         let mut packs = Vec::new();
         for profile in &self.profiles {
@@ -386,10 +389,10 @@ impl Cluster {
                         "status": if done_ms.is_some() || has_failed { "True" } else { "False" },
                         "reason": reason, "message": message,
                     },
-                    "startTime": time(self.created_ms),
+                    "startTime": format_time(self.created_ms),
                 });
                 if let Some(done_ms) = done_ms {
-                    json["endTime"] = time(done_ms).into();
+                    json["endTime"] = format_time(done_ms).into();
                 }
                 packs.push(json);
             }
@@ -405,7 +408,7 @@ impl Cluster {
             .flat_map(|profile| &profile.packs)
             .next_back();
         pack.map(|pack| &pack.name)
-            .filter(|_| self.has(Trouble::FailedPack, now_ms))
+            .filter(|_| self.has_trouble(Trouble::FailedPack, now_ms))
     }
 
     fn status_json(&self, state: &State) -> Value {
@@ -413,14 +416,14 @@ impl Cluster {
         let mut status = json!({
             "state": self.state(), "conditions": self.conditions_json(), "apiEndpoints": self.api_endpoints(), "packs": self.packs_json(state),
             "addOnServices": [], "services": [], "upgrades": upgrades, "profileStatus": {"hasUserMacros": false},
-            "spcApply": self.apply_json(state), "location": self.location_json(),
-            "clusterImport": self.import.as_ref().map_or_else(|| json!({"importLink": "", "isBrownfield": false, "state": ""}), |it| it.json(self, state)),
+            "spcApply": self.profile_apply_status_json(state), "location": self.location_json(),
+            "clusterImport": self.import.as_ref().map_or_else(|| json!({"importLink": "", "isBrownfield": false, "state": ""}), |it| it.to_json(self, state)),
         });
         if let Some(repave) = self.repave.state() {
             status["repave"] = json!({"state": repave});
         }
         if let Some(aborted_ms) = self.abort_requested_ms {
-            status["abortTimestamp"] = time(aborted_ms).into();
+            status["abortTimestamp"] = format_time(aborted_ms).into();
         }
         status
     }
@@ -437,17 +440,17 @@ impl Cluster {
     pub(crate) fn upgrades_json(&self) -> Vec<Value> {
         self.upgrades
             .iter()
-            .map(|(at_ms, why)| json!({"timestamp": time(*at_ms), "reason": [why]}))
+            .map(|(at_ms, why)| json!({"timestamp": format_time(*at_ms), "reason": [why]}))
             .collect()
     }
 
     /// Returns the `v1SpectroClusterHealthStatus`, or `None` during provisioning and after deletion.
     pub(crate) fn health_json(&self, state: &State) -> Option<Value> {
         let provisioned_ms = self.provisioned_ms?;
-        if state.now_ms < provisioned_ms + HEALTHY_MS || self.is_deleted() {
+        if state.now_ms < provisioned_ms + TIME_TO_HEALTHY_MS || self.is_deleted() {
             return None;
         }
-        let silent_ms = self.troubled_since_ms(Trouble::SilentAgent, state.now_ms);
+        let silent_ms = self.trouble_started_ms(Trouble::SilentAgent, state.now_ms);
         let mut sick: Vec<Value> = state
             .nodes
             .iter()
@@ -465,7 +468,7 @@ impl Cluster {
                 "relatedObject": {"kind": "spectrocluster", "name": self.name, "uid": self.uid},
             }));
         }
-        let heartbeat = time(silent_ms.unwrap_or(state.now_ms));
+        let heartbeat = format_time(silent_ms.unwrap_or(state.now_ms));
         let health = if sick.is_empty() {
             "Healthy"
         } else {

@@ -17,7 +17,7 @@ use super::health_check::HealthCheck;
 use super::host::needs_reconcile;
 use super::node::{DRAIN_MS, Node};
 use super::state::State;
-use super::vm_host::ON_VM_HOST;
+use super::vm_host::VM_HOST_ID_PREFIX;
 use crate::maas::{MachineSummary, VmHostSummary};
 
 impl State {
@@ -46,13 +46,13 @@ impl State {
             .iter()
             .filter(|cluster| needs_reconcile(cluster))
         {
-            controllers.reconcile(cluster);
+            controllers.reconcile_cluster(cluster);
         }
         controllers.decision
     }
 
     /// Returns the number of failed deployments of a machine.
-    fn failures(&self, machine: &MachineSummary) -> usize {
+    fn count_deploy_failures(&self, machine: &MachineSummary) -> usize {
         let known = self.memory.machines.get(&machine.system_id);
         known.map_or(0, |known| known.failures.len())
     }
@@ -80,7 +80,7 @@ struct Pool<'s> {
 }
 
 impl Node {
-    fn is_leaving(&self) -> bool {
+    fn is_being_removed(&self) -> bool {
         self.drain_started_ms.is_some() || !self.has_machine()
     }
 
@@ -102,20 +102,21 @@ impl Pool<'_> {
         revision.is_some_and(|revision| *revision != self.revision)
     }
 
-    fn count(&self, is_selected: impl Fn(&Node) -> bool) -> u32 {
+    fn count_nodes(&self, is_selected: impl Fn(&Node) -> bool) -> u32 {
         let count = self.nodes.iter().filter(|node| is_selected(node)).count();
         u32::try_from(count).unwrap_or(u32::MAX)
     }
 
     /// Whether the pool has its desired size, and every node is up to date and has joined.
-    fn is_settled(&self) -> bool {
+    fn is_rollout_complete(&self) -> bool {
         let is_settled =
-            |node: &Node| node.has_joined() && !node.is_leaving() && !self.is_outdated(node);
-        self.count(|_| true) == self.spec.size && self.nodes.iter().all(|node| is_settled(node))
+            |node: &Node| node.has_joined() && !node.is_being_removed() && !self.is_outdated(node);
+        self.count_nodes(|_| true) == self.spec.size
+            && self.nodes.iter().all(|node| is_settled(node))
     }
 
     /// Returns the `maxSurge` and `maxUnavailable` of the pool's rolling update.
-    fn limits(&self) -> (u32, u32) {
+    fn max_surge_and_unavailable(&self) -> (u32, u32) {
         match self.spec.strategy {
             Strategy::ExpandFirst => (1, 0),
             Strategy::ContractFirst => (0, 1),
@@ -134,7 +135,7 @@ impl Pool<'_> {
 }
 
 impl<'s> Controllers<'s> {
-    fn reconcile(&mut self, cluster: &'s Cluster) {
+    fn reconcile_cluster(&mut self, cluster: &'s Cluster) {
         let nodes: Vec<&Node> = self
             .state
             .nodes
@@ -147,16 +148,16 @@ impl<'s> Controllers<'s> {
             return;
         }
         if cluster.is_deletion_started {
-            return self.delete(cluster, &nodes);
+            return self.reconcile_deletion(cluster, &nodes);
         }
         for node in &nodes {
             self.reconcile_machine(cluster, node);
         }
         if self.state.now_ms < cluster.agent_sync_ms {
-            return self.wake_up(cluster.agent_sync_ms);
+            return self.requeue_at(cluster.agent_sync_ms);
         }
         let pools = cluster.pools.iter().map(|pool| {
-            let spec = pool.spec(cluster);
+            let spec = pool.to_pool_spec(cluster);
             let nodes = nodes.iter().filter(|node| node.pool == pool.name);
             Pool {
                 revision: spec
@@ -175,33 +176,36 @@ impl<'s> Controllers<'s> {
                 .find(is_match)
                 .is_some_and(|known| known.is_control_plane)
         });
-        let is_complete = control_plane.iter().chain(&workers).all(Pool::is_settled);
+        let is_complete = control_plane
+            .iter()
+            .chain(&workers)
+            .all(Pool::is_rollout_complete);
         if is_complete && cluster.provisioned_ms.is_none() {
-            self.record(cluster, None, RecordField::ProvisionedMs);
+            self.record_timestamp(cluster, None, RecordField::ProvisionedMs);
         }
         for pool in &control_plane {
-            self.control_plane(cluster, pool);
+            self.reconcile_control_plane(cluster, pool);
         }
         // New workers need an API server. After provisioning, they must not be newer than the control plane.
         let is_ready = match cluster.provisioned_ms {
-            Some(_) => control_plane.iter().all(Pool::is_settled),
+            Some(_) => control_plane.iter().all(Pool::is_rollout_complete),
             None => cluster.is_initialized,
         };
         for pool in &workers {
-            self.check_health(cluster, pool);
-            self.workers(cluster, pool, is_ready);
+            self.remediate_unhealthy_workers(cluster, pool);
+            self.reconcile_workers(cluster, pool, is_ready);
         }
         let is_known = |node: &Node| cluster.pools.iter().any(|pool| pool.name == node.pool);
         for node in nodes
             .iter()
-            .filter(|node| !is_known(node) && !node.is_leaving())
+            .filter(|node| !is_known(node) && !node.is_being_removed())
         {
             self.drain(cluster, node);
         }
     }
 
     /// Releases all workers at once, then the whole control plane, without draining.
-    fn delete(&mut self, cluster: &Cluster, nodes: &[&Node]) {
+    fn reconcile_deletion(&mut self, cluster: &Cluster, nodes: &[&Node]) {
         let has_workers = nodes.iter().any(|node| !node.is_control_plane);
         for node in nodes {
             if node.is_control_plane != has_workers {
@@ -214,7 +218,7 @@ impl<'s> Controllers<'s> {
                 orphans: Vec::new(),
                 forced: false,
             };
-            self.act(cluster, "", "", verb);
+            self.push_action(cluster, "", "", verb);
         }
     }
 
@@ -236,11 +240,11 @@ impl<'s> Controllers<'s> {
             }
             "Allocated" | "Ready" if node.drain_started_ms.is_none() => {
                 self.deploy(cluster, node);
-                self.wake_up(next_poll_ms);
+                self.requeue_at(next_poll_ms);
             }
-            "Failed deployment" => self.wake_up(next_poll_ms),
+            "Failed deployment" => self.requeue_at(next_poll_ms),
             "Deployed" if node.is_ready() && !node.has_joined() && !node.is_learner() => {
-                self.record(cluster, Some(node), RecordField::JoinedMs);
+                self.record_timestamp(cluster, Some(node), RecordField::JoinedMs);
             }
             _ => {}
         }
@@ -248,19 +252,20 @@ impl<'s> Controllers<'s> {
 
     /// Changes one control plane machine at a time. Waits while any machine is being created, being deleted or
     /// unhealthy.
-    fn control_plane(&mut self, cluster: &Cluster, pool: &Pool<'_>) {
-        let is_stable = |node: &&Node| node.has_joined() && node.is_ready() && !node.is_leaving();
+    fn reconcile_control_plane(&mut self, cluster: &Cluster, pool: &Pool<'_>) {
+        let is_stable =
+            |node: &&Node| node.has_joined() && node.is_ready() && !node.is_being_removed();
         if !pool.nodes.iter().all(is_stable) {
             return;
         }
-        let (surge, _) = pool.limits();
+        let (surge, _) = pool.max_surge_and_unavailable();
         let (node_count, outdated) = (
-            pool.count(|_| true),
-            pool.count(|node| pool.is_outdated(node)),
+            pool.count_nodes(|_| true),
+            pool.count_nodes(|node| pool.is_outdated(node)),
         );
         let most = pool.spec.size + if outdated > 0 { surge } else { 0 };
         if node_count < most {
-            self.create(cluster, pool, 1);
+            self.create_nodes(cluster, pool, 1);
         } else if outdated > 0 || node_count > pool.spec.size {
             let candidates = pool
                 .nodes
@@ -269,7 +274,7 @@ impl<'s> Controllers<'s> {
             // Cluster API treats only the requested zones as failure domains.
             let in_zone = |node: &Node| match pool.spec.azs.is_empty() {
                 true => 0,
-                false => pool.count(|other| other.zone == node.zone),
+                false => pool.count_nodes(|other| other.zone == node.zone),
             };
             let order = |node: &&&Node| (Reverse(in_zone(node)), node.created_ms, node.uid.clone());
             if let Some(oldest) = candidates.min_by_key(order) {
@@ -279,22 +284,22 @@ impl<'s> Controllers<'s> {
     }
 
     /// Simulates a MachineDeployment with one MachineSet for up-to-date nodes and another for outdated nodes.
-    fn workers(&mut self, cluster: &Cluster, pool: &Pool<'_>, is_ready: bool) {
+    fn reconcile_workers(&mut self, cluster: &Cluster, pool: &Pool<'_>, is_ready: bool) {
         let size = pool.spec.size;
-        let (surge, unavailable) = pool.limits();
-        let is_live = |node: &Node| !node.is_leaving();
+        let (surge, unavailable) = pool.max_surge_and_unavailable();
+        let is_live = |node: &Node| !node.is_being_removed();
         let is_new = |node: &Node| !pool.is_outdated(node);
-        let node_count = pool.count(|_| true);
+        let node_count = pool.count_nodes(|_| true);
         let surplus = pool
-            .count(|node| is_live(node) && is_new(node))
+            .count_nodes(|node| is_live(node) && is_new(node))
             .saturating_sub(size);
-        self.drain_some(cluster, pool, surplus, is_new);
+        self.drain_matching_nodes(cluster, pool, surplus, is_new);
         if !is_ready {
             return;
         }
         let room = (size + surge).saturating_sub(node_count);
-        let missing = room.min(size.saturating_sub(pool.count(is_new)));
-        self.create(cluster, pool, missing);
+        let missing = room.min(size.saturating_sub(pool.count_nodes(is_new)));
+        self.create_nodes(cluster, pool, missing);
 
         let rests_ms = i64::from(pool.spec.node_repave_interval_s) * 1000;
         let rested_ms = |node: &Node| node.ready_since_ms.unwrap_or(0) + rests_ms;
@@ -305,12 +310,14 @@ impl<'s> Controllers<'s> {
                 && rested_ms(node) <= self.state.now_ms
         };
         let least = size.saturating_sub(unavailable);
-        let leaving = node_count - pool.count(is_live);
-        let old_leaving = pool.count(|node| !is_live(node) && !is_new(node));
+        let leaving = node_count - pool.count_nodes(is_live);
+        let old_leaving = pool.count_nodes(|node| !is_live(node) && !is_new(node));
         // Nodes that are being deleted are subtracted twice, because they may have been counted as available.
-        let spare = (pool.count(is_live) + missing).saturating_sub(leaving + least);
-        let spare_available = pool.count(is_available).saturating_sub(least + old_leaving);
-        let old_available = pool.count(|node| !is_new(node) && is_available(node));
+        let spare = (pool.count_nodes(is_live) + missing).saturating_sub(leaving + least);
+        let spare_available = pool
+            .count_nodes(is_available)
+            .saturating_sub(least + old_leaving);
+        let old_available = pool.count_nodes(|node| !is_new(node) && is_available(node));
         let mut leave = if old_available > 0 {
             spare.min(spare_available)
         } else {
@@ -325,37 +332,39 @@ impl<'s> Controllers<'s> {
         {
             // An unavailable old node would block the rollout forever.
             leave = pool
-                .count(|node| !is_new(node) && !is_available(node))
+                .count_nodes(|node| !is_new(node) && !is_available(node))
                 .min(1);
         }
-        self.drain_some(cluster, pool, leave, |node| !is_new(node));
+        self.drain_matching_nodes(cluster, pool, leave, |node| !is_new(node));
         for node in pool
             .nodes
             .iter()
             .filter(|node| rested_ms(node) > self.state.now_ms)
         {
-            self.wake_up(rested_ms(node));
+            self.requeue_at(rested_ms(node));
         }
     }
 
     /// Deletes workers that have been `NotReady` for too long, so that they are replaced.
-    fn check_health(&mut self, cluster: &Cluster, pool: &Pool<'_>) {
+    fn remediate_unhealthy_workers(&mut self, cluster: &Cluster, pool: &Pool<'_>) {
         let mut pools = cluster.pools.iter();
         let Some(known) = pools.find(|it| it.name == pool.spec.id) else {
             return;
         };
         let HealthCheck { silent_ms, most } = known.health_check();
-        let is_healthy = |node: &Node| node.has_joined() && node.is_ready() && !node.is_leaving();
-        let node_count = pool.count(|_| true);
-        let too_many = node_count - pool.count(is_healthy) > most.down(node_count);
+        let is_healthy =
+            |node: &Node| node.has_joined() && node.is_ready() && !node.is_being_removed();
+        let node_count = pool.count_nodes(|_| true);
+        let too_many = node_count - pool.count_nodes(is_healthy) > most.down(node_count);
         if too_many || !self.state.is_remediation_enabled(cluster) {
             return;
         }
-        let is_silent = |node: &&&Node| node.has_joined() && !node.is_ready() && !node.is_leaving();
+        let is_silent =
+            |node: &&&Node| node.has_joined() && !node.is_ready() && !node.is_being_removed();
         for node in pool.nodes.iter().filter(is_silent) {
             let fails_ms = node.ready_since_ms.unwrap_or(node.created_ms) + silent_ms;
             if fails_ms > self.state.now_ms {
-                self.wake_up(fails_ms);
+                self.requeue_at(fails_ms);
                 continue;
             }
             let args = [("node", &node.hostname), ("pool", &node.pool)];
@@ -365,18 +374,18 @@ impl<'s> Controllers<'s> {
                 code,
                 args: args.into_iter().collect(),
             };
-            self.act(cluster, &node.pool, &node.id, verb);
+            self.push_action(cluster, &node.pool, &node.id, verb);
             self.drain(cluster, node);
         }
     }
 
-    fn wake_up(&mut self, at_ms: i64) {
+    fn requeue_at(&mut self, at_ms: i64) {
         let next_ms = &mut self.decision.next_wakeup_ms;
         *next_ms = Some(next_ms.map_or(at_ms, |next_ms| next_ms.min(at_ms)));
     }
 
     /// Drains `count` matching nodes: `NotReady` nodes first, then by UID, which stands in for the random name suffix.
-    fn drain_some(
+    fn drain_matching_nodes(
         &mut self,
         cluster: &Cluster,
         pool: &Pool<'_>,
@@ -386,7 +395,7 @@ impl<'s> Controllers<'s> {
         let nodes = pool
             .nodes
             .iter()
-            .filter(|node| is_selected(node) && !node.is_leaving());
+            .filter(|node| is_selected(node) && !node.is_being_removed());
         let mut nodes: Vec<&&Node> = nodes.collect();
         nodes.sort_by_key(|node| (node.is_ready(), &node.uid));
         for node in nodes
@@ -398,7 +407,7 @@ impl<'s> Controllers<'s> {
     }
 
     /// Allocates machines for up to `count` new nodes, while matching machines are available.
-    fn create(&mut self, cluster: &Cluster, pool: &Pool<'_>, count: u32) {
+    fn create_nodes(&mut self, cluster: &Cluster, pool: &Pool<'_>, count: u32) {
         let id = &pool.spec.id;
         let all = self.state.nodes.iter();
         let all = all.filter(|node| node.cluster == cluster.uid && node.pool == *id);
@@ -411,7 +420,7 @@ impl<'s> Controllers<'s> {
         for number in (last + 1..).take(usize::try_from(count).unwrap_or(usize::MAX)) {
             let node = format!("{id}-{number}");
             if pool.spec.reservation.is_some() {
-                if !self.compose(cluster, pool, &node) {
+                if !self.try_compose_vm(cluster, pool, &node) {
                     return self.report_shortage(cluster, id);
                 }
                 continue;
@@ -422,7 +431,9 @@ impl<'s> Controllers<'s> {
             let spread = |machine: &MachineSummary| zones.get(machine.zone.as_str()).copied();
             // Any candidate may be allocated. Machines that failed before come last, so that the cluster makes
             // progress.
-            let order = |machine: &MachineSummary| (self.state.failures(machine), spread(machine));
+            let order = |machine: &MachineSummary| {
+                (self.state.count_deploy_failures(machine), spread(machine))
+            };
             let Some((at, _)) = candidates.min_by_key(|(_, machine)| order(machine)) else {
                 return self.report_shortage(cluster, id);
             };
@@ -433,7 +444,7 @@ impl<'s> Controllers<'s> {
                 system_id: machine.system_id.clone(),
                 zone: machine.zone.clone(),
             };
-            self.act(cluster, id, &node, verb);
+            self.push_action(cluster, id, &node, verb);
         }
     }
 
@@ -447,7 +458,7 @@ impl<'s> Controllers<'s> {
 
     /// Composes a node's VM on the host with the fewest nodes of the pool, then the most free capacity. Returns whether
     /// any host has room.
-    fn compose(&mut self, cluster: &Cluster, pool: &Pool<'_>, node: &str) -> bool {
+    fn try_compose_vm(&mut self, cluster: &Cluster, pool: &Pool<'_>, node: &str) -> bool {
         let spec = &pool.spec;
         let (cores, memory) = (u64::from(spec.min_cpu), u64::from(spec.min_mem_mib));
         let disk = u64::from(spec.min_disk_gb.max(VIRTUAL_DISK_GB)) * 1_000_000_000;
@@ -460,7 +471,7 @@ impl<'s> Controllers<'s> {
         let is_on = |node: &Node, host: &VmHostSummary| node.vm_host == Some(host.id);
         let order = |host: &&mut VmHostSummary| {
             (
-                pool.count(|node| is_on(node, host)),
+                pool.count_nodes(|node| is_on(node, host)),
                 Reverse((host.cores, host.memory_mib)),
             )
         };
@@ -472,10 +483,10 @@ impl<'s> Controllers<'s> {
         host.disk_bytes -= disk;
         let verb = Verb::Allocate {
             node: node.to_owned(),
-            system_id: format!("{ON_VM_HOST}{}", host.id),
+            system_id: format!("{VM_HOST_ID_PREFIX}{}", host.id),
             zone: host.zone.clone(),
         };
-        self.act(cluster, &spec.id, node, verb);
+        self.push_action(cluster, &spec.id, node, verb);
         true
     }
 
@@ -483,7 +494,7 @@ impl<'s> Controllers<'s> {
         let Some(pool) = cluster.pools.iter().find(|pool| pool.name == node.pool) else {
             return;
         };
-        let spec = pool.spec(cluster);
+        let spec = pool.to_pool_spec(cluster);
         let verb = Verb::Deploy {
             node: node.id.clone(),
             system_id: node.system_id.clone(),
@@ -494,7 +505,7 @@ impl<'s> Controllers<'s> {
                 (false, _) => DeployMode::JoinWorker,
             },
         };
-        self.act(cluster, &node.pool, &node.id, verb);
+        self.push_action(cluster, &node.pool, &node.id, verb);
     }
 
     fn drain(&mut self, cluster: &Cluster, node: &Node) {
@@ -502,7 +513,7 @@ impl<'s> Controllers<'s> {
             node: node.id.clone(),
             deadline_ms: self.state.now_ms + DRAIN_MS,
         };
-        self.act(cluster, &node.pool, &node.id, verb);
+        self.push_action(cluster, &node.pool, &node.id, verb);
     }
 
     /// Releases a machine, unless it is already being released.
@@ -514,10 +525,10 @@ impl<'s> Controllers<'s> {
             system_id: node.system_id.clone(),
             erase: Erase::None,
         };
-        self.act(cluster, &node.pool, &node.id, verb);
+        self.push_action(cluster, &node.pool, &node.id, verb);
     }
 
-    fn record(&mut self, cluster: &Cluster, node: Option<&Node>, field: RecordField) {
+    fn record_timestamp(&mut self, cluster: &Cluster, node: Option<&Node>, field: RecordField) {
         let verb = Verb::Record {
             cluster: cluster.uid.clone(),
             node: node.map(|node| node.id.clone()),
@@ -525,10 +536,10 @@ impl<'s> Controllers<'s> {
             value: self.state.now_ms,
         };
         let (pool, id) = node.map_or(("", ""), |node| (&node.pool, &node.id));
-        self.act(cluster, pool, id, verb);
+        self.push_action(cluster, pool, id, verb);
     }
 
-    fn act(&mut self, cluster: &Cluster, pool: &str, node: &str, verb: Verb) {
+    fn push_action(&mut self, cluster: &Cluster, pool: &str, node: &str, verb: Verb) {
         let action = Action::new(&cluster.uid, pool, node, verb);
         self.decision.actions.push(action);
     }

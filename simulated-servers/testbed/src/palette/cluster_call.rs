@@ -8,7 +8,7 @@ use super::cluster::Cluster;
 use super::pool::{self, Pool};
 use super::profile::Profile;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, items, text};
+use super::state::{State, array_items, string_field};
 use super::{cluster_profile, cluster_setting};
 
 /// Minimum time from the start of a deletion until a force delete is allowed, in milliseconds.
@@ -58,26 +58,29 @@ pub(crate) fn check_name(state: &State, call: &Call, name: &str) -> Result<(), A
 
 /// Handles `GET /v1/spectroclusters/validate/name`.
 pub(crate) fn validate_name(state: &State, call: &Call) -> HandlerResult {
-    check_name(state, call, call.query("name").unwrap_or_default())?;
+    check_name(state, call, call.query_param("name").unwrap_or_default())?;
     Ok(Reply::no_content())
 }
 
 /// `POST /v1/spectroclusters/maas/validate`: reports pool and profile errors in the response body. Other errors fail
 /// the request.
 pub(crate) fn validate(state: &mut State, call: &Call) -> HandlerResult {
-    let mut results: Vec<Value> = items(&call.body["spec"]["machinepoolconfig"])
+    let mut results: Vec<Value> = array_items(&call.body["spec"]["machinepoolconfig"])
         .iter()
         .filter_map(|pool| {
-            let api_error = Pool::read(pool, "").err()?;
-            Some(result(text(&pool["poolConfig"], "name"), &api_error))
+            let api_error = Pool::from_request_json(pool, "").err()?;
+            Some(validation_result_json(
+                string_field(&pool["poolConfig"], "name"),
+                &api_error,
+            ))
         })
         .collect();
     let profiles = validate_profiles(state, &call.body["spec"]["profiles"]);
-    let is_valid_value = |profile: &Value| items(&profile["packs"]["results"]).is_empty();
+    let is_valid_value = |profile: &Value| array_items(&profile["packs"]["results"]).is_empty();
     if results.is_empty() && profiles.iter().all(is_valid_value) {
         match cluster_from_request(state, call) {
-            Err(api_error) if api_error.is("InvalidMachinePoolConfig") => {
-                results.push(result("", &api_error));
+            Err(api_error) if api_error.has_code("InvalidMachinePoolConfig") => {
+                results.push(validation_result_json("", &api_error));
             }
             Err(api_error) => return Err(api_error),
             Ok(_) => {}
@@ -90,13 +93,13 @@ pub(crate) fn validate(state: &mut State, call: &Call) -> HandlerResult {
 
 /// Returns a `v1SpectroClusterProfileValidatorResponse` for each profile.
 fn validate_profiles(state: &State, profiles: &Value) -> Vec<Value> {
-    let profiles = items(profiles).iter().map(|profile| {
+    let profiles = array_items(profiles).iter().map(|profile| {
         let api_error = cluster_profile::resolve_profile(state, profile, "profile").err();
         let errors: Vec<Value> = api_error
             .iter()
-            .map(|api_error| result("", api_error))
+            .map(|api_error| validation_result_json("", api_error))
             .collect();
-        json!({"uid": text(profile, "uid"), "packs": {"results": errors}})
+        json!({"uid": string_field(profile, "uid"), "packs": {"results": errors}})
     });
     profiles.collect()
 }
@@ -110,8 +113,8 @@ pub(crate) fn validate_packs(state: &State, call: &Call) -> HandlerResult {
 }
 
 /// Builds the JSON for Palette's `v1ConstraintValidatorResult` schema.
-fn result(name: &str, api_error: &ApiError) -> Value {
-    let error = json!({"code": api_error.word(), "message": api_error.message});
+fn validation_result_json(name: &str, api_error: &ApiError) -> Value {
+    let error = json!({"code": api_error.string_code(), "message": api_error.message});
     json!({"name": name, "displayName": name, "errors": [error]})
 }
 
@@ -119,25 +122,25 @@ fn result(name: &str, api_error: &ApiError) -> Value {
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let mut cluster = cluster_from_request(state, call)?;
     let message = format!("cluster '{}' was created", cluster.name);
-    cluster.event(state.now_ms, "Normal", "ClusterCreated", message);
+    cluster.record_event(state.now_ms, "Normal", "ClusterCreated", message);
     let uid = cluster.uid.clone();
     state.clusters.push(cluster);
     Ok(Reply::created(&uid))
 }
 
 /// Builds a cluster that has only the request's metadata.
-pub(crate) fn named(state: &mut State, call: &Call) -> Cluster {
+pub(crate) fn cluster_from_metadata(state: &mut State, call: &Call) -> Cluster {
     let metadata = &call.body["metadata"];
     let fields = |name: &str| metadata[name].as_object().cloned().unwrap_or_default();
     let mut annotations = serde_json::Map::new();
     state
         .rules
         .annotations
-        .store(&mut annotations, fields("annotations"));
+        .update_annotations(&mut annotations, fields("annotations"));
     Cluster {
         uid: state.uids.next(),
         config_uid: state.uids.next(),
-        name: text(metadata, "name").to_owned(),
+        name: string_field(metadata, "name").to_owned(),
         project: call.project.clone(),
         labels: fields("labels"),
         annotations,
@@ -153,41 +156,46 @@ fn cluster_from_request(state: &mut State, call: &Call) -> Result<Cluster, ApiEr
     if spec.is_null() {
         return Err(ApiError::invalid("spec: is required"));
     }
-    check_name(state, call, text(&call.body["metadata"], "name"))?;
+    check_name(state, call, string_field(&call.body["metadata"], "name"))?;
     let is_on_edge = call.operation.template.contains("/edge-native");
-    let account_uid = text(spec, "cloudAccountUid");
+    let account_uid = string_field(spec, "cloudAccountUid");
     let mut gateway_uid = None;
     if !is_on_edge {
-        let account = account::account_for(state, call, account_uid)?;
+        let account = account::find_account_in_scope(state, call, account_uid)?;
         gateway_uid = account.gateway().map(str::to_owned);
-        if text(&spec["cloudConfig"], "domain").is_empty() {
+        if string_field(&spec["cloudConfig"], "domain").is_empty() {
             return Err(ApiError::invalid(
                 "spec.cloudConfig.domain: must not be empty",
             ));
         }
     }
     let mut pools = Vec::new();
-    for (at, pool) in items(&spec["machinepoolconfig"]).iter().enumerate() {
-        pools.push(Pool::read(pool, &format!("spec.machinepoolconfig[{at}]."))?);
+    for (at, pool) in array_items(&spec["machinepoolconfig"]).iter().enumerate() {
+        pools.push(Pool::from_request_json(
+            pool,
+            &format!("spec.machinepoolconfig[{at}]."),
+        )?);
     }
-    pool::check_all(state, "", &pools)?;
-    let template_uid = text(&spec["clusterTemplate"], "uid");
+    pool::validate_cluster_pools(state, "", &pools)?;
+    let template_uid = string_field(&spec["clusterTemplate"], "uid");
     let template = state
-        .objects_of("clusterTemplate")
+        .objects_of_kind("clusterTemplate")
         .find(|template| template.uid == template_uid);
     let profiles = match template {
-        Some(template) => {
-            cluster_profile::of_template(state, &template.spec, items(&spec["profiles"]))?
-        }
+        Some(template) => cluster_profile::resolve_template_profiles(
+            state,
+            &template.spec,
+            array_items(&spec["profiles"]),
+        )?,
         None if !template_uid.is_empty() => {
             return Err(ApiError::not_found("clusterTemplate", template_uid));
         }
-        None => profiles(state, spec)?,
+        None => resolve_profiles(state, spec)?,
     };
     let policy = |name: &str| Some(spec["policies"][name].clone()).filter(|it| !it.is_null());
     let (backup, scan) = (policy("backupPolicy"), policy("scanPolicy"));
     if let Some(backup) = &backup {
-        super::cluster_feature::check_backup(state, backup)?;
+        super::cluster_feature::check_backup_location(state, backup)?;
     }
     let template_uid = Some(template_uid.to_owned()).filter(|uid| !uid.is_empty());
     let config = &spec["clusterConfig"];
@@ -203,50 +211,52 @@ fn cluster_from_request(state: &mut State, call: &Call) -> Result<Cluster, ApiEr
         profiles,
         backup,
         scan,
-        ..named(state, call)
+        ..cluster_from_metadata(state, call)
     };
-    for list in cluster_setting::LISTS {
-        let resources = items(&config["resources"][list]).to_vec();
+    for list in cluster_setting::RESOURCE_LIST_NAMES {
+        let resources = array_items(&config["resources"][list]).to_vec();
         cluster_setting::set_resources(state, &mut cluster, list, &resources);
     }
     Ok(cluster)
 }
 
-fn profiles(state: &State, spec: &Value) -> Result<Vec<Profile>, ApiError> {
+fn resolve_profiles(state: &State, spec: &Value) -> Result<Vec<Profile>, ApiError> {
     let mut profiles = Vec::new();
-    for (at, profile) in items(&spec["profiles"]).iter().enumerate() {
+    for (at, profile) in array_items(&spec["profiles"]).iter().enumerate() {
         profiles.push(cluster_profile::resolve_profile(
             state,
             profile,
             &format!("spec.profiles[{at}]"),
         )?);
     }
-    cluster_profile::check_all(&profiles, "spec.profiles")?;
+    cluster_profile::ensure_one_infra_profile(&profiles, "spec.profiles")?;
     Ok(profiles)
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}`.
-pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
-    Ok(Reply::ok(state.cluster(call.id("uid"))?.json(state)))
+pub(crate) fn get_cluster(state: &State, call: &Call) -> HandlerResult {
+    Ok(Reply::ok(
+        state.cluster(call.path_param("uid"))?.to_json(state),
+    ))
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/status`.
-pub(crate) fn status(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn get_status(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(
-        json!({"status": {"state": state.cluster(call.id("uid"))?.state()}}),
+        json!({"status": {"state": state.cluster(call.path_param("uid"))?.state()}}),
     ))
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/status/spcApply`.
-pub(crate) fn spc_apply(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
-    Ok(Reply::ok(cluster.apply_json(state)))
+pub(crate) fn get_profile_apply_status(state: &State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster(call.path_param("uid"))?;
+    Ok(Reply::ok(cluster.profile_apply_status_json(state)))
 }
 
 /// `POST /v1/spectroclusters/{uid}/status/spcApply`: applies the deferred profile change.
-pub(crate) fn apply(state: &mut State, call: &Call) -> HandlerResult {
+pub(crate) fn apply_deferred_profiles(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
-    let cluster = state.cluster_mut(call.id("uid"))?;
+    let cluster = state.cluster_mut(call.path_param("uid"))?;
     if let Some((_, profiles)) = cluster.deferred_profiles.take() {
         cluster.applied_ms = Some(now_ms);
         cluster.apply_profiles(profiles, now_ms);
@@ -259,12 +269,12 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
     let rules = state.rules;
     let (now_ms, renames) = (state.now_ms, state.rules.renames_clusters);
     let metadata = &call.body["metadata"];
-    let name = text(metadata, "name");
-    let is_renamed = !name.is_empty() && name != state.cluster(call.id("uid"))?.name;
+    let name = string_field(metadata, "name");
+    let is_renamed = !name.is_empty() && name != state.cluster(call.path_param("uid"))?.name;
     if is_renamed && renames {
         check_name(state, call, name)?;
     }
-    let cluster = state.cluster_mut(call.id("uid"))?;
+    let cluster = state.cluster_mut(call.path_param("uid"))?;
     if is_renamed {
         if !renames {
             return Err(ApiError::invalid(
@@ -279,7 +289,7 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
     if let Some(annotations) = metadata["annotations"].as_object() {
         rules
             .annotations
-            .store(&mut cluster.annotations, annotations.clone());
+            .update_annotations(&mut cluster.annotations, annotations.clone());
     }
     cluster.modified_ms = now_ms;
     Ok(Reply::no_content())
@@ -287,7 +297,11 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
 
 /// `DELETE /v1/spectroclusters/{uid}`: deletes a cluster, aborts its provisioning, or forces a stuck deletion.
 pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
-    let (now_ms, uid, is_forced) = (state.now_ms, call.id("uid"), call.flag("forceDelete"));
+    let (now_ms, uid, is_forced) = (
+        state.now_ms,
+        call.path_param("uid"),
+        call.query_flag("forceDelete"),
+    );
     let status = state.rules.early_force_delete;
     let cluster = state.cluster_mut(uid)?;
     let too_early = |message: String| {
@@ -322,7 +336,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
                 cluster.state()
             ));
         }
-        None => cluster.end(now_ms),
+        None => cluster.request_deletion(now_ms),
     }
     Ok(Reply::no_content())
 }
@@ -339,7 +353,7 @@ impl State {
             .collect();
         self.nodes.retain(|node| node.cluster != uid);
         if let Ok(cluster) = self.cluster_mut(uid) {
-            cluster.event(
+            cluster.record_event(
                 now_ms,
                 "Warning",
                 "ClusterForceDeleted",
@@ -355,8 +369,8 @@ impl State {
 }
 
 /// Handles `GET /v1/dashboard/spectroclusters/{uid}` and `…/overview`.
-pub(crate) fn overview(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
+pub(crate) fn get_overview(state: &State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster(call.path_param("uid"))?;
     let account = state
         .account(&cluster.account_uid)
         .map_or("", |account| account.name.as_str());
@@ -366,8 +380,8 @@ pub(crate) fn overview(state: &State, call: &Call) -> HandlerResult {
         .map(Profile::template_meta)
         .collect();
     let version = cluster
-        .infra()
-        .and_then(|profile| profile.layer("k8s"))
+        .infra_profile()
+        .and_then(|profile| profile.pack_for_layer("k8s"))
         .map_or("", |pack| pack.tag.as_str());
     let mut status = json!({
         "state": cluster.state(), "conditions": cluster.conditions_json(), "apiEndpoints": cluster.api_endpoints(),
@@ -376,22 +390,22 @@ pub(crate) fn overview(state: &State, call: &Call) -> HandlerResult {
             "hasKubeConfig": cluster.has_kubeconfig(), "hasKubeConfigClient": cluster.has_kubeconfig(), "hasManifest": false,
             "kubernetesVersion": version,
         },
-        "notifications": {"isAvailable": !state.updates(cluster).is_empty(), "isTemplateVariableResolutionPending": false},
-        "spcApply": cluster.apply_json(state),
+        "notifications": {"isAvailable": !state.republished_profiles(cluster).is_empty(), "isTemplateVariableResolutionPending": false},
+        "spcApply": cluster.profile_apply_status_json(state),
     });
     if let Some(health) = cluster.health_json(state) {
         status["health"] = health;
     }
     if let Some(aborted_ms) = cluster.abort_requested_ms {
-        status["abortTimestamp"] = super::state::time(aborted_ms).into();
+        status["abortTimestamp"] = super::state::format_time(aborted_ms).into();
     }
     Ok(Reply::ok(json!({
-        "metadata": cluster.metadata(state),
+        "metadata": cluster.metadata_json(state),
         "spec": {
             "archTypes": ["amd64"], "cloudaccount": {"name": account, "uid": cluster.account_uid},
             "cloudConfig": {
-                "cloudType": cluster.environment(), "uid": cluster.config_uid,
-                "machinePools": cluster.pools.iter().map(|pool| pool.meta(cluster, state)).collect::<Vec<_>>(),
+                "cloudType": cluster.cloud_type(), "uid": cluster.config_uid,
+                "machinePools": cluster.pools.iter().map(|pool| pool.meta_json(cluster, state)).collect::<Vec<_>>(),
             },
             "clusterProfileTemplate": templates.first(), "clusterProfileTemplates": templates,
         },
@@ -401,13 +415,13 @@ pub(crate) fn overview(state: &State, call: &Call) -> HandlerResult {
 
 /// `POST /v1/spectroclusters/maas/rate` and `GET /v1/spectroclusters/{uid}/rate`: on-premises machines have no hourly
 /// cost.
-pub(crate) fn rate(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn get_cost_rate(state: &State, call: &Call) -> HandlerResult {
     let free = json!({"compute": {"rate": 0, "type": ""}, "storage": [], "total": 0});
     let pool = |name: &str, size: u32| json!({"name": name, "nodesCount": size, "rate": free});
-    let pools: Vec<Value> = match call.id("uid") {
-        "" => items(&call.body["machinepoolconfig"])
+    let pools: Vec<Value> = match call.path_param("uid") {
+        "" => array_items(&call.body["machinepoolconfig"])
             .iter()
-            .map(|wanted| Pool::read(wanted, "").map(|it| pool(&it.name, it.size)))
+            .map(|wanted| Pool::from_request_json(wanted, "").map(|it| pool(&it.name, it.size)))
             .collect::<Result<_, _>>()?,
         uid => {
             let pools = state.cluster(uid)?.pools.iter();

@@ -5,13 +5,13 @@ use serde_json::{Map, Value, json};
 use super::call::Call;
 use super::job;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, text};
+use super::state::{State, string_field};
 
 /// Rejects a backup policy that names a location that does not exist.
-pub(crate) fn check_backup(state: &State, backup: &Value) -> Result<(), ApiError> {
-    let uid = text(backup, "backupLocationUid");
+pub(crate) fn check_backup_location(state: &State, backup: &Value) -> Result<(), ApiError> {
+    let uid = string_field(backup, "backupLocationUid");
     if state
-        .objects_of("location")
+        .objects_of_kind("location")
         .any(|location| location.uid == uid)
     {
         return Ok(());
@@ -20,12 +20,12 @@ pub(crate) fn check_backup(state: &State, backup: &Value) -> Result<(), ApiError
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/features/backup`.
-pub(crate) fn backup(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
+pub(crate) fn get_backup_policy(state: &State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster(call.path_param("uid"))?;
     let request = call
-        .query("backupRequestUid")
+        .query_param("backupRequestUid")
         .filter(|request| !request.is_empty());
-    let backups = job::backups(state, cluster, request);
+    let backups = job::backup_statuses_json(state, cluster, request);
     if cluster.backup.is_none() && backups.is_empty() {
         return Err(ApiError::new(
             404,
@@ -38,15 +38,15 @@ pub(crate) fn backup(state: &State, call: &Call) -> HandlerResult {
         spec["config"] = backup.clone();
     }
     Ok(Reply::ok(json!({
-        "metadata": cluster.metadata(state), "spec": spec, "status": {"clusterBackupStatuses": backups},
+        "metadata": cluster.metadata_json(state), "spec": spec, "status": {"clusterBackupStatuses": backups},
     })))
 }
 
 /// Handles `POST` and `PUT /v1/spectroclusters/{uid}/features/backup`.
-pub(crate) fn set_backup(state: &mut State, call: &Call) -> HandlerResult {
+pub(crate) fn set_backup_policy(state: &mut State, call: &Call) -> HandlerResult {
     let is_new = call.operation.method == "POST";
-    check_backup(state, &call.body)?;
-    let cluster = state.cluster_mut(call.id("uid"))?;
+    check_backup_location(state, &call.body)?;
+    let cluster = state.cluster_mut(call.path_param("uid"))?;
     if !is_new && cluster.backup.is_none() {
         return Err(ApiError::new(
             404,
@@ -63,14 +63,14 @@ pub(crate) fn set_backup(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// Handles `DELETE /v1/spectroclusters/{uid}/features/backup`.
-pub(crate) fn delete_backup(state: &mut State, call: &Call) -> HandlerResult {
-    state.cluster_mut(call.id("uid"))?.backup = None;
+pub(crate) fn delete_backup_policy(state: &mut State, call: &Call) -> HandlerResult {
+    state.cluster_mut(call.path_param("uid"))?.backup = None;
     Ok(Reply::no_content())
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/features/complianceScan`.
-pub(crate) fn scan(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
+pub(crate) fn get_scan_policy(state: &State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster(call.path_param("uid"))?;
     let drivers: Map<String, Value> = cluster
         .scan
         .iter()
@@ -85,14 +85,14 @@ pub(crate) fn scan(state: &State, call: &Call) -> HandlerResult {
         })
         .collect();
     Ok(Reply::ok(
-        json!({"metadata": cluster.metadata(state), "spec": {"clusterUid": cluster.uid, "driverSpec": drivers}}),
+        json!({"metadata": cluster.metadata_json(state), "spec": {"clusterUid": cluster.uid, "driverSpec": drivers}}),
     ))
 }
 
 /// Handles `POST` and `PUT /v1/spectroclusters/{uid}/features/complianceScan`.
-pub(crate) fn set_scan(state: &mut State, call: &Call) -> HandlerResult {
+pub(crate) fn set_scan_policy(state: &mut State, call: &Call) -> HandlerResult {
     let is_new = call.operation.method == "POST";
-    let cluster = state.cluster_mut(call.id("uid"))?;
+    let cluster = state.cluster_mut(call.path_param("uid"))?;
     cluster.scan = Some(call.body.clone());
     Ok(if is_new {
         Reply::created(&cluster.uid)
@@ -102,8 +102,8 @@ pub(crate) fn set_scan(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// `GET /v1/spectroclusters/features/backup/locations/{uid}`: lists the clusters that use this backup location.
-pub(crate) fn users_of_location(state: &State, call: &Call) -> HandlerResult {
-    let uid = call.id("uid");
+pub(crate) fn list_clusters_using_location(state: &State, call: &Call) -> HandlerResult {
+    let uid = call.path_param("uid");
     let uses = |backup: &Value| backup["backupLocationUid"] == uid;
     let clusters = state
         .clusters

@@ -4,10 +4,10 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::cluster::Cluster;
-use super::object::merge_named;
+use super::object::merge_lists_by_key;
 use super::profile::{self, Profile};
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, items, text};
+use super::state::{State, array_items, string_field};
 
 /// Returns the requested profile, with the request's pack value overrides applied.
 pub(crate) fn resolve_profile(
@@ -15,19 +15,19 @@ pub(crate) fn resolve_profile(
     wanted: &Value,
     place: &str,
 ) -> Result<Profile, ApiError> {
-    let uid = text(wanted, "uid");
+    let uid = string_field(wanted, "uid");
     let mut profile = state.profile(uid)?.clone();
     profile.draft = None;
     profile.inherited.clone_from(&profile.packs);
     profile.repaves_only_for_node_values = state.rules.repaves_only_for_node_values;
-    let named = items(&wanted["packValues"]);
+    let named = array_items(&wanted["packValues"]);
     if state.rules.removes_unnamed_packs && !named.is_empty() {
         profile
             .packs
             .retain(|pack| named.iter().any(|it| it["name"] == *pack.name));
     }
-    for (at, values) in items(&wanted["packValues"]).iter().enumerate() {
-        let name = text(values, "name");
+    for (at, values) in array_items(&wanted["packValues"]).iter().enumerate() {
+        let name = string_field(values, "name");
         let Some(pack) = profile.packs.iter_mut().find(|pack| pack.name == name) else {
             let message = format!(
                 "{place}.packValues[{at}].name: profile '{}' has no pack '{name}'",
@@ -35,7 +35,7 @@ pub(crate) fn resolve_profile(
             );
             return Err(ApiError::forbidden_by_rule("InvalidPack", message));
         };
-        match text(values, "tag") {
+        match string_field(values, "tag") {
             "" => {}
             tag if tag == pack.tag => {}
             tag => {
@@ -46,18 +46,18 @@ pub(crate) fn resolve_profile(
                 return Err(ApiError::forbidden_by_rule("InvalidPack", message));
             }
         }
-        pack.take(values);
+        pack.apply_values_and_manifests(values);
     }
-    profile.variables = items(&wanted["variables"]).to_vec();
+    profile.variables = array_items(&wanted["variables"]).to_vec();
     profile::check_variables(&profile, &profile.variables, place)?;
     Ok(profile)
 }
 
 /// Requires exactly one profile with a Kubernetes layer.
-pub(crate) fn check_all(profiles: &[Profile], place: &str) -> Result<(), ApiError> {
+pub(crate) fn ensure_one_infra_profile(profiles: &[Profile], place: &str) -> Result<(), ApiError> {
     let infras = profiles
         .iter()
-        .filter(|it| it.layer("k8s").is_some())
+        .filter(|it| it.pack_for_layer("k8s").is_some())
         .count();
     if infras == 1 {
         return Ok(());
@@ -83,10 +83,10 @@ pub(crate) fn merge_profiles(
     } else {
         cluster.profiles.clone()
     };
-    for (at, wanted) in items(wanted).iter().enumerate() {
+    for (at, wanted) in array_items(wanted).iter().enumerate() {
         let place = format!("profiles[{at}]");
         let profile = resolve_profile(state, wanted, &place)?;
-        let replaced = text(wanted, "replaceWithProfile");
+        let replaced = string_field(wanted, "replaceWithProfile");
         if !replaced.is_empty() {
             if !cluster.profiles.iter().any(|known| known.uid == replaced) {
                 let message =
@@ -98,17 +98,17 @@ pub(crate) fn merge_profiles(
         profiles.retain(|known| known.uid != profile.uid);
         profiles.push(profile);
     }
-    check_all(&profiles, "profiles")?;
+    ensure_one_infra_profile(&profiles, "profiles")?;
     Ok(profiles)
 }
 
 /// Returns a template's profiles with a cluster's variable values. `given` is a list of `{uid, variables}`.
-pub(crate) fn of_template(
+pub(crate) fn resolve_template_profiles(
     state: &State,
     template: &Value,
     given: &[Value],
 ) -> Result<Vec<Profile>, ApiError> {
-    let wanted = items(&template["profiles"]);
+    let wanted = array_items(&template["profiles"]);
     let is_known = |it: &Value| wanted.iter().any(|known| known["uid"] == it["uid"]);
     if let Some(unknown) = given.iter().position(|it| !is_known(it)) {
         let message = format!(
@@ -120,7 +120,11 @@ pub(crate) fn of_template(
     for (at, wanted) in wanted.iter().enumerate() {
         let mut wanted = wanted.clone();
         if let Some(own) = given.iter().find(|it| it["uid"] == wanted["uid"]) {
-            merge_named(&mut wanted["variables"], items(&own["variables"]), "name");
+            merge_lists_by_key(
+                &mut wanted["variables"],
+                array_items(&own["variables"]),
+                "name",
+            );
         }
         profiles.push(resolve_profile(
             state,
@@ -128,20 +132,20 @@ pub(crate) fn of_template(
             &format!("spec.profiles[{at}]"),
         )?);
     }
-    check_all(&profiles, "spec.profiles")?;
+    ensure_one_infra_profile(&profiles, "spec.profiles")?;
     Ok(profiles)
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/profiles`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
+    let cluster = state.cluster(call.path_param("uid"))?;
     let profiles: Vec<Value> = cluster
         .profiles
         .iter()
         .map(|profile| {
-            let packs: Vec<Value> = profile.packs.iter().map(|pack| pack.entity(state)).collect();
+            let packs: Vec<Value> = profile.packs.iter().map(|pack| pack.entity_json(state)).collect();
             json!({
-                "metadata": state.metadata(profile.project.as_deref(), &profile.name, &profile.uid, cluster.created_ms, cluster.modified_ms),
+                "metadata": state.resource_metadata_json(profile.project.as_deref(), &profile.name, &profile.uid, cluster.created_ms, cluster.modified_ms),
                 "spec": {"cloudType": profile.cloud, "packs": packs, "type": profile.kind, "version": profile.revision},
             })
         })
@@ -150,13 +154,13 @@ pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/profiles/{profileUid}/packs/{packName}/config`.
-pub(crate) fn pack_config(state: &State, call: &Call) -> HandlerResult {
-    let name = call.id("packName");
+pub(crate) fn get_pack_config(state: &State, call: &Call) -> HandlerResult {
+    let name = call.path_param("packName");
     let profile = state
-        .cluster(call.id("uid"))?
+        .cluster(call.path_param("uid"))?
         .profiles
         .iter()
-        .find(|it| it.uid == call.id("profileUid"));
+        .find(|it| it.uid == call.path_param("profileUid"));
     let pack = profile
         .and_then(|it| it.packs.iter().find(|it| it.name == name))
         .ok_or_else(|| ApiError::not_found("pack", name))?;
@@ -168,20 +172,20 @@ let parent = inherited.manifests.iter().find(|it| it.name == own.name);
 let is_overridden = parent.is_some_and(|it| it.content != own.content);
 json!({"name": own.name, "uid": own.uid, "parentUid": parent.map_or("", |it| &it.uid), "isOverridden": is_overridden})
 });
-    let mut spec = pack.reference();
+    let mut spec = pack.reference_json();
     spec["manifests"] = manifests.collect();
     spec["isValuesOverridden"] = (pack.values != inherited.values).into();
     call.shaped_reply(state, &json!({"items": [{"spec": spec}]}))
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/variables`.
-pub(crate) fn variables(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
+pub(crate) fn list_variables(state: &State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster(call.path_param("uid"))?;
     let profiles: Vec<Value> = cluster
         .profiles
         .iter()
         .map(|profile| {
-            json!({"profileUid": profile.uid, "variables": profile::with_values(state, profile)})
+            json!({"profileUid": profile.uid, "variables": profile::variables_with_values(state, profile)})
         })
         .collect();
     call.shaped_reply(state, &Value::from(profiles))
@@ -190,21 +194,21 @@ pub(crate) fn variables(state: &State, call: &Call) -> HandlerResult {
 /// Handles `PATCH /v1/spectroclusters/{uid}/variables`.
 pub(crate) fn set_variables(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
-    let cluster = state.cluster(call.id("uid"))?;
+    let cluster = state.cluster(call.path_param("uid"))?;
     cluster.ensure_updatable()?;
     let mut profiles = cluster.profiles.clone();
-    for (at, wanted) in items(&call.body).iter().enumerate() {
-        let uid = text(wanted, "profileUid");
+    for (at, wanted) in array_items(&call.body).iter().enumerate() {
+        let uid = string_field(wanted, "profileUid");
         let profile = profiles.iter_mut().find(|profile| profile.uid == uid);
         let profile = profile.ok_or_else(|| ApiError::not_found("clusterprofile", uid))?;
-        let fresh = items(&wanted["variables"]);
+        let fresh = array_items(&wanted["variables"]);
         let is_fresh = |known: &Value| fresh.iter().any(|it| it["name"] == known["name"]);
         profile.variables.retain(|known| !is_fresh(known));
         profile.variables.extend_from_slice(fresh);
         profile::check_variables(profile, &profile.variables, &format!("[{at}]"))?;
     }
     state
-        .cluster_mut(call.id("uid"))?
+        .cluster_mut(call.path_param("uid"))?
         .apply_profiles(profiles, now_ms);
     Ok(Reply::no_content())
 }
@@ -212,12 +216,14 @@ pub(crate) fn set_variables(state: &mut State, call: &Call) -> HandlerResult {
 /// Rejects a Kubernetes downgrade, or an upgrade by more than one minor version.
 fn check_kubernetes_upgrade(cluster: &Cluster, profiles: &[Profile]) -> Result<(), ApiError> {
     let version = |profiles: &[Profile]| {
-        let mut layers = profiles.iter().filter_map(|profile| profile.layer("k8s"));
+        let mut layers = profiles
+            .iter()
+            .filter_map(|profile| profile.pack_for_layer("k8s"));
         layers.find_map(|pack| pack.tag.parse::<lifecycle_core::Version>().ok())
     };
     let running = cluster
         .repave
-        .approved()
+        .approved_revision_and_version()
         .map_or_else(|| version(&cluster.profiles), |(_, version)| *version);
     let (Some(running), Some(fresh)) = (running, version(profiles)) else {
         return Ok(());
@@ -233,10 +239,14 @@ fn check_kubernetes_upgrade(cluster: &Cluster, profiles: &[Profile]) -> Result<(
 }
 
 /// Changes a cluster's profiles, either immediately or on a later apply request.
-fn change(state: &mut State, call: &Call, profiles: Vec<Profile>) -> HandlerResult {
+fn apply_or_defer_profiles(
+    state: &mut State,
+    call: &Call,
+    profiles: Vec<Profile>,
+) -> HandlerResult {
     let now_ms = state.now_ms;
     let is_later = call.body["spcApplySettings"]["actionType"] == "DownloadAndInstallLater";
-    let cluster = state.cluster_mut(call.id("uid"))?;
+    let cluster = state.cluster_mut(call.path_param("uid"))?;
     check_kubernetes_upgrade(cluster, &profiles)?;
     if let Some(action) = call.body["spcApplySettings"]["actionType"].as_str() {
         action.clone_into(&mut cluster.apply_action);
@@ -253,19 +263,19 @@ fn change(state: &mut State, call: &Call, profiles: Vec<Profile>) -> HandlerResu
 
 /// Handles `PUT` (replace) and `PATCH` (merge) `/v1/spectroclusters/{uid}/profiles`.
 pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
+    let cluster = state.cluster(call.path_param("uid"))?;
     cluster.ensure_updatable()?;
     let only = call.operation.method == "PUT";
     let profiles = merge_profiles(state, cluster, &call.body["profiles"], only)?;
-    change(state, call, profiles)
+    apply_or_defer_profiles(state, call, profiles)
 }
 
 /// Handles `DELETE /v1/spectroclusters/{uid}/profiles`.
 pub(crate) fn detach(state: &mut State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
+    let cluster = state.cluster(call.path_param("uid"))?;
     cluster.ensure_updatable()?;
     let mut profiles = cluster.profiles.clone();
-    for uid in items(&call.body["profileUids"])
+    for uid in array_items(&call.body["profileUids"])
         .iter()
         .filter_map(Value::as_str)
     {
@@ -274,13 +284,13 @@ pub(crate) fn detach(state: &mut State, call: &Call) -> HandlerResult {
         }
         profiles.retain(|profile| profile.uid != uid);
     }
-    check_all(&profiles, "profileUids")?;
-    change(state, call, profiles)
+    ensure_one_infra_profile(&profiles, "profileUids")?;
+    apply_or_defer_profiles(state, call, profiles)
 }
 
 impl State {
     /// The cluster's profiles that were republished after the cluster applied them.
-    pub(crate) fn updates<'s>(&'s self, cluster: &Cluster) -> Vec<&'s Profile> {
+    pub(crate) fn republished_profiles<'s>(&'s self, cluster: &Cluster) -> Vec<&'s Profile> {
         let known = cluster.profiles.iter().filter(|_| !cluster.is_deleted());
         known
             .filter_map(|taken| {
@@ -291,48 +301,48 @@ impl State {
     }
 
     /// Returns the UID of the notification for the cluster's pending profile updates.
-    fn notice(&self, cluster: &Cluster) -> Option<String> {
-        let updates = self.updates(cluster);
+    fn update_notification_uid(&self, cluster: &Cluster) -> Option<String> {
+        let updates = self.republished_profiles(cluster);
         let what: Vec<String> = updates
             .iter()
             .map(|profile| format!("{}:{}", profile.uid, profile.revision))
             .collect();
-        (!what.is_empty()).then(|| super::pack::uid_of(&format!("{}{what:?}", cluster.uid)))
+        (!what.is_empty()).then(|| super::pack::uid_from_name(&format!("{}{what:?}", cluster.uid)))
     }
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/profileUpdates`.
-pub(crate) fn updates(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
+pub(crate) fn list_profile_updates(state: &State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster(call.path_param("uid"))?;
     let updates = match state.rules.lists_profiles_without_updates {
         true => cluster
             .profiles
             .iter()
             .filter_map(|it| state.profile(&it.uid).ok())
             .collect(),
-        false => state.updates(cluster),
+        false => state.republished_profiles(cluster),
     };
-    let profiles: Vec<Value> = updates.into_iter().map(Profile::template).collect();
+    let profiles: Vec<Value> = updates.into_iter().map(Profile::template_json).collect();
     call.shaped_reply(state, &json!({"profiles": profiles}))
 }
 
 /// `PATCH /v1/spectroclusters/{uid}/packRefs`: applies the published updates with the request's values. For a gateway,
 /// this also approves the repave.
 pub(crate) fn apply_updates(state: &mut State, call: &Call) -> HandlerResult {
-    let (uid, now_ms) = (call.id("uid"), state.now_ms);
+    let (uid, now_ms) = (call.path_param("uid"), state.now_ms);
     let cluster = state.cluster(uid)?;
     cluster.ensure_updatable()?;
-    if let Some(notice) = call.query("notify")
-        && state.notice(cluster).as_deref() != Some(notice)
+    if let Some(notice) = call.query_param("notify")
+        && state.update_notification_uid(cluster).as_deref() != Some(notice)
     {
         return Err(ApiError::not_found("notification", notice));
     }
     let mut profiles = cluster.profiles.clone();
-    for fresh in state.updates(cluster) {
-        let given = items(&call.body["profiles"])
+    for fresh in state.republished_profiles(cluster) {
+        let given = array_items(&call.body["profiles"])
             .iter()
             .find(|it| it["uid"] == fresh.uid.as_str());
-        if given.is_none() && !items(&call.body["profiles"]).is_empty() {
+        if given.is_none() && !array_items(&call.body["profiles"]).is_empty() {
             continue;
         }
         let taken = profiles.iter_mut().find(|taken| taken.uid == fresh.uid);
@@ -350,7 +360,7 @@ pub(crate) fn apply_updates(state: &mut State, call: &Call) -> HandlerResult {
     cluster.apply_profiles(profiles, now_ms);
     if cluster.is_gateway {
         cluster.is_dormant = false;
-        cluster.approve(now_ms);
+        cluster.approve_repave(now_ms);
     }
     Ok(Reply::no_content())
 }
@@ -358,13 +368,13 @@ pub(crate) fn apply_updates(state: &mut State, call: &Call) -> HandlerResult {
 /// `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`: updates clusters to their current template.
 /// Default: all running clusters that use the template.
 pub(crate) fn apply_template(state: &mut State, call: &Call) -> HandlerResult {
-    let (uid, now_ms) = (call.id("uid"), state.now_ms);
+    let (uid, now_ms) = (call.path_param("uid"), state.now_ms);
     let template = state
-        .objects_of("clusterTemplate")
+        .objects_of_kind("clusterTemplate")
         .find(|template| template.uid == uid)
         .ok_or_else(|| ApiError::not_found("clusterTemplate", uid))?;
     let template = template.spec.clone();
-    let named = items(&call.body["clusterUids"])
+    let named = array_items(&call.body["clusterUids"])
         .iter()
         .filter_map(Value::as_str);
     let mut clusters: Vec<String> = named.map(str::to_owned).collect();
@@ -379,14 +389,14 @@ pub(crate) fn apply_template(state: &mut State, call: &Call) -> HandlerResult {
         cluster.ensure_updatable()?;
         let known = cluster.profiles.iter();
         let known = known.filter(|known| {
-            items(&template["profiles"])
+            array_items(&template["profiles"])
                 .iter()
                 .any(|it| it["uid"] == known.uid.as_str())
         });
         let given: Vec<Value> = known
             .map(|known| json!({"uid": known.uid, "variables": known.variables}))
             .collect();
-        let profiles = of_template(state, &template, &given)?;
+        let profiles = resolve_template_profiles(state, &template, &given)?;
         check_kubernetes_upgrade(cluster, &profiles)?;
         state.cluster_mut(&uid)?.apply_profiles(profiles, now_ms);
     }
@@ -394,12 +404,12 @@ pub(crate) fn apply_template(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// Returns a cluster's notifications. All profile updates share one notification.
-fn notifications_of(state: &State, cluster: &Cluster) -> Vec<Value> {
-    let Some(uid) = state.notice(cluster) else {
+fn cluster_notifications(state: &State, cluster: &Cluster) -> Vec<Value> {
+    let Some(uid) = state.update_notification_uid(cluster) else {
         return Vec::new();
     };
-    let mark = state.document(&format!("/v1/notifications/{uid}"), "{}");
-    let updates = state.updates(cluster);
+    let mark = state.document_or_default(&format!("/v1/notifications/{uid}"), "{}");
+    let updates = state.republished_profiles(cluster);
     let names: Vec<&str> = updates
         .iter()
         .map(|profile| profile.name.as_str())
@@ -413,7 +423,7 @@ fn notifications_of(state: &State, cluster: &Cluster) -> Vec<Value> {
     });
     let created_ms = cluster.modified_ms;
     vec![json!({
-        "metadata": state.metadata(cluster.project.as_deref(), "profile-update", &uid, created_ms, created_ms),
+        "metadata": state.resource_metadata_json(cluster.project.as_deref(), "profile-update", &uid, created_ms, created_ms),
         "type": "NotificationPackUpdate", "source": {"component": "palette"},
         "relatedObject": {"kind": "spectrocluster", "name": cluster.name, "uid": cluster.uid},
         "action": {
@@ -424,9 +434,9 @@ fn notifications_of(state: &State, cluster: &Cluster) -> Vec<Value> {
 }
 
 /// Handles `GET /v1/notifications/` and `GET /v1/notifications/{objectKind}/{objectUid}`.
-pub(crate) fn notifications(state: &State, call: &Call) -> HandlerResult {
-    let uid = call.id("objectUid");
-    if !uid.is_empty() && call.id("objectKind") == "spectrocluster" {
+pub(crate) fn list_notifications(state: &State, call: &Call) -> HandlerResult {
+    let uid = call.path_param("objectUid");
+    if !uid.is_empty() && call.path_param("objectKind") == "spectrocluster" {
         state.cluster(uid)?;
     }
     let clusters = state
@@ -434,26 +444,26 @@ pub(crate) fn notifications(state: &State, call: &Call) -> HandlerResult {
         .iter()
         .filter(|it| uid.is_empty() || it.uid == uid);
     let mut all: Vec<Value> = clusters
-        .flat_map(|it| notifications_of(state, it))
+        .flat_map(|it| cluster_notifications(state, it))
         .collect();
-    if let Some(is_done) = call.query("isDone") {
+    if let Some(is_done) = call.query_param("isDone") {
         all.retain(|it| it["action"]["isDone"] == (is_done == "true"));
     }
-    call.list(state, all)
+    call.list_reply(state, all)
 }
 
 /// Handles `PATCH /v1/notifications/{uid}/ack` and `…/done`.
 pub(crate) fn mark_notification(state: &mut State, call: &Call) -> HandlerResult {
-    let uid = call.id("uid");
+    let uid = call.path_param("uid");
     if !state
         .clusters
         .iter()
-        .any(|cluster| state.notice(cluster).as_deref() == Some(uid))
+        .any(|cluster| state.update_notification_uid(cluster).as_deref() == Some(uid))
     {
         return Err(ApiError::not_found("notification", uid));
     }
     let key = format!("/v1/notifications/{uid}");
-    let mut mark = state.document(&key, "{}");
+    let mut mark = state.document_or_default(&key, "{}");
     let what = if call.url.ends_with("/done") {
         "isDone"
     } else {

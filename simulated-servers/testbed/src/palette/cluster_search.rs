@@ -7,10 +7,10 @@ use super::cluster::Cluster;
 use super::object::text_matches;
 use super::profile::Profile;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, items, text};
+use super::state::{State, array_items, string_field};
 
 /// The filterable properties and their types.
-const PROPERTIES: [(&str, &str); 8] = [
+const FILTER_PROPERTIES: [(&str, &str); 8] = [
     ("clusterName", "string"),
     ("environment", "string"),
     ("clusterState", "string"),
@@ -21,19 +21,20 @@ const PROPERTIES: [(&str, &str); 8] = [
     ("cloudAccountUid", "string"),
 ];
 
-fn property(state: &State, cluster: &Cluster, name: &str) -> Value {
+fn filter_property_value(state: &State, cluster: &Cluster, name: &str) -> Value {
     match name {
-        "environment" => json!(cluster.environment()),
+        "environment" => json!(cluster.cloud_type()),
         "clusterState" => json!(cluster.state()),
         "healthState" => json!(
             cluster
                 .health_json(state)
-                .map_or_else(String::new, |health| text(&health, "state").to_owned())
+                .map_or_else(String::new, |health| string_field(&health, "state")
+                    .to_owned())
         ),
         "isDeleted" => json!(cluster.is_deleted()),
         "projectUid" => json!(cluster.project),
         "cloudAccountUid" => json!(cluster.account_uid),
-        "tags" => tags_of(&Value::Object(cluster.labels.clone())),
+        "tags" => labels_to_tags(&Value::Object(cluster.labels.clone())),
         "creationTimestamp" => json!(cluster.created_ms),
         "lastModifiedTimestamp" => json!(cluster.modified_ms),
         _ => json!(cluster.name),
@@ -48,7 +49,7 @@ impl State {
 }
 
 /// Converts labels to tags. The placeholder `spectro__tag` marks a label without a value.
-pub(crate) fn tags_of(labels: &Value) -> Value {
+pub(crate) fn labels_to_tags(labels: &Value) -> Value {
     let labels = labels.as_object().into_iter().flatten();
     let tags = labels.map(|(name, value)| match value.as_str() {
         None | Some("" | "spectro__tag") => name.clone(),
@@ -59,15 +60,15 @@ pub(crate) fn tags_of(labels: &Value) -> Value {
 
 /// Whether an object matches a search filter. `known` lists the filterable properties and types, and `property` returns
 /// their values.
-pub(crate) fn fits(
+pub(crate) fn matches_filter(
     filter: &Value,
     known: &[(&str, &str)],
     property: &dyn Fn(&str) -> Value,
 ) -> Result<bool, ApiError> {
     let mut groups = Vec::new();
-    for group in items(&filter["filterGroups"]) {
+    for group in array_items(&filter["filterGroups"]) {
         let mut results = Vec::new();
-        for item in items(&group["filters"]) {
+        for item in array_items(&group["filters"]) {
             results.push(matches_filter_item(item, known, property)?);
         }
         groups.push(combine_results(&results, &group["conjunction"]));
@@ -88,7 +89,7 @@ fn matches_filter_item(
     known: &[(&str, &str)],
     property: &dyn Fn(&str) -> Value,
 ) -> Result<bool, ApiError> {
-    let name = text(item, "property");
+    let name = string_field(item, "property");
     let Some((_, kind)) = known.iter().find(|(known, _)| *known == name) else {
         return Err(ApiError::invalid(format!(
             "filter: the property '{name}' is not known"
@@ -116,16 +117,18 @@ fn matches_filter_item(
         Value::Array(all) => all.iter().filter_map(Value::as_str).map(fold).collect(),
         one => vec![fold(one.as_str().unwrap_or_default())],
     };
-    let results: Vec<bool> = items(&condition["match"]["values"])
+    let results: Vec<bool> = array_items(&condition["match"]["values"])
         .iter()
         .filter_map(Value::as_str)
         .map(fold)
         .map(|wanted| {
-            found.iter().any(|found| match text(condition, "operator") {
-                "contains" => found.contains(&wanted),
-                "beginsWith" => found.starts_with(&wanted),
-                _ => *found == wanted,
-            })
+            found
+                .iter()
+                .any(|found| match string_field(condition, "operator") {
+                    "contains" => found.contains(&wanted),
+                    "beginsWith" => found.starts_with(&wanted),
+                    _ => *found == wanted,
+                })
         })
         .collect();
     let fits = combine_results(&results, &condition["match"]["conjunction"]);
@@ -135,9 +138,9 @@ fn matches_filter_item(
 /// Returns the matching clusters in the requested order. Omits deleted clusters unless the filter uses `isDeleted`.
 fn matching_clusters<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Cluster>, ApiError> {
     let filter = &call.body["filter"];
-    let filters_on_deleted = items(&filter["filterGroups"])
+    let filters_on_deleted = array_items(&filter["filterGroups"])
         .iter()
-        .flat_map(|group| items(&group["filters"]))
+        .flat_map(|group| array_items(&group["filters"]))
         .any(|item| item["property"] == "isDeleted");
     let mut found = Vec::new();
     let clusters = state
@@ -145,16 +148,22 @@ fn matching_clusters<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Cluste
         .iter()
         .filter(|cluster| !cluster.is_gateway && state.is_cluster_in_scope(call, cluster));
     for cluster in clusters {
-        let property = |name: &str| property(state, cluster, name);
-        if (filters_on_deleted || !cluster.is_deleted()) && fits(filter, &PROPERTIES, &property)? {
+        let property = |name: &str| filter_property_value(state, cluster, name);
+        if (filters_on_deleted || !cluster.is_deleted())
+            && matches_filter(filter, &FILTER_PROPERTIES, &property)?
+        {
             found.push(cluster);
         }
     }
-    for key in items(&call.body["sort"]).iter().rev() {
-        let field = text(key, "field");
-        let number = |cluster: &Cluster| property(state, cluster, field).as_i64().unwrap_or(0);
+    for key in array_items(&call.body["sort"]).iter().rev() {
+        let field = string_field(key, "field");
+        let number = |cluster: &Cluster| {
+            filter_property_value(state, cluster, field)
+                .as_i64()
+                .unwrap_or(0)
+        };
         let word = |cluster: &Cluster| {
-            property(state, cluster, field)
+            filter_property_value(state, cluster, field)
                 .as_str()
                 .unwrap_or_default()
                 .to_owned()
@@ -172,7 +181,7 @@ fn matching_clusters<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Cluste
 }
 
 /// Builds the JSON for Palette's `v1SpectroClusterSummary` schema.
-fn summary(state: &State, cluster: &Cluster) -> Value {
+fn cluster_summary_json(state: &State, cluster: &Cluster) -> Value {
     let project = cluster.project.as_deref();
     let account = state
         .account(&cluster.account_uid)
@@ -183,7 +192,7 @@ fn summary(state: &State, cluster: &Cluster) -> Value {
         .map(Profile::template_meta)
         .collect();
     let mut status = json!({
-        "state": cluster.state(), "notifications": {"isAvailable": !state.updates(cluster).is_empty(), "isTemplateVariableResolutionPending": false},
+        "state": cluster.state(), "notifications": {"isAvailable": !state.republished_profiles(cluster).is_empty(), "isTemplateVariableResolutionPending": false},
     });
     if let Some(health) = cluster.health_json(state) {
         status["health"] = health;
@@ -192,15 +201,15 @@ fn summary(state: &State, cluster: &Cluster) -> Value {
         status["repave"] = json!({"state": repave});
     }
     json!({
-        "metadata": cluster.metadata(state),
+        "metadata": cluster.metadata_json(state),
         "specSummary": {
             "archTypes": ["amd64"], "cloudAccountMeta": {"name": account, "uid": cluster.account_uid},
             "cloudConfig": {
-                "cloudType": cluster.environment(), "uid": cluster.config_uid,
-                "machinePools": cluster.pools.iter().map(|pool| pool.meta(cluster, state)).collect::<Vec<_>>(),
+                "cloudType": cluster.cloud_type(), "uid": cluster.config_uid,
+                "machinePools": cluster.pools.iter().map(|pool| pool.meta_json(cluster, state)).collect::<Vec<_>>(),
             },
             "clusterProfileTemplate": templates.first(), "clusterProfileTemplates": templates,
-            "projectMeta": {"name": project.and_then(|uid| state.name_of(uid)).unwrap_or_default(), "uid": project.unwrap_or_default()},
+            "projectMeta": {"name": project.and_then(|uid| state.resource_name(uid)).unwrap_or_default(), "uid": project.unwrap_or_default()},
         },
         "status": status,
     })
@@ -210,42 +219,43 @@ fn summary(state: &State, cluster: &Cluster) -> Value {
 pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     let found: Vec<Value> = matching_clusters(state, call)?
         .into_iter()
-        .map(|cluster| summary(state, cluster))
+        .map(|cluster| cluster_summary_json(state, cluster))
         .collect();
     Ok(Reply::ok(call.paginate(found)?))
 }
 
 /// Handles `GET /v1/dashboard/spectroclusters/repaveStatus`.
-pub(crate) fn by_repave(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn list_by_repave_status(state: &State, call: &Call) -> HandlerResult {
     let found: Vec<Value> = state
         .clusters
         .iter()
         .filter(|cluster| {
             !cluster.is_deleted()
                 && state.is_cluster_in_scope(call, cluster)
-                && cluster.repave.state() == Some(call.query("repaveState").unwrap_or("Pending"))
+                && cluster.repave.state()
+                    == Some(call.query_param("repaveState").unwrap_or("Pending"))
         })
-        .map(|cluster| summary(state, cluster))
+        .map(|cluster| cluster_summary_json(state, cluster))
         .collect();
     Ok(Reply::ok(call.paginate(found)?))
 }
 
 /// Handles `GET /v1/dashboard/spectroclusters/metadata`.
-pub(crate) fn metadata(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn list_metadata(state: &State, call: &Call) -> HandlerResult {
     let name = &call.body["filter"]["name"];
     let items: Vec<Value> = state
         .clusters
         .iter()
         .filter(|cluster| text_matches(name, &cluster.name))
         .filter(|it| !it.is_deleted() && !it.is_gateway && state.is_cluster_in_scope(call, it))
-        .map(|cluster| cluster.metadata(state))
+        .map(|cluster| cluster.metadata_json(state))
         .collect();
     Ok(Reply::ok(json!({"items": items})))
 }
 
 /// Handles `GET /v1/dashboard/spectroclusters/search/schema`.
-pub(crate) fn schema(_: &State, _: &Call) -> HandlerResult {
-    let properties: Vec<Value> = PROPERTIES
+pub(crate) fn get_search_schema(_: &State, _: &Call) -> HandlerResult {
+    let properties: Vec<Value> = FILTER_PROPERTIES
         .iter()
         .map(|(name, kind)| json!({"name": name, "displayName": name, "type": kind, "isDeprecated": false}))
         .collect();
@@ -253,12 +263,13 @@ pub(crate) fn schema(_: &State, _: &Call) -> HandlerResult {
 }
 
 /// Handles `GET /v1/spectroclusters/tags`.
-pub(crate) fn tags(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn list_tags(state: &State, call: &Call) -> HandlerResult {
     let clusters = state
         .clusters
         .iter()
         .filter(|it| state.is_cluster_in_scope(call, it));
-    let tags = clusters.flat_map(|it| items(&property(state, it, "tags")).to_vec());
+    let tags =
+        clusters.flat_map(|it| array_items(&filter_property_value(state, it, "tags")).to_vec());
     let mut tags: Vec<String> = tags
         .map(|tag| tag.as_str().unwrap_or_default().to_owned())
         .collect();
@@ -268,28 +279,38 @@ pub(crate) fn tags(state: &State, call: &Call) -> HandlerResult {
 }
 
 /// Builds JSON that serves as both `v1SpectroClusterMetadataSearch` and `v1SpectroClusterMeta`.
-fn brief(state: &State, cluster: &Cluster) -> Value {
+fn cluster_meta_json(state: &State, cluster: &Cluster) -> Value {
     let project = cluster.project.as_deref();
     let spec = json!({
-        "archType": ["amd64"], "cloudAccountUid": cluster.account_uid, "cloudType": cluster.environment(), "clusterType": "PureManage",
-        "tags": property(state, cluster, "tags"),
-        "projectMeta": {"name": project.and_then(|uid| state.name_of(uid)), "uid": project},
+        "archType": ["amd64"], "cloudAccountUid": cluster.account_uid, "cloudType": cluster.cloud_type(), "clusterType": "PureManage",
+        "tags": filter_property_value(state, cluster, "tags"),
+        "projectMeta": {"name": project.and_then(|uid| state.resource_name(uid)), "uid": project},
     });
     let health = cluster.health_json(state).unwrap_or_default();
     json!({
-        "metadata": cluster.metadata(state), "spec": spec, "specSummary": spec,
-        "status": {"state": cluster.state(), "health": {"state": health["state"]}, "updates": {"isUpdatesPending": !state.updates(cluster).is_empty()}},
+        "metadata": cluster.metadata_json(state), "spec": spec, "specSummary": spec,
+        "status": {"state": cluster.state(), "health": {"state": health["state"]}, "updates": {"isUpdatesPending": !state.republished_profiles(cluster).is_empty()}},
     })
 }
 
 /// Handles `POST /v1/dashboard/spectroclusters/metadata/search`.
 pub(crate) fn search_metadata(state: &State, call: &Call) -> HandlerResult {
     let found = matching_clusters(state, call)?.into_iter();
-    call.list(state, found.map(|cluster| brief(state, cluster)).collect())
+    call.list_reply(
+        state,
+        found
+            .map(|cluster| cluster_meta_json(state, cluster))
+            .collect(),
+    )
 }
 
 /// Handles `GET /v1/dashboard/spectroclusters/meta`.
-pub(crate) fn meta(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn list_cluster_meta(state: &State, call: &Call) -> HandlerResult {
     let found = matching_clusters(state, call)?.into_iter();
-    call.shaped_reply(state, &found.map(|cluster| brief(state, cluster)).collect())
+    call.shaped_reply(
+        state,
+        &found
+            .map(|cluster| cluster_meta_json(state, cluster))
+            .collect(),
+    )
 }

@@ -4,19 +4,19 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::cluster::Cluster;
-use super::object::merge;
+use super::object::merge_objects;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, items, text, time};
+use super::state::{State, array_items, format_time, string_field};
 
 /// The lists of resources that Palette keeps in a cluster.
-pub(crate) const LISTS: [&str; 2] = ["namespaces", "rbacs"];
+pub(crate) const RESOURCE_LIST_NAMES: [&str; 2] = ["namespaces", "rbacs"];
 /// The validity period of certificates.
 const YEAR_MS: i64 = 365 * 86_400_000;
 
 /// `PATCH /v1/spectroclusters/{uid}/clusterConfig/…`: updates the fields in the body.
-pub(crate) fn configure(state: &mut State, call: &Call) -> HandlerResult {
+pub(crate) fn patch_cluster_config(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
-    let cluster = state.cluster_mut(call.id("uid"))?;
+    let cluster = state.cluster_mut(call.path_param("uid"))?;
     cluster.ensure_updatable()?;
     if cluster.cluster_config.is_null() {
         cluster.cluster_config = json!({});
@@ -26,11 +26,11 @@ pub(crate) fn configure(state: &mut State, call: &Call) -> HandlerResult {
         true => &mut cluster.cluster_config["machineManagementConfig"],
         false => &mut cluster.cluster_config,
     };
-    merge(within, &call.body);
+    merge_objects(within, &call.body);
     cluster.modified_ms = now_ms;
     let what = call.url.rsplit('/').next().unwrap_or_default();
     let message = format!("{what} of the cluster was changed");
-    cluster.event(now_ms, "Normal", "ClusterConfigUpdated", message);
+    cluster.record_event(now_ms, "Normal", "ClusterConfigUpdated", message);
     Ok(Reply::no_content())
 }
 
@@ -43,7 +43,7 @@ pub(crate) fn set_resources(
 ) {
     let known = cluster.resources.remove(list).unwrap_or_default();
     let resources = wanted.iter().map(|resource| {
-        let name = text(&resource["metadata"], "name");
+        let name = string_field(&resource["metadata"], "name");
         let known = known.iter().find(|it| it["metadata"]["name"] == name);
         let uid = known.map(|it| it["metadata"]["uid"].clone());
         let uid = uid.unwrap_or_else(|| state.uids.next().into());
@@ -55,35 +55,42 @@ pub(crate) fn set_resources(
 }
 
 /// Returns the resource list that the request path refers to.
-fn list_of(call: &Call) -> &'static str {
+fn resource_list_name(call: &Call) -> &'static str {
     let is_match = |list: &&&str| call.url.split('/').any(|word| word == **list);
-    LISTS.iter().find(is_match).copied().unwrap_or_default()
+    RESOURCE_LIST_NAMES
+        .iter()
+        .find(is_match)
+        .copied()
+        .unwrap_or_default()
 }
 
 /// Returns the API representation of a resource.
 fn resource_json(state: &State, cluster: &Cluster, list: &str, resource: &Value) -> Value {
     let (name, uid) = (
-        text(&resource["metadata"], "name"),
-        text(&resource["metadata"], "uid"),
+        string_field(&resource["metadata"], "name"),
+        string_field(&resource["metadata"], "uid"),
     );
     let project = cluster.project.as_deref();
     let mut json = json!({
-        "metadata": state.metadata(project, name, uid, cluster.created_ms, cluster.modified_ms),
+        "metadata": state.resource_metadata_json(project, name, uid, cluster.created_ms, cluster.modified_ms),
         "spec": resource["spec"], "status": {"errors": []},
     });
     if list == "namespaces" {
         let allocation =
             json!({"cpuCores": 0, "memoryMiB": 0, "gpuConfig": {"limit": 0, "provider": "nvidia"}});
         let mut whole = allocation;
-        merge(&mut whole, &resource["spec"]["resourceAllocation"]);
+        merge_objects(&mut whole, &resource["spec"]["resourceAllocation"]);
         json["spec"]["resourceAllocation"] = whole;
     }
     json
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/config/namespaces` and `…/rbacs`.
-pub(crate) fn resources(state: &State, call: &Call) -> HandlerResult {
-    let (cluster, list) = (state.cluster(call.id("uid"))?, list_of(call));
+pub(crate) fn list_resources(state: &State, call: &Call) -> HandlerResult {
+    let (cluster, list) = (
+        state.cluster(call.path_param("uid"))?,
+        resource_list_name(call),
+    );
     let all = cluster.resources.get(list).into_iter().flatten();
     let all: Vec<Value> = all
         .map(|resource| resource_json(state, cluster, list, resource))
@@ -93,26 +100,26 @@ pub(crate) fn resources(state: &State, call: &Call) -> HandlerResult {
 
 /// `PUT /v1/spectroclusters/{uid}/config/namespaces` and `…/rbacs`: replaces all of them.
 pub(crate) fn replace_resources(state: &mut State, call: &Call) -> HandlerResult {
-    let list = list_of(call);
-    let mut cluster = state.cluster(call.id("uid"))?.clone();
+    let list = resource_list_name(call);
+    let mut cluster = state.cluster(call.path_param("uid"))?.clone();
     cluster.ensure_updatable()?;
-    set_resources(state, &mut cluster, list, items(&call.body[list]));
-    *state.cluster_mut(call.id("uid"))? = cluster;
+    set_resources(state, &mut cluster, list, array_items(&call.body[list]));
+    *state.cluster_mut(call.path_param("uid"))? = cluster;
     Ok(Reply::no_content())
 }
 
 fn resource_uid(call: &Call) -> &str {
-    let uids = ["namespaceUid", "rbacUid"].map(|name| call.id(name));
+    let uids = ["namespaceUid", "rbacUid"].map(|name| call.path_param(name));
     uids.into_iter()
         .find(|uid| !uid.is_empty())
         .unwrap_or_default()
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and `…/rbacs/{rbacUid}`.
-pub(crate) fn resource(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn get_resource(state: &State, call: &Call) -> HandlerResult {
     let (cluster, list, uid) = (
-        state.cluster(call.id("uid"))?,
-        list_of(call),
+        state.cluster(call.path_param("uid"))?,
+        resource_list_name(call),
         resource_uid(call),
     );
     let mut all = cluster.resources.get(list).into_iter().flatten();
@@ -123,8 +130,8 @@ pub(crate) fn resource(state: &State, call: &Call) -> HandlerResult {
 
 /// Handles `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and `…/rbacs/{rbacUid}`.
 pub(crate) fn replace_resource(state: &mut State, call: &Call) -> HandlerResult {
-    let (list, uid) = (list_of(call), resource_uid(call));
-    let cluster = state.cluster_mut(call.id("uid"))?;
+    let (list, uid) = (resource_list_name(call), resource_uid(call));
+    let cluster = state.cluster_mut(call.path_param("uid"))?;
     cluster.ensure_updatable()?;
     let mut all = cluster.resources.get_mut(list).into_iter().flatten();
     let found = all.find(|resource| resource["metadata"]["uid"] == uid);
@@ -135,15 +142,15 @@ pub(crate) fn replace_resource(state: &mut State, call: &Call) -> HandlerResult 
 }
 
 /// Handles `PUT /v1/spectroclusters/{uid}/location`.
-pub(crate) fn locate(state: &mut State, call: &Call) -> HandlerResult {
-    state.cluster_mut(call.id("uid"))?.location = call.body["location"].clone();
+pub(crate) fn set_location(state: &mut State, call: &Call) -> HandlerResult {
+    state.cluster_mut(call.path_param("uid"))?.location = call.body["location"].clone();
     Ok(Reply::no_content())
 }
 
 /// `POST /v1/spectroclusters/{uid}/upgrade/settings`: whether Palette may upgrade its agents in the cluster.
-pub(crate) fn lock_agents(state: &mut State, call: &Call) -> HandlerResult {
+pub(crate) fn set_agent_upgrade_lock(state: &mut State, call: &Call) -> HandlerResult {
     let is_locked = call.body["spectroComponents"] == "lock";
-    let cluster = state.cluster_mut(call.id("uid"))?;
+    let cluster = state.cluster_mut(call.path_param("uid"))?;
     let name = "spectroComponentsUpgradeForbidden".to_owned();
     cluster
         .annotations
@@ -152,8 +159,8 @@ pub(crate) fn lock_agents(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/k8certificates`.
-pub(crate) fn certificates(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
+pub(crate) fn list_certificates(state: &State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster(call.path_param("uid"))?;
     let nodes = state.nodes.iter().filter(|node| {
         node.cluster == cluster.uid && node.is_control_plane && node.joined_ms.is_some()
     });
@@ -162,8 +169,8 @@ pub(crate) fn certificates(state: &State, call: &Call) -> HandlerResult {
         let authority = |name: &str, certificates: &[&str]| {
             let own = certificates
                 .iter()
-                .map(|name| json!({"name": name, "expiry": time(since_ms + YEAR_MS)}));
-            json!({"name": name, "expiry": time(node.created_ms + 10 * YEAR_MS), "certificates": own.collect::<Vec<_>>()})
+                .map(|name| json!({"name": name, "expiry": format_time(since_ms + YEAR_MS)}));
+            json!({"name": name, "expiry": format_time(node.created_ms + 10 * YEAR_MS), "certificates": own.collect::<Vec<_>>()})
         };
         json!({"name": node.hostname, "certificateAuthorities": [
             authority("ca", &["apiserver", "apiserver-kubelet-client", "admin.conf", "controller-manager.conf", "scheduler.conf"]),
@@ -180,10 +187,10 @@ pub(crate) fn certificates(state: &State, call: &Call) -> HandlerResult {
 /// Handles `PATCH /v1/spectroclusters/{uid}/k8certificates/renew`.
 pub(crate) fn renew_certificates(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
-    let cluster = state.cluster_mut(call.id("uid"))?;
+    let cluster = state.cluster_mut(call.path_param("uid"))?;
     cluster.ensure_updatable()?;
     cluster.certificates_ms = Some(now_ms);
-    cluster.event(
+    cluster.record_event(
         now_ms,
         "Normal",
         "CertificatesRenewed",
@@ -193,10 +200,10 @@ pub(crate) fn renew_certificates(state: &mut State, call: &Call) -> HandlerResul
 }
 
 /// `GET /v1/spectroclusters/{uid}/namespaces`: lists the built-in and configured namespaces.
-pub(crate) fn all_namespaces(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
+pub(crate) fn list_all_namespaces(state: &State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster(call.path_param("uid"))?;
     let own = cluster.resources.get("namespaces").into_iter().flatten();
-    let own = own.map(|it| text(&it["metadata"], "name"));
+    let own = own.map(|it| string_field(&it["metadata"], "name"));
     let names = ["default", "kube-node-lease", "kube-public", "kube-system"];
     let all: Vec<Value> = names
         .into_iter()

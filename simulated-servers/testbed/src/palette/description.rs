@@ -78,8 +78,8 @@ impl Entry<'_> {
             let (element, options) = rest
                 .rsplit_once(']')
                 .ok_or_else(|| self.error("expected `]`"))?;
-            set(&mut schema, "type", json_type);
-            set(&mut schema, keyword, self.parse_type(element)?);
+            set_keyword(&mut schema, "type", json_type);
+            set_keyword(&mut schema, keyword, self.parse_type(element)?);
             options
         } else {
             let (name, options) = text.split_once(' ').unwrap_or((text, ""));
@@ -111,15 +111,15 @@ impl Entry<'_> {
                 return Err(field.error("the name is listed twice"));
             }
         }
-        set(schema, "properties", properties);
+        set_keyword(schema, "properties", properties);
         if !required.is_empty() {
-            set(schema, "required", required);
+            set_keyword(schema, "required", required);
         }
         Ok(())
     }
 }
 
-fn set(schema: &mut Schema, keyword: &str, value: impl Into<Value>) {
+fn set_keyword(schema: &mut Schema, keyword: &str, value: impl Into<Value>) {
     schema.insert(keyword.to_owned(), value.into());
 }
 
@@ -130,23 +130,23 @@ fn set_type(schema: &mut Schema, name: &str) {
         .and_then(|rest| rest.strip_suffix(')'));
     match (name, enum_values) {
         (_, Some(values)) => {
-            set(schema, "type", "string");
-            set(schema, "enum", alternatives(values));
+            set_keyword(schema, "type", "string");
+            set_keyword(schema, "enum", alternatives(values));
         }
         ("any", _) => {}
         ("boolean" | "file" | "integer" | "number" | "object" | "string", _) => {
-            set(schema, "type", name);
+            set_keyword(schema, "type", name);
         }
         ("int32" | "int64", _) => {
-            set(schema, "type", "integer");
-            set(schema, "format", name);
+            set_keyword(schema, "type", "integer");
+            set_keyword(schema, "format", name);
         }
         ("time", _) => {
-            set(schema, "type", "string");
-            set(schema, "format", "date-time");
+            set_keyword(schema, "type", "string");
+            set_keyword(schema, "format", "date-time");
         }
-        _ if name.contains('|') => set(schema, "type", alternatives(name)),
-        _ => set(schema, "$ref", format!("#/definitions/{name}")),
+        _ if name.contains('|') => set_keyword(schema, "type", alternatives(name)),
+        _ => set_keyword(schema, "$ref", format!("#/definitions/{name}")),
     }
 }
 
@@ -157,13 +157,13 @@ fn set_option(schema: &mut Schema, option: &str) -> Option<()> {
         Some(("length", bounds)) => set_bounds(schema, ["minLength", "maxLength"], bounds)?,
         Some(("items", bounds)) => set_bounds(schema, ["minItems", "maxItems"], bounds)?,
         Some(("fields", bounds)) => set_bounds(schema, ["minProperties", "maxProperties"], bounds)?,
-        Some(("default", json)) => set(schema, "default", json.parse::<Value>().ok()?),
-        Some((keyword @ ("format" | "pattern"), text)) => set(schema, keyword, text),
+        Some(("default", json)) => set_keyword(schema, "default", json.parse::<Value>().ok()?),
+        Some((keyword @ ("format" | "pattern"), text)) => set_keyword(schema, keyword, text),
         Some(_) => return None,
         None => match option {
-            "always" => set(schema, "x-omitempty", false),
-            "exclusive-minimum" => set(schema, "exclusiveMinimum", true),
-            "unique" => set(schema, "uniqueItems", true),
+            "always" => set_keyword(schema, "x-omitempty", false),
+            "exclusive-minimum" => set_keyword(schema, "exclusiveMinimum", true),
+            "unique" => set_keyword(schema, "uniqueItems", true),
             "untyped" => drop(schema.remove("type")?),
             _ => return None,
         },
@@ -175,7 +175,7 @@ fn set_bounds(schema: &mut Schema, keywords: [&str; 2], bounds: &str) -> Option<
     let (minimum, maximum) = bounds.split_once("..")?;
     for (keyword, bound) in keywords.into_iter().zip([minimum, maximum]) {
         if !bound.is_empty() {
-            set(schema, keyword, bound.parse::<i64>().ok()?);
+            set_keyword(schema, keyword, bound.parse::<i64>().ok()?);
         }
     }
     Some(())

@@ -5,11 +5,11 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::cluster::Cluster;
-use super::cluster_search::{fits, tags_of};
+use super::cluster_search::{labels_to_tags, matches_filter};
 use super::object::{self, Object};
 use super::pool::Pool;
 use super::reply::{ApiError, HandlerResult};
-use super::state::{State, text};
+use super::state::{State, string_field};
 use crate::maas::MachineSummary;
 
 /// Time from registration until the agent's first report.
@@ -54,7 +54,7 @@ impl EdgeHost {
         self.start_transition("Releasing", now_ms + RESET_MS, "Ready");
     }
 
-    fn advance(&mut self, now_ms: i64) {
+    fn finish_due_transition(&mut self, now_ms: i64) {
         let Some((_, status)) = self.next.filter(|(at_ms, _)| *at_ms <= now_ms) else {
             return;
         };
@@ -71,11 +71,11 @@ impl State {
     pub(crate) fn edge_machines(&mut self) -> Vec<MachineSummary> {
         let (now_ms, objects) = (self.now_ms, &self.objects);
         self.edge_hosts.retain(|uid, host| {
-            host.advance(now_ms);
+            host.finish_due_transition(now_ms);
             objects.iter().any(|object| object.uid == *uid)
         });
         let machines = self.edge_hosts.iter().map(|(uid, host)| {
-            let mut users = users(self, uid);
+            let mut users = pools_using_host(self, uid);
             let pool = users
                 .next()
                 .map(|(cluster, pool)| pool.resource_pool(cluster));
@@ -88,22 +88,33 @@ impl State {
 }
 
 /// The pools that list a host, with their clusters.
-fn users<'s>(state: &'s State, uid: &str) -> impl Iterator<Item = (&'s Cluster, &'s Pool)> {
+fn pools_using_host<'s>(
+    state: &'s State,
+    uid: &str,
+) -> impl Iterator<Item = (&'s Cluster, &'s Pool)> {
     let clusters = state.clusters.iter().filter(|it| !it.is_deleted());
     let pools = clusters.flat_map(|cluster| cluster.pools.iter().map(move |pool| (cluster, pool)));
-    pools.filter(move |(_, pool)| pool.lists_host(uid))
+    pools.filter(move |(_, pool)| pool.has_edge_host(uid))
 }
 
 /// Rejects pools whose hosts are unregistered or belong to another pool.
-pub(crate) fn check_pools(state: &State, cluster: &str, pools: &[Pool]) -> Result<(), ApiError> {
+pub(crate) fn check_pool_hosts(
+    state: &State,
+    cluster: &str,
+    pools: &[Pool],
+) -> Result<(), ApiError> {
     for pool in pools {
-        for uid in pool.edge_hosts().iter().map(|host| text(host, "hostUid")) {
+        for uid in pool
+            .edge_hosts()
+            .iter()
+            .map(|host| string_field(host, "hostUid"))
+        {
             if !state.edge_hosts.contains_key(uid) {
                 let message = format!("Edge host '{uid}' is not registered");
                 return Err(ApiError::new(400, "EdgeHostDeviceNotRegistered", message));
             }
-            let is_twice = pools.iter().filter(|it| it.lists_host(uid)).count() > 1;
-            let mut others = users(state, uid).filter(|(user, _)| user.uid != cluster);
+            let is_twice = pools.iter().filter(|it| it.has_edge_host(uid)).count() > 1;
+            let mut others = pools_using_host(state, uid).filter(|(user, _)| user.uid != cluster);
             if is_twice || others.next().is_some() {
                 let message = format!("machinepoolconfig: another pool has edge host '{uid}'");
                 return Err(ApiError::new(400, "InvalidMachinePoolConfig", message));
@@ -114,7 +125,11 @@ pub(crate) fn check_pools(state: &State, cluster: &str, pools: &[Pool]) -> Resul
 }
 
 /// Adds the details that a host's agent reports to the client's registration.
-pub(crate) fn check(state: &mut State, call: &Call, host: &mut Object) -> Result<(), ApiError> {
+pub(crate) fn complete_registration(
+    state: &mut State,
+    call: &Call,
+    host: &mut Object,
+) -> Result<(), ApiError> {
     let now_ms = state.now_ms;
     let is_free = |address: &String| {
         let mut hosts = state.edge_hosts.values();
@@ -150,14 +165,14 @@ pub(crate) fn check(state: &mut State, call: &Call, host: &mut Object) -> Result
 }
 
 /// Returns the names of the clusters that use a host.
-pub(crate) fn clusters_of(state: &State, host: &Object) -> Vec<String> {
-    let users = users(state, &host.uid);
+pub(crate) fn cluster_names_using_host(state: &State, host: &Object) -> Vec<String> {
+    let users = pools_using_host(state, &host.uid);
     users.map(|(cluster, _)| cluster.name.clone()).collect()
 }
 
 /// `v1EdgeHostDeviceStatus`: health is empty until the agent first reports.
-pub(crate) fn status(state: &State, host: &Object) -> Value {
-    let users = users(state, &host.uid);
+pub(crate) fn host_status_json(state: &State, host: &Object) -> Value {
+    let users = pools_using_host(state, &host.uid);
     let users = users.map(|(cluster, _)| json!({"name": cluster.name, "uid": cluster.uid}));
     let users: Vec<Value> = users.collect();
     let pairs_ms = host.created_ms + PAIRING_MS;
@@ -170,7 +185,7 @@ pub(crate) fn status(state: &State, host: &Object) -> Value {
 }
 
 /// The filterable properties and their types.
-const PROPERTIES: [(&str, &str); 5] = [
+const FILTER_PROPERTIES: [(&str, &str); 5] = [
     ("name", "string"),
     ("tags", "string"),
     ("state", "string"),
@@ -181,25 +196,25 @@ const PROPERTIES: [(&str, &str); 5] = [
 /// Handles `POST /v1/dashboard/edgehosts/search`.
 pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     let mut found = Vec::new();
-    for host in object::listed(state, "edgehost", call) {
+    for host in object::visible_objects_of_kind(state, "edgehost", call) {
         let property = |name: &str| match name {
-            "tags" => tags_of(&host["metadata"]["labels"]),
+            "tags" => labels_to_tags(&host["metadata"]["labels"]),
             "state" => host["status"]["state"].clone(),
             "healthState" => host["status"]["health"]["state"].clone(),
             "architecture" => host["spec"]["device"]["archType"].clone(),
             _ => host["metadata"]["name"].clone(),
         };
-        if fits(&call.body["filter"], &PROPERTIES, &property)? {
+        if matches_filter(&call.body["filter"], &FILTER_PROPERTIES, &property)? {
             found.push(host);
         }
     }
-    call.list(state, found)
+    call.list_reply(state, found)
 }
 
 /// Returns a pool's hosts as `v1EdgeNativeHost` objects.
-pub(crate) fn of_pool(state: &State, pool: &Pool) -> Value {
+pub(crate) fn pool_hosts_json(state: &State, pool: &Pool) -> Value {
     let hosts = pool.edge_hosts().iter().map(|host| {
-        let known = state.edge_hosts.get(text(host, "hostUid"));
+        let known = state.edge_hosts.get(string_field(host, "hostUid"));
         let address = known.and_then(|known| known.machine.ip_addresses.first());
         let mut host = host.clone();
         host["hostAddress"] = address.cloned().into();

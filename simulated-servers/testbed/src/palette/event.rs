@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::cluster::Cluster;
 use super::reply::{ApiError, HandlerResult};
-use super::state::{State, time};
+use super::state::{State, format_time};
 
 /// Maximum number of stored events per cluster.
 const MAX_EVENTS: usize = 1000;
@@ -22,10 +22,10 @@ pub(crate) struct Event {
 
 impl Event {
     /// Formats the event as a log line.
-    pub(crate) fn line(&self) -> String {
+    pub(crate) fn to_log_line(&self) -> String {
         format!(
             "{} {} {}: {}",
-            time(self.at_ms),
+            format_time(self.at_ms),
             self.severity,
             self.reason,
             self.message
@@ -35,7 +35,7 @@ impl Event {
 
 impl Cluster {
     /// Records an event, unless it repeats the latest event with the same reason.
-    pub(crate) fn event(
+    pub(crate) fn record_event(
         &mut self,
         now_ms: i64,
         severity: &'static str,
@@ -71,11 +71,11 @@ impl Cluster {
     }
 }
 
-fn json(cluster: &Cluster, event: &Event) -> Value {
+fn event_json(cluster: &Cluster, event: &Event) -> Value {
     json!({
         "metadata": {
             "name": format!("{}.{}", cluster.name, event.uid), "uid": event.uid, "labels": {}, "annotations": {},
-            "creationTimestamp": time(event.at_ms), "lastModifiedTimestamp": time(event.at_ms),
+            "creationTimestamp": format_time(event.at_ms), "lastModifiedTimestamp": format_time(event.at_ms),
         },
         "involvedObject": {"kind": "SpectroCluster", "name": cluster.name, "uid": cluster.uid},
         "relatedObject": {"kind": "spectrocluster", "name": cluster.name, "uid": cluster.uid},
@@ -85,26 +85,26 @@ fn json(cluster: &Cluster, event: &Event) -> Value {
 }
 
 /// Handles `GET /v1/events/components/{objectKind}/{objectUid}`.
-pub(crate) fn of_object(state: &State, call: &Call) -> HandlerResult {
-    if call.id("objectKind") != "spectrocluster" {
+pub(crate) fn list_object_events(state: &State, call: &Call) -> HandlerResult {
+    if call.path_param("objectKind") != "spectrocluster" {
         return Err(ApiError::not_found(
-            call.id("objectKind"),
-            call.id("objectUid"),
+            call.path_param("objectKind"),
+            call.path_param("objectUid"),
         ));
     }
-    let cluster = state.cluster(call.id("objectUid"))?;
-    call.page(
+    let cluster = state.cluster(call.path_param("objectUid"))?;
+    call.page_reply(
         cluster
             .events
             .iter()
             .rev()
-            .map(|event| json(cluster, event))
+            .map(|event| event_json(cluster, event))
             .collect(),
     )
 }
 
 /// Handles `GET /v1/events/components`.
-pub(crate) fn of_all(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn list_all_events(state: &State, call: &Call) -> HandlerResult {
     let mut events: Vec<(i64, Value)> = state
         .clusters
         .iter()
@@ -113,9 +113,9 @@ pub(crate) fn of_all(state: &State, call: &Call) -> HandlerResult {
             cluster
                 .events
                 .iter()
-                .map(|event| (event.at_ms, json(cluster, event)))
+                .map(|event| (event.at_ms, event_json(cluster, event)))
         })
         .collect();
     events.sort_by_key(|(at_ms, _)| -at_ms);
-    call.page(events.into_iter().map(|(_, event)| event).collect())
+    call.page_reply(events.into_iter().map(|(_, event)| event).collect())
 }

@@ -9,12 +9,12 @@ use super::call::Call;
 use super::cluster::Cluster;
 use super::cluster_profile;
 use super::node::Node;
-use super::object::merge;
+use super::object::merge_objects;
 use super::pool::Pool;
 use super::profile::{self, Profile};
 use super::reply::{ApiError, HandlerResult, Reply};
 use super::rules::{GatewayResize, Rules};
-use super::state::{State, text};
+use super::state::{State, string_field};
 use crate::maas::{MachineSummary, Region};
 
 /// The state of the simulated gateway. Cluster creation and deletion wait while the gateway is not running.
@@ -58,26 +58,28 @@ impl Gateway {
 }
 
 /// The name of the built-in gateway.
-pub(crate) const NAME: &str = "maas-gateway";
+pub(crate) const BUILTIN_NAME: &str = "maas-gateway";
 /// The node pool of a gateway's cluster.
-const POOL: &str = "control-plane";
+const POOL_NAME: &str = "control-plane";
 /// The recorded machine on which the first gateway runs.
-const HOST: &str = "static-deployed-admin";
+const BUILTIN_HOSTNAME: &str = "static-deployed-admin";
 /// Time from applying the manifest until the gateway registers.
 const REGISTRATION_MS: i64 = 30_000;
 
 /// Adds the built-in gateway, with its account and single-node cluster.
 pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
     let (uid, cluster_uid) = (state.uids.next(), state.uids.next());
-    let account_uid = account::create_default(state, &uid, NAME);
+    let account_uid = account::create_default(state, &uid, BUILTIN_NAME);
     state.gateways.push(Gateway {
         uid: uid.clone(),
-        name: NAME.to_owned(),
+        name: BUILTIN_NAME.to_owned(),
         account_uid: account_uid.clone(),
         cluster_uid: cluster_uid.clone(),
         ..Gateway::default()
     });
-    let host = machines.iter().find(|machine| machine.hostname == HOST);
+    let host = machines
+        .iter()
+        .find(|machine| machine.hostname == BUILTIN_HOSTNAME);
     let config = json!({
         "size": 1, "clusterConfig": {"domain": "maas"},
         "machineConfig": {"resourcePool": host.map_or("default", |host| host.pool.as_str())},
@@ -93,11 +95,11 @@ pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
     (cluster.is_started, cluster.is_initialized) = (true, true);
     cluster.is_dormant = true;
     if let Some(host) = host {
-        let spec = cluster.pools[0].spec(&cluster);
+        let spec = cluster.pools[0].to_pool_spec(&cluster);
         state.nodes.push(Node {
             uid: state.uids.next(),
             cluster: cluster_uid,
-            pool: POOL.to_owned(),
+            pool: POOL_NAME.to_owned(),
             id: "gateway-0".to_owned(),
             is_control_plane: true,
             system_id: host.system_id.clone(),
@@ -116,7 +118,7 @@ pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
             needs_annotations: true,
             ready: Tri::True,
             ready_since_ms: Some(long_ago),
-            member: Some(super::node::Member::first(&host.system_id)),
+            member: Some(super::node::EtcdMembership::initial_member(&host.system_id)),
             machine_status: host.status.clone(),
             machine_status_since_ms: long_ago,
             ..Node::default()
@@ -137,10 +139,10 @@ fn build_gateway_cluster(
             "size: a gateway must have 1 or 3 nodes, not {size}"
         )));
     }
-    if text(&config["clusterConfig"], "domain").is_empty() {
+    if string_field(&config["clusterConfig"], "domain").is_empty() {
         return Err(ApiError::invalid("clusterConfig.domain: must not be empty"));
     }
-    let pool = Pool::read(&pool_of(config, size), "")?;
+    let pool = Pool::from_request_json(&gateway_pool_json(config, size), "")?;
     let wanted = &config["clusterProfiles"][0];
     let mut profile = state.gateway_profile()?.clone();
     if !wanted.is_null() {
@@ -166,13 +168,13 @@ fn build_gateway_cluster(
 }
 
 /// Builds the pool of a gateway's cluster, in the format of a cluster request.
-fn pool_of(config: &Value, size: i64) -> Value {
+fn gateway_pool_json(config: &Value, size: i64) -> Value {
     let machine = &config["machineConfig"];
     let mut instance = json!({"minCPU": 4, "minMemInMB": 8192});
-    merge(&mut instance, &machine["instanceType"]);
+    merge_objects(&mut instance, &machine["instanceType"]);
     json!({
         "poolConfig": {
-            "name": POOL, "size": size, "isControlPlane": true, "labels": ["control-plane"], "useControlPlaneAsWorker": true,
+            "name": POOL_NAME, "size": size, "isControlPlane": true, "labels": ["control-plane"], "useControlPlaneAsWorker": true,
         },
         "cloudConfig": {
             "azs": machine["azs"], "resourcePool": machine["resourcePool"], "instanceType": instance, "tags": [],
@@ -198,8 +200,11 @@ impl State {
 
     /// Returns the read-only system profile for gateways.
     pub(crate) fn gateway_profile(&self) -> Result<&Profile, ApiError> {
-        let found = self.profiles.iter().find(|it| it.name == profile::GATEWAY);
-        found.ok_or_else(|| ApiError::not_found("clusterprofile", profile::GATEWAY))
+        let found = self
+            .profiles
+            .iter()
+            .find(|it| it.name == profile::GATEWAY_PROFILE_NAME);
+        found.ok_or_else(|| ApiError::not_found("clusterprofile", profile::GATEWAY_PROFILE_NAME))
     }
 
     /// Returns the state that the gateway reports.
@@ -216,17 +221,17 @@ impl State {
             return "Pending";
         };
         match cluster.state() {
-            "Running" if self.is_rolling(cluster) => "Upgrading",
+            "Running" if self.has_outdated_nodes(cluster) => "Upgrading",
             word => word,
         }
     }
 
     /// Whether a cluster has nodes that are to be replaced.
-    fn is_rolling(&self, cluster: &Cluster) -> bool {
+    fn has_outdated_nodes(&self, cluster: &Cluster) -> bool {
         let wanted: Vec<_> = cluster
             .pools
             .iter()
-            .map(|it| it.spec(cluster).revision)
+            .map(|it| it.to_pool_spec(cluster).revision)
             .collect();
         let mut nodes = self.nodes.iter().filter(|node| node.cluster == cluster.uid);
         nodes.any(|node| {
@@ -237,7 +242,7 @@ impl State {
     }
 
     /// Whether the gateway is running. `true` without a gateway, because Palette then connects directly.
-    pub(crate) fn gateway_runs(&self, uid: Option<&str>) -> bool {
+    pub(crate) fn is_gateway_running(&self, uid: Option<&str>) -> bool {
         uid.is_none_or(|uid| {
             self.gateway(uid)
                 .is_ok_and(|gateway| self.gateway_state_name(gateway) == "Running")
@@ -248,7 +253,7 @@ impl State {
     pub(crate) fn ensure_gateway_running(&self, uid: Option<&str>) -> Result<(), ApiError> {
         let Some(uid) = uid else { return Ok(()) };
         let gateway = self.gateway(uid)?;
-        if self.gateway_runs(Some(uid)) {
+        if self.is_gateway_running(Some(uid)) {
             return Ok(());
         }
         let message = format!(
@@ -272,7 +277,7 @@ impl State {
     }
 
     /// Registers the gateway that the manifest belongs to. Returns whether that gateway exists.
-    pub(crate) fn register(&mut self, manifest: &str) -> bool {
+    pub(crate) fn register_gateway(&mut self, manifest: &str) -> bool {
         let now_ms = self.now_ms;
         let found = self.gateways.iter_mut().find(|gateway| {
             !gateway.pairing_code.is_empty() && manifest.contains(&gateway.pairing_code)
@@ -287,7 +292,7 @@ impl State {
     /// Publishes a new revision of the gateway profile.
     pub(crate) fn offer_gateway_upgrade(&mut self) {
         let profiles = self.profiles.iter_mut();
-        for profile in profiles.filter(|profile| profile.name == profile::GATEWAY) {
+        for profile in profiles.filter(|profile| profile.name == profile::GATEWAY_PROFILE_NAME) {
             profile.upgrade_kubernetes();
         }
     }
@@ -301,15 +306,18 @@ impl State {
             "Healthy"
         };
         let created_ms = gateway.registers_ms.max(self.started_ms);
-        let mut metadata = self.metadata(None, &gateway.name, &gateway.uid, created_ms, created_ms);
-        self.describe(&mut metadata, &gateway.metadata);
+        let mut metadata =
+            self.resource_metadata_json(None, &gateway.name, &gateway.uid, created_ms, created_ms);
+        self.add_labels_and_annotations(&mut metadata, &gateway.metadata);
         let has_update = self
             .cluster(&gateway.cluster_uid)
-            .is_ok_and(|cluster| !self.updates(cluster).is_empty());
+            .is_ok_and(|cluster| !self.republished_profiles(cluster).is_empty());
         let pools = self
-            .objects_of("ippool")
+            .objects_of_kind("ippool")
             .filter(|pool| pool.parent == gateway.uid);
-        let pools: Vec<Value> = pools.map(|pool| super::ip_pool::json(self, pool)).collect();
+        let pools: Vec<Value> = pools
+            .map(|pool| super::ip_pool::ip_pool_json(self, pool))
+            .collect();
         json!({
             "kind": "overlord", "metadata": metadata,
             "spec": {
@@ -317,7 +325,7 @@ impl State {
                 "spectroClusterUid": gateway.cluster_uid, "tenantUid": self.tenant.uid,
             },
             "status": {
-                "health": {"agentVersion": super::VERSION, "conditions": [], "lastHeartBeatTimestamp": self.now(), "state": health},
+                "health": {"agentVersion": super::VERSION, "conditions": [], "lastHeartBeatTimestamp": self.formatted_now(), "state": health},
                 "isActive": is_running, "isReady": is_running, "kubectlCommands": [],
                 "notifications": {"isAvailable": has_update, "isTemplateVariableResolutionPending": false},
                 "state": word,
@@ -339,7 +347,7 @@ impl State {
 /// Handles `GET /v1/overlords`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let mut all = state.gateways_json();
-    let name = call.query("name").filter(|name| !name.is_empty());
+    let name = call.query_param("name").filter(|name| !name.is_empty());
     all.retain(|gateway| name.is_none_or(|name| gateway["metadata"]["name"] == name));
     Ok(Reply::ok(json!({"items": all})))
 }
@@ -350,21 +358,21 @@ pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
 }
 
 /// Handles `GET /v1/overlords/{uid}`.
-pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn get_gateway(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(
-        state.gateway_json(state.gateway(call.id("uid"))?),
+        state.gateway_json(state.gateway(call.path_param("uid"))?),
     ))
 }
 
 /// Handles `GET /v1/overlords/pairing/code`.
-pub(crate) fn pairing_code(state: &mut State, call: &Call) -> HandlerResult {
-    let cloud = call.query("cloudType").unwrap_or("maas");
+pub(crate) fn create_pairing_code(state: &mut State, call: &Call) -> HandlerResult {
+    let cloud = call.query_param("cloudType").unwrap_or("maas");
     if cloud != "maas" {
         return Err(ApiError::invalid(format!(
             "cloudType: gateways for '{cloud}' are not simulated, only for 'maas'"
         )));
     }
-    let code = state.uids.word(32);
+    let code = state.uids.random_string(32);
     state.gateways.push(Gateway {
         uid: state.uids.next(),
         name: format!("maas-{}", code[..6].to_lowercase()),
@@ -376,8 +384,8 @@ pub(crate) fn pairing_code(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// Handles `GET /v1/overlords/maas/manifest`.
-pub(crate) fn manifest(state: &mut State, call: &Call) -> HandlerResult {
-    let code = call.query("pairingCode").unwrap_or_default();
+pub(crate) fn download_manifest(state: &mut State, call: &Call) -> HandlerResult {
+    let code = call.query_param("pairingCode").unwrap_or_default();
     let (origin, now_ms) = (state.origin.clone(), state.now_ms);
     let is_applied = state.rules.applies_manifests;
     let mut gateways = state.gateways.iter_mut();
@@ -398,7 +406,7 @@ pub(crate) fn manifest(state: &mut State, call: &Call) -> HandlerResult {
 
 /// Handles `POST /v1/overlords/maas/{uid}/account/validate`.
 pub(crate) fn validate_account(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
-    let uid = call.id("uid");
+    let uid = call.path_param("uid");
     let gateway = state.gateway(uid)?;
     // During setup, the gateway reaches MAAS from the installer's host.
     if !gateway.cluster_uid.is_empty() {
@@ -412,14 +420,17 @@ fn check_account(state: &mut State, region: &Region, account: &Value) -> Result<
     if account.is_null() {
         return Err(ApiError::invalid("account: is required"));
     }
-    let (endpoint, key) = (text(account, "apiEndpoint"), text(account, "apiKey"));
-    account::check(state, region, endpoint, key)
+    let (endpoint, key) = (
+        string_field(account, "apiEndpoint"),
+        string_field(account, "apiKey"),
+    );
+    account::verify_maas_api_key(state, region, endpoint, key)
 }
 
 /// `POST` and `PUT /v1/overlords/maas/{uid}/account`: sets the gateway's own account. A shared account is visible in
 /// every project.
 pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
-    let gateway = state.gateway(call.id("uid"))?.clone();
+    let gateway = state.gateway(call.path_param("uid"))?.clone();
     let user = check_account(state, region, &call.body["account"])?;
     let is_new = call.operation.method == "POST";
     match (is_new, state.account(&gateway.account_uid).is_ok()) {
@@ -435,7 +446,7 @@ pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> Ha
     }
     let mut account_uid = gateway.account_uid.clone();
     if is_new {
-        let name = match text(&call.body, "name") {
+        let name = match string_field(&call.body, "name") {
             "" => gateway.name.clone(),
             name => name.to_owned(),
         };
@@ -462,14 +473,14 @@ pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> Ha
 }
 
 /// Handles `GET /v1/overlords/maas/{uid}/clusterprofile`.
-pub(crate) fn cluster_profile(state: &State, call: &Call) -> HandlerResult {
-    state.gateway(call.id("uid"))?;
-    Ok(Reply::ok(state.gateway_profile()?.json(state)))
+pub(crate) fn get_cluster_profile(state: &State, call: &Call) -> HandlerResult {
+    state.gateway(call.path_param("uid"))?;
+    Ok(Reply::ok(state.gateway_profile()?.to_json(state)))
 }
 
 /// `POST` and `PUT /v1/overlords/maas/{uid}/cloudconfig`: builds the gateway's cluster, or resizes it.
 pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> HandlerResult {
-    let gateway = state.gateway(call.id("uid"))?.clone();
+    let gateway = state.gateway(call.path_param("uid"))?.clone();
     state.account(&gateway.account_uid).map_err(|_| {
         let message = format!(
             "Private gateway '{}' has no cloud account yet",
@@ -506,7 +517,7 @@ pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> HandlerResult 
         return Ok(Reply::no_content());
     }
     let uid = fresh.uid.clone();
-    fresh.event(
+    fresh.record_event(
         state.now_ms,
         "Normal",
         "ClusterCreated",
@@ -547,13 +558,13 @@ pub(crate) fn check_resize(rules: &Rules, cluster: &Cluster, fresh: &Pool) -> Re
 /// Handles `PUT /v1/overlords/{uid}/metadata`.
 pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
     let given = &call.body["metadata"];
-    let name = text(given, "name");
-    let is_taken = |other: &Gateway| other.uid != call.id("uid") && other.name == name;
+    let name = string_field(given, "name");
+    let is_taken = |other: &Gateway| other.uid != call.path_param("uid") && other.name == name;
     if state.gateways.iter().any(is_taken) {
         let message = format!("Private gateway with name '{name}' already exists");
         return Err(ApiError::new(409, "OverlordAlreadyExists", message));
     }
-    let gateway = state.gateway_mut(call.id("uid"))?;
+    let gateway = state.gateway_mut(call.path_param("uid"))?;
     if !name.is_empty() {
         name.clone_into(&mut gateway.name);
     }
@@ -571,7 +582,7 @@ fn ensure_unused(state: &State, gateway: &Gateway) -> Result<(), ApiError> {
 }
 
 /// Deletes the gateway's default account, unless a cluster uses it.
-fn drop_account(state: &mut State, uid: &str) {
+fn delete_unused_account(state: &mut State, uid: &str) {
     let mut clusters = state.clusters.iter();
     if !clusters.any(|it| !it.is_deleted() && !it.is_gateway && it.account_uid == uid) {
         state.accounts.retain(|account| account.uid != uid);
@@ -580,12 +591,12 @@ fn drop_account(state: &mut State, uid: &str) {
 
 /// `PUT /v1/overlords/{uid}/reset`: releases the gateway's resources, so that it can be configured again.
 pub(crate) fn reset(state: &mut State, call: &Call) -> HandlerResult {
-    let gateway = state.gateway(call.id("uid"))?.clone();
+    let gateway = state.gateway(call.path_param("uid"))?.clone();
     ensure_unused(state, &gateway)?;
     let now_ms = state.now_ms;
     if let Ok(cluster) = state.cluster_mut(&gateway.cluster_uid) {
         cluster.is_dormant = false;
-        cluster.end(now_ms);
+        cluster.request_deletion(now_ms);
     }
     let gateway = state.gateway_mut(&gateway.uid)?;
     gateway.cluster_uid.clear();
@@ -596,7 +607,7 @@ pub(crate) fn reset(state: &mut State, call: &Call) -> HandlerResult {
 
 /// `DELETE /v1/overlords/{uid}`: deletes the gateway without releasing its machines in MAAS.
 pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
-    let gateway = state.gateway(call.id("uid"))?.clone();
+    let gateway = state.gateway(call.path_param("uid"))?.clone();
     ensure_unused(state, &gateway)?;
     state
         .clusters
@@ -608,7 +619,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     state
         .objects
         .retain(|object| object.kind_name != "ippool" || object.parent != gateway.uid);
-    drop_account(state, &gateway.account_uid);
+    delete_unused_account(state, &gateway.account_uid);
     let message = format!(
         "private gateway '{}' is deleted; its machines stay in MAAS",
         gateway.name
@@ -618,7 +629,10 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
 
 /// Handles `POST /v1/overlords/migrate`.
 pub(crate) fn migrate(state: &mut State, call: &Call) -> HandlerResult {
-    let (source, target) = (text(&call.body, "sourceUid"), text(&call.body, "targetUid"));
+    let (source, target) = (
+        string_field(&call.body, "sourceUid"),
+        string_field(&call.body, "targetUid"),
+    );
     if source == target {
         return Err(ApiError::invalid("targetUid: must differ from sourceUid"));
     }
@@ -634,7 +648,7 @@ pub(crate) fn migrate(state: &mut State, call: &Call) -> HandlerResult {
         }
     }
     for account in &mut state.accounts {
-        account.migrate(source, target);
+        account.migrate_gateway(source, target);
     }
     Ok(Reply::no_content())
 }

@@ -5,7 +5,7 @@ use lifecycle_core::Pct;
 use serde_json::{Value, json};
 
 use super::cluster::Cluster;
-use super::state::{State, items, text};
+use super::state::{State, array_items, string_field};
 use super::yaml;
 
 /// How long a worker may be unreachable, and the maximum number of unhealthy nodes at which replacement continues.
@@ -23,7 +23,7 @@ impl HealthCheck {
     };
 
     /// Builds the JSON for Palette's `v1MachineHealthCheckConfig` schema.
-    pub(crate) fn json() -> Value {
+    pub(crate) fn default_config_json() -> Value {
         let Self { silent_ms, most } = Self::CLUSTER_DEFAULT;
         let time = format!("{}m", silent_ms / 60_000);
         json!({
@@ -32,11 +32,12 @@ impl HealthCheck {
     }
 
     /// Applies a pool's overrides, which are `MachineHealthCheck` fields in YAML.
-    pub(crate) fn overridden(written: &str) -> Self {
-        let own = yaml::read(written).unwrap_or_default();
-        let mut conditions = items(&own["unhealthyConditions"]).iter();
+    pub(crate) fn from_yaml_overrides(written: &str) -> Self {
+        let own = yaml::parse_json_or_yaml(written).unwrap_or_default();
+        let mut conditions = array_items(&own["unhealthyConditions"]).iter();
         let silence = conditions.find(|it| it["type"] == "Ready" && it["status"] == "Unknown");
-        let silent = silence.and_then(|it| text(it, "timeout").parse::<SignedDuration>().ok());
+        let silent =
+            silence.and_then(|it| string_field(it, "timeout").parse::<SignedDuration>().ok());
         let most = match &own["maxUnhealthy"] {
             Value::String(most) => most.parse().ok(),
             most => most

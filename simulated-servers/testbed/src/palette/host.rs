@@ -10,7 +10,7 @@ use lifecycle_core::{
     World,
 };
 
-use super::cluster::{ADD_ONS_MS, Cluster, HEALTHY_MS};
+use super::cluster::{ADD_ON_DEPLOY_MS, Cluster, TIME_TO_HEALTHY_MS};
 use super::import::Import;
 use super::node::{self, CLUSTER_ANNOTATION, NODE_ANNOTATION, Node, POOL_ANNOTATION};
 use super::state::State;
@@ -28,9 +28,9 @@ const RESYNC_MS: i64 = 600_000;
 
 impl State {
     /// Processes everything that is due, and updates [`State::next_due_ms`].
-    pub(crate) fn step(&mut self, region: &Region, now_ms: i64) {
+    pub(crate) fn process_due_work(&mut self, region: &Region, now_ms: i64) {
         self.now_ms = self.now_ms.max(now_ms);
-        self.adopt(region);
+        self.annotate_builtin_machines(region);
         self.start_pending_operations();
         self.run_schedules();
         self.prune_orphaned_accounts();
@@ -45,8 +45,8 @@ impl State {
                 Vec::new()
             };
             machines.extend(self.edge_machines());
-            let next_transition_ms = self.advance(&machines);
-            let decision = self.decide(region, &machines);
+            let next_transition_ms = self.advance_nodes(&machines);
+            let decision = self.plan_actions(region, &machines);
             let acted = self.execute_actions(region, &decision);
             wakeup_ms = [
                 next_transition_ms,
@@ -61,14 +61,14 @@ impl State {
             .into_iter()
             .flatten()
             .min();
-            self.publish(&decision);
+            self.update_conditions(&decision);
             self.memory = decision.memory;
             if !acted {
                 break;
             }
         }
         self.update_api_dns_records(region);
-        self.make_vm_hosts(region);
+        self.register_vm_hosts(region);
         let clusters = self
             .clusters
             .iter()
@@ -90,7 +90,7 @@ impl State {
     fn update_api_dns_records(&mut self, region: &Region) {
         let (now_ms, nodes) = (self.now_ms, &self.nodes);
         for cluster in &mut self.clusters {
-            let is_in_maas = cluster.environment() == "maas" && cluster.orphans.is_empty();
+            let is_in_maas = cluster.cloud_type() == "maas" && cluster.orphans.is_empty();
             if !cluster.is_started || cluster.is_dormant || !is_in_maas {
                 continue;
             }
@@ -112,14 +112,14 @@ impl State {
                     "cannot create the DNS record {}: {error}",
                     cluster.api_host()
                 );
-                cluster.event(now_ms, "Warning", "LoadBalancerFailed", message);
+                cluster.record_event(now_ms, "Warning", "LoadBalancerFailed", message);
             }
             cluster.api_addresses = Some(addresses);
         }
     }
 
     /// Sets the ownership annotations on the machines of a built-in cluster, once it is no longer dormant.
-    fn adopt(&mut self, region: &Region) {
+    fn annotate_builtin_machines(&mut self, region: &Region) {
         let dormant_clusters: Vec<&str> = self.dormant_clusters().collect();
         for node in self.nodes.iter().filter(|node| node.needs_annotations) {
             if !dormant_clusters.contains(&node.cluster.as_str()) {
@@ -149,7 +149,7 @@ impl State {
         let now_ms = self.now_ms;
         let clusters = self.clusters.iter().filter(|it| !it.is_gateway);
         let waiting: Vec<String> = clusters
-            .filter(|cluster| !self.gateway_runs(cluster.gateway_uid.as_deref()))
+            .filter(|cluster| !self.is_gateway_running(cluster.gateway_uid.as_deref()))
             .map(|cluster| cluster.uid.clone())
             .collect();
         let holds: Vec<String> = self.nodes.iter().map(|node| node.cluster.clone()).collect();
@@ -162,26 +162,26 @@ impl State {
             if cluster.terminating_since_ms().is_some() {
                 if !cluster.is_started && !holds.contains(&cluster.uid) {
                     cluster.deleted_ms = Some(now_ms);
-                    cluster.event(
+                    cluster.record_event(
                         now_ms,
                         "Normal",
                         "ClusterDeleted",
                         "the cluster was aborted before provisioning started",
                     );
-                } else if cluster.has(Trouble::StuckDeletion, now_ms) {
+                } else if cluster.has_trouble(Trouble::StuckDeletion, now_ms) {
                     let message =
                         "the deletion is stuck on the finalizers of the cluster's machines";
-                    cluster.event(now_ms, "Warning", "ClusterDeletionStuck", message);
+                    cluster.record_event(now_ms, "Warning", "ClusterDeletionStuck", message);
                 } else if gateway_runs
                     && !(self.rules.repave_stalls_deletion && cluster.repave.is_pending())
                 {
                     cluster.is_deletion_started = true;
                 }
             } else if let Some(import) = &cluster.import {
-                let reports_ms = import.reports_ms().filter(|at| *at <= now_ms);
+                let reports_ms = import.first_report_at_ms().filter(|at| *at <= now_ms);
                 if cluster.provisioned_ms.is_none() && reports_ms.is_some() {
                     cluster.provisioned_ms = reports_ms;
-                    cluster.event(
+                    cluster.record_event(
                         now_ms,
                         "Normal",
                         "ClusterImported",
@@ -191,14 +191,14 @@ impl State {
             } else if !cluster.is_started && now_ms >= cluster.created_ms + START_DELAY_MS {
                 if gateway_runs {
                     cluster.is_started = true;
-                    cluster.event(
+                    cluster.record_event(
                         now_ms,
                         "Normal",
                         "ClusterProvisioning",
                         "cluster provisioning has started",
                     );
                 } else {
-                    cluster.event(
+                    cluster.record_event(
                         now_ms,
                         "Warning",
                         "GatewayNotRunning",
@@ -215,9 +215,9 @@ impl State {
         let complete_ms = cluster
             .provisioned_ms
             .into_iter()
-            .flat_map(|at| [at + ADD_ONS_MS, at + HEALTHY_MS]);
+            .flat_map(|at| [at + ADD_ON_DEPLOY_MS, at + TIME_TO_HEALTHY_MS]);
         let troubles = cluster.troubles.iter().filter_map(|active| active.until_ms);
-        let reports_ms = cluster.import.as_ref().and_then(Import::reports_ms);
+        let reports_ms = cluster.import.as_ref().and_then(Import::first_report_at_ms);
         let due = takes_on_ms
             .into_iter()
             .chain(complete_ms)
@@ -230,7 +230,7 @@ impl State {
     }
 
     /// Advances all nodes to the current time, and returns the time of the next transition.
-    fn advance(&mut self, machines: &[MachineSummary]) -> Option<i64> {
+    fn advance_nodes(&mut self, machines: &[MachineSummary]) -> Option<i64> {
         let now_ms = self.now_ms;
         let mut next_ms: Option<i64> = None;
         let by_id: BTreeMap<&str, &MachineSummary> = machines
@@ -253,7 +253,7 @@ impl State {
                 };
                 let machine = by_id.get(node.system_id.as_str()).copied();
                 let (was_ready, was_status) = (node.is_ready(), node.machine_status.clone());
-                let due_ms = node.advance(machine, cluster.is_initialized, now_ms);
+                let due_ms = node.advance_to(machine, cluster.is_initialized, now_ms);
                 next_ms = [next_ms, due_ms].into_iter().flatten().min();
                 if founders && node.is_ready() && !cluster.is_initialized {
                     cluster.is_initialized = true;
@@ -268,10 +268,10 @@ impl State {
                         "machine '{}' of pool '{}' is {}",
                         node.hostname, node.pool, node.machine_status
                     );
-                    cluster.event(now_ms, severity, "MachineStatus", message);
+                    cluster.record_event(now_ms, severity, "MachineStatus", message);
                 }
                 if node.is_ready() && !was_ready {
-                    cluster.event(
+                    cluster.record_event(
                         now_ms,
                         "Normal",
                         "NodeReady",
@@ -282,21 +282,21 @@ impl State {
         }
         self.nodes.retain(|node| !node.is_fully_removed(now_ms));
         for cluster in &self.clusters {
-            node::elect(&mut self.nodes, &cluster.uid);
+            node::elect_etcd_leader(&mut self.nodes, &cluster.uid);
         }
         next_ms
     }
 
     /// Lists the machines whose state differs between Palette and MAAS.
-    pub(crate) fn contradictions(&mut self, machines: &[MachineSummary]) -> Vec<String> {
-        self.advance(machines);
+    pub(crate) fn find_mismatches_with_maas(&mut self, machines: &[MachineSummary]) -> Vec<String> {
+        self.advance_nodes(machines);
         let mut found = Vec::new();
         for node in self
             .nodes
             .iter()
             .filter(|node| node.gone_ms.is_none() && !node.needs_annotations)
         {
-            let machine = machines.iter().find(|machine| node.owns(machine));
+            let machine = machines.iter().find(|machine| node.owns_machine(machine));
             let status = machine.map_or("not allocated to the cluster", |machine| {
                 machine.status.as_str()
             });
@@ -316,7 +316,7 @@ impl State {
             let is_known = cluster.is_none_or(|cluster| {
                 has_release_started(&machine.status)
                     || cluster.orphans.contains(&machine.system_id)
-                    || self.nodes.iter().any(|node| node.owns(machine))
+                    || self.nodes.iter().any(|node| node.owns_machine(machine))
             });
             if !is_known {
                 let (name, status) = (&machine.hostname, &machine.status);
@@ -328,7 +328,7 @@ impl State {
         found
     }
 
-    fn decide(&self, region: &Region, machines: &[MachineSummary]) -> Decision {
+    fn plan_actions(&self, region: &Region, machines: &[MachineSummary]) -> Decision {
         if self
             .clusters
             .iter()
@@ -338,12 +338,16 @@ impl State {
         }
         match self.planner {
             Planner::ClusterApi => self.reconcile(machines, self.vm_hosts(region)),
-            Planner::Engine => lifecycle_core::decide(&self.world(machines, None)),
+            Planner::Engine => lifecycle_core::decide(&self.build_engine_input(machines, None)),
         }
     }
 
     /// Builds the engine's input for all clusters, or for the cluster in `only`.
-    pub(crate) fn world(&self, machines: &[MachineSummary], only: Option<&str>) -> World {
+    pub(crate) fn build_engine_input(
+        &self,
+        machines: &[MachineSummary],
+        only: Option<&str>,
+    ) -> World {
         let now_ms = self.now_ms;
         let is_selected = |uid: &str| only.is_none_or(|only| only == uid);
         let started = || {
@@ -360,7 +364,7 @@ impl State {
             .collect();
         let mut world = World::new(now_ms);
         world.desired = Desired {
-            clusters: started().map(spec).collect(),
+            clusters: started().map(to_cluster_spec).collect(),
             ..Desired::default()
         };
         world.observed = Observed {
@@ -368,7 +372,7 @@ impl State {
             machines: machines
                 .iter()
                 .map(|machine| {
-                    self.machine(machine, nodes.get(machine.system_id.as_str()).copied())
+                    self.to_engine_machine(machine, nodes.get(machine.system_id.as_str()).copied())
                 })
                 .collect(),
             nodes: self
@@ -378,13 +382,13 @@ impl State {
                     is_selected(&node.cluster)
                         && !self.dormant_clusters().any(|uid| uid == node.cluster)
                 })
-                .map(|node| node.observed(now_ms))
+                .map(|node| node.to_engine_node(now_ms))
                 .collect(),
             etcd: started()
                 .map(|c| (c.uid.clone(), node::etcd_view(&self.nodes, &c.uid, now_ms)))
                 .collect(),
             clusters: started()
-                .map(|cluster| (cluster.uid.clone(), record(cluster)))
+                .map(|cluster| (cluster.uid.clone(), to_cluster_observation(cluster)))
                 .collect::<BTreeMap<_, _>>(),
             ..Observed::default()
         };
@@ -393,7 +397,7 @@ impl State {
     }
 
     /// Converts a machine and its latest node to the engine's type.
-    fn machine(&self, machine: &MachineSummary, node: Option<&Node>) -> Machine {
+    fn to_engine_machine(&self, machine: &MachineSummary, node: Option<&Node>) -> Machine {
         let uid = machine.annotations.get(CLUSTER_ANNOTATION);
         let uid = uid.filter(|uid| {
             self.clusters
@@ -412,7 +416,7 @@ impl State {
             // The engine parses MAAS status names.
             status: serde_json::from_value(machine.status.as_str().into()).unwrap_or_default(),
             status_since_ms: node
-                .filter(|node| node.owns(machine))
+                .filter(|node| node.owns_machine(machine))
                 .map(|node| node.machine_status_since_ms),
             locked: machine.locked,
             zone: machine.zone.clone(),
@@ -451,10 +455,10 @@ pub(super) fn needs_reconcile(cluster: &Cluster) -> bool {
 }
 
 /// Converts the cluster's desired state to the engine's type.
-fn spec(cluster: &Cluster) -> ClusterSpec {
+fn to_cluster_spec(cluster: &Cluster) -> ClusterSpec {
     let mut spec = ClusterSpec::new(&cluster.uid).requested_ms(cluster.created_ms);
     for pool in &cluster.pools {
-        let pool_spec = pool.spec(cluster);
+        let pool_spec = pool.to_pool_spec(cluster);
         spec = if pool.is_control_plane {
             spec.control_plane(pool_spec)
         } else {
@@ -476,7 +480,7 @@ fn spec(cluster: &Cluster) -> ClusterSpec {
 }
 
 /// Converts the cluster's recorded progress to the engine's type.
-fn record(cluster: &Cluster) -> ClusterObs {
+fn to_cluster_observation(cluster: &Cluster) -> ClusterObs {
     ClusterObs {
         initialized: cluster.is_initialized,
         provisioned_ms: cluster.provisioned_ms,

@@ -6,7 +6,7 @@ use super::call::Call;
 use super::cluster::Cluster;
 use super::cluster_call;
 use super::reply::{HandlerResult, Reply};
-use super::state::{State, text};
+use super::state::{State, string_field};
 
 /// The state of a cluster import.
 #[derive(Clone, Debug)]
@@ -17,16 +17,16 @@ pub(crate) struct Import {
 }
 
 /// Time from applying the manifest until the agent's first report.
-const FIRST_REPORT_MS: i64 = 120_000;
+const FIRST_REPORT_DELAY_MS: i64 = 120_000;
 
 impl Import {
     /// When the agent reports for the first time.
-    pub(crate) fn reports_ms(&self) -> Option<i64> {
-        self.manifest_ms.map(|at| at + FIRST_REPORT_MS)
+    pub(crate) fn first_report_at_ms(&self) -> Option<i64> {
+        self.manifest_ms.map(|at| at + FIRST_REPORT_DELAY_MS)
     }
 
     /// Builds the JSON for Palette's `v1ClusterImport` schema.
-    pub(crate) fn json(&self, cluster: &Cluster, state: &State) -> Value {
+    pub(crate) fn to_json(&self, cluster: &Cluster, state: &State) -> Value {
         json!({
             "importLink": format!("kubectl apply -f {}/v1/spectroclusters/{}/import/manifest", state.origin, cluster.uid),
             "isBrownfield": true, "state": if cluster.provisioned_ms.is_some() { "Imported" } else { "Importing" },
@@ -37,27 +37,27 @@ impl Import {
 /// Handles `POST /v1/spectroclusters/maas/import` and `…/generic/import`.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let metadata = &call.body["metadata"];
-    cluster_call::check_name(state, call, text(metadata, "name"))?;
-    let mode = text(&call.body["spec"]["clusterConfig"], "importMode");
+    cluster_call::check_name(state, call, string_field(metadata, "name"))?;
+    let mode = string_field(&call.body["spec"]["clusterConfig"], "importMode");
     let mut cluster = Cluster {
         cloud_config: json!({"domain": ""}),
         import: Some(Import {
             is_read_only: mode == "read-only",
             manifest_ms: None,
         }),
-        ..cluster_call::named(state, call)
+        ..cluster_call::cluster_from_metadata(state, call)
     };
     let message = format!("cluster '{}' is waiting to be imported", cluster.name);
-    cluster.event(state.now_ms, "Normal", "ClusterImporting", message);
+    cluster.record_event(state.now_ms, "Normal", "ClusterImporting", message);
     let uid = cluster.uid.clone();
     state.clusters.push(cluster);
     Ok(Reply::created(&uid))
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/import/manifest`.
-pub(crate) fn manifest(state: &mut State, call: &Call) -> HandlerResult {
+pub(crate) fn download_manifest(state: &mut State, call: &Call) -> HandlerResult {
     let (origin, now_ms) = (state.origin.clone(), state.now_ms);
-    let cluster = state.cluster_mut(call.id("uid"))?;
+    let cluster = state.cluster_mut(call.path_param("uid"))?;
     let (name, uid) = (cluster.name.clone(), cluster.uid.clone());
     let Some(import) = &mut cluster.import else {
         return Err(super::reply::ApiError::forbidden_by_rule(
@@ -80,8 +80,8 @@ pub(crate) fn manifest(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// `PATCH /v1/spectroclusters/{uid}/import/upgrade`: upgrades a read-only import to full permissions.
-pub(crate) fn upgrade(state: &mut State, call: &Call) -> HandlerResult {
-    if let Some(import) = &mut state.cluster_mut(call.id("uid"))?.import {
+pub(crate) fn upgrade_to_full_permissions(state: &mut State, call: &Call) -> HandlerResult {
+    if let Some(import) = &mut state.cluster_mut(call.path_param("uid"))?.import {
         import.is_read_only = false;
     }
     Ok(Reply::no_content())

@@ -56,7 +56,7 @@ impl Palette {
     #[doc(hidden)]
     #[must_use]
     pub fn clusters(&self) -> Vec<ClusterSummary> {
-        let state = self.state();
+        let state = self.lock_state();
         let clusters = state.clusters.iter().filter(|it| !it.is_deleted());
         clusters.map(|it| summarize_cluster(&state, it)).collect()
     }
@@ -65,7 +65,7 @@ impl Palette {
     #[doc(hidden)]
     #[must_use]
     pub fn published_profiles(&self) -> Value {
-        let state = self.state();
+        let state = self.lock_state();
         let published = state.profiles.iter().filter(|it| it.revision > 0);
         Value::from_iter(published.map(|it| {
             (
@@ -79,7 +79,7 @@ impl Palette {
     #[doc(hidden)]
     #[must_use]
     pub fn account_and_gateway_names(&self) -> Vec<String> {
-        let state = self.state();
+        let state = self.lock_state();
         let accounts = state.accounts.iter().map(|it| it.name.clone());
         accounts
             .chain(state.gateways.iter().map(|it| it.name.clone()))
@@ -89,7 +89,7 @@ impl Palette {
     /// Injects a failure into a cluster or its gateway for a number of seconds.
     #[doc(hidden)]
     pub fn inject(&self, cluster_uid: &str, trouble: Trouble, seconds: u64) {
-        let mut state = self.state();
+        let mut state = self.lock_state();
         state.now_ms = state.now_ms.max(self.inner.clock.now_millis());
         state.inject_trouble(cluster_uid, trouble, Some(seconds));
         drop(state);
@@ -157,7 +157,7 @@ fn profile_settings(profile: &Profile) -> Value {
 
 fn summarize_node(cluster: &Cluster, node: &Node) -> NodeSummary {
     let is_current = |pool: &Pool| {
-        let spec = pool.spec(cluster);
+        let spec = pool.to_pool_spec(cluster);
         let approved = spec
             .approved_revision
             .filter(|_| cluster.repave.is_pending());

@@ -8,20 +8,23 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::object::Object;
 use super::reply::ApiError;
-use super::state::{State, text};
+use super::state::{State, string_field};
 
 /// Maximum number of listed addresses.
 const MAX_LISTED_ADDRESSES: u32 = 1024;
 
 /// Returns the addresses of a `v1Pool`: its start-to-end range, or the host addresses of its subnet.
-fn addresses(pool: &Value) -> Result<Vec<Ipv4Addr>, ApiError> {
+fn pool_addresses(pool: &Value) -> Result<Vec<Ipv4Addr>, ApiError> {
     let field = |name: &str| {
-        text(pool, name).parse::<Ipv4Addr>().map_err(|_| {
-            let message = format!("spec.pool.{name}: '{}' is not an address", text(pool, name));
+        string_field(pool, name).parse::<Ipv4Addr>().map_err(|_| {
+            let message = format!(
+                "spec.pool.{name}: '{}' is not an address",
+                string_field(pool, name)
+            );
             ApiError::invalid(message)
         })
     };
-    let subnet = text(pool, "subnet");
+    let subnet = string_field(pool, "subnet");
     if !subnet.is_empty() {
         let subnet: Ipv4Net = subnet.parse().map_err(|_| {
             ApiError::invalid(format!(
@@ -44,14 +47,18 @@ fn addresses(pool: &Value) -> Result<Vec<Ipv4Addr>, ApiError> {
 }
 
 /// Rejects an invalid address range, or a range that overlaps another pool.
-pub(crate) fn check(state: &mut State, _: &Call, pool: &mut Object) -> Result<(), ApiError> {
+pub(crate) fn validate_range(
+    state: &mut State,
+    _: &Call,
+    pool: &mut Object,
+) -> Result<(), ApiError> {
     state.gateway(&pool.parent)?;
-    let own = addresses(&pool.spec["pool"])?;
+    let own = pool_addresses(&pool.spec["pool"])?;
     for other in state
-        .objects_of("ippool")
+        .objects_of_kind("ippool")
         .filter(|other| other.uid != pool.uid)
     {
-        let theirs = addresses(&other.spec["pool"]).unwrap_or_default();
+        let theirs = pool_addresses(&other.spec["pool"]).unwrap_or_default();
         if let Some(address) = own.iter().find(|address| theirs.contains(address)) {
             let message = format!("spec.pool: {address} belongs to IP pool '{}'", other.name());
             return Err(ApiError::invalid(message));
@@ -65,7 +72,7 @@ pub(crate) fn check(state: &mut State, _: &Call, pool: &mut Object) -> Result<()
 }
 
 /// The clusters whose nodes get their addresses from a pool.
-pub(crate) fn users(state: &State, pool: &Object) -> Vec<String> {
+pub(crate) fn cluster_names_using_pool(state: &State, pool: &Object) -> Vec<String> {
     let clusters = state
         .clusters
         .iter()
@@ -83,9 +90,9 @@ pub(crate) fn users(state: &State, pool: &Object) -> Vec<String> {
 }
 
 /// Builds the JSON for Palette's `v1IpPoolStatus` schema.
-pub(crate) fn status(state: &State, pool: &Object) -> Value {
-    let users = users(state, pool);
-    let free: Vec<String> = addresses(&pool.spec["pool"])
+pub(crate) fn pool_status_json(state: &State, pool: &Object) -> Value {
+    let users = cluster_names_using_pool(state, pool);
+    let free: Vec<String> = pool_addresses(&pool.spec["pool"])
         .unwrap_or_default()
         .iter()
         .map(ToString::to_string)
@@ -94,10 +101,10 @@ pub(crate) fn status(state: &State, pool: &Object) -> Value {
 }
 
 /// Builds the JSON for Palette's `v1IpPoolEntity` schema.
-pub(crate) fn json(state: &State, pool: &Object) -> Value {
+pub(crate) fn ip_pool_json(state: &State, pool: &Object) -> Value {
     let created_ms = pool.created_ms.max(state.started_ms);
     json!({
-        "metadata": state.metadata(None, pool.name(), &pool.uid, created_ms, pool.modified_ms.max(created_ms)),
-        "spec": pool.spec, "status": status(state, pool),
+        "metadata": state.resource_metadata_json(None, pool.name(), &pool.uid, created_ms, pool.modified_ms.max(created_ms)),
+        "spec": pool.spec, "status": pool_status_json(state, pool),
     })
 }

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::object::{Kind, Object, sync_status};
 use super::reply::ApiError;
-use super::state::{State, items, text};
+use super::state::{State, array_items, string_field};
 use super::{app_profile, edge_host, virtual_cluster};
 
 pub(crate) static KINDS: &[Kind] = &[
@@ -36,9 +36,9 @@ pub(crate) static KINDS: &[Kind] = &[
         key: "poolUid",
         parent: Some("uid"),
         is_tenant_scoped: true,
-        check: super::ip_pool::check,
-        status: super::ip_pool::status,
-        users: super::ip_pool::users,
+        check: super::ip_pool::validate_range,
+        status: super::ip_pool::pool_status_json,
+        users: super::ip_pool::cluster_names_using_pool,
         ..Kind::new(
             "ippool",
             &[
@@ -54,7 +54,7 @@ pub(crate) static KINDS: &[Kind] = &[
     Kind {
         is_tenant_scoped: true,
         check: |state, _, map| {
-            let gateway = text(&map.spec, "privateGatewayUid");
+            let gateway = string_field(&map.spec, "privateGatewayUid");
             state.gateway(gateway).map(drop)
         },
         ..Kind::new(
@@ -150,7 +150,7 @@ pub(crate) static KINDS: &[Kind] = &[
     },
     Kind {
         allows_duplicate_names: true,
-        check: app_profile::check,
+        check: app_profile::normalize_tiers,
         ..Kind::new(
             "appprofile",
             &["/v1/appProfiles"],
@@ -167,16 +167,16 @@ pub(crate) static KINDS: &[Kind] = &[
     },
     Kind {
         has_client_uid: true,
-        check: edge_host::check,
-        status: edge_host::status,
-        users: edge_host::clusters_of,
+        check: edge_host::complete_registration,
+        status: edge_host::host_status_json,
+        users: edge_host::cluster_names_using_host,
         ..Kind::new("edgehost", &["/v1/edgehosts"], &["/v1/edgehosts/{uid}"])
     },
     Kind {
         is_tenant_scoped: true,
         check: |state, _, token| {
             if token.spec["token"].is_null() {
-                token.spec["token"] = state.uids.word(32).into();
+                token.spec["token"] = state.uids.random_string(32).into();
                 token.status = json!({"isActive": true});
             }
             token.spec["defaultProject"] = token.spec["defaultProjectUid"].clone();
@@ -198,26 +198,29 @@ pub(crate) static KINDS: &[Kind] = &[
     },
     Kind {
         check: |state, _, template| {
-            for profile in items(&template.spec["profiles"]) {
-                state.profile(text(profile, "uid"))?;
+            for profile in array_items(&template.spec["profiles"]) {
+                state.profile(string_field(profile, "uid"))?;
             }
-            for policy in items(&template.spec["policies"]) {
-                let uid = text(policy, "uid");
-                if !state.objects_of("policy").any(|known| known.uid == uid) {
+            for policy in array_items(&template.spec["policies"]) {
+                let uid = string_field(policy, "uid");
+                if !state
+                    .objects_of_kind("policy")
+                    .any(|known| known.uid == uid)
+                {
                     return Err(ApiError::not_found("policy", uid));
                 }
             }
             Ok(())
         },
         status: |state, template| {
-            let clusters = clusters_of(state, template);
+            let clusters = clusters_using_template(state, template);
             json!({"state": "Applied", "inUseClusters": clusters})
         },
         users: |state, template| {
-            let clusters = clusters_of(state, template);
+            let clusters = clusters_using_template(state, template);
             clusters
                 .iter()
-                .map(|cluster| text(cluster, "name").to_owned())
+                .map(|cluster| string_field(cluster, "name").to_owned())
                 .collect()
         },
         ..Kind::new(
@@ -233,12 +236,12 @@ pub(crate) static KINDS: &[Kind] = &[
     Kind {
         users: |state, policy| {
             let uses = |template: &&Object| {
-                let policies = items(&template.spec["policies"]);
+                let policies = array_items(&template.spec["policies"]);
                 policies
                     .iter()
                     .any(|used| used["uid"] == policy.uid.as_str())
             };
-            let templates = state.objects_of("clusterTemplate").filter(uses);
+            let templates = state.objects_of_kind("clusterTemplate").filter(uses);
             templates
                 .map(|template| template.name().to_owned())
                 .collect()
@@ -250,7 +253,7 @@ pub(crate) static KINDS: &[Kind] = &[
         )
     },
     Kind {
-        check: super::workspace::check,
+        check: super::workspace::normalize_workspace,
         ..Kind::new(
             "workspace",
             &["/v1/workspaces", "/v1/dashboard/workspaces"],
@@ -260,11 +263,11 @@ pub(crate) static KINDS: &[Kind] = &[
     Kind {
         check: |state, _, group| {
             let mut templates = Vec::new();
-            for profile in items(&group.spec["profiles"]) {
-                templates.push(state.profile(text(profile, "uid"))?.template());
+            for profile in array_items(&group.spec["profiles"]) {
+                templates.push(state.profile(string_field(profile, "uid"))?.template_json());
             }
             // List responses show the same data under other field names.
-            let hosts = items(&group.spec["clusterRefs"]).iter();
+            let hosts = array_items(&group.spec["clusterRefs"]).iter();
             let hosts: Vec<Value> = hosts.map(|host| host["clusterUid"].clone()).collect();
             group.spec["hostClustersCount"] = hosts.len().into();
             group.spec["hostClusters"] = hosts.into();
@@ -334,7 +337,7 @@ pub(crate) static KINDS: &[Kind] = &[
     Kind {
         is_tenant_scoped: true,
         allows_duplicate_names: true,
-        check: super::user::check,
+        check: super::user::validate_user,
         status: |_, user| json!({"isActive": user.is_builtin, "activationLink": ""}),
         ..Kind::new(
             "user",
@@ -350,7 +353,7 @@ pub(crate) static KINDS: &[Kind] = &[
     },
 ];
 
-fn clusters_of(state: &State, template: &Object) -> Vec<Value> {
+fn clusters_using_template(state: &State, template: &Object) -> Vec<Value> {
     let clusters = state.clusters.iter().filter(|cluster| {
         !cluster.is_deleted() && cluster.template_uid.as_deref() == Some(&template.uid)
     });

@@ -8,17 +8,17 @@ use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::State;
 
 /// Handles `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`, `…/kubeconfig`, `…/kubeconfigclient`.
-pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn get_kubeconfig(state: &State, call: &Call) -> HandlerResult {
     let user = if call.url.ends_with("client") {
         "client"
     } else {
         "admin"
     };
-    let cluster = state.cluster(call.id("uid"))?;
+    let cluster = state.cluster(call.path_param("uid"))?;
     if !cluster.has_kubeconfig() {
         return Err(ApiError::not_found("kubeconfig", &cluster.uid));
     }
-    let (name, token) = (&cluster.name, cluster.token(user));
+    let (name, token) = (&cluster.name, cluster.bearer_token(user));
     let server = format!("{}/kubernetes/{}", state.origin, cluster.uid);
     let authority = state.authority.as_ref().map_or_else(String::new, |pem| {
         let pem = STANDARD.encode(pem.as_bytes());

@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// Requests per second by path prefix. The longest matching prefix applies. A burst may be five times the rate.
-const RATES: [(&str, f64); 24] = [
+const REQUESTS_PER_SECOND: [(&str, f64); 24] = [
     ("/v1/spectroclusters", 50.0),
     ("/v1/cloudconfigs", 50.0),
     ("/v1/clusterprofiles", 50.0),
@@ -32,42 +32,45 @@ const RATES: [(&str, f64); 24] = [
     ("/v1/pcg", 10.0),
     ("/v1/clusterTemplates", 10.0),
 ];
-const BURST: f64 = 5.0;
+const BURST_FACTOR: f64 = 5.0;
 
 /// The token buckets. Disabled by default, because a fast simulated clock makes clients poll far more often than usual.
 #[derive(Debug, Default)]
-pub(crate) struct Limits {
+pub(crate) struct RateLimiter {
     pub(crate) is_on: bool,
     buckets: HashMap<&'static str, (f64, Instant)>,
     exported: Option<Instant>,
 }
 
 /// Path suffixes of exports, which are limited to one per `EXPORT_EVERY`.
-const EXPORTS: [&str; 2] = ["/export", "/spc/download"];
+const EXPORT_PATH_SUFFIXES: [&str; 2] = ["/export", "/spc/download"];
 const EXPORT_EVERY: Duration = Duration::from_secs(10);
 
-impl Limits {
+impl RateLimiter {
     /// Takes a token from the path's bucket. Returns `false` if the bucket is empty.
-    pub(crate) fn admit(&mut self, path: &str, now: Instant) -> bool {
+    pub(crate) fn try_take_token(&mut self, path: &str, now: Instant) -> bool {
         if !self.is_on {
             return true;
         }
-        if EXPORTS.iter().any(|end| path.ends_with(end)) {
+        if EXPORT_PATH_SUFFIXES.iter().any(|end| path.ends_with(end)) {
             let is_early = |at: Instant| now.duration_since(at) < EXPORT_EVERY;
             if self.exported.is_some_and(is_early) {
                 return false;
             }
             self.exported = Some(now);
         }
-        let Some((prefix, rate)) = RATES
+        let Some((prefix, rate)) = REQUESTS_PER_SECOND
             .iter()
-            .filter(|(prefix, _)| is_under(path, prefix))
+            .filter(|(prefix, _)| has_path_prefix(path, prefix))
             .max_by_key(|(prefix, _)| prefix.len())
         else {
             return true;
         };
-        let (left, since) = self.buckets.entry(prefix).or_insert((rate * BURST, now));
-        *left = (*left + now.duration_since(*since).as_secs_f64() * rate).min(rate * BURST);
+        let (left, since) = self
+            .buckets
+            .entry(prefix)
+            .or_insert((rate * BURST_FACTOR, now));
+        *left = (*left + now.duration_since(*since).as_secs_f64() * rate).min(rate * BURST_FACTOR);
         *since = now;
         if *left < 1.0 {
             return false;
@@ -77,7 +80,7 @@ impl Limits {
     }
 }
 
-fn is_under(path: &str, prefix: &str) -> bool {
+fn has_path_prefix(path: &str, prefix: &str) -> bool {
     let mut path = path.split('/');
     prefix.split('/').all(|wanted| {
         path.next()

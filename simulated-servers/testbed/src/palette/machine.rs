@@ -5,9 +5,9 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::node::{DRAIN_MS, Node};
-use super::object::progress;
+use super::object::task_state_name;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, time};
+use super::state::{State, format_time};
 
 impl Node {
     /// Returns the `instanceState` that Palette reports for the node's machine.
@@ -41,11 +41,11 @@ impl Node {
         } else {
             ("uncordon", 10_000)
         };
-        json!({"action": action, "message": "", "state": progress(since_ms, duration_ms, now_ms)})
+        json!({"action": action, "message": "", "state": task_state_name(since_ms, duration_ms, now_ms)})
     }
 
     /// Builds the JSON for Palette's `v1MaasMachine` and `v1EdgeNativeMachine` schemas.
-    fn json(&self, state: &State) -> Value {
+    fn to_json(&self, state: &State) -> Value {
         let health = match (self.has_object, self.is_ready()) {
             (_, true) => "Healthy",
             (true, false) => "UnHealthy",
@@ -60,7 +60,7 @@ impl Node {
             .map(|ip| json!({"address": ip, "type": "InternalIP"}))
             .collect();
         let cluster = state.cluster(&self.cluster).ok();
-        let mut metadata = state.metadata(
+        let mut metadata = state.resource_metadata_json(
             cluster.and_then(|cluster| cluster.project.as_deref()),
             &self.hostname,
             &self.uid,
@@ -72,11 +72,11 @@ impl Node {
             "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": "MaasMachine", "metadata": metadata,
             "spec": {
                 "az": self.zone, "hostname": self.hostname, "edgeHostUid": self.system_id, "nics": [{"index": 0, "privateIPs": self.addresses, "publicIp": ""}],
-                "machineMetadata": {"creationTimestamp": time(self.created_ms)},
+                "machineMetadata": {"creationTimestamp": format_time(self.created_ms)},
             },
             "status": {
-                "addresses": addresses, "health": {"state": health, "conditions": [ready], "lastHeartBeatTimestamp": state.now()},
-                "instanceState": self.instance_state(), "instanceStateLastUpdate": time(self.machine_status_since_ms),
+                "addresses": addresses, "health": {"state": health, "conditions": [ready], "lastHeartBeatTimestamp": state.formatted_now()},
+                "instanceState": self.instance_state(), "instanceStateLastUpdate": format_time(self.machine_status_since_ms),
                 "maintenanceStatus": self.maintenance_json(state.now_ms),
             },
         });
@@ -88,9 +88,9 @@ impl Node {
 }
 
 /// The nodes of a pool that still have a machine.
-fn of_pool<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, ApiError> {
-    let cluster = state.cluster_of_config(call.id("configUid"))?;
-    let pool = call.id("machinePoolName");
+fn nodes_in_pool<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, ApiError> {
+    let cluster = state.cluster_of_config(call.path_param("configUid"))?;
+    let pool = call.path_param("machinePoolName");
     if !cluster.pools.iter().any(|known| known.name == pool) {
         return Err(ApiError::not_found("machinepool", pool));
     }
@@ -101,23 +101,23 @@ fn of_pool<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, ApiError>
 
 /// Handles `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
-    let nodes = of_pool(state, call)?.into_iter();
-    call.list(state, nodes.map(|node| node.json(state)).collect())
+    let nodes = nodes_in_pool(state, call)?.into_iter();
+    call.list_reply(state, nodes.map(|node| node.to_json(state)).collect())
 }
 
 /// Handles `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.
-pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
-    let uid = call.id("machineUid");
-    let found = of_pool(state, call)?
+pub(crate) fn get_machine(state: &State, call: &Call) -> HandlerResult {
+    let uid = call.path_param("machineUid");
+    let found = nodes_in_pool(state, call)?
         .into_iter()
         .find(|node| node.uid == uid);
     let node = found.ok_or_else(|| ApiError::not_found("machine", uid))?;
-    call.shaped_reply(state, &node.json(state))
+    call.shaped_reply(state, &node.to_json(state))
 }
 
 /// Handles `GET /v1/cloudconfigs/{configUid}/machinePools/machineUids`.
-pub(crate) fn uids(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster_of_config(call.id("configUid"))?;
+pub(crate) fn list_machine_uids(state: &State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster_of_config(call.path_param("configUid"))?;
     let mut pools = serde_json::Map::new();
     for pool in &cluster.pools {
         let uids: Vec<&str> = state
@@ -135,10 +135,10 @@ pub(crate) fn uids(state: &State, call: &Call) -> HandlerResult {
 
 /// Returns the index of the node that the request path refers to.
 fn node_index(state: &State, call: &Call) -> Result<usize, ApiError> {
-    let config = call.id("configUid");
+    let config = call.path_param("configUid");
     let cluster = state.cluster_of_config(config)?;
     cluster.ensure_updatable()?;
-    let uid = call.id("machineUid");
+    let uid = call.path_param("machineUid");
     let is_match =
         |node: &Node| node.cluster == cluster.uid && node.uid == uid && node.gone_ms.is_none();
     let found = state.nodes.iter().position(is_match);
@@ -147,10 +147,13 @@ fn node_index(state: &State, call: &Call) -> Result<usize, ApiError> {
 
 /// Handles
 /// `PUT /v1/cloudconfigs/{cloudType}/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}/maintenance`.
-pub(crate) fn maintain(state: &mut State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster_of_config(call.id("configUid"))?;
-    if call.id("cloudType") != cluster.environment() {
-        return Err(ApiError::not_found("cloudconfig", call.id("configUid")));
+pub(crate) fn set_maintenance_mode(state: &mut State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster_of_config(call.path_param("configUid"))?;
+    if call.path_param("cloudType") != cluster.cloud_type() {
+        return Err(ApiError::not_found(
+            "cloudconfig",
+            call.path_param("configUid"),
+        ));
     }
     let (at, now_ms) = (node_index(state, call)?, state.now_ms);
     let is_on = call.body["action"] == "cordon";
@@ -163,12 +166,12 @@ pub(crate) fn maintain(state: &mut State, call: &Call) -> HandlerResult {
     let uid = node.cluster.clone();
     state
         .cluster_mut(&uid)?
-        .event(now_ms, "Normal", "MachineMaintenance", message);
+        .record_event(now_ms, "Normal", "MachineMaintenance", message);
     Ok(Reply::no_content())
 }
 
 /// `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`: replaces the node.
-pub(crate) fn replace(state: &mut State, call: &Call) -> HandlerResult {
+pub(crate) fn replace_node(state: &mut State, call: &Call) -> HandlerResult {
     let at = node_index(state, call)?;
     let planner = state.planner;
     let node = &mut state.nodes[at];
@@ -182,6 +185,6 @@ pub(crate) fn replace(state: &mut State, call: &Call) -> HandlerResult {
     let message = format!("node '{}' will be replaced", state.nodes[at].hostname);
     let cluster = state.cluster_mut(&uid)?;
     cluster.is_dormant = false;
-    cluster.event(now_ms, "Normal", "MachineDeleting", message);
+    cluster.record_event(now_ms, "Normal", "MachineDeleting", message);
     Ok(Reply::no_content())
 }

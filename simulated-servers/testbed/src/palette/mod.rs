@@ -191,20 +191,22 @@ impl Palette {
         tasks.spawn(async move {
             tokio::select! {
                 () = stop.cancelled() => {}
-                () = background.run() => {}
+                () = background.run_reconcile_loop() => {}
             }
         });
         palette
     }
 
     /// Reconciles whenever a timer is due, a machine changes, or a request changes the state.
-    async fn run(&self) {
+    async fn run_reconcile_loop(&self) {
         let inner = &self.inner;
         inner.region.tell_of_changes(Arc::clone(&inner.changed));
         let mut held = None;
         loop {
             let told = inner.changed.take();
-            let due = self.step().map(|due_ms| due_ms.saturating_mul(1000));
+            let due = self
+                .reconcile_once()
+                .map(|due_ms| due_ms.saturating_mul(1000));
             let timer = due.map(|due| inner.clock.sleep_until_micros(due));
             // Hold the clock at the due time until the next step has run and registered its timer.
             drop(held.replace(due.map(|due| inner.clock.hold_at_micros(due))));
@@ -222,13 +224,13 @@ impl Palette {
         }
     }
 
-    fn step(&self) -> Option<i64> {
-        let mut state = self.state();
-        state.step(&self.inner.region, self.inner.clock.now_millis());
+    fn reconcile_once(&self) -> Option<i64> {
+        let mut state = self.lock_state();
+        state.process_due_work(&self.inner.region, self.inner.clock.now_millis());
         state.next_due_ms
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
+    fn lock_state(&self) -> MutexGuard<'_, State> {
         self.inner
             .state
             .lock()
@@ -236,22 +238,22 @@ impl Palette {
     }
 
     /// Handles a request whose path starts with `/v1`.
-    pub(crate) fn answer(&self, parts: &Parts, body: &Bytes) -> Response<Bytes> {
+    pub(crate) fn handle_api_request(&self, parts: &Parts, body: &Bytes) -> Response<Bytes> {
         if parts.uri.path() == "/v1/mgmt/app/version" && parts.method == http::Method::GET {
-            return version(&parts.headers);
+            return version_response(&parts.headers);
         }
         if body.len() > BODY_LIMIT {
-            return ApiError::router(413, "the body is too large").into_response("");
+            return ApiError::router_error(413, "the body is too large").into_response("");
         }
         let inner = &self.inner;
-        let mut state = self.state();
+        let mut state = self.lock_state();
         let now_ms = inner.clock.now_millis();
         if state.next_due_ms.is_some_and(|due_ms| due_ms <= now_ms) {
-            state.step(&inner.region, now_ms);
+            state.process_due_work(&inner.region, now_ms);
         }
         state.now_ms = state.now_ms.max(now_ms);
         let (response, has_changed) =
-            request_checks::answer(&mut state, &inner.region, parts, body);
+            request_checks::handle_request(&mut state, &inner.region, parts, body);
         drop(state);
         if has_changed {
             inner.changed.give();
@@ -262,12 +264,12 @@ impl Palette {
     /// Handles a request for a cluster's Kubernetes API.
     pub(crate) fn handle_kubernetes_request(&self, parts: &Parts, body: &Bytes) -> Response<Bytes> {
         // Step first, because the region sends no notification of power changes.
-        self.step();
-        api_server::answer(&mut self.state(), &self.inner.region, parts, body)
+        self.reconcile_once();
+        api_server::handle_request(&mut self.lock_state(), &self.inner.region, parts, body)
     }
 
     /// Applies settings at runtime.
-    pub(crate) fn set(&self, settings: &Settings) {
+    pub(crate) fn apply_settings(&self, settings: &Settings) {
         if let Some(gateway) = settings.gateway {
             self.set_gateway_state(gateway);
         }
@@ -292,8 +294,8 @@ impl Palette {
     }
 
     /// Returns the Palette section of `GET /_testbed/`.
-    pub(crate) fn describe(&self) -> Value {
-        let state = self.state();
+    pub(crate) fn control_info_json(&self) -> Value {
+        let state = self.lock_state();
         let profiles: Vec<Value> = state
             .profiles
             .iter()
@@ -301,16 +303,16 @@ impl Palette {
             .collect();
         json!({
             "url": &*self.inner.origin, "api_key": state.tenant.api_key,
-            "project": {"name": tenant::PROJECT, "uid": state.tenant.project_uid},
+            "project": {"name": tenant::DEFAULT_PROJECT_NAME, "uid": state.tenant.project_uid},
             "gateway": state.gateways.first().map(|it| json!({"name": it.name, "uid": it.uid, "state": it.injected})),
-            "profiles": profiles, "backup_location": {"name": tenant::LOCATION, "uid": state.tenant.location_uid},
-            "planner": state.planner, "rate_limits": state.limits.is_on, "rules": state.rules, "packs": state.added_packs, "users": user::describe(&state),
+            "profiles": profiles, "backup_location": {"name": tenant::BACKUP_LOCATION_NAME, "uid": state.tenant.location_uid},
+            "planner": state.planner, "rate_limits": state.limits.is_on, "rules": state.rules, "packs": state.added_packs, "users": user::builtin_users(&state),
         })
     }
 
     /// Lists the remaining clusters, accounts and other resources that were created after startup.
     pub(crate) fn leftovers(&self) -> Vec<Leftover> {
-        let state = self.state();
+        let state = self.lock_state();
         let is_new = |created_ms: i64| created_ms >= state.started_ms;
         let clusters = state
             .clusters
@@ -346,17 +348,17 @@ impl Palette {
     /// Lists the inconsistencies between Palette's and MAAS's records of each machine. Empty if there are none.
     #[must_use]
     pub fn contradictions(&self) -> Vec<String> {
-        let mut state = self.state();
+        let mut state = self.lock_state();
         state.now_ms = state.now_ms.max(self.inner.clock.now_millis());
         let mut machines = self.inner.region.machines();
         machines.extend(state.edge_machines());
-        state.contradictions(&machines)
+        state.find_mismatches_with_maas(&machines)
     }
 
     /// Resets Palette and the region to their initial state.
     pub(crate) fn reset_with_region(&self) {
         let inner = &self.inner;
-        let mut state = self.state();
+        let mut state = self.lock_state();
         // The lock keeps an old cluster from allocating a machine in the new region.
         inner.region.reset();
         let (planner, authority) = (state.planner, state.authority.take());
@@ -375,25 +377,25 @@ impl Palette {
     /// Returns the Palette API key, which is sent in the `ApiKey` header.
     #[must_use]
     pub fn api_key(&self) -> String {
-        self.state().tenant.api_key.clone()
+        self.lock_state().tenant.api_key.clone()
     }
 
     /// Returns the project's UID, which is sent in the `ProjectUid` header.
     #[must_use]
     pub fn project_uid(&self) -> String {
-        self.state().tenant.project_uid.clone()
+        self.lock_state().tenant.project_uid.clone()
     }
 
     /// Returns the name of the simulated Palette's default project.
     #[must_use]
     pub fn project_name(&self) -> &'static str {
-        tenant::PROJECT
+        tenant::DEFAULT_PROJECT_NAME
     }
 
     /// Returns the UID of the built-in private cloud gateway, or an empty string if the gateway was deleted.
     #[must_use]
     pub fn gateway_uid(&self) -> String {
-        let state = self.state();
+        let state = self.lock_state();
         let first = state.gateways.first();
         first.map_or_else(String::new, |gateway| gateway.uid.clone())
     }
@@ -401,20 +403,23 @@ impl Palette {
     /// The name of the private cloud gateway.
     #[must_use]
     pub fn gateway_name(&self) -> &'static str {
-        gateway::NAME
+        gateway::BUILTIN_NAME
     }
 
     /// The name of the cluster profile.
     #[must_use]
     pub fn profile_name(&self) -> &'static str {
-        profile::NAME
+        profile::BUILTIN_NAME
     }
 
     /// Returns the versions of the built-in cluster profile with their UIDs, oldest first.
     #[must_use]
     pub fn profile_versions(&self) -> Vec<(String, String)> {
-        let state = self.state();
-        let versions = state.profiles.iter().filter(|it| it.name == profile::NAME);
+        let state = self.lock_state();
+        let versions = state
+            .profiles
+            .iter()
+            .filter(|it| it.name == profile::BUILTIN_NAME);
         versions
             .map(|profile| (profile.version.clone(), profile.uid.clone()))
             .collect()
@@ -423,13 +428,13 @@ impl Palette {
     /// Returns the UID of the built-in backup location.
     #[must_use]
     pub fn backup_location_uid(&self) -> String {
-        self.state().tenant.location_uid.clone()
+        self.lock_state().tenant.location_uid.clone()
     }
 
     /// Returns the state of the gateway.
     #[must_use]
     pub fn gateway_state(&self) -> GatewayState {
-        let state = self.state();
+        let state = self.lock_state();
         state
             .gateways
             .first()
@@ -438,7 +443,7 @@ impl Palette {
 
     /// Sets the state of the gateway. While it is not running, new clusters stay Pending and deletions do not proceed.
     pub fn set_gateway_state(&self, gateway: GatewayState) {
-        if let Some(first) = self.state().gateways.first_mut() {
+        if let Some(first) = self.lock_state().gateways.first_mut() {
             (first.injected, first.injected_until_ms) = (gateway, None);
         }
         self.inner.changed.give();
@@ -446,20 +451,20 @@ impl Palette {
 
     /// Publishes a new gateway version, so that every gateway reports an available upgrade.
     pub fn offer_gateway_upgrade(&self) {
-        self.state().offer_gateway_upgrade();
+        self.lock_state().offer_gateway_upgrade();
     }
 
     /// Simulates applying a gateway's manifest to its bootstrap cluster. Returns whether Palette recognizes the
     /// manifest.
     pub fn apply_manifest(&self, manifest: &str) -> bool {
-        let mut state = self.state();
+        let mut state = self.lock_state();
         state.now_ms = state.now_ms.max(self.inner.clock.now_millis());
-        state.register(manifest)
+        state.register_gateway(manifest)
     }
 
     /// Adds a virtual cluster to the project and returns its UID. A virtual cluster has no machines.
     pub fn add_virtual_cluster(&self, name: &str) -> String {
-        let mut state = self.state();
+        let mut state = self.lock_state();
         let now_ms = self.inner.clock.now_millis();
         let cluster = Cluster {
             uid: state.uids.next(),
@@ -483,12 +488,12 @@ impl Palette {
     /// Returns the settings that control undocumented Palette behavior.
     #[must_use]
     pub fn rules(&self) -> Rules {
-        self.state().rules
+        self.lock_state().rules
     }
 
     /// Changes the settings that control undocumented Palette behavior.
     pub fn set_rules(&self, rules: Rules) {
-        let mut state = self.state();
+        let mut state = self.lock_state();
         state.rules = rules;
         state
             .profiles
@@ -501,20 +506,20 @@ impl Palette {
     /// The simulator never contacts a registry's URL, so such registries are empty until you call this method.
     pub fn set_packs(&self, mut packs: BTreeMap<String, Vec<String>>) {
         for versions in packs.values_mut() {
-            versions.sort_by_key(|version| call::numbers(version));
+            versions.sort_by_key(|version| call::version_numbers(version));
         }
-        self.state().added_packs = packs;
+        self.lock_state().added_packs = packs;
     }
 
     /// Sets the lifetime of new login sessions, in both real and simulated time. `None` uses the tenant's setting.
     pub fn set_session_lifetime(&self, lifetime: Option<std::time::Duration>) {
         let lifetime = lifetime.map(|it| i64::try_from(it.as_secs()).unwrap_or(i64::MAX));
-        self.state().sessions.lifetime_s = lifetime;
+        self.lock_state().sessions.lifetime_s = lifetime;
     }
 
     /// Expires all login sessions.
     pub fn end_sessions(&self) {
-        self.state().end_sessions();
+        self.lock_state().end_sessions();
     }
 
     /// Lists the operations in Palette's API specification that apply to clusters on MAAS, and whether each is
@@ -526,7 +531,7 @@ impl Palette {
 
     /// Selects the rules for replacing and scaling nodes: Cluster API's (the default, as in Palette) or the engine's.
     pub fn set_planner(&self, planner: Planner) {
-        self.state().planner = planner;
+        self.lock_state().planner = planner;
         self.inner.changed.give();
     }
 
@@ -534,7 +539,7 @@ impl Palette {
     ///
     /// They are disabled by default, because clients poll much more often when simulated time runs fast.
     pub fn set_rate_limits(&self, on: bool) {
-        self.state().limits.is_on = on;
+        self.lock_state().limits.is_on = on;
     }
 
     /// Validates a response against Palette's API specification, and returns the violations. For use in tests.
@@ -545,7 +550,7 @@ impl Palette {
         status: u16,
         body: Option<&Value>,
     ) -> Vec<String> {
-        spec::Spec::published().check_answer(method, path, status, body)
+        spec::Spec::published().check_response(method, path, status, body)
     }
 
     /// Returns the parts of Palette's API specification that apply to clusters on MAAS, as a Swagger 2.0 document.
@@ -553,7 +558,7 @@ impl Palette {
     /// The document has the operations, parameters and schemas, but no documentation, tags or code generator hints.
     #[must_use]
     pub fn specification() -> Value {
-        swagger::document()
+        swagger::build_document()
     }
 
     /// Validates a value against a schema in Palette's API specification, such as `v1MaasClusterEntity`, and returns
@@ -574,7 +579,7 @@ impl Testbed {
     /// Returns the simulated Palette users, one per role.
     #[must_use]
     pub fn palette_users(&self) -> Vec<PaletteUser> {
-        user::describe(&self.palette().state())
+        user::builtin_users(&self.palette().lock_state())
     }
 
     /// Returns the UID of the simulated Palette project, `Default`.
@@ -591,7 +596,7 @@ impl Testbed {
 }
 
 /// Responds with the Palette version. This endpoint is not in the specification, and rejects requests with credentials.
-fn version(headers: &http::HeaderMap) -> Response<Bytes> {
+fn version_response(headers: &http::HeaderMap) -> Response<Bytes> {
     if headers.contains_key("ApiKey") || headers.contains_key("Authorization") {
         let message = "the request has no credentials";
         return ApiError::forbidden_by_rule("InternalServerError", message).into_response("");

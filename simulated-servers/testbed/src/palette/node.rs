@@ -5,9 +5,9 @@ use lifecycle_core::{Drain, DrainBy, DrainState, EtcdMember, EtcdView, Tri, Vers
 use crate::maas::MachineSummary;
 
 /// Time from `Deployed` until the node registers.
-const JOIN_MS: i64 = 120_000;
+const JOIN_DELAY_MS: i64 = 120_000;
 /// Time until an etcd learner is promoted to a voting member.
-const PROMOTE_MS: i64 = 30_000;
+const LEARNER_PROMOTION_MS: i64 = 30_000;
 /// Time needed to evict all pods.
 pub(crate) const DRAIN_MS: i64 = 180_000;
 /// Maximum time that a machine stays in its cluster after the release starts. The provider does not wait for MAAS
@@ -16,7 +16,7 @@ const REMOVAL_DELAY_MS: i64 = 120_000;
 /// How long a node object outlives its machine, unless it is deleted explicitly.
 const ORPHAN_NODE_TTL_MS: i64 = 300_000;
 /// The number of pods per node.
-const PODS: u32 = 24;
+const PODS_PER_NODE: u32 = 24;
 
 /// The workload annotations that record a machine's cluster, pool and node. The agent name also holds the cluster UID,
 /// but MAAS clears it when a release starts. Annotations last until the release ends.
@@ -62,7 +62,7 @@ pub(crate) struct Node {
     pub(crate) maintenance: Option<(bool, i64)>,
     pub(crate) is_attached: bool,
     pub(crate) drain_started_ms: Option<i64>,
-    pub(crate) member: Option<Member>,
+    pub(crate) member: Option<EtcdMembership>,
     /// The last observed MAAS status name, and when it changed.
     pub(crate) machine_status: String,
     pub(crate) machine_status_since_ms: i64,
@@ -70,16 +70,16 @@ pub(crate) struct Node {
 
 /// A node's etcd membership.
 #[derive(Clone, Debug)]
-pub(crate) struct Member {
+pub(crate) struct EtcdMembership {
     id: String,
     is_learner: bool,
     added_ms: i64,
     is_leader: bool,
 }
 
-impl Member {
+impl EtcdMembership {
     /// Creates the first member of an etcd cluster.
-    pub(crate) fn first(name: &str) -> Self {
+    pub(crate) fn initial_member(name: &str) -> Self {
         Self {
             id: super::state::digest(name),
             is_learner: false,
@@ -94,7 +94,7 @@ impl Node {
     pub(crate) const REPLACE_REVISION: &str = "to-be-replaced";
 
     /// Whether the machine's ID and annotations match this node.
-    pub(crate) fn owns(&self, machine: &MachineSummary) -> bool {
+    pub(crate) fn owns_machine(&self, machine: &MachineSummary) -> bool {
         let says = |name: &str, value: &str| {
             machine
                 .annotations
@@ -122,13 +122,13 @@ impl Node {
     }
 
     /// Advances the node to `now_ms`, and returns the time of its next transition.
-    pub(crate) fn advance(
+    pub(crate) fn advance_to(
         &mut self,
         machine: Option<&MachineSummary>,
         is_initialized: bool,
         now_ms: i64,
     ) -> Option<i64> {
-        let machine = machine.filter(|machine| self.owns(machine));
+        let machine = machine.filter(|machine| self.owns_machine(machine));
         let status = machine.map_or("", |machine| machine.status.as_str());
         if status != self.machine_status {
             status.clone_into(&mut self.machine_status);
@@ -153,13 +153,13 @@ impl Node {
         // With manual power control the state is unknown. A deployed machine is assumed to be on.
         if !["on", "unknown"].contains(&machine.power_state.as_str()) {
             self.set_ready(Tri::False, now_ms);
-            return self.drained_ms().filter(|at| *at > now_ms);
+            return self.drain_ends_at_ms().filter(|at| *at > now_ms);
         }
         if now_ms < machine.started_ms {
             self.set_ready(Tri::False, now_ms);
             return Some(machine.started_ms);
         }
-        let joins_ms = deployed_ms + JOIN_MS;
+        let joins_ms = deployed_ms + JOIN_DELAY_MS;
         if !(self.is_init || is_initialized) {
             return None;
         }
@@ -169,7 +169,7 @@ impl Node {
         if !self.has_object && self.gone_ms.is_none() && self.drain_started_ms.is_none() {
             self.has_object = true;
             if self.is_control_plane && self.member.is_none() {
-                self.member = Some(Member {
+                self.member = Some(EtcdMembership {
                     id: super::state::digest(&self.uid),
                     is_learner: !self.is_init,
                     added_ms: now_ms,
@@ -178,9 +178,9 @@ impl Node {
             }
         }
         self.set_ready(Tri::True, now_ms);
-        let mut next = self.drained_ms();
+        let mut next = self.drain_ends_at_ms();
         if let Some(member) = self.member.as_mut().filter(|member| member.is_learner) {
-            let promoted_ms = member.added_ms + PROMOTE_MS;
+            let promoted_ms = member.added_ms + LEARNER_PROMOTION_MS;
             member.is_learner = now_ms < promoted_ms;
             next = Some(promoted_ms);
         }
@@ -188,7 +188,7 @@ impl Node {
     }
 
     /// Returns when the drain finishes, if it has started.
-    fn drained_ms(&self) -> Option<i64> {
+    fn drain_ends_at_ms(&self) -> Option<i64> {
         self.drain_started_ms.map(|started| started + DRAIN_MS)
     }
 
@@ -206,7 +206,7 @@ impl Node {
     }
 
     /// Converts the node to the engine's type.
-    pub(crate) fn observed(&self, now_ms: i64) -> lifecycle_core::Node {
+    pub(crate) fn to_engine_node(&self, now_ms: i64) -> lifecycle_core::Node {
         let drain = self
             .drain_started_ms
             .map_or_else(Drain::default, |started| {
@@ -219,7 +219,7 @@ impl Node {
                         DrainState::Running
                     },
                     started_ms: Some(started),
-                    pods_left: if is_done { 0 } else { PODS },
+                    pods_left: if is_done { 0 } else { PODS_PER_NODE },
                     ..Drain::default()
                 }
             });
@@ -242,7 +242,7 @@ impl Node {
 }
 
 /// Elects an etcd leader if the cluster has no healthy leader.
-pub(crate) fn elect(nodes: &mut [Node], cluster: &str) {
+pub(crate) fn elect_etcd_leader(nodes: &mut [Node], cluster: &str) {
     let can_lead = |node: &Node| {
         node.is_ready()
             && node
@@ -302,7 +302,7 @@ pub(crate) fn etcd_view(nodes: &[Node], cluster: &str, now_ms: i64) -> EtcdView 
 }
 
 /// Transfers the etcd leadership of a cluster to the node `to`.
-pub(crate) fn move_leader(nodes: &mut [Node], cluster: &str, to: &str) {
+pub(crate) fn move_etcd_leader(nodes: &mut [Node], cluster: &str, to: &str) {
     for node in nodes.iter_mut().filter(|node| node.cluster == cluster) {
         let is_match = node.id == to;
         if let Some(member) = &mut node.member {
@@ -312,7 +312,7 @@ pub(crate) fn move_leader(nodes: &mut [Node], cluster: &str, to: &str) {
 }
 
 /// Removes a member of a cluster's etcd.
-pub(crate) fn remove_member(nodes: &mut [Node], cluster: &str, member_id: &str) {
+pub(crate) fn remove_etcd_member(nodes: &mut [Node], cluster: &str, member_id: &str) {
     for node in nodes.iter_mut().filter(|node| node.cluster == cluster) {
         if node
             .member

@@ -7,13 +7,13 @@ use serde_json::Value;
 
 use super::pack::Pack;
 use super::profile::Profile;
-use super::state::{digest, text};
+use super::state::{digest, string_field};
 use super::yaml;
 
 /// The layers that determine the node revision.
-pub(super) const LAYERS: [&str; 2] = ["os", "k8s"];
+pub(super) const REVISION_LAYERS: [&str; 2] = ["os", "k8s"];
 /// The `kubeadmconfig` sections that affect only control plane nodes.
-const CONTROL_PLANE: [&str; 3] = ["apiServer", "controllerManager", "scheduler"];
+const CONTROL_PLANE_SECTIONS: [&str; 3] = ["apiServer", "controllerManager", "scheduler"];
 
 /// Digests of the node configuration for the control plane and the workers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -34,8 +34,9 @@ thread_local! {
 }
 
 impl NodeRevision {
-    fn of_pack((is_kubernetes, only_node_values, pack, written): &CacheKey) -> Self {
-        let mut values = yaml::read(written).unwrap_or_else(|| written.as_str().into());
+    fn from_pack((is_kubernetes, only_node_values, pack, written): &CacheKey) -> Self {
+        let mut values =
+            yaml::parse_json_or_yaml(written).unwrap_or_else(|| written.as_str().into());
         if let Some(sections) = values
             .as_object_mut()
             .filter(|_| *is_kubernetes && *only_node_values)
@@ -52,7 +53,7 @@ impl NodeRevision {
         }
     }
 
-    pub(crate) fn of(&self, is_control_plane: bool) -> &str {
+    pub(crate) fn digest_for_role(&self, is_control_plane: bool) -> &str {
         match is_control_plane {
             true => &self.control_plane,
             false => &self.workers,
@@ -62,9 +63,14 @@ impl NodeRevision {
 
 impl Profile {
     pub(crate) fn node_revision(&self) -> NodeRevision {
-        let parts: Vec<NodeRevision> = LAYERS.iter().map(|layer| self.part(layer)).collect();
+        let parts: Vec<NodeRevision> = REVISION_LAYERS
+            .iter()
+            .map(|layer| self.layer_revision(layer))
+            .collect();
         let all = |is_control_plane: bool| {
-            let parts = parts.iter().map(|part| part.of(is_control_plane));
+            let parts = parts
+                .iter()
+                .map(|part| part.digest_for_role(is_control_plane));
             digest(&parts.collect::<Vec<_>>().join("\n"))
         };
         NodeRevision {
@@ -74,12 +80,12 @@ impl Profile {
     }
 
     /// Returns one layer's contribution to the node revision.
-    pub(super) fn part(&self, layer: &str) -> NodeRevision {
-        let Some(pack) = self.layer(layer) else {
+    pub(super) fn layer_revision(&self, layer: &str) -> NodeRevision {
+        let Some(pack) = self.pack_for_layer(layer) else {
             return NodeRevision::default();
         };
         let Pack { name, tag, .. } = pack;
-        let written = self.with_variables(&pack.values);
+        let written = self.substitute_variables(&pack.values);
         CACHE.with_borrow_mut(|known| {
             if known.len() > MAX_CACHE_ENTRIES {
                 known.clear();
@@ -90,19 +96,19 @@ impl Profile {
                 format!("{name}:{tag}"),
                 written,
             ));
-            known.or_insert_with_key(NodeRevision::of_pack).clone()
+            known.or_insert_with_key(NodeRevision::from_pack).clone()
         })
     }
 
     /// Substitutes variable values for `{{.spectro.var.NAME}}`.
-    fn with_variables(&self, written: &str) -> String {
+    fn substitute_variables(&self, written: &str) -> String {
         let mut parts = written.split("{{");
         let mut filled = parts.next().unwrap_or_default().to_owned();
         for part in parts {
             let reference = part.split_once("}}");
             let named = reference.and_then(|(inside, rest)| {
                 let name = inside.trim().strip_prefix(".spectro.var.")?;
-                Some((self.value(name.split([' ', '|']).next()?)?, rest))
+                Some((self.variable_value(name.split([' ', '|']).next()?)?, rest))
             });
             match named {
                 Some((value, rest)) => filled.extend([value, rest]),
@@ -117,11 +123,12 @@ impl Profile {
     }
 
     /// Returns the cluster's value for a variable, or the profile's default.
-    fn value(&self, name: &str) -> Option<&str> {
+    fn variable_value(&self, name: &str) -> Option<&str> {
         let named = |all: &'_ [Value]| all.iter().position(|it| it["name"] == name);
         match named(&self.variables) {
-            Some(at) => Some(text(&self.variables[at], "value")),
-            None => named(&self.definitions).map(|at| text(&self.definitions[at], "defaultValue")),
+            Some(at) => Some(string_field(&self.variables[at], "value")),
+            None => named(&self.definitions)
+                .map(|at| string_field(&self.definitions[at], "defaultValue")),
         }
     }
 }
@@ -131,7 +138,7 @@ fn without_control_plane(mut values: Value) -> Value {
         .get_mut("kubeadmconfig")
         .and_then(Value::as_object_mut)
     {
-        kubeadm.retain(|name, _| !CONTROL_PLANE.contains(&name.as_str()));
+        kubeadm.retain(|name, _| !CONTROL_PLANE_SECTIONS.contains(&name.as_str()));
     }
     values
 }

@@ -7,7 +7,7 @@ use serde_json::{Map, Value, json};
 use super::call::Call;
 use super::kinds::KINDS;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, items, text, time};
+use super::state::{State, array_items, format_time, string_field};
 
 /// A kind of stored object.
 pub(crate) struct Kind {
@@ -59,7 +59,7 @@ pub(crate) struct Object {
 }
 
 /// The placeholder for secrets in responses.
-pub(crate) const MASK: &str = "********";
+pub(crate) const SECRET_MASK: &str = "********";
 
 impl Kind {
     /// Defines a kind that exists in both project and tenant scope.
@@ -86,7 +86,7 @@ impl Kind {
     }
 
     /// Returns the subresource part of a path, or `None` if the path belongs to another kind.
-    fn part<'t>(&self, template: &'t str) -> Option<&'t str> {
+    fn subresource_path<'t>(&self, template: &'t str) -> Option<&'t str> {
         let mut rest = self.items.iter().filter_map(|item| {
             let rest = template.strip_prefix(item)?;
             (rest.is_empty() || rest.starts_with('/')).then_some(rest)
@@ -136,29 +136,29 @@ impl Object {
     }
 
     /// Merges a request body into the object.
-    fn take(&mut self, body: &Value) {
+    fn merge_body(&mut self, body: &Value) {
         if let Some(name) = body["name"].as_str() {
             self.metadata.insert("name".to_owned(), name.into());
         }
         merge_fields(&mut self.metadata, &body["metadata"]);
-        merge(&mut self.spec, &body["spec"]);
+        merge_objects(&mut self.spec, &body["spec"]);
     }
 
     /// Returns every field that any response can contain. The response schema selects from them.
-    fn json(&self, state: &State, kind: &Kind) -> Value {
+    fn to_json(&self, state: &State, kind: &Kind) -> Value {
         let created_ms = self.created_ms.max(state.started_ms);
-        let mut metadata = state.metadata(
+        let mut metadata = state.resource_metadata_json(
             self.project.as_deref(),
             self.name(),
             &self.uid,
             created_ms,
             self.modified_ms.max(created_ms),
         );
-        state.describe(&mut metadata, &self.metadata);
+        state.add_labels_and_annotations(&mut metadata, &self.metadata);
         let mut spec = self.spec.clone();
         for secret in kind.secrets {
             if let Some(value) = spec.pointer_mut(secret).filter(|value| *value != "") {
-                *value = MASK.into();
+                *value = SECRET_MASK.into();
             }
         }
         let scope = self.scope();
@@ -177,7 +177,7 @@ impl Object {
 }
 
 /// Copies the fields of `from` into the JSON object `into`.
-pub(crate) fn merge(into: &mut Value, from: &Value) {
+pub(crate) fn merge_objects(into: &mut Value, from: &Value) {
     for (name, value) in from.as_object().into_iter().flatten() {
         into[name] = value.clone();
     }
@@ -191,8 +191,8 @@ pub(crate) fn merge_fields(into: &mut Map<String, Value>, from: &Value) {
 }
 
 /// Merges two lists. An item replaces the existing item with the same `key` field.
-pub(crate) fn merge_named(into: &mut Value, from: &[Value], key: &str) {
-    let mut all = items(into).to_vec();
+pub(crate) fn merge_lists_by_key(into: &mut Value, from: &[Value], key: &str) {
+    let mut all = array_items(into).to_vec();
     for fresh in from {
         all.retain(|known| known[key] != fresh[key]);
         all.push(fresh.clone());
@@ -219,7 +219,7 @@ pub(crate) fn text_matches(condition: &Value, found: &str) -> bool {
 }
 
 /// Whether an object matches a search filter. A filter on a field that the object lacks matches everything.
-fn fits(object: &Value, filter: &Value) -> bool {
+fn matches_filter(object: &Value, filter: &Value) -> bool {
     let mut conditions = filter.as_object().into_iter().flatten();
     conditions.all(|(name, condition)| {
         let found = if name.ends_with("ame") {
@@ -234,7 +234,7 @@ fn fits(object: &Value, filter: &Value) -> bool {
 }
 
 /// Handles an operation on stored objects. Returns `None` for other operations.
-pub(crate) fn serve(state: &mut State, call: &Call) -> Option<HandlerResult> {
+pub(crate) fn try_handle_object_request(state: &mut State, call: &Call) -> Option<HandlerResult> {
     let template = call.operation.template.as_str();
     let creates = call.operation.method == "POST" && call.operation.documents_status(201);
     match KINDS.iter().find(|kind| kind.lists.contains(&template)) {
@@ -244,18 +244,18 @@ pub(crate) fn serve(state: &mut State, call: &Call) -> Option<HandlerResult> {
     }
     let (kind, part) = KINDS
         .iter()
-        .find_map(|kind| Some((kind, kind.part(template)?)))?;
+        .find_map(|kind| Some((kind, kind.subresource_path(template)?)))?;
     Some(handle_item(state, kind, part, call))
 }
 
-/// Whether [`serve`] handles this path template.
-pub(crate) fn serves(template: &str) -> bool {
+/// Whether [`try_handle_object_request`] handles this path template.
+pub(crate) fn is_object_path(template: &str) -> bool {
     KINDS
         .iter()
-        .any(|kind| kind.lists.contains(&template) || kind.part(template).is_some())
+        .any(|kind| kind.lists.contains(&template) || kind.subresource_path(template).is_some())
 }
 
-fn subtype(kind: &Kind, template: &str) -> &'static str {
+fn subtype_from_path(kind: &Kind, template: &str) -> &'static str {
     let words = ["helm", "pack", "basic", "ecr", "minio", "s3", "oci"];
     let of_kind =
         |word: &&&str| kind.lists.len() > 1 && template.split('/').any(|part| part == **word);
@@ -263,7 +263,7 @@ fn subtype(kind: &Kind, template: &str) -> &'static str {
 }
 
 impl State {
-    pub(crate) fn objects_of<'s>(
+    pub(crate) fn objects_of_kind<'s>(
         &'s self,
         kind_name: &'static str,
     ) -> impl Iterator<Item = &'s Object> + use<'s> {
@@ -275,26 +275,26 @@ impl State {
 
 fn list(state: &State, kind: &Kind, call: &Call) -> HandlerResult {
     let fits = |object: &Value| {
-        let name = call.query("name").filter(|name| !name.is_empty());
-        fits(object, &call.body["filter"])
+        let name = call.query_param("name").filter(|name| !name.is_empty());
+        matches_filter(object, &call.body["filter"])
             && name.is_none_or(|name| object["metadata"]["name"] == name)
     };
     let found = visible_objects(state, kind, call).into_iter().filter(fits);
-    call.list(state, found.collect())
+    call.list_reply(state, found.collect())
 }
 
 /// Returns the API representation of a kind's objects in the request's scope.
-pub(crate) fn listed(state: &State, kind_name: &str, call: &Call) -> Vec<Value> {
+pub(crate) fn visible_objects_of_kind(state: &State, kind_name: &str, call: &Call) -> Vec<Value> {
     let kind = KINDS.iter().find(|kind| kind.kind_name == kind_name);
     kind.map_or_else(Vec::new, |kind| visible_objects(state, kind, call))
 }
 
 fn visible_objects(state: &State, kind: &Kind, call: &Call) -> Vec<Value> {
     let template = call.operation.template.as_str();
-    let subtype = subtype(kind, template);
-    let parent = kind.parent.map_or("", |parent| call.id(parent));
+    let subtype = subtype_from_path(kind, template);
+    let parent = kind.parent.map_or("", |parent| call.path_param(parent));
     state
-        .objects_of(kind.kind_name)
+        .objects_of_kind(kind.kind_name)
         .filter(|object| object.parent == parent)
         .filter(|object| {
             kind.is_tenant_scoped || state.is_in_scope(call, object.project.as_deref(), true)
@@ -303,36 +303,39 @@ fn visible_objects(state: &State, kind: &Kind, call: &Call) -> Vec<Value> {
             let is_oci = ["basic", "ecr"].contains(&object.subtype);
             subtype.is_empty() || object.subtype == subtype || subtype == "oci" && is_oci
         })
-        .map(|object| object.json(state, kind))
+        .map(|object| object.to_json(state, kind))
         .collect()
 }
 
 fn create(state: &mut State, kind: &Kind, call: &Call) -> HandlerResult {
-    let uid = match text(&call.body["metadata"], "uid") {
+    let uid = match string_field(&call.body["metadata"], "uid") {
         uid if kind.has_client_uid && !uid.is_empty() => uid.to_owned(),
         _ => state.uids.next(),
     };
     let mut object = Object {
-        subtype: subtype(kind, &call.operation.template),
-        parent: kind.parent.map_or("", |parent| call.id(parent)).to_owned(),
+        subtype: subtype_from_path(kind, &call.operation.template),
+        parent: kind
+            .parent
+            .map_or("", |parent| call.path_param(parent))
+            .to_owned(),
         project: call.project.clone().filter(|_| !kind.is_tenant_scoped),
         created_ms: state.now_ms,
         modified_ms: state.now_ms,
         is_builtin: false,
         ..Object::builtin(kind.kind_name, uid.clone(), "", json!({}))
     };
-    object.take(&call.body);
-    if kind.is_singleton && state.objects_of(kind.kind_name).next().is_some() {
+    object.merge_body(&call.body);
+    if kind.is_singleton && state.objects_of_kind(kind.kind_name).next().is_some() {
         let message = format!("A {} already exists", kind.kind_name);
         return Err(ApiError::new(409, "SinkAlreadyExists", message));
     }
-    check(state, kind, call, &mut object)?;
+    validate_object(state, kind, call, &mut object)?;
     state.objects.push(object);
     Ok(Reply::created(&uid))
 }
 
 /// Stores an object that a dedicated handler has created.
-pub(crate) fn store(
+pub(crate) fn store_new_object(
     state: &mut State,
     kind_name: &'static str,
     call: &Call,
@@ -344,16 +347,21 @@ pub(crate) fn store(
         is_builtin: false,
         ..Object::builtin(kind_name, state.uids.next(), "", spec)
     };
-    object.take(&json!({"metadata": call.body["metadata"]}));
+    object.merge_body(&json!({"metadata": call.body["metadata"]}));
     if let Some(kind) = KINDS.iter().find(|kind| kind.kind_name == kind_name) {
-        check(state, kind, call, &mut object)?;
+        validate_object(state, kind, call, &mut object)?;
     }
     let uid = object.uid.clone();
     state.objects.push(object);
     Ok(uid)
 }
 
-fn check(state: &mut State, kind: &Kind, call: &Call, object: &mut Object) -> Result<(), ApiError> {
+fn validate_object(
+    state: &mut State,
+    kind: &Kind,
+    call: &Call,
+    object: &mut Object,
+) -> Result<(), ApiError> {
     if object.name().is_empty() && !kind.allows_duplicate_names {
         return Err(ApiError::invalid("metadata.name: is required"));
     }
@@ -362,7 +370,7 @@ fn check(state: &mut State, kind: &Kind, call: &Call, object: &mut Object) -> Re
             && other.name() == object.name()
             && (&other.parent, &other.project) == (&object.parent, &object.project)
     };
-    if !kind.allows_duplicate_names && state.objects_of(kind.kind_name).any(is_taken) {
+    if !kind.allows_duplicate_names && state.objects_of_kind(kind.kind_name).any(is_taken) {
         let message = format!(
             "{} with name '{}' already exists",
             kind.kind_name,
@@ -374,7 +382,7 @@ fn check(state: &mut State, kind: &Kind, call: &Call, object: &mut Object) -> Re
 }
 
 fn handle_item(state: &mut State, kind: &Kind, part: &str, call: &Call) -> HandlerResult {
-    let (uid, method) = (call.id(kind.key), call.operation.method);
+    let (uid, method) = (call.path_param(kind.key), call.operation.method);
     let place = state
         .objects
         .iter()
@@ -386,7 +394,7 @@ fn handle_item(state: &mut State, kind: &Kind, part: &str, call: &Call) -> Handl
         .ok_or_else(|| ApiError::not_found(kind.kind_name, uid))?;
     let mut object = state.objects[place].clone();
     match (method, part) {
-        ("GET", _) => return call.shaped_reply(state, &object.json(state, kind)),
+        ("GET", _) => return call.shaped_reply(state, &object.to_json(state, kind)),
         ("DELETE", "" | "/basic" | "/ecr") => {
             let users = (kind.users)(state, &object);
             if !users.is_empty() {
@@ -398,7 +406,7 @@ fn handle_item(state: &mut State, kind: &Kind, part: &str, call: &Call) -> Handl
             return Ok(Reply::no_content());
         }
         ("DELETE", _) => return Err(ApiError::not_found(kind.kind_name, part)),
-        ("PUT", "" | "/basic" | "/ecr") | (_, "/metadata") => object.take(&call.body),
+        ("PUT", "" | "/basic" | "/ecr") | (_, "/metadata") => object.merge_body(&call.body),
         // Subresources update a field of the object's `spec`, metadata or status.
         (_, "/default") => {
             for other in state
@@ -414,17 +422,19 @@ fn handle_item(state: &mut State, kind: &Kind, part: &str, call: &Call) -> Handl
             let metadata = call.body.get("metadata").unwrap_or(&call.body);
             object.metadata = metadata.as_object().cloned().unwrap_or_default();
         }
-        (_, _) if call.body["isActive"].is_boolean() => merge(&mut object.status, &call.body),
-        _ => merge(&mut object.spec, &call.body),
+        (_, _) if call.body["isActive"].is_boolean() => {
+            merge_objects(&mut object.status, &call.body)
+        }
+        _ => merge_objects(&mut object.spec, &call.body),
     }
-    check(state, kind, call, &mut object)?;
+    validate_object(state, kind, call, &mut object)?;
     object.modified_ms = state.now_ms;
     state.objects[place] = object;
     Ok(Reply::no_content())
 }
 
 /// Singleton documents by path template, with their defaults. A subpath addresses one field of a document.
-const DOCUMENTS: [(&str, &str); 26] = [
+const SINGLETON_DOCUMENTS: [(&str, &str); 26] = [
     (
         "/v1/tenants/{tenantUid}/authTokenSettings",
         r#"{"expiryTimeMinutes": 15}"#,
@@ -436,7 +446,10 @@ const DOCUMENTS: [(&str, &str); 26] = [
         "/v1/tenants/{tenantUid}/oidc/config",
         r#"{"issuerTls": {}, "requiredClaims": {}, "userInfo": {"useUserInfo": false}}"#,
     ),
-    ("/v1/tenants/{tenantUid}/password/policy", PASSWORDS),
+    (
+        "/v1/tenants/{tenantUid}/password/policy",
+        DEFAULT_PASSWORD_POLICY,
+    ),
     (
         "/v1/tenants/{tenantUid}/preferences/clusterGroup",
         r#"{"hideSystemClusterGroups": false}"#,
@@ -447,14 +460,20 @@ const DOCUMENTS: [(&str, &str); 26] = [
     ),
     (
         "/v1/tenants/{tenantUid}/preferences/clusterSettings",
-        REMEDIATION,
+        DEFAULT_REMEDIATION,
     ),
     (
         "/v1/tenants/{tenantUid}/preferences/developerCredit",
         r#"{"cpu": 12, "memoryGiB": 16, "storageGiB": 20, "virtualClustersLimit": 2}"#,
     ),
-    ("/v1/tenants/{tenantUid}/preferences/fips", FIPS),
-    ("/v1/tenants/{tenantUid}/resourceLimits", LIMITS),
+    (
+        "/v1/tenants/{tenantUid}/preferences/fips",
+        DEFAULT_FIPS_SETTINGS,
+    ),
+    (
+        "/v1/tenants/{tenantUid}/resourceLimits",
+        DEFAULT_RESOURCE_LIMITS,
+    ),
     (
         "/v1/tenants/{tenantUid}/saml/config",
         r#"{"attributes": []}"#,
@@ -466,7 +485,7 @@ const DOCUMENTS: [(&str, &str); 26] = [
     ("/v1/projects/{uid}/macros", "{}"),
     (
         "/v1/projects/{uid}/preferences/clusterSettings",
-        REMEDIATION,
+        DEFAULT_REMEDIATION,
     ),
     (
         "/v1/spectroclusters/upgrade/settings",
@@ -482,19 +501,19 @@ const DOCUMENTS: [(&str, &str); 26] = [
     ("/v1/workspaces/users/{userUid}/roles", "{}"),
     ("/v1/workspaces/teams/{teamUid}/roles", "{}"),
 ];
-const REMEDIATION: &str =
+const DEFAULT_REMEDIATION: &str =
     r#"{"nodesAutoRemediationSetting": {"disableNodesAutoRemediation": false, "isEnabled": true}}"#;
 
 /// The values that the vendor's Terraform provider sets when it resets a setting.
-const PASSWORDS: &str = r#"{
+const DEFAULT_PASSWORD_POLICY: &str = r#"{
     "expiryDurationInDays": 999, "firstReminderInDays": 5, "isRegex": false, "minLength": 6,
     "minNumOfBlockLetters": 1, "minNumOfDigits": 1, "minNumOfSmallLetters": 1, "minNumOfSpecialCharacters": 1
 }"#;
-const FIPS: &str = r#"{
+const DEFAULT_FIPS_SETTINGS: &str = r#"{
     "fipsClusterFeatureConfig": {"mode": "nonFipsDisabled"}, "fipsClusterImportConfig": {"mode": "nonFipsDisabled"},
     "fipsPackConfig": {"mode": "nonFipsDisabled"}
 }"#;
-const LIMITS: &str = r#"{"resources": [
+const DEFAULT_RESOURCE_LIMITS: &str = r#"{"resources": [
     {"kind": "alert", "limit": 100}, {"kind": "apiKey", "limit": 20}, {"kind": "appdeployment", "limit": 100},
     {"kind": "appprofile", "limit": 100}, {"kind": "certificate", "limit": 20},
     {"kind": "cloudaccount", "limit": 200}, {"kind": "clustergroup", "limit": 100},
@@ -507,8 +526,8 @@ const LIMITS: &str = r#"{"resources": [
 ]}"#;
 
 /// Finds the document for a path. Returns its template, its default content and the subpath.
-fn document_of(template: &str) -> Option<(&'static str, &'static str, &str)> {
-    DOCUMENTS.iter().find_map(|(document, first)| {
+fn find_document_for_path(template: &str) -> Option<(&'static str, &'static str, &str)> {
+    SINGLETON_DOCUMENTS.iter().find_map(|(document, first)| {
         let rest = template.strip_prefix(document)?;
         (rest.is_empty() || rest.starts_with('/')).then_some((*document, *first, rest))
     })
@@ -520,13 +539,13 @@ fn is_per_scope(template: &str) -> bool {
 }
 
 /// Whether [`serve_document`] handles this path template.
-pub(crate) fn serves_document(template: &str) -> bool {
-    document_of(template).is_some()
+pub(crate) fn is_document_path(template: &str) -> bool {
+    find_document_for_path(template).is_some()
 }
 
 /// Handles an operation on a singleton document. Returns `None` for other operations.
 pub(crate) fn serve_document(state: &mut State, call: &Call) -> Option<HandlerResult> {
-    let (_, first, below) = document_of(&call.operation.template)?;
+    let (_, first, below) = find_document_for_path(&call.operation.template)?;
     let parts = below.split('/').skip(1).count();
     let mut key = call
         .url
@@ -542,35 +561,41 @@ pub(crate) fn serve_document(state: &mut State, call: &Call) -> Option<HandlerRe
     {
         key.push_str(&format!("?project={project}"));
     }
-    Some(document(state, call, &key, first, below))
+    Some(handle_document_request(state, call, &key, first, below))
 }
 
 impl State {
     /// Returns the stored document, or parses `first` as its default.
-    pub(crate) fn document(&self, path: &str, first: &str) -> Value {
+    pub(crate) fn document_or_default(&self, path: &str, first: &str) -> Value {
         let known = self.documents.get(path).cloned();
         known.unwrap_or_else(|| serde_json::from_str(first).unwrap_or_default())
     }
 }
 
-fn document(state: &mut State, call: &Call, key: &str, first: &str, below: &str) -> HandlerResult {
-    let mut document = state.document(key, first);
+fn handle_document_request(
+    state: &mut State,
+    call: &Call,
+    key: &str,
+    first: &str,
+    below: &str,
+) -> HandlerResult {
+    let mut document = state.document_or_default(key, first);
     let below = below.trim_start_matches('/');
     let given = call.body.as_object().into_iter().flatten();
     match call.operation.method {
         "GET" => {
             if let Some(secret) = document.get_mut("clientSecret").filter(|it| **it != "") {
-                *secret = MASK.into();
+                *secret = SECRET_MASK.into();
             }
             return call.shaped_reply(state, &document);
         }
         // Change a single role binding in the list.
         "POST" | "PATCH" | "DELETE" if key.ends_with("/resourceRoles") => {
-            let uid = match call.id("resourceRoleUid") {
+            let uid = match call.path_param("resourceRoleUid") {
                 "" => state.uids.next(),
                 uid => uid.to_owned(),
             };
-            let known = items(&document["resourceRoles"]);
+            let known = array_items(&document["resourceRoles"]);
             if !below.is_empty() && !known.iter().any(|role| role["uid"] == uid.as_str()) {
                 return Err(ApiError::not_found("resourceRole", &uid));
             }
@@ -585,9 +610,12 @@ fn document(state: &mut State, call: &Call, key: &str, first: &str, below: &str)
         }
         "DELETE" => {
             for (name, value) in given {
-                let gone: Vec<&str> = items(value).iter().map(|item| text(item, "name")).collect();
-                let mut all = items(&document[name]).to_vec();
-                all.retain(|known| !gone.contains(&text(known, "name")));
+                let gone: Vec<&str> = array_items(value)
+                    .iter()
+                    .map(|item| string_field(item, "name"))
+                    .collect();
+                let mut all = array_items(&document[name]).to_vec();
+                all.retain(|known| !gone.contains(&string_field(known, "name")));
                 document[name] = all.into();
             }
         }
@@ -599,9 +627,9 @@ fn document(state: &mut State, call: &Call, key: &str, first: &str, below: &str)
             for (name, value) in given {
                 match value {
                     Value::Array(fresh) if name == "resources" => {
-                        merge_named(&mut document[name], fresh, "kind");
+                        merge_lists_by_key(&mut document[name], fresh, "kind");
                     }
-                    Value::Array(fresh) => merge_named(&mut document[name], fresh, "name"),
+                    Value::Array(fresh) => merge_lists_by_key(&mut document[name], fresh, "name"),
                     value => document[name] = value.clone(),
                 }
             }
@@ -612,7 +640,7 @@ fn document(state: &mut State, call: &Call, key: &str, first: &str, below: &str)
 }
 
 /// Returns the state of a long-running task, as the Palette console names it.
-pub(crate) fn progress(started_ms: i64, duration_ms: i64, now_ms: i64) -> &'static str {
+pub(crate) fn task_state_name(started_ms: i64, duration_ms: i64, now_ms: i64) -> &'static str {
     match now_ms - started_ms {
         passed if passed >= duration_ms => "Completed",
         passed if passed >= 5_000 => "InProgress",
@@ -622,7 +650,7 @@ pub(crate) fn progress(started_ms: i64, duration_ms: i64, now_ms: i64) -> &'stat
 
 /// Whether Palette syncs a registry's contents. It skips private Helm registries, and OCI registries without
 /// `isSyncSupported`.
-pub(crate) fn is_synchronised(registry: &Object) -> bool {
+pub(crate) fn supports_sync(registry: &Object) -> bool {
     match registry.subtype {
         "basic" | "ecr" => registry.spec["isSyncSupported"] == true,
         "helm" => registry.spec["isPrivate"] != true,
@@ -633,17 +661,17 @@ pub(crate) fn is_synchronised(registry: &Object) -> bool {
 /// `v1RegistrySyncStatus` of a registry.
 pub(crate) fn sync_status(state: &State, registry: &Object) -> Value {
     let since_ms = registry.modified_ms;
-    let is_supported = is_synchronised(registry);
-    let is_done = progress(since_ms, 60_000, state.now_ms) == "Completed";
+    let is_supported = supports_sync(registry);
+    let is_done = task_state_name(since_ms, 60_000, state.now_ms) == "Completed";
     let (status, message) = match is_done {
         true => ("Success", "the registry is synchronised"),
         false => ("InProgress", "the registry is being synchronised"),
     };
     let mut json = json!({
-        "isSyncSupported": is_supported, "status": status, "message": message, "lastRunTime": time(since_ms),
+        "isSyncSupported": is_supported, "status": status, "message": message, "lastRunTime": format_time(since_ms),
     });
     if is_done {
-        json["lastSyncedTime"] = time(since_ms + 60_000).into();
+        json["lastSyncedTime"] = format_time(since_ms + 60_000).into();
     }
     json
 }

@@ -3,11 +3,11 @@
 use serde_json::{Value, json};
 
 use super::call::Call;
-use super::catalog::{CATALOGUE, CatalogEntry, REGISTRY, clouds_of};
-use super::object::{MASK, Object, is_synchronised, text_matches};
+use super::catalog::{CATALOGUE, CatalogEntry, REGISTRY_NAME, supported_clouds};
+use super::object::{Object, SECRET_MASK, supports_sync, text_matches};
 use super::profile::Profile;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, digest, items, text};
+use super::state::{State, array_items, digest, string_field};
 
 /// A layer of a profile.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,20 +32,20 @@ pub(crate) struct Manifest {
 }
 
 /// Derives a stable UID from a name.
-pub(crate) fn uid_of(name: &str) -> String {
+pub(crate) fn uid_from_name(name: &str) -> String {
     format!("{}{}", digest(name), &digest(&format!("{name}."))[..8])
 }
 
 impl CatalogEntry {
     /// Returns one version of the pack as a profile layer.
-    pub(crate) fn pack(&self, tag: &str) -> Pack {
+    pub(crate) fn to_pack(&self, tag: &str) -> Pack {
         Pack {
             name: self.name.to_owned(),
             layer: self.layer.to_owned(),
             tag: tag.to_owned(),
-            values: self.values(tag),
-            uid: uid_of(&format!("pack/{}/{tag}", self.name)),
-            registry_uid: uid_of(REGISTRY),
+            values: self.values_for_version(tag),
+            uid: uid_from_name(&format!("pack/{}/{tag}", self.name)),
+            registry_uid: uid_from_name(REGISTRY_NAME),
             kind: "spectro".to_owned(),
             manifests: Vec::new(),
         }
@@ -64,18 +64,18 @@ struct RegistryPack<'s> {
 
 impl State {
     /// Returns the available packs: the catalog, plus `added_packs` for each synced registry that a client has added.
-    fn offers(&self) -> Vec<RegistryPack<'_>> {
+    fn available_packs(&self) -> Vec<RegistryPack<'_>> {
         let mut offers = Vec::new();
-        for registry in self.objects_of("registry") {
+        for registry in self.objects_of_kind("registry") {
             if registry.is_builtin {
                 offers.extend(CATALOGUE.iter().map(|listed| RegistryPack {
-                    versions: listed.tags.iter().map(|tag| listed.pack(tag)).collect(),
+                    versions: listed.tags.iter().map(|tag| listed.to_pack(tag)).collect(),
                     display: listed.display,
                     addon: listed.addon,
-                    clouds: clouds_of(listed.name),
+                    clouds: supported_clouds(listed.name),
                     registry,
                 }));
-            } else if is_synchronised(registry) {
+            } else if supports_sync(registry) {
                 offers.extend(self.added_packs.iter().map(|(name, tags)| {
                     RegistryPack {
                         versions: tags
@@ -96,7 +96,7 @@ impl State {
                 .find(|it| it.name() == pack.name && it.registry.uid == pack.registry_uid);
             match (
                 known,
-                self.objects_of("registry")
+                self.objects_of_kind("registry")
                     .find(|it| it.uid == pack.registry_uid),
             ) {
                 (Some(offer), _) => offer.versions.push(pack.clone()),
@@ -125,28 +125,28 @@ impl State {
             .filter(|it| it.is_object() && it["type"] != "manifest")
         {
             let or = |field: &str, default: &str| {
-                Some(text(exported, field))
+                Some(string_field(exported, field))
                     .filter(|it| !it.is_empty())
                     .unwrap_or(default)
                     .to_owned()
             };
-            let name = text(exported, "name")
+            let name = string_field(exported, "name")
                 .rsplit("--")
                 .next()
                 .unwrap_or_default();
-            let tag = or("version", text(exported, "tag"));
+            let tag = or("version", string_field(exported, "tag"));
             let pack = Pack {
                 name: name.to_owned(),
                 layer: or("layer", "addon"),
                 values: or("values", ""),
-                uid: uid_of(&format!("pack/{name}/{tag}")),
-                registry_uid: uid_of(REGISTRY),
+                uid: uid_from_name(&format!("pack/{name}/{tag}")),
+                registry_uid: uid_from_name(REGISTRY_NAME),
                 kind: or("type", "spectro"),
                 manifests: Vec::new(),
                 tag,
             };
             let known = self
-                .offers()
+                .available_packs()
                 .into_iter()
                 .flat_map(|it| it.versions)
                 .find(|it| it.name == pack.name && it.tag == pack.tag);
@@ -171,7 +171,7 @@ fn custom_pack(registry: &Object, name: &str, tag: &str) -> Pack {
         layer: "addon".to_owned(),
         tag: tag.to_owned(),
         values: format!("pack:\n  namespace: {name}\ncharts:\n  {name}: {{}}\n"),
-        uid: uid_of(&format!("pack/{}/{name}/{tag}", registry.uid)),
+        uid: uid_from_name(&format!("pack/{}/{name}/{tag}", registry.uid)),
         registry_uid: registry.uid.clone(),
         kind: kind.to_owned(),
         manifests: Vec::new(),
@@ -184,15 +184,15 @@ impl RegistryPack<'_> {
     }
 
     /// Finds a version by UID, or else by tag. The UID takes precedence.
-    fn version(&self, uid: &str, tag: &str) -> Option<&Pack> {
+    fn find_version(&self, uid: &str, tag: &str) -> Option<&Pack> {
         let mut versions = self.versions.iter();
         let by_uid = versions.find(|pack| pack.uid == uid);
         by_uid.or_else(|| self.versions.iter().find(|pack| pack.tag == tag))
     }
 
     /// Returns one version as `v1PackSummarySpec`, plus the fields of other responses.
-    fn json(&self, state: &State, pack: &Pack) -> Value {
-        let mut json = pack.entity(state);
+    fn version_json(&self, state: &State, pack: &Pack) -> Value {
+        let mut json = pack.entity_json(state);
         let spec = &mut json["spec"];
         spec["displayName"] = self.display.into();
         spec["addonType"] = self.addon.into();
@@ -233,32 +233,36 @@ impl RegistryPack<'_> {
 
 impl Pack {
     /// Parses a pack from a request, with defaults from its registry. `place` is the field path for errors.
-    pub(crate) fn read(state: &State, wanted: &Value, place: &str) -> Result<Self, ApiError> {
-        let name = text(wanted, "name");
-        let kind = match text(wanted, "type") {
+    pub(crate) fn from_request_json(
+        state: &State,
+        wanted: &Value,
+        place: &str,
+    ) -> Result<Self, ApiError> {
+        let name = string_field(wanted, "name");
+        let kind = match string_field(wanted, "type") {
             "" => "spectro",
             kind => kind,
         };
         let mut pack = Self {
             name: name.to_owned(),
             layer: "addon".to_owned(),
-            tag: text(wanted, "tag").to_owned(),
+            tag: string_field(wanted, "tag").to_owned(),
             values: String::new(),
-            uid: text(wanted, "uid").to_owned(),
-            registry_uid: text(wanted, "registryUid").to_owned(),
+            uid: string_field(wanted, "uid").to_owned(),
+            registry_uid: string_field(wanted, "registryUid").to_owned(),
             kind: kind.to_owned(),
             manifests: Vec::new(),
         };
         // A profile can include a pack twice by using a name such as `another--nginx`.
         let offered_name = name.rsplit("--").next().unwrap_or_default();
-        let mut offers = state.offers();
+        let mut offers = state.available_packs();
         offers.retain(|offer| offer.name() == offered_name);
         let at = offers
             .iter()
             .position(|offer| offer.registry.uid == pack.registry_uid);
         let at = at.or((kind == "spectro").then_some(0));
         if let Some(offer) = at.and_then(|at| offers.get(at)) {
-            let known = offer.version(&pack.uid, &pack.tag).ok_or_else(|| {
+            let known = offer.find_version(&pack.uid, &pack.tag).ok_or_else(|| {
                 let tags: Vec<&str> = offer.versions.iter().map(|it| it.tag.as_str()).collect();
                 let message = format!(
                     "{place}.tag: pack '{name}' has no version '{}', only {}",
@@ -276,27 +280,27 @@ impl Pack {
             let message = format!("{place}.name: no registry has a pack '{name}'");
             return Err(ApiError::forbidden_by_rule("PackNotSupported", message));
         } else if pack.uid.is_empty() {
-            pack.uid = uid_of(&format!("pack/{}/{name}/{}", pack.registry_uid, pack.tag));
+            pack.uid = uid_from_name(&format!("pack/{}/{name}/{}", pack.registry_uid, pack.tag));
         }
-        pack.take(wanted);
+        pack.apply_values_and_manifests(wanted);
         Ok(pack)
     }
 
     /// Applies a request's values and manifests. A manifest without a UID gets a UID derived from its content.
-    pub(crate) fn take(&mut self, wanted: &Value) {
+    pub(crate) fn apply_values_and_manifests(&mut self, wanted: &Value) {
         if let Some(values) = wanted["values"].as_str().filter(|it| !it.is_empty()) {
             values.clone_into(&mut self.values);
         }
         if wanted["manifests"].is_array() {
-            let manifests = items(&wanted["manifests"]).iter();
+            let manifests = array_items(&wanted["manifests"]).iter();
             self.manifests = manifests
                 .map(|manifest| Manifest {
-                    uid: match text(manifest, "uid") {
-                        "" => uid_of(&manifest.to_string()),
+                    uid: match string_field(manifest, "uid") {
+                        "" => uid_from_name(&manifest.to_string()),
                         uid => uid.to_owned(),
                     },
-                    name: text(manifest, "name").to_owned(),
-                    content: text(manifest, "content").to_owned(),
+                    name: string_field(manifest, "name").to_owned(),
+                    content: string_field(manifest, "content").to_owned(),
                 })
                 .collect();
         }
@@ -312,7 +316,7 @@ impl Pack {
                 key.to_ascii_lowercase().ends_with("password") && !key.contains(['#', '{']);
             let is_literal =
                 !secret.is_empty() && !secret.contains("{{") && !value.starts_with(['|', '>']);
-            (is_password && is_literal).then(|| format!("{key}: '{MASK}'"))
+            (is_password && is_literal).then(|| format!("{key}: '{SECRET_MASK}'"))
         };
         let lines = self.values.split('\n');
         let lines: Vec<String> = lines
@@ -329,7 +333,7 @@ impl Pack {
     }
 
     /// Builds the JSON for Palette's `v1PackRef` schema.
-    pub(crate) fn reference(&self) -> Value {
+    pub(crate) fn reference_json(&self) -> Value {
         json!({
             "name": self.name, "layer": self.layer, "tag": self.tag, "version": self.tag, "type": self.kind, "values": self.masked_values(),
             "packUid": self.uid, "registryUid": self.registry_uid, "digest": digest(&self.values), "annotations": {},
@@ -338,13 +342,13 @@ impl Pack {
     }
 
     /// Builds the JSON for Palette's `v1ClusterProfilePacksEntity` schema.
-    pub(crate) fn entity(&self, state: &State) -> Value {
+    pub(crate) fn entity_json(&self, state: &State) -> Value {
         let started_ms = state.started_ms;
         json!({
-            "metadata": state.metadata(None, &self.name, &self.uid, started_ms, started_ms),
+            "metadata": state.resource_metadata_json(None, &self.name, &self.uid, started_ms, started_ms),
             "spec": {
                 "name": self.name, "displayName": self.name, "layer": self.layer, "version": self.tag, "type": self.kind, "values": self.masked_values(),
-                "registryUid": self.registry_uid, "cloudTypes": clouds_of(&self.name), "digest": digest(&self.values), "annotations": {},
+                "registryUid": self.registry_uid, "cloudTypes": supported_clouds(&self.name), "digest": digest(&self.values), "annotations": {},
                 "manifests": self.manifest_references(), "presets": [], "schema": [], "logoUrl": "",
             },
             "status": {},
@@ -352,7 +356,7 @@ impl Pack {
     }
 
     /// Builds the JSON for Palette's `v1PackRefSummary` schema.
-    pub(crate) fn summary(&self) -> Value {
+    pub(crate) fn summary_json(&self) -> Value {
         json!({
             "name": self.name, "displayName": self.name, "layer": self.layer, "tag": self.tag, "version": self.tag, "type": self.kind,
             "packUid": self.uid, "annotations": {},
@@ -362,10 +366,10 @@ impl Pack {
 
 impl Manifest {
     /// Builds the JSON for Palette's `v1ManifestEntity` schema.
-    pub(crate) fn json(&self, state: &State) -> Value {
+    pub(crate) fn to_json(&self, state: &State) -> Value {
         let content = json!({"content": self.content, "digest": digest(&self.content)});
         json!({
-            "metadata": state.metadata(None, &self.name, &self.uid, state.started_ms, state.started_ms),
+            "metadata": state.resource_metadata_json(None, &self.name, &self.uid, state.started_ms, state.started_ms),
             "name": self.name, "uid": self.uid, "content": self.content, "digest": digest(&self.content),
             "spec": {"published": content},
         })
@@ -374,26 +378,26 @@ impl Manifest {
 
 /// Handles `GET /v1/packs`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
-    let offers = state.offers();
+    let offers = state.available_packs();
     let all = offers.iter().flat_map(|offer| {
         let versions = offer.versions.iter();
-        versions.map(|pack| offer.json(state, pack))
+        versions.map(|pack| offer.version_json(state, pack))
     });
-    call.list(state, all.collect())
+    call.list_reply(state, all.collect())
 }
 
 /// `POST /v1/packs/search`: lists a pack once, even if several registries have it.
 pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     let filter = &call.body["filter"];
     let is_one_of = |name: &str, found: &str| {
-        let wanted = items(&filter[name]);
+        let wanted = array_items(&filter[name]);
         wanted.is_empty()
             || wanted
                 .iter()
                 .any(|wanted| wanted == found || wanted == "all")
     };
     let mut found: Vec<Value> = Vec::new();
-    for offer in state.offers() {
+    for offer in state.available_packs() {
         let Some(latest) = offer.versions.last() else {
             continue;
         };
@@ -415,22 +419,22 @@ pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
         if let Some(registries) = known.and_then(|it| it["spec"]["registries"].as_array_mut()) {
             registries.push(offer.registry_json());
         } else {
-            let mut json = offer.json(state, latest);
+            let mut json = offer.version_json(state, latest);
             json["spec"]["registries"] = json!([offer.registry_json()]);
             found.push(json);
         }
     }
-    call.list(state, found)
+    call.list_reply(state, found)
 }
 
 /// Handles `GET /v1/packs/{packName}/registries/{registryUid}`.
-pub(crate) fn of_registry(state: &State, call: &Call) -> HandlerResult {
-    let (name, registry) = (call.id("packName"), call.id("registryUid"));
-    let mut offers = state.offers().into_iter();
+pub(crate) fn get_registry_pack(state: &State, call: &Call) -> HandlerResult {
+    let (name, registry) = (call.path_param("packName"), call.path_param("registryUid"));
+    let mut offers = state.available_packs().into_iter();
     let found = offers.find(|offer| offer.registry.uid == registry && offer.name() == name);
     let found = found.ok_or_else(|| {
         let mut api_error = ApiError::not_found("pack", name);
-        let added = state.objects_of("registry").filter(|it| !it.is_builtin);
+        let added = state.objects_of_kind("registry").filter(|it| !it.is_builtin);
         if added.into_iter().any(|it| it.uid == registry) {
             api_error.message += &format!(
                 ". To simulate a pack from your own registry, send PUT /_testbed/palette {{\"packs\": {{\"{name}\": [\"1.0.0\"]}}}}"
@@ -442,8 +446,8 @@ pub(crate) fn of_registry(state: &State, call: &Call) -> HandlerResult {
 }
 
 /// Returns the `v1PackTagEntity` for one version's UID. Packs in a private registry are found once a profile uses them.
-fn version(state: &State, uid: &str) -> Result<Value, ApiError> {
-    let offers = state.offers();
+fn pack_version_json(state: &State, uid: &str) -> Result<Value, ApiError> {
+    let offers = state.available_packs();
     let with_uid = |pack: &&Pack| pack.uid == uid;
     let mut offered = offers.iter().filter_map(|offer| {
         let pack = offer.versions.iter().find(with_uid)?;
@@ -452,7 +456,7 @@ fn version(state: &State, uid: &str) -> Result<Value, ApiError> {
     let taken = || {
         let mut packs = state.profiles.iter().flat_map(Profile::current_packs);
         let pack = packs.find(with_uid)?;
-        let mut registries = state.objects_of("registry");
+        let mut registries = state.objects_of_kind("registry");
         let offer = RegistryPack {
             // The profile's values are not the chart's defaults.
             versions: vec![Pack {
@@ -471,13 +475,13 @@ fn version(state: &State, uid: &str) -> Result<Value, ApiError> {
 }
 
 /// Handles `GET /v1/packs/{uid}`.
-pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
-    call.shaped_reply(state, &version(state, call.id("uid"))?)
+pub(crate) fn get_pack(state: &State, call: &Call) -> HandlerResult {
+    call.shaped_reply(state, &pack_version_json(state, call.path_param("uid"))?)
 }
 
 /// Handles `GET /v1/packs/{uid}/readme`.
-pub(crate) fn readme(state: &State, call: &Call) -> HandlerResult {
-    let version = version(state, call.id("uid"))?;
+pub(crate) fn get_readme(state: &State, call: &Call) -> HandlerResult {
+    let version = pack_version_json(state, call.path_param("uid"))?;
     Ok(Reply::ok(
         json!({"readme": version["packValues"][0]["readme"]}),
     ))

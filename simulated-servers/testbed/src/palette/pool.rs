@@ -13,7 +13,7 @@ use super::node::Node;
 use super::profile::Profile;
 use super::reply::{ApiError, HandlerResult, Reply};
 use super::rules::GatewayResize;
-use super::state::{State, digest, items, text};
+use super::state::{State, array_items, digest, string_field};
 
 /// A machine pool as the client sent it: `v1MachinePoolConfigEntity` and `v1MaasMachinePoolCloudConfigEntity`.
 #[derive(Clone, Debug)]
@@ -29,7 +29,7 @@ pub(crate) struct Pool {
 
 impl Pool {
     /// Parses a pool from a request. `place` is the field path for errors.
-    pub(crate) fn read(body: &Value, place: &str) -> Result<Self, ApiError> {
+    pub(crate) fn from_request_json(body: &Value, place: &str) -> Result<Self, ApiError> {
         let (config, cloud) = (&body["poolConfig"], &body["cloudConfig"]);
         let wrong = |message: String| {
             ApiError::new(400, "InvalidMachinePoolConfig", format!("{place}{message}"))
@@ -37,7 +37,7 @@ impl Pool {
         if config.is_null() {
             return Err(wrong("poolConfig: is required".to_owned()));
         }
-        let name = text(config, "name");
+        let name = string_field(config, "name");
         if !lifecycle_core::is_id(name) {
             return Err(wrong(format!(
                 "poolConfig.name: '{name}' must contain only lowercase letters, digits and '-'"
@@ -56,7 +56,10 @@ impl Pool {
         } else {
             "worker"
         };
-        if !items(&config["labels"]).iter().any(|known| known == label) {
+        if !array_items(&config["labels"])
+            .iter()
+            .any(|known| known == label)
+        {
             return Err(wrong(format!("poolConfig.labels: must contain '{label}'")));
         }
         if is_control_plane && config["nodeRepaveInterval"].as_i64().unwrap_or(0) != 0 {
@@ -92,7 +95,7 @@ impl Pool {
                 "poolConfig.size: {size} must be between minSize {least} and maxSize {most}"
             )));
         }
-        if pool.number("minCPU") == 0 && pool.edge_hosts().is_empty() {
+        if pool.instance_type_field("minCPU") == 0 && pool.edge_hosts().is_empty() {
             return Err(ApiError::new(
                 400,
                 "MachinePoolWithMinCpuRequired",
@@ -104,11 +107,11 @@ impl Pool {
 
     fn strategy(&self) -> Result<Strategy, String> {
         let strategy = &self.config["updateStrategy"];
-        match text(strategy, "type") {
+        match string_field(strategy, "type") {
             "RollingUpdateScaleIn" => Ok(Strategy::ContractFirst),
             "OverrideScaling" => {
                 let part = |name: &str| {
-                    let value: Pct = text(strategy, name).parse().map_err(|_| {
+                    let value: Pct = string_field(strategy, name).parse().map_err(|_| {
                         format!(
                             "poolConfig.updateStrategy.{name}: must be a number or a percentage"
                         )
@@ -131,13 +134,13 @@ impl Pool {
         }
     }
 
-    fn number(&self, name: &str) -> u32 {
+    fn instance_type_field(&self, name: &str) -> u32 {
         let value = self.cloud["instanceType"][name].as_i64().unwrap_or(0);
         u32::try_from(value).unwrap_or(0)
     }
 
-    fn texts(value: &Value) -> Vec<String> {
-        items(value)
+    fn string_list(value: &Value) -> Vec<String> {
+        array_items(value)
             .iter()
             .filter_map(Value::as_str)
             .map(str::to_owned)
@@ -145,7 +148,7 @@ impl Pool {
     }
 
     fn arch(&self) -> &str {
-        match text(&self.config["machinePoolProperties"], "archType") {
+        match string_field(&self.config["machinePoolProperties"], "archType") {
             "" => "amd64",
             arch => arch,
         }
@@ -157,7 +160,7 @@ impl Pool {
     }
 
     /// Pins the node revision and version, if the pool skips upgrades.
-    pub(crate) fn hold(&mut self, revision: &str, version: Option<Version>) {
+    pub(crate) fn pin_if_skipping_upgrades(&mut self, revision: &str, version: Option<Version>) {
         if self.skips_upgrades() {
             self.held.get_or_insert((revision.to_owned(), version));
         }
@@ -171,7 +174,7 @@ impl Pool {
 
     /// Returns the taints for the pool's nodes.
     pub(crate) fn taints(&self) -> &[Value] {
-        items(&self.config["taints"])
+        array_items(&self.config["taints"])
     }
 
     /// Whether the control plane nodes also run workloads.
@@ -181,26 +184,29 @@ impl Pool {
 
     /// Returns the pool's health check, including overrides.
     pub(crate) fn health_check(&self) -> HealthCheck {
-        HealthCheck::overridden(text(&self.config, "overrideHealthCheckConfiguration"))
+        HealthCheck::from_yaml_overrides(string_field(
+            &self.config,
+            "overrideHealthCheckConfiguration",
+        ))
     }
 
     /// Whether the pool's machines are composed on VM hosts.
-    pub(crate) fn is_virtual(&self) -> bool {
+    pub(crate) fn uses_vms(&self) -> bool {
         self.cloud["useLxdVm"] == true
     }
 
     /// The pool's edge hosts, as `v1EdgeNativeMachinePoolHostEntity`. A pool of MAAS machines has none.
     pub(crate) fn edge_hosts(&self) -> &[Value] {
-        items(&self.cloud["edgeHosts"])
+        array_items(&self.cloud["edgeHosts"])
     }
 
-    pub(crate) fn lists_host(&self, uid: &str) -> bool {
+    pub(crate) fn has_edge_host(&self, uid: &str) -> bool {
         self.edge_hosts().iter().any(|host| host["hostUid"] == uid)
     }
 
     /// Returns the resource pool to allocate from. Each pool of edge hosts has a private resource pool.
     pub(crate) fn resource_pool(&self, cluster: &Cluster) -> String {
-        match text(&self.cloud, "resourcePool") {
+        match string_field(&self.cloud, "resourcePool") {
             _ if cluster.is_on_edge => format!("{}/{}", cluster.uid, self.name),
             // An empty string matches machines in all resource pools.
             pool => pool.to_owned(),
@@ -218,37 +224,38 @@ impl Pool {
     }
 
     /// Returns a digest of the pool settings that affect the node revision.
-    fn template(&self) -> String {
+    fn node_template_digest(&self) -> String {
         let cloud = &self.cloud;
         let mut template = vec![
             cloud["instanceType"].clone(),
             cloud["resourcePool"].clone(),
             // An empty list and a missing list are the same.
-            items(&cloud["azs"]).into(),
-            items(&cloud["tags"]).into(),
+            array_items(&cloud["azs"]).into(),
+            array_items(&cloud["tags"]).into(),
             self.arch().into(),
         ];
-        template.extend(self.is_virtual().then_some(Value::Bool(true)));
+        template.extend(self.uses_vms().then_some(Value::Bool(true)));
         digest(&Value::from(template).to_string())
     }
 
     /// Converts the pool to the planner's type.
-    pub(crate) fn spec(&self, cluster: &Cluster) -> PoolSpec {
+    pub(crate) fn to_pool_spec(&self, cluster: &Cluster) -> PoolSpec {
         let role = if self.is_control_plane {
             PoolRole::ControlPlane
         } else {
             PoolRole::Worker
         };
         let logins = json!([
-            items(&cluster.cloud_config["sshKeys"]),
-            items(&cluster.cloud_config["ntpServers"])
+            array_items(&cluster.cloud_config["sshKeys"]),
+            array_items(&cluster.cloud_config["ntpServers"])
         ]);
         let logins = digest(&logins.to_string());
-        let revision = |profile: &str| format!("{profile}-{}-{}", self.template(), &logins[..8]);
-        let infra = cluster.infra();
+        let revision =
+            |profile: &str| format!("{profile}-{}-{}", self.node_template_digest(), &logins[..8]);
+        let infra = cluster.infra_profile();
         let profile = infra.map(Profile::node_revision).unwrap_or_default();
-        let profile = profile.of(self.is_control_plane).to_owned();
-        let version = infra.and_then(|profile| profile.layer("k8s")?.tag.parse().ok());
+        let profile = profile.digest_for_role(self.is_control_plane).to_owned();
+        let version = infra.and_then(|profile| profile.pack_for_layer("k8s")?.tag.parse().ok());
         let (profile, version) = self.held.clone().unwrap_or((profile, version));
         let mut spec = PoolSpec::new(&self.name, role, self.size)
             .revision(revision(&profile))
@@ -258,22 +265,23 @@ impl Pool {
                 false => self.strategy().unwrap_or_default(),
             })
             .resource_pool(self.resource_pool(cluster))
-            .azs(Self::texts(&self.cloud["azs"]))
+            .azs(Self::string_list(&self.cloud["azs"]))
             .minimum(
-                self.number("minCPU").max(1),
-                self.number("minMemInMB"),
-                self.number("minDiskSizeInGB"),
+                self.instance_type_field("minCPU").max(1),
+                self.instance_type_field("minMemInMB"),
+                self.instance_type_field("minDiskSizeInGB"),
             );
         spec.k8s_version = version;
-        if let Some((approved, version)) = cluster.repave.approved()
+        if let Some((approved, version)) = cluster.repave.approved_revision_and_version()
             && self.held.is_none()
         {
-            spec.approved_revision = Some(revision(approved.of(self.is_control_plane)));
+            spec.approved_revision =
+                Some(revision(approved.digest_for_role(self.is_control_plane)));
             spec.approved_k8s_version = *version;
         }
         spec.arch = Some(format!("{}/generic", self.arch()));
-        spec.reservation = reserved_for(&self.name, self.is_virtual());
-        spec.tags = Self::texts(&self.cloud["tags"]);
+        spec.reservation = reserved_for(&self.name, self.uses_vms());
+        spec.tags = Self::string_list(&self.cloud["tags"]);
         if !self.is_control_plane {
             spec.node_repave_interval_s = self.config["nodeRepaveInterval"]
                 .as_u64()
@@ -284,9 +292,9 @@ impl Pool {
             .taints()
             .iter()
             .map(|taint| Taint {
-                key: text(taint, "key").to_owned(),
+                key: string_field(taint, "key").to_owned(),
                 value: taint["value"].as_str().map(str::to_owned),
-                effect: text(taint, "effect").to_owned(),
+                effect: string_field(taint, "effect").to_owned(),
             })
             .collect();
         spec.inplace_revision = Some(digest(
@@ -297,12 +305,12 @@ impl Pool {
     }
 
     /// Builds the flat form that responses use: `v1MaasMachinePoolConfig` or `v1EdgeNativeMachinePoolConfig`.
-    fn json(&self, state: &State) -> Value {
+    fn to_json(&self, state: &State) -> Value {
         let mut json = json!({
             "name": self.name, "size": self.size, "isControlPlane": self.is_control_plane,
-            "useControlPlaneAsWorker": self.runs_workloads(), "useLxdVm": self.is_virtual(),
-            "instanceType": self.cloud["instanceType"], "resourcePool": text(&self.cloud, "resourcePool"),
-            "machinePoolProperties": {"archType": self.arch()}, "hosts": edge_host::of_pool(state, self),
+            "useControlPlaneAsWorker": self.runs_workloads(), "useLxdVm": self.uses_vms(),
+            "instanceType": self.cloud["instanceType"], "resourcePool": string_field(&self.cloud, "resourcePool"),
+            "machinePoolProperties": {"archType": self.arch()}, "hosts": edge_host::pool_hosts_json(state, self),
         });
         for (from, name) in [
             (&self.cloud, "azs"),
@@ -310,7 +318,7 @@ impl Pool {
             (&self.config, "labels"),
             (&self.config, "taints"),
         ] {
-            json[name] = Value::from(items(&from[name]).to_vec());
+            json[name] = Value::from(array_items(&from[name]).to_vec());
         }
         for (name, value) in self.config.as_object().into_iter().flatten() {
             if json.get(name).is_none() && !value.is_null() {
@@ -331,7 +339,7 @@ impl Pool {
     }
 
     /// Builds the JSON for Palette's `v1MachinePoolMeta` schema.
-    pub(crate) fn meta(&self, cluster: &Cluster, state: &State) -> Value {
+    pub(crate) fn meta_json(&self, cluster: &Cluster, state: &State) -> Value {
         let healthy = state
             .nodes
             .iter()
@@ -342,15 +350,19 @@ impl Pool {
             .iter()
             .filter(|n| n.cluster == cluster.uid && n.pool == self.name && n.is_in_maintenance());
         json!({
-            "cloudType": cluster.environment(), "healthy": healthy, "isControlPlane": self.is_control_plane, "size": self.size,
+            "cloudType": cluster.cloud_type(), "healthy": healthy, "isControlPlane": self.is_control_plane, "size": self.size,
             "maintenanceMode": in_maintenance.count(),
-            "labels": items(&self.config["labels"]),
+            "labels": array_items(&self.config["labels"]),
         })
     }
 }
 
 /// Checks the pools of one cluster together.
-pub(crate) fn check_all(state: &State, cluster: &str, pools: &[Pool]) -> Result<(), ApiError> {
+pub(crate) fn validate_cluster_pools(
+    state: &State,
+    cluster: &str,
+    pools: &[Pool],
+) -> Result<(), ApiError> {
     let wrong = |message: String| Err(ApiError::new(400, "InvalidMachinePoolConfig", message));
     let control_planes = pools.iter().filter(|pool| pool.is_control_plane).count();
     if control_planes != 1 {
@@ -366,22 +378,22 @@ pub(crate) fn check_all(state: &State, cluster: &str, pools: &[Pool]) -> Result<
             ));
         }
     }
-    edge_host::check_pools(state, cluster, pools)
+    edge_host::check_pool_hosts(state, cluster, pools)
 }
 
 /// `GET /v1/cloudconfigs/maas/{configUid}` and its `edge-native` equivalent
-pub(crate) fn cloud_config(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster_of_config(call.id("configUid"))?;
+pub(crate) fn get_cloud_config(state: &State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster_of_config(call.path_param("configUid"))?;
     let account = state
         .account(&cluster.account_uid)
         .map_or("", |account| account.name.as_str());
     let name = format!("{}-cloudconfig", cluster.name);
     let config = json!({
-        "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": cluster.environment(),
-        "metadata": state.metadata(cluster.project.as_deref(), &name, &cluster.config_uid, cluster.created_ms, cluster.modified_ms),
+        "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": cluster.cloud_type(),
+        "metadata": state.resource_metadata_json(cluster.project.as_deref(), &name, &cluster.config_uid, cluster.created_ms, cluster.modified_ms),
         "spec": {
             "cloudAccountRef": {"kind": "maas", "name": account, "uid": cluster.account_uid}, "clusterConfig": cluster.cloud_config,
-            "machinePoolConfig": cluster.pools.iter().map(|pool| pool.json(state)).collect::<Vec<_>>(),
+            "machinePoolConfig": cluster.pools.iter().map(|pool| pool.to_json(state)).collect::<Vec<_>>(),
         },
         "status": {"conditions": [], "isAddonLayer": false, "useCapiImage": false},
     });
@@ -391,17 +403,17 @@ pub(crate) fn cloud_config(state: &State, call: &Call) -> HandlerResult {
 /// Handles `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
 pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     let (now_ms, rules) = (state.now_ms, state.rules);
-    let cluster = state.cluster_of_config(call.id("configUid"))?;
+    let cluster = state.cluster_of_config(call.path_param("configUid"))?;
     cluster.ensure_updatable()?;
     if cluster.is_gateway && rules.gateway_resize == GatewayResize::CloudConfig {
         let message = "To resize a gateway, update its cloud configuration";
         return Err(ApiError::forbidden_by_rule("OperationForbidden", message));
     }
-    let name = call.id("machinePoolName");
+    let name = call.path_param("machinePoolName");
     let Some(at) = cluster.pools.iter().position(|pool| pool.name == name) else {
         return Err(ApiError::not_found("machinepool", name));
     };
-    let mut fresh = Pool::read(&call.body, "")?;
+    let mut fresh = Pool::from_request_json(&call.body, "")?;
     let old = &cluster.pools[at];
     fresh.held = old.held.clone().filter(|_| fresh.skips_upgrades());
     if fresh.name != old.name || fresh.is_control_plane != old.is_control_plane {
@@ -420,14 +432,14 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
         );
         return Err(ApiError::new(400, "InvalidMachinePoolConfig", message));
     }
-    let is_changed = fresh.template() != old.template();
+    let is_changed = fresh.node_template_digest() != old.node_template_digest();
     let (cluster_uid, mut pools) = (cluster.uid.clone(), cluster.pools.clone());
     pools[at] = fresh.clone();
-    check_all(state, &cluster_uid, &pools)?;
+    validate_cluster_pools(state, &cluster_uid, &pools)?;
     if !fresh.edge_hosts().is_empty() {
         let of_pool = |node: &&mut Node| node.cluster == cluster_uid && node.pool == fresh.name;
         for node in state.nodes.iter_mut().filter(of_pool) {
-            if !fresh.lists_host(&node.system_id) {
+            if !fresh.has_edge_host(&node.system_id) {
                 node.revision = Some(Node::REPLACE_REVISION.to_owned());
             }
         }
@@ -438,7 +450,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
             .upgrades
             .push((now_ms, format!("machine pool '{name}' changed")));
     }
-    cluster.event(
+    cluster.record_event(
         now_ms,
         "Normal",
         "MachinePoolUpdated",
@@ -453,11 +465,11 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
 /// Handles `POST /v1/cloudconfigs/maas/{configUid}/machinePools`.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
-    let cluster = state.cluster_of_config(call.id("configUid"))?;
+    let cluster = state.cluster_of_config(call.path_param("configUid"))?;
     cluster.ensure_updatable()?;
     let (cluster_uid, mut pools) = (cluster.uid.clone(), cluster.pools.clone());
-    pools.push(Pool::read(&call.body, "")?);
-    check_all(state, &cluster_uid, &pools)?;
+    pools.push(Pool::from_request_json(&call.body, "")?);
+    validate_cluster_pools(state, &cluster_uid, &pools)?;
     let uid = state.uids.next();
     let cluster = state.cluster_mut(&cluster_uid)?;
     cluster.pools = pools;
@@ -468,10 +480,13 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
 /// `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`: drains and releases the pool's nodes.
 pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
-    let cluster_uid = state.cluster_of_config(call.id("configUid"))?.uid.clone();
+    let cluster_uid = state
+        .cluster_of_config(call.path_param("configUid"))?
+        .uid
+        .clone();
     let cluster = state.cluster_mut(&cluster_uid)?;
     cluster.ensure_updatable()?;
-    let name = call.id("machinePoolName");
+    let name = call.path_param("machinePoolName");
     let found = cluster.pools.iter().find(|pool| pool.name == name);
     let pool = found.ok_or_else(|| ApiError::not_found("machinepool", name))?;
     if pool.is_control_plane {
@@ -484,14 +499,17 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     cluster.pools.retain(|pool| pool.name != name);
     cluster.modified_ms = now_ms;
     let message = format!("machine pool '{name}' is being deleted");
-    cluster.event(now_ms, "Normal", "MachinePoolDeleting", message);
+    cluster.record_event(now_ms, "Normal", "MachinePoolDeleting", message);
     Ok(Reply::no_content())
 }
 
 /// `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`: changing the SSH keys or NTP servers replaces every node.
 pub(crate) fn update_config(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
-    let cluster_uid = state.cluster_of_config(call.id("configUid"))?.uid.clone();
+    let cluster_uid = state
+        .cluster_of_config(call.path_param("configUid"))?
+        .uid
+        .clone();
     let cluster = state.cluster_mut(&cluster_uid)?;
     cluster.ensure_updatable()?;
     let fresh = &call.body["clusterConfig"];
@@ -506,7 +524,7 @@ pub(crate) fn update_config(state: &mut State, call: &Call) -> HandlerResult {
         cluster
             .pools
             .first()
-            .map(|pool| pool.spec(cluster).revision)
+            .map(|pool| pool.to_pool_spec(cluster).revision)
     };
     let old = revision(cluster);
     cluster.cloud_config = fresh.clone();

@@ -6,15 +6,15 @@ use super::catalog::CATALOGUE;
 use super::cluster::Cluster;
 use super::pack::Pack;
 use super::reply::ApiError;
-use super::state::{State, text};
-use super::tenant::Uids;
+use super::state::{State, string_field};
+use super::tenant::UidGenerator;
 
 /// The name of the built-in profile.
-pub(crate) const NAME: &str = "maas-infra";
+pub(crate) const BUILTIN_NAME: &str = "maas-infra";
 /// The name of the read-only system profile for gateways.
-pub(crate) const GATEWAY: &str = "private-gateway-maas";
+pub(crate) const GATEWAY_PROFILE_NAME: &str = "private-gateway-maas";
 /// The layers that every cluster has.
-const CORE: [&str; 4] = ["os", "k8s", "cni", "csi"];
+const CORE_LAYERS: [&str; 4] = ["os", "k8s", "cni", "csi"];
 
 /// One version of a cluster profile, or a cluster's copy of it.
 #[derive(Clone, Debug, Default)]
@@ -52,12 +52,12 @@ pub(crate) struct Profile {
 impl Profile {
     /// Returns the gateway profile and two versions of the built-in profile. The second version upgrades Kubernetes,
     /// which replaces every node.
-    pub(crate) fn builtin(uids: &mut Uids) -> Vec<Self> {
+    pub(crate) fn builtin_profiles(uids: &mut UidGenerator) -> Vec<Self> {
         let version = |uid: String, name: &str, version: &str, kind: &str, k8s: &str| {
             let tags = ["22.04", k8s, "3.30.2", "1.17.5"];
-            let packs = CORE.iter().zip(tags).filter_map(|(layer, tag)| {
+            let packs = CORE_LAYERS.iter().zip(tags).filter_map(|(layer, tag)| {
                 let listed = CATALOGUE.iter().find(|listed| listed.layer == *layer)?;
-                Some(listed.pack(tag))
+                Some(listed.to_pack(tag))
             });
             Self {
                 uid,
@@ -72,9 +72,15 @@ impl Profile {
             }
         };
         let mut profiles = vec![
-            version(uids.next(), NAME, "1.0.0", "cluster", "1.32.8"),
-            version(uids.next(), NAME, "1.1.0", "cluster", "1.33.4"),
-            version(uids.next(), GATEWAY, "1.0.0", "system", "1.32.8"),
+            version(uids.next(), BUILTIN_NAME, "1.0.0", "cluster", "1.32.8"),
+            version(uids.next(), BUILTIN_NAME, "1.1.0", "cluster", "1.33.4"),
+            version(
+                uids.next(),
+                GATEWAY_PROFILE_NAME,
+                "1.0.0",
+                "system",
+                "1.32.8",
+            ),
         ];
         profiles.iter_mut().for_each(|it| it.set_proxy_values(true));
         profiles
@@ -86,7 +92,7 @@ impl Profile {
         for pack in self
             .packs
             .iter_mut()
-            .filter(|it| self.name == GATEWAY && it.layer == "os")
+            .filter(|it| self.name == GATEWAY_PROFILE_NAME && it.layer == "os")
         {
             pack.values = pack.values.replace(PROXY, "") + if has_proxy { PROXY } else { "" };
         }
@@ -103,20 +109,20 @@ impl Profile {
                 .skip_while(|tag| **tag != pack.tag)
                 .skip(1);
             if let Some(tag) = newer.next() {
-                *pack = listed.pack(tag);
+                *pack = listed.to_pack(tag);
                 self.revision += 1;
             }
         }
     }
 
     /// `v1ClusterProfileTemplate`: the profile as embedded in a cluster.
-    pub(crate) fn template(&self) -> Value {
-        self.template_of(&self.packs)
+    pub(crate) fn template_json(&self) -> Value {
+        self.template_json_with_packs(&self.packs)
     }
 
-    fn template_of(&self, packs: &[Pack]) -> Value {
+    fn template_json_with_packs(&self, packs: &[Pack]) -> Value {
         json!({
-            "cloudType": self.cloud, "name": self.name, "packs": packs.iter().map(Pack::reference).collect::<Vec<_>>(),
+            "cloudType": self.cloud, "name": self.name, "packs": packs.iter().map(Pack::reference_json).collect::<Vec<_>>(),
             "profileVersion": self.version, "type": self.kind, "uid": self.uid, "version": self.revision,
         })
     }
@@ -124,7 +130,7 @@ impl Profile {
     /// Builds the JSON for Palette's `v1ClusterProfileTemplateMeta` schema.
     pub(crate) fn template_meta(&self) -> Value {
         json!({
-            "cloudType": self.cloud, "name": self.name, "packs": self.packs.iter().map(Pack::reference).collect::<Vec<_>>(),
+            "cloudType": self.cloud, "name": self.name, "packs": self.packs.iter().map(Pack::reference_json).collect::<Vec<_>>(),
             "scope": self.scope(), "type": self.kind, "uid": self.uid, "version": self.revision,
         })
     }
@@ -137,19 +143,19 @@ impl Profile {
         }
     }
 
-    pub(crate) fn layer(&self, layer: &str) -> Option<&Pack> {
+    pub(crate) fn pack_for_layer(&self, layer: &str) -> Option<&Pack> {
         self.packs.iter().find(|pack| pack.layer == layer)
     }
 
     /// Returns the `v1ClusterProfile`, plus the fields of other responses.
-    pub(crate) fn json(&self, state: &State) -> Value {
+    pub(crate) fn to_json(&self, state: &State) -> Value {
         let versions: Vec<Value> = state
             .profiles
             .iter()
             .filter(|profile| profile.name == self.name && profile.project == self.project)
             .map(|profile| json!({"uid": profile.uid, "version": profile.version}))
             .collect();
-        let users: Vec<&Cluster> = self.users(state).collect();
+        let users: Vec<&Cluster> = self.attached_clusters(state).collect();
         let in_use: Vec<Value> = users
             .iter()
             .map(|cluster| {
@@ -162,13 +168,13 @@ impl Profile {
         let is_published = self.revision > 0;
         let mut spec = json!({"version": self.version, "versions": versions});
         if is_published {
-            spec["published"] = self.template();
+            spec["published"] = self.template_json();
         }
         if let Some(draft) = &self.draft {
-            spec["draft"] = self.template_of(draft);
+            spec["draft"] = self.template_json_with_packs(draft);
         }
         json!({
-            "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": "ClusterProfile", "metadata": self.metadata(state), "spec": spec,
+            "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": "ClusterProfile", "metadata": self.metadata_json(state), "spec": spec,
             "status": {
                 "hasUserMacros": false, "inUseClusterTemplates": [], "inUseClusters": in_use,
                 "inUseClusterUids": users.iter().map(|cluster| &cluster.uid).collect::<Vec<_>>(), "isPublished": is_published,
@@ -177,10 +183,10 @@ impl Profile {
     }
 
     /// Builds the JSON for Palette's `v1ClusterProfileSummary` schema.
-    pub(super) fn summary(&self, state: &State) -> Value {
-        let mut json = self.json(state);
+    pub(super) fn summary_json(&self, state: &State) -> Value {
+        let mut json = self.to_json(state);
         let packs = |packs: &[Pack]| {
-            let packs: Vec<Value> = packs.iter().map(Pack::summary).collect();
+            let packs: Vec<Value> = packs.iter().map(Pack::summary_json).collect();
             json!({"cloudType": self.cloud, "packs": packs, "type": self.kind})
         };
         let mut spec = json!({"version": self.version, "versions": json["spec"]["versions"]});
@@ -195,7 +201,10 @@ impl Profile {
     }
 
     /// Returns the clusters that use the profile.
-    pub(crate) fn users<'s>(&'s self, state: &'s State) -> impl Iterator<Item = &'s Cluster> {
+    pub(crate) fn attached_clusters<'s>(
+        &'s self,
+        state: &'s State,
+    ) -> impl Iterator<Item = &'s Cluster> {
         state.clusters.iter().filter(|cluster| {
             !cluster.is_deleted()
                 && cluster
@@ -205,12 +214,13 @@ impl Profile {
         })
     }
 
-    pub(crate) fn metadata(&self, state: &State) -> Value {
+    pub(crate) fn metadata_json(&self, state: &State) -> Value {
         let created_ms = self.created_ms.max(state.started_ms);
         let modified_ms = self.modified_ms.max(created_ms);
         let project = self.project.as_deref();
-        let mut metadata = state.metadata(project, &self.name, &self.uid, created_ms, modified_ms);
-        state.describe(&mut metadata, &self.metadata);
+        let mut metadata =
+            state.resource_metadata_json(project, &self.name, &self.uid, created_ms, modified_ms);
+        state.add_labels_and_annotations(&mut metadata, &self.metadata);
         metadata["annotations"]["scope"] = self.scope().into();
         metadata
     }
@@ -226,7 +236,7 @@ impl Profile {
     }
 
     /// Saves the packs as the draft.
-    pub(crate) fn draft(&mut self, packs: Vec<Pack>) {
+    pub(crate) fn save_draft(&mut self, packs: Vec<Pack>) {
         self.draft = Some(packs);
     }
 
@@ -274,7 +284,7 @@ pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), ApiError> {
                 ),
             );
         }
-        let is_core = CORE.contains(&pack.layer.as_str());
+        let is_core = CORE_LAYERS.contains(&pack.layer.as_str());
         if kind == "add-on" && is_core || kind == "infra" && !is_core {
             return wrong(
                 "ClusterProfilePackNotAllowed",
@@ -287,7 +297,7 @@ pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), ApiError> {
     }
     // Edge hosts do not need a storage layer.
     let is_on_edge = packs.iter().any(|pack| pack.name == "edge-native-byoi");
-    let missing: Vec<&str> = CORE
+    let missing: Vec<&str> = CORE_LAYERS
         .into_iter()
         .filter(|layer| !(is_on_edge && *layer == "csi"))
         .filter(|layer| !packs.iter().any(|pack| pack.layer == *layer))
@@ -305,19 +315,19 @@ pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), ApiError> {
 }
 
 /// Returns a profile's variables, with the values that the cluster has set.
-pub(crate) fn with_values(state: &State, profile: &Profile) -> Vec<Value> {
+pub(crate) fn variables_with_values(state: &State, profile: &Profile) -> Vec<Value> {
     let definitions = state
         .profile(&profile.uid)
         .map(|known| known.definitions.as_slice());
     let definitions = definitions.unwrap_or_default();
     let value = |name: &Value| profile.variables.iter().find(|it| it["name"] == *name);
     let defined = definitions.iter().map(|definition| {
-        let mut variable = shown_definition(state, definition);
+        let mut variable = variable_definition_json(state, definition);
         let given = value(&definition["name"]).map(|it| it["value"].clone());
         let is_set = given.as_ref().is_some_and(|value| value != "")
-            || variable["defaultValue"] == super::object::MASK;
+            || variable["defaultValue"] == super::object::SECRET_MASK;
         variable["value"] = match definition["isSensitive"] == true && is_set {
-            true => super::object::MASK.into(),
+            true => super::object::SECRET_MASK.into(),
             false => given.unwrap_or_else(|| "".into()),
         };
         variable
@@ -339,12 +349,12 @@ pub(crate) fn check_variables(
 ) -> Result<(), ApiError> {
     let named = |name: &Value| given.iter().find(|it| it["name"] == *name);
     for definition in &profile.definitions {
-        let value = named(&definition["name"]).map_or("", |it| text(it, "value"));
-        let is_missing = value.is_empty() && text(definition, "defaultValue").is_empty();
+        let value = named(&definition["name"]).map_or("", |it| string_field(it, "value"));
+        let is_missing = value.is_empty() && string_field(definition, "defaultValue").is_empty();
         if definition["required"] == true && is_missing {
             let message = format!(
                 "{place}.variables: '{}' needs a value",
-                text(definition, "name")
+                string_field(definition, "name")
             );
             return Err(ApiError::forbidden_by_rule(
                 "ClusterProfileVariableRequired",
@@ -356,13 +366,13 @@ pub(crate) fn check_variables(
 }
 
 /// Returns a variable's definition as responses show it.
-pub(super) fn shown_definition(state: &State, definition: &Value) -> Value {
+pub(super) fn variable_definition_json(state: &State, definition: &Value) -> Value {
     let mut shown = definition.clone();
     if state.rules.masks_defaults
         && shown["isSensitive"] == true
-        && !text(definition, "defaultValue").is_empty()
+        && !string_field(definition, "defaultValue").is_empty()
     {
-        shown["defaultValue"] = super::object::MASK.into();
+        shown["defaultValue"] = super::object::SECRET_MASK.into();
     }
     shown
 }

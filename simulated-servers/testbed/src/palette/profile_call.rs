@@ -5,9 +5,9 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::object::text_matches;
 use super::pack::Pack;
-use super::profile::{Profile, check_layers, shown_definition};
+use super::profile::{Profile, check_layers, variable_definition_json};
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, items, text};
+use super::state::{State, array_items, string_field};
 
 /// Rejects an invalid version, or a version that already exists.
 fn check_version(state: &State, call: &Call, name: &str, version: &str) -> Result<(), ApiError> {
@@ -27,15 +27,17 @@ fn check_version(state: &State, call: &Call, name: &str, version: &str) -> Resul
     Ok(())
 }
 
-fn packs_of(state: &State, template: &Value) -> Result<Vec<Pack>, ApiError> {
-    let packs = items(&template["packs"]).iter().enumerate();
+fn parse_template_packs(state: &State, template: &Value) -> Result<Vec<Pack>, ApiError> {
+    let packs = array_items(&template["packs"]).iter().enumerate();
     packs
-        .map(|(at, pack)| Pack::read(state, pack, &format!("spec.template.packs[{at}]")))
+        .map(|(at, pack)| {
+            Pack::from_request_json(state, pack, &format!("spec.template.packs[{at}]"))
+        })
         .collect()
 }
 
-fn version_of(spec: &Value) -> &str {
-    match text(spec, "version") {
+fn version_or_default(spec: &Value) -> &str {
+    match string_field(spec, "version") {
         "" => "1.0.0",
         version => version,
     }
@@ -44,47 +46,47 @@ fn version_of(spec: &Value) -> &str {
 /// Builds a profile from a `v1ClusterProfileEntity` or from the similar import format.
 fn build_profile(state: &mut State, call: &Call, wanted: &Value) -> Result<Profile, ApiError> {
     let (metadata, spec) = (&wanted["metadata"], &wanted["spec"]);
-    let name = text(metadata, "name");
+    let name = string_field(metadata, "name");
     if name.is_empty() {
         return Err(ApiError::invalid("metadata.name: is required"));
     }
-    check_version(state, call, name, version_of(spec))?;
-    let kind = match text(&spec["template"], "type") {
+    check_version(state, call, name, version_or_default(spec))?;
+    let kind = match string_field(&spec["template"], "type") {
         "" => "cluster",
         kind => kind,
     };
-    let cloud = text(&spec["template"], "cloudType");
+    let cloud = string_field(&spec["template"], "cloudType");
     if kind != "add-on" && !["maas", "edge-native", "all", ""].contains(&cloud) {
         let message = format!(
             "spec.template.cloudType: profiles for '{cloud}' are not simulated, only for 'maas' and 'edge-native'"
         );
         return Err(ApiError::invalid(message));
     }
-    let packs = packs_of(state, &spec["template"])?;
+    let packs = parse_template_packs(state, &spec["template"])?;
     check_layers(kind, &packs)?;
     Ok(Profile {
         uid: state.uids.next(),
         name: name.to_owned(),
-        version: version_of(spec).to_owned(),
+        version: version_or_default(spec).to_owned(),
         kind: kind.to_owned(),
         cloud: if cloud.is_empty() { "maas" } else { cloud }.to_owned(),
         project: call.project.clone(),
         metadata: metadata.as_object().cloned().unwrap_or_default(),
         draft: Some(packs),
-        definitions: items(&spec["variables"]).to_vec(),
+        definitions: array_items(&spec["variables"]).to_vec(),
         created_ms: state.now_ms,
         modified_ms: state.now_ms,
         ..Profile::default()
     })
 }
 
-fn add(state: &mut State, call: &Call, wanted: &Value) -> HandlerResult {
+fn create_from_body(state: &mut State, call: &Call, wanted: &Value) -> HandlerResult {
     let mut wanted = wanted.clone();
     if call.operation.template.contains("/import") {
         state.import_packs(&mut wanted);
     }
     let mut profile = build_profile(state, call, &wanted)?;
-    if call.flag("publish") {
+    if call.query_flag("publish") {
         profile.publish();
     }
     let uid = profile.uid.clone();
@@ -94,15 +96,15 @@ fn add(state: &mut State, call: &Call, wanted: &Value) -> HandlerResult {
 
 /// Handles `POST /v1/clusterprofiles` and `…/import`.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
-    add(state, call, &call.body)
+    create_from_body(state, call, &call.body)
 }
 
 /// `POST /v1/clusterprofiles/import/file`: YAML or JSON in a form.
 pub(crate) fn import_file(state: &mut State, call: &Call) -> HandlerResult {
-    let content = text(&call.body, "importFile");
-    let wanted = super::yaml::read(content)
+    let content = string_field(&call.body, "importFile");
+    let wanted = super::yaml::parse_json_or_yaml(content)
         .ok_or_else(|| ApiError::invalid("importFile: is neither YAML nor JSON"))?;
-    add(state, call, &wanted)
+    create_from_body(state, call, &wanted)
 }
 
 /// `POST /v1/clusterprofiles/import/validate`: validates like `create`, but stores nothing.
@@ -117,7 +119,10 @@ pub(crate) fn validate_import(state: &mut State, call: &Call) -> HandlerResult {
 
 /// Handles `GET /v1/clusterprofiles/validate/name` and `POST …/{uid}/clone/validate`.
 pub(crate) fn validate_name(state: &State, call: &Call) -> HandlerResult {
-    let given = |name: &str| call.query(name).unwrap_or_else(|| text(&call.body, name));
+    let given = |name: &str| {
+        call.query_param(name)
+            .unwrap_or_else(|| string_field(&call.body, name))
+    };
     let version = match given("version") {
         "" => "1.0.0",
         version => version,
@@ -130,17 +135,17 @@ pub(crate) fn validate_name(state: &State, call: &Call) -> HandlerResult {
 pub(crate) fn validate_packs(state: &State, call: &Call) -> HandlerResult {
     let mut results = Vec::new();
     let mut add = |name: &str, api_error: &ApiError| {
-        let error = json!({"code": api_error.word(), "message": api_error.message});
+        let error = json!({"code": api_error.string_code(), "message": api_error.message});
         results.push(json!({"name": name, "displayName": name, "errors": [error]}));
     };
     let mut packs = Vec::new();
-    for (at, wanted) in items(&call.body["packs"]).iter().enumerate() {
-        match Pack::read(state, wanted, &format!("packs[{at}]")) {
+    for (at, wanted) in array_items(&call.body["packs"]).iter().enumerate() {
+        match Pack::from_request_json(state, wanted, &format!("packs[{at}]")) {
             Ok(pack) => packs.push(pack),
-            Err(api_error) => add(text(wanted, "name"), &api_error),
+            Err(api_error) => add(string_field(wanted, "name"), &api_error),
         }
     }
-    if let Err(api_error) = check_layers(text(&call.body, "type"), &packs) {
+    if let Err(api_error) = check_layers(string_field(&call.body, "type"), &packs) {
         add("", &api_error);
     }
     call.shaped_reply(state, &json!({"packs": {"results": results}}))
@@ -148,7 +153,7 @@ pub(crate) fn validate_packs(state: &State, call: &Call) -> HandlerResult {
 
 impl State {
     /// Returns the profiles that are visible in the request's scope.
-    fn profiles_for<'s>(&'s self, call: &'s Call) -> impl Iterator<Item = &'s Profile> {
+    fn visible_profiles<'s>(&'s self, call: &'s Call) -> impl Iterator<Item = &'s Profile> {
         let profiles = self
             .profiles
             .iter()
@@ -173,52 +178,57 @@ impl State {
 }
 
 /// Handles `GET /v1/dashboard/clusterprofiles/metadata`.
-pub(crate) fn metadata(state: &State, call: &Call) -> HandlerResult {
+pub(crate) fn list_metadata(state: &State, call: &Call) -> HandlerResult {
     let brief = |profile: &Profile| {
         json!({
             "metadata": {"name": profile.name, "uid": profile.uid},
             "spec": {"cloudType": profile.cloud, "version": profile.version},
         })
     };
-    let all: Vec<Value> = state.profiles_for(call).map(brief).collect();
+    let all: Vec<Value> = state.visible_profiles(call).map(brief).collect();
     Ok(Reply::ok(json!({"items": all})))
 }
 
 /// Handles `POST /v1/dashboard/clusterprofiles`.
 pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     let filter = &call.body["filter"];
-    let kinds = items(&filter["profileType"]);
+    let kinds = array_items(&filter["profileType"]);
     let scope = filter["scope"].as_str();
-    let found = state.profiles_for(call).filter(|profile| {
+    let found = state.visible_profiles(call).filter(|profile| {
         text_matches(&filter["profileName"], &profile.name)
             && text_matches(&filter["version"], &profile.version)
             && (kinds.is_empty() || kinds.iter().any(|kind| *kind == profile.kind))
             && scope.is_none_or(|scope| scope == profile.scope())
     });
-    let found: Vec<Value> = found.map(|profile| profile.summary(state)).collect();
-    call.list(state, found)
+    let found: Vec<Value> = found.map(|profile| profile.summary_json(state)).collect();
+    call.list_reply(state, found)
 }
 
 /// Handles `GET /v1/dashboard/clusterprofiles/{uid}`.
-pub(crate) fn summary(state: &State, call: &Call) -> HandlerResult {
-    call.shaped_reply(state, &state.profile(call.id("uid"))?.summary(state))
+pub(crate) fn get_summary(state: &State, call: &Call) -> HandlerResult {
+    call.shaped_reply(
+        state,
+        &state.profile(call.path_param("uid"))?.summary_json(state),
+    )
 }
 
 /// Handles `GET /v1/clusterprofiles/{uid}`.
-pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
-    Ok(Reply::ok(state.profile(call.id("uid"))?.json(state)))
+pub(crate) fn get_profile(state: &State, call: &Call) -> HandlerResult {
+    Ok(Reply::ok(
+        state.profile(call.path_param("uid"))?.to_json(state),
+    ))
 }
 
 /// `PUT /v1/clusterprofiles/{uid}`: updates the draft, even if the version is published.
 pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
-    let uid = call.id("uid");
+    let uid = call.path_param("uid");
     let known = state.profile(uid)?;
     let (kind, name) = (known.kind.clone(), known.name.clone());
-    let version = text(&call.body["spec"], "version").to_owned();
+    let version = string_field(&call.body["spec"], "version").to_owned();
     if !version.is_empty() && version != known.version {
         check_version(state, call, &name, &version)?;
     }
-    let packs = packs_of(state, &call.body["spec"]["template"])?;
+    let packs = parse_template_packs(state, &call.body["spec"]["template"])?;
     check_layers(&kind, &packs)?;
     let profile = state.profile_mut(uid)?;
     profile.draft = Some(packs);
@@ -231,9 +241,12 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
 
 /// Handles `PATCH /v1/clusterprofiles/{uid}/metadata`.
 pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
-    let (metadata, version) = (&call.body["metadata"], text(&call.body["spec"], "version"));
-    let known = state.profile(call.id("uid"))?;
-    let name = match text(metadata, "name") {
+    let (metadata, version) = (
+        &call.body["metadata"],
+        string_field(&call.body["spec"], "version"),
+    );
+    let known = state.profile(call.path_param("uid"))?;
+    let name = match string_field(metadata, "name") {
         "" => known.name.clone(),
         name => name.to_owned(),
     };
@@ -245,7 +258,7 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
     if (&name, &version) != (&known.name, &known.version) {
         check_version(state, call, &name, &version)?;
     }
-    let profile = state.profile_mut(call.id("uid"))?;
+    let profile = state.profile_mut(call.path_param("uid"))?;
     (profile.name, profile.version) = (name, version);
     super::object::merge_fields(&mut profile.metadata, metadata);
     Ok(Reply::no_content())
@@ -253,21 +266,21 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
 
 /// Handles `PATCH /v1/clusterprofiles/{uid}/publish`.
 pub(crate) fn publish(state: &mut State, call: &Call) -> HandlerResult {
-    state.profile_mut(call.id("uid"))?.publish();
+    state.profile_mut(call.path_param("uid"))?.publish();
     Ok(Reply::no_content())
 }
 
 /// Handles `DELETE /v1/clusterprofiles/{uid}`.
 pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
-    remove(state, call.id("uid"))?;
+    remove_unused_profile(state, call.path_param("uid"))?;
     Ok(Reply::no_content())
 }
 
-fn remove(state: &mut State, uid: &str) -> Result<(), ApiError> {
+fn remove_unused_profile(state: &mut State, uid: &str) -> Result<(), ApiError> {
     let name = state.profile_mut(uid)?.name.clone();
     let users: Vec<String> = state
         .profile(uid)?
-        .users(state)
+        .attached_clusters(state)
         .map(|cluster| format!("cluster '{}'", cluster.name))
         .collect();
     if !users.is_empty() {
@@ -278,11 +291,14 @@ fn remove(state: &mut State, uid: &str) -> Result<(), ApiError> {
 }
 
 /// Handles `DELETE /v1/clusterprofiles/bulk`.
-pub(crate) fn delete_all(state: &mut State, call: &Call) -> HandlerResult {
+pub(crate) fn bulk_delete(state: &mut State, call: &Call) -> HandlerResult {
     let (mut deleted, mut failures) = (0, Vec::new());
-    for uid in items(&call.body["uids"]).iter().filter_map(Value::as_str) {
-        let name = state.name_of(uid).unwrap_or_default();
-        match remove(state, uid) {
+    for uid in array_items(&call.body["uids"])
+        .iter()
+        .filter_map(Value::as_str)
+    {
+        let name = state.resource_name(uid).unwrap_or_default();
+        match remove_unused_profile(state, uid) {
             Ok(()) => deleted += 1,
             Err(api_error) => {
                 failures.push(json!({"uid": uid, "name": name, "errMsg": api_error.message}));
@@ -296,20 +312,20 @@ pub(crate) fn delete_all(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// Handles `POST /v1/clusterprofiles/{uid}/clone`.
-pub(crate) fn clone(state: &mut State, call: &Call) -> HandlerResult {
+pub(crate) fn clone_profile(state: &mut State, call: &Call) -> HandlerResult {
     let wanted = &call.body["metadata"];
-    let source = state.profile(call.id("uid"))?.clone();
+    let source = state.profile(call.path_param("uid"))?.clone();
     let target = &wanted["target"];
-    let project = match text(target, "scope") {
-        "project" if text(target, "projectUid").is_empty() => call.project.clone(),
-        "project" => Some(text(target, "projectUid").to_owned()),
+    let project = match string_field(target, "scope") {
+        "project" if string_field(target, "projectUid").is_empty() => call.project.clone(),
+        "project" => Some(string_field(target, "projectUid").to_owned()),
         _ => None,
     };
     let call = Call {
         project: project.clone(),
         ..call.clone()
     };
-    let (name, version) = (text(wanted, "name"), version_of(wanted));
+    let (name, version) = (string_field(wanted, "name"), version_or_default(wanted));
     check_version(state, &call, name, version)?;
     let uid = state.uids.next();
     state.profiles.push(Profile {
@@ -327,19 +343,19 @@ pub(crate) fn clone(state: &mut State, call: &Call) -> HandlerResult {
 
 /// `GET /v1/clusterprofiles/{uid}/export`: responds with JSON, which is also valid YAML.
 pub(crate) fn export(state: &State, call: &Call) -> HandlerResult {
-    let profile = state.profile(call.id("uid"))?;
+    let profile = state.profile(call.path_param("uid"))?;
     if !call.accepts_files {
         return Ok(Reply::ok(json!({"Reader": {}})));
     }
-    let format = call.query("format").unwrap_or("yaml");
+    let format = call.query_param("format").unwrap_or("yaml");
     let text = format!("{:#}\n", profile.export());
     Ok(Reply::file(&format!("{}.{format}", profile.name), text))
 }
 
 /// Handles `GET /v1/clusterprofiles/{uid}/spc/download` and `POST /v1/spectroclusters/spc/download`.
 pub(crate) fn download(state: &State, call: &Call) -> HandlerResult {
-    let uid = match call.id("uid") {
-        "" => text(&call.body["spec"]["profiles"][0], "uid"),
+    let uid = match call.path_param("uid") {
+        "" => string_field(&call.body["spec"]["profiles"][0], "uid"),
         uid => uid,
     };
     let profile = state.profile(uid)?;
@@ -349,36 +365,39 @@ pub(crate) fn download(state: &State, call: &Call) -> HandlerResult {
 }
 
 /// Handles `GET /v1/clusterprofiles/{uid}/packs`.
-pub(crate) fn packs(state: &State, call: &Call) -> HandlerResult {
-    let profile = state.profile(call.id("uid"))?;
+pub(crate) fn list_packs(state: &State, call: &Call) -> HandlerResult {
+    let profile = state.profile(call.path_param("uid"))?;
     let packs: Vec<Value> = profile
         .current_packs()
         .iter()
-        .map(|pack| pack.entity(state))
+        .map(|pack| pack.entity_json(state))
         .collect();
     Ok(Reply::ok(json!({"items": packs})))
 }
 
-fn pack<'s>(state: &'s State, call: &Call) -> Result<&'s Pack, ApiError> {
-    let name = call.id("packName");
-    let mut packs = state.profile(call.id("uid"))?.current_packs().iter();
+fn find_pack<'s>(state: &'s State, call: &Call) -> Result<&'s Pack, ApiError> {
+    let name = call.path_param("packName");
+    let mut packs = state
+        .profile(call.path_param("uid"))?
+        .current_packs()
+        .iter();
     packs
         .find(|pack| pack.name == name)
         .ok_or_else(|| ApiError::not_found("pack", name))
 }
 
 /// Handles `GET /v1/clusterprofiles/{uid}/packs/{packName}/manifests`.
-pub(crate) fn manifests(state: &State, call: &Call) -> HandlerResult {
-    let manifests = pack(state, call)?.manifests.iter();
-    let manifests: Vec<Value> = manifests.map(|manifest| manifest.json(state)).collect();
+pub(crate) fn list_pack_manifests(state: &State, call: &Call) -> HandlerResult {
+    let manifests = find_pack(state, call)?.manifests.iter();
+    let manifests: Vec<Value> = manifests.map(|manifest| manifest.to_json(state)).collect();
     call.shaped_reply(state, &json!({"items": manifests}))
 }
 
 /// Handles `GET /v1/clusterprofiles/{uid}/packs/{packName}`.
 pub(crate) fn read_pack(state: &State, call: &Call) -> HandlerResult {
-    let pack = pack(state, call)?;
-    let entity = pack.entity(state);
-    let mut registries = state.objects_of("registry");
+    let pack = find_pack(state, call)?;
+    let entity = pack.entity_json(state);
+    let mut registries = state.objects_of_kind("registry");
     let registry = registries.find(|it| it.uid == pack.registry_uid);
     let registry = registry.map(
         |it| json!({"name": it.name(), "uid": it.uid, "kind": it.subtype, "scope": it.scope()}),
@@ -390,16 +409,16 @@ pub(crate) fn read_pack(state: &State, call: &Call) -> HandlerResult {
 }
 
 /// Handles `GET`, `PUT`, `PATCH` and `DELETE /v1/clusterprofiles/{uid}/variables`.
-pub(crate) fn variables(state: &mut State, call: &Call) -> HandlerResult {
-    let uid = call.id("uid");
-    let given = items(&call.body["variables"]);
+pub(crate) fn handle_variables_request(state: &mut State, call: &Call) -> HandlerResult {
+    let uid = call.path_param("uid");
+    let given = array_items(&call.body["variables"]);
     if call.operation.method == "GET" {
         let all = Vec::from_iter(
             state
                 .profile(uid)?
                 .definitions
                 .iter()
-                .map(|it| shown_definition(state, it)),
+                .map(|it| variable_definition_json(state, it)),
         );
         return call.shaped_reply(state, &json!({"variables": all}));
     }

@@ -2,12 +2,12 @@
 
 use lifecycle_core::{ConditionCode, Decision};
 
-use super::cluster::{ADD_ONS_MS, Cluster};
+use super::cluster::{ADD_ON_DEPLOY_MS, Cluster};
 use super::pool::Pool;
 use super::state::State;
 
 /// For each pool that lacks machines, returns whether it is the control plane, and the unmet constraints.
-fn shortages(cluster: &Cluster, decision: &Decision) -> Vec<(bool, String)> {
+fn machine_shortages(cluster: &Cluster, decision: &Decision) -> Vec<(bool, String)> {
     let status = decision.status.clusters.get(&cluster.uid);
     let conditions = status.into_iter().flat_map(|status| &status.conditions);
     let short = conditions.filter(|condition| condition.code == ConditionCode::CapacityShort);
@@ -18,7 +18,7 @@ fn shortages(cluster: &Cluster, decision: &Decision) -> Vec<(bool, String)> {
     });
     pools
         .map(|pool| {
-            let wanted = pool.spec(cluster);
+            let wanted = pool.to_pool_spec(cluster);
             let zones = match wanted.azs.as_slice() {
                 [] => "any zone".to_owned(),
                 zones => format!("zone {}", zones.join(" or ")),
@@ -39,7 +39,7 @@ fn shortages(cluster: &Cluster, decision: &Decision) -> Vec<(bool, String)> {
 
 impl State {
     /// Updates every condition from the current state.
-    pub(crate) fn publish(&mut self, decision: &Decision) {
+    pub(crate) fn update_conditions(&mut self, decision: &Decision) {
         let now_ms = self.now_ms;
         for cluster in self
             .clusters
@@ -66,7 +66,7 @@ impl State {
                 "Bootstrapped",
                 "the gateway is prepared".to_owned(),
             );
-            let shortages = shortages(cluster, decision);
+            let shortages = machine_shortages(cluster, decision);
             let has_machines = !nodes.is_empty();
             if has_machines || cluster.is_initialized {
                 let message = format!("the DNS record and first machine of '{name}' are ready");
@@ -161,7 +161,7 @@ impl State {
             }
             if let Some(provisioned_ms) = cluster.provisioned_ms {
                 let failed = cluster.failed_pack(now_ms).cloned();
-                let is_done = now_ms >= provisioned_ms + ADD_ONS_MS && failed.is_none();
+                let is_done = now_ms >= provisioned_ms + ADD_ON_DEPLOY_MS && failed.is_none();
                 let reason = if is_done {
                     "AddOnsDeployed"
                 } else {

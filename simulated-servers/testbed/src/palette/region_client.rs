@@ -42,7 +42,7 @@ impl<'r> RegionClient<'r> {
     pub(crate) fn get(&self, resource: &str) -> Result<Value, ApiError> {
         let parts: Vec<&str> = self.api_key.split(':').collect();
         let [consumer, token, secret] = parts[..] else {
-            return Err(invalid(
+            return Err(invalid_account_error(
                 "the API key is not of the form consumer_key:key:secret",
             ));
         };
@@ -51,7 +51,7 @@ impl<'r> RegionClient<'r> {
                 "the gateway cannot reach the MAAS endpoint '{}'",
                 self.endpoint
             );
-            return Err(invalid(&reason));
+            return Err(invalid_account_error(&reason));
         }
         let now = jiff::Timestamp::now().as_second();
         let authorization = format!(
@@ -63,13 +63,16 @@ impl<'r> RegionClient<'r> {
             .header(header::AUTHORIZATION, authorization)
             .header(header::HOST, "127.0.0.1")
             .body(())
-            .map_err(|_| invalid("the API key contains invalid characters"))?;
+            .map_err(|_| invalid_account_error("the API key contains invalid characters"))?;
         let answer = self.region.answer(&request.into_parts().0, &Bytes::new());
         match answer.status().as_u16() {
-            200 => serde_json::from_slice(answer.body())
-                .map_err(|error| failed(&format!("cannot decode the MAAS response: {error}"))),
-            401 => Err(invalid("MAAS does not accept the API key (401)")),
-            status => Err(failed(&format!(
+            200 => serde_json::from_slice(answer.body()).map_err(|error| {
+                operation_failed_error(&format!("cannot decode the MAAS response: {error}"))
+            }),
+            401 => Err(invalid_account_error(
+                "MAAS does not accept the API key (401)",
+            )),
+            status => Err(operation_failed_error(&format!(
                 "MAAS returned HTTP {status} for {resource}"
             ))),
         }
@@ -79,13 +82,13 @@ impl<'r> RegionClient<'r> {
     ///
     /// # Errors
     /// As [`get`](Self::get).
-    pub(crate) fn user(&self) -> Result<String, ApiError> {
+    pub(crate) fn fetch_username(&self) -> Result<String, ApiError> {
         let user = self.get("users/?op=whoami")?;
         Ok(user["username"].as_str().unwrap_or_default().to_owned())
     }
 }
 
-fn invalid(reason: &str) -> ApiError {
+fn invalid_account_error(reason: &str) -> ApiError {
     ApiError::new(
         400,
         "InvalidCloudAccount",
@@ -93,6 +96,6 @@ fn invalid(reason: &str) -> ApiError {
     )
 }
 
-fn failed(reason: &str) -> ApiError {
+fn operation_failed_error(reason: &str) -> ApiError {
     ApiError::new(500, "OperationFailed", reason)
 }

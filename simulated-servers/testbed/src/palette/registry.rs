@@ -3,28 +3,33 @@
 use serde_json::{Value, json};
 
 use super::call::Call;
-use super::catalog::REGISTRY;
+use super::catalog::REGISTRY_NAME;
 use super::object::{Object, sync_status};
-use super::pack::uid_of;
+use super::pack::uid_from_name;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, text};
+use super::state::{State, string_field};
 
 /// Adds the built-in registry.
 pub(crate) fn add_builtins(state: &mut State) {
     let spec = json!({
-        "endpoint": "https://registry.example", "name": REGISTRY, "isPrivate": false, "private": false, "scope": "system",
+        "endpoint": "https://registry.example", "name": REGISTRY_NAME, "isPrivate": false, "private": false, "scope": "system",
         "auth": {"type": "noAuth"},
     });
     let registry = Object {
         subtype: "pack",
-        ..Object::builtin("registry", uid_of(REGISTRY), REGISTRY, spec)
+        ..Object::builtin(
+            "registry",
+            uid_from_name(REGISTRY_NAME),
+            REGISTRY_NAME,
+            spec,
+        )
     };
     state.objects.push(registry);
 }
 
 /// `POST /v1/registries/…/validate`: assumes that every well-formed endpoint is reachable.
 pub(crate) fn validate(_: &State, call: &Call) -> HandlerResult {
-    let endpoint = text(&call.body, "endpoint");
+    let endpoint = string_field(&call.body, "endpoint");
     if endpoint.is_empty() || endpoint.contains(char::is_whitespace) {
         let message =
             format!("endpoint: '{endpoint}' is not a URL such as https://registry.example");
@@ -36,17 +41,17 @@ pub(crate) fn validate(_: &State, call: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
-fn registry<'s>(state: &'s State, call: &Call) -> Result<&'s Object, ApiError> {
-    let uid = call.id("uid");
+fn find_registry<'s>(state: &'s State, call: &Call) -> Result<&'s Object, ApiError> {
+    let uid = call.path_param("uid");
     let found = state
-        .objects_of("registry")
+        .objects_of_kind("registry")
         .find(|registry| registry.uid == uid);
     found.ok_or_else(|| ApiError::not_found("registry", uid))
 }
 
 /// Handles `POST /v1/registries/…/{uid}/sync`.
 pub(crate) fn synchronise(state: &mut State, call: &Call) -> HandlerResult {
-    let (uid, now_ms) = (registry(state, call)?.uid.clone(), state.now_ms);
+    let (uid, now_ms) = (find_registry(state, call)?.uid.clone(), state.now_ms);
     for registry in state
         .objects
         .iter_mut()
@@ -58,16 +63,16 @@ pub(crate) fn synchronise(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// Handles `GET /v1/registries/…/{uid}/sync/status`.
-pub(crate) fn status(state: &State, call: &Call) -> HandlerResult {
-    let registry = registry(state, call)?;
+pub(crate) fn get_sync_status(state: &State, call: &Call) -> HandlerResult {
+    let registry = find_registry(state, call)?;
     call.shaped_reply(state, &sync_status(state, registry))
 }
 
 /// Handles `GET /v1/registries/{registryName}/config`.
-pub(crate) fn config(state: &State, call: &Call) -> HandlerResult {
-    let name = call.id("registryName");
+pub(crate) fn get_config(state: &State, call: &Call) -> HandlerResult {
+    let name = call.path_param("registryName");
     let found = state
-        .objects_of("registry")
+        .objects_of_kind("registry")
         .find(|registry| registry.name() == name);
     let spec: &Value = &found
         .ok_or_else(|| ApiError::not_found("registry", name))?

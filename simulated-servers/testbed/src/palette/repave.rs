@@ -6,11 +6,11 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::cluster::{AGENT_SYNC_DELAY_MS, Cluster};
 use super::cluster_profile;
-use super::node_revision::{LAYERS, NodeRevision};
+use super::node_revision::{NodeRevision, REVISION_LAYERS};
 use super::pack::Pack;
 use super::profile::Profile;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, time};
+use super::state::{State, format_time};
 
 /// The approval state of a cluster's latest repave.
 #[derive(Clone, Debug, Default)]
@@ -44,21 +44,26 @@ impl Repave {
     }
 
     /// Returns the revision and version for new nodes while a repave is pending.
-    pub(crate) fn approved(&self) -> Option<&(NodeRevision, Option<Version>)> {
+    pub(crate) fn approved_revision_and_version(&self) -> Option<&(NodeRevision, Option<Version>)> {
         self.approved.as_ref()
     }
 
     /// Builds the JSON for Palette's `v1SpectroClusterRepaveReason` schema.
-    fn reasons(&self) -> Vec<Value> {
-        reasons(&self.changes)
+    fn reasons_json(&self) -> Vec<Value> {
+        changes_to_reasons_json(&self.changes)
     }
 }
 
 /// Returns the pack changes that affect the node revision.
-fn changes(from: Option<&Profile>, to: Option<&Profile>) -> Vec<PackChange> {
-    let changes = LAYERS.iter().filter_map(|layer| {
-        let part = |profile: Option<&Profile>| profile.map(|it| it.part(layer)).unwrap_or_default();
-        let pack = |profile: Option<&Profile>| profile.and_then(|it| it.layer(layer)).cloned();
+fn repaving_pack_changes(from: Option<&Profile>, to: Option<&Profile>) -> Vec<PackChange> {
+    let changes = REVISION_LAYERS.iter().filter_map(|layer| {
+        let part = |profile: Option<&Profile>| {
+            profile
+                .map(|it| it.layer_revision(layer))
+                .unwrap_or_default()
+        };
+        let pack =
+            |profile: Option<&Profile>| profile.and_then(|it| it.pack_for_layer(layer)).cloned();
         let (before, after) = (part(from), part(to));
         (before != after).then(|| PackChange {
             from: pack(from),
@@ -69,7 +74,7 @@ fn changes(from: Option<&Profile>, to: Option<&Profile>) -> Vec<PackChange> {
     changes.collect()
 }
 
-fn reasons(changes: &[PackChange]) -> Vec<Value> {
+fn changes_to_reasons_json(changes: &[PackChange]) -> Vec<Value> {
     changes
         .iter()
         .map(|change| {
@@ -105,7 +110,7 @@ fn reasons(changes: &[PackChange]) -> Vec<Value> {
                 json!({"diffConfigKeys": [if is_version { "version" } else { "values" }]});
             for (name, side) in [("current", from), ("target", to)] {
                 if let Some(side) = side {
-                    pack[name] = side.reference();
+                    pack[name] = side.reference_json();
                 }
             }
             json!({"code": code, "message": message, "pack": pack})
@@ -119,24 +124,27 @@ impl Cluster {
     pub(crate) fn apply_profiles(&mut self, profiles: Vec<Profile>, now_ms: i64) {
         let revision_of = |cluster: &Self| {
             cluster
-                .infra()
+                .infra_profile()
                 .map(Profile::node_revision)
                 .unwrap_or_default()
         };
         let version_of = |cluster: &Self| {
             cluster
-                .infra()
-                .and_then(|profile| profile.layer("k8s")?.tag.parse().ok())
+                .infra_profile()
+                .and_then(|profile| profile.pack_for_layer("k8s")?.tag.parse().ok())
         };
-        let (old, old_version, old_infra) =
-            (revision_of(self), version_of(self), self.infra().cloned());
+        let (old, old_version, old_infra) = (
+            revision_of(self),
+            version_of(self),
+            self.infra_profile().cloned(),
+        );
         let (held, version) = self
             .repave
             .approved
             .clone()
             .unwrap_or((old.clone(), old_version));
         for pool in &mut self.pools {
-            pool.hold(&held.workers, version);
+            pool.pin_if_skipping_upgrades(&held.workers, version);
         }
         self.profiles = profiles;
         self.modified_ms = now_ms;
@@ -154,7 +162,7 @@ impl Cluster {
         } else {
             &self.repave.approved_infra
         };
-        let changes = changes(base.as_ref(), self.infra());
+        let changes = repaving_pack_changes(base.as_ref(), self.infra_profile());
         self.repave.state = Some(if is_back { "Reverted" } else { "Pending" });
         self.repave.changed_ms = now_ms;
         self.repave.approved = (!is_back).then_some(approved);
@@ -164,7 +172,7 @@ impl Cluster {
         } else {
             "the change replaces nodes and is waiting for approval"
         };
-        self.event(
+        self.record_event(
             now_ms,
             "Normal",
             if is_back {
@@ -179,7 +187,7 @@ impl Cluster {
 
 impl Cluster {
     /// Approves the pending repave.
-    pub(crate) fn approve(&mut self, now_ms: i64) {
+    pub(crate) fn approve_repave(&mut self, now_ms: i64) {
         if !self.repave.is_pending() {
             return;
         }
@@ -189,12 +197,12 @@ impl Cluster {
         self.agent_sync_ms = now_ms + AGENT_SYNC_DELAY_MS;
         let why: Vec<String> = self
             .repave
-            .reasons()
+            .reasons_json()
             .iter()
             .map(|reason| reason["message"].as_str().unwrap_or_default().to_owned())
             .collect();
         self.upgrades.push((now_ms, why.join("; ")));
-        self.event(
+        self.record_event(
             now_ms,
             "Normal",
             "RepaveApproved",
@@ -204,41 +212,42 @@ impl Cluster {
 }
 
 /// `GET /v1/spectroclusters/{uid}/repave/status`: responds with 404 before the first repave.
-pub(crate) fn status(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
+pub(crate) fn get_status(state: &State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster(call.path_param("uid"))?;
     let repave = &cluster.repave;
     let Some(name) = repave.state else {
         return Err(ApiError::not_found("repave", &cluster.uid));
     };
-    let status =
-        json!({"message": "", "state": name, "repaveTransitionTime": time(repave.changed_ms)});
+    let status = json!({"message": "", "state": name, "repaveTransitionTime": format_time(repave.changed_ms)});
     Ok(Reply::ok(json!({
-        "metadata": cluster.metadata(state), "status": status,
-        "spec": {"reasons": repave.reasons(), "source": "user", "spectroClusterUid": cluster.uid},
+        "metadata": cluster.metadata_json(state), "status": status,
+        "spec": {"reasons": repave.reasons_json(), "source": "user", "spectroClusterUid": cluster.uid},
     })))
 }
 
 /// Handles `PATCH /v1/spectroclusters/{uid}/repave/approve`.
 pub(crate) fn approve(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
-    let cluster = state.cluster_mut(call.id("uid"))?;
+    let cluster = state.cluster_mut(call.path_param("uid"))?;
     if !cluster.repave.is_pending() {
         return Err(ApiError::forbidden_by_rule(
             "RepaveNotPending",
             "The cluster has no pending repave",
         ));
     }
-    cluster.approve(now_ms);
+    cluster.approve_repave(now_ms);
     Ok(Reply::no_content())
 }
 
 /// Handles `POST /v1/spectroclusters/{uid}/validate/repave`.
 pub(crate) fn validate(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster(call.id("uid"))?;
+    let cluster = state.cluster(call.path_param("uid"))?;
     let wanted = cluster_profile::merge_profiles(state, cluster, &call.body["profiles"], false)?;
-    let infra = wanted.iter().find(|profile| profile.layer("k8s").is_some());
-    let changes = changes(cluster.infra(), infra);
+    let infra = wanted
+        .iter()
+        .find(|profile| profile.pack_for_layer("k8s").is_some());
+    let changes = repaving_pack_changes(cluster.infra_profile(), infra);
     Ok(Reply::ok(
-        json!({"isRepaveRequired": !changes.is_empty(), "reasons": reasons(&changes)}),
+        json!({"isRepaveRequired": !changes.is_empty(), "reasons": changes_to_reasons_json(&changes)}),
     ))
 }

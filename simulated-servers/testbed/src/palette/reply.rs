@@ -8,11 +8,11 @@ use serde_json::{Value, json};
 #[derive(Debug)]
 pub(crate) struct Reply {
     pub(crate) status: u16,
-    content: Content,
+    content: ReplyBody,
 }
 
 #[derive(Debug)]
-enum Content {
+enum ReplyBody {
     None,
     Json(Value),
     File { name: String, bytes: Vec<u8> },
@@ -26,7 +26,7 @@ impl Reply {
     pub(crate) fn ok(body: Value) -> Self {
         Self {
             status: 200,
-            content: Content::Json(body),
+            content: ReplyBody::Json(body),
         }
     }
 
@@ -34,7 +34,7 @@ impl Reply {
     pub(crate) fn created(uid: &str) -> Self {
         Self {
             status: 201,
-            content: Content::Json(json!({"uid": uid})),
+            content: ReplyBody::Json(json!({"uid": uid})),
         }
     }
 
@@ -42,7 +42,7 @@ impl Reply {
     pub(crate) fn no_content() -> Self {
         Self {
             status: 204,
-            content: Content::None,
+            content: ReplyBody::None,
         }
     }
 
@@ -50,7 +50,7 @@ impl Reply {
     pub(crate) fn accepted() -> Self {
         Self {
             status: 202,
-            content: Content::None,
+            content: ReplyBody::None,
         }
     }
 
@@ -58,7 +58,7 @@ impl Reply {
     pub(crate) fn file(name: &str, bytes: impl Into<Vec<u8>>) -> Self {
         Self {
             status: 200,
-            content: Content::File {
+            content: ReplyBody::File {
                 name: name.to_owned(),
                 bytes: bytes.into(),
             },
@@ -66,26 +66,26 @@ impl Reply {
     }
 
     /// The body if it is JSON.
-    pub(crate) fn json(&self) -> Option<&Value> {
+    pub(crate) fn json_body(&self) -> Option<&Value> {
         match &self.content {
-            Content::Json(body) => Some(body),
+            ReplyBody::Json(body) => Some(body),
             _ => None,
         }
     }
 
     /// Returns the mutable body, if it is JSON.
-    pub(crate) fn json_mut(&mut self) -> Option<&mut Value> {
+    pub(crate) fn json_body_mut(&mut self) -> Option<&mut Value> {
         match &mut self.content {
-            Content::Json(body) => Some(body),
+            ReplyBody::Json(body) => Some(body),
             _ => None,
         }
     }
 
     pub(crate) fn into_response(self, audit_uid: Option<&str>) -> Response<Bytes> {
         let (body, kind) = match &self.content {
-            Content::None => (Bytes::new(), None),
-            Content::Json(value) => (Bytes::from(value.to_string()), Some("application/json")),
-            Content::File { bytes, .. } => {
+            ReplyBody::None => (Bytes::new(), None),
+            ReplyBody::Json(value) => (Bytes::from(value.to_string()), Some("application/json")),
+            ReplyBody::File { bytes, .. } => {
                 (Bytes::from(bytes.clone()), Some("application/octet-stream"))
             }
         };
@@ -96,7 +96,7 @@ impl Reply {
         if let Some(kind) = kind {
             headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(kind));
         }
-        if let Content::File { name, .. } = &self.content
+        if let ReplyBody::File { name, .. } = &self.content
             && let Ok(value) = HeaderValue::from_str(&format!("attachment; filename={name}"))
         {
             headers.insert(header::CONTENT_DISPOSITION, value);
@@ -112,13 +112,13 @@ impl Reply {
 #[derive(Debug)]
 pub(crate) struct ApiError {
     pub(crate) status: u16,
-    code: Code,
+    code: ErrorCode,
     pub(crate) message: String,
 }
 
 /// Palette's own errors have string codes. Router and schema errors have numeric codes.
 #[derive(Debug)]
-enum Code {
+enum ErrorCode {
     Word(&'static str),
     Number(u16),
 }
@@ -127,31 +127,31 @@ impl ApiError {
     pub(crate) fn new(status: u16, code: &'static str, message: impl Into<String>) -> Self {
         Self {
             status,
-            code: Code::Word(code),
+            code: ErrorCode::Word(code),
             message: message.into(),
         }
     }
 
     /// A router error, which occurs before any Palette handler runs.
-    pub(crate) fn router(status: u16, message: impl Into<String>) -> Self {
+    pub(crate) fn router_error(status: u16, message: impl Into<String>) -> Self {
         Self {
             status,
-            code: Code::Number(status),
+            code: ErrorCode::Number(status),
             message: message.into(),
         }
     }
 
     /// Returns the string code, or an empty string for a numeric code.
-    pub(crate) fn word(&self) -> &'static str {
+    pub(crate) fn string_code(&self) -> &'static str {
         match self.code {
-            Code::Word(word) => word,
-            Code::Number(_) => "",
+            ErrorCode::Word(word) => word,
+            ErrorCode::Number(_) => "",
         }
     }
 
     /// Whether the error has this string code.
-    pub(crate) fn is(&self, word: &str) -> bool {
-        self.word() == word
+    pub(crate) fn has_code(&self, word: &str) -> bool {
+        self.string_code() == word
     }
 
     /// 400: the request violates the specification or Palette's rules.
@@ -171,10 +171,10 @@ impl ApiError {
     }
 
     /// 422: the request violates the schema. The code identifies the rule.
-    pub(crate) fn schema(violation: &super::schema::Violation) -> Self {
+    pub(crate) fn schema_violation(violation: &super::schema::Violation) -> Self {
         Self {
             status: 422,
-            code: Code::Number(violation.code),
+            code: ErrorCode::Number(violation.code),
             message: violation.text.clone(),
         }
     }
@@ -190,14 +190,14 @@ impl ApiError {
 
     pub(crate) fn into_response(self, reference: &str) -> Response<Bytes> {
         let body = match self.code {
-            Code::Word(code) => {
+            ErrorCode::Word(code) => {
                 json!({"code": code, "message": self.message, "ref": reference, "details": {}})
             }
-            Code::Number(code) => json!({"code": code, "message": self.message}),
+            ErrorCode::Number(code) => json!({"code": code, "message": self.message}),
         };
         let reply = Reply {
             status: self.status,
-            content: Content::Json(body),
+            content: ReplyBody::Json(body),
         };
         reply.into_response(None)
     }

@@ -9,14 +9,14 @@ use super::call::Call;
 use super::meaning;
 use super::reply::{ApiError, Reply};
 use super::route;
-use super::spec::{self, Operation, Route, Spec};
+use super::spec::{self, Operation, RouteMatch, Spec};
 use super::state::State;
 use super::trouble::InjectedTrouble;
 use crate::maas::Form;
 use crate::maas::Region;
 
 /// Handles one request. Returns the response, and whether the state may have changed.
-pub(crate) fn answer(
+pub(crate) fn handle_request(
     state: &mut State,
     region: &Region,
     parts: &Parts,
@@ -24,18 +24,18 @@ pub(crate) fn answer(
 ) -> (Response<Bytes>, bool) {
     let reference = state.references.next();
     let served = validate_request(state, parts, body).and_then(|call| {
-        let reply = route::serve(state, region, &call)?;
+        let reply = route::dispatch(state, region, &call)?;
         Ok((call, reply))
     });
     let (call, mut reply) = match served {
         Ok(served) => served,
         Err(api_error) => return (api_error.into_response(&format!("ref-{reference}")), false),
     };
-    let named = ["uid", "configUid"].map(|name| call.id(name));
+    let named = ["uid", "configUid"].map(|name| call.path_param(name));
     let named = named.into_iter().find(|uid| !uid.is_empty());
-    let resource = reply.uid().or(named).unwrap_or_default().to_owned();
+    let resource = reply.created_uid().or(named).unwrap_or_default().to_owned();
     if call.operation.method != "GET" {
-        state.record(&call, &reference, &resource);
+        state.add_audit_record(&call, &reference, &resource);
     }
     let injected = parts.extensions.get::<InjectedTrouble>();
     if let Some(InjectedTrouble { trouble, seconds }) = injected {
@@ -48,7 +48,7 @@ pub(crate) fn answer(
         .operation
         .has_audit_uid(reply.status)
         .then_some(reference.as_str());
-    let has_changed = route::changes(call.operation) || injected.is_some();
+    let has_changed = route::may_change_state(call.operation) || injected.is_some();
     (reply.into_response(audit_uid), has_changed)
 }
 
@@ -56,25 +56,34 @@ fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Ca
     let (method, path) = (parts.method.as_str(), parts.uri.path());
     let published = Spec::published();
     let found = published.route(method, path);
-    let mut others = spec::not_simulated();
-    if !matches!(found, Route::Found(..))
-        && let Some((_, template)) = others
-            .find(|(known, template)| *known == method && spec::fits(template, path).is_some())
+    let mut others = spec::unsimulated_operations();
+    if !matches!(found, RouteMatch::Found(..))
+        && let Some((_, template)) = others.find(|(known, template)| {
+            *known == method && spec::match_path_template(template, path).is_some()
+        })
     {
-        return Err(route::not_simulated(method, template));
+        return Err(route::not_simulated_error(method, template));
     }
     let (operation, values) = match found {
-        Route::Found(operation, values) => (operation, values),
-        Route::OtherMethods(methods) => {
+        RouteMatch::Found(operation, values) => (operation, values),
+        RouteMatch::OtherMethods(methods) => {
             let message = format!(
                 "method {method} is not allowed, but [{}] are",
                 methods.join(",")
             );
-            return Err(ApiError::router(405, message));
+            return Err(ApiError::router_error(405, message));
         }
-        Route::Unknown => return Err(ApiError::router(404, format!("path {path} was not found"))),
+        RouteMatch::Unknown => {
+            return Err(ApiError::router_error(
+                404,
+                format!("path {path} was not found"),
+            ));
+        }
     };
-    if !state.limits.admit(path, tokio::time::Instant::now()) {
+    if !state
+        .limits
+        .try_take_token(path, tokio::time::Instant::now())
+    {
         return Err(ApiError::new(
             429,
             "TooManyRequests",
@@ -86,17 +95,17 @@ fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Ca
         .any(|open| path.starts_with(open));
     let user = match is_open {
         true => String::new(),
-        false => state.caller(&parts.headers)?,
+        false => state.authenticate_user(&parts.headers)?,
     };
     let query: Vec<(String, String)> =
         url::form_urlencoded::parse(parts.uri.query().unwrap_or_default().as_bytes())
             .into_owned()
             .collect();
-    let accepted = text(&parts.headers, "Accept").unwrap_or("*/*");
+    let accepted = header_str(&parts.headers, "Accept").unwrap_or("*/*");
     let mut call = Call {
         operation,
         url: path.to_owned(),
-        project: project(state, operation, &parts.headers)?,
+        project: validate_project_header(state, operation, &parts.headers)?,
         user,
         path: values,
         query,
@@ -107,39 +116,39 @@ fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Ca
         state.check_permission(&call)?;
     }
     check_scope(state, &call)?;
-    call.body = read(operation, parts, body)?;
+    call.body = parse_body(operation, parts, body)?;
     check_projects_exist(state, &call)?;
     if let Some(wrong) = operation
         .check_path(&call.path)
         .or_else(|| operation.check_query(&call.query))
     {
-        return Err(ApiError::schema(&wrong));
+        return Err(ApiError::schema_violation(&wrong));
     }
     let wrong = published.check_body(operation, Some(&call.body).filter(|body| !body.is_null()));
     let ignores = state.rules.drops_unknown_fields;
     let mut wrong = wrong.iter();
     if let Some(wrong) = wrong.find(|wrong| !(ignores && wrong.is_unknown_field())) {
-        return Err(ApiError::schema(wrong));
+        return Err(ApiError::schema_violation(wrong));
     }
-    match meaning::wrong("", &call.body) {
+    match meaning::find_invalid_value("", &call.body) {
         Some(wrong) => Err(ApiError::invalid(wrong)),
         None => Ok(call),
     }
 }
 
-fn text<'h>(headers: &'h HeaderMap, name: &str) -> Option<&'h str> {
+fn header_str<'h>(headers: &'h HeaderMap, name: &str) -> Option<&'h str> {
     headers.get(name)?.to_str().ok()
 }
 
 /// Parses the body. An empty body becomes `null`, and a form becomes an object of strings.
-fn read(operation: &Operation, parts: &Parts, body: &Bytes) -> Result<Value, ApiError> {
+fn parse_body(operation: &Operation, parts: &Parts, body: &Bytes) -> Result<Value, ApiError> {
     if body.is_empty() {
         return Ok(Value::Null);
     }
-    let kind = text(&parts.headers, header::CONTENT_TYPE.as_str()).unwrap_or_default();
+    let kind = header_str(&parts.headers, header::CONTENT_TYPE.as_str()).unwrap_or_default();
     if operation.takes_form() && kind.starts_with("multipart/form-data") {
         let form = Form::multipart(kind, body.clone())
-            .ok_or_else(|| ApiError::router(400, "parsing the form failed"))?;
+            .ok_or_else(|| ApiError::router_error(400, "parsing the form failed"))?;
         let files = form.files.into_iter();
         let files = files.map(|(name, file)| (name, String::from_utf8_lossy(&file).into()));
         let fields = form
@@ -149,26 +158,26 @@ fn read(operation: &Operation, parts: &Parts, body: &Bytes) -> Result<Value, Api
         return Ok(Value::Object(fields.chain(files).collect()));
     }
     if !kind.starts_with("application/json") {
-        return Err(ApiError::router(
+        return Err(ApiError::router_error(
             415,
             format!("unsupported media type '{kind}', only [application/json] are allowed"),
         ));
     }
     serde_json::from_slice(body)
-        .map_err(|error| ApiError::router(400, format!("parsing body failed: {error}")))
+        .map_err(|error| ApiError::router_error(400, format!("parsing body failed: {error}")))
 }
 
 /// Validates and returns the `ProjectUid` header, if present.
-fn project(
+fn validate_project_header(
     state: &State,
     operation: &Operation,
     headers: &HeaderMap,
 ) -> Result<Option<String>, ApiError> {
-    let Some(uid) = text(headers, "ProjectUid").filter(|uid| !uid.is_empty()) else {
+    let Some(uid) = header_str(headers, "ProjectUid").filter(|uid| !uid.is_empty()) else {
         return Ok(None);
     };
     if !state
-        .objects_of("project")
+        .objects_of_kind("project")
         .any(|project| project.uid == uid)
     {
         let message = format!("Project with uid '{uid}' was not found in the tenant");
@@ -186,16 +195,16 @@ fn check_projects_exist(state: &State, call: &Call) -> Result<(), ApiError> {
     let in_path = call
         .url
         .starts_with("/v1/projects/")
-        .then(|| call.id("uid"));
-    let roles = super::state::items(&call.body["projects"]).iter();
+        .then(|| call.path_param("uid"));
+    let roles = super::state::array_items(&call.body["projects"]).iter();
     let targets = roles
         .chain([&call.body["metadata"]["target"]])
         .map(|it| &it["projectUid"]);
-    let in_body = targets.chain(super::state::items(&call.body["projectUids"]));
+    let in_body = targets.chain(super::state::array_items(&call.body["projectUids"]));
     let mut uids = in_body.filter_map(Value::as_str).chain(in_path);
     let exists = |uid: &str| {
         state
-            .objects_of("project")
+            .objects_of_kind("project")
             .any(|project| project.uid == uid)
     };
     match uids.find(|uid| !uid.is_empty() && !exists(uid)) {
@@ -213,7 +222,7 @@ fn check_scope(state: &State, call: &Call) -> Result<(), ApiError> {
     if is_anywhere {
         return Ok(());
     }
-    let permission = super::user::permission(call);
+    let permission = super::user::required_permission(call);
     // Cloning a profile leaves the original unchanged.
     let is_read = call.operation.method == "GET"
         || call
@@ -221,7 +230,7 @@ fn check_scope(state: &State, call: &Call) -> Result<(), ApiError> {
             .template
             .starts_with("/v1/clusterprofiles/{uid}/clone");
     for uid in call.path.values() {
-        match (state.owner(uid), call.project.as_deref()) {
+        match (state.owning_project(uid), call.project.as_deref()) {
             (Some(Some(owner)), Some(asked)) if owner != asked => {
                 let kind_name = permission.split('.').next().unwrap_or_default();
                 return Err(ApiError::not_found(kind_name, uid));
@@ -249,22 +258,22 @@ fn check_scope(state: &State, call: &Call) -> Result<(), ApiError> {
 
 impl Reply {
     /// Returns the UID of the created resource.
-    fn uid(&self) -> Option<&str> {
-        self.json()?["uid"].as_str()
+    fn created_uid(&self) -> Option<&str> {
+        self.json_body()?["uid"].as_str()
     }
 
     /// Replaces empty lists with `null`, as some Go servers do.
     fn replace_empty_lists_with_null(&mut self) {
-        fn walk(value: &mut Value) {
+        fn nullify_empty_lists(value: &mut Value) {
             match value {
                 Value::Array(items) if items.is_empty() => *value = Value::Null,
-                Value::Array(items) => items.iter_mut().for_each(walk),
-                Value::Object(fields) => fields.values_mut().for_each(walk),
+                Value::Array(items) => items.iter_mut().for_each(nullify_empty_lists),
+                Value::Object(fields) => fields.values_mut().for_each(nullify_empty_lists),
                 _ => {}
             }
         }
-        if let Some(body) = self.json_mut() {
-            walk(body);
+        if let Some(body) = self.json_body_mut() {
+            nullify_empty_lists(body);
         }
     }
 }

@@ -22,16 +22,19 @@ enum Handler {
 use Handler::{Change, Maas, Read};
 
 /// A list of `operationId` values and their handler.
-type Entry = (&'static [&'static str], Handler);
+type RouteEntry = (&'static [&'static str], Handler);
 
-static ROUTES: &[Entry] = &[
+static ROUTES: &[RouteEntry] = &[
     (&["v1AuditsList"], Read(audit::list)),
     (
         &["v1AuditsUidGet", "v1AuditsUidGetSysMsg"],
-        Read(audit::read),
+        Read(audit::get_record),
     ),
     (&["v1ProjectsUidDelete"], Change(tenant::delete_project)),
-    (&["v1ProjectsUidValidate"], Read(tenant::active_resources)),
+    (
+        &["v1ProjectsUidValidate"],
+        Read(tenant::list_active_resources),
+    ),
     (&["v1ProjectsUidAlertUpdate"], Change(tenant::set_alert)),
     (
         &[
@@ -39,7 +42,7 @@ static ROUTES: &[Entry] = &[
             "V1CloudsAwsCloudWatchValidate",
             "V1TenantUidDatasinksSplunkValidate",
         ],
-        Read(tenant::accept),
+        Read(tenant::accept_any_account),
     ),
     (
         &[
@@ -49,7 +52,7 @@ static ROUTES: &[Entry] = &[
         ],
         Change(workspace::set_rbac),
     ),
-    (&["v1WorkspaceOpsBackupGet"], Read(workspace::backup)),
+    (&["v1WorkspaceOpsBackupGet"], Read(workspace::get_backup)),
     (
         &["v1WorkspaceOpsBackupCreate", "v1WorkspaceOpsBackupUpdate"],
         Change(workspace::set_backup),
@@ -73,22 +76,22 @@ static ROUTES: &[Entry] = &[
             "v1ClusterProfilesUidPacksNameManifestsUidUpdate",
             "v1ClusterProfilesUidPacksNameManifestsUidDelete",
         ],
-        Change(profile_pack::one_manifest),
+        Change(profile_pack::handle_manifest_request),
     ),
     (
         &["v1ClusterProfilesUidPacksManifestsGet"],
-        Read(profile_pack::manifests),
+        Read(profile_pack::list_profile_manifests),
     ),
     (
         &["v1SpectroClustersGetProfilesPacksManifests"],
-        Read(profile_pack::manifests_of_cluster),
+        Read(profile_pack::list_cluster_manifests),
     ),
     (
         &[
             "v1SpectroClustersUidManifestsGet",
             "v1SpectroClustersUidPackManifestsUidGet",
         ],
-        Read(profile_pack::attached_manifests),
+        Read(profile_pack::get_attached_manifests),
     ),
     (
         &[
@@ -99,45 +102,54 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["v1ClusterNamespacesGet"],
-        Read(cluster_setting::all_namespaces),
+        Read(cluster_setting::list_all_namespaces),
     ),
     (
         &["V1ClusterFeatureBackupLocationUidGet"],
-        Read(cluster_feature::users_of_location),
+        Read(cluster_feature::list_clusters_using_location),
     ),
     (
         &["v1SpectroClustersMetadata", "v1SpectroClustersMetadataGet"],
-        Read(cluster_search::metadata),
+        Read(cluster_search::list_metadata),
     ),
     (
         &["v1SpectroClustersMetadataSearch"],
         Read(cluster_search::search_metadata),
     ),
-    (&["v1SpectroClustersMetaGet"], Read(cluster_search::meta)),
+    (
+        &["v1SpectroClustersMetaGet"],
+        Read(cluster_search::list_cluster_meta),
+    ),
     (&["v1UsersInfoGet"], Read(tenant::who_am_i)),
-    (&["V1HealthPing", "V1HealthReady"], Read(tenant::health)),
+    (&["V1HealthPing", "V1HealthReady"], Read(tenant::get_health)),
     (&["v1Authenticate"], Change(session::log_in)),
     (&["v1AuthRefresh"], Change(session::refresh)),
-    (&["v1AuthOrg"], Read(session::organisation)),
-    (&["V1AuthOrgs"], Read(session::organisations)),
-    (&["v1ApiKeysCreate"], Change(session::create_key)),
+    (&["v1AuthOrg"], Read(session::get_organization)),
+    (&["V1AuthOrgs"], Read(session::list_organizations)),
+    (&["v1ApiKeysCreate"], Change(session::create_api_key)),
     (&["v1PermissionsList"], Read(user::list_permissions)),
     (
         &["v1UsersProjectRoles", "v1TeamsProjectRoles"],
-        Read(user::projects_of),
+        Read(user::list_project_roles),
     ),
-    (&["v1UsersUidRoles"], Read(user::roles_of)),
+    (&["v1UsersUidRoles"], Read(user::list_tenant_roles)),
     (
         &["v1UsersWorkspaceGetRoles", "v1TeamsWorkspaceGetRoles"],
-        Read(user::workspaces_of),
+        Read(user::list_workspace_roles),
     ),
     // Gateways.
     (&["v1OverlordsList"], Read(gateway::list)),
     (&["v1DashboardPcgsSearchSummary"], Read(gateway::search)),
-    (&["v1OverlordsPairingCode"], Change(gateway::pairing_code)),
-    (&["V1OverlordsMaasManifest"], Change(gateway::manifest)),
+    (
+        &["v1OverlordsPairingCode"],
+        Change(gateway::create_pairing_code),
+    ),
+    (
+        &["V1OverlordsMaasManifest"],
+        Change(gateway::download_manifest),
+    ),
     (&["V1OverlordsMigrate"], Change(gateway::migrate)),
-    (&["v1OverlordsUidGet"], Read(gateway::read)),
+    (&["v1OverlordsUidGet"], Read(gateway::get_gateway)),
     (&["v1OverlordsUidDelete"], Change(gateway::delete)),
     (
         &["v1OverlordsUidMetadataUpdate"],
@@ -164,20 +176,26 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["v1OverlordsUidMaasClusterProfile"],
-        Read(gateway::cluster_profile),
+        Read(gateway::get_cluster_profile),
     ),
     // Cloud accounts.
-    (&["V1MaasAccountValidate"], Maas(account::validate)),
+    (
+        &["V1MaasAccountValidate"],
+        Maas(account::validate_credentials),
+    ),
     (&["v1CloudAccountsMaasList"], Read(account::list)),
     (&["v1CloudAccountsMaasCreate"], Maas(account::create)),
-    (&["v1CloudAccountsMaasGet"], Read(account::read)),
+    (&["v1CloudAccountsMaasGet"], Read(account::get_account)),
     (&["v1CloudAccountsMaasUpdate"], Maas(account::update)),
     (&["v1CloudAccountsMaasPatch"], Maas(account::patch)),
     (&["v1CloudAccountsMaasDelete"], Change(account::delete)),
-    (&["v1CloudAccountsListSummary"], Read(account::summary)),
+    (
+        &["v1CloudAccountsListSummary"],
+        Read(account::list_summaries),
+    ),
     (
         &["v1DashboardCloudAccountsMetadata"],
-        Read(account::metadata),
+        Read(account::list_metadata),
     ),
     (
         &[
@@ -192,17 +210,20 @@ static ROUTES: &[Entry] = &[
             "V1MaasSubnetsGet",
             "V1MaasTagsGet",
         ],
-        Maas(account::look_up),
+        Maas(account::list_maas_resources),
     ),
     // Profiles, packs and registries.
-    (&["v1ClusterProfilesMetadata"], Read(profile_call::metadata)),
+    (
+        &["v1ClusterProfilesMetadata"],
+        Read(profile_call::list_metadata),
+    ),
     (
         &["v1ClusterProfilesFilterSummary"],
         Read(profile_call::search),
     ),
     (
         &["v1ClusterProfilesUidSummary"],
-        Read(profile_call::summary),
+        Read(profile_call::get_summary),
     ),
     (
         &["v1ClusterProfilesCreate", "v1ClusterProfilesImport"],
@@ -232,12 +253,15 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["v1ClusterProfilesBulkDelete"],
-        Change(profile_call::delete_all),
+        Change(profile_call::bulk_delete),
     ),
-    (&["v1ClusterProfilesGet"], Read(profile_call::read)),
+    (&["v1ClusterProfilesGet"], Read(profile_call::get_profile)),
     (&["v1ClusterProfilesUpdate"], Change(profile_call::update)),
     (&["v1ClusterProfilesDelete"], Change(profile_call::delete)),
-    (&["v1ClusterProfilesUidClone"], Change(profile_call::clone)),
+    (
+        &["v1ClusterProfilesUidClone"],
+        Change(profile_call::clone_profile),
+    ),
     (&["V1ClusterProfilesUidExport"], Read(profile_call::export)),
     (
         &["v1ClusterProfilesUidMetadataUpdate"],
@@ -251,14 +275,17 @@ static ROUTES: &[Entry] = &[
         ],
         Read(profile_call::download),
     ),
-    (&["v1ClusterProfilesUidPacksGet"], Read(profile_call::packs)),
+    (
+        &["v1ClusterProfilesUidPacksGet"],
+        Read(profile_call::list_packs),
+    ),
     (
         &["V1ClusterProfilesUidPacksNameGet"],
         Read(profile_call::read_pack),
     ),
     (
         &["v1ClusterProfilesUidPacksUidManifests"],
-        Read(profile_call::manifests),
+        Read(profile_call::list_pack_manifests),
     ),
     (
         &[
@@ -267,13 +294,16 @@ static ROUTES: &[Entry] = &[
             "V1ClusterProfilesUidVariablesPatch",
             "V1ClusterProfilesUidVariablesDelete",
         ],
-        Change(profile_call::variables),
+        Change(profile_call::handle_variables_request),
     ),
     (&["v1PacksSummaryList"], Read(pack::list)),
     (&["v1PacksSearch"], Read(pack::search)),
-    (&["v1PacksNameRegistryUidList"], Read(pack::of_registry)),
-    (&["v1PacksUid"], Read(pack::read)),
-    (&["v1PacksUidReadme"], Read(pack::readme)),
+    (
+        &["v1PacksNameRegistryUidList"],
+        Read(pack::get_registry_pack),
+    ),
+    (&["v1PacksUid"], Read(pack::get_pack)),
+    (&["v1PacksUidReadme"], Read(pack::get_readme)),
     (
         &[
             "V1RegistriesHelmValidate",
@@ -299,9 +329,9 @@ static ROUTES: &[Entry] = &[
             "v1BasicOciRegistriesUidSyncStatus",
             "v1EcrRegistriesUidSyncStatus",
         ],
-        Read(registry::status),
+        Read(registry::get_sync_status),
     ),
-    (&["v1RegistriesNameConfigGet"], Read(registry::config)),
+    (&["v1RegistriesNameConfigGet"], Read(registry::get_config)),
     (&["v1DashboardEdgehostsSearch"], Read(edge_host::search)),
     (&["v1DashboardAppProfiles"], Read(app_profile::search)),
     (
@@ -314,7 +344,7 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["v1AppProfilesUidTiersUidManifestsUidGet"],
-        Read(app_profile::manifest),
+        Read(app_profile::get_tier_manifest),
     ),
     // Clusters.
     (
@@ -330,7 +360,7 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["v1SpectroClustersMaasRate", "v1SpectroClustersUidRate"],
-        Read(cluster_call::rate),
+        Read(cluster_call::get_cost_rate),
     ),
     (
         &[
@@ -348,21 +378,24 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["v1SpectroClustersUidImportManifest"],
-        Change(import::manifest),
+        Change(import::download_manifest),
     ),
     (
         &["v1SpectroClustersUidImportUpgradePatch"],
-        Change(import::upgrade),
+        Change(import::upgrade_to_full_permissions),
     ),
-    (&["v1SpectroClustersGet"], Read(cluster_call::read)),
-    (&["v1SpectroClustersUidStatus"], Read(cluster_call::status)),
+    (&["v1SpectroClustersGet"], Read(cluster_call::get_cluster)),
+    (
+        &["v1SpectroClustersUidStatus"],
+        Read(cluster_call::get_status),
+    ),
     (
         &["v1SpectroClustersUidStatusSpcApplyGet"],
-        Read(cluster_call::spc_apply),
+        Read(cluster_call::get_profile_apply_status),
     ),
     (
         &["v1SpectroClustersUidStatusSpcApply"],
-        Change(cluster_call::apply),
+        Change(cluster_call::apply_deferred_profiles),
     ),
     (
         &["v1SpectroClustersUidMetadataUpdate"],
@@ -374,7 +407,7 @@ static ROUTES: &[Entry] = &[
             "v1SpectroClustersSummaryUid",
             "v1SpectroClustersSummaryUidOverview",
         ],
-        Read(cluster_call::overview),
+        Read(cluster_call::get_overview),
     ),
     (
         &["v1SpectroClustersSearchFilterSummary"],
@@ -386,13 +419,16 @@ static ROUTES: &[Entry] = &[
             "v1SpectroClustersMetadataSearchSchema",
             "v1DashboardPcgSearchSchemaGet",
         ],
-        Read(cluster_search::schema),
+        Read(cluster_search::get_search_schema),
     ),
     (
         &["v1DashboardSpectroClustersRepaveList"],
-        Read(cluster_search::by_repave),
+        Read(cluster_search::list_by_repave_status),
     ),
-    (&["v1SpectroClustersTagsGet"], Read(cluster_search::tags)),
+    (
+        &["v1SpectroClustersTagsGet"],
+        Read(cluster_search::list_tags),
+    ),
     // Profiles of a cluster.
     (
         &["v1SpectroClustersGetProfiles"],
@@ -411,7 +447,7 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["v1SpectroClustersGetProfileUpdates"],
-        Read(cluster_profile::updates),
+        Read(cluster_profile::list_profile_updates),
     ),
     (
         &["v1SpectroClustersPacksRefUpdate"],
@@ -419,11 +455,11 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["v1SpectroClustersUidVariablesGet"],
-        Read(cluster_profile::variables),
+        Read(cluster_profile::list_variables),
     ),
     (
         &["v1SpectroClustersUidProfilesUidPacksConfigGet"],
-        Read(cluster_profile::pack_config),
+        Read(cluster_profile::get_pack_config),
     ),
     (
         &["V1SpectroClustersTemplatesUidClustersUpgrade"],
@@ -433,7 +469,7 @@ static ROUTES: &[Entry] = &[
         &["v1SpectroClustersUidVariablesPatch"],
         Change(cluster_profile::set_variables),
     ),
-    (&["v1SpectroClustersUidRepaveGet"], Read(repave::status)),
+    (&["v1SpectroClustersUidRepaveGet"], Read(repave::get_status)),
     (
         &["v1SpectroClustersUidRepaveApproveUpdate"],
         Change(repave::approve),
@@ -444,7 +480,7 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["v1NotificationsList", "v1NotificationsObjTypeUidList"],
-        Read(cluster_profile::notifications),
+        Read(cluster_profile::list_notifications),
     ),
     (
         &["v1NotificationsUidAck", "v1NotificationsUidDone"],
@@ -460,14 +496,14 @@ static ROUTES: &[Entry] = &[
             "v1SpectroClustersUidOsPatchUpdate",
             "v1SpectroClustersUidTimezoneUpdate",
         ],
-        Change(cluster_setting::configure),
+        Change(cluster_setting::patch_cluster_config),
     ),
     (
         &[
             "v1SpectroClustersUidConfigNamespacesGet",
             "v1SpectroClustersUidConfigRbacsGet",
         ],
-        Read(cluster_setting::resources),
+        Read(cluster_setting::list_resources),
     ),
     (
         &[
@@ -481,7 +517,7 @@ static ROUTES: &[Entry] = &[
             "v1SpectroClustersUidConfigNamespacesUidGet",
             "v1SpectroClustersUidConfigRbacsUidGet",
         ],
-        Read(cluster_setting::resource),
+        Read(cluster_setting::get_resource),
     ),
     (
         &[
@@ -492,15 +528,15 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["v1SpectroClustersUidLocationPut"],
-        Change(cluster_setting::locate),
+        Change(cluster_setting::set_location),
     ),
     (
         &["v1SpectroClustersUidUpgradeSettings"],
-        Change(cluster_setting::lock_agents),
+        Change(cluster_setting::set_agent_upgrade_lock),
     ),
     (
         &["v1SpectroClustersK8Certificate"],
-        Read(cluster_setting::certificates),
+        Read(cluster_setting::list_certificates),
     ),
     (
         &["v1SpectroClustersCertificatesRenew"],
@@ -514,53 +550,56 @@ static ROUTES: &[Entry] = &[
             "v1SpectroClustersUidKubeConfig",
             "v1SpectroClustersUidKubeConfigClientGet",
         ],
-        Read(kubeconfig::read),
+        Read(kubeconfig::get_kubeconfig),
     ),
     // Day-2 operations.
     (
         &["v1ClusterFeatureBackupGet"],
-        Read(cluster_feature::backup),
+        Read(cluster_feature::get_backup_policy),
     ),
     (
         &[
             "v1ClusterFeatureBackupCreate",
             "v1ClusterFeatureBackupUpdate",
         ],
-        Change(cluster_feature::set_backup),
+        Change(cluster_feature::set_backup_policy),
     ),
     (
         &["v1ClusterFeatureBackupScheduleReset"],
-        Change(cluster_feature::delete_backup),
+        Change(cluster_feature::delete_backup_policy),
     ),
     (
         &["v1ClusterFeatureBackupOnDemandCreate"],
-        Change(job::back_up),
+        Change(job::start_backup),
     ),
     (
         &["v1ClusterFeatureBackupDelete"],
         Change(job::delete_backup),
     ),
-    (&["v1ClusterFeatureRestoreGet"], Read(job::restores)),
+    (&["v1ClusterFeatureRestoreGet"], Read(job::list_restores)),
     (
         &["v1ClusterFeatureRestoreOnDemandCreate"],
-        Change(job::restore),
+        Change(job::start_restore),
     ),
     (
         &["v1ClusterFeatureComplianceScanGet"],
-        Read(cluster_feature::scan),
+        Read(cluster_feature::get_scan_policy),
     ),
     (
         &[
             "v1ClusterFeatureComplianceScanCreate",
             "v1ClusterFeatureComplianceScanUpdate",
         ],
-        Change(cluster_feature::set_scan),
+        Change(cluster_feature::set_scan_policy),
     ),
     (
         &["v1ClusterFeatureComplianceScanOnDemandCreate"],
-        Change(job::scan),
+        Change(job::start_scans),
     ),
-    (&["v1ClusterFeatureComplianceScanLogsGet"], Read(job::scans)),
+    (
+        &["v1ClusterFeatureComplianceScanLogsGet"],
+        Read(job::list_scans),
+    ),
     (
         &["v1ClusterFeatureComplianceScanLogDelete"],
         Change(job::delete_scan),
@@ -581,10 +620,13 @@ static ROUTES: &[Entry] = &[
         ],
         Read(job::download_scan),
     ),
-    (&["v1ClusterFeatureLogFetcherGet"], Read(job::logs)),
+    (
+        &["v1ClusterFeatureLogFetcherGet"],
+        Read(job::get_log_collection),
+    ),
     (
         &["v1ClusterFeatureLogFetcherCreate"],
-        Change(job::fetch_logs),
+        Change(job::start_log_collection),
     ),
     (
         &["v1ClusterFeatureLogFetcherLogDownload"],
@@ -597,7 +639,7 @@ static ROUTES: &[Entry] = &[
     ),
     (
         &["v1CloudConfigsVirtualGet"],
-        Read(virtual_cluster::cloud_config),
+        Read(virtual_cluster::get_cloud_config),
     ),
     (
         &["v1CloudConfigsVirtualUidUpdate"],
@@ -609,10 +651,10 @@ static ROUTES: &[Entry] = &[
         &["v1SpectroClustersVMCreate"],
         Change(virtual_machine::create),
     ),
-    (&["v1SpectroClustersVMGet"], Read(virtual_machine::read)),
+    (&["v1SpectroClustersVMGet"], Read(virtual_machine::get_vm)),
     (
         &["v1SpectroClustersVMClone"],
-        Change(virtual_machine::clone),
+        Change(virtual_machine::clone_vm),
     ),
     (
         &[
@@ -627,12 +669,12 @@ static ROUTES: &[Entry] = &[
             "v1SpectroClustersVMAddVolume",
             "v1SpectroClustersVMRemoveVolume",
         ],
-        Change(virtual_machine::change),
+        Change(virtual_machine::modify_or_delete_vm),
     ),
     // Machine pools and nodes.
     (
         &["v1CloudConfigsMaasGet", "v1CloudConfigsEdgeNativeGet"],
-        Read(pool::cloud_config),
+        Read(pool::get_cloud_config),
     ),
     (
         &[
@@ -674,52 +716,52 @@ static ROUTES: &[Entry] = &[
             "v1CloudConfigsMaasPoolMachinesUidGet",
             "v1CloudConfigsEdgeNativePoolMachinesUidGet",
         ],
-        Read(machine::read),
+        Read(machine::get_machine),
     ),
     (
         &[
             "v1CloudConfigsMaasPoolMachinesUidDelete",
             "v1CloudConfigsEdgeNativePoolMachinesUidDelete",
         ],
-        Change(machine::replace),
+        Change(machine::replace_node),
     ),
     (
         &["v1CloudConfigsMachinePoolsMachineUidMaintenanceUpdate"],
-        Change(machine::maintain),
+        Change(machine::set_maintenance_mode),
     ),
     (
         &["v1CloudConfigsMachinePoolsMachineUidsGet"],
-        Read(machine::uids),
+        Read(machine::list_machine_uids),
     ),
-    (&["v1EventsComponentsList"], Read(event::of_all)),
+    (&["v1EventsComponentsList"], Read(event::list_all_events)),
     (
         &["v1EventsComponentsObjTypeUidList"],
-        Read(event::of_object),
+        Read(event::list_object_events),
     ),
 ];
 
-fn route(operation: &Operation) -> Option<&'static Handler> {
+fn find_handler(operation: &Operation) -> Option<&'static Handler> {
     let is_selected = |ids: &[&str]| ids.contains(&operation.id.as_str());
     let found = ROUTES.iter().find(|(ids, _)| is_selected(ids));
     found.map(|(_, run)| run)
 }
 
 /// Whether an operation may change state. Some reads do: downloading a manifest also applies it.
-pub(crate) fn changes(operation: &Operation) -> bool {
-    route(operation).map_or(operation.method != "GET", |run| !matches!(run, Read(_)))
+pub(crate) fn may_change_state(operation: &Operation) -> bool {
+    find_handler(operation).map_or(operation.method != "GET", |run| !matches!(run, Read(_)))
 }
 
 /// Dispatches a validated request to its handler.
-pub(crate) fn serve(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
-    match route(call.operation) {
+pub(crate) fn dispatch(state: &mut State, region: &Region, call: &Call) -> HandlerResult {
+    match find_handler(call.operation) {
         Some(Read(run)) => run(state, call),
         Some(Change(run)) => run(state, call),
         Some(Maas(run)) => run(state, region, call),
         None => object::serve_document(state, call)
-            .or_else(|| object::serve(state, call))
+            .or_else(|| object::try_handle_object_request(state, call))
             .unwrap_or_else(|| {
                 let operation = call.operation;
-                Err(not_simulated(operation.method, &operation.template))
+                Err(not_simulated_error(operation.method, &operation.template))
             }),
     }
 }
@@ -742,11 +784,11 @@ pub(crate) fn operations() -> Vec<PublishedOperation> {
     let known = known.map(|operation| PublishedOperation {
         method: operation.method,
         path: operation.template.clone(),
-        is_simulated: route(operation).is_some()
-            || object::serves_document(&operation.template)
-            || object::serves(&operation.template),
+        is_simulated: find_handler(operation).is_some()
+            || object::is_document_path(&operation.template)
+            || object::is_object_path(&operation.template),
     });
-    let others = spec::not_simulated().map(|(method, path)| PublishedOperation {
+    let others = spec::unsimulated_operations().map(|(method, path)| PublishedOperation {
         method,
         path: path.to_owned(),
         is_simulated: false,
@@ -755,7 +797,7 @@ pub(crate) fn operations() -> Vec<PublishedOperation> {
 }
 
 /// Uses status 400, because the vendor's clients retry a status above 500 for more than an hour.
-pub(crate) fn not_simulated(method: &str, template: &str) -> ApiError {
+pub(crate) fn not_simulated_error(method: &str, template: &str) -> ApiError {
     ApiError::new(
         400,
         "NotSimulated",

@@ -66,7 +66,11 @@ pub enum AnnotationUpdates {
 }
 
 impl AnnotationUpdates {
-    pub(super) fn store(self, stored: &mut Map<String, Value>, requested: Map<String, Value>) {
+    pub(super) fn update_annotations(
+        self,
+        stored: &mut Map<String, Value>,
+        requested: Map<String, Value>,
+    ) {
         if self == Self::Replace {
             stored.clear();
         }

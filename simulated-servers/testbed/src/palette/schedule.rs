@@ -4,11 +4,11 @@ use jiff::{Timestamp, ToSpan, civil::DateTime, tz::TimeZone};
 use serde_json::Value;
 
 use super::cluster::Cluster;
-use super::job::{Job, SCANS, Task};
-use super::state::{State, text};
+use super::job::{Job, JobKind, SCAN_NAMES};
+use super::state::{State, string_field};
 
 /// The maximum value and the symbolic names of each cron field: minute, hour, day, month, weekday.
-const FIELDS: [(i8, &str); 5] = [
+const CRON_FIELDS: [(i8, &str); 5] = [
     (59, ""),
     (23, ""),
     (31, ""),
@@ -53,11 +53,11 @@ pub fn next_run(expression: &str, after: Timestamp) -> Option<Timestamp> {
     let after = after.to_zoned(TimeZone::UTC).datetime();
     let is_day = |at: DateTime| {
         let weekday = at.weekday().to_sunday_zero_offset();
-        let by_day = field_matches(days, FIELDS[2], at.day());
-        let by_weekday = field_matches(weekdays, FIELDS[4], weekday)
-            || weekday == 0 && field_matches(weekdays, FIELDS[4], 7);
+        let by_day = field_matches(days, CRON_FIELDS[2], at.day());
+        let by_weekday = field_matches(weekdays, CRON_FIELDS[4], weekday)
+            || weekday == 0 && field_matches(weekdays, CRON_FIELDS[4], 7);
         let is_either = days != "*" && weekdays != "*";
-        field_matches(months, FIELDS[3], at.month())
+        field_matches(months, CRON_FIELDS[3], at.month())
             && if is_either {
                 by_day || by_weekday
             } else {
@@ -69,8 +69,8 @@ pub fn next_run(expression: &str, after: Timestamp) -> Option<Timestamp> {
         if !is_day(date.at(0, 0, 0, 0)) {
             continue;
         }
-        for hour in (0..24).filter(|hour| field_matches(hours, FIELDS[1], *hour)) {
-            for minute in (0..60).filter(|minute| field_matches(minutes, FIELDS[0], *minute)) {
+        for hour in (0..24).filter(|hour| field_matches(hours, CRON_FIELDS[1], *hour)) {
+            for minute in (0..60).filter(|minute| field_matches(minutes, CRON_FIELDS[0], *minute)) {
                 let at = date.at(hour, minute, 0, 0);
                 if at > after {
                     let at = at.to_zoned(TimeZone::UTC).ok()?;
@@ -82,20 +82,20 @@ pub fn next_run(expression: &str, after: Timestamp) -> Option<Timestamp> {
     None
 }
 
-fn next_ms(expression: &str, after_ms: i64) -> Option<i64> {
+fn next_run_ms(expression: &str, after_ms: i64) -> Option<i64> {
     let after = Timestamp::from_millisecond(after_ms).ok()?;
     next_run(expression, after).map(Timestamp::as_millisecond)
 }
 
 impl Cluster {
     /// Returns the scheduled tasks with their cron expressions and settings.
-    fn schedules(&self) -> Vec<(Task, String, Value)> {
-        let at = |config: &Value| text(&config["schedule"], "scheduledRunTime").to_owned();
+    fn scheduled_tasks(&self) -> Vec<(JobKind, String, Value)> {
+        let at = |config: &Value| string_field(&config["schedule"], "scheduledRunTime").to_owned();
         let backup = self
             .backup
             .iter()
-            .map(|it| (Task::Backup, at(it), it.clone()));
-        let scans = SCANS.iter().filter_map(|(task, name)| {
+            .map(|it| (JobKind::Backup, at(it), it.clone()));
+        let scans = SCAN_NAMES.iter().filter_map(|(task, name)| {
             let scan = self.scan.as_ref()?.get(*name)?;
             Some((*task, at(scan), Value::Null))
         });
@@ -107,8 +107,8 @@ impl Cluster {
     /// Returns the time of the next scheduled job.
     pub(crate) fn next_scheduled_ms(&self) -> Option<i64> {
         let since_ms = self.scheduled_ms.or(self.provisioned_ms)?;
-        let all = self.schedules().into_iter();
-        all.filter_map(|(_, expression, _)| next_ms(&expression, since_ms))
+        let all = self.scheduled_tasks().into_iter();
+        all.filter_map(|(_, expression, _)| next_run_ms(&expression, since_ms))
             .min()
     }
 }
@@ -122,8 +122,8 @@ impl State {
             let Some(since_ms) = since_ms.filter(|_| cluster.state() == "Running") else {
                 continue;
             };
-            for (task, expression, config) in cluster.schedules() {
-                if next_ms(&expression, since_ms).is_none_or(|at| at > now_ms) {
+            for (task, expression, config) in cluster.scheduled_tasks() {
+                if next_run_ms(&expression, since_ms).is_none_or(|at| at > now_ms) {
                     continue;
                 };
                 let uid = self.uids.next();
@@ -135,7 +135,7 @@ impl State {
                     user: String::new(),
                     started_ms: now_ms,
                 };
-                cluster.begin(now_ms, job);
+                cluster.start_job(now_ms, job);
             }
             cluster.scheduled_ms = Some(now_ms);
         }

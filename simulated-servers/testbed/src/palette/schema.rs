@@ -20,55 +20,62 @@ pub(super) struct Violation {
 
 impl Violation {
     /// A value has the wrong type or is not an allowed value.
-    pub(super) fn of_type(text: String) -> Self {
-        Self { code: TYPE, text }
+    pub(super) fn invalid_type(text: String) -> Self {
+        Self {
+            code: INVALID_TYPE_CODE,
+            text,
+        }
     }
 
     /// A required value is missing.
-    pub(super) fn required(text: String) -> Self {
+    pub(super) fn missing_required(text: String) -> Self {
         Self {
-            code: REQUIRED,
+            code: MISSING_REQUIRED_CODE,
             text,
         }
     }
 
     /// A field or parameter is unknown.
-    pub(super) fn unknown(text: String) -> Self {
+    pub(super) fn unknown_field(text: String) -> Self {
         Self {
-            code: UNKNOWN,
+            code: UNKNOWN_FIELD_CODE,
             text,
         }
     }
 
     /// Whether the violation is only an unknown field.
     pub(super) fn is_unknown_field(&self) -> bool {
-        self.code == UNKNOWN
+        self.code == UNKNOWN_FIELD_CODE
     }
 
     /// The body is unexpected or missing.
-    pub(super) fn of_body(what: &str) -> Self {
+    pub(super) fn invalid_body(what: &str) -> Self {
         Self {
-            code: REQUIRED,
+            code: MISSING_REQUIRED_CODE,
             text: format!("body: {what}"),
         }
     }
 }
 
-const TYPE: u16 = 601;
-const REQUIRED: u16 = 602;
-const ENUM: u16 = 606;
-const MAXIMUM: u16 = 608;
-const MINIMUM: u16 = 609;
-const UNIQUE: u16 = 610;
-const UNKNOWN: u16 = 616;
+const INVALID_TYPE_CODE: u16 = 601;
+const MISSING_REQUIRED_CODE: u16 = 602;
+const INVALID_ENUM_CODE: u16 = 606;
+const ABOVE_MAXIMUM_CODE: u16 = 608;
+const BELOW_MINIMUM_CODE: u16 = 609;
+const DUPLICATE_ITEM_CODE: u16 = 610;
+const UNKNOWN_FIELD_CODE: u16 = 616;
 
 /// Validates a value, and returns all violations.
-pub(super) fn check(definitions: &Definitions, schema: &Value, value: &Value) -> Vec<Violation> {
+pub(super) fn find_violations(
+    definitions: &Definitions,
+    schema: &Value,
+    value: &Value,
+) -> Vec<Violation> {
     let mut found = Validator {
         definitions,
         violations: Vec::new(),
     };
-    found.check("", schema, value);
+    found.validate_value("", schema, value);
     found.violations
 }
 
@@ -78,18 +85,22 @@ struct Validator<'d> {
 }
 
 impl Validator<'_> {
-    fn report(&mut self, place: &str, code: u16, what: &str) {
+    fn add_violation(&mut self, place: &str, code: u16, what: &str) {
         let place = if place.is_empty() { "body" } else { place };
         let text = format!("{place}: {what}");
         self.violations.push(Violation { code, text });
     }
 
-    fn check(&mut self, place: &str, schema: &Value, value: &Value) {
+    fn validate_value(&mut self, place: &str, schema: &Value, value: &Value) {
         if let Some(path) = schema["$ref"].as_str() {
             let name = path.trim_start_matches("#/definitions/");
             return match self.definitions.get(name) {
-                Some(schema) => self.check(place, schema, value),
-                None => self.report(place, TYPE, &format!("the specification lacks {name}")),
+                Some(schema) => self.validate_value(place, schema, value),
+                None => self.add_violation(
+                    place,
+                    INVALID_TYPE_CODE,
+                    &format!("the specification lacks {name}"),
+                ),
             };
         }
         let types = schema["type"].as_array();
@@ -105,37 +116,45 @@ impl Validator<'_> {
         });
         if !judged.clone().any(|(is_valid_value, _)| is_valid_value) {
             let kinds: Vec<&str> = judged.map(|(_, kind)| kind).collect();
-            return self.report(place, TYPE, &format!("must be {}", kinds.join(" or ")));
+            return self.add_violation(
+                place,
+                INVALID_TYPE_CODE,
+                &format!("must be {}", kinds.join(" or ")),
+            );
         }
         if let Some(values) = schema["enum"].as_array()
             && !values.contains(value)
         {
             let values: Vec<String> = values.iter().map(ToString::to_string).collect();
             let what = format!("must be one of {}", values.join(", "));
-            self.report(place, ENUM, &what);
+            self.add_violation(place, INVALID_ENUM_CODE, &what);
         }
         match value {
-            Value::Object(fields) => self.fields(place, schema, fields),
+            Value::Object(fields) => self.validate_fields(place, schema, fields),
             Value::Array(items) => {
                 let is_repeated = |(at, item)| items[..at].contains(item);
                 if schema["uniqueItems"] == true && items.iter().enumerate().any(is_repeated) {
-                    self.report(place, UNIQUE, "must not contain duplicates");
+                    self.add_violation(place, DUPLICATE_ITEM_CODE, "must not contain duplicates");
                 }
                 for (at, item) in items.iter().enumerate() {
-                    self.check(&within(place, &at.to_string()), &schema["items"], item);
+                    self.validate_value(
+                        &join_field_path(place, &at.to_string()),
+                        &schema["items"],
+                        item,
+                    );
                 }
             }
-            Value::Number(number) => self.range(place, schema, number.as_f64()),
+            Value::Number(number) => self.validate_range(place, schema, number.as_f64()),
             Value::String(text)
                 if schema["format"] == "date-time" && text.parse::<jiff::Timestamp>().is_err() =>
             {
-                self.report(place, TYPE, "must be a timestamp");
+                self.add_violation(place, INVALID_TYPE_CODE, "must be a timestamp");
             }
             _ => {}
         }
     }
 
-    fn fields(&mut self, place: &str, schema: &Value, fields: &Map<String, Value>) {
+    fn validate_fields(&mut self, place: &str, schema: &Value, fields: &Map<String, Value>) {
         let required = schema["required"].as_array().into_iter().flatten();
         for name in required.filter_map(Value::as_str) {
             let is_list = schema["properties"][name]["type"] == "array";
@@ -143,53 +162,64 @@ impl Validator<'_> {
                 .get(name)
                 .is_none_or(|value| value.is_null() && !is_list)
             {
-                self.report(&within(place, name), REQUIRED, "is required");
+                self.add_violation(
+                    &join_field_path(place, name),
+                    MISSING_REQUIRED_CODE,
+                    "is required",
+                );
             }
         }
         let (known, others) = (&schema["properties"], &schema["additionalProperties"]);
         for (name, value) in fields {
             match known.get(name) {
                 Some(_) if value.is_null() => {}
-                Some(schema) => self.check(&within(place, name), schema, value),
-                None if others.is_object() => self.check(&within(place, name), others, value),
+                Some(schema) => self.validate_value(&join_field_path(place, name), schema, value),
+                None if others.is_object() => {
+                    self.validate_value(&join_field_path(place, name), others, value)
+                }
                 None if known.is_object() && others != true || others == false => {
-                    self.report(&within(place, name), UNKNOWN, "is not a known field");
+                    self.add_violation(
+                        &join_field_path(place, name),
+                        UNKNOWN_FIELD_CODE,
+                        "is not a known field",
+                    );
                 }
                 None => {}
             }
         }
     }
 
-    fn range(&mut self, place: &str, schema: &Value, number: Option<f64>) {
+    fn validate_range(&mut self, place: &str, schema: &Value, number: Option<f64>) {
         let (least, most) = (schema["minimum"].as_f64(), schema["maximum"].as_f64());
         let is_least_out = schema["exclusiveMinimum"] == true && number == least;
         if least.is_some_and(|least| number < Some(least) || is_least_out) {
-            self.report(place, MINIMUM, "is too small");
+            self.add_violation(place, BELOW_MINIMUM_CODE, "is too small");
         }
         if most.is_some_and(|most| number > Some(most)) {
-            self.report(place, MAXIMUM, "is too large");
+            self.add_violation(place, ABOVE_MAXIMUM_CODE, "is too large");
         }
     }
 }
 
 /// Looks up an object's name, for responses that expand a stored UID into a reference.
-pub(super) type NameOf<'n> = &'n dyn Fn(&str) -> Option<String>;
+pub(super) type NameLookup<'n> = &'n dyn Fn(&str) -> Option<String>;
 
 /// Shapes a value to a schema: omits unknown fields, and adds the fields that are always present.
-pub(super) fn shape(
+pub(super) fn conform_to_schema(
     definitions: &Definitions,
     schema: &Value,
     value: &Value,
-    name_of: NameOf<'_>,
+    name_of: NameLookup<'_>,
 ) -> Value {
     if let Some(path) = schema["$ref"].as_str() {
         let name = path.trim_start_matches("#/definitions/");
         return match definitions.get(name) {
-            Some(schema) => shape(definitions, schema, value, name_of),
+            Some(schema) => conform_to_schema(definitions, schema, value, name_of),
             None => Value::Null,
         };
     }
-    let within = |schema: &Value, value: &Value| shape(definitions, schema, value, name_of);
+    let within =
+        |schema: &Value, value: &Value| conform_to_schema(definitions, schema, value, name_of);
     match schema["type"].as_str() {
         Some("array") => {
             let values = value.as_array().into_iter().flatten();
@@ -239,7 +269,7 @@ pub(super) fn shape(
     }
 }
 
-fn within(place: &str, name: &str) -> String {
+fn join_field_path(place: &str, name: &str) -> String {
     if place.is_empty() {
         name.to_owned()
     } else {

@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, text};
-use super::tenant::ORGANISATION;
+use super::state::{State, string_field};
+use super::tenant::ORGANIZATION_NAME;
 
 /// All login sessions.
 #[derive(Clone, Debug, Default)]
@@ -42,10 +42,12 @@ fn unauthorized(why: &str) -> ApiError {
 
 impl State {
     /// Returns the user that a request's credentials authenticate.
-    pub(crate) fn caller(&self, headers: &HeaderMap) -> Result<String, ApiError> {
+    pub(crate) fn authenticate_user(&self, headers: &HeaderMap) -> Result<String, ApiError> {
         let header = |name| headers.get(name)?.to_str().ok();
         if let Some(token) = header("Authorization") {
-            return self.session(token).map(|session| session.user.clone());
+            return self
+                .find_valid_session(token)
+                .map(|session| session.user.clone());
         }
         let key =
             header("ApiKey").ok_or_else(|| unauthorized("an API key or a session is needed"))?;
@@ -53,7 +55,7 @@ impl State {
             .ok_or_else(|| unauthorized("the API key is not valid"))
     }
 
-    fn session(&self, token: &str) -> Result<&Session, ApiError> {
+    fn find_valid_session(&self, token: &str) -> Result<&Session, ApiError> {
         let now_s = Timestamp::now().as_second();
         let found = self.sessions.all.iter().find(|it| it.token == token);
         let found = found.ok_or_else(|| unauthorized("the session is not known"))?;
@@ -69,12 +71,12 @@ impl State {
         }
         let now_s = Timestamp::now().as_second();
         let is_valid = |stored: &&super::object::Object| {
-            let expiry = text(&stored.spec, "expiry").parse::<Timestamp>();
+            let expiry = string_field(&stored.spec, "expiry").parse::<Timestamp>();
             let is_over = expiry.is_ok_and(|at| at.as_second() > 0 && at.as_second() <= now_s);
             stored.spec["key"] == key && stored.status["isActive"] != false && !is_over
         };
-        let stored = self.objects_of("apiKey").find(is_valid)?;
-        Some(text(&stored.spec["user"], "uid").to_owned())
+        let stored = self.objects_of_kind("apiKey").find(is_valid)?;
+        Some(string_field(&stored.spec["user"], "uid").to_owned())
     }
 
     /// Expires all sessions.
@@ -86,7 +88,7 @@ impl State {
 
     fn begin_session(&mut self, user: String) -> Reply {
         let settings = format!("/v1/tenants/{}/authTokenSettings", self.tenant.uid);
-        let minutes = self.document(&settings, "{}")["expiryTimeMinutes"]
+        let minutes = self.document_or_default(&settings, "{}")["expiryTimeMinutes"]
             .as_i64()
             .unwrap_or(15);
         let lifetime_s = self.sessions.lifetime_s.unwrap_or(minutes * 60);
@@ -97,7 +99,7 @@ impl State {
             "{}.{}.{}",
             part(json!({"alg": "HS256", "typ": "JWT"})),
             part(json!({"exp": expires_ms / 1000, "userUid": user, "tenantUid": self.tenant.uid})),
-            self.references.word(43)
+            self.references.random_string(43)
         );
         self.sessions.all.push(Session {
             token: token.clone(),
@@ -111,14 +113,14 @@ impl State {
 
 /// Handles `POST /v1/auth/authenticate`.
 pub(crate) fn log_in(state: &mut State, call: &Call) -> HandlerResult {
-    let org = text(&call.body, "org");
+    let org = string_field(&call.body, "org");
     let has_credentials = |user: &&super::object::Object| {
         user.spec["emailId"] == call.body["emailId"]
             && user.spec["password"] == call.body["password"]
             && user.spec["password"].is_string()
     };
-    let user = state.objects_of("user").find(has_credentials);
-    match user.filter(|_| org.is_empty() || org == ORGANISATION) {
+    let user = state.objects_of_kind("user").find(has_credentials);
+    match user.filter(|_| org.is_empty() || org == ORGANIZATION_NAME) {
         Some(user) => {
             let uid = user.uid.clone();
             Ok(state.begin_session(uid))
@@ -131,34 +133,37 @@ pub(crate) fn log_in(state: &mut State, call: &Call) -> HandlerResult {
 
 /// Handles `GET /v1/auth/refresh/{token}`.
 pub(crate) fn refresh(state: &mut State, call: &Call) -> HandlerResult {
-    let user = state.session(call.id("token"))?.user.clone();
+    let user = state
+        .find_valid_session(call.path_param("token"))?
+        .user
+        .clone();
     Ok(state.begin_session(user))
 }
 
 /// Handles `GET /v1/auth/org`.
-pub(crate) fn organisation(state: &State, call: &Call) -> HandlerResult {
-    let name = call.query("orgName").unwrap_or(ORGANISATION);
-    if name != ORGANISATION {
+pub(crate) fn get_organization(state: &State, call: &Call) -> HandlerResult {
+    let name = call.query_param("orgName").unwrap_or(ORGANIZATION_NAME);
+    if name != ORGANIZATION_NAME {
         return Err(ApiError::not_found("organization", name));
     }
     call.shaped_reply(state, &json!({"authType": "password", "orgName": name}))
 }
 
 /// Handles `GET /v1/auth/orgs`.
-pub(crate) fn organisations(state: &State, call: &Call) -> HandlerResult {
-    let ours = json!({"authType": "password", "name": ORGANISATION});
+pub(crate) fn list_organizations(state: &State, call: &Call) -> HandlerResult {
+    let ours = json!({"authType": "password", "name": ORGANIZATION_NAME});
     call.shaped_reply(state, &json!({"organizations": [ours]}))
 }
 
 /// `POST /v1/apiKeys`: only this response contains the key.
-pub(crate) fn create_key(state: &mut State, call: &Call) -> HandlerResult {
-    let user = match text(&call.body["spec"], "userUid") {
+pub(crate) fn create_api_key(state: &mut State, call: &Call) -> HandlerResult {
+    let user = match string_field(&call.body["spec"], "userUid") {
         "" => call.user.clone(),
         user => user.to_owned(),
     };
-    let key = state.uids.word(44);
+    let key = state.uids.random_string(44);
     let spec = json!({"key": key, "user": {"uid": user}, "expiry": call.body["spec"]["expiry"]});
-    let uid = super::object::store(state, "apiKey", call, spec)?;
+    let uid = super::object::store_new_object(state, "apiKey", call, spec)?;
     let mut reply = Reply::ok(json!({"apiKey": key, "uid": uid}));
     reply.status = 201;
     Ok(reply)

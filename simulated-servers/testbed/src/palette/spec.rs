@@ -8,16 +8,17 @@ use std::sync::LazyLock;
 
 use serde_json::{Value, json};
 
-use super::schema::{self, Definitions, NameOf, Violation};
+use super::schema::{self, Definitions, NameLookup, Violation};
 use super::swagger;
 
-static PUBLISHED: LazyLock<Spec> = LazyLock::new(|| Spec::read(swagger::document()));
+static PUBLISHED_SPEC: LazyLock<Spec> =
+    LazyLock::new(|| Spec::from_swagger(swagger::build_document()));
 
 /// The operations that the vendor's clients use and that `spec/operations.txt` omits.
 const NOT_SIMULATED: &str = include_str!("../../spec/not-simulated.txt");
 
 /// Returns the method and path of each operation in `spec/not-simulated.txt`.
-pub(crate) fn not_simulated() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub(crate) fn unsimulated_operations() -> impl Iterator<Item = (&'static str, &'static str)> {
     let lines = NOT_SIMULATED.lines().filter(|line| !line.starts_with('#'));
     lines.filter_map(|line| line.split_once(' '))
 }
@@ -68,7 +69,7 @@ struct Parameter {
 }
 
 /// The result of matching a method and path against the specification.
-pub(crate) enum Route<'s> {
+pub(crate) enum RouteMatch<'s> {
     /// An operation, and the values of its path parameters by name.
     Found(&'s Operation, BTreeMap<String, String>),
     /// The path exists, with these methods.
@@ -80,20 +81,20 @@ pub(crate) enum Route<'s> {
 impl Spec {
     /// Returns the specification that is compiled into the crate.
     pub(crate) fn published() -> &'static Self {
-        &PUBLISHED
+        &PUBLISHED_SPEC
     }
 
-    fn read(mut document: Value) -> Self {
+    fn from_swagger(mut document: Value) -> Self {
         let mut operations = Vec::new();
-        for (template, item) in object(&document["paths"]) {
-            for (name, operation) in object(item) {
+        for (template, item) in object_entries(&document["paths"]) {
+            for (name, operation) in object_entries(item) {
                 let Some(method) = METHODS
                     .iter()
                     .find(|method| method.eq_ignore_ascii_case(name))
                 else {
                     continue;
                 };
-                operations.push(Operation::read(method, template, operation));
+                operations.push(Operation::from_swagger(method, template, operation));
             }
         }
         let definitions = match document["definitions"].take() {
@@ -118,16 +119,21 @@ impl Spec {
     }
 
     /// Shapes a success body to the operation's response schema.
-    pub(crate) fn shape(&self, operation: &Operation, body: &Value, name_of: NameOf<'_>) -> Value {
+    pub(crate) fn conform_to_response_schema(
+        &self,
+        operation: &Operation,
+        body: &Value,
+        name_of: NameLookup<'_>,
+    ) -> Value {
         let mut responses = operation.responses.values();
         let schema = responses.find_map(|answer| answer.schema.as_ref());
         schema.map_or(Value::Null, |schema| {
-            schema::shape(&self.definitions, schema, body, name_of)
+            schema::conform_to_schema(&self.definitions, schema, body, name_of)
         })
     }
 
     /// Finds the operation for a request. If two templates match, the template with the earlier literal segment wins.
-    pub(crate) fn route(&self, method: &str, path: &str) -> Route<'_> {
+    pub(crate) fn route(&self, method: &str, path: &str) -> RouteMatch<'_> {
         let mut best: Option<(Vec<bool>, &Operation, BTreeMap<String, String>)> = None;
         let mut others = Vec::new();
         for &at in self
@@ -137,7 +143,7 @@ impl Spec {
             .flatten()
         {
             let operation = &self.operations[at];
-            let Some((literal, parameters)) = fits(&operation.template, path) else {
+            let Some((literal, parameters)) = match_path_template(&operation.template, path) else {
                 continue;
             };
             if operation.method != method {
@@ -149,9 +155,9 @@ impl Spec {
         others.sort_unstable();
         others.dedup();
         match best {
-            Some((_, operation, parameters)) => Route::Found(operation, parameters),
-            None if others.is_empty() => Route::Unknown,
-            None => Route::OtherMethods(others),
+            Some((_, operation, parameters)) => RouteMatch::Found(operation, parameters),
+            None if others.is_empty() => RouteMatch::Unknown,
+            None => RouteMatch::OtherMethods(others),
         }
     }
 
@@ -160,15 +166,15 @@ impl Spec {
         match (&operation.body, body) {
             (None, None) => Vec::new(),
             (None, _) if operation.takes_form => Vec::new(),
-            (None, Some(_)) => vec![Violation::of_body("is not allowed for this operation")],
+            (None, Some(_)) => vec![Violation::invalid_body("is not allowed for this operation")],
             (Some(_), None) if !operation.needs_body() => Vec::new(),
-            (Some(_), None) => vec![Violation::of_body("is required")],
-            (Some(schema), Some(body)) => self.check(schema, body),
+            (Some(_), None) => vec![Violation::invalid_body("is required")],
+            (Some(schema), Some(body)) => self.first_violations(schema, body),
         }
     }
 
     /// Validates a response, and returns the violations. An undocumented success status is also a violation.
-    pub(crate) fn check_answer(
+    pub(crate) fn check_response(
         &self,
         method: &str,
         path: &str,
@@ -184,12 +190,12 @@ impl Spec {
                     if body["code"].is_u64() {
                         Vec::new()
                     } else {
-                        texts(self.check(&schema, body))
+                        violation_messages(self.first_violations(&schema, body))
                     }
                 },
             );
         }
-        let Route::Found(operation, _) = self.route(method, path) else {
+        let RouteMatch::Found(operation, _) = self.route(method, path) else {
             return vec![format!("{method} {path} is not in the specification")];
         };
         let Some(answer) = operation.responses.get(&status) else {
@@ -204,24 +210,24 @@ impl Spec {
             (None, _) if operation.takes_form => Vec::new(),
             (None, Some(_)) => vec!["a body where none is documented".to_owned()],
             (Some(_), None) => vec!["no body where one is documented".to_owned()],
-            (Some(schema), Some(body)) => texts(self.check(schema, body)),
+            (Some(schema), Some(body)) => violation_messages(self.first_violations(schema, body)),
         }
     }
 
     /// Validates a value against a named definition, and returns the violations.
     pub(crate) fn check_value(&self, definition: &str, value: &Value) -> Vec<String> {
         let schema = json!({"$ref": format!("#/definitions/{definition}")});
-        texts(self.check(&schema, value))
+        violation_messages(self.first_violations(&schema, value))
     }
 
-    fn check(&self, schema: &Value, value: &Value) -> Vec<Violation> {
-        let mut wrong = schema::check(&self.definitions, schema, value);
+    fn first_violations(&self, schema: &Value, value: &Value) -> Vec<Violation> {
+        let mut wrong = schema::find_violations(&self.definitions, schema, value);
         wrong.truncate(5);
         wrong
     }
 }
 
-fn texts(wrong: Vec<Violation>) -> Vec<String> {
+fn violation_messages(wrong: Vec<Violation>) -> Vec<String> {
     wrong.into_iter().map(|violation| violation.text).collect()
 }
 
@@ -233,7 +239,10 @@ fn route_key(path: &str) -> (usize, String) {
 }
 
 /// Matches a path against a template. Returns which segments are literal, and the parameter values.
-pub(crate) fn fits(template: &str, path: &str) -> Option<(Vec<bool>, BTreeMap<String, String>)> {
+pub(crate) fn match_path_template(
+    template: &str,
+    path: &str,
+) -> Option<(Vec<bool>, BTreeMap<String, String>)> {
     if !path.ends_with(template.rsplit('}').next()?) {
         return None;
     }
@@ -264,7 +273,7 @@ pub(crate) fn fits(template: &str, path: &str) -> Option<(Vec<bool>, BTreeMap<St
 const METHODS: [&str; 5] = ["GET", "POST", "PUT", "PATCH", "DELETE"];
 
 impl Operation {
-    fn read(method: &'static str, template: &str, operation: &Value) -> Self {
+    fn from_swagger(method: &'static str, template: &str, operation: &Value) -> Self {
         let parameters = operation["parameters"]
             .as_array()
             .map_or(&[][..], Vec::as_slice);
@@ -272,14 +281,14 @@ impl Operation {
             parameters
                 .iter()
                 .filter(|p| p["in"] == place)
-                .map(Parameter::read)
+                .map(Parameter::from_swagger)
                 .collect()
         };
         let body = parameters
             .iter()
             .find(|parameter| parameter["in"] == "body")
             .map(|parameter| parameter["schema"].clone());
-        let responses = object(&operation["responses"])
+        let responses = object_entries(&operation["responses"])
             .filter_map(|(status, answer)| {
                 let schema = answer.get("schema").filter(|_| status != "204").cloned();
                 let has_audit_uid = answer["headers"]["AuditUid"].is_object();
@@ -340,7 +349,7 @@ impl Operation {
                 } else {
                     known.join(", ")
                 };
-                return Some(Violation::unknown(format!(
+                return Some(Violation::unknown_field(format!(
                     "unknown query parameter '{name}'; valid parameters: {known}"
                 )));
             };
@@ -354,7 +363,10 @@ impl Operation {
                 parameter.is_required && !query.iter().any(|(name, _)| *name == parameter.name)
             })
             .map(|parameter| {
-                Violation::required(format!("query parameter '{}' is required", parameter.name))
+                Violation::missing_required(format!(
+                    "query parameter '{}' is required",
+                    parameter.name
+                ))
             })
     }
 
@@ -369,7 +381,7 @@ impl Operation {
     }
 
     /// Whether the response is paginated.
-    pub(crate) fn has_pages(&self) -> bool {
+    pub(crate) fn is_paginated(&self) -> bool {
         self.query
             .iter()
             .any(|parameter| parameter.name == "continue")
@@ -384,7 +396,7 @@ impl Operation {
 }
 
 impl Parameter {
-    fn read(parameter: &Value) -> Self {
+    fn from_swagger(parameter: &Value) -> Self {
         let text = |field: &str| parameter[field].as_str().unwrap_or_default().to_owned();
         Self {
             name: text("name"),
@@ -407,7 +419,7 @@ impl Parameter {
 
     fn check(&self, value: &str) -> Result<(), Violation> {
         let wrong = |expected: &str| {
-            Err(Violation::of_type(format!(
+            Err(Violation::invalid_type(format!(
                 "parameter '{}': '{value}' is not {expected}",
                 self.name
             )))
@@ -434,7 +446,7 @@ impl Parameter {
     }
 }
 
-fn object(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
+fn object_entries(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
     value.as_object().into_iter().flatten()
 }
 

@@ -12,14 +12,14 @@ use super::call::Call;
 use super::cluster::Cluster;
 use super::edge_host::EdgeHost;
 use super::gateway::{self, Gateway};
-use super::limit::Limits;
+use super::limit::RateLimiter;
 use super::node::Node;
 use super::object::Object;
 use super::profile::Profile;
 use super::reply::ApiError;
 use super::rules::Rules;
 use super::session::Sessions;
-use super::tenant::{Tenant, Uids};
+use super::tenant::{Tenant, UidGenerator};
 use crate::maas::MachineSummary;
 
 /// The complete state of the simulated Palette.
@@ -31,9 +31,9 @@ pub(crate) struct State {
     pub(crate) origin: Arc<str>,
     /// The CA certificate for `origin`, in PEM format.
     pub(crate) authority: Option<Arc<str>>,
-    pub(crate) uids: Uids,
+    pub(crate) uids: UidGenerator,
     /// Generates request IDs. Separate from `uids`, so that reads do not change the UIDs of later objects.
-    pub(crate) references: Uids,
+    pub(crate) references: UidGenerator,
     pub(crate) tenant: Tenant,
     pub(crate) sessions: Sessions,
     pub(crate) gateways: Vec<Gateway>,
@@ -51,11 +51,11 @@ pub(crate) struct State {
     pub(crate) added_packs: BTreeMap<String, Vec<String>>,
     /// The pack versions that imported profiles have added to the built-in registry.
     pub(crate) imported_packs: Vec<super::pack::Pack>,
-    pub(crate) audits: Vec<audit::Record>,
+    pub(crate) audits: Vec<audit::AuditRecord>,
     pub(crate) planner: Planner,
     pub(crate) memory: Memory,
     pub(crate) rules: Rules,
-    pub(crate) limits: Limits,
+    pub(crate) limits: RateLimiter,
     /// When the next step is due.
     pub(crate) next_due_ms: Option<i64>,
 }
@@ -69,17 +69,17 @@ impl State {
         planner: Planner,
         machines: &[MachineSummary],
     ) -> Self {
-        let mut uids = Uids::new(seed);
+        let mut uids = UidGenerator::new(seed);
         let tenant = Tenant::new(&mut uids);
         let mut state = Self {
             now_ms,
             started_ms: now_ms,
             origin,
             authority: None,
-            references: Uids::new(!seed),
+            references: UidGenerator::new(!seed),
             sessions: Sessions::default(),
             gateways: Vec::new(),
-            profiles: Profile::builtin(&mut uids),
+            profiles: Profile::builtin_profiles(&mut uids),
             accounts: Vec::new(),
             clusters: Vec::new(),
             nodes: Vec::new(),
@@ -92,7 +92,7 @@ impl State {
             planner,
             memory: Memory::default(),
             rules: Rules::default(),
-            limits: Limits::default(),
+            limits: RateLimiter::default(),
             next_due_ms: None,
             tenant,
             uids,
@@ -103,12 +103,12 @@ impl State {
     }
 
     /// Returns the current time in Palette's format.
-    pub(crate) fn now(&self) -> String {
-        time(self.now_ms)
+    pub(crate) fn formatted_now(&self) -> String {
+        format_time(self.now_ms)
     }
 
     /// Builds the `metadata` of a project or tenant resource.
-    pub(crate) fn metadata(
+    pub(crate) fn resource_metadata_json(
         &self,
         project: Option<&str>,
         name: &str,
@@ -117,18 +117,22 @@ impl State {
         modified_ms: i64,
     ) -> Value {
         json!({
-            "name": name, "uid": uid, "labels": {}, "annotations": self.tenant.annotations(project),
-            "creationTimestamp": time(created_ms), "lastModifiedTimestamp": time(modified_ms),
+            "name": name, "uid": uid, "labels": {}, "annotations": self.tenant.scope_annotations(project),
+            "creationTimestamp": format_time(created_ms), "lastModifiedTimestamp": format_time(modified_ms),
         })
     }
 
     /// Adds the labels and annotations that a user has given.
-    pub(crate) fn describe(&self, metadata: &mut Value, given: &Map<String, Value>) {
+    pub(crate) fn add_labels_and_annotations(
+        &self,
+        metadata: &mut Value,
+        given: &Map<String, Value>,
+    ) {
         if let Some(labels) = given.get("labels") {
             metadata["labels"] = labels.clone();
         }
         if let Some(annotations) = given.get("annotations") {
-            super::object::merge(&mut metadata["annotations"], annotations);
+            super::object::merge_objects(&mut metadata["annotations"], annotations);
         }
     }
 
@@ -139,7 +143,7 @@ impl State {
     }
 
     /// Returns the name of the resource with this UID.
-    pub(crate) fn name_of(&self, uid: &str) -> Option<String> {
+    pub(crate) fn resource_name(&self, uid: &str) -> Option<String> {
         let objects = self.objects.iter().map(|it| (&it.uid, it.name()));
         let clusters = self.clusters.iter().map(|it| (&it.uid, it.name.as_str()));
         let profiles = self.profiles.iter().map(|it| (&it.uid, it.name.as_str()));
@@ -151,7 +155,7 @@ impl State {
 
     /// Returns a resource's project, or `Some(None)` for tenant scope. Returns `None` if no scoped resource has this
     /// UID.
-    pub(crate) fn owner(&self, uid: &str) -> Option<Option<&str>> {
+    pub(crate) fn owning_project(&self, uid: &str) -> Option<Option<&str>> {
         let clusters = self.clusters.iter().filter(|it| !it.is_gateway);
         let clusters =
             clusters.flat_map(|it| [(&it.uid, &it.project), (&it.config_uid, &it.project)]);
@@ -195,18 +199,18 @@ impl State {
 }
 
 /// Formats a Unix time in milliseconds as Palette does: UTC with millisecond precision.
-pub(crate) fn time(ms: i64) -> String {
+pub(crate) fn format_time(ms: i64) -> String {
     let at = jiff::Timestamp::from_millisecond(ms).unwrap_or(jiff::Timestamp::MAX);
     format!("{at:.3}")
 }
 
 /// Returns a JSON string field, or an empty string if it is missing.
-pub(crate) fn text<'v>(value: &'v Value, name: &str) -> &'v str {
+pub(crate) fn string_field<'v>(value: &'v Value, name: &str) -> &'v str {
     value[name].as_str().unwrap_or_default()
 }
 
 /// Returns the elements of a JSON array, or an empty slice for other types.
-pub(crate) fn items(value: &Value) -> &[Value] {
+pub(crate) fn array_items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 

@@ -11,7 +11,7 @@ const TYPES: &str = include_str!("../../spec/types.txt");
 ///
 /// Panics if a description is malformed. The descriptions are compiled in, so every test of the simulated Palette would
 /// fail with the file and line of the mistake.
-pub(super) fn document() -> Value {
+pub(super) fn build_document() -> Value {
     let paths = description::parse(OPERATIONS)
         .and_then(|entries| to_paths(&entries))
         .unwrap_or_else(|error| panic!("spec/operations.txt, {error}"));

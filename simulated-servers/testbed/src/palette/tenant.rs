@@ -5,15 +5,15 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::object::Object;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, items};
+use super::state::{State, array_items};
 use super::{registry, user};
 
 /// The name of the first project.
-pub(crate) const PROJECT: &str = "Default";
+pub(crate) const DEFAULT_PROJECT_NAME: &str = "Default";
 /// The name of the organisation.
-pub(crate) const ORGANISATION: &str = "testbed";
+pub(crate) const ORGANIZATION_NAME: &str = "testbed";
 /// The name of the first backup location.
-pub(crate) const LOCATION: &str = "backup-store";
+pub(crate) const BACKUP_LOCATION_NAME: &str = "backup-store";
 
 /// The UIDs and API key of the tenant and its built-in objects.
 #[derive(Clone, Debug)]
@@ -27,9 +27,9 @@ pub(crate) struct Tenant {
 
 /// Generates UIDs of 24 hexadecimal digits. The same seed gives the same sequence.
 #[derive(Clone, Debug)]
-pub(crate) struct Uids(fastrand::Rng);
+pub(crate) struct UidGenerator(fastrand::Rng);
 
-impl Uids {
+impl UidGenerator {
     pub(crate) fn new(seed: u64) -> Self {
         Self(fastrand::Rng::with_seed(seed ^ 0x7061_6c65_7474_6500))
     }
@@ -39,24 +39,27 @@ impl Uids {
     }
 
     /// Returns a random alphanumeric string, for keys.
-    pub(crate) fn word(&mut self, length: usize) -> String {
+    pub(crate) fn random_string(&mut self, length: usize) -> String {
         (0..length).map(|_| self.0.alphanumeric()).collect()
     }
 }
 
 impl Tenant {
-    pub(crate) fn new(uids: &mut Uids) -> Self {
+    pub(crate) fn new(uids: &mut UidGenerator) -> Self {
         Self {
             uid: uids.next(),
             user_uid: uids.next(),
             project_uid: uids.next(),
             location_uid: uids.next(),
-            api_key: uids.word(44),
+            api_key: uids.random_string(44),
         }
     }
 
     /// Returns the annotations that record a resource's scope and owner.
-    pub(crate) fn annotations(&self, project: Option<&str>) -> serde_json::Map<String, Value> {
+    pub(crate) fn scope_annotations(
+        &self,
+        project: Option<&str>,
+    ) -> serde_json::Map<String, Value> {
         let scope = if project.is_some() {
             "project"
         } else {
@@ -85,7 +88,7 @@ pub(crate) fn add_builtins(state: &mut State) {
     let project = Object::builtin(
         "project",
         project_uid.clone(),
-        PROJECT,
+        DEFAULT_PROJECT_NAME,
         json!({"logoUrl": ""}),
     );
     let location = Object {
@@ -94,7 +97,7 @@ pub(crate) fn add_builtins(state: &mut State) {
         ..Object::builtin(
             "location",
             location_uid,
-            LOCATION,
+            BACKUP_LOCATION_NAME,
             json!({
                 "isDefault": true, "storage": "s3", "type": "s3",
                 "config": {"bucketName": "backups", "region": "us-east-1", "credentials": {"accessKey": "testbed"}},
@@ -109,18 +112,18 @@ pub(crate) fn add_builtins(state: &mut State) {
 /// Handles `GET /v1/users/info`.
 pub(crate) fn who_am_i(state: &State, call: &Call) -> HandlerResult {
     Ok(Reply::ok(
-        json!({"orgName": ORGANISATION, "tenantUid": state.tenant.uid, "userUid": call.user}),
+        json!({"orgName": ORGANIZATION_NAME, "tenantUid": state.tenant.uid, "userUid": call.user}),
     ))
 }
 
 /// Handles `GET /v1/health/ping`, `GET /v1/health/ready`.
-pub(crate) fn health(_: &State, _: &Call) -> HandlerResult {
+pub(crate) fn get_health(_: &State, _: &Call) -> HandlerResult {
     Ok(Reply::ok(json!({"msg": "ok"})))
 }
 
 /// `DELETE /v1/projects/{uid}/validate`: lists the resources that prevent deleting the project.
-pub(crate) fn active_resources(state: &State, call: &Call) -> HandlerResult {
-    let uid = call.id("uid");
+pub(crate) fn list_active_resources(state: &State, call: &Call) -> HandlerResult {
+    let uid = call.path_param("uid");
     let clusters = state
         .clusters
         .iter()
@@ -139,15 +142,15 @@ pub(crate) fn active_resources(state: &State, call: &Call) -> HandlerResult {
 
 /// `PUT /v1/projects/{uid}/alerts/{component}`: an empty channel list removes the alert.
 pub(crate) fn set_alert(state: &mut State, call: &Call) -> HandlerResult {
-    let (uid, component) = (call.id("uid"), call.id("component"));
-    let mut channels = items(&call.body["channels"]).to_vec();
+    let (uid, component) = (call.path_param("uid"), call.path_param("component"));
+    let mut channels = array_items(&call.body["channels"]).to_vec();
     for channel in &mut channels {
         channel["uid"] = state.uids.next().into();
     }
     let mut projects = state.objects.iter_mut();
     let project = projects.find(|it| it.kind_name == "project" && it.uid == uid);
     let project = project.ok_or_else(|| ApiError::not_found("project", uid))?;
-    let mut alerts = items(&project.spec["alerts"]).to_vec();
+    let mut alerts = array_items(&project.spec["alerts"]).to_vec();
     alerts.retain(|alert| alert["component"] != component);
     if !channels.is_empty() {
         alerts.push(json!({"component": component, "channels": channels}));
@@ -157,14 +160,14 @@ pub(crate) fn set_alert(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// Validates accounts for other clouds and services. Accepts every request that matches the schema.
-pub(crate) fn accept(_: &State, _: &Call) -> HandlerResult {
+pub(crate) fn accept_any_account(_: &State, _: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
 impl State {
     /// Removes the accounts of deleted projects, once no cluster uses them.
     pub(crate) fn prune_orphaned_accounts(&mut self) {
-        let projects = self.objects_of("project");
+        let projects = self.objects_of_kind("project");
         let projects: Vec<String> = projects.map(|project| project.uid.clone()).collect();
         let clusters = &self.clusters;
         self.accounts.retain(|account| {
@@ -179,16 +182,17 @@ impl State {
 
 /// `DELETE /v1/projects/{uid}`: with `cleanupProjectResources`, also deletes the project's resources.
 pub(crate) fn delete_project(state: &mut State, call: &Call) -> HandlerResult {
-    let (uid, now_ms) = (call.id("uid"), state.now_ms);
-    if call.flag("cleanupProjectResources") {
+    let (uid, now_ms) = (call.path_param("uid"), state.now_ms);
+    if call.query_flag("cleanupProjectResources") {
         let clusters = state.clusters.iter_mut();
         for cluster in clusters.filter(|it| it.project.as_deref() == Some(uid)) {
-            cluster.end(now_ms);
+            cluster.request_deletion(now_ms);
         }
         state
             .objects
             .retain(|object| object.uid != uid && object.project.as_deref() != Some(uid));
         return Ok(Reply::no_content());
     }
-    super::object::serve(state, call).unwrap_or_else(|| Err(ApiError::not_found("project", uid)))
+    super::object::try_handle_object_request(state, call)
+        .unwrap_or_else(|| Err(ApiError::not_found("project", uid)))
 }

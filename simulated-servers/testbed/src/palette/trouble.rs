@@ -45,15 +45,15 @@ pub(crate) struct ActiveTrouble {
 
 impl Cluster {
     /// Returns when this failure started, if it is still active.
-    pub(crate) fn troubled_since_ms(&self, trouble: Trouble, now_ms: i64) -> Option<i64> {
+    pub(crate) fn trouble_started_ms(&self, trouble: Trouble, now_ms: i64) -> Option<i64> {
         let mut lasting = self.troubles.iter().filter(|active| {
             active.trouble == trouble && active.until_ms.is_none_or(|until| until > now_ms)
         });
         lasting.next().map(|active| active.since_ms)
     }
 
-    pub(crate) fn has(&self, trouble: Trouble, now_ms: i64) -> bool {
-        self.troubled_since_ms(trouble, now_ms).is_some()
+    pub(crate) fn has_trouble(&self, trouble: Trouble, now_ms: i64) -> bool {
+        self.trouble_started_ms(trouble, now_ms).is_some()
     }
 }
 

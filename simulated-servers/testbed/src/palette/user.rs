@@ -5,12 +5,12 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::object::Object;
-use super::pack::uid_of;
+use super::pack::uid_from_name;
 use super::reply::{ApiError, HandlerResult};
-use super::state::{State, items, text};
+use super::state::{State, array_items, string_field};
 
 /// The verbs of permissions.
-const VERBS: [&str; 5] = ["create", "delete", "get", "list", "update"];
+const PERMISSION_VERBS: [&str; 5] = ["create", "delete", "get", "list", "update"];
 
 /// Maps the path segment after `/v1` to the resource name in permissions. Tenant resources come last.
 const RESOURCES: [(&str, &str); 25] = [
@@ -45,8 +45,8 @@ const PROJECT_RESOURCE_COUNT: usize = 15;
 
 /// The roles of the built-in users: name, scope and verbs.
 const ROLES: [(&str, &str, &[&str]); 4] = [
-    ("Tenant Admin", "tenant", &VERBS),
-    ("Project Admin", "project", &VERBS),
+    ("Tenant Admin", "tenant", &PERMISSION_VERBS),
+    ("Project Admin", "project", &PERMISSION_VERBS),
     (
         "Project Editor",
         "project",
@@ -59,18 +59,18 @@ const ROLES: [(&str, &str, &[&str]); 4] = [
 /// documentation of tenant, project and resource roles. The permissions are inferred from the names.
 const UNASSIGNED_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
     ("Tenant Viewer", "tenant", &[], &["get", "list"]),
-    ("Tenant Project Admin", "tenant", &[], &VERBS),
+    ("Tenant Project Admin", "tenant", &[], &PERMISSION_VERBS),
     (
         "Tenant Cluster Profile Admin",
         "tenant",
         &["clusterProfile"],
-        &VERBS,
+        &PERMISSION_VERBS,
     ),
     (
         "Tenant Cluster Group Admin",
         "tenant",
         &["clusterGroup"],
-        &VERBS,
+        &PERMISSION_VERBS,
     ),
     (
         "Tenant Cluster Group Editor",
@@ -84,17 +84,17 @@ const UNASSIGNED_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
         &["clusterGroup"],
         &["get", "list"],
     ),
-    ("Tenant Role Admin", "tenant", &["role"], &VERBS),
-    ("Tenant Team Admin", "tenant", &["team"], &VERBS),
-    ("Tenant User Admin", "tenant", &["user"], &VERBS),
-    ("Cluster Admin", "project", &["cluster"], &VERBS),
+    ("Tenant Role Admin", "tenant", &["role"], &PERMISSION_VERBS),
+    ("Tenant Team Admin", "tenant", &["team"], &PERMISSION_VERBS),
+    ("Tenant User Admin", "tenant", &["user"], &PERMISSION_VERBS),
+    ("Cluster Admin", "project", &["cluster"], &PERMISSION_VERBS),
     ("Cluster Editor", "project", &["cluster"], &EDIT_VERBS),
     ("Cluster Viewer", "project", &["cluster"], &["get", "list"]),
     (
         "Cluster Profile Admin",
         "project",
         &["clusterProfile"],
-        &VERBS,
+        &PERMISSION_VERBS,
     ),
     (
         "Cluster Profile Editor",
@@ -108,7 +108,12 @@ const UNASSIGNED_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
         &["clusterProfile"],
         &["get", "list"],
     ),
-    ("Cloud Account Admin", "project", &["cloudaccount"], &VERBS),
+    (
+        "Cloud Account Admin",
+        "project",
+        &["cloudaccount"],
+        &PERMISSION_VERBS,
+    ),
     (
         "Cloud Account Editor",
         "project",
@@ -121,7 +126,12 @@ const UNASSIGNED_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
         &["cloudaccount"],
         &["get", "list"],
     ),
-    ("Workspace Admin", "project", &["workspace"], &VERBS),
+    (
+        "Workspace Admin",
+        "project",
+        &["workspace"],
+        &PERMISSION_VERBS,
+    ),
     ("Workspace Operator", "project", &["workspace"], &EDIT_VERBS),
     (
         "Resource Cluster Admin",
@@ -163,7 +173,7 @@ const UNASSIGNED_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
 const EDIT_VERBS: [&str; 3] = ["get", "list", "update"];
 const MANAGE_VERBS: [&str; 4] = ["delete", "get", "list", "update"];
 
-fn permissions(scope: &str, verbs: &[&str]) -> Vec<String> {
+fn permissions_for_scope(scope: &str, verbs: &[&str]) -> Vec<String> {
     let resources = match scope {
         "tenant" => &RESOURCES[..],
         _ => &RESOURCES[..PROJECT_RESOURCE_COUNT],
@@ -180,20 +190,19 @@ fn permissions(scope: &str, verbs: &[&str]) -> Vec<String> {
 /// Adds the built-in roles, and one user for each entry in `ROLES`.
 pub(crate) fn add_builtins(state: &mut State) {
     for (name, scope, resources, verbs) in UNASSIGNED_ROLES {
-        let mut permissions = permissions(scope, verbs);
+        let mut permissions = permissions_for_scope(scope, verbs);
         let is_its = |permission: &String| {
             let resource = permission.split('.').next().unwrap_or_default();
             resources.is_empty() || resources.contains(&resource)
         };
         permissions.retain(is_its);
         let spec = json!({"scope": scope, "type": "system", "permissions": permissions});
-        let uid = uid_of(name);
+        let uid = uid_from_name(name);
         state.objects.push(Object::builtin("role", uid, name, spec));
     }
     for (name, scope, verbs) in ROLES {
         let role = state.uids.next();
-        let spec =
-            json!({"scope": scope, "type": "system", "permissions": permissions(scope, verbs)});
+        let spec = json!({"scope": scope, "type": "system", "permissions": permissions_for_scope(scope, verbs)});
         state
             .objects
             .push(Object::builtin("role", role.clone(), name, spec));
@@ -205,7 +214,7 @@ pub(crate) fn add_builtins(state: &mut State) {
         let word = name.to_lowercase().replace(' ', "-");
         let key = match is_admin {
             true => state.tenant.api_key.clone(),
-            false => state.uids.word(44),
+            false => state.uids.random_string(44),
         };
         let spec = json!({
             "emailId": format!("{word}@testbed.example"), "firstName": name, "lastName": "", "password": format!("{word}-password"),
@@ -244,19 +253,21 @@ pub struct PaletteUser {
 }
 
 /// Returns the built-in users and their credentials.
-pub(crate) fn describe(state: &State) -> Vec<PaletteUser> {
-    let users = state.objects_of("user").filter(|user| user.is_builtin);
+pub(crate) fn builtin_users(state: &State) -> Vec<PaletteUser> {
+    let users = state.objects_of_kind("user").filter(|user| user.is_builtin);
     users
         .map(|user| {
-            let keys = state.objects_of("apiKey");
+            let keys = state.objects_of_kind("apiKey");
             let key = keys
                 .map(|key| &key.spec)
                 .find(|key| key["user"]["uid"] == user.uid.as_str());
-            let key = key.map_or(state.tenant.api_key.as_str(), |key| text(key, "key"));
+            let key = key.map_or(state.tenant.api_key.as_str(), |key| {
+                string_field(key, "key")
+            });
             PaletteUser {
                 role: user.name().to_owned(),
-                email: text(&user.spec, "emailId").to_owned(),
-                password: text(&user.spec, "password").to_owned(),
+                email: string_field(&user.spec, "emailId").to_owned(),
+                password: string_field(&user.spec, "password").to_owned(),
                 api_key: key.to_owned(),
             }
         })
@@ -264,16 +275,20 @@ pub(crate) fn describe(state: &State) -> Vec<PaletteUser> {
 }
 
 /// Validates a user. The email address identifies a user, not the name.
-pub(crate) fn check(state: &mut State, _: &Call, user: &mut Object) -> Result<(), ApiError> {
-    let address = text(&user.spec, "emailId");
+pub(crate) fn validate_user(
+    state: &mut State,
+    _: &Call,
+    user: &mut Object,
+) -> Result<(), ApiError> {
+    let address = string_field(&user.spec, "emailId");
     if !address.contains('@') {
         return Err(ApiError::invalid(
             "spec.emailId: an e-mail address is needed",
         ));
     }
-    let unknown = items(&user.spec["roles"]).iter().find(|role| {
+    let unknown = array_items(&user.spec["roles"]).iter().find(|role| {
         !state
-            .objects_of("role")
+            .objects_of_kind("role")
             .any(|known| *role == known.uid.as_str())
     });
     if let Some(role) = unknown {
@@ -282,14 +297,14 @@ pub(crate) fn check(state: &mut State, _: &Call, user: &mut Object) -> Result<()
         )));
     }
     let is_taken = |other: &Object| other.uid != user.uid && other.spec["emailId"] == address;
-    if state.objects_of("user").any(is_taken) {
+    if state.objects_of_kind("user").any(is_taken) {
         let message = format!("User with emailId '{address}' already exists");
         return Err(ApiError::new(409, "UserAlreadyExists", message));
     }
     let name = format!(
         "{} {}",
-        text(&user.spec, "firstName"),
-        text(&user.spec, "lastName")
+        string_field(&user.spec, "firstName"),
+        string_field(&user.spec, "lastName")
     );
     user.metadata.insert("name".to_owned(), name.trim().into());
     Ok(())
@@ -297,21 +312,23 @@ pub(crate) fn check(state: &mut State, _: &Call, user: &mut Object) -> Result<()
 
 impl State {
     /// The uids of the roles that a user has in a project, or in the tenant.
-    fn roles_of(&self, user: &str, project: Option<&str>) -> Vec<String> {
-        let stored = self.objects_of("user").find(|stored| stored.uid == user);
-        let tenant = self.document(&format!("/v1/users/{user}/roles"), "{}");
-        let projects = self.document(&format!("/v1/users/{user}/projects"), "{}");
-        let here = items(&projects["projects"])
+    fn user_role_uids(&self, user: &str, project: Option<&str>) -> Vec<String> {
+        let stored = self
+            .objects_of_kind("user")
+            .find(|stored| stored.uid == user);
+        let tenant = self.document_or_default(&format!("/v1/users/{user}/roles"), "{}");
+        let projects = self.document_or_default(&format!("/v1/users/{user}/projects"), "{}");
+        let here = array_items(&projects["projects"])
             .iter()
             .filter(|known| project.is_some() && known["projectUid"].as_str() == project);
         let mut roles: Vec<Value> = here
-            .flat_map(|known| items(&known["roles"]).to_vec())
+            .flat_map(|known| array_items(&known["roles"]).to_vec())
             .collect();
-        roles.extend_from_slice(items(&tenant["roles"]));
+        roles.extend_from_slice(array_items(&tenant["roles"]));
         roles.extend(
             stored
                 .into_iter()
-                .flat_map(|user| items(&user.spec["roles"]).to_vec()),
+                .flat_map(|user| array_items(&user.spec["roles"]).to_vec()),
         );
         roles
             .iter()
@@ -322,11 +339,11 @@ impl State {
 
     /// Whether a user has the permission in a project, or in the tenant.
     fn has_permission(&self, user: &str, project: Option<&str>, permission: &str) -> bool {
-        let roles = self.roles_of(user, project);
-        self.objects_of("role")
+        let roles = self.user_role_uids(user, project);
+        self.objects_of_kind("role")
             .filter(|role| roles.contains(&role.uid))
             .any(|role| {
-                items(&role.spec["permissions"])
+                array_items(&role.spec["permissions"])
                     .iter()
                     .any(|known| known == permission)
             })
@@ -334,7 +351,7 @@ impl State {
 
     /// Rejects a user who lacks the permission for an operation.
     pub(crate) fn check_permission(&self, call: &Call) -> Result<(), ApiError> {
-        let permission = permission(call);
+        let permission = required_permission(call);
         if call.user == self.tenant.user_uid
             || permission.is_empty()
             || self.has_permission(&call.user, call.project.as_deref(), &permission)
@@ -343,7 +360,7 @@ impl State {
         }
         if call.project.is_some()
             && self
-                .roles_of(&call.user, call.project.as_deref())
+                .user_role_uids(&call.user, call.project.as_deref())
                 .is_empty()
         {
             let message = "You have no role in this project";
@@ -355,7 +372,7 @@ impl State {
 }
 
 /// Returns the permission that an operation needs, such as `cluster.create`. Empty if the operation is unrestricted.
-pub(crate) fn permission(call: &Call) -> String {
+pub(crate) fn required_permission(call: &Call) -> String {
     let template = &call.operation.template;
     let mut words = template.split('/').skip(2);
     let first = match words.next() {
@@ -397,12 +414,12 @@ fn display_name(resource: &str) -> String {
 
 /// Handles `GET /v1/permissions`.
 pub(crate) fn list_permissions(state: &State, call: &Call) -> HandlerResult {
-    let scope = call.query("scope");
+    let scope = call.query_param("scope");
     let all: Vec<Value> = ["tenant", "project"]
         .into_iter()
         .filter(|known| scope.is_none_or(|scope| scope == *known))
         .flat_map(|scope| {
-            let of_scope = permissions(scope, &VERBS);
+            let of_scope = permissions_for_scope(scope, &PERMISSION_VERBS);
             let mut resources: Vec<&str> = RESOURCES.iter().map(|(_, name)| *name).collect();
             resources.dedup();
             resources.into_iter().filter_map(move |name| {
@@ -419,28 +436,28 @@ pub(crate) fn list_permissions(state: &State, call: &Call) -> HandlerResult {
 }
 
 /// `GET /v1/users/{uid}/projects` and `GET /v1/teams/{uid}/projects`: returns the stored roles with project names.
-pub(crate) fn projects_of(state: &State, call: &Call) -> HandlerResult {
-    let stored = state.document(&call.url, "{}");
-    let projects: Vec<Value> = items(&stored["projects"])
+pub(crate) fn list_project_roles(state: &State, call: &Call) -> HandlerResult {
+    let stored = state.document_or_default(&call.url, "{}");
+    let projects: Vec<Value> = array_items(&stored["projects"])
         .iter()
         .map(|project| {
-            let uid = text(project, "projectUid");
-            json!({"uid": uid, "name": state.name_of(uid), "roles": project["roles"], "inheritedRoles": []})
+            let uid = string_field(project, "projectUid");
+            json!({"uid": uid, "name": state.resource_name(uid), "roles": project["roles"], "inheritedRoles": []})
         })
         .collect();
     call.shaped_reply(state, &json!({"projects": projects}))
 }
 
 /// `GET /v1/workspaces/users/{userUid}/roles` and its team equivalent: lists workspace roles by project.
-pub(crate) fn workspaces_of(state: &State, call: &Call) -> HandlerResult {
-    let stored = state.document(&call.url, "{}");
+pub(crate) fn list_workspace_roles(state: &State, call: &Call) -> HandlerResult {
+    let stored = state.document_or_default(&call.url, "{}");
     let roles_in = |uid: &str| {
-        let mut stored = items(&stored["workspaces"]).iter();
+        let mut stored = array_items(&stored["workspaces"]).iter();
         let stored = stored.find(|it| it["uid"] == uid)?;
-        Some(&stored["roles"]).filter(|roles| !items(roles).is_empty())
+        Some(&stored["roles"]).filter(|roles| !array_items(roles).is_empty())
     };
-    let projects = state.objects_of("project").filter_map(|project| {
-        let workspaces = state.objects_of("workspace");
+    let projects = state.objects_of_kind("project").filter_map(|project| {
+        let workspaces = state.objects_of_kind("workspace");
         let workspaces = workspaces.filter(|it| it.project.as_ref() == Some(&project.uid));
         let workspaces = workspaces.filter_map(|it| {
             let roles = roles_in(&it.uid)?;
@@ -454,10 +471,10 @@ pub(crate) fn workspaces_of(state: &State, call: &Call) -> HandlerResult {
 }
 
 /// `GET /v1/users/{uid}/roles`: lists the user's tenant roles.
-pub(crate) fn roles_of(state: &State, call: &Call) -> HandlerResult {
-    let uid = call.id("uid");
-    if !state.objects_of("user").any(|user| user.uid == uid) {
+pub(crate) fn list_tenant_roles(state: &State, call: &Call) -> HandlerResult {
+    let uid = call.path_param("uid");
+    if !state.objects_of_kind("user").any(|user| user.uid == uid) {
         return Err(ApiError::not_found("user", uid));
     }
-    call.shaped_reply(state, &json!({"roles": state.roles_of(uid, None)}))
+    call.shaped_reply(state, &json!({"roles": state.user_role_uids(uid, None)}))
 }

@@ -6,16 +6,16 @@ use super::call::Call;
 use super::cluster::Cluster;
 use super::object::Object;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, items, text};
+use super::state::{State, array_items, string_field};
 use super::{cluster_call, cluster_profile};
 
 impl State {
     /// Returns the UID of the host cluster: the first cluster of `group`, or else `host`.
-    fn host_cluster(&self, host: &str, group: &str) -> Result<String, ApiError> {
-        let mut groups = self.objects_of("clustergroup");
+    fn resolve_host_cluster_uid(&self, host: &str, group: &str) -> Result<String, ApiError> {
+        let mut groups = self.objects_of_kind("clustergroup");
         let group = groups.find(|known| known.uid == group);
-        let first = group.and_then(|group| items(&group.spec["clusterRefs"]).first());
-        let uid = first.map_or(host, |host| text(host, "clusterUid"));
+        let first = group.and_then(|group| array_items(&group.spec["clusterRefs"]).first());
+        let uid = first.map_or(host, |host| string_field(host, "clusterUid"));
         Ok(self.cluster(uid)?.uid.clone())
     }
 }
@@ -23,11 +23,11 @@ impl State {
 /// Handles `POST /v1/spectroclusters/virtual`.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let spec = &call.body["spec"];
-    cluster_call::check_name(state, call, text(&call.body["metadata"], "name"))?;
+    cluster_call::check_name(state, call, string_field(&call.body["metadata"], "name"))?;
     let places = &spec["clusterConfig"]["hostClusterConfig"];
-    let place = |name: &str| text(&places[name], "uid");
-    let host = state.host_cluster(place("hostCluster"), place("clusterGroup"))?;
-    let profiles = items(&spec["profiles"]).iter();
+    let place = |name: &str| string_field(&places[name], "uid");
+    let host = state.resolve_host_cluster_uid(place("hostCluster"), place("clusterGroup"))?;
+    let profiles = array_items(&spec["profiles"]).iter();
     let profiles = profiles.map(|it| cluster_profile::resolve_profile(state, it, "spec.profiles"));
     let profiles = profiles.collect::<Result<_, _>>()?;
     let cluster = Cluster {
@@ -39,7 +39,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
         }),
         cluster_config: spec["clusterConfig"].clone(),
         profiles,
-        ..cluster_call::named(state, call)
+        ..cluster_call::cluster_from_metadata(state, call)
     };
     let uid = cluster.uid.clone();
     state.clusters.push(cluster);
@@ -47,11 +47,11 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// Handles `GET /v1/cloudconfigs/virtual/{configUid}`.
-pub(crate) fn cloud_config(state: &State, call: &Call) -> HandlerResult {
-    let cluster = state.cluster_of_config(call.id("configUid"))?;
+pub(crate) fn get_cloud_config(state: &State, call: &Call) -> HandlerResult {
+    let cluster = state.cluster_of_config(call.path_param("configUid"))?;
     let mut spec = cluster.cloud_config.clone();
     spec["machinePoolConfig"] = json!([{"name": "virtual", "instanceType": spec["instanceType"]}]);
-    let metadata = cluster.metadata(state);
+    let metadata = cluster.metadata_json(state);
     call.shaped_reply(
         state,
         &json!({"kind": "virtual", "metadata": metadata, "spec": spec}),
@@ -60,7 +60,10 @@ pub(crate) fn cloud_config(state: &State, call: &Call) -> HandlerResult {
 
 /// Handles `PUT /v1/cloudconfigs/virtual/{configUid}/resize`.
 pub(crate) fn resize(state: &mut State, call: &Call) -> HandlerResult {
-    let uid = state.cluster_of_config(call.id("configUid"))?.uid.clone();
+    let uid = state
+        .cluster_of_config(call.path_param("configUid"))?
+        .uid
+        .clone();
     let cluster = state.cluster_mut(&uid)?;
     cluster.ensure_updatable()?;
     cluster.cloud_config["instanceType"] = call.body["instanceType"].clone();
@@ -74,40 +77,43 @@ pub(crate) fn check_application(
     application: &mut Object,
 ) -> Result<(), ApiError> {
     let (profile, target) = (
-        text(&call.body["spec"]["profile"], "appProfileUid"),
+        string_field(&call.body["spec"]["profile"], "appProfileUid"),
         &call.body["spec"]["config"]["targetSpec"],
     );
     let known = state
-        .objects_of("appprofile")
+        .objects_of_kind("appprofile")
         .find(|known| known.uid == profile);
     let profile = known.ok_or_else(|| ApiError::not_found("appprofile", profile))?;
     let tiers = profile.spec["appTiers"].clone();
     let profile = json!({
         "metadata": {"name": profile.name(), "uid": profile.uid, "version": profile.spec["version"]}, "template": profile.spec["template"],
     });
-    let group = text(target, "clusterGroupUid");
+    let group = string_field(target, "clusterGroupUid");
     let uid = if group.is_empty() {
-        state.cluster(text(target, "clusterUid"))?.uid.clone()
+        state
+            .cluster(string_field(target, "clusterUid"))?
+            .uid
+            .clone()
     } else {
-        let host = state.host_cluster("", group)?;
+        let host = state.resolve_host_cluster_uid("", group)?;
         let cluster = Cluster {
-            name: text(target, "clusterName").to_owned(),
+            name: string_field(target, "clusterName").to_owned(),
             is_nested: true,
             is_initialized: true,
             cloud_config: json!({"hostClusterUid": host}),
-            ..cluster_call::named(state, call)
+            ..cluster_call::cluster_from_metadata(state, call)
         };
         let uid = cluster.uid.clone();
         state.clusters.push(cluster);
         uid
     };
     let cluster =
-        json!({"deploymentClusterType": "virtual", "name": state.name_of(&uid), "uid": uid});
-    let place = json!({"type": "clusterGroup", "name": state.name_of(group), "uid": group});
+        json!({"deploymentClusterType": "virtual", "name": state.resource_name(&uid), "uid": uid});
+    let place = json!({"type": "clusterGroup", "name": state.resource_name(group), "uid": group});
     application.spec =
         json!({"profile": profile, "config": {"target": {"clusterRef": cluster, "envRef": place}}});
     let ready = json!({"type": "Ready", "status": "True"});
-    let tiers = items(&tiers)
+    let tiers = array_items(&tiers)
         .iter()
         .map(|tier| json!({"name": tier["name"], "condition": ready}));
     application.status = json!({"state": "Deployed", "appTiers": tiers.collect::<Vec<Value>>()});

@@ -4,12 +4,12 @@ use serde_json::{Value, json};
 
 use super::call::Call;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, items, text};
+use super::state::{State, array_items, string_field};
 
 /// Returns the index of the requested VM, by namespace and name. The vendor's provider detects a deleted VM by the
 /// exact error message.
 fn vm_index(machines: &[Value], call: &Call) -> Result<usize, ApiError> {
-    let (name, namespace) = (call.id("vmName"), call.query("namespace"));
+    let (name, namespace) = (call.path_param("vmName"), call.query_param("namespace"));
     let is_match = |machine: &Value| {
         let metadata = &machine["metadata"];
         metadata["name"] == name && metadata["namespace"] == namespace.unwrap_or("default")
@@ -22,7 +22,7 @@ fn vm_index(machines: &[Value], call: &Call) -> Result<usize, ApiError> {
 
 /// Whether the VM's spec requires it to run.
 fn should_run(machine: &Value) -> bool {
-    let strategy = text(&machine["spec"], "runStrategy");
+    let strategy = string_field(&machine["spec"], "runStrategy");
     machine["spec"]["running"] == true || ["Always", "RerunOnFailure"].contains(&strategy)
 }
 
@@ -33,12 +33,12 @@ fn set_status(machine: &mut Value, status: &str) {
 }
 
 /// Adds a VM to the request's cluster.
-fn add(state: &mut State, call: &Call, mut machine: Value) -> HandlerResult {
-    let (uid, now) = (state.uids.next(), state.now());
-    let cluster = state.cluster_mut(call.id("uid"))?;
+fn add_vm_to_cluster(state: &mut State, call: &Call, mut machine: Value) -> HandlerResult {
+    let (uid, now) = (state.uids.next(), state.formatted_now());
+    let cluster = state.cluster_mut(call.path_param("uid"))?;
     cluster.ensure_updatable()?;
     let metadata = &mut machine["metadata"];
-    metadata["namespace"] = call.query("namespace").unwrap_or("default").into();
+    metadata["namespace"] = call.query_param("namespace").unwrap_or("default").into();
     metadata["uid"] = uid.into();
     metadata["creationTimestamp"] = now.into();
     let key =
@@ -66,35 +66,38 @@ fn add(state: &mut State, call: &Call, mut machine: Value) -> HandlerResult {
 
 /// Handles `GET /v1/spectroclusters/{uid}/vms`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
-    let machines = state.cluster(call.id("uid"))?.virtual_machines.iter();
-    let namespace = call.query("namespace").filter(|it| !it.is_empty());
+    let machines = state
+        .cluster(call.path_param("uid"))?
+        .virtual_machines
+        .iter();
+    let namespace = call.query_param("namespace").filter(|it| !it.is_empty());
     let is_there =
         |it: &&Value| namespace.is_none_or(|namespace| it["metadata"]["namespace"] == namespace);
-    call.list(state, machines.filter(is_there).cloned().collect())
+    call.list_reply(state, machines.filter(is_there).cloned().collect())
 }
 
 /// Handles `POST /v1/spectroclusters/{uid}/vms`.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
-    add(state, call, call.body.clone())
+    add_vm_to_cluster(state, call, call.body.clone())
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/vms/{vmName}`.
-pub(crate) fn read(state: &State, call: &Call) -> HandlerResult {
-    let machines = &state.cluster(call.id("uid"))?.virtual_machines;
+pub(crate) fn get_vm(state: &State, call: &Call) -> HandlerResult {
+    let machines = &state.cluster(call.path_param("uid"))?.virtual_machines;
     call.shaped_reply(state, &machines[vm_index(machines, call)?])
 }
 
 /// Handles `POST /v1/spectroclusters/{uid}/vms/{vmName}/clone`.
-pub(crate) fn clone(state: &mut State, call: &Call) -> HandlerResult {
-    let machines = &state.cluster(call.id("uid"))?.virtual_machines;
+pub(crate) fn clone_vm(state: &mut State, call: &Call) -> HandlerResult {
+    let machines = &state.cluster(call.path_param("uid"))?.virtual_machines;
     let mut machine = machines[vm_index(machines, call)?].clone();
     machine["metadata"]["name"] = call.body["cloneName"].clone();
-    add(state, call, machine)
+    add_vm_to_cluster(state, call, machine)
 }
 
 /// `PUT` and `DELETE /v1/spectroclusters/{uid}/vms/{vmName}`, and actions such as `…/start`.
-pub(crate) fn change(state: &mut State, call: &Call) -> HandlerResult {
-    let machines = &mut state.cluster_mut(call.id("uid"))?.virtual_machines;
+pub(crate) fn modify_or_delete_vm(state: &mut State, call: &Call) -> HandlerResult {
+    let machines = &mut state.cluster_mut(call.path_param("uid"))?.virtual_machines;
     let at = vm_index(machines, call)?;
     let machine = &mut machines[at];
     let action = call.operation.template.rsplit('/').next();
@@ -129,7 +132,7 @@ pub(crate) fn change(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 /// The paths of the volume-related lists in a VM's spec.
-const VOLUMES: [&[&str]; 3] = [
+const VOLUME_LIST_PATHS: [&[&str]; 3] = [
     &["spec", "dataVolumeTemplates"],
     &["spec", "template", "spec", "volumes"],
     &["spec", "template", "spec", "domain", "devices", "disks"],
@@ -144,15 +147,15 @@ fn add_volume(machine: &mut Value, wanted: &Value) {
     let mut volume = options["volumeSource"].clone();
     volume["name"] = options["name"].clone();
     let fresh = [&wanted["dataVolumeTemplate"], &volume, &options["disk"]];
-    for (path, fresh) in VOLUMES.iter().zip(fresh) {
+    for (path, fresh) in VOLUME_LIST_PATHS.iter().zip(fresh) {
         let known = list_at(machine, path);
         let fresh = Some(fresh).filter(|fresh| !fresh.is_null());
-        *known = items(known).iter().chain(fresh).cloned().collect();
+        *known = array_items(known).iter().chain(fresh).cloned().collect();
     }
 }
 
 fn remove_volume(machine: &mut Value, name: &Value) {
-    for path in VOLUMES {
+    for path in VOLUME_LIST_PATHS {
         if let Some(known) = list_at(machine, path).as_array_mut() {
             known.retain(|it| it["name"] != *name && it["metadata"]["name"] != *name);
         }

@@ -8,7 +8,7 @@ use super::state::State;
 use crate::maas::{MachineSummary, Region, RegionError, VmHostSummary};
 
 /// The prefix of a VM host's number, which takes the place of a system ID until the VM exists.
-pub(super) const ON_VM_HOST: &str = "vm-host/";
+pub(super) const VM_HOST_ID_PREFIX: &str = "vm-host/";
 
 impl Cluster {
     /// Whether the cluster's machines become VM hosts.
@@ -21,14 +21,14 @@ impl State {
     /// Returns the region's VM hosts, if any pool uses VMs.
     pub(super) fn vm_hosts(&self, region: &Region) -> Vec<VmHostSummary> {
         let mut pools = self.clusters.iter().flat_map(|cluster| &cluster.pools);
-        match pools.any(super::pool::Pool::is_virtual) {
+        match pools.any(super::pool::Pool::uses_vms) {
             true => region.vm_hosts(),
             false => Vec::new(),
         }
     }
 
     /// Registers machines as VM hosts once their nodes are ready.
-    pub(super) fn make_vm_hosts(&mut self, region: &Region) {
+    pub(super) fn register_vm_hosts(&mut self, region: &Region) {
         let hosts = |cluster: &&Cluster| cluster.has_vm_hosts() && !cluster.is_deletion_started;
         let clusters = self.clusters.iter().filter(hosts);
         let clusters: Vec<&str> = clusters.map(|cluster| &*cluster.uid).collect();
@@ -50,7 +50,7 @@ impl State {
     }
 
     /// Composes a node's machine on a VM host.
-    pub(super) fn compose(
+    pub(super) fn compose_vm(
         &self,
         region: &Region,
         (uid, pool, node): (&str, &str, &str),
@@ -61,7 +61,7 @@ impl State {
         let cluster = self.cluster(uid).map_err(|_| missing())?;
         let mut pools = cluster.pools.iter();
         let pool = pools.find(|it| it.name == pool).ok_or_else(missing)?;
-        let spec = pool.spec(cluster);
+        let spec = pool.to_pool_spec(cluster);
         let wanted = [
             ("hostname", format!("vm-{}-{node}", cluster.name)),
             ("cores", spec.min_cpu.to_string()),

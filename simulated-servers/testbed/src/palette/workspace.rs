@@ -5,24 +5,28 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::object::Object;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::state::{State, items, text};
+use super::state::{State, array_items, string_field};
 
 /// Assigns UIDs to role bindings, and adds the field aliases that list responses use.
-pub(crate) fn check(state: &mut State, _: &Call, workspace: &mut Object) -> Result<(), ApiError> {
+pub(crate) fn normalize_workspace(
+    state: &mut State,
+    _: &Call,
+    workspace: &mut Object,
+) -> Result<(), ApiError> {
     let spec = &mut workspace.spec;
     for rbac in spec["clusterRbacs"].as_array_mut().into_iter().flatten() {
-        if text(&rbac["metadata"], "uid").is_empty() {
+        if string_field(&rbac["metadata"], "uid").is_empty() {
             rbac["metadata"]["uid"] = state.uids.next().into();
         }
     }
     for cluster in spec["clusterRefs"].as_array_mut().into_iter().flatten() {
-        let uid = text(cluster, "clusterUid").to_owned();
+        let uid = string_field(cluster, "clusterUid").to_owned();
         let name = state.cluster(&uid)?.name.clone();
         cluster["clusterName"] = name.clone().into();
         cluster["name"] = name.into();
         cluster["uid"] = uid.into();
     }
-    let names = items(&spec["clusterNamespaces"]).iter();
+    let names = array_items(&spec["clusterNamespaces"]).iter();
     let names: Vec<Value> = names.map(|namespace| namespace["name"].clone()).collect();
     spec["namespaces"] = names.into();
     let quota = &mut spec["quota"]["resourceAllocation"];
@@ -34,7 +38,7 @@ pub(crate) fn check(state: &mut State, _: &Call, workspace: &mut Object) -> Resu
 }
 
 impl State {
-    fn workspace(&mut self, uid: &str) -> Result<&mut Object, ApiError> {
+    fn workspace_mut(&mut self, uid: &str) -> Result<&mut Object, ApiError> {
         let mut objects = self.objects.iter_mut();
         let found = objects.find(|object| object.kind_name == "workspace" && object.uid == uid);
         found.ok_or_else(|| ApiError::not_found("workspace", uid))
@@ -46,10 +50,10 @@ pub(crate) fn set_rbac(state: &mut State, call: &Call) -> HandlerResult {
     let is_new = call.operation.method == "POST";
     let uid = match is_new {
         true => state.uids.next(),
-        false => call.id("clusterRbacUid").to_owned(),
+        false => call.path_param("clusterRbacUid").to_owned(),
     };
-    let workspace = state.workspace(call.id("uid"))?;
-    let mut all = items(&workspace.spec["clusterRbacs"]).to_vec();
+    let workspace = state.workspace_mut(call.path_param("uid"))?;
+    let mut all = array_items(&workspace.spec["clusterRbacs"]).to_vec();
     let known = all.len();
     all.retain(|rbac| rbac["metadata"]["uid"] != uid.as_str());
     if !is_new && all.len() == known {
@@ -67,20 +71,20 @@ pub(crate) fn set_rbac(state: &mut State, call: &Call) -> HandlerResult {
     })
 }
 
-fn no_backup(workspace: &str) -> ApiError {
+fn no_backup_error(workspace: &str) -> ApiError {
     let message = format!("Backup of workspace '{workspace}' is not configured");
     ApiError::new(404, "BackupNotConfigured", message)
 }
 
 /// Handles `GET /v1/workspaces/{uid}/backup`.
-pub(crate) fn backup(state: &State, call: &Call) -> HandlerResult {
-    let uid = call.id("uid");
-    let mut workspaces = state.objects_of("workspace");
+pub(crate) fn get_backup(state: &State, call: &Call) -> HandlerResult {
+    let uid = call.path_param("uid");
+    let mut workspaces = state.objects_of_kind("workspace");
     let workspace = workspaces.find(|it| it.uid == uid);
     let workspace = workspace.ok_or_else(|| ApiError::not_found("workspace", uid))?;
     let policy = &workspace.spec["policies"]["backupPolicy"];
     if !policy.is_object() {
-        return Err(no_backup(workspace.name()));
+        return Err(no_backup_error(workspace.name()));
     }
     let metadata = json!({"name": workspace.name(), "uid": uid});
     call.shaped_reply(
@@ -91,10 +95,10 @@ pub(crate) fn backup(state: &State, call: &Call) -> HandlerResult {
 
 /// Handles `POST` and `PUT /v1/workspaces/{uid}/backup`.
 pub(crate) fn set_backup(state: &mut State, call: &Call) -> HandlerResult {
-    let workspace = state.workspace(call.id("uid"))?;
+    let workspace = state.workspace_mut(call.path_param("uid"))?;
     let is_new = call.operation.method == "POST";
     if !is_new && !workspace.spec["policies"]["backupPolicy"].is_object() {
-        return Err(no_backup(workspace.name()));
+        return Err(no_backup_error(workspace.name()));
     }
     workspace.spec["policies"]["backupPolicy"] = call.body.clone();
     Ok(match is_new {

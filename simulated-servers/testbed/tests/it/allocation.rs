@@ -2,13 +2,13 @@
 
 use serde_json::json;
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 use crate::hardware::machine::Machine;
 
 #[tokio::test]
 async fn data_disk_constraint_matches_only_unused_disks() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let allocate = "machines/?op=allocate";
     let form = "dry_run=true&name=node03&storage=root:50,data:400";
     let found = maas.post_json(allocate, form).await;
@@ -29,8 +29,8 @@ async fn data_disk_constraint_matches_only_unused_disks() {
 
 #[tokio::test]
 async fn verbose_allocation_lists_matches_for_every_machine() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let form = "dry_run=true&verbose=true&storage=root:240&interfaces=nic:name=eth1";
     let machine = maas.post_json("machines/?op=allocate", form).await;
     let found = &machine["constraints_by_type"];

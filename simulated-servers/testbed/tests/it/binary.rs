@@ -5,7 +5,7 @@
 use std::io::{BufRead, BufReader};
 use std::process::{Command, Stdio};
 
-fn testbed(arguments: &[&str]) -> Command {
+fn testbed_command(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_testbed"));
     command
         .args(arguments)
@@ -14,7 +14,7 @@ fn testbed(arguments: &[&str]) -> Command {
     command
 }
 
-fn names(lines: impl Iterator<Item = std::io::Result<String>>) -> Vec<String> {
+fn variable_names(lines: impl Iterator<Item = std::io::Result<String>>) -> Vec<String> {
     lines
         .map(|line| {
             line.expect("text")
@@ -28,11 +28,11 @@ fn names(lines: impl Iterator<Item = std::io::Result<String>>) -> Vec<String> {
 
 #[test]
 fn prints_urls_and_keys_and_stops_on_ctrl_c() {
-    let mut child = testbed(&["--speed", "100", "--seed", "3"])
+    let mut child = testbed_command(&["--speed", "100", "--seed", "3"])
         .spawn()
         .expect("starts");
     let mut stdout = BufReader::new(child.stdout.take().expect("stdout")).lines();
-    let names = names(stdout.by_ref().take(4));
+    let names = variable_names(stdout.by_ref().take(4));
     assert_eq!(
         names,
         [
@@ -52,7 +52,7 @@ fn prints_urls_and_keys_and_stops_on_ctrl_c() {
 
 #[test]
 fn prints_clock_and_certificate_paths() {
-    let mut child = testbed(&["--tls"]).spawn().expect("starts");
+    let mut child = testbed_command(&["--tls"]).spawn().expect("starts");
     let stdout = BufReader::new(child.stdout.take().expect("stdout")).lines();
     let mut found = stdout.map(|line| line.expect("text")).filter_map(|line| {
         let (name, value) = line.split_once('=')?;
@@ -74,14 +74,16 @@ fn prints_clock_and_certificate_paths() {
 
 #[test]
 fn invalid_arguments_exit_with_an_error() {
-    let output = testbed(&["--speed", "0"]).output().expect("ends");
+    let output = testbed_command(&["--speed", "0"]).output().expect("ends");
     assert_eq!(output.status.code(), Some(1));
     let text = String::from_utf8_lossy(&output.stderr).into_owned();
     assert!(
         text.contains("invalid speed 0: use a positive number"),
         "{text}"
     );
-    let output = testbed(&["--start", "yesterday"]).output().expect("ends");
+    let output = testbed_command(&["--start", "yesterday"])
+        .output()
+        .expect("ends");
     assert_eq!(output.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&output.stderr).contains("--start"));
 }

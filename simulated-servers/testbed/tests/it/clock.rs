@@ -6,13 +6,13 @@ use std::time::Duration;
 use jiff::Timestamp;
 use testbed::{SimClock, TestbedError};
 
-fn clock(speed: f64) -> SimClock {
+fn clock_with_speed(speed: f64) -> SimClock {
     SimClock::new("2026-01-01T00:00:00Z".parse().expect("timestamp"), speed).expect("clock")
 }
 
 #[tokio::test(start_paused = true)]
 async fn fast_clock_shortens_real_sleep_time() {
-    let clock = clock(2000.0);
+    let clock = clock_with_speed(2000.0);
     let wall = tokio::time::Instant::now();
     let before = clock.now_millis();
     clock.sleep(Duration::from_secs(200)).await;
@@ -22,7 +22,7 @@ async fn fast_clock_shortens_real_sleep_time() {
 
 #[tokio::test]
 async fn a_paused_clock_moves_only_by_advance_and_fires_timers_in_order() {
-    let clock = clock(1.0);
+    let clock = clock_with_speed(1.0);
     clock.pause();
     let seen = Arc::new(Mutex::new(Vec::new()));
     let mut tasks = Vec::new();
@@ -61,7 +61,7 @@ async fn a_paused_clock_moves_only_by_advance_and_fires_timers_in_order() {
 
 #[tokio::test]
 async fn unpolled_timer_does_not_block_advance() {
-    let clock = clock(1.0);
+    let clock = clock_with_speed(1.0);
     clock.pause();
     let sleep = clock.sleep(Duration::from_secs(1));
     tokio::time::timeout(

@@ -9,7 +9,7 @@ use serde_json::Value;
 use testbed::Testbed;
 
 /// Starts a testbed with a paused clock.
-pub(crate) async fn start() -> Testbed {
+pub(crate) async fn start_paused_testbed() -> Testbed {
     Testbed::builder()
         .seed(1)
         .paused(true)
@@ -19,14 +19,14 @@ pub(crate) async fn start() -> Testbed {
 }
 
 /// Returns an HTTP client that ignores proxy settings.
-pub(crate) fn http() -> Client {
+pub(crate) fn http_client() -> Client {
     // Fails harmlessly if another test in this process has already installed the provider.
     let _installed = rustls::crypto::ring::default_provider().install_default();
     Client::builder().no_proxy().build().expect("client")
 }
 
 /// A fresh `Authorization` header for an API key.
-pub(crate) fn authorization(key: &str) -> String {
+pub(crate) fn authorization_header(key: &str) -> String {
     static NONCE: AtomicU64 = AtomicU64::new(0);
     let nonce = NONCE.fetch_add(1, Ordering::Relaxed);
     let mut parts = key.split(':');
@@ -40,13 +40,13 @@ pub(crate) fn authorization(key: &str) -> String {
 }
 
 /// A MAAS client for one user.
-pub(crate) struct Maas {
+pub(crate) struct MaasClient {
     base: String,
     key: &'static str,
     http: Client,
 }
 
-impl Maas {
+impl MaasClient {
     /// Creates a client for the admin.
     pub(crate) fn new(testbed: &Testbed) -> Self {
         Self::with_key(testbed, testbed.maas_api_key())
@@ -57,7 +57,7 @@ impl Maas {
         Self {
             base: format!("{}/api/2.0", testbed.maas_url()),
             key,
-            http: http(),
+            http: http_client(),
         }
     }
 
@@ -65,7 +65,7 @@ impl Maas {
     pub(crate) fn request(&self, method: Method, path: &str) -> reqwest::RequestBuilder {
         self.http
             .request(method, format!("{}/{path}", self.base))
-            .header("Authorization", authorization(self.key))
+            .header("Authorization", authorization_header(self.key))
     }
 
     /// Sends a GET request, and returns the JSON response.

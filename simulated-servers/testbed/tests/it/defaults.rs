@@ -4,13 +4,13 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 use crate::hardware::machine::Machine;
 
 #[tokio::test]
 async fn commissioning_applies_the_default_storage_layout() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let setting = "name=default_storage_layout&value=lvm";
     maas.post("maas/?op=set_config", setting).await;
     let id = testbed
@@ -34,10 +34,10 @@ async fn commissioning_applies_the_default_storage_layout() {
 
 #[tokio::test]
 async fn bcache_layout_can_use_a_whole_disk_as_cache() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node02");
     let layout = "?op=set_storage_layout";
-    let maas = Maas::new(&testbed);
+    let maas = MaasClient::new(&testbed);
     let path = machine.path(layout).replace("nodes/", "machines/");
     let form = "storage_layout=bcache&cache_no_part=true";
     let (status, text) = maas

@@ -2,13 +2,13 @@
 
 use serde_json::{Value, json};
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 use crate::hardware::machine::field_values;
 
 #[tokio::test]
 async fn dns_update_accepts_the_same_fields_as_create() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let made = maas
         .post_json(
             "dnsresources/",
@@ -34,8 +34,8 @@ async fn dns_update_accepts_the_same_fields_as_create() {
 /// provider therefore releases them after deleting the resource (`resource_maas_dns_record.go`).
 #[tokio::test]
 async fn ip_stays_reserved_after_its_dns_resources_are_deleted() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let create = async |name: &str| {
         let form = format!("fqdn={name}.maas&ip_addresses=10.99.0.1");
         let made = maas.post_json("dnsresources/", &form).await;
@@ -66,8 +66,8 @@ async fn ip_stays_reserved_after_its_dns_resources_are_deleted() {
 
 #[tokio::test]
 async fn srv_fqdn_needs_three_labels_before_the_domain() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let create = async |name: &str| {
         let form = format!("{name}&rrtype=SRV&rrdata=0+5+5060+sip.example.com");
         maas.post_text("dnsresourcerecords/", &form).await
@@ -92,8 +92,8 @@ async fn srv_fqdn_needs_three_labels_before_the_domain() {
 /// `src/maasserver/api/dnsresources.py`.
 #[tokio::test]
 async fn listing_all_dns_resources_includes_synthetic_address_records() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let form = "fqdn=web.example.com&ip_addresses=10.20.0.210";
     let made = maas.post_json("dnsresources/", form).await;
     let found = maas.get("dnsresources/?all=true&domain=example.com").await;

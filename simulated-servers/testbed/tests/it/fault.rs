@@ -3,9 +3,9 @@
 use reqwest::Method;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 
-const TEAPOT: FaultKind = FaultKind::Status {
+const STATUS_418_FAULT: FaultKind = FaultKind::Status {
     status: 418,
     retry_after: None,
     body: None,
@@ -13,10 +13,10 @@ const TEAPOT: FaultKind = FaultKind::Status {
 
 #[tokio::test]
 async fn fault_respects_count_skip_and_operation() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     testbed.faults().inject(
-        Fault::new("POST", "/MAAS/api/2.0/machines/*", TEAPOT)
+        Fault::new("POST", "/MAAS/api/2.0/machines/*", STATUS_418_FAULT)
             .op("deploy")
             .after(1)
             .times(1),
@@ -37,10 +37,10 @@ async fn fault_respects_count_skip_and_operation() {
 async fn same_seed_gives_the_same_random_faults() {
     let run = async |seed| {
         let testbed = Testbed::builder().seed(seed).start().await.expect("starts");
-        let maas = Maas::new(&testbed);
+        let maas = MaasClient::new(&testbed);
         testbed
             .faults()
-            .inject(Fault::new("*", "*", TEAPOT).probability(0.5));
+            .inject(Fault::new("*", "*", STATUS_418_FAULT).probability(0.5));
         let mut met = Vec::new();
         for _ in 0..64 {
             let answer = maas.request(Method::GET, "version/").send().await;

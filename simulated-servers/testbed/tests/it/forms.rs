@@ -3,13 +3,13 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 use crate::hardware::machine::Machine;
 
 #[tokio::test]
 async fn storage_constraint_is_parsed_as_a_list_of_disks() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let allocate = "machines/?op=allocate";
     let machine = maas
         .post_json(allocate, "dry_run=true&storage=root:50(ssd),400.5")
@@ -32,8 +32,8 @@ async fn storage_constraint_is_parsed_as_a_list_of_disks() {
 
 #[tokio::test]
 async fn mac_address_formats_are_normalized() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let create = "architecture=amd64/generic&power_type=manual&mac_addresses=";
     for (spelling, address) in [
         ("52-54-00-AA-00-04", "52:54:00:aa:00:04"),
@@ -59,7 +59,7 @@ async fn mac_address_formats_are_normalized() {
 
 #[tokio::test]
 async fn sizes_are_parsed_and_formatted_like_maas() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node03");
     for (name, size) in [
         ("one", 100_000_000_000),
@@ -93,7 +93,7 @@ async fn sizes_are_parsed_and_formatted_like_maas() {
             &json!("0 bytes")
         )
     );
-    let maas = Maas::new(&testbed);
+    let maas = MaasClient::new(&testbed);
     let id = testbed
         .region()
         .machine_named("node04")
@@ -114,8 +114,8 @@ async fn sizes_are_parsed_and_formatted_like_maas() {
 
 #[tokio::test]
 async fn a_scripts_metadata_is_read_from_its_comments() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let script = "#!/bin/sh\n# --- Start MAAS 1.0 script metadata ---\n# name: disk\n# tags: a, b\n# timeout: 00:05:00\n# packages: {apt: [fio, jq]}\n\
         # parameters:\n#   storage:\n#     type: storage\n#     allow_list: true\n# for_hardware:\n# - pci:8086:1918\n# --- End MAAS 1.0 script metadata ---\ntrue\n";
     let send = async |script: &str| {
@@ -146,8 +146,8 @@ async fn a_scripts_metadata_is_read_from_its_comments() {
 
 #[tokio::test]
 async fn multipart_fields_may_be_written_in_base64() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let send = async |path: &str, body: &str| -> String {
         let request = maas
             .request(Method::POST, path)
@@ -177,8 +177,8 @@ async fn multipart_fields_may_be_written_in_base64() {
 
 #[tokio::test]
 async fn paths_are_routed_to_their_endpoints() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let status = async |method: Method, path: &str| {
         let answer = maas.request(method, path).send().await.expect("answer");
         answer.status().as_u16()
@@ -194,7 +194,7 @@ async fn paths_are_routed_to_their_endpoints() {
 
 #[tokio::test]
 async fn new_partition_gets_a_v4_uuid() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node03");
     let disk = machine
         .post("blockdevices/sdb/partitions/", "size=10G")
@@ -207,10 +207,10 @@ async fn new_partition_gets_a_v4_uuid() {
 
 #[tokio::test]
 async fn script_output_downloads_as_tar_xz() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node03");
     let path = machine.path("results/current-commissioning/?op=download&filetype=tar.xz");
-    let request = Maas::new(&testbed).request(Method::GET, &path);
+    let request = MaasClient::new(&testbed).request(Method::GET, &path);
     let answer = request.send().await.expect("answer");
     assert_eq!(answer.status(), 200);
     let archive = answer.bytes().await.expect("bytes");

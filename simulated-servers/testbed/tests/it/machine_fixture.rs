@@ -6,7 +6,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use testbed::Testbed;
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 
 /// A machine with the power type `redfish`.
 pub(crate) const HOSTNAME: &str = "node03";
@@ -14,55 +14,59 @@ pub(crate) const HOSTNAME: &str = "node03";
 /// The machine, and an admin's client.
 pub(crate) struct Machine {
     pub(crate) testbed: Testbed,
-    pub(crate) maas: Maas,
+    pub(crate) maas: MaasClient,
     pub(crate) id: String,
 }
 
 impl Machine {
     /// Allocates the machine to `admin`, with the agent name `pool` and the annotation `role=web`.
-    pub(crate) async fn allocated() -> Self {
-        let testbed = start().await;
-        let maas = Maas::new(&testbed);
+    pub(crate) async fn new_allocated() -> Self {
+        let testbed = start_paused_testbed().await;
+        let maas = MaasClient::new(&testbed);
         let form = format!("name={HOSTNAME}&agent_name=pool&comment=for+the+pool");
         let allocated = maas.post_json("machines/?op=allocate", &form).await;
         let id = allocated["system_id"].as_str().unwrap().to_owned();
         let machine = Self { testbed, maas, id };
-        machine.run("set_workload_annotations", "role=web").await;
+        machine
+            .post_operation("set_workload_annotations", "role=web")
+            .await;
         machine
     }
 
     /// Allocates the machine, deploys Ubuntu, and fills the disks with data.
-    pub(crate) async fn deployed() -> Self {
-        let machine = Self::allocated().await;
-        machine.run("deploy", "distro_series=jammy").await;
-        machine.advance(1800).await;
+    pub(crate) async fn new_deployed() -> Self {
+        let machine = Self::new_allocated().await;
+        machine
+            .post_operation("deploy", "distro_series=jammy")
+            .await;
+        machine.advance_clock(1800).await;
         machine.testbed.region().fill_disks(HOSTNAME).unwrap();
         machine
     }
 
-    pub(crate) fn path(&self, op: &str) -> String {
+    pub(crate) fn operation_path(&self, op: &str) -> String {
         format!("machines/{}/?op={op}", self.id)
     }
 
     /// Runs an operation that must succeed.
-    pub(crate) async fn run(&self, op: &str, form: &str) -> Value {
-        self.maas.post_json(&self.path(op), form).await
+    pub(crate) async fn post_operation(&self, op: &str, form: &str) -> Value {
+        self.maas.post_json(&self.operation_path(op), form).await
     }
 
     /// Runs an operation, and returns the HTTP status and the body.
-    pub(crate) async fn try_run(&self, op: &str, form: &str) -> (u16, String) {
-        self.maas.post_text(&self.path(op), form).await
+    pub(crate) async fn try_post_operation(&self, op: &str, form: &str) -> (u16, String) {
+        self.maas.post_text(&self.operation_path(op), form).await
     }
 
     /// Returns the HTTP status of `op=query_power_state`.
     pub(crate) async fn query_power_status(&self) -> u16 {
         let request = self
             .maas
-            .request(Method::GET, &self.path("query_power_state"));
+            .request(Method::GET, &self.operation_path("query_power_state"));
         request.send().await.unwrap().status().as_u16()
     }
 
-    pub(crate) async fn advance(&self, seconds: u64) {
+    pub(crate) async fn advance_clock(&self, seconds: u64) {
         self.testbed
             .clock()
             .advance(Duration::from_secs(seconds))
@@ -78,7 +82,7 @@ impl Machine {
     }
 
     /// Returns the machine's API fields, and the `agent_name` that the API does not show.
-    pub(crate) async fn read(&self) -> Value {
+    pub(crate) async fn read_fields(&self) -> Value {
         let mut machine = self.maas.get(&format!("machines/{}/", self.id)).await;
         machine["agent_name"] = json!(self.testbed.region().machine(&self.id).unwrap().agent_name);
         machine
@@ -86,7 +90,7 @@ impl Machine {
 
     /// Asserts the fields that `expected` lists.
     pub(crate) async fn assert_fields(&self, expected: Value) {
-        let machine = self.read().await;
+        let machine = self.read_fields().await;
         let fields = expected.as_object().unwrap().keys();
         let actual: Value = fields
             .map(|field| (field.clone(), machine[field].clone()))
@@ -95,7 +99,7 @@ impl Machine {
     }
 
     /// Returns the type and description of the events that are attributed to a user, oldest first.
-    pub(crate) async fn events_of(&self, user: &str) -> Vec<String> {
+    pub(crate) async fn events_by_user(&self, user: &str) -> Vec<String> {
         let path = format!("events/?op=query&level=DEBUG&id={}&owner={user}", self.id);
         let page = self.maas.get(&path).await;
         let events = page["events"].as_array().unwrap().iter().rev();
@@ -106,7 +110,7 @@ impl Machine {
     }
 
     /// Returns how many of the machine's disks were erased by a release.
-    pub(crate) fn erased_disks(&self) -> usize {
+    pub(crate) fn count_erased_disks(&self) -> usize {
         let disks = self.testbed.region().disks(HOSTNAME).unwrap();
         disks
             .iter()

@@ -5,12 +5,12 @@ use std::time::Duration;
 use serde_json::{Value, json};
 use testbed::Testbed;
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 use crate::hardware::machine::field_values;
 
 /// Adds a machine, waits until it is commissioned and returns it.
-async fn add(testbed: &Testbed, form: &str) -> Value {
-    let maas = Maas::new(testbed);
+async fn add_and_commission(testbed: &Testbed, form: &str) -> Value {
+    let maas = MaasClient::new(testbed);
     let made = maas.post_json("machines/", form).await;
     assert_eq!(made["status_name"], "Commissioning", "{form}");
     testbed.clock().advance(Duration::from_secs(1200)).await;
@@ -22,9 +22,9 @@ async fn add(testbed: &Testbed, form: &str) -> Value {
 
 #[tokio::test]
 async fn commissioning_finds_hardware_so_that_a_new_machine_can_be_deployed() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let machine = add(
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let machine = add_and_commission(
         &testbed,
         "architecture=amd64/generic&power_type=manual&mac_addresses=52:54:00:de:ad:01&mac_addresses=52:54:00:de:ad:02",
     )
@@ -59,10 +59,10 @@ async fn commissioning_finds_hardware_so_that_a_new_machine_can_be_deployed() {
 
 #[tokio::test]
 async fn commissioning_keeps_the_declared_cpu_and_memory() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let form =
         "power_type=ipmi&power_parameters_power_address=10.0.1.99&cpu_count=64&memory=131072";
-    let machine = add(&testbed, form).await;
+    let machine = add_and_commission(&testbed, form).await;
     assert_eq!(
         (&machine["cpu_count"], &machine["memory"]),
         (&json!(64), &json!(131_072))
@@ -74,8 +74,8 @@ async fn commissioning_keeps_the_declared_cpu_and_memory() {
 
 #[tokio::test]
 async fn a_machine_that_is_added_again_has_the_same_hardware() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let old = maas.get("machines/?hostname=node04").await[0].clone();
     let id = old["system_id"].as_str().expect("an identifier");
     assert_eq!(maas.delete(&format!("machines/{id}/")).await, 204);
@@ -83,7 +83,7 @@ async fn a_machine_that_is_added_again_has_the_same_hardware() {
         .as_str()
         .expect("address");
     let form = format!("architecture=amd64&power_type=manual&mac_addresses={mac}&hostname=again");
-    let new = add(&testbed, &form).await;
+    let new = add_and_commission(&testbed, &form).await;
     for field in ["cpu_count", "memory", "storage", "bios_boot_method"] {
         assert_eq!(new[field], old[field], "{field}");
     }
@@ -95,8 +95,8 @@ async fn a_machine_that_is_added_again_has_the_same_hardware() {
 
 #[tokio::test]
 async fn boot_interface_uses_the_default_link_type() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let setting = "name=default_boot_interface_link_type&value=static";
     maas.post("maas/?op=set_config", setting).await;
     let id = testbed

@@ -6,12 +6,12 @@ use std::time::Duration;
 use serde_json::json;
 use testbed::Testbed;
 
-use crate::common::{Maas, http, start};
+use crate::common::{MaasClient, http_client, start_paused_testbed};
 
 #[tokio::test]
 async fn history_records_which_machine_a_request_powered_off() {
-    let testbed = start().await;
-    let (maas, region, clock) = (Maas::new(&testbed), testbed.region(), testbed.clock());
+    let testbed = start_paused_testbed().await;
+    let (maas, region, clock) = (MaasClient::new(&testbed), testbed.region(), testbed.clock());
     let id = region.machine_named("node03").unwrap().system_id;
     let path = format!("machines/{id}/");
     let hour = Duration::from_secs(3600);
@@ -57,30 +57,30 @@ async fn history_records_which_machine_a_request_powered_off() {
 /// Uses the control API, as a stub for `ssh … poweroff` in any language would.
 #[tokio::test]
 async fn control_api_simulates_an_os_shutdown() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let region = testbed.region();
     let id = region.machine_named("node03").unwrap().system_id;
     region.allocate(&id, "admin", "").unwrap();
     region.deploy(&id, "jammy").unwrap();
     testbed.clock().advance(Duration::from_secs(3600)).await;
     let control = format!("{}/_testbed", testbed.palette_url());
-    let change = http().put(format!("{control}/machines/node03/power"));
+    let change = http_client().put(format!("{control}/machines/node03/power"));
     let body = json!({"on": false}).to_string();
     let answer = change.body(body).send().await.unwrap();
     assert_eq!(answer.status().as_u16(), 204);
     let query = format!("machines/{id}/?op=query_power_state");
     assert_eq!(maas.get(&query).await["state"], "off");
-    let history = http().get(format!("{control}/history")).send().await;
+    let history = http_client().get(format!("{control}/history")).send().await;
     let history: serde_json::Value = history.unwrap().json().await.unwrap();
     let mut history = history.as_array().unwrap().iter();
     assert!(history.all(|request| request["power_cut"].is_null()));
 }
 
 /// A deployed machine, and the path of its API resource.
-async fn deployed() -> (Testbed, Maas, String) {
-    let testbed = start().await;
-    let (maas, region) = (Maas::new(&testbed), testbed.region());
+async fn start_with_deployed_machine() -> (Testbed, MaasClient, String) {
+    let testbed = start_paused_testbed().await;
+    let (maas, region) = (MaasClient::new(&testbed), testbed.region());
     let id = region.machine_named("node03").unwrap().system_id;
     region.allocate(&id, "admin", "").unwrap();
     region.deploy(&id, "jammy").unwrap();
@@ -91,7 +91,7 @@ async fn deployed() -> (Testbed, Maas, String) {
 /// MAAS queries each BMC every five minutes: `src/maasserver/rpc/nodes.py`.
 #[tokio::test]
 async fn stored_power_state_lags_until_the_next_query() {
-    let (testbed, maas, path) = deployed().await;
+    let (testbed, maas, path) = start_with_deployed_machine().await;
     testbed.region().shut_down("node03").unwrap();
     assert_eq!(maas.get(&path).await["power_state"], "on");
     testbed.clock().advance(Duration::from_secs(300)).await;
@@ -102,7 +102,7 @@ async fn stored_power_state_lags_until_the_next_query() {
 #[tokio::test]
 async fn machine_powers_off_after_reporting_test_results() {
     for (fails, status) in [(false, "Deployed"), (true, "Failed testing")] {
-        let (testbed, maas, path) = deployed().await;
+        let (testbed, maas, path) = start_with_deployed_machine().await;
         let (region, clock) = (testbed.region(), testbed.clock());
         let address = maas.get(&path).await["ip_addresses"][0].clone();
         assert!(address.is_string());
@@ -130,9 +130,9 @@ async fn machine_powers_off_after_reporting_test_results() {
 /// See `src/maasserver/api/gone.py` on MAAS's main branch.
 #[tokio::test]
 async fn maas_4_responds_with_410_for_vm_hosts() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     testbed.region().upgrade_to_maas_4();
-    let maas = Maas::new(&testbed);
+    let maas = MaasClient::new(&testbed);
     assert_eq!(maas.get("version/").await["version"], "4.0.0");
     for path in ["vm-hosts/", "pods/", "vm-clusters/"] {
         let response = maas.request(reqwest::Method::GET, path).send().await;

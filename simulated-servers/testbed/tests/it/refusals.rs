@@ -1,11 +1,11 @@
 //! MAAS form validation and default values.
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 
 #[tokio::test]
 async fn invalid_forms_return_specific_errors() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     for (path, form, words) in [
         (
             "subnets/",
@@ -50,58 +50,83 @@ async fn invalid_forms_return_specific_errors() {
 /// Unusual values and the responses of MAAS 3.7.3.
 #[tokio::test]
 async fn unusual_values_fail_with_the_maas_error_messages() {
-    const ALLOCATE: &str = "machines/?op=allocate";
-    const BOND: &str = "nodes/p77gwg/interfaces/?op=create_bond";
-    const SETTING: &str = "maas/?op=set_config";
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    const ALLOCATE_PATH: &str = "machines/?op=allocate";
+    const CREATE_BOND_PATH: &str = "nodes/p77gwg/interfaces/?op=create_bond";
+    const SET_CONFIG_PATH: &str = "maas/?op=set_config";
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     for (path, form, status, words) in [
         // Follows MAAS's `node_constraint_filter_forms.py`, `utils/constraints.py`, `models/interface.py`.
         (
-            ALLOCATE,
+            ALLOCATE_PATH,
             "interfaces=space=dmz",
             400,
             "Malformed constraint: 'space=dmz'",
         ),
-        (ALLOCATE, "interfaces=a:", 400, "Malformed key/value pair"),
         (
-            ALLOCATE,
+            ALLOCATE_PATH,
+            "interfaces=a:",
+            400,
+            "Malformed key/value pair",
+        ),
+        (
+            ALLOCATE_PATH,
             "interfaces=a:mode=dhcp",
             400,
             "is 'unconfigured'.",
         ),
         (
-            ALLOCATE,
+            ALLOCATE_PATH,
             "interfaces=a:space=attic",
             404,
             "No Space matches",
         ),
         (
-            ALLOCATE,
+            ALLOCATE_PATH,
             "interfaces=a:vid=10;a:vid=0",
             400,
             "defined more than once: 'a'",
         ),
         // `models/vlan.py` interprets a number as the VLAN tag, not the ID.
-        (ALLOCATE, "vlans=5002", 400, "VLAN tag (VID) out of range"),
         (
-            ALLOCATE,
+            ALLOCATE_PATH,
+            "vlans=5002",
+            400,
+            "VLAN tag (VID) out of range",
+        ),
+        (
+            ALLOCATE_PATH,
             "devices=colour=red",
             400,
             "Unknown devices constraint: 'colour",
         ),
         (
-            ALLOCATE,
+            ALLOCATE_PATH,
             "devices=vendor_id=8086",
             409,
             "No available machine",
         ),
-        (ALLOCATE, "not_system_id=whpsgc", 400, "No such constraint."),
-        (ALLOCATE, "subnets=fabric:fabric-lab", 409, "subnets=1,2,3"),
-        // `forms/interface.py`: the address of a bond would come from its parents.
-        (BOND, "name=bond0", 400, "This field cannot be blank."),
         (
-            BOND,
+            ALLOCATE_PATH,
+            "not_system_id=whpsgc",
+            400,
+            "No such constraint.",
+        ),
+        (
+            ALLOCATE_PATH,
+            "subnets=fabric:fabric-lab",
+            409,
+            "subnets=1,2,3",
+        ),
+        // `forms/interface.py`: the address of a bond would come from its parents.
+        (
+            CREATE_BOND_PATH,
+            "name=bond0",
+            400,
+            "This field cannot be blank.",
+        ),
+        (
+            CREATE_BOND_PATH,
             "name=bond0&parents=1&bond_miimon=-1",
             400,
             "greater than or equal to 0.",
@@ -135,37 +160,37 @@ async fn unusual_values_fail_with_the_maas_error_messages() {
         ),
         // Follows MAAS's `forms/settings.py`.
         (
-            SETTING,
+            SET_CONFIG_PATH,
             "name=http_proxy&value=http://proxy:3128/",
             400,
             "Enter a valid URL.",
         ),
         (
-            SETTING,
+            SET_CONFIG_PATH,
             "name=upstream_dns&value=8.8.8.8,x",
             400,
             "Invalid IP address: x",
         ),
         (
-            SETTING,
+            SET_CONFIG_PATH,
             "name=ntp_servers&value=!!",
             400,
             "Invalid hostname",
         ),
         (
-            SETTING,
+            SET_CONFIG_PATH,
             "name=hardware_sync_interval&value=soon",
             400,
             "is not a valid interval",
         ),
         (
-            SETTING,
+            SET_CONFIG_PATH,
             "name=active_discovery_interval&value=5",
             400,
             "one of: '0', '604800'",
         ),
         (
-            SETTING,
+            SET_CONFIG_PATH,
             "name=session_length&value=5",
             400,
             "greater than or equal to 10.",
@@ -233,8 +258,8 @@ async fn unusual_values_fail_with_the_maas_error_messages() {
 /// `reserve` in `api/ip_addresses.py` works in one transaction.
 #[tokio::test]
 async fn failed_ip_reservation_leaves_the_address_free() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let reserve = "ipaddresses/?op=reserve";
     let (status, text) = maas
         .post_text(reserve, "ip=10.20.0.203&hostname=www.nowhere.test")
@@ -246,8 +271,8 @@ async fn failed_ip_reservation_leaves_the_address_free() {
 /// `forms/__init__.py` defaults an omitted parent to its numeric ID, and then fails to look it up.
 #[tokio::test]
 async fn updating_a_child_device_requires_the_parent_field() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let device = maas
         .post_json("devices/", "mac_addresses=52:54:00:aa:00:03&parent=p77gwg")
         .await;
@@ -263,8 +288,8 @@ async fn updating_a_child_device_requires_the_parent_field() {
 
 #[tokio::test]
 async fn a_device_is_in_the_domain_of_its_parent() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let id = testbed
         .region()
         .machine_named("node01")

@@ -5,12 +5,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 use serde_json::{Value, json};
 use testbed::maas::MachineSummary;
 use testbed::{Fault, FaultKind, Testbed};
 
-fn names(list: &Value) -> BTreeSet<&str> {
+fn hostnames_in(list: &Value) -> BTreeSet<&str> {
     let list = list.as_array().expect("a list");
     list.iter()
         .filter_map(|machine| machine["hostname"].as_str())
@@ -19,8 +19,8 @@ fn names(list: &Value) -> BTreeSet<&str> {
 
 #[tokio::test]
 async fn release_clears_agent_name_immediately_and_annotations_when_ready() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let region = testbed.region();
     let id = region.machine_named("node05").expect("node05").system_id;
     let item = format!("machines/{id}/");
@@ -44,15 +44,15 @@ async fn release_clears_agent_name_immediately_and_annotations_when_ready() {
     maas.post_json(&format!("{item}?op=deploy"), "").await;
     testbed.clock().advance(Duration::from_secs(1200)).await;
     assert_eq!(
-        names(&maas.get("machines/?agent_name=blue").await),
+        hostnames_in(&maas.get("machines/?agent_name=blue").await),
         BTreeSet::from(["node05"])
     );
     assert_eq!(
-        names(&maas.get("machines/?agent_name=blue&agent_name=red").await),
+        hostnames_in(&maas.get("machines/?agent_name=blue&agent_name=red").await),
         BTreeSet::from(["node05"])
     );
     assert_eq!(
-        names(&maas.get("machines/?agent_name=red").await),
+        hostnames_in(&maas.get("machines/?agent_name=red").await),
         BTreeSet::new()
     );
 
@@ -66,7 +66,7 @@ async fn release_clears_agent_name_immediately_and_annotations_when_ready() {
         json!({"palette-maas.cluster": "c1"})
     );
     assert_eq!(
-        names(&maas.get("machines/?agent_name=blue").await),
+        hostnames_in(&maas.get("machines/?agent_name=blue").await),
         BTreeSet::new()
     );
     testbed.clock().advance(Duration::from_secs(120)).await;
@@ -81,10 +81,10 @@ async fn release_clears_agent_name_immediately_and_annotations_when_ready() {
 
 #[tokio::test]
 async fn non_admin_can_use_only_free_and_own_machines() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let (admin, user) = (
-        Maas::new(&testbed),
-        Maas::with_key(&testbed, testbed.maas_user_api_key()),
+        MaasClient::new(&testbed),
+        MaasClient::with_key(&testbed, testbed.maas_user_api_key()),
     );
     let id = testbed
         .region()
@@ -122,7 +122,7 @@ async fn non_admin_can_use_only_free_and_own_machines() {
         );
     }
     assert_eq!(
-        names(&user.get("machines/?hostname=node06&hostname=node07").await),
+        hostnames_in(&user.get("machines/?hostname=node06&hostname=node07").await),
         BTreeSet::from(["node06"])
     );
     for (path, form) in [
@@ -136,8 +136,8 @@ async fn non_admin_can_use_only_free_and_own_machines() {
 
 #[tokio::test]
 async fn only_one_concurrent_allocation_of_a_machine_succeeds() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let allocate = || maas.post_text("machines/?op=allocate", "name=node09");
     let answers = tokio::join!(allocate(), allocate(), allocate(), allocate());
     let mut statuses = [answers.0.0, answers.1.0, answers.2.0, answers.3.0];
@@ -147,8 +147,8 @@ async fn only_one_concurrent_allocation_of_a_machine_succeeds() {
 
 #[tokio::test]
 async fn the_cheapest_machine_that_fits_is_allocated() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     for (constraints, expected) in [
         ("mem=8000", "node02"),
         ("cpu_count=8&pool=pool-a", "node03"),
@@ -173,8 +173,8 @@ async fn the_cheapest_machine_that_fits_is_allocated() {
 
 #[tokio::test]
 async fn change_feed_reports_every_transition_once_in_order() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let follow = async |after: u64| {
         let page = maas
             .get(&format!(
@@ -254,8 +254,8 @@ async fn change_feed_reports_every_transition_once_in_order() {
 
 #[tokio::test]
 async fn bulk_release_is_atomic() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let id = |name: &str| {
         testbed
             .region()
@@ -296,8 +296,8 @@ async fn bulk_release_is_atomic() {
 
 #[tokio::test]
 async fn failed_deployment_keeps_its_error_after_release() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let region = testbed.region();
     let id = region.machine_named("node22").expect("node22").system_id;
     maas.post_json(&format!("machines/{id}/?op=deploy"), "")
@@ -341,8 +341,8 @@ async fn failed_deployment_keeps_its_error_after_release() {
 
 #[tokio::test]
 async fn an_aborted_deployment_ends_allocated_and_never_deploys() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let id = testbed
         .region()
         .machine_named("node03")
@@ -371,8 +371,8 @@ async fn an_aborted_deployment_ends_allocated_and_never_deploys() {
 
 #[tokio::test]
 async fn addresses_are_allocated_once_and_released() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let free = async || {
         maas.get("subnets/1/?op=statistics").await["num_available"]
             .as_u64()
@@ -410,8 +410,8 @@ async fn addresses_are_allocated_once_and_released() {
 
 #[tokio::test]
 async fn machines_show_the_new_name_of_a_renamed_zone() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let put = maas
         .request(reqwest::Method::PUT, "zones/zone-a/")
         .header("Content-Type", "application/x-www-form-urlencoded")
@@ -431,8 +431,8 @@ async fn machines_show_the_new_name_of_a_renamed_zone() {
 
 #[tokio::test]
 async fn machines_can_be_filtered_by_status_name() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     for (name, code, label) in [
         ("failed_testing", 22, "Failed testing"),
         ("rescue_mode", 16, "Rescue mode"),
@@ -470,8 +470,8 @@ async fn machines_can_be_filtered_by_status_name() {
 
 #[tokio::test]
 async fn only_transient_conflicts_have_retry_after() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let taken = maas.post("machines/?op=allocate", "system_id=zzzzzz").await;
     assert_eq!(
         (taken.status().as_u16(), taken.headers().get("retry-after")),
@@ -494,8 +494,8 @@ async fn only_transient_conflicts_have_retry_after() {
 
 #[tokio::test]
 async fn stuck_release_fails_after_five_minutes() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let id = maas.get("machines/?hostname=static-releasing").await[0]["system_id"].clone();
     let path = format!("machines/{}/", id.as_str().expect("an id"));
     testbed.clock().advance(Duration::from_secs(299)).await;
@@ -514,8 +514,8 @@ async fn stuck_release_fails_after_five_minutes() {
 
 #[tokio::test]
 async fn machine_list_reflects_changes_since_the_previous_request() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let id = testbed
         .region()
         .machine_named("node05")

@@ -20,12 +20,16 @@ use reqwest::{Client, Method};
 use testbed::Testbed;
 
 use self::comparison::{ActualResponse, compare};
-use self::ids::Ids;
-use self::recording::{Recording, authorization, body, path, recordings};
-use self::setting::{additional_objects, prepare, send_unrecorded_requests, timings};
+use self::ids::IdMap;
+use self::recording::{
+    Recording, authorization_header, load_recordings, request_body, request_path,
+};
+use self::setting::{
+    additional_objects, prepare_region, send_unrecorded_requests, timings_for_folder,
+};
 
 /// Each folder of recordings, and the number of responses that must match. Never lower these numbers.
-const FOLDERS: [(&str, usize); 3] = [
+const MIN_MATCHES_BY_FOLDER: [(&str, usize); 3] = [
     ("maas-3.7.3", 547),
     ("maas-3.7.3-more", 286),
     ("maas-3.7.3-rules", 169),
@@ -33,7 +37,7 @@ const FOLDERS: [(&str, usize); 3] = [
 
 /// Returns the resource type in a recording's path.
 fn resource_type(recording: &Recording) -> String {
-    let path = recording.text("path");
+    let path = recording.request_field("path");
     let rest = path.split("/api/2.0/").nth(1).unwrap_or(path);
     let mut parts = rest.split(['/', '?']);
     let first = parts.next().unwrap_or_default();
@@ -50,29 +54,29 @@ fn resource_type(recording: &Recording) -> String {
 
 #[tokio::test]
 async fn responses_match_the_base_recordings() {
-    replay(FOLDERS[0]).await;
+    replay_folder(MIN_MATCHES_BY_FOLDER[0]).await;
 }
 
 #[tokio::test]
 async fn responses_match_the_additional_recordings() {
-    replay(FOLDERS[1]).await;
+    replay_folder(MIN_MATCHES_BY_FOLDER[1]).await;
 }
 
 #[tokio::test]
 async fn responses_match_the_rules_recordings() {
-    replay(FOLDERS[2]).await;
+    replay_folder(MIN_MATCHES_BY_FOLDER[2]).await;
 }
 
-async fn replay((folder, reached): (&str, usize)) {
-    let recordings = recordings(folder);
+async fn replay_folder((folder, reached): (&str, usize)) {
+    let recordings = load_recordings(folder);
     assert!(recordings.len() > 200, "the recordings are complete");
-    let start = recordings[0].at();
+    let start = recordings[0].request_time_seconds();
     #[allow(clippy::cast_possible_truncation)]
     let start_time = Timestamp::from_millisecond((start * 1000.0) as i64).expect("time");
     let testbed = Testbed::builder()
         .paused(true)
         .start_time(start_time)
-        .timings(timings(folder))
+        .timings(timings_for_folder(folder))
         .objects(additional_objects(folder, &recordings))
         .start()
         .await
@@ -83,8 +87,8 @@ async fn replay((folder, reached): (&str, usize)) {
         .redirect(reqwest::redirect::Policy::none())
         .build()
         .expect("client");
-    prepare(folder, &testbed.region());
-    let mut ids = Ids::new(&recordings);
+    prepare_region(folder, &testbed.region());
+    let mut ids = IdMap::new(&recordings);
     if let Some((_, port)) = testbed.palette_url().rsplit_once(':') {
         ids.pairs
             .push((format!("%3A{port}"), "%3A15240".to_owned()));
@@ -97,18 +101,18 @@ async fn replay((folder, reached): (&str, usize)) {
     let mut passed = Duration::ZERO;
     for recording in &recordings {
         send_unrecorded_requests(folder, recording.number, &client, &testbed).await;
-        let at = Duration::from_secs_f64((recording.at() - start).max(0.0));
+        let at = Duration::from_secs_f64((recording.request_time_seconds() - start).max(0.0));
         testbed.clock().advance(at.saturating_sub(passed)).await;
         passed = passed.max(at);
 
         let url = format!(
             "{}{}",
             testbed.palette_url(),
-            ids.to_simulated(&path(recording))
+            ids.to_simulated(&request_path(recording))
         );
-        let method: Method = recording.text("method").parse().expect("method");
+        let method: Method = recording.request_field("method").parse().expect("method");
         let mut request = client.request(method.clone(), url);
-        if let Some(header) = authorization(recording, &testbed) {
+        if let Some(header) = authorization_header(recording, &testbed) {
             request = request.header("Authorization", header);
         }
         for (name, value) in recording.request["headers"]
@@ -122,9 +126,9 @@ async fn replay((folder, reached): (&str, usize)) {
             request = request.header("Content-Type", content_type);
         }
         if ["POST", "PUT", "PATCH"].contains(&method.as_str()) {
-            let body = body(recording);
+            let body = request_body(recording);
             let body = match String::from_utf8(body) {
-                Ok(text) if recording.text("path").contains("/interfaces/") => {
+                Ok(text) if recording.request_field("path").contains("/interfaces/") => {
                     ids.to_simulated_link(&text).into_bytes()
                 }
                 Ok(text) => ids.to_simulated(&text).into_bytes(),
@@ -147,7 +151,7 @@ async fn replay((folder, reached): (&str, usize)) {
                 .collect(),
             body: response.bytes().await.expect("a body").to_vec(),
         };
-        ids.learn(recording, &answer);
+        ids.map_ids_from_response(recording, &answer);
         let (number, name) = (recording.number, &recording.name);
         let text = ids.to_recorded(&String::from_utf8_lossy(&answer.body));
         let line = serde_json::json!([number, name, answer.status, answer.headers, text]);

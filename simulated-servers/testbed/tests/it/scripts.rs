@@ -5,10 +5,10 @@ use std::time::Duration;
 use serde_json::json;
 use testbed::Testbed;
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 
 /// Builds the form that uploads a script with embedded metadata.
-fn script(name: &str, kind: &str) -> String {
+fn script_upload_form(name: &str, kind: &str) -> String {
     let lines = [
         "#!/bin/bash",
         "# --- Start MAAS 1.0 script metadata ---",
@@ -23,9 +23,9 @@ fn script(name: &str, kind: &str) -> String {
 
 #[tokio::test]
 async fn requested_release_scripts_run_before_the_machine_is_ready() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    maas.post_json("scripts/", &script("goodbye", "release"))
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    maas.post_json("scripts/", &script_upload_form("goodbye", "release"))
         .await;
     let machine = maas.post_json("machines/?op=allocate", "name=node18").await;
     let id = machine["system_id"].as_str().expect("system_id").to_owned();
@@ -53,9 +53,12 @@ async fn requested_release_scripts_run_before_the_machine_is_ready() {
 
 #[tokio::test]
 async fn changing_hardware_type_replaces_the_script_tag() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let form = format!("{}&hardware_type=cpu&tags=own", script("heat", "testing"));
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let form = format!(
+        "{}&hardware_type=cpu&tags=own",
+        script_upload_form("heat", "testing")
+    );
     let made = maas.post_json("scripts/", &form).await;
     assert_eq!(made["tags"], json!(["own", "cpu"]));
     let changed = maas.put_json("scripts/heat", "hardware_type=memory").await;
@@ -66,7 +69,7 @@ async fn changing_hardware_type_replaces_the_script_tag() {
 async fn healthy_region_has_a_running_rack_controller() {
     let builder = Testbed::builder().healthy(true).seed(1).paused(true);
     let testbed = builder.start().await.expect("testbed");
-    let racks = Maas::new(&testbed).get("rackcontrollers/").await;
+    let racks = MaasClient::new(&testbed).get("rackcontrollers/").await;
     let link = &racks[0]["interface_set"][0]["links"][0];
     assert_eq!(link["subnet"]["cidr"], "10.10.0.0/24");
     assert_eq!(racks[0]["ip_addresses"], json!(["10.10.0.2"]));

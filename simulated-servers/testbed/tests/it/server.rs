@@ -4,15 +4,15 @@
 
 use std::time::Duration;
 
-use crate::common::{Maas, http, start};
+use crate::common::{MaasClient, http_client, start_paused_testbed};
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 use testbed::{Fault, FaultKind, Testbed};
 
 #[tokio::test]
 async fn a_machine_is_allocated_deployed_and_released_on_simulated_time() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let mut changes = testbed.region().subscribe();
 
     let machine: Value = maas
@@ -82,8 +82,8 @@ async fn a_machine_is_allocated_deployed_and_released_on_simulated_time() {
 
 #[tokio::test]
 async fn injected_faults_reach_the_http_client() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let zones = "/MAAS/api/2.0/zones/";
     let order = |kind| {
         testbed
@@ -142,8 +142,8 @@ async fn injected_faults_reach_the_http_client() {
 
 #[tokio::test]
 async fn request_can_take_effect_although_its_response_is_lost() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let create = |name: &'static str| {
         maas.request(reqwest::Method::POST, "zones/")
             .body(name)
@@ -167,9 +167,9 @@ async fn request_can_take_effect_although_its_response_is_lost() {
 
 #[tokio::test]
 async fn testbed_is_controlled_over_http() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let base = format!("{}/_testbed", testbed.palette_url());
-    let http = http();
+    let http = http_client();
     let json =
         |answer: reqwest::Response| async move { answer.json::<Value>().await.expect("JSON") };
 
@@ -288,7 +288,7 @@ async fn https_uses_a_generated_ca() {
 
 #[tokio::test]
 async fn port_in_use_error_names_the_port() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let port = testbed
         .maas_url()
         .split(':')
@@ -316,7 +316,7 @@ async fn region_can_start_with_additional_objects() {
         .start()
         .await
         .expect("testbed starts");
-    let maas = Maas::new(&testbed);
+    let maas = MaasClient::new(&testbed);
     for _ in 0..2 {
         assert_eq!(maas.get("zones/attic/").await["id"], 4);
         let machine = maas.get("machines/?zone=attic").await;
@@ -334,8 +334,8 @@ async fn region_can_start_with_additional_objects() {
 
 #[tokio::test]
 async fn every_described_maas_operation_is_implemented() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let description = maas.get("describe/").await;
     let mut calls = Vec::new();
     for resource in description["resources"].as_array().expect("resources") {

@@ -7,19 +7,19 @@ use base64::engine::general_purpose::STANDARD;
 use ring::hmac;
 use serde_json::Value;
 
-use crate::common::{http, start};
+use crate::common::{http_client, start_paused_testbed};
 use testbed::Testbed;
 
 /// Calls `whoami` with this `Authorization` header, and returns the status and body.
 async fn whoami(testbed: &Testbed, header: &str) -> (u16, String) {
     let url = format!("{}/api/2.0/users/?op=whoami", testbed.maas_url());
-    let request = http().get(url).header("Authorization", header);
+    let request = http_client().get(url).header("Authorization", header);
     let answer = request.send().await.expect("answer");
     (answer.status().as_u16(), answer.text().await.expect("text"))
 }
 
 /// Builds the admin's PLAINTEXT OAuth header, with `%26` or `&` before the secret.
-fn header(ampersand: &str, timestamp: i64, nonce: &str) -> String {
+fn plaintext_oauth_header(ampersand: &str, timestamp: i64, nonce: &str) -> String {
     let key: Vec<&str> = testbed::maas::ADMIN_KEY.split(':').collect();
     format!(
         "OAuth realm=\"\", oauth_consumer_key=\"{}\", oauth_token=\"{}\",oauth_signature_method=\"PLAINTEXT\", \
@@ -33,28 +33,40 @@ fn new_nonce() -> String {
     format!("signature{}", NONCE.fetch_add(1, Ordering::Relaxed))
 }
 
-fn now() -> i64 {
+fn unix_now() -> i64 {
     jiff::Timestamp::now().as_second()
 }
 
 #[tokio::test]
 async fn signature_accepts_a_literal_or_percent_encoded_ampersand() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     for ampersand in ["%26", "&"] {
-        let (status, text) = whoami(&testbed, &header(ampersand, now(), &new_nonce())).await;
+        let (status, text) = whoami(
+            &testbed,
+            &plaintext_oauth_header(ampersand, unix_now(), &new_nonce()),
+        )
+        .await;
         assert_eq!(status, 200, "{ampersand}: {text}");
     }
 }
 
 #[tokio::test]
 async fn timestamp_expires_after_300_seconds_but_may_be_in_the_future() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     for seconds in [-290, 8000] {
-        let (status, text) = whoami(&testbed, &header("%26", now() + seconds, &new_nonce())).await;
+        let (status, text) = whoami(
+            &testbed,
+            &plaintext_oauth_header("%26", unix_now() + seconds, &new_nonce()),
+        )
+        .await;
         assert_eq!(status, 200, "{seconds}: {text}");
     }
-    let given = now() - 301;
-    let (status, text) = whoami(&testbed, &header("%26", given, &new_nonce())).await;
+    let given = unix_now() - 301;
+    let (status, text) = whoami(
+        &testbed,
+        &plaintext_oauth_header("%26", given, &new_nonce()),
+    )
+    .await;
     assert_eq!(status, 401);
     let wrong = format!("Authorization Error: 'Expired timestamp: given {given} and now ");
     assert!(text.starts_with(&wrong), "{text}");
@@ -66,21 +78,23 @@ async fn timestamp_expires_after_300_seconds_but_may_be_in_the_future() {
 
 #[tokio::test]
 async fn nonce_is_consumed_even_with_a_wrong_signature() {
-    let testbed = start().await;
-    let (nonce, now) = (new_nonce(), now());
+    let testbed = start_paused_testbed().await;
+    let (nonce, now) = (new_nonce(), unix_now());
     assert_eq!(
-        whoami(&testbed, &header("%26wrong", now, &nonce)).await.0,
+        whoami(&testbed, &plaintext_oauth_header("%26wrong", now, &nonce))
+            .await
+            .0,
         401
     );
-    let (status, text) = whoami(&testbed, &header("%26", now, &nonce)).await;
+    let (status, text) = whoami(&testbed, &plaintext_oauth_header("%26", now, &nonce)).await;
     assert_eq!(status, 401);
     assert!(text.contains("Nonce already used"), "{text}");
 }
 
 #[tokio::test]
 async fn incomplete_header_is_treated_as_missing() {
-    let testbed = start().await;
-    let without = http().get(format!("{}/api/2.0/users/?op=whoami", testbed.maas_url()));
+    let testbed = start_paused_testbed().await;
+    let without = http_client().get(format!("{}/api/2.0/users/?op=whoami", testbed.maas_url()));
     let without = without.send().await.expect("answer");
     let without = (
         without.status().as_u16(),
@@ -94,7 +108,7 @@ async fn incomplete_header_is_treated_as_missing() {
 
 /// Builds a header with the HMAC signature of `text`, after substituting `{now}` and `{nonce}`.
 fn hmac_header(text: &str) -> String {
-    let (now, nonce) = (now().to_string(), new_nonce());
+    let (now, nonce) = (unix_now().to_string(), new_nonce());
     let text = text.replace("{now}", &now).replace("{nonce}", &nonce);
     let key: Vec<&str> = testbed::maas::ADMIN_KEY.split(':').collect();
     let secrets = format!("&{}", key[2]);
@@ -126,10 +140,15 @@ fn recorded_base_string(testbed: &Testbed) -> String {
 
 #[tokio::test]
 async fn hmac_signature_of_the_recorded_base_string_is_accepted() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let zones = format!("{}/api/2.0/zones/", testbed.maas_url());
     let text = recorded_base_string(&testbed);
-    let ask = |header: String| http().get(&zones).header("Authorization", header).send();
+    let ask = |header: String| {
+        http_client()
+            .get(&zones)
+            .header("Authorization", header)
+            .send()
+    };
     assert_eq!(ask(hmac_header(&text)).await.expect("answer").status(), 200);
     // A signature for another path is rejected, and the response shows the expected base string.
     let wrong = ask(hmac_header(&text.replace("zones", "users"))).await;
@@ -141,7 +160,7 @@ async fn hmac_signature_of_the_recorded_base_string_is_accepted() {
 
 #[tokio::test]
 async fn hmac_signature_covers_post_fields_but_not_put_fields() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let text = recorded_base_string(&testbed);
     let url = format!("{}/api/2.0/zones/", testbed.maas_url());
     let fields = "name=zone-9&description=a+b";
@@ -153,13 +172,13 @@ async fn hmac_signature_covers_post_fields_but_not_put_fields() {
         "&oauth_consumer",
         "&description%3Da%2520b%26name%3Dzone-9%26oauth_consumer",
     );
-    let made = form(http().post(&url));
+    let made = form(http_client().post(&url));
     let made = made.header("Authorization", hmac_header(&post));
     assert_eq!(made.send().await.expect("answer").status(), 200);
     let put = text
         .replace("GET&", "PUT&")
         .replace("zones%2F", "zones%2Fzone-9%2F");
-    let changed = form(http().put(format!("{url}zone-9/")));
+    let changed = form(http_client().put(format!("{url}zone-9/")));
     let changed = changed.header("Authorization", hmac_header(&put));
     assert_eq!(changed.send().await.expect("answer").status(), 200);
 }

@@ -10,12 +10,12 @@ use serde_json::{Value, json};
 use testbed::palette::Trouble;
 use testbed::{Fault, FaultKind, Testbed};
 
-struct Console {
+struct RetryingPaletteClient {
     testbed: Testbed,
     http: Client,
 }
 
-impl Console {
+impl RetryingPaletteClient {
     /// Retries until a response is unaffected by faults, and returns its status and body.
     async fn send(&self, method: &Method, path: &str, body: Option<&Value>) -> (u16, Value) {
         loop {
@@ -48,7 +48,7 @@ impl Console {
     }
 
     /// Creates a cluster and returns its UID, even if the response to a successful attempt was lost.
-    async fn create(&self, body: &Value) -> String {
+    async fn create_cluster(&self, body: &Value) -> String {
         let (status, answer) = self
             .send(&Method::POST, "/v1/spectroclusters/maas", Some(body))
             .await;
@@ -67,7 +67,7 @@ impl Console {
             .to_owned()
     }
 
-    async fn state(&self, uid: &str) -> String {
+    async fn cluster_state(&self, uid: &str) -> String {
         let path = format!("/v1/spectroclusters/{uid}/status");
         let (_, status) = self.send(&Method::GET, &path, None).await;
         status["status"]["state"]
@@ -77,10 +77,10 @@ impl Console {
     }
 
     /// Waits until all clusters reach a state, and asserts on each poll that Palette and MAAS agree.
-    async fn until(&self, uids: &[String], wanted: &str) {
+    async fn wait_for_state(&self, uids: &[String], wanted: &str) {
         let started = Instant::now();
         for uid in uids {
-            while self.state(uid).await != wanted {
+            while self.cluster_state(uid).await != wanted {
                 assert_eq!(self.testbed.palette().contradictions(), [""; 0]);
                 assert!(
                     started.elapsed() < Duration::from_secs(1200),
@@ -95,7 +95,7 @@ impl Console {
 /// The resource pools that the machines and clusters are spread across.
 const RESOURCE_POOLS: [&str; 3] = ["default", "pool-a", "pool-b"];
 
-fn pool(name: &str, size: usize, is_control_plane: bool, resource_pool: &str) -> Value {
+fn pool_body(name: &str, size: usize, is_control_plane: bool, resource_pool: &str) -> Value {
     let label = if is_control_plane {
         "control-plane"
     } else {
@@ -124,7 +124,7 @@ async fn concurrent_cluster_lifecycles_leak_no_resources() {
         .expect("testbed");
     let _installed = rustls::crypto::ring::default_provider().install_default();
     let http = Client::builder().no_proxy().build().expect("client");
-    let console = Console { testbed, http };
+    let console = RetryingPaletteClient { testbed, http };
     let account = json!({
         "metadata": {"name": "soak", "annotations": {"overlordUid": console.testbed.palette_gateway_uid()}},
         "spec": {"apiEndpoint": console.testbed.maas_url(), "apiKey": console.testbed.maas_api_key()},
@@ -187,10 +187,10 @@ async fn concurrent_cluster_lifecycles_leak_no_resources() {
             "metadata": {"name": format!("soak-{number}")},
             "spec": {
                 "cloudAccountUid": account, "cloudConfig": {"domain": "maas"}, "profiles": [{"uid": versions[0].1}],
-                "machinepoolconfig": [pool("control-plane", size, true, from), pool("workers", 1 + number % 2, false, from)],
+                "machinepoolconfig": [pool_body("control-plane", size, true, from), pool_body("workers", 1 + number % 2, false, from)],
             },
         });
-        clusters.push(console.create(&body).await);
+        clusters.push(console.create_cluster(&body).await);
     }
     // Abort a fifth of the clusters during provisioning.
     let (aborted, kept) = clusters.split_at(count / 5);
@@ -200,7 +200,7 @@ async fn concurrent_cluster_lifecycles_leak_no_resources() {
             .send(&Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
             .await;
     }
-    console.until(kept, "Running").await;
+    console.wait_for_state(kept, "Running").await;
     // Upgrade Kubernetes on every second cluster, which replaces its nodes.
     let change = json!({"profiles": [{"uid": versions[1].1, "replaceWithProfile": versions[0].1}]});
     for uid in kept.iter().step_by(2) {
@@ -223,7 +223,7 @@ async fn concurrent_cluster_lifecycles_leak_no_resources() {
             .send(&Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
             .await;
     }
-    console.until(&clusters, "Deleted").await;
+    console.wait_for_state(&clusters, "Deleted").await;
     faults.clear();
     console
         .send(

@@ -8,26 +8,26 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use testbed::Testbed;
 
-use crate::common::{Maas, http, start};
+use crate::common::{MaasClient, http_client, start_paused_testbed};
 
-fn id_of(testbed: &Testbed, name: &str) -> String {
+fn system_id_of(testbed: &Testbed, name: &str) -> String {
     let machine = testbed.region().machine_named(name);
     machine.expect("the machine exists").system_id
 }
 
 /// Returns a machine's status and owner.
-async fn state(maas: &Maas, id: &str) -> (Value, Value) {
+async fn status_and_owner(maas: &MaasClient, id: &str) -> (Value, Value) {
     let machine = maas.get(&format!("machines/{id}/")).await;
     (machine["status_name"].clone(), machine["owner"].clone())
 }
 
-async fn run_operation(maas: &Maas, id: &str, op: &str, form: &str) -> Value {
+async fn run_operation(maas: &MaasClient, id: &str, op: &str, form: &str) -> Value {
     maas.post_json(&format!("machines/{id}/?op={op}"), form)
         .await
 }
 
 /// The newest events of a machine, newest first.
-async fn events(maas: &Maas, id: &str, limit: usize) -> Vec<String> {
+async fn newest_events(maas: &MaasClient, id: &str, limit: usize) -> Vec<String> {
     let path = format!("events/?op=query&level=DEBUG&id={id}&limit={limit}");
     let page = maas.get(&path).await;
     let events = page["events"].as_array().expect("events").iter();
@@ -43,9 +43,9 @@ async fn events(maas: &Maas, id: &str, limit: usize) -> Vec<String> {
 /// (`src/maasserver/models/node.py`).
 #[tokio::test]
 async fn aborted_deployment_keeps_owner_and_distro_series() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node03");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node03");
     run_operation(&maas, &id, "deploy", "distro_series=jammy").await;
     testbed.clock().advance(Duration::from_secs(60)).await;
     run_operation(&maas, &id, "abort", "comment=too+soon").await;
@@ -63,7 +63,7 @@ async fn aborted_deployment_keeps_owner_and_distro_series() {
         .get(&format!("nodes/{id}/results/current-installation/"))
         .await;
     assert_eq!(results["status_name"], "Aborted");
-    let events = events(&maas, &id, 20).await;
+    let events = newest_events(&maas, &id, 20).await;
     assert!(
         events.contains(&"User aborting deployment|(admin) - too soon".to_owned()),
         "{events:#?}"
@@ -74,9 +74,9 @@ async fn aborted_deployment_keeps_owner_and_distro_series() {
 /// the machine has none.
 #[tokio::test]
 async fn kernel_of_an_aborted_deployment_is_reused() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node03");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node03");
     run_operation(&maas, &id, "deploy", "distro_series=noble").await;
     testbed.clock().advance(Duration::from_secs(10)).await;
     run_operation(&maas, &id, "abort", "").await;
@@ -87,14 +87,14 @@ async fn kernel_of_an_aborted_deployment_is_reused() {
 /// `Test` and `Commission` in `src/maasserver/node_action.py` allow fewer statuses than the state machine does.
 #[tokio::test]
 async fn commissioning_and_testing_are_mutually_exclusive() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     for (name, op) in [
         ("static-commissioning", "test"),
         ("static-testing", "commission"),
         ("static-failed-testing", "commission"),
     ] {
-        let path = format!("machines/{}/?op={op}", id_of(&testbed, name));
+        let path = format!("machines/{}/?op={op}", system_id_of(&testbed, name));
         let (status, text) = maas.post_text(&path, "").await;
         assert_eq!(status, 400, "{name}: {text}");
         assert!(text.contains("is not available because"), "{name}: {text}");
@@ -104,11 +104,11 @@ async fn commissioning_and_testing_are_mutually_exclusive() {
 /// `deploy` in `src/maasserver/api/machines.py` checks the edit permission, not the owner.
 #[tokio::test]
 async fn an_administrator_deploys_a_machine_for_its_owner() {
-    let testbed = start().await;
-    let user = Maas::with_key(&testbed, testbed.maas_user_api_key());
+    let testbed = start_paused_testbed().await;
+    let user = MaasClient::with_key(&testbed, testbed.maas_user_api_key());
     user.post_json("machines/?op=allocate", "name=node03").await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node03");
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node03");
     let machine = run_operation(&maas, &id, "deploy", "").await;
     assert_eq!(
         [&machine["status_name"], &machine["owner"]],
@@ -119,9 +119,9 @@ async fn an_administrator_deploys_a_machine_for_its_owner() {
 /// `end_deployment` in `src/maasserver/models/node.py` sets the time of the first hardware sync.
 #[tokio::test]
 async fn hardware_sync_updates_last_sync() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node03");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node03");
     run_operation(&maas, &id, "deploy", "enable_hw_sync=true").await;
     testbed.clock().advance(Duration::from_secs(1800)).await;
     let first = maas.get(&format!("machines/{id}/")).await;
@@ -134,9 +134,9 @@ async fn hardware_sync_updates_last_sync() {
 /// `get_gateways_by_priority` in `src/maasserver/models/node.py`: a `link_up` interface also has a subnet.
 #[tokio::test]
 async fn default_gateway_falls_back_to_the_next_interface() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node03");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node03");
     let gateway = async || {
         let machine = maas.get(&format!("machines/{id}/")).await;
         machine["default_gateways"]["ipv4"]["gateway_ip"].clone()
@@ -149,11 +149,14 @@ async fn default_gateway_falls_back_to_the_next_interface() {
 /// `get_status_from_qs` in `src/maasserver/models/scriptset.py` ignores aborted runs.
 #[tokio::test]
 async fn aborted_tests_leave_testing_status_unknown() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node05");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node05");
     run_operation(&maas, &id, "test", "").await;
-    assert_eq!(state(&maas, &id).await, (json!("Testing"), json!("admin")));
+    assert_eq!(
+        status_and_owner(&maas, &id).await,
+        (json!("Testing"), json!("admin"))
+    );
     run_operation(&maas, &id, "abort", "").await;
     let machine = maas.get(&format!("machines/{id}/")).await;
     assert_eq!(
@@ -166,29 +169,35 @@ async fn aborted_tests_leave_testing_status_unknown() {
 /// `Node.abort_commissioning` always ends in New.
 #[tokio::test]
 async fn aborted_commissioning_sets_status_new() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node05");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node05");
     run_operation(&maas, &id, "commission", "").await;
     run_operation(&maas, &id, "abort", "").await;
-    assert_eq!(state(&maas, &id).await, (json!("New"), Value::Null));
+    assert_eq!(
+        status_and_owner(&maas, &id).await,
+        (json!("New"), Value::Null)
+    );
 }
 
 /// Follows MAAS's `_process_testing` in `src/metadataserver/api.py`, and `Node.mark_fixed` in
 /// `src/maasserver/models/node.py`.
 #[tokio::test]
 async fn broken_machine_is_ready_after_tests_and_deployed_after_mark_fixed() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let tested = id_of(&testbed, "node06");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let tested = system_id_of(&testbed, "node06");
     // Only the owner may mark a machine Broken.
     maas.post_json("machines/?op=allocate", "name=node06").await;
     run_operation(&maas, &tested, "mark_broken", "comment=smoke").await;
     run_operation(&maas, &tested, "test", "").await;
     testbed.clock().advance(Duration::from_secs(900)).await;
-    assert_eq!(state(&maas, &tested).await, (json!("Ready"), Value::Null));
+    assert_eq!(
+        status_and_owner(&maas, &tested).await,
+        (json!("Ready"), Value::Null)
+    );
 
-    let repaired = id_of(&testbed, "node07");
+    let repaired = system_id_of(&testbed, "node07");
     run_operation(&maas, &repaired, "deploy", "").await;
     testbed.clock().advance(Duration::from_secs(1800)).await;
     run_operation(&maas, &repaired, "mark_broken", "comment=smoke").await;
@@ -211,10 +220,10 @@ async fn broken_machine_is_ready_after_tests_and_deployed_after_mark_fixed() {
 /// `Node._start_rescue_mode` makes the requesting user the owner.
 #[tokio::test]
 async fn rescue_mode_transfers_ownership_to_the_caller() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let user = Maas::with_key(&testbed, testbed.maas_user_api_key());
-    let id = id_of(&testbed, "node09");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let user = MaasClient::with_key(&testbed, testbed.maas_user_api_key());
+    let id = system_id_of(&testbed, "node09");
     run_operation(&user, &id, "deploy", "").await;
     testbed.clock().advance(Duration::from_secs(1800)).await;
     let machine = run_operation(&maas, &id, "rescue_mode", "").await;
@@ -226,7 +235,7 @@ async fn rescue_mode_transfers_ownership_to_the_caller() {
     run_operation(&maas, &id, "exit_rescue_mode", "").await;
     testbed.clock().advance(Duration::from_secs(300)).await;
     assert_eq!(
-        state(&maas, &id).await,
+        status_and_owner(&maas, &id).await,
         (json!("Deployed"), json!("admin")),
         "the first owner is forgotten"
     );
@@ -235,9 +244,9 @@ async fn rescue_mode_transfers_ownership_to_the_caller() {
 /// `Node.mark_failed` aborts the tests that can no longer start. See also `src/maasserver/api/scriptresults.py`.
 #[tokio::test]
 async fn failed_commissioning_clears_the_owner_and_aborts_pending_tests() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node22");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node22");
     run_operation(&maas, &id, "commission", "").await;
     testbed.clock().advance(Duration::from_secs(900)).await;
     let machine = maas.get(&format!("machines/{id}/")).await;
@@ -253,7 +262,7 @@ async fn failed_commissioning_clears_the_owner_and_aborts_pending_tests() {
         .get(&format!("nodes/{id}/results/current-testing/"))
         .await;
     assert_eq!(tests["status_name"], "Aborted");
-    let found = events(&maas, &id, 30).await;
+    let found = newest_events(&maas, &id, 30).await;
     let at = |name: &str| found.iter().position(|event| event.starts_with(name));
     assert!(at("Failed commissioning|").is_some(), "{found:#?}");
 }
@@ -261,9 +270,9 @@ async fn failed_commissioning_clears_the_owner_and_aborts_pending_tests() {
 /// Follows MAAS's `src/maasserver/api/scriptresults.py`.
 #[tokio::test]
 async fn script_results_can_be_filtered_and_downloaded() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node10");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node10");
     run_operation(&maas, &id, "commission", "").await;
     testbed.clock().advance(Duration::from_secs(900)).await;
     let results = format!("nodes/{id}/results");
@@ -327,9 +336,9 @@ async fn script_results_can_be_filtered_and_downloaded() {
 /// Follows MAAS's `src/maasserver/api/events.py`.
 #[tokio::test]
 async fn event_pages_link_to_the_next_page_and_handle_deleted_machines() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node11");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node11");
     maas.post_json("machines/?op=allocate", "name=node11").await;
     let page = maas
         .get("events/?op=query&level=INFO&level=DEBUG&limit=1&unheard=of")
@@ -349,17 +358,17 @@ async fn event_pages_link_to_the_next_page_and_handle_deleted_machines() {
         answer.text().await.expect("text"),
         "Invalid limit: Please enter an integer value"
     );
-    assert_ne!(events(&maas, &id, 5).await, Vec::<String>::new());
+    assert_ne!(newest_events(&maas, &id, 5).await, Vec::<String>::new());
     maas.delete(&format!("machines/{id}/")).await;
-    assert_eq!(events(&maas, &id, 5).await, Vec::<String>::new());
+    assert_eq!(newest_events(&maas, &id, 5).await, Vec::<String>::new());
 }
 
 /// `create_audit_event` in `src/maasserver/api/bcache_cacheset.py`. Other storage changes are not audited.
 #[tokio::test]
 async fn cache_set_changes_create_audit_events() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node01");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node01");
     let disk = "name=sdc&model=M&serial=S&size=100000000000&block_size=512";
     maas.post_json(&format!("nodes/{id}/blockdevices/"), disk)
         .await;
@@ -376,21 +385,21 @@ async fn cache_set_changes_create_audit_events() {
         ["Created bcache cache set.", "node01", "admin"]
     );
     assert_eq!(audit["count"], 1);
-    assert_eq!(events(&maas, &id, 5).await, Vec::<String>::new());
+    assert_eq!(newest_events(&maas, &id, 5).await, Vec::<String>::new());
 }
 
 /// Follows MAAS's `Node.lock` and `Node.unlock`.
 #[tokio::test]
 async fn lock_and_unlock_create_events() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node09");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node09");
     run_operation(&maas, &id, "deploy", "").await;
     testbed.clock().advance(Duration::from_secs(1800)).await;
     run_operation(&maas, &id, "lock", "comment=ours").await;
     run_operation(&maas, &id, "unlock", "").await;
     assert_eq!(
-        events(&maas, &id, 2).await,
+        newest_events(&maas, &id, 2).await,
         [
             "User unlocking node|(admin)",
             "User locking node|(admin) - ours"
@@ -401,9 +410,9 @@ async fn lock_and_unlock_create_events() {
 /// Follows MAAS's `get_temporal_task_queue_for_bmc` in `src/maastemporalworker/workflow/power.py`.
 #[tokio::test]
 async fn a_machine_without_a_power_type_is_not_deployed() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node12");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node12");
     maas.put_json(&format!("machines/{id}/"), "power_type=")
         .await;
     let answer = maas
@@ -411,15 +420,18 @@ async fn a_machine_without_a_power_type_is_not_deployed() {
         .await;
     let message = format!("Error determining BMC task queue for machine {id}");
     assert_eq!(answer, (500, message));
-    assert_eq!(state(&maas, &id).await, (json!("Ready"), Value::Null));
+    assert_eq!(
+        status_and_owner(&maas, &id).await,
+        (json!("Ready"), Value::Null)
+    );
 }
 
 /// `Node._start` claims addresses after the request's changes are committed, and reverts only the status.
 #[tokio::test]
 async fn a_deployment_without_an_address_leaves_the_machine_allocated() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node09");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node09");
     let machine = maas.get(&format!("machines/{id}/")).await;
     let cards: Vec<String> = machine["interface_set"]
         .as_array()
@@ -463,18 +475,18 @@ async fn a_deployment_without_an_address_leaves_the_machine_allocated() {
 #[tokio::test]
 async fn rack_controller_reports_hardware_but_no_status() {
     // `requires_networking` in `src/maasserver/node_action.py`: the recorded controller has no NIC.
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let rack = "rackcontrollers/hpr887/?op=test";
-    let refused = Maas::new(&testbed).post(rack, "").await;
+    let refused = MaasClient::new(&testbed).post(rack, "").await;
     assert_eq!(refused.status().as_u16(), 400);
     let testbed = Testbed::builder().paused(true).healthy(true).start().await;
     let testbed = testbed.expect("testbed starts");
-    let maas = Maas::new(&testbed);
+    let maas = MaasClient::new(&testbed);
     let racks = maas.get("rackcontrollers/").await;
     let id = racks[0]["system_id"].as_str().expect("a rack controller");
     maas.post_json(&format!("rackcontrollers/{id}/?op=test"), "")
         .await;
-    let found = events(&maas, id, 10).await;
+    let found = newest_events(&maas, id, 10).await;
     assert!(
         found.iter().any(|event| event.starts_with("Testing|")),
         "{found:#?}"
@@ -490,8 +502,8 @@ async fn rack_controller_reports_hardware_but_no_status() {
 /// Follows MAAS's `test_POST_returns_limited_fields` in `src/maasserver/api/tests/test_enlistment.py`.
 #[tokio::test]
 async fn anonymous_enlistment_returns_limited_fields() {
-    let testbed = start().await;
-    let answer = http()
+    let testbed = start_paused_testbed().await;
+    let answer = http_client()
         .post(format!("{}/api/2.0/machines/", testbed.maas_url()))
         .header("Content-Type", "application/x-www-form-urlencoded")
         .body("architecture=amd64/generic&mac_addresses=52:54:00:aa:00:07&power_type=manual")
@@ -531,19 +543,19 @@ async fn anonymous_enlistment_returns_limited_fields() {
 /// own, not handlers.
 #[tokio::test]
 async fn describe_and_version_views_omit_api_headers() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     for (path, content_type) in [
         ("api/2.0/describe/", "application/json"),
         ("api/version/", "text/plain"),
     ] {
         let url = format!("{}/{path}", testbed.maas_url());
-        let answer = http().get(url).send().await.expect("answer");
+        let answer = http_client().get(url).send().await.expect("answer");
         let headers = answer.headers();
         assert_eq!(headers["content-type"], content_type);
         assert_eq!(headers["x-frame-options"], "DENY");
         assert!(!headers.contains_key("vary") && !headers.contains_key("x-maas-api-hash"));
     }
-    let description = Maas::new(&testbed).get("describe/").await;
+    let description = MaasClient::new(&testbed).get("describe/").await;
     let handlers = description["handlers"].as_array().map(Vec::len);
     let resources = description["resources"].as_array().expect("resources");
     let sides = resources
@@ -556,16 +568,16 @@ async fn describe_and_version_views_omit_api_headers() {
 /// test removes the owner, unless the failure was overridden first.
 #[tokio::test]
 async fn passing_retest_frees_a_deployed_machine_unless_the_failure_was_overridden() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node03");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node03");
     run_operation(&maas, &id, "deploy", "distro_series=jammy").await;
     testbed.clock().advance(Duration::from_secs(7200)).await;
-    let owner = state(&maas, &id).await.1;
+    let owner = status_and_owner(&maas, &id).await.1;
     let test = async || {
         run_operation(&maas, &id, "test", "testing_scripts=memtester").await;
         testbed.clock().advance(Duration::from_secs(7200)).await;
-        state(&maas, &id).await
+        status_and_owner(&maas, &id).await
     };
     assert_eq!(test().await, ("Deployed".into(), owner.clone()));
 
@@ -585,7 +597,10 @@ async fn passing_retest_frees_a_deployed_machine_unless_the_failure_was_overridd
         .await;
     assert_eq!(release.0, 409);
     run_operation(&maas, &id, "override_failed_testing", "").await;
-    assert_eq!(state(&maas, &id).await, ("Deployed".into(), owner));
+    assert_eq!(
+        status_and_owner(&maas, &id).await,
+        ("Deployed".into(), owner)
+    );
 
     assert_eq!(test().await.0, "Failed testing");
     assert_eq!(test().await, ("Ready".into(), Value::Null));
@@ -594,9 +609,9 @@ async fn passing_retest_frees_a_deployed_machine_unless_the_failure_was_overridd
 /// Follows MAAS's `TestForm.is_valid` in `src/maasserver/forms/ephemeral.py`.
 #[tokio::test]
 async fn destructive_tests_are_rejected_on_deployed_machines() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "static-deployed");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "static-deployed");
     let scripts = maas.get("scripts/?type=testing").await;
     let mut scripts = scripts.as_array().expect("a list").iter();
     let destructive = scripts.find(|script| script["destructive"] == true);
@@ -612,16 +627,16 @@ async fn destructive_tests_are_rejected_on_deployed_machines() {
         status == 400 && text.contains("only be run on undeployed machines"),
         "{text}"
     );
-    assert_eq!(state(&maas, &id).await.0, "Deployed");
+    assert_eq!(status_and_owner(&maas, &id).await.0, "Deployed");
 }
 
 /// `Node._start` in `src/maasserver/models/node.py` releases the addresses that it claimed for scripts if the power
 /// call fails, even if a running system was using them.
 #[tokio::test]
 async fn test_that_cannot_start_releases_the_ips_of_a_deployed_machine() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let id = id_of(&testbed, "node03");
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let id = system_id_of(&testbed, "node03");
     run_operation(&maas, &id, "deploy", "distro_series=jammy").await;
     testbed.clock().advance(Duration::from_secs(7200)).await;
     let script = "#!/bin/bash\n# --- Start MAAS 1.0 script metadata ---\n# name: dns\n# script_type: test\n# apply_configured_networking: true\n# --- End MAAS 1.0 script metadata ---\n";
@@ -639,7 +654,7 @@ async fn test_that_cannot_start_releases_the_ips_of_a_deployed_machine() {
         let form = format!("testing_scripts={test}");
         let (status, text) = maas.post_text(&format!("{machine}?op=test"), &form).await;
         assert_eq!(status, 503, "{text}");
-        assert_eq!(state(&maas, &id).await.0, "Deployed");
+        assert_eq!(status_and_owner(&maas, &id).await.0, "Deployed");
         assert_eq!(addresses().await == before, is_kept, "{test}");
     }
 }
@@ -648,8 +663,8 @@ async fn test_that_cannot_start_releases_the_ips_of_a_deployed_machine() {
 /// for this result.
 #[tokio::test]
 async fn image_import_adds_selected_images_and_removes_the_rest() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let url = "http%3A%2F%2Fimages.maas.io%2Fephemeral-v3%2Fstable%2F";
     let form = format!("url={url}&keyring_filename=key.gpg");
     let (status, source) = maas.post_text("boot-sources/", &form).await;
@@ -680,7 +695,7 @@ async fn image_import_adds_selected_images_and_removes_the_rest() {
 async fn healthy_region_has_the_default_boot_source() {
     let testbed = Testbed::builder().healthy(true).paused(true);
     let testbed = testbed.start().await.expect("testbed starts");
-    let maas = Maas::new(&testbed);
+    let maas = MaasClient::new(&testbed);
     let sources = maas.get("boot-sources/").await;
     assert_eq!(sources.as_array().map(Vec::len), Some(1));
     let selections = format!("boot-sources/{}/selections/", sources[0]["id"]);

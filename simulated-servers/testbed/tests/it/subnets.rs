@@ -2,12 +2,12 @@
 
 use serde_json::json;
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 
 #[tokio::test]
 async fn zero_means_false_only_for_allow_dns_and_allow_proxy() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let form = "managed=0&active_discovery=false&allow_dns=0&allow_proxy=yes";
     let subnet = maas.put_json("subnets/1/", form).await;
     assert_eq!(
@@ -22,8 +22,8 @@ async fn zero_means_false_only_for_allow_dns_and_allow_proxy() {
 
 #[tokio::test]
 async fn maas_suggests_a_gateway_and_a_dynamic_range() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let subnet = maas.post_json("subnets/", "cidr=10.40.0.0/24").await;
     let path = format!(
         "subnets/{}/?op=statistics&include_suggestions=true",

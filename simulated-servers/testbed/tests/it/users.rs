@@ -2,14 +2,14 @@
 
 use reqwest::Method;
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 use crate::hardware::machine::field_values;
 
 #[tokio::test]
 async fn deleting_a_user_can_transfer_their_resources() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let user = Maas::with_key(&testbed, testbed.maas_user_api_key());
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let user = MaasClient::with_key(&testbed, testbed.maas_user_api_key());
     user.post_json("ipaddresses/?op=reserve", "subnet=1").await;
     let delete = maas.request(Method::DELETE, "users/user1/").send().await;
     let refusal = delete.expect("answer").text().await.expect("text");

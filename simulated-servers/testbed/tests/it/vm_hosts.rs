@@ -5,9 +5,9 @@ use std::time::Duration;
 use reqwest::Method;
 use serde_json::{Value, json};
 
-use crate::common::{Maas, start};
+use crate::common::{MaasClient, start_paused_testbed};
 
-async fn compose(maas: &Maas, host: &Value, form: &str) -> Value {
+async fn compose_vm(maas: &MaasClient, host: &Value, form: &str) -> Value {
     let path = format!("vm-hosts/{}/?op=compose", host["id"]);
     let made = maas.post_json(&path, form).await;
     let system_id = made["system_id"].as_str().expect("an identifier");
@@ -16,15 +16,15 @@ async fn compose(maas: &Maas, host: &Value, form: &str) -> Value {
 
 #[tokio::test]
 async fn vm_host_composes_machines_from_its_resources() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let host = maas.post_json("vm-hosts/40/?op=refresh", "").await;
     assert!(
         host["capabilities"].to_string().contains("composable"),
         "{host}"
     );
     let form = "hostname=small&cores=2&memory=4096&storage=root:20,data:100&zone=1";
-    let machine = compose(&maas, &host, form).await;
+    let machine = compose_vm(&maas, &host, form).await;
     assert_eq!(machine["status_name"], "Commissioning");
     assert_eq!(machine["pod"]["name"], host["name"]);
     testbed.clock().advance(Duration::from_secs(1200)).await;
@@ -51,8 +51,8 @@ async fn vm_host_composes_machines_from_its_resources() {
 
 #[tokio::test]
 async fn vm_host_rejects_invalid_or_oversized_machines() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let compose = "vm-hosts/41/?op=compose";
     for (form, status, words) in [
         ("cores=33", 400, "less than or equal to 32"),
@@ -74,8 +74,8 @@ async fn vm_host_rejects_invalid_or_oversized_machines() {
 
 #[tokio::test]
 async fn machine_is_deployed_as_a_vm_host() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let id = testbed
         .region()
         .machine_named("node12")
@@ -100,7 +100,7 @@ async fn machine_is_deployed_as_a_vm_host() {
     assert_eq!(host["total"]["cores"], 4);
 
     let form = "cores=1&interfaces=lan:subnet_cidr=10.10.0.0/24,ip=10.10.0.77";
-    let machine = compose(&maas, host, form).await;
+    let machine = compose_vm(&maas, host, form).await;
     let card = &machine["interface_set"][0];
     assert_eq!(card["name"], "lan");
     assert_eq!(card["links"][0]["ip_address"], "10.10.0.77");
@@ -125,8 +125,8 @@ async fn machine_is_deployed_as_a_vm_host() {
 
 #[tokio::test]
 async fn vm_host_is_registered_once_and_can_be_updated() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let create = "type=virsh&power_address=qemu%2Bssh://a@10.1.1.1/system&name=";
     let first = maas.post_json("vm-hosts/", &format!("{create}one")).await;
     let (status, text) = maas.post_text("vm-hosts/", &format!("{create}two")).await;
@@ -169,8 +169,8 @@ async fn vm_host_is_registered_once_and_can_be_updated() {
 /// host, but the name is not.
 #[tokio::test]
 async fn allocation_composes_a_vm_if_no_free_machine_matches() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let allocate = "machines/?op=allocate";
     let large = "cpu_count=20&mem=70000";
     assert_eq!(maas.post(allocate, large).await.status().as_u16(), 409);
@@ -217,8 +217,8 @@ async fn allocation_composes_a_vm_if_no_free_machine_matches() {
 /// `Node._release` deletes the machine's child devices.
 #[tokio::test]
 async fn release_deletes_child_devices() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let region = testbed.region();
     let id = region.machine_named("node05").expect("node05").system_id;
     maas.post_json("machines/?op=allocate", "name=node05").await;
@@ -233,8 +233,8 @@ async fn release_deletes_child_devices() {
 
 #[tokio::test]
 async fn force_releasing_an_lxd_host_deletes_only_its_machine() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     let host = "type=lxd&power_address=10.1.1.2&name=server";
     let host = maas.post_json("vm-hosts/", host).await;
     let host = maas.get(&format!("vm-hosts/{}/", host["id"])).await;

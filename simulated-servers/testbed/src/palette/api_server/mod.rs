@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 
 use super::cluster::Cluster;
 use super::node::Node;
-use super::state::{State, digest, text};
-use crate::kubernetes::{self, Failure, compose, merge};
+use super::state::{State, digest, string_field};
+use crate::kubernetes::{self, Failure, apply_merge_patch, combine_patches};
 use crate::maas::Region;
 
 /// The state of a cluster's API server.
@@ -26,7 +26,7 @@ pub(crate) struct ApiServer {
 
 impl Cluster {
     /// Returns the user's bearer token. Clients send it only over TLS.
-    pub(crate) fn token(&self, user: &str) -> String {
+    pub(crate) fn bearer_token(&self, user: &str) -> String {
         let uid = digest(&format!("{user}{}", self.uid));
         format!("{uid}{}", digest(&self.config_uid))
     }
@@ -35,22 +35,22 @@ impl Cluster {
         let Some(given) = headers.get(header::AUTHORIZATION) else {
             return !is_tls;
         };
-        let is_of = |user| *given == *format!("Bearer {}", self.token(user));
+        let is_of = |user| *given == *format!("Bearer {}", self.bearer_token(user));
         is_of("admin") || is_of("client")
     }
 }
 
 /// Handles a request for `/kubernetes/{uid}/…`.
-pub(crate) fn answer(
+pub(crate) fn handle_request(
     state: &mut State,
     region: &Region,
     parts: &Parts,
     body: &Bytes,
 ) -> Response<Bytes> {
-    serve(state, region, parts, body).unwrap_or_else(Failure::into_response)
+    try_handle_request(state, region, parts, body).unwrap_or_else(Failure::into_response)
 }
 
-fn serve(
+fn try_handle_request(
     state: &mut State,
     region: &Region,
     parts: &Parts,
@@ -103,14 +103,16 @@ impl ApiServer {
     }
 
     fn update_objects(&mut self, cluster: &Cluster, nodes: &[&Node], region: &Region, now_ms: i64) {
-        let pack = cluster.infra().and_then(|profile| profile.layer("k8s"));
+        let pack = cluster
+            .infra_profile()
+            .and_then(|profile| profile.pack_for_layer("k8s"));
         self.objects.version = pack.map(|layer| layer.tag.clone()).unwrap_or_default();
         self.objects.now_ms = now_ms;
         self.objects.nodes.clear();
         for node in nodes.iter().filter(|node| node.has_object) {
-            let mut object = node::object(node, cluster, region, now_ms);
-            if let Some(patch) = self.patches.get(text(&object["metadata"], "uid")) {
-                merge(&mut object, patch);
+            let mut object = node::node_object(node, cluster, region, now_ms);
+            if let Some(patch) = self.patches.get(string_field(&object["metadata"], "uid")) {
+                apply_merge_patch(&mut object, patch);
             }
             if node.is_unschedulable() {
                 object["spec"]["unschedulable"] = true.into();
@@ -128,10 +130,10 @@ impl ApiServer {
         let metadata = &parse(response)["metadata"];
         let patch = self
             .patches
-            .entry(text(metadata, "uid").to_owned())
+            .entry(string_field(metadata, "uid").to_owned())
             .or_default();
-        compose(patch, &parse(request));
+        combine_patches(patch, &parse(request));
         let kept = json!({"resourceVersion": metadata["resourceVersion"], "managedFields": metadata["managedFields"]});
-        compose(patch, &json!({"metadata": kept}));
+        combine_patches(patch, &json!({"metadata": kept}));
     }
 }

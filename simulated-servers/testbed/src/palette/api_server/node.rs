@@ -4,11 +4,11 @@ use serde_json::{Map, Value, json};
 
 use super::super::cluster::Cluster;
 use super::super::node::Node;
-use super::super::state::{digest, time};
+use super::super::state::{digest, format_time};
 use crate::maas::Region;
 
 /// Derives a UID in the Kubernetes format.
-fn uid_of(what: &str) -> String {
+fn derive_kubernetes_uid(what: &str) -> String {
     let (first, second) = (digest(what), digest(&format!("{what}/")));
     format!(
         "{}-{}-4{}-a{}-{}",
@@ -21,7 +21,7 @@ fn uid_of(what: &str) -> String {
 }
 
 /// Builds the Kubernetes `Node` object for a Palette node.
-pub(super) fn object(node: &Node, cluster: &Cluster, region: &Region, now_ms: i64) -> Value {
+pub(super) fn node_object(node: &Node, cluster: &Cluster, region: &Region, now_ms: i64) -> Value {
     let machine = region.machine(&node.system_id);
     let architecture = machine.as_ref().map_or("amd64", |machine| {
         machine.architecture.split('/').next().unwrap_or("amd64")
@@ -66,20 +66,20 @@ pub(super) fn object(node: &Node, cluster: &Cluster, region: &Region, now_ms: i6
     json!({
         "apiVersion": "v1", "kind": "Node",
         "metadata": {
-            "name": node.hostname, "uid": uid_of(&node.uid), "resourceVersion": "0", "labels": labels, "annotations": {},
-            "creationTimestamp": time(node.joined_ms.unwrap_or(node.created_ms)),
+            "name": node.hostname, "uid": derive_kubernetes_uid(&node.uid), "resourceVersion": "0", "labels": labels, "annotations": {},
+            "creationTimestamp": format_time(node.joined_ms.unwrap_or(node.created_ms)),
         },
         "spec": {"providerID": format!("maas:///{}/{}", node.zone, node.system_id), "taints": taints},
         "status": {
             "addresses": addresses, "allocatable": resources, "capacity": resources,
             "conditions": [{
                 "type": "Ready", "status": status, "reason": reason, "message": message,
-                "lastHeartbeatTime": time(now_ms), "lastTransitionTime": time(since_ms),
+                "lastHeartbeatTime": format_time(now_ms), "lastTransitionTime": format_time(since_ms),
             }],
             "nodeInfo": {
-                "architecture": architecture, "bootID": uid_of(&format!("{} {starts}", node.uid)), "containerRuntimeVersion": "containerd://1.7.27",
+                "architecture": architecture, "bootID": derive_kubernetes_uid(&format!("{} {starts}", node.uid)), "containerRuntimeVersion": "containerd://1.7.27",
                 "kernelVersion": "6.8.0-60-generic", "kubeletVersion": version, "kubeProxyVersion": version, "machineID": digest(&node.system_id),
-                "operatingSystem": "linux", "osImage": "Ubuntu 22.04.5 LTS", "systemUUID": uid_of(&node.system_id),
+                "operatingSystem": "linux", "osImage": "Ubuntu 22.04.5 LTS", "systemUUID": derive_kubernetes_uid(&node.system_id),
             },
         },
     })

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::super::state::{digest, text, time};
+use super::super::state::{digest, format_time, string_field};
 use crate::kubernetes::{Cluster, is_ready};
 
 const NAMESPACE: &str = "kube-system";
@@ -14,7 +14,7 @@ const STATIC_PODS: [&str; 4] = [
     "kube-controller-manager",
     "kube-scheduler",
 ];
-const DNS: &str = "coredns";
+const DNS_APP: &str = "coredns";
 const DNS_REPLICAS: usize = 2;
 
 /// Does the work of the controllers, the scheduler and the kubelets.
@@ -22,24 +22,25 @@ pub(super) fn reconcile(cluster: &mut Cluster) {
     let nodes = cluster.nodes.clone();
     // A pod is deleted with its node, even if a new node has the same name.
     cluster.pods.retain(|_, pod| {
-        let created = |object: &Value| text(&object["metadata"], "creationTimestamp").to_owned();
+        let created =
+            |object: &Value| string_field(&object["metadata"], "creationTimestamp").to_owned();
         let started = pod["status"]["startTime"].as_str();
-        let node = nodes.get(text(&pod["spec"], "nodeName"));
+        let node = nodes.get(string_field(&pod["spec"], "nodeName"));
         pod["spec"]["nodeName"].is_null()
             || node.is_some_and(|node| started.is_none_or(|at| *created(node) <= *at))
     });
     for (name, node) in &nodes {
         for app in DAEMON_SETS {
-            if count(cluster, app, Some(name)) == 0 {
+            if count_pods(cluster, app, Some(name)) == 0 {
                 let pod = generate_name(cluster, app);
-                add(cluster, app, &pod, ("DaemonSet", app), Some(name));
+                create_system_pod(cluster, app, &pod, ("DaemonSet", app), Some(name));
             }
         }
         let is_control_plane =
             node["metadata"]["labels"]["node-role.kubernetes.io/control-plane"].is_string();
         for app in STATIC_PODS {
-            if is_control_plane && count(cluster, app, Some(name)) == 0 {
-                add(
+            if is_control_plane && count_pods(cluster, app, Some(name)) == 0 {
+                create_system_pod(
                     cluster,
                     app,
                     &format!("{app}-{name}"),
@@ -49,18 +50,18 @@ pub(super) fn reconcile(cluster: &mut Cluster) {
             }
         }
     }
-    for _ in count(cluster, DNS, None)..DNS_REPLICAS {
-        let pod = generate_name(cluster, DNS);
-        add(cluster, DNS, &pod, ("ReplicaSet", DNS), None);
+    for _ in count_pods(cluster, DNS_APP, None)..DNS_REPLICAS {
+        let pod = generate_name(cluster, DNS_APP);
+        create_system_pod(cluster, DNS_APP, &pod, ("ReplicaSet", DNS_APP), None);
     }
     cluster.schedule_pods();
     for pod in cluster.pods.values_mut() {
-        let node = nodes.get(text(&pod["spec"], "nodeName"));
+        let node = nodes.get(string_field(&pod["spec"], "nodeName"));
         update_status(pod, node, cluster.now_ms);
     }
 }
 
-fn count(cluster: &Cluster, app: &str, node: Option<&str>) -> usize {
+fn count_pods(cluster: &Cluster, app: &str, node: Option<&str>) -> usize {
     let pods = cluster
         .pods
         .values()
@@ -74,8 +75,14 @@ fn generate_name(cluster: &mut Cluster, app: &str) -> String {
     format!("{app}-{}", &suffix[11..])
 }
 
-fn add(cluster: &mut Cluster, app: &str, name: &str, owner: (&str, &str), node: Option<&str>) {
-    let now = time(cluster.now_ms);
+fn create_system_pod(
+    cluster: &mut Cluster,
+    app: &str,
+    name: &str,
+    owner: (&str, &str),
+    node: Option<&str>,
+) {
+    let now = format_time(cluster.now_ms);
     let pod = cluster.add_pod(NAMESPACE, name, owner, node);
     pod["metadata"]["creationTimestamp"] = now.into();
     pod["metadata"]["labels"]["k8s-app"] = app.into();
@@ -93,7 +100,7 @@ fn update_status(pod: &mut Value, node: Option<&Value>, now_ms: i64) {
     if let Some(node) = node {
         status["hostIP"] = node["status"]["addresses"][1]["address"].clone();
         if status["startTime"].is_null() {
-            status["startTime"] = time(now_ms).into();
+            status["startTime"] = format_time(now_ms).into();
         }
     }
 }

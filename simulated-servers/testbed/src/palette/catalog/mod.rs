@@ -14,7 +14,7 @@ pub(crate) struct CatalogEntry {
 }
 
 /// The name of the registry that has the catalogue.
-pub(crate) const REGISTRY: &str = "Public Repo";
+pub(crate) const REGISTRY_NAME: &str = "Public Repo";
 
 /// Every pack of the registry; those without an add-on type are the core layers of a cluster on MAAS.
 pub(crate) static CATALOGUE: [CatalogEntry; 12] = [
@@ -117,7 +117,7 @@ pub(crate) static CATALOGUE: [CatalogEntry; 12] = [
 ];
 
 /// Returns the cloud types that a catalog pack supports.
-pub(crate) fn clouds_of(name: &str) -> &'static [&'static str] {
+pub(crate) fn supported_clouds(name: &str) -> &'static [&'static str] {
     match name {
         "edge-native-byoi" | "edge-k3s" => &["edge-native"],
         "ubuntu-maas" | "kubernetes" | "kubernetes-rke2" => &["maas"],
@@ -126,7 +126,7 @@ pub(crate) fn clouds_of(name: &str) -> &'static [&'static str] {
 }
 
 impl CatalogEntry {
-    pub(crate) fn values(&self, tag: &str) -> String {
+    pub(crate) fn values_for_version(&self, tag: &str) -> String {
         let numbers =
             |version: &str| Vec::from_iter(version.split('.').map(|it| it.parse::<u32>().ok()));
         let lines = self.values.lines().filter_map(|line| {

@@ -8,24 +8,24 @@ use testbed::Testbed;
 use testbed::maas::Disk;
 
 use super::machine::{Machine, field_values};
-use crate::common::{self, Maas, start};
+use crate::common::{self, MaasClient, start_paused_testbed};
 
-const NAME: &str = "node12";
+const HOSTNAME: &str = "node12";
 
-fn disks(testbed: &Testbed) -> Vec<Disk> {
-    testbed.region().disks(NAME).expect("node12")
+fn machine_disks(testbed: &Testbed) -> Vec<Disk> {
+    testbed.region().disks(HOSTNAME).expect("node12")
 }
 
 fn intact_disks(testbed: &Testbed) -> Vec<String> {
-    let disks = disks(testbed).into_iter();
+    let disks = machine_disks(testbed).into_iter();
     disks
         .filter(|disk| disk.survived)
         .map(|disk| disk.name)
         .collect()
 }
 
-fn path(testbed: &Testbed) -> String {
-    let machine = testbed.region().machine_named(NAME).expect("node12");
+fn machine_path(testbed: &Testbed) -> String {
+    let machine = testbed.region().machine_named(HOSTNAME).expect("node12");
     format!("machines/{}/", machine.system_id)
 }
 
@@ -33,8 +33,8 @@ async fn advance_seconds(testbed: &Testbed, seconds: u64) {
     testbed.clock().advance(Duration::from_secs(seconds)).await;
 }
 
-async fn delete_disk_record(testbed: &Testbed, maas: &Maas, name: &str) {
-    let machine = testbed.region().machine_named(NAME).expect("node12");
+async fn delete_disk_record(testbed: &Testbed, maas: &MaasClient, name: &str) {
+    let machine = testbed.region().machine_named(HOSTNAME).expect("node12");
     let path = format!("nodes/{}/blockdevices/{name}/", machine.system_id);
     let answer = maas.request(Method::DELETE, &path).send().await;
     assert_eq!(answer.expect("answer").status().as_u16(), 204);
@@ -43,15 +43,15 @@ async fn delete_disk_record(testbed: &Testbed, maas: &Maas, name: &str) {
 /// MAAS, `preseed_storage.py`: every physical disk that MAAS knows is wiped, even if the layout does not use it.
 #[tokio::test]
 async fn deployment_wipes_only_disks_known_to_maas() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let path = path(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let path = machine_path(&testbed);
     assert_eq!(intact_disks(&testbed), ["sda", "sdb"]);
     maas.post_json(&format!("{path}?op=deploy"), "distro_series=jammy")
         .await;
     assert_eq!(intact_disks(&testbed), ["sda", "sdb"], "it is still off");
     advance_seconds(&testbed, 1200).await;
-    let second = disks(&testbed).remove(1);
+    let second = machine_disks(&testbed).remove(1);
     assert!(second.known && !second.survived, "nothing was put on it");
     assert_eq!(
         second.wiped_by.as_deref(),
@@ -61,20 +61,20 @@ async fn deployment_wipes_only_disks_known_to_maas() {
 
     maas.post_json(&format!("{path}?op=release"), "").await;
     advance_seconds(&testbed, 120).await;
-    testbed.region().fill_disks(NAME).expect("node12");
+    testbed.region().fill_disks(HOSTNAME).expect("node12");
     delete_disk_record(&testbed, &maas, "sdb").await;
     maas.post_json(&format!("{path}?op=deploy"), "").await;
     advance_seconds(&testbed, 1200).await;
     assert_eq!(intact_disks(&testbed), ["sdb"]);
-    assert!(!disks(&testbed)[1].known, "only the machine has it");
+    assert!(!machine_disks(&testbed)[1].known, "only the machine has it");
 }
 
 /// MAAS, `release_scripts/maas_wipe.py`: the disks to erase are those that the machine's kernel lists.
 #[tokio::test]
 async fn erase_wipes_disks_that_were_deleted_from_maas() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let path = path(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let path = machine_path(&testbed);
     delete_disk_record(&testbed, &maas, "sdb").await;
     maas.post_json(&format!("{path}?op=deploy"), "").await;
     advance_seconds(&testbed, 1200).await;
@@ -82,7 +82,7 @@ async fn erase_wipes_disks_that_were_deleted_from_maas() {
     maas.post_json(&format!("{path}?op=release"), "quick_erase=true")
         .await;
     advance_seconds(&testbed, 300).await;
-    let forgotten = disks(&testbed).remove(1);
+    let forgotten = machine_disks(&testbed).remove(1);
     assert_eq!(forgotten.wiped_by.as_deref(), Some("disk erasing"));
     assert!(!forgotten.known);
 }
@@ -90,10 +90,10 @@ async fn erase_wipes_disks_that_were_deleted_from_maas() {
 /// MAAS, `builtin_scripts/hooks.py`: commissioning and hardware sync make an entry for every disk that they find.
 #[tokio::test]
 async fn deleted_disk_is_rediscovered_with_its_data() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
-    let path = path(&testbed);
-    let machine = Machine::new(&testbed, NAME);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
+    let path = machine_path(&testbed);
+    let machine = Machine::new(&testbed, HOSTNAME);
     machine.put("blockdevices/sda/", "name=root").await;
     for (act, lasts) in [
         ("?op=commission", 1200),
@@ -103,7 +103,7 @@ async fn deleted_disk_is_rediscovered_with_its_data() {
         let (op, form) = act.split_once('&').unwrap_or((act, ""));
         maas.post_json(&format!("{path}{op}"), form).await;
         advance_seconds(&testbed, lasts).await;
-        let second = disks(&testbed).remove(1);
+        let second = machine_disks(&testbed).remove(1);
         assert!(second.known && second.survived, "{act}");
         let shown = maas.get(&path).await["physicalblockdevice_set"][1].clone();
         assert_eq!(
@@ -122,10 +122,10 @@ async fn deleted_disk_is_rediscovered_with_its_data() {
 /// MAAS, `models/node.py`: storage is not configured for a deployment to memory.
 #[tokio::test]
 async fn ephemeral_deployments_and_failed_boots_wipe_no_disks() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     maas.post_json(
-        &format!("{}?op=deploy", path(&testbed)),
+        &format!("{}?op=deploy", machine_path(&testbed)),
         "ephemeral_deploy=true",
     )
     .await;
@@ -142,24 +142,27 @@ async fn ephemeral_deployments_and_failed_boots_wipe_no_disks() {
 /// MAAS, `testing_scripts/fio.py`: the script is marked as destructive, and writes to the disk.
 #[tokio::test]
 async fn a_destructive_test_clears_the_disk_it_tests() {
-    let testbed = start().await;
-    let maas = Maas::new(&testbed);
+    let testbed = start_paused_testbed().await;
+    let maas = MaasClient::new(&testbed);
     maas.post_json(
-        &format!("{}?op=test", path(&testbed)),
+        &format!("{}?op=test", machine_path(&testbed)),
         "testing_scripts=fio&fio_storage=sdb",
     )
     .await;
     assert_eq!(intact_disks(&testbed), ["sda"]);
-    assert_eq!(disks(&testbed)[1].wiped_by.as_deref(), Some("test fio"));
+    assert_eq!(
+        machine_disks(&testbed)[1].wiped_by.as_deref(),
+        Some("test fio")
+    );
 }
 
 #[tokio::test]
 async fn control_api_lists_disks() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let url = |name: &str| format!("{}/_testbed/machines/{name}/disks", testbed.palette_url());
-    let http = common::http();
+    let http = common::http_client();
     let shown: Value = http
-        .get(url(NAME))
+        .get(url(HOSTNAME))
         .send()
         .await
         .expect("answer")
@@ -173,7 +176,7 @@ async fn control_api_lists_disks() {
     let missing = http.get(url("nope")).send().await.expect("answer");
     assert_eq!(missing.status().as_u16(), 404);
     assert_eq!(
-        http.post(url(NAME))
+        http.post(url(HOSTNAME))
             .send()
             .await
             .expect("answer")

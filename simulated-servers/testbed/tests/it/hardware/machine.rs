@@ -4,11 +4,11 @@ use reqwest::Method;
 use serde_json::Value;
 use testbed::Testbed;
 
-use crate::common::Maas;
+use crate::common::MaasClient;
 
 /// An admin's client for one machine.
 pub(crate) struct Machine {
-    maas: Maas,
+    maas: MaasClient,
     path: String,
 }
 
@@ -16,7 +16,7 @@ impl Machine {
     pub(crate) fn new(testbed: &Testbed, hostname: &str) -> Self {
         let found = testbed.region().machine_named(hostname).expect("machine");
         Self {
-            maas: Maas::new(testbed),
+            maas: MaasClient::new(testbed),
             path: format!("nodes/{}/", found.system_id),
         }
     }

@@ -4,15 +4,15 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use super::machine::{Machine, field_values};
-use crate::common::start;
+use crate::common::start_paused_testbed;
 
 const POST: Method = Method::POST;
 const PUT: Method = Method::PUT;
 /// VLAN IDs in the sample region: eth0 is on the untagged VLAN, and eth1 is on the VLAN with tag 10.
-const UNTAGGED: u64 = 5001;
-const TAGGED: u64 = 5002;
+const UNTAGGED_VLAN_ID: u64 = 5001;
+const TAGGED_VLAN_ID: u64 = 5002;
 
-async fn id(machine: &Machine, name: &str) -> u64 {
+async fn interface_id(machine: &Machine, name: &str) -> u64 {
     let shown = machine.get(&format!("interfaces/{name}/")).await;
     shown["id"].as_u64().expect("id")
 }
@@ -29,9 +29,12 @@ async fn vlan_and_link_modes(machine: &Machine, name: &str) -> (Value, Value) {
 /// Follows MAAS's `forms/interface.py` `BondInterfaceForm`, `models/interface.py` `BondInterface`.
 #[tokio::test]
 async fn bond_requires_unused_nics_on_one_vlan() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
-    let (eth0, eth1) = (id(&machine, "eth0").await, id(&machine, "eth1").await);
+    let (eth0, eth1) = (
+        interface_id(&machine, "eth0").await,
+        interface_id(&machine, "eth1").await,
+    );
     let both = format!("parents={eth0}&parents={eth1}");
     let create = "interfaces/?op=create_bond";
     machine
@@ -81,7 +84,7 @@ async fn bond_requires_unused_nics_on_one_vlan() {
         ])
         .await;
     machine
-        .put("interfaces/eth1/", &format!("vlan={UNTAGGED}"))
+        .put("interfaces/eth1/", &format!("vlan={UNTAGGED_VLAN_ID}"))
         .await;
     let bond = machine
         .post(create, &format!("name=bond0&{both}&mtu=9000"))
@@ -90,7 +93,7 @@ async fn bond_requires_unused_nics_on_one_vlan() {
     for card in ["eth0", "eth1"] {
         assert_eq!(
             vlan_and_link_modes(&machine, card).await,
-            (json!(UNTAGGED), json!([]))
+            (json!(UNTAGGED_VLAN_ID), json!([]))
         );
         let shown = machine.get(&format!("interfaces/{card}/")).await;
         assert_eq!(
@@ -117,7 +120,7 @@ async fn bond_requires_unused_nics_on_one_vlan() {
             (
                 POST,
                 "interfaces/?op=create_vlan",
-                &format!("parent={eth0}&vlan={TAGGED}"),
+                &format!("parent={eth0}&vlan={TAGGED_VLAN_ID}"),
                 "already in a bond.",
             ),
             (
@@ -130,18 +133,18 @@ async fn bond_requires_unused_nics_on_one_vlan() {
         .await;
     // The NICs follow the bond to another VLAN, and cannot change VLAN on their own.
     machine
-        .put("interfaces/bond0/", &format!("vlan={TAGGED}"))
+        .put("interfaces/bond0/", &format!("vlan={TAGGED_VLAN_ID}"))
         .await;
     assert_eq!(
         vlan_and_link_modes(&machine, "eth1").await,
-        (json!(TAGGED), json!([]))
+        (json!(TAGGED_VLAN_ID), json!([]))
     );
     machine
-        .put("interfaces/eth1/", &format!("vlan={UNTAGGED}"))
+        .put("interfaces/eth1/", &format!("vlan={UNTAGGED_VLAN_ID}"))
         .await;
     assert_eq!(
         vlan_and_link_modes(&machine, "eth1").await,
-        (json!(TAGGED), json!([]))
+        (json!(TAGGED_VLAN_ID), json!([]))
     );
     // The bond survives losing one NIC, and is deleted with its last NIC.
     let left = machine
@@ -161,14 +164,20 @@ async fn bond_requires_unused_nics_on_one_vlan() {
 /// Follows MAAS's `forms/interface.py` `VLANInterfaceForm` and `BridgeInterfaceForm`, `api/interfaces.py`.
 #[tokio::test]
 async fn vlan_interfaces_and_bridges_have_one_parent() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
-    let (eth0, eth1) = (id(&machine, "eth0").await, id(&machine, "eth1").await);
+    let (eth0, eth1) = (
+        interface_id(&machine, "eth0").await,
+        interface_id(&machine, "eth1").await,
+    );
     let (vlan, bridge) = ("interfaces/?op=create_vlan", "interfaces/?op=create_bridge");
     machine
-        .post(vlan, &format!("parents={eth0}&vlan={TAGGED}&name=storage"))
+        .post(
+            vlan,
+            &format!("parents={eth0}&vlan={TAGGED_VLAN_ID}&name=storage"),
+        )
         .await;
-    let storage = id(&machine, "storage").await;
+    let storage = interface_id(&machine, "storage").await;
     assert_eq!(
         vlan_and_link_modes(&machine, "eth0").await.1,
         json!(["auto"]),
@@ -179,19 +188,19 @@ async fn vlan_interfaces_and_bridges_have_one_parent() {
             (
                 POST,
                 vlan,
-                &format!("parent={eth0}&vlan={TAGGED}&name=storage"),
+                &format!("parent={eth0}&vlan={TAGGED_VLAN_ID}&name=storage"),
                 "already has an interface named 'storage'.",
             ),
             (
                 POST,
                 vlan,
-                &format!("parent={storage}&vlan={TAGGED}"),
+                &format!("parent={storage}&vlan={TAGGED_VLAN_ID}"),
                 "another VLAN interface as parent.",
             ),
             (
                 POST,
                 vlan,
-                &format!("parent={eth0}&vlan={UNTAGGED}"),
+                &format!("parent={eth0}&vlan={UNTAGGED_VLAN_ID}"),
                 "can only belong to a tagged VLAN.",
             ),
             (
@@ -203,7 +212,7 @@ async fn vlan_interfaces_and_bridges_have_one_parent() {
             (
                 POST,
                 vlan,
-                &format!("parents={eth0}&parents={eth1}&vlan={TAGGED}"),
+                &format!("parents={eth0}&parents={eth1}&vlan={TAGGED_VLAN_ID}"),
                 "exactly one parent.",
             ),
             (
@@ -221,15 +230,18 @@ async fn vlan_interfaces_and_bridges_have_one_parent() {
         ])
         .await;
     let made = machine
-        .post(bridge, &format!("name=br0&parents={eth0}&vlan={TAGGED}"))
+        .post(
+            bridge,
+            &format!("name=br0&parents={eth0}&vlan={TAGGED_VLAN_ID}"),
+        )
         .await;
     assert_eq!(field_values(&made["links"], "mode"), ["link_up"]);
     assert_eq!(
         vlan_and_link_modes(&machine, "eth0").await,
-        (json!(TAGGED), json!([])),
+        (json!(TAGGED_VLAN_ID), json!([])),
         "it follows its bridge"
     );
-    let br0 = id(&machine, "br0").await;
+    let br0 = interface_id(&machine, "br0").await;
     machine
         .assert_all_rejected(&[
             (
@@ -251,7 +263,7 @@ async fn vlan_interfaces_and_bridges_have_one_parent() {
         .assert_rejected(
             POST,
             vlan,
-            &format!("parent={eth1}&vlan={TAGGED}"),
+            &format!("parent={eth1}&vlan={TAGGED_VLAN_ID}"),
             500,
             "has no attribute 'fabric_id'",
         )
@@ -261,10 +273,10 @@ async fn vlan_interfaces_and_bridges_have_one_parent() {
 /// `models/signals/interfaces.py`: an interface loses its links when it changes VLAN or is disabled.
 #[tokio::test]
 async fn changing_vlan_or_disabling_a_nic_removes_its_links() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
     machine
-        .put("interfaces/eth0/", &format!("vlan={UNTAGGED}"))
+        .put("interfaces/eth0/", &format!("vlan={UNTAGGED_VLAN_ID}"))
         .await;
     assert_eq!(
         vlan_and_link_modes(&machine, "eth0").await.1,
@@ -272,11 +284,11 @@ async fn changing_vlan_or_disabling_a_nic_removes_its_links() {
         "it was there"
     );
     machine
-        .put("interfaces/eth0/", &format!("vlan={TAGGED}"))
+        .put("interfaces/eth0/", &format!("vlan={TAGGED_VLAN_ID}"))
         .await;
     assert_eq!(
         vlan_and_link_modes(&machine, "eth0").await,
-        (json!(TAGGED), json!([]))
+        (json!(TAGGED_VLAN_ID), json!([]))
     );
     machine.put("interfaces/eth1/", "enabled=false").await;
     assert_eq!(vlan_and_link_modes(&machine, "eth1").await.1, json!([]));
@@ -290,16 +302,16 @@ async fn changing_vlan_or_disabling_a_nic_removes_its_links() {
 /// Follows MAAS's `models/signals/interfaces.py` `interface_mtu_params_update`.
 #[tokio::test]
 async fn mtu_changes_propagate_to_parents_and_children() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
-    let eth0 = id(&machine, "eth0").await;
+    let eth0 = interface_id(&machine, "eth0").await;
     let mtu = async |name: &str| {
         machine.get(&format!("interfaces/{name}/")).await["params"]["mtu"].clone()
     };
     machine
         .post(
             "interfaces/?op=create_vlan",
-            &format!("parent={eth0}&vlan={TAGGED}&mtu=4000"),
+            &format!("parent={eth0}&vlan={TAGGED_VLAN_ID}&mtu=4000"),
         )
         .await;
     assert_eq!(mtu("eth0").await, 4000, "the parent carries it");
@@ -320,7 +332,7 @@ async fn mtu_changes_propagate_to_parents_and_children() {
 /// Follows MAAS's `forms/interface_link.py`, `models/interface.py` `link_subnet`.
 #[tokio::test]
 async fn links_are_validated_against_interface_and_subnet() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
     let link = "interfaces/eth0/?op=link_subnet";
     machine
@@ -352,7 +364,7 @@ async fn links_are_validated_against_interface_and_subnet() {
     machine
         .assert_rejected(POST, link, &taken, 404, "IP address is already in use.")
         .await;
-    let maas = crate::common::Maas::new(&testbed);
+    let maas = crate::common::MaasClient::new(&testbed);
     let reserved = "ip=10.10.0.78&mac_address=52:54:00:00:99:01";
     maas.post_json("reservedips/", reserved).await;
     let taken = "mode=static&subnet=1&ip_address=10.10.0.78";
@@ -379,7 +391,7 @@ async fn links_are_validated_against_interface_and_subnet() {
     machine.post(link, "mode=dhcp&subnet=2&force=true").await;
     assert_eq!(
         vlan_and_link_modes(&machine, "eth0").await,
-        (json!(TAGGED), json!(["dhcp"]))
+        (json!(TAGGED_VLAN_ID), json!(["dhcp"]))
     );
     machine
         .assert_all_rejected(&[(
@@ -406,7 +418,7 @@ async fn links_are_validated_against_interface_and_subnet() {
 /// address can change.
 #[tokio::test]
 async fn machine_status_restricts_interface_changes() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let tested = Machine::new(&testbed, "static-failed-testing");
     tested.put("interfaces/eth0/", "tags=uplink").await;
     let machine = Machine::new(&testbed, "static-deployed-admin");
@@ -419,7 +431,7 @@ async fn machine_status_restricts_interface_changes() {
     let changed = machine.get("interfaces/ens3/").await;
     assert_eq!(
         (&changed["mac_address"], &changed["vlan"]["id"]),
-        (&json!("52:54:00:AB:CD:EF"), &json!(UNTAGGED)),
+        (&json!("52:54:00:AB:CD:EF"), &json!(UNTAGGED_VLAN_ID)),
         "the letters are kept, the VLAN too"
     );
     machine

@@ -4,7 +4,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use super::machine::{Machine, field_values};
-use crate::common::start;
+use crate::common::start_paused_testbed;
 
 const GB: u64 = 1_000_000_000;
 const DELETE: Method = Method::DELETE;
@@ -14,7 +14,7 @@ const PUT: Method = Method::PUT;
 /// Follows MAAS's `models/partition.py`, `models/partitiontable.py` and `models/signals/partitions.py`.
 #[tokio::test]
 async fn deleting_partitions_renumbers_the_rest_and_removes_an_empty_table() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node03");
     let partitions = "blockdevices/sdb/partitions/";
     let paths = async || {
@@ -66,7 +66,7 @@ async fn deleting_partitions_renumbers_the_rest_and_removes_an_empty_table() {
 /// Follows MAAS's `forms/__init__.py` `AddPartitionForm`, `models/partition.py`.
 #[tokio::test]
 async fn partitions_require_free_space_and_a_suitable_table_type() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
     let partitions = "blockdevices/sdb/partitions/";
     machine.add_disk("sdc", 5000 * GB).await;
@@ -143,7 +143,7 @@ async fn partitions_require_free_space_and_a_suitable_table_type() {
 /// Follows MAAS's `models/filesystem.py` `clean`, `forms/filesystem.py`, `api/blockdevices.py`.
 #[tokio::test]
 async fn format_and_mount_requests_are_validated() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
     machine.add_disk("sdc", 100 * GB).await;
     let (sdb, sdc) = ("blockdevices/sdb/", "blockdevices/sdc/");
@@ -231,7 +231,7 @@ async fn format_and_mount_requests_are_validated() {
 /// each file system.
 #[tokio::test]
 async fn file_system_directly_on_the_boot_disk_blocks_allocation() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
     machine
         .post("blockdevices/sdb/?op=format", "fstype=ext4")
@@ -258,7 +258,7 @@ async fn file_system_directly_on_the_boot_disk_blocks_allocation() {
 /// `_validate_raid`.
 #[tokio::test]
 async fn raid_must_stay_valid_after_each_change() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
     for name in ["sdc", "sdd", "sde"] {
         machine.add_disk(name, 100 * GB).await;
@@ -352,7 +352,7 @@ async fn raid_must_stay_valid_after_each_change() {
 /// `models/filesystemgroup.py`, `models/virtualblockdevice.py`.
 #[tokio::test]
 async fn volume_group_must_have_room_for_its_logical_volumes() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
     for name in ["sdc", "sdd"] {
         machine.add_disk(name, 100 * GB).await;
@@ -430,7 +430,7 @@ async fn volume_group_must_have_room_for_its_logical_volumes() {
 /// `models/blockdevice.py` `delete`: MAAS checks only the disk itself, not its partitions.
 #[tokio::test]
 async fn deleting_a_disk_deletes_the_volume_group_on_its_partition() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
     machine.post("blockdevices/sdb/partitions/", "").await;
     let group = machine
@@ -460,7 +460,7 @@ async fn deleting_a_disk_deletes_the_volume_group_on_its_partition() {
 /// `_validate_bcache`.
 #[tokio::test]
 async fn bcache_requires_one_backing_device_and_one_cache_device() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
     for name in ["sdc", "sdd"] {
         machine.add_disk(name, 100 * GB).await;
@@ -537,7 +537,7 @@ async fn bcache_requires_one_backing_device_and_one_cache_device() {
 /// status. Changes need Ready, but file system changes also allow Allocated.
 #[tokio::test]
 async fn machine_status_restricts_storage_changes() {
-    let testbed = start().await;
+    let testbed = start_paused_testbed().await;
     let machine = Machine::new(&testbed, "node01");
     machine.post("blockdevices/sdb/partitions/", "").await;
     let region = testbed.region();

@@ -7,12 +7,12 @@ use serde_json::json;
 use testbed::palette::GatewayState;
 use testbed::{Fault, FaultKind, Testbed};
 
-use super::console::Console;
+use super::console::PaletteClient;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn responses_match_the_published_specification() {
-    let console = Console::start(1500.0).await;
-    let uid = console.healthy_cluster("demo", 1, 1).await;
+    let console = PaletteClient::start(1500.0).await;
+    let uid = console.create_healthy_cluster("demo", 1, 1).await;
     let config = console.config_uid(&uid).await;
     let account = console.get(&format!("/v1/spectroclusters/{uid}")).await["metadata"]["annotations"]["overlordUid"].clone();
     assert_eq!(account, console.testbed.palette_gateway_uid());
@@ -24,8 +24,8 @@ async fn responses_match_the_published_specification() {
         console.testbed.palette_gateway_uid(),
         console.testbed.palette_project_uid(),
     );
-    let profile = console.profile("1.0.0");
-    let machine = console.machines(&config, "workers").await[0]["metadata"]["uid"]
+    let profile = console.profile_version_uid("1.0.0");
+    let machine = console.list_pool_machines(&config, "workers").await[0]["metadata"]["uid"]
         .as_str()
         .expect("uid")
         .to_owned();
@@ -141,7 +141,7 @@ async fn responses_match_the_published_specification() {
     // A reverted change needs no approval and replaces no nodes.
     for (to, state) in [("1.1.0", "Pending"), ("1.0.0", "Reverted")] {
         let from = if to == "1.1.0" { "1.0.0" } else { "1.1.0" };
-        let change = json!({"profiles": [{"uid": console.profile(to), "replaceWithProfile": console.profile(from)}]});
+        let change = json!({"profiles": [{"uid": console.profile_version_uid(to), "replaceWithProfile": console.profile_version_uid(from)}]});
         console
             .send_ok(Method::PATCH, &format!("{cluster}/profiles"), Some(change))
             .await;
@@ -154,14 +154,14 @@ async fn responses_match_the_published_specification() {
         .send_expecting_error(Method::PATCH, &format!("{cluster}/repave/approve"), None)
         .await;
     assert_eq!(code, "RepaveNotPending");
-    let after = console.machines(&config, "workers").await;
+    let after = console.list_pool_machines(&config, "workers").await;
     assert_eq!(after[0]["metadata"]["uid"], machine.as_str());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cluster_reports_a_machine_shortage() {
-    let console = Console::start(1500.0).await;
-    let account = console.account().await;
+    let console = PaletteClient::start(1500.0).await;
+    let account = console.create_account().await;
     let mut body = console.cluster_body("demo", &account, 1, 1);
     body["spec"]["machinepoolconfig"][0]["cloudConfig"]["instanceType"]["minCPU"] = json!(640);
     let uid = console
@@ -171,7 +171,7 @@ async fn cluster_reports_a_machine_shortage() {
         .expect("uid")
         .to_owned();
     console
-        .until("the shortage", async |console| {
+        .wait_until("the shortage", async |console| {
             let cluster = console.get(&format!("/v1/spectroclusters/{uid}")).await;
             let conditions = cluster["status"]["conditions"]
                 .as_array()
@@ -190,8 +190,8 @@ async fn cluster_reports_a_machine_shortage() {
         .send_ok(Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
         .await;
     console
-        .until("Deleted", async |console| {
-            console.state(&uid).await == "Deleted"
+        .wait_until("Deleted", async |console| {
+            console.cluster_state(&uid).await == "Deleted"
         })
         .await;
 }
@@ -204,8 +204,8 @@ async fn manually_advanced_clock_provisions_a_cluster() {
         .start()
         .await
         .expect("testbed");
-    let console = Console::on(testbed);
-    let account = console.account().await;
+    let console = PaletteClient::for_testbed(testbed);
+    let account = console.create_account().await;
     let body = console.cluster_body("demo", &account, 1, 1);
     let uid = console
         .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
@@ -213,7 +213,7 @@ async fn manually_advanced_clock_provisions_a_cluster() {
         .as_str()
         .expect("uid")
         .to_owned();
-    assert_eq!(console.state(&uid).await, "Pending");
+    assert_eq!(console.cluster_state(&uid).await, "Pending");
     assert!(
         console.get(&format!("/v1/spectroclusters/{uid}")).await["status"].is_null(),
         "no status at first"
@@ -222,7 +222,7 @@ async fn manually_advanced_clock_provisions_a_cluster() {
     for _ in 0..240 {
         clock.advance(Duration::from_secs(30)).await;
     }
-    let status = console.overview(&uid).await["status"].clone();
+    let status = console.cluster_overview(&uid).await["status"].clone();
     assert_eq!(
         (&status["state"], &status["health"]["state"]),
         (&json!("Running"), &json!("Healthy"))
@@ -231,12 +231,12 @@ async fn manually_advanced_clock_provisions_a_cluster() {
 
 #[tokio::test]
 async fn faults_control_api_and_reset_apply_to_palette() {
-    let console = Console::start(1.0).await;
+    let console = PaletteClient::start(1.0).await;
     let (key, gateway) = (
         console.testbed.palette_api_key(),
         console.testbed.palette_gateway_uid(),
     );
-    console.account().await;
+    console.create_account().await;
     let fault = FaultKind::Status {
         status: 503,
         retry_after: Some(1),

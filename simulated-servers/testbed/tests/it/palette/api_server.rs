@@ -1,6 +1,6 @@
 //! `kubectl` requests to simulated clusters. See `Node`, `Pod`, `Eviction` and `Table` in the Kubernetes API reference.
 
-use super::console::Console;
+use super::console::PaletteClient;
 use reqwest::{Method, StatusCode};
 use serde_json::{Value, json};
 
@@ -13,7 +13,7 @@ struct Kubectl {
 }
 
 impl Kubectl {
-    async fn of(console: &Console, cluster: &str) -> Self {
+    async fn for_cluster(console: &PaletteClient, cluster: &str) -> Self {
         let path = format!("/v1/spectroclusters/{cluster}/assets/adminKubeconfig");
         let config = console.get(&path).await;
         let mut words = config.as_str().expect("YAML").split_whitespace();
@@ -43,7 +43,7 @@ impl Kubectl {
         body
     }
 
-    async fn names(&self, path: &str) -> Vec<String> {
+    async fn list_names(&self, path: &str) -> Vec<String> {
         let list = self.get(path).await;
         let items = list["items"].as_array().expect("items").iter();
         let names = items.map(|it| it["metadata"]["name"].as_str().expect("name").to_owned());
@@ -53,11 +53,11 @@ impl Kubectl {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nodes_are_cordoned_drained_and_started_again() {
-    let console = Console::start(1500.0).await;
-    let uid = console.healthy_cluster("demo", 1, 2).await;
-    let kubectl = Kubectl::of(&console, &uid).await;
+    let console = PaletteClient::start(1500.0).await;
+    let uid = console.create_healthy_cluster("demo", 1, 2).await;
+    let kubectl = Kubectl::for_cluster(&console, &uid).await;
     let workers = "/api/v1/nodes?labelSelector=!node-role.kubernetes.io/control-plane";
-    let workers = kubectl.names(workers).await;
+    let workers = kubectl.list_names(workers).await;
     assert_eq!(workers.len(), 2);
 
     // Follow the steps of `kubectl drain`.
@@ -68,7 +68,7 @@ async fn nodes_are_cordoned_drained_and_started_again() {
     assert_eq!(kubectl.get(&node).await["spec"]["unschedulable"], true);
     let on = |node: &str| format!("/api/v1/pods?fieldSelector=spec.nodeName%3D{node}");
     let dns = |pods: Vec<String>| pods.into_iter().filter(|it| it.starts_with("coredns"));
-    for pod in dns(kubectl.names(&on(worker)).await) {
+    for pod in dns(kubectl.list_names(&on(worker)).await) {
         let path = format!("/api/v1/namespaces/kube-system/pods/{pod}");
         let (status, _) = kubectl
             .send(Method::POST, &format!("{path}/eviction"), &json!({}))
@@ -80,8 +80,10 @@ async fn nodes_are_cordoned_drained_and_started_again() {
             (404, &json!("NotFound"))
         );
     }
-    assert_eq!(dns(kubectl.names(&on(worker)).await).count(), 0);
-    let all = kubectl.names("/api/v1/namespaces/kube-system/pods").await;
+    assert_eq!(dns(kubectl.list_names(&on(worker)).await).count(), 0);
+    let all = kubectl
+        .list_names("/api/v1/namespaces/kube-system/pods")
+        .await;
     assert_eq!(dns(all).count(), 2);
     let uncordon = json!({"spec": {"unschedulable": null}});
     kubectl.send(Method::PATCH, &node, &uncordon).await;
@@ -107,9 +109,9 @@ async fn nodes_are_cordoned_drained_and_started_again() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn kubeconfig_works_until_the_cluster_is_deleted() {
-    let console = Console::start(1500.0).await;
-    let uid = console.healthy_cluster("demo", 1, 0).await;
-    let mut kubectl = Kubectl::of(&console, &uid).await;
+    let console = PaletteClient::start(1500.0).await;
+    let uid = console.create_healthy_cluster("demo", 1, 0).await;
+    let mut kubectl = Kubectl::for_cluster(&console, &uid).await;
     let token = std::mem::replace(&mut kubectl.token, "another".to_owned());
     let (status, _) = kubectl.send(Method::GET, "/version", &Value::Null).await;
     assert_eq!(status, 401);

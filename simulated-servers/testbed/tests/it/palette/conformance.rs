@@ -21,7 +21,7 @@ const OMITTED_KEYWORDS: &[&str] = &[
     "x-order",
 ];
 
-fn entries(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
+fn object_entries(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
     object.as_object().into_iter().flatten()
 }
 
@@ -31,12 +31,12 @@ fn vendor_document(folder: &Path) -> Value {
         .map(|name| read(&folder.join("palette").join(name)))
         .map(|text| text.parse::<Value>().unwrap());
     for section in ["paths", "definitions"] {
-        for (name, value) in entries(&more[section]) {
+        for (name, value) in object_entries(&more[section]) {
             document[section][name] = value.clone();
         }
     }
-    for (definition, fields) in entries(&more["x-newer-properties"]) {
-        for (name, schema) in entries(fields) {
+    for (definition, fields) in object_entries(&more["x-newer-properties"]) {
+        for (name, schema) in object_entries(fields) {
             document["definitions"][definition]["properties"][name] = schema.clone();
         }
     }
@@ -60,7 +60,7 @@ fn normalize_schema(schema: &Value) -> Value {
 }
 
 fn normalize_types(document: &Value) -> Value {
-    entries(&document["definitions"])
+    object_entries(&document["definitions"])
         .map(|(name, schema)| (name, normalize_schema(schema)))
         .collect()
 }
@@ -68,8 +68,8 @@ fn normalize_types(document: &Value) -> Value {
 /// Returns the ID, parameters and responses of each operation, keyed by method and path.
 fn normalize_operations(document: &Value) -> Value {
     let mut operations = Map::new();
-    for (template, item) in entries(&document["paths"]) {
-        for (method, operation) in entries(item).filter(|(key, _)| *key != "parameters") {
+    for (template, item) in object_entries(&document["paths"]) {
+        for (method, operation) in object_entries(item).filter(|(key, _)| *key != "parameters") {
             let parameters = [&item["parameters"], &operation["parameters"]];
             let parameters = parameters.into_iter().filter_map(Value::as_array).flatten();
             let mut facts = json!({"id": operation["operationId"]});
@@ -88,7 +88,7 @@ fn normalize_operations(document: &Value) -> Value {
             }
             // The error for an unknown query parameter lists the known ones in this order.
             facts["query_order"] = query_order.into();
-            for (status, response) in entries(&operation["responses"]) {
+            for (status, response) in object_entries(&operation["responses"]) {
                 facts[status] = json!({
                     "schema": normalize_schema(&response["schema"]),
                     "audited": response["headers"]["AuditUid"].is_object(),

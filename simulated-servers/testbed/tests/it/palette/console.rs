@@ -8,7 +8,7 @@ use testbed::Testbed;
 use testbed::palette::Palette;
 
 /// A testbed and a client for its Palette.
-pub(crate) struct Console {
+pub(crate) struct PaletteClient {
     pub(crate) testbed: Testbed,
     http: reqwest::Client,
     pub(crate) api_key: Option<String>,
@@ -17,7 +17,7 @@ pub(crate) struct Console {
     pub(crate) project: Option<String>,
 }
 
-impl Console {
+impl PaletteClient {
     pub(crate) async fn start(speed: f64) -> Self {
         let testbed = Testbed::builder()
             .speed(speed)
@@ -25,10 +25,10 @@ impl Console {
             .start()
             .await
             .expect("testbed");
-        Self::on(testbed)
+        Self::for_testbed(testbed)
     }
 
-    pub(crate) fn on(testbed: Testbed) -> Self {
+    pub(crate) fn for_testbed(testbed: Testbed) -> Self {
         // Fails harmlessly if another test in this process has already installed the provider.
         let _installed = rustls::crypto::ring::default_provider().install_default();
         let http = reqwest::Client::builder()
@@ -136,7 +136,7 @@ impl Console {
     }
 
     /// Creates a cloud account for the region, and returns its UID.
-    pub(crate) async fn account(&self) -> String {
+    pub(crate) async fn create_account(&self) -> String {
         let body = self.account_body(self.testbed.maas_api_key());
         self.send_ok(Method::POST, "/v1/cloudaccounts/maas", Some(body))
             .await["uid"]
@@ -153,7 +153,7 @@ impl Console {
     }
 
     /// The uid of a version of the profile.
-    pub(crate) fn profile(&self, version: &str) -> String {
+    pub(crate) fn profile_version_uid(&self, version: &str) -> String {
         let versions = self.testbed.palette().profile_versions();
         versions
             .into_iter()
@@ -173,15 +173,19 @@ impl Console {
         json!({
             "metadata": {"name": name, "labels": {"team": "a"}},
             "spec": {
-                "cloudAccountUid": account, "cloudConfig": {"domain": "maas"}, "profiles": [{"uid": self.profile("1.0.0")}],
-                "machinepoolconfig": [pool("control-plane", control_plane, true), pool("workers", workers, false)],
+                "cloudAccountUid": account, "cloudConfig": {"domain": "maas"}, "profiles": [{"uid": self.profile_version_uid("1.0.0")}],
+                "machinepoolconfig": [pool_body("control-plane", control_plane, true), pool_body("workers", workers, false)],
                 "policies": {"scanPolicy": {"kubeBench": {"schedule": {"scheduledRunTime": "0 1 * * *"}}}},
             },
         })
     }
 
     /// Polls until the predicate is true. `what` describes it in the timeout message.
-    pub(crate) async fn until(&self, what: &str, mut predicate: impl AsyncFnMut(&Self) -> bool) {
+    pub(crate) async fn wait_until(
+        &self,
+        what: &str,
+        mut predicate: impl AsyncFnMut(&Self) -> bool,
+    ) {
         let started = Instant::now();
         while !predicate(self).await {
             assert!(
@@ -192,7 +196,7 @@ impl Console {
         }
     }
 
-    pub(crate) async fn state(&self, uid: &str) -> String {
+    pub(crate) async fn cluster_state(&self, uid: &str) -> String {
         let status = self.get(&format!("/v1/spectroclusters/{uid}/status")).await;
         status["status"]["state"]
             .as_str()
@@ -200,19 +204,19 @@ impl Console {
             .to_owned()
     }
 
-    pub(crate) async fn overview(&self, uid: &str) -> Value {
+    pub(crate) async fn cluster_overview(&self, uid: &str) -> Value {
         self.get(&format!("/v1/dashboard/spectroclusters/{uid}/overview"))
             .await
     }
 
     /// Creates a cluster and waits until it is Running and healthy.
-    pub(crate) async fn healthy_cluster(
+    pub(crate) async fn create_healthy_cluster(
         &self,
         name: &str,
         control_plane: u32,
         workers: u32,
     ) -> String {
-        let account = self.account().await;
+        let account = self.create_account().await;
         let body = self.cluster_body(name, &account, control_plane, workers);
         let uid = self
             .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
@@ -220,19 +224,19 @@ impl Console {
             .as_str()
             .expect("uid")
             .to_owned();
-        self.until_healthy(&uid).await;
+        self.wait_until_healthy(&uid).await;
         uid
     }
 
-    pub(crate) async fn until_healthy(&self, uid: &str) {
-        self.until("Running and healthy", async |console| {
-            let status = console.overview(uid).await["status"].clone();
+    pub(crate) async fn wait_until_healthy(&self, uid: &str) {
+        self.wait_until("Running and healthy", async |console| {
+            let status = console.cluster_overview(uid).await["status"].clone();
             status["state"] == "Running" && status["health"]["state"] == "Healthy"
         })
         .await;
     }
 
-    pub(crate) async fn machines(&self, config: &str, pool: &str) -> Vec<Value> {
+    pub(crate) async fn list_pool_machines(&self, config: &str, pool: &str) -> Vec<Value> {
         let list = self
             .get(&format!(
                 "/v1/cloudconfigs/maas/{config}/machinePools/{pool}/machines?limit=50"
@@ -251,7 +255,7 @@ impl Console {
 }
 
 /// Builds the request body for a machine pool.
-pub(crate) fn pool(name: &str, size: u32, is_control_plane: bool) -> Value {
+pub(crate) fn pool_body(name: &str, size: u32, is_control_plane: bool) -> Value {
     json!({
         "poolConfig": {
             "name": name, "size": size, "isControlPlane": is_control_plane,

@@ -2,42 +2,42 @@
 
 use std::time::Duration;
 
-use super::console::Console;
+use super::console::PaletteClient;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testbed::palette::{GatewayResize, Rules};
 
-const SPEED: f64 = 1500.0;
+const CLOCK_SPEED: f64 = 1500.0;
 
-fn text<'v>(value: &'v Value, pointer: &str) -> &'v str {
+fn string_at<'v>(value: &'v Value, pointer: &str) -> &'v str {
     value
         .pointer(pointer)
         .and_then(Value::as_str)
         .expect("text")
 }
 
-impl Console {
-    async fn gateway(&self, uid: &str) -> Value {
+impl PaletteClient {
+    async fn get_gateway(&self, uid: &str) -> Value {
         self.get(&format!("/v1/overlords/{uid}")).await
     }
 
-    async fn until_gateway(&self, uid: &str, word: &str) {
-        self.until(word, async |console| {
-            console.gateway(uid).await["status"]["state"] == word
+    async fn wait_for_gateway_state(&self, uid: &str, word: &str) {
+        self.wait_until(word, async |console| {
+            console.get_gateway(uid).await["status"]["state"] == word
         })
         .await;
     }
 
     /// Returns the credentials for `POST …/account` and `…/account/validate`.
-    fn credentials(&self) -> Value {
+    fn maas_credentials_body(&self) -> Value {
         json!({"apiEndpoint": self.testbed.maas_url(), "apiKey": self.testbed.maas_api_key()})
     }
 
     /// Returns a gateway's running nodes.
     async fn gateway_nodes(&self, uid: &str) -> Vec<Value> {
-        let cluster = text(&self.gateway(uid).await, "/spec/spectroClusterUid").to_owned();
+        let cluster = string_at(&self.get_gateway(uid).await, "/spec/spectroClusterUid").to_owned();
         let config = self.config_uid(&cluster).await;
-        let mut nodes = self.machines(&config, "control-plane").await;
+        let mut nodes = self.list_pool_machines(&config, "control-plane").await;
         nodes.retain(|node| node["status"]["instanceState"] == "Running");
         nodes
     }
@@ -45,16 +45,16 @@ impl Console {
     /// Pairs a gateway as the installer does, and returns its UID.
     async fn pair_gateway(&self) -> String {
         let code = self.get("/v1/overlords/pairing/code?cloudType=maas").await;
-        let code = text(&code, "/pairingCode").to_owned();
+        let code = string_at(&code, "/pairingCode").to_owned();
         let manifest = self
             .get(&format!("/v1/overlords/maas/manifest?pairingCode={code}"))
             .await;
-        assert!(text(&manifest, "/manifest").contains(&code));
+        assert!(string_at(&manifest, "/manifest").contains(&code));
         let mut found = String::new();
-        self.until("the gateway registers", async |console| {
+        self.wait_until("the gateway registers", async |console| {
             let all = console.get("/v1/overlords").await;
             let all = all["items"].as_array().expect("items");
-            found = text(all.last().expect("gateway"), "/metadata/uid").to_owned();
+            found = string_at(all.last().expect("gateway"), "/metadata/uid").to_owned();
             all.len() == 2
         })
         .await;
@@ -64,10 +64,13 @@ impl Console {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
-    let mut console = Console::start(SPEED).await;
+    let mut console = PaletteClient::start(CLOCK_SPEED).await;
     console.project = None;
     let uid = console.pair_gateway().await;
-    assert_eq!(console.gateway(&uid).await["status"]["state"], "Pending");
+    assert_eq!(
+        console.get_gateway(&uid).await["status"]["state"],
+        "Pending"
+    );
     let path = format!("/v1/overlords/maas/{uid}");
     let config = json!({
         "size": 1, "clusterConfig": {"domain": "maas", "staticIp": false},
@@ -82,7 +85,7 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
         .await;
     assert_eq!(code, "InvalidOverlord", "the account comes first");
 
-    let account = console.credentials();
+    let account = console.maas_credentials_body();
     console
         .send_ok(
             Method::POST,
@@ -99,7 +102,7 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
     let account = console
         .send_ok(Method::POST, &format!("{path}/account"), Some(wanted))
         .await;
-    let gateway = console.gateway(&uid).await;
+    let gateway = console.get_gateway(&uid).await;
     assert_eq!(gateway["metadata"]["name"], "edge");
     assert_eq!(gateway["spec"]["cloudAccountUid"], account["uid"]);
 
@@ -121,21 +124,21 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
             Some(config.clone()),
         )
         .await;
-    console.until_gateway(&uid, "Running").await;
+    console.wait_for_gateway_state(&uid, "Running").await;
     assert_eq!(console.gateway_nodes(&uid).await.len(), 1);
 
     // The account is shared with all projects, and its clusters use this gateway.
     console.project = Some(console.testbed.palette_project_uid());
     let shared = console.get("/v1/cloudaccounts/maas").await;
     assert_eq!(shared["items"][0]["metadata"]["uid"], account["uid"]);
-    let body = console.cluster_body("tenant1", text(&account, "/uid"), 1, 1);
+    let body = console.cluster_body("tenant1", string_at(&account, "/uid"), 1, 1);
     let cluster = console
         .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await;
-    let cluster = text(&cluster, "/uid").to_owned();
-    console.until_healthy(&cluster).await;
+    let cluster = string_at(&cluster, "/uid").to_owned();
+    console.wait_until_healthy(&cluster).await;
     let read = console.get(&format!("/v1/spectroclusters/{cluster}")).await;
-    assert_eq!(text(&read, "/metadata/annotations/overlordUid"), uid);
+    assert_eq!(string_at(&read, "/metadata/annotations/overlordUid"), uid);
 
     console.project = None;
     let mut three = config.clone();
@@ -144,31 +147,34 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
         .send_ok(Method::PUT, &format!("{path}/cloudconfig"), Some(three))
         .await;
     console
-        .until("three nodes", async |console| {
+        .wait_until("three nodes", async |console| {
             console.gateway_nodes(&uid).await.len() == 3
         })
         .await;
-    assert_eq!(console.gateway(&uid).await["status"]["state"], "Running");
+    assert_eq!(
+        console.get_gateway(&uid).await["status"]["state"],
+        "Running"
+    );
     console
         .send_ok(Method::PUT, &format!("{path}/cloudconfig"), Some(config))
         .await;
     console
-        .until("one node", async |console| {
+        .wait_until("one node", async |console| {
             console.gateway_nodes(&uid).await.len() == 1
         })
         .await;
 
     // An upgrade is announced, listed, approved and applied. New clusters wait for it.
     console.testbed.palette().offer_gateway_upgrade();
-    let gateway = console.gateway(&uid).await;
+    let gateway = console.get_gateway(&uid).await;
     assert_eq!(gateway["status"]["notifications"]["isAvailable"], true);
-    let own = text(&gateway, "/spec/spectroClusterUid").to_owned();
+    let own = string_at(&gateway, "/spec/spectroClusterUid").to_owned();
     let notices = console
         .get(&format!(
             "/v1/notifications/spectrocluster/{own}?isDone=false"
         ))
         .await;
-    let notice = text(&notices, "/items/0/metadata/uid").to_owned();
+    let notice = string_at(&notices, "/items/0/metadata/uid").to_owned();
     let updates = console
         .get(&format!("/v1/spectroclusters/{own}/profileUpdates"))
         .await;
@@ -180,10 +186,10 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
             Some(json!({"profiles": []})),
         )
         .await;
-    let gateway = console.gateway(&uid).await;
+    let gateway = console.get_gateway(&uid).await;
     assert_eq!(gateway["status"]["state"], "Upgrading");
     assert_eq!(gateway["status"]["notifications"]["isAvailable"], false);
-    console.until_gateway(&uid, "Running").await;
+    console.wait_for_gateway_state(&uid, "Running").await;
 
     let overlord = format!("/v1/overlords/{uid}");
     let (status, code, message) = console
@@ -200,8 +206,8 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
         )
         .await;
     console
-        .until("Deleted", async |console| {
-            console.state(&cluster).await == "Deleted"
+        .wait_until("Deleted", async |console| {
+            console.cluster_state(&cluster).await == "Deleted"
         })
         .await;
     console.project = None;
@@ -209,7 +215,7 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
         .send_ok(Method::PUT, &format!("{overlord}/reset"), None)
         .await;
     console
-        .until("the gateway's cluster is deleted", async |console| {
+        .wait_until("the gateway's cluster is deleted", async |console| {
             let left = console.testbed.leftovers();
             !left
                 .iter()
@@ -222,20 +228,23 @@ async fn a_gateway_is_paired_configured_resized_upgraded_and_deleted() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn builtin_gateway_has_an_account_and_a_cluster_on_a_maas_machine() {
-    let mut console = Console::start(SPEED).await;
+    let mut console = PaletteClient::start(CLOCK_SPEED).await;
     console.project = None;
     let uid = console.testbed.palette_gateway_uid();
-    let gateway = console.gateway(&uid).await;
-    let account = text(&gateway, "/spec/cloudAccountUid");
+    let gateway = console.get_gateway(&uid).await;
+    let account = string_at(&gateway, "/spec/cloudAccountUid");
     let all = console.get("/v1/cloudaccounts/maas?limit=0").await;
-    assert_eq!(text(&all, "/items/0/metadata/uid"), account);
-    assert_eq!(text(&all, "/items/0/metadata/annotations/scope"), "tenant");
+    assert_eq!(string_at(&all, "/items/0/metadata/uid"), account);
+    assert_eq!(
+        string_at(&all, "/items/0/metadata/annotations/scope"),
+        "tenant"
+    );
     let nodes = console.gateway_nodes(&uid).await;
     assert_eq!(nodes[0]["spec"]["hostname"], "static-deployed-admin");
     assert_eq!(console.testbed.leftovers(), []);
 
     // Resizing the pool adds two machines, unless the rules require another way to resize.
-    let cluster = text(&gateway, "/spec/spectroClusterUid").to_owned();
+    let cluster = string_at(&gateway, "/spec/spectroClusterUid").to_owned();
     let config = console.config_uid(&cluster).await;
     let pool = console
         .get(&format!("/v1/cloudconfigs/maas/{config}"))
@@ -256,7 +265,7 @@ async fn builtin_gateway_has_an_account_and_a_cluster_on_a_maas_machine() {
     palette.set_rules(Rules::default());
     console.send_ok(Method::PUT, &path, Some(wanted)).await;
     console
-        .until("three nodes", async |console| {
+        .wait_until("three nodes", async |console| {
             console.gateway_nodes(&uid).await.len() == 3
         })
         .await;
@@ -270,7 +279,7 @@ async fn builtin_gateway_has_an_account_and_a_cluster_on_a_maas_machine() {
 
 #[tokio::test]
 async fn invalid_gateway_requests_are_rejected() {
-    let mut console = Console::start(1.0).await;
+    let mut console = PaletteClient::start(1.0).await;
     console.project = None;
     let uid = console.testbed.palette_gateway_uid();
     console
@@ -281,7 +290,7 @@ async fn invalid_gateway_requests_are_rejected() {
         )
         .await;
     let code = console.get("/v1/overlords/pairing/code").await;
-    let code = text(&code, "/pairingCode");
+    let code = string_at(&code, "/pairingCode");
     let manifest = console
         .get(&format!("/v1/overlords/maas/manifest?pairingCode={code}"))
         .await;
@@ -293,9 +302,9 @@ async fn invalid_gateway_requests_are_rejected() {
     );
     let palette = console.testbed.palette();
     assert!(!palette.apply_manifest("kind: ConfigMap"));
-    assert!(palette.apply_manifest(text(&manifest, "/manifest")));
+    assert!(palette.apply_manifest(string_at(&manifest, "/manifest")));
     let all = console.get("/v1/overlords").await;
-    let fresh = text(&all, "/items/1/metadata/uid").to_owned();
+    let fresh = string_at(&all, "/items/1/metadata/uid").to_owned();
 
     let rename = |name: &str| Some(json!({"metadata": {"name": name}}));
     console
@@ -333,7 +342,7 @@ async fn invalid_gateway_requests_are_rejected() {
 
 #[tokio::test]
 async fn ip_pools_cannot_overlap() {
-    let mut console = Console::start(1.0).await;
+    let mut console = PaletteClient::start(1.0).await;
     console.project = None;
     let uid = console.testbed.palette_gateway_uid();
     let (maas, vsphere) = (
@@ -349,7 +358,7 @@ async fn ip_pools_cannot_overlap() {
     let first = console
         .send_ok(Method::POST, &vsphere, pool("first", range))
         .await;
-    let first = text(&first, "/uid");
+    let first = string_at(&first, "/uid");
     for wrong in [
         json!({"start": "10.0.0.15", "end": "10.0.0.30"}),
         json!({"subnet": "10.0.0.0/24"}),
@@ -369,7 +378,7 @@ async fn ip_pools_cannot_overlap() {
         Some(10)
     );
     assert_eq!(
-        console.gateway(&uid).await["spec"]["ipPools"]
+        console.get_gateway(&uid).await["spec"]["ipPools"]
             .as_array()
             .map(Vec::len),
         Some(1)
@@ -390,23 +399,26 @@ async fn ip_pools_cannot_overlap() {
 
 #[tokio::test]
 async fn accounts_belong_to_a_project_or_to_the_tenant() {
-    let mut console = Console::start(1.0).await;
+    let mut console = PaletteClient::start(1.0).await;
     let project = console.project.take();
-    let tenant = console.account().await;
+    let tenant = console.create_account().await;
     console.project = project;
     let path = format!("/v1/cloudaccounts/maas/{tenant}");
     let seen = console.get(&path).await;
-    assert_eq!(text(&seen, "/metadata/annotations/scope"), "tenant");
+    assert_eq!(string_at(&seen, "/metadata/annotations/scope"), "tenant");
     let (_, code, _) = console
         .send_expecting_error(Method::DELETE, &path, None)
         .await;
     assert_eq!(code, "ResourceAccessDenied");
 
-    let own = console.account().await;
+    let own = console.create_account().await;
     let patch = json!([{"op": "replace", "path": "/metadata/name", "value": "renamed"}]);
     let path = format!("/v1/cloudaccounts/maas/{own}");
     console.send_ok(Method::PATCH, &path, Some(patch)).await;
-    assert_eq!(text(&console.get(&path).await, "/metadata/name"), "renamed");
+    assert_eq!(
+        string_at(&console.get(&path).await, "/metadata/name"),
+        "renamed"
+    );
     console.project = None;
     let (status, code, _) = console.send_expecting_error(Method::GET, &path, None).await;
     assert_eq!((status, code.as_str()), (500, "OperationForbidden"));

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use super::console::{Console, pool};
+use super::console::{PaletteClient, pool_body};
 use reqwest::Method;
 use serde_json::{Value, json};
 use testbed::palette::{GatewayState, Planner};
 
-const SPEED: f64 = 1500.0;
+const CLOCK_SPEED: f64 = 1500.0;
 
 /// Returns the names of a pool's machines that are not being removed, and the total number of its machines.
-fn live(machines: &[Value]) -> (BTreeSet<String>, usize) {
+fn active_names_and_total(machines: &[Value]) -> (BTreeSet<String>, usize) {
     let live = machines
         .iter()
         .filter(|machine| machine["status"]["instanceState"] == "Running")
@@ -19,7 +19,7 @@ fn live(machines: &[Value]) -> (BTreeSet<String>, usize) {
     (live, machines.len())
 }
 
-fn condition<'v>(status: &'v Value, kind: &str) -> Option<&'v Value> {
+fn find_condition<'v>(status: &'v Value, kind: &str) -> Option<&'v Value> {
     status["conditions"]
         .as_array()?
         .iter()
@@ -28,8 +28,8 @@ fn condition<'v>(status: &'v Value, kind: &str) -> Option<&'v Value> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cluster_is_created_repaved_and_deleted_without_leftovers() {
-    let console = Console::start(SPEED).await;
-    let account = console.account().await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let account = console.create_account().await;
     let body = console.cluster_body("demo", &account, 3, 2);
     let uid = console
         .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
@@ -46,11 +46,11 @@ async fn cluster_is_created_repaved_and_deleted_without_leftovers() {
         404
     );
     console
-        .until("Provisioning", async |console| {
-            console.state(&uid).await == "Provisioning"
+        .wait_until("Provisioning", async |console| {
+            console.cluster_state(&uid).await == "Provisioning"
         })
         .await;
-    let change = json!({"profiles": [{"uid": console.profile("1.1.0"), "replaceWithProfile": console.profile("1.0.0")}]});
+    let change = json!({"profiles": [{"uid": console.profile_version_uid("1.1.0"), "replaceWithProfile": console.profile_version_uid("1.0.0")}]});
     let (_, code, _) = console
         .send_expecting_error(
             Method::PUT,
@@ -60,8 +60,8 @@ async fn cluster_is_created_repaved_and_deleted_without_leftovers() {
         .await;
     assert_eq!(code, "ClusterUpdateNotAllowed");
 
-    console.until_healthy(&uid).await;
-    let status = console.overview(&uid).await["status"].clone();
+    console.wait_until_healthy(&uid).await;
+    let status = console.cluster_overview(&uid).await["status"].clone();
     for kind in [
         "BootstrappingDone",
         "CloudInfrastructureReady",
@@ -71,7 +71,7 @@ async fn cluster_is_created_repaved_and_deleted_without_leftovers() {
         "AddOnDeploymentDone",
     ] {
         assert_eq!(
-            condition(&status, kind).expect(kind)["status"],
+            find_condition(&status, kind).expect(kind)["status"],
             "True",
             "{kind}"
         );
@@ -85,8 +85,8 @@ async fn cluster_is_created_repaved_and_deleted_without_leftovers() {
     );
     let config = console.config_uid(&uid).await;
     let old = [
-        console.machines(&config, "control-plane").await,
-        console.machines(&config, "workers").await,
+        console.list_pool_machines(&config, "control-plane").await,
+        console.list_pool_machines(&config, "workers").await,
     ];
     assert_eq!((old[0].len(), old[1].len()), (3, 2));
     let region = console.testbed.region();
@@ -128,29 +128,29 @@ async fn cluster_is_created_repaved_and_deleted_without_leftovers() {
         .sleep(std::time::Duration::from_secs(1800))
         .await;
     assert_eq!(
-        live(&console.machines(&config, "workers").await).0,
-        live(&old[1]).0,
+        active_names_and_total(&console.list_pool_machines(&config, "workers").await).0,
+        active_names_and_total(&old[1]).0,
         "nothing moves before the approval"
     );
     console
         .send_ok(Method::PATCH, &format!("{path}/repave/approve"), None)
         .await;
 
-    let gone = live(&old[0])
+    let gone = active_names_and_total(&old[0])
         .0
         .into_iter()
-        .chain(live(&old[1]).0)
+        .chain(active_names_and_total(&old[1]).0)
         .collect::<BTreeSet<_>>();
     let mut most = [0, 0];
     console
-        .until("all nodes replaced", async |console| {
+        .wait_until("all nodes replaced", async |console| {
             let mut now = BTreeSet::new();
             for (at, (pool, size)) in [("control-plane", 3), ("workers", 2)]
                 .into_iter()
                 .enumerate()
             {
-                let machines = console.machines(&config, pool).await;
-                let (running, all) = live(&machines);
+                let machines = console.list_pool_machines(&config, pool).await;
+                let (running, all) = active_names_and_total(&machines);
                 // A machine is listed until MAAS finishes releasing it.
                 let holds = machines
                     .iter()
@@ -169,7 +169,7 @@ async fn cluster_is_created_repaved_and_deleted_without_leftovers() {
         })
         .await;
     assert_eq!(most, [4, 3], "one more than the size, while it is rolled");
-    console.until_healthy(&uid).await;
+    console.wait_until_healthy(&uid).await;
     let upgrades = console.get(&path).await["status"]["upgrades"].clone();
     assert!(
         upgrades[0]["reason"][0]
@@ -195,7 +195,7 @@ async fn cluster_is_created_repaved_and_deleted_without_leftovers() {
     let clock = console.testbed.clock();
     clock.pause();
     console.send_ok(Method::DELETE, &path, None).await;
-    assert_eq!(console.state(&uid).await, "Deleting");
+    assert_eq!(console.cluster_state(&uid).await, "Deleting");
     let (status, code, message) = console
         .send_expecting_error(Method::DELETE, &format!("{path}?forceDelete=true"), None)
         .await;
@@ -207,8 +207,8 @@ async fn cluster_is_created_repaved_and_deleted_without_leftovers() {
     console.send_ok(Method::DELETE, &path, None).await;
     clock.resume();
     console
-        .until("Deleted", async |console| {
-            console.state(&uid).await == "Deleted"
+        .wait_until("Deleted", async |console| {
+            console.cluster_state(&uid).await == "Deleted"
         })
         .await;
     console
@@ -232,8 +232,8 @@ async fn cluster_is_created_repaved_and_deleted_without_leftovers() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn deleting_a_provisioning_cluster_aborts_it() {
-    let console = Console::start(SPEED).await;
-    let account = console.account().await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let account = console.create_account().await;
     let body = console.cluster_body("demo", &account, 3, 2);
     let uid = console
         .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
@@ -243,8 +243,11 @@ async fn deleting_a_provisioning_cluster_aborts_it() {
         .to_owned();
     let config = console.config_uid(&uid).await;
     console
-        .until("a machine", async |console| {
-            !console.machines(&config, "control-plane").await.is_empty()
+        .wait_until("a machine", async |console| {
+            !console
+                .list_pool_machines(&config, "control-plane")
+                .await
+                .is_empty()
         })
         .await;
     console
@@ -255,8 +258,8 @@ async fn deleting_a_provisioning_cluster_aborts_it() {
             .is_string()
     );
     console
-        .until("Deleted", async |console| {
-            console.state(&uid).await == "Deleted"
+        .wait_until("Deleted", async |console| {
+            console.cluster_state(&uid).await == "Deleted"
         })
         .await;
     let left = console.testbed.leftovers();
@@ -271,8 +274,8 @@ async fn deleting_a_provisioning_cluster_aborts_it() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn clusters_wait_while_their_gateway_is_unavailable() {
-    let console = Console::start(SPEED).await;
-    let account = console.account().await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let account = console.create_account().await;
     let palette = console.testbed.palette();
     palette.set_gateway_state(GatewayState::Upgrading);
     let body = console.cluster_body("demo", &account, 1, 1);
@@ -287,9 +290,9 @@ async fn clusters_wait_while_their_gateway_is_unavailable() {
         .clock()
         .sleep(std::time::Duration::from_secs(3600))
         .await;
-    assert_eq!(console.state(&uid).await, "Pending");
+    assert_eq!(console.cluster_state(&uid).await, "Pending");
     palette.set_gateway_state(GatewayState::Running);
-    console.until_healthy(&uid).await;
+    console.wait_until_healthy(&uid).await;
 
     // A deletion also waits. A force delete is allowed after 15 minutes, and does not release the machines.
     palette.set_gateway_state(GatewayState::Stopped);
@@ -303,11 +306,11 @@ async fn clusters_wait_while_their_gateway_is_unavailable() {
         .clock()
         .sleep(std::time::Duration::from_secs(901))
         .await;
-    assert_eq!(console.state(&uid).await, "Deleting");
+    assert_eq!(console.cluster_state(&uid).await, "Deleting");
     console
         .send_ok(Method::DELETE, &format!("{path}?forceDelete=true"), None)
         .await;
-    assert_eq!(console.state(&uid).await, "Deleted");
+    assert_eq!(console.cluster_state(&uid).await, "Deleted");
     let left = console.testbed.leftovers();
     assert_eq!(
         left.iter().filter(|left| left.kind == "machine").count(),
@@ -324,12 +327,12 @@ async fn clusters_wait_while_their_gateway_is_unavailable() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn both_planners_repave_contract_first_and_scale_a_worker_pool() {
     for planner in [Planner::ClusterApi, Planner::Engine] {
-        let console = Console::start(SPEED).await;
+        let console = PaletteClient::start(CLOCK_SPEED).await;
         console.testbed.palette().set_planner(planner);
-        let uid = console.healthy_cluster("demo", 1, 2).await;
+        let uid = console.create_healthy_cluster("demo", 1, 2).await;
         let config = console.config_uid(&uid).await;
-        let old = live(&console.machines(&config, "workers").await).0;
-        let mut wanted = pool("workers", 2, false);
+        let old = active_names_and_total(&console.list_pool_machines(&config, "workers").await).0;
+        let mut wanted = pool_body("workers", 2, false);
         wanted["poolConfig"]["updateStrategy"]["type"] = json!("RollingUpdateScaleIn");
         wanted["cloudConfig"]["instanceType"]["minCPU"] = json!(2);
         let path = format!("/v1/cloudconfigs/maas/{config}/machinePools/workers");
@@ -337,30 +340,33 @@ async fn both_planners_repave_contract_first_and_scale_a_worker_pool() {
             .send_ok(Method::PUT, &path, Some(wanted.clone()))
             .await;
         console
-            .until("all workers replaced", async |console| {
-                let machines = console.machines(&config, "workers").await;
+            .wait_until("all workers replaced", async |console| {
+                let machines = console.list_pool_machines(&config, "workers").await;
                 let holds = machines
                     .iter()
                     .filter(|machine| machine["status"]["instanceState"] != "Deleting")
                     .count();
                 assert!(holds <= 2, "{planner:?} holds {holds}");
-                let (running, _) = live(&machines);
+                let (running, _) = active_names_and_total(&machines);
                 running.len() == 2 && running.is_disjoint(&old)
             })
             .await;
         wanted["poolConfig"]["size"] = json!(3);
         console.send_ok(Method::PUT, &path, Some(wanted)).await;
         console
-            .until("three workers", async |console| {
-                live(&console.machines(&config, "workers").await).0.len() == 3
+            .wait_until("three workers", async |console| {
+                active_names_and_total(&console.list_pool_machines(&config, "workers").await)
+                    .0
+                    .len()
+                    == 3
             })
             .await;
         console
             .send_ok(Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
             .await;
         console
-            .until("Deleted", async |console| {
-                console.state(&uid).await == "Deleted"
+            .wait_until("Deleted", async |console| {
+                console.cluster_state(&uid).await == "Deleted"
             })
             .await;
         let left = console.testbed.leftovers();
@@ -373,8 +379,8 @@ async fn both_planners_repave_contract_first_and_scale_a_worker_pool() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_machine_that_fails_to_deploy_is_replaced() {
-    let console = Console::start(SPEED).await;
-    let account = console.account().await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let account = console.create_account().await;
     let body = console.cluster_body("demo", &account, 1, 1);
     let uid = console
         .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
@@ -385,8 +391,8 @@ async fn a_machine_that_fails_to_deploy_is_replaced() {
     let config = console.config_uid(&uid).await;
     let mut failed = None;
     console
-        .until("a machine that deploys", async |console| {
-            let machines = console.machines(&config, "control-plane").await;
+        .wait_until("a machine that deploys", async |console| {
+            let machines = console.list_pool_machines(&config, "control-plane").await;
             failed = machines
                 .first()
                 .and_then(|machine| machine["spec"]["hostname"].as_str())
@@ -400,7 +406,7 @@ async fn a_machine_that_fails_to_deploy_is_replaced() {
     region
         .fail_deployment(&machine.system_id, "no PXE answer")
         .expect("deploying");
-    console.until_healthy(&uid).await;
+    console.wait_until_healthy(&uid).await;
     let events = console
         .get(&format!(
             "/v1/events/components/spectrocluster/{uid}?filters=severity=Error"

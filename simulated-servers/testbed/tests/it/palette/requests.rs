@@ -1,6 +1,6 @@
 //! Request validation in the simulated Palette.
 
-use super::console::{Console, pool};
+use super::console::{PaletteClient, pool_body};
 use std::time::{Duration, Instant};
 
 use reqwest::Method;
@@ -9,11 +9,11 @@ use testbed::palette::{GatewayState, Palette, Rules};
 
 #[tokio::test]
 async fn api_key_and_project_scope_are_validated() {
-    let mut console = Console::start(1.0).await;
+    let mut console = PaletteClient::start(1.0).await;
     let who = console.get("/v1/users/info").await;
     assert_eq!(who["tenantUid"].as_str().map(str::len), Some(24));
 
-    let account = console.account().await;
+    let account = console.create_account().await;
     console.project = None;
     console.get("/v1/overlords").await;
     let (status, code, message) = console
@@ -47,7 +47,7 @@ async fn api_key_and_project_scope_are_validated() {
 
 #[tokio::test]
 async fn requests_that_violate_the_specification_are_rejected() {
-    let console = Console::start(1.0).await;
+    let console = PaletteClient::start(1.0).await;
     let (status, code, _) = console
         .send_expecting_error(Method::GET, "/v1/nothing", None)
         .await;
@@ -99,7 +99,7 @@ async fn requests_that_violate_the_specification_are_rejected() {
 
 #[tokio::test]
 async fn cloud_account_credentials_are_validated_against_maas() {
-    let console = Console::start(1.0).await;
+    let console = PaletteClient::start(1.0).await;
     let gateway = console.testbed.palette_gateway_uid();
     let path = format!("/v1/overlords/maas/{gateway}/account/validate");
     let good = console.account_body(console.testbed.maas_api_key());
@@ -128,7 +128,7 @@ async fn cloud_account_credentials_are_validated_against_maas() {
         .await;
     assert!(message.contains("cannot reach"), "{message}");
 
-    let uid = console.account().await;
+    let uid = console.create_account().await;
     let account = console.get(&format!("/v1/cloudaccounts/maas/{uid}")).await;
     assert_ne!(
         account["spec"]["apiKey"],
@@ -179,8 +179,8 @@ async fn cloud_account_credentials_are_validated_against_maas() {
 
 #[tokio::test]
 async fn invalid_cluster_error_names_the_field() {
-    let console = Console::start(1.0).await;
-    let account = console.account().await;
+    let console = PaletteClient::start(1.0).await;
+    let account = console.create_account().await;
     let path = "/v1/spectroclusters/maas";
     for size in [0, 2, 4] {
         let body = console.cluster_body("c1", &account, size, 2);
@@ -194,7 +194,7 @@ async fn invalid_cluster_error_names_the_field() {
         );
     }
     let mut two = console.cluster_body("c1", &account, 3, 2);
-    two["spec"]["machinepoolconfig"][1] = pool("second", 1, true);
+    two["spec"]["machinepoolconfig"][1] = pool_body("second", 1, true);
     console
         .send_expecting_error(Method::POST, path, Some(two))
         .await;
@@ -248,8 +248,8 @@ async fn invalid_cluster_error_names_the_field() {
 
 #[tokio::test]
 async fn lists_come_in_pages_of_at_most_fifty() {
-    let console = Console::start(1.0).await;
-    let account = console.account().await;
+    let console = PaletteClient::start(1.0).await;
+    let account = console.create_account().await;
     for number in 0..53 {
         let body = console.cluster_body(&format!("c{number}"), &account, 1, 1);
         console
@@ -301,7 +301,7 @@ async fn lists_come_in_pages_of_at_most_fifty() {
 
 #[tokio::test]
 async fn enabled_rate_limits_respond_with_429() {
-    let console = Console::start(1.0).await;
+    let console = PaletteClient::start(1.0).await;
     console.testbed.palette().set_rate_limits(true);
     let requests = (0..120).map(|_| console.send(Method::GET, "/v1/overlords", None));
     let mut refused = 0;
@@ -333,7 +333,7 @@ async fn enabled_rate_limits_respond_with_429() {
 
 #[tokio::test]
 async fn every_published_operation_is_served() {
-    let mut console = Console::start(1.0).await;
+    let mut console = PaletteClient::start(1.0).await;
     console.api_key = None;
     let specification = Palette::specification();
     let mut count = 0;
@@ -364,7 +364,7 @@ async fn every_published_operation_is_served() {
 
 #[tokio::test]
 async fn validation_error_names_a_misspelled_field_but_omits_values() {
-    let console = Console::start(1.0).await;
+    let console = PaletteClient::start(1.0).await;
     let body = json!({"metadata": {"name": "a"}, "spec": {"apiEndpoint": "x", "apiKey": "k:e:y", "apikey": "k:e:y"}});
     let (_, _, message) = console
         .send_expecting_error(Method::POST, "/v1/cloudaccounts/maas", Some(body.clone()))

@@ -1,17 +1,17 @@
 //! Request sequences of the vendor's Go and TypeScript SDKs.
 
-use super::console::Console;
+use super::console::PaletteClient;
 use reqwest::Method;
 use serde_json::{Value, json};
 
-const SPEED: f64 = 1500.0;
+const CLOCK_SPEED: f64 = 1500.0;
 
-fn text(value: &Value) -> String {
+fn expect_string(value: &Value) -> String {
     value.as_str().expect("text").to_owned()
 }
 
 /// The filter that both SDKs use to find a cluster by name. Go omits `false` values.
-fn by_name(name: &str) -> Value {
+fn cluster_name_filter(name: &str) -> Value {
     json!({"filter": {"conjunction": "and", "filterGroups": [
         {"conjunction": "and", "filters": [
             {"condition": {"string": {"match": {"conjunction": "or", "values": ["nested"]}, "negation": true, "operator": "eq"}}, "property": "environment", "type": "string"},
@@ -25,7 +25,7 @@ fn by_name(name: &str) -> Value {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn go_sdk_logs_in_then_finds_updates_and_deletes_a_cluster() {
-    let mut console = Console::start(SPEED).await;
+    let mut console = PaletteClient::start(CLOCK_SPEED).await;
     let users = console.testbed.describe()["palette"]["users"].clone();
     console.api_key = None;
     let project = console.project.take();
@@ -34,24 +34,24 @@ async fn go_sdk_logs_in_then_finds_updates_and_deletes_a_cluster() {
         .send_ok(Method::POST, "/v1/auth/authenticate", Some(login))
         .await;
     assert_eq!(token["isMfa"], false);
-    console.token = Some(text(&token["Authorization"]));
+    console.token = Some(expect_string(&token["Authorization"]));
     console.get("/v1/dashboard/projects/metadata").await;
     console.get("/v1/users").await;
     console.project = project;
 
-    let cluster = console.healthy_cluster("c1", 1, 2).await;
+    let cluster = console.create_healthy_cluster("c1", 1, 2).await;
     let found = console
         .send_ok(
             Method::POST,
             "/v1/dashboard/spectroclusters/search",
-            Some(by_name("c1")),
+            Some(cluster_name_filter("c1")),
         )
         .await;
     assert_eq!(found["items"].as_array().map(Vec::len), Some(1));
     assert_eq!(found["items"][0]["metadata"]["uid"], cluster.as_str());
     assert_eq!(found["listmeta"]["continue"], "");
     let config = console.config_uid(&cluster).await;
-    for machine in console.machines(&config, "workers").await {
+    for machine in console.list_pool_machines(&config, "workers").await {
         assert!(machine["status"]["maintenanceStatus"].is_object());
     }
     // The SDK requests events without a project.
@@ -74,15 +74,15 @@ async fn go_sdk_logs_in_then_finds_updates_and_deletes_a_cluster() {
     assert!(message.contains("15 minutes"), "{message}");
     console.testbed.clock().resume();
     console
-        .until("Deleted", async |console| {
-            console.state(&cluster).await == "Deleted"
+        .wait_until("Deleted", async |console| {
+            console.cluster_state(&cluster).await == "Deleted"
         })
         .await;
     let found = console
         .send_ok(
             Method::POST,
             "/v1/dashboard/spectroclusters/search",
-            Some(by_name("c1")),
+            Some(cluster_name_filter("c1")),
         )
         .await;
     assert_eq!(found["items"], json!([]));
@@ -90,8 +90,8 @@ async fn go_sdk_logs_in_then_finds_updates_and_deletes_a_cluster() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn typescript_sdk_validates_a_cluster_before_creating_it() {
-    let console = Console::start(SPEED).await;
-    let account = console.account().await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let account = console.create_account().await;
     let good = console.cluster_body("c1", &account, 1, 1);
     let validate = "/v1/spectroclusters/maas/validate";
     let answer = console
@@ -101,7 +101,7 @@ async fn typescript_sdk_validates_a_cluster_before_creating_it() {
 
     // `validate` detects everything that `create` rejects, either in its results or with an error status.
     let pools = good["spec"]["machinepoolconfig"].clone();
-    let pack = json!({"uid": console.profile("1.0.0"), "packValues": [{"name": "nothing", "values": "a: 1"}]});
+    let pack = json!({"uid": console.profile_version_uid("1.0.0"), "packValues": [{"name": "nothing", "values": "a: 1"}]});
     let invalid_edits = [
         ("/spec/machinepoolconfig", json!([pools[1]])),
         ("/spec/profiles", json!([])),
@@ -137,5 +137,7 @@ async fn typescript_sdk_validates_a_cluster_before_creating_it() {
     let uid = console
         .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(good))
         .await;
-    console.until_healthy(&text(&uid["uid"])).await;
+    console
+        .wait_until_healthy(&expect_string(&uid["uid"]))
+        .await;
 }

@@ -2,22 +2,22 @@
 
 use std::time::Duration;
 
-use super::console::Console;
+use super::console::PaletteClient;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testbed::palette::Trouble;
 use testbed::{Fault, FaultKind};
 
-const SPEED: f64 = 1500.0;
+const CLOCK_SPEED: f64 = 1500.0;
 
-fn text(value: &Value) -> String {
+fn expect_string(value: &Value) -> String {
     value.as_str().expect("text").to_owned()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn backup_scan_and_log_jobs_complete_in_simulated_time() {
-    let console = Console::start(SPEED).await;
-    let cluster = console.healthy_cluster("demo", 1, 1).await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let cluster = console.create_healthy_cluster("demo", 1, 1).await;
     let path = format!("/v1/spectroclusters/{cluster}");
     let features = format!("{path}/features");
     let clock = console.testbed.clock();
@@ -30,11 +30,11 @@ async fn backup_scan_and_log_jobs_complete_in_simulated_time() {
             Some(backup),
         )
         .await;
-    let request = text(&request["uid"]);
+    let request = expect_string(&request["uid"]);
     let read = format!("{features}/backup?backupRequestUid={request}");
     let status = console.get(&read).await["status"]["clusterBackupStatuses"][0].clone();
     assert_eq!(status["state"], "Initiated");
-    let name = text(&status["backupStatusMeta"][0]["backupName"]);
+    let name = expect_string(&status["backupStatusMeta"][0]["backupName"]);
     let restore = json!({"backupName": name, "backupRequestUid": request, "destinationClusterUid": cluster, "restorePVs": true});
     let restore_path = format!("{features}/restore/onDemand");
     let (_, code, _) = console
@@ -85,7 +85,7 @@ async fn backup_scan_and_log_jobs_complete_in_simulated_time() {
         assert_eq!(log["status"]["state"], "Completed", "{driver}");
         let log = format!(
             "{features}/complianceScan/logs/{}",
-            text(&log["metadata"]["uid"])
+            expect_string(&log["metadata"]["uid"])
         );
         let report = console.get(&format!("{log}/drivers/{driver}")).await;
         let reports = &report["status"]["reports"];
@@ -106,14 +106,14 @@ async fn backup_scan_and_log_jobs_complete_in_simulated_time() {
             Some(json!({"noOfLines": 100})),
         )
         .await;
-    let request = text(&request["uid"]);
+    let request = expect_string(&request["uid"]);
     clock.advance(Duration::from_secs(60)).await;
     let state = console
         .get(&format!("{features}/logFetcher?requestId={request}"))
         .await;
     assert_eq!(state["status"]["state"], "Completed");
     let download = format!("/v1/spectroclusters/features/logFetcher/{request}/download");
-    assert!(text(&console.get(&download).await).contains("ClusterCreated"));
+    assert!(expect_string(&console.get(&download).await).contains("ClusterCreated"));
     let certificates = console.get(&format!("{path}/k8certificates")).await;
     assert_eq!(
         certificates["machineCertificates"].as_array().map(Vec::len),
@@ -124,7 +124,7 @@ async fn backup_scan_and_log_jobs_complete_in_simulated_time() {
             Method::DELETE,
             &format!(
                 "{features}/backup/{name}/request/{}",
-                text(&status["backupRequestUid"])
+                expect_string(&status["backupRequestUid"])
             ),
             None,
         )
@@ -133,12 +133,12 @@ async fn backup_scan_and_log_jobs_complete_in_simulated_time() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn profile_is_created_published_attached_updated_and_removed() {
-    let console = Console::start(SPEED).await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
     let packs = console
         .get("/v1/packs?filters=spec.name=kubernetesANDspec.cloudTypes_in_maas,all&limit=50")
         .await;
     assert_eq!(packs["items"].as_array().map(Vec::len), Some(4));
-    let registry = text(&packs["items"][0]["spec"]["registryUid"]);
+    let registry = expect_string(&packs["items"][0]["spec"]["registryUid"]);
     let named = console.get("/v1/registries/metadata").await;
     assert!(
         named["items"]
@@ -172,7 +172,7 @@ async fn profile_is_created_published_attached_updated_and_removed() {
             Some(body("1.0.0", nginx.clone())),
         )
         .await;
-    let profile = text(&profile["uid"]);
+    let profile = expect_string(&profile["uid"]);
     let path = format!("/v1/clusterprofiles/{profile}");
     let read = console.get(&path).await;
     assert_eq!(
@@ -220,7 +220,7 @@ async fn profile_is_created_published_attached_updated_and_removed() {
         .send_ok(Method::PATCH, &format!("{path}/publish"), None)
         .await;
 
-    let cluster = console.healthy_cluster("demo", 1, 1).await;
+    let cluster = console.create_healthy_cluster("demo", 1, 1).await;
     let cluster_path = format!("/v1/spectroclusters/{cluster}");
     let attach =
         |variables: Value| Some(json!({"profiles": [{"uid": profile, "variables": variables}]}));
@@ -268,7 +268,7 @@ async fn profile_is_created_published_attached_updated_and_removed() {
     console
         .send_ok(Method::PATCH, &format!("{path}/publish"), None)
         .await;
-    let notice = text(&console.get(&notices).await["items"][0]["metadata"]["uid"]);
+    let notice = expect_string(&console.get(&notices).await["items"][0]["metadata"]["uid"]);
     console
         .send_ok(
             Method::PATCH,
@@ -282,7 +282,7 @@ async fn profile_is_created_published_attached_updated_and_removed() {
         "an add-on replaces no node"
     );
 
-    let exported = text(&console.get(&format!("{path}/export?format=json")).await);
+    let exported = expect_string(&console.get(&format!("{path}/export?format=json")).await);
     let mut exported: Value = serde_json::from_str(&exported).expect("JSON");
     exported["metadata"]["name"] = json!("web-copy");
     let copy = console
@@ -323,7 +323,7 @@ async fn profile_is_created_published_attached_updated_and_removed() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn profile_is_imported_from_a_file() {
-    let console = Console::start(1.0).await;
+    let console = PaletteClient::start(1.0).await;
     let yaml = "metadata:\n  name: from-file\nspec:\n  version: 2.1.0\n  template:\n    type: add-on\n    cloudType: all\n    packs:\n      - name: nginx\n        tag: \"1.13.1\"\n";
     let body = format!(
         "--b\r\nContent-Disposition: form-data; name=\"importFile\"; filename=\"p.yaml\"\r\n\r\n{yaml}\r\n--b--\r\n"
@@ -356,7 +356,7 @@ async fn profile_is_imported_from_a_file() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn injected_failures_affect_the_cluster() {
-    let console = Console::start(SPEED).await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
     let order = |method: &str, path: &str, trouble: Trouble, seconds: Option<u64>| {
         let fault = Fault::new(method, path, FaultKind::Trouble { trouble, seconds });
         console.testbed.faults().inject(fault.times(1));
@@ -368,7 +368,7 @@ async fn injected_failures_affect_the_cluster() {
         Trouble::FailedDeployments,
         Some(3600),
     );
-    let cluster = console.healthy_cluster("demo", 1, 1).await;
+    let cluster = console.create_healthy_cluster("demo", 1, 1).await;
     let path = format!("/v1/spectroclusters/{cluster}");
     let events = console
         .get(&format!(
@@ -383,11 +383,11 @@ async fn injected_failures_affect_the_cluster() {
     let read = console.get(&path).await;
     assert_eq!(read["status"]["spcApply"]["canBeApplied"], false);
     console
-        .until("unhealthy", async |console| {
-            console.overview(&cluster).await["status"]["health"]["state"] == "UnHealthy"
+        .wait_until("unhealthy", async |console| {
+            console.cluster_overview(&cluster).await["status"]["health"]["state"] == "UnHealthy"
         })
         .await;
-    let packs = console.overview(&cluster).await["status"]["packs"].clone();
+    let packs = console.cluster_overview(&cluster).await["status"]["packs"].clone();
     assert!(
         packs
             .as_array()
@@ -395,7 +395,7 @@ async fn injected_failures_affect_the_cluster() {
             .iter()
             .any(|pack| pack["condition"]["reason"] == "Failed")
     );
-    console.until_healthy(&cluster).await;
+    console.wait_until_healthy(&cluster).await;
 
     order("DELETE", &path, Trouble::StuckDeletion, None);
     console.send_ok(Method::DELETE, &path, None).await;
@@ -404,18 +404,18 @@ async fn injected_failures_affect_the_cluster() {
         .clock()
         .sleep(Duration::from_secs(3600))
         .await;
-    assert_eq!(console.state(&cluster).await, "Deleting");
+    assert_eq!(console.cluster_state(&cluster).await, "Deleting");
     console
         .send_ok(Method::DELETE, &format!("{path}?forceDelete=true"), None)
         .await;
-    assert_eq!(console.state(&cluster).await, "Deleted");
+    assert_eq!(console.cluster_state(&cluster).await, "Deleted");
 
     let gateway = format!("/v1/overlords/{}", console.testbed.palette_gateway_uid());
     order("GET", &gateway, Trouble::GatewayRestarting, Some(600));
     console.get(&gateway).await;
     assert_eq!(console.get(&gateway).await["status"]["state"], "Upgrading");
     console
-        .until("it is back", async |console| {
+        .wait_until("it is back", async |console| {
             console.get(&gateway).await["status"]["state"] == "Running"
         })
         .await;
@@ -423,8 +423,8 @@ async fn injected_failures_affect_the_cluster() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn deletion_waits_for_a_valid_maas_api_key() {
-    let console = Console::start(SPEED).await;
-    let cluster = console.healthy_cluster("demo", 1, 1).await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let cluster = console.create_healthy_cluster("demo", 1, 1).await;
     let path = format!("/v1/spectroclusters/{cluster}");
     let expired = FaultKind::Trouble {
         trouble: Trouble::ExpiredCredentials,
@@ -440,7 +440,7 @@ async fn deletion_waits_for_a_valid_maas_api_key() {
         .clock()
         .sleep(Duration::from_secs(3600))
         .await;
-    assert_eq!(console.state(&cluster).await, "Deleting");
+    assert_eq!(console.cluster_state(&cluster).await, "Deleting");
     let events = console
         .get(&format!("/v1/events/components/spectrocluster/{cluster}"))
         .await;
@@ -449,17 +449,17 @@ async fn deletion_waits_for_a_valid_maas_api_key() {
         "{events}"
     );
     console
-        .until("Deleted", async |console| {
-            console.state(&cluster).await == "Deleted"
+        .wait_until("Deleted", async |console| {
+            console.cluster_state(&cluster).await == "Deleted"
         })
         .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn external_cluster_is_imported() {
-    let console = Console::start(SPEED).await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
     let body = json!({"metadata": {"name": "old"}, "spec": {"clusterConfig": {"importMode": "read-only"}}});
-    let cluster = text(
+    let cluster = expect_string(
         &console
             .send_ok(Method::POST, "/v1/spectroclusters/maas/import", Some(body))
             .await["uid"],
@@ -469,12 +469,12 @@ async fn external_cluster_is_imported() {
         .clock()
         .sleep(Duration::from_secs(600))
         .await;
-    assert_eq!(console.state(&cluster).await, "Importing");
+    assert_eq!(console.cluster_state(&cluster).await, "Importing");
     let manifest = console
         .get(&format!("/v1/spectroclusters/{cluster}/import/manifest"))
         .await;
-    assert!(text(&manifest).contains(&cluster));
-    console.until_healthy(&cluster).await;
+    assert!(expect_string(&manifest).contains(&cluster));
+    console.wait_until_healthy(&cluster).await;
     console
         .send_ok(
             Method::DELETE,
@@ -483,8 +483,8 @@ async fn external_cluster_is_imported() {
         )
         .await;
     console
-        .until("Deleted", async |console| {
-            console.state(&cluster).await == "Deleted"
+        .wait_until("Deleted", async |console| {
+            console.cluster_state(&cluster).await == "Deleted"
         })
         .await;
     assert_eq!(console.testbed.leftovers(), []);
@@ -492,8 +492,8 @@ async fn external_cluster_is_imported() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn scheduled_scan_runs_daily() {
-    let console = Console::start(SPEED).await;
-    let cluster = console.healthy_cluster("demo", 1, 1).await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let cluster = console.create_healthy_cluster("demo", 1, 1).await;
     let logs = format!("/v1/spectroclusters/{cluster}/features/complianceScan/logs/drivers");
     let clock = console.testbed.clock();
     clock.pause();
@@ -512,9 +512,9 @@ async fn scheduled_scan_runs_daily() {
 
 #[tokio::test]
 async fn individual_pack_changes_are_applied_and_audited() {
-    let mut console = Console::start(1.0).await;
+    let mut console = PaletteClient::start(1.0).await;
     let body = json!({"metadata": {"name": "web"}, "spec": {"template": {"type": "add-on", "packs": [{"name": "nginx", "tag": "1.12.3"}]}}});
-    let profile = text(
+    let profile = expect_string(
         &console
             .send_ok(Method::POST, "/v1/clusterprofiles", Some(body))
             .await["uid"],
@@ -539,7 +539,7 @@ async fn individual_pack_changes_are_applied_and_audited() {
         .await;
     let manifests = format!("{packs}/nginx/manifests");
     let manifest = json!({"name": "extra", "content": "kind: ConfigMap"});
-    let manifest = text(
+    let manifest = expect_string(
         &console
             .send_ok(Method::POST, &manifests, Some(manifest))
             .await["uid"],
@@ -576,7 +576,7 @@ async fn individual_pack_changes_are_applied_and_audited() {
         audits.last().expect("audit")["spec"]["resource"]["name"],
         "web"
     );
-    let audit = text(&audits[0]["metadata"]["uid"]);
+    let audit = expect_string(&audits[0]["metadata"]["uid"]);
     console.get(&format!("/v1/audits/{audit}")).await;
     console.get(&format!("/v1/audits/{audit}/sysMsg")).await;
 }

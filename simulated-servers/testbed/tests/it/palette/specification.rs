@@ -23,7 +23,7 @@ const VALIDATED_KEYWORDS: &[&str] = &[
     "uniqueItems",
 ];
 
-fn definitions() -> Definitions {
+fn published_definitions() -> Definitions {
     Palette::specification()["definitions"]
         .as_object()
         .unwrap()
@@ -69,15 +69,15 @@ fn strict_schema(schema: &Value) -> Value {
 }
 
 /// Builds a valid value. With `is_full` it has all fields, but nested values have only their required fields.
-fn sample(all: &Definitions, schema: &Value, is_full: bool) -> Value {
+fn sample_value(all: &Definitions, schema: &Value, is_full: bool) -> Value {
     if let Some(path) = schema["$ref"].as_str() {
-        return sample(all, &all[path.rsplit('/').next().unwrap()], is_full);
+        return sample_value(all, &all[path.rsplit('/').next().unwrap()], is_full);
     }
     if let Some(values) = schema["enum"].as_array() {
         return values[0].clone();
     }
     match schema["type"].as_str() {
-        Some("array") if is_full => json!([sample(all, &schema["items"], false)]),
+        Some("array") if is_full => json!([sample_value(all, &schema["items"], false)]),
         Some("array") => json!([]),
         Some("boolean") => json!(true),
         Some("integer" | "number") => schema["maximum"].as_i64().unwrap_or(40).into(),
@@ -88,14 +88,14 @@ fn sample(all: &Definitions, schema: &Value, is_full: bool) -> Value {
             let fields = schema["properties"].as_object().into_iter().flatten();
             fields
                 .filter(|(name, _)| is_full || required.iter().any(|known| known == *name))
-                .map(|(name, field)| (name.clone(), sample(all, field, false)))
+                .map(|(name, field)| (name.clone(), sample_value(all, field, false)))
                 .collect()
         }
     }
 }
 
 /// Returns variants of a value that each differ in one place.
-fn mutations(value: &Value) -> Vec<Value> {
+fn mutated_values(value: &Value) -> Vec<Value> {
     let mut all = vec![
         json!(null),
         json!(true),
@@ -112,7 +112,7 @@ fn mutations(value: &Value) -> Vec<Value> {
                 let mut without = fields.clone();
                 without.remove(name);
                 all.push(without.into());
-                for other in mutations(field) {
+                for other in mutated_values(field) {
                     let mut with = fields.clone();
                     with.insert(name.clone(), other);
                     all.push(with.into());
@@ -124,7 +124,7 @@ fn mutations(value: &Value) -> Vec<Value> {
         }
         Value::Array(items) => {
             all.push([&items[..], items].concat().into());
-            for item in items.iter().flat_map(mutations) {
+            for item in items.iter().flat_map(mutated_values) {
                 all.push(json!([item]));
             }
         }
@@ -135,7 +135,7 @@ fn mutations(value: &Value) -> Vec<Value> {
 
 #[test]
 fn validation_agrees_with_a_full_json_schema_validator() {
-    let all = definitions();
+    let all = published_definitions();
     let hard: Map<_, _> = all
         .iter()
         .map(|(n, s)| (n.clone(), strict_schema(s)))
@@ -155,8 +155,8 @@ fn validation_agrees_with_a_full_json_schema_validator() {
         .unwrap();
     let (mut right, mut wrong) = (0, 0);
     for (name, schema) in &all {
-        let whole = sample(&all, schema, true);
-        for value in mutations(&whole).into_iter().chain([whole]) {
+        let whole = sample_value(&all, schema, true);
+        for value in mutated_values(&whole).into_iter().chain([whole]) {
             let found = Palette::check_value(name, &value);
             let is_valid = validator.is_valid(&json!({name: value}));
             assert_eq!(found.is_empty(), is_valid, "{name}: {value}: {found:?}");

@@ -1,14 +1,14 @@
 //! Request sequences of the vendor's Terraform provider. It sends `null` for an unset list, and year 1 for an unset
 //! time.
 
-use super::console::Console;
+use super::console::PaletteClient;
 use reqwest::Method;
 use serde_json::{Value, json};
 
-const SPEED: f64 = 1500.0;
+const CLOCK_SPEED: f64 = 1500.0;
 const ZERO_TIME: &str = "0001-01-01T00:00:00.000Z";
 
-fn metadata(mut more: Value) -> Value {
+fn with_zero_timestamps(mut more: Value) -> Value {
     for name in [
         "creationTimestamp",
         "deletionTimestamp",
@@ -19,7 +19,7 @@ fn metadata(mut more: Value) -> Value {
     more
 }
 
-fn pool(name: &str, size: u32, is_control_plane: bool) -> Value {
+fn pool_body(name: &str, size: u32, is_control_plane: bool) -> Value {
     let label = if is_control_plane {
         "control-plane"
     } else {
@@ -38,13 +38,13 @@ fn pool(name: &str, size: u32, is_control_plane: bool) -> Value {
     pool
 }
 
-fn uid(answer: &Value) -> String {
+fn response_uid(answer: &Value) -> String {
     answer["uid"].as_str().expect("uid").to_owned()
 }
 
-impl Console {
+impl PaletteClient {
     /// The provider's first call: finds the project by name.
-    async fn begin_terraform(&mut self) {
+    async fn look_up_project(&mut self) {
         self.project = None;
         let projects = self.get("/v1/dashboard/projects/metadata").await;
         let project = &projects["items"][0]["metadata"];
@@ -52,7 +52,7 @@ impl Console {
         self.project = project["uid"].as_str().map(str::to_owned);
     }
 
-    async fn terraform_account(&self) -> String {
+    async fn create_account_like_terraform(&self) -> String {
         let gateway = self.testbed.palette_gateway_uid();
         let overlord = self.get(&format!("/v1/overlords/{gateway}")).await;
         assert_eq!(overlord["status"]["state"], "Running");
@@ -60,14 +60,16 @@ impl Console {
         let path = format!("/v1/overlords/maas/{gateway}/account/validate");
         self.send_ok(Method::POST, &path, Some(json!({"account": spec})))
             .await;
-        let account = json!({"metadata": metadata(json!({"name": "tf", "annotations": {"overlordUid": gateway}})), "spec": spec});
-        uid(&self
-            .send_ok(Method::POST, "/v1/cloudaccounts/maas", Some(account))
-            .await)
+        let account = json!({"metadata": with_zero_timestamps(json!({"name": "tf", "annotations": {"overlordUid": gateway}})), "spec": spec});
+        response_uid(
+            &self
+                .send_ok(Method::POST, "/v1/cloudaccounts/maas", Some(account))
+                .await,
+        )
     }
 
     /// Sends the provider's refresh requests, and asserts the fields that the provider requires.
-    async fn refresh(&self, cluster: &str) -> Value {
+    async fn refresh_like_terraform(&self, cluster: &str) -> Value {
         let path = format!("/v1/spectroclusters/{cluster}");
         let read = self.get(&path).await;
         assert_eq!(read["spec"]["cloudType"], "maas");
@@ -110,7 +112,7 @@ impl Console {
 
     /// Waits as the provider does, and fails immediately on an unexpected state.
     async fn wait_like_terraform(&self, cluster: &str) {
-        self.until("Running-Healthy", async |console| {
+        self.wait_until("Running-Healthy", async |console| {
             let read = console.get(&format!("/v1/spectroclusters/{cluster}")).await;
             let Some(state) = read["status"]["state"].as_str() else {
                 return false;
@@ -120,7 +122,7 @@ impl Console {
                 "{state}"
             );
             state == "Running"
-                && console.overview(cluster).await["status"]["health"]["state"] == "Healthy"
+                && console.cluster_overview(cluster).await["status"]["health"]["state"] == "Healthy"
         })
         .await;
     }
@@ -128,57 +130,59 @@ impl Console {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
-    let mut console = Console::start(SPEED).await;
-    console.begin_terraform().await;
-    let account = console.terraform_account().await;
-    let profile = console.profile("1.0.0");
+    let mut console = PaletteClient::start(CLOCK_SPEED).await;
+    console.look_up_project().await;
+    let account = console.create_account_like_terraform().await;
+    let profile = console.profile_version_uid("1.0.0");
     let body = json!({
-        "metadata": metadata(json!({"annotations": {"description": ""}, "name": "c1"})),
+        "metadata": with_zero_timestamps(json!({"annotations": {"description": ""}, "name": "c1"})),
         "spec": {
             "cloudAccountUid": account,
             "cloudConfig": {"domain": "maas.example", "ntpServers": [], "overrideClusterAPIConfig": "", "sshKeys": null, "staticIp": false},
             "clusterConfig": {"hostClusterConfig": {"isHostCluster": false}, "machineManagementConfig": {}, "resources": {"namespaces": [], "rbacs": []}},
-            "machinepoolconfig": [pool("cp", 1, true), pool("w", 1, false)],
+            "machinepoolconfig": [pool_body("cp", 1, true), pool_body("w", 1, false)],
             "policies": {},
             "profiles": [{"packValues": [], "uid": profile, "variables": []}],
         },
     });
-    let cluster = uid(&console
-        .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
-        .await);
+    let cluster = response_uid(
+        &console
+            .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
+            .await,
+    );
     let path = format!("/v1/spectroclusters/{cluster}");
     console.wait_like_terraform(&cluster).await;
-    let config = console.refresh(&cluster).await;
+    let config = console.refresh_like_terraform(&cluster).await;
     let config_uid = config["metadata"]["uid"].as_str().expect("uid").to_owned();
     let cloud = format!("/v1/cloudconfigs/maas/{config_uid}");
 
     // Update the cloud config, add and remove a pool, then put a node through maintenance mode.
-    let old = console.machines(&config_uid, "w").await[0]["metadata"]["uid"].clone();
+    let old = console.list_pool_machines(&config_uid, "w").await[0]["metadata"]["uid"].clone();
     let logins = json!({"clusterConfig": {"domain": "maas.example", "enableLxdVm": false, "ntpServers": ["pool.ntp.org"], "sshKeys": ["ssh-ed25519 AAAA a"], "overrideClusterAPIConfig": "", "staticIp": false}});
     console
         .send_ok(Method::PUT, &format!("{cloud}/clusterConfig"), Some(logins))
         .await;
-    let mut extra = pool("extra", 1, false);
+    let mut extra = pool_body("extra", 1, false);
     extra["poolConfig"]["overrideHealthCheckConfiguration"] = json!("");
     extra["poolConfig"]["overrideClusterAPIConfig"] = json!("");
     console
         .send_ok(Method::POST, &format!("{cloud}/machinePools"), Some(extra))
         .await;
-    let mut wider = pool("w", 2, false);
+    let mut wider = pool_body("w", 2, false);
     wider["poolConfig"]["additionalLabels"] = json!({"tier": "web"});
     console
         .send_ok(Method::PUT, &format!("{cloud}/machinePools/w"), Some(wider))
         .await;
     console
-        .until("two workers with other SSH keys", async |console| {
-            let machines = console.machines(&config_uid, "w").await;
+        .wait_until("two workers with other SSH keys", async |console| {
+            let machines = console.list_pool_machines(&config_uid, "w").await;
             machines.len() == 2
                 && machines.iter().all(|it| {
                     it["status"]["instanceState"] == "Running" && it["metadata"]["uid"] != old
                 })
         })
         .await;
-    let machines = console.machines(&config_uid, "w").await;
+    let machines = console.list_pool_machines(&config_uid, "w").await;
     let running = machines
         .iter()
         .find(|it| it["status"]["instanceState"] == "Running");
@@ -196,7 +200,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
             )
             .await;
         console
-            .until("Completed", async |console| {
+            .wait_until("Completed", async |console| {
                 let status = console.get(&machine).await["status"]["maintenanceStatus"].clone();
                 assert_eq!(status["action"], action);
                 status["state"] == "Completed"
@@ -240,7 +244,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
     // A new profile version needs approval, and the provider waits for the agent.
     console.get(&format!("/v1/clusterprofiles/{profile}")).await;
     let newer = json!({
-        "profiles": [{"uid": console.profile("1.1.0"), "replaceWithProfile": profile, "packValues": [], "variables": []}],
+        "profiles": [{"uid": console.profile_version_uid("1.1.0"), "replaceWithProfile": profile, "packValues": [], "variables": []}],
         "spcApplySettings": {"actionType": "DownloadAndInstall"},
     });
     console
@@ -251,7 +255,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
         )
         .await;
     console
-        .until("canBeApplied", async |console| {
+        .wait_until("canBeApplied", async |console| {
             console.get(&path).await["status"]["spcApply"]["canBeApplied"] == true
         })
         .await;
@@ -322,7 +326,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
     console
         .send_ok(Method::PATCH, &format!("{path}/k8certificates/renew"), None)
         .await;
-    console.refresh(&cluster).await;
+    console.refresh_like_terraform(&cluster).await;
     let read = console.get(&path).await;
     assert_eq!(
         read["metadata"]["annotations"]["spectroComponentsUpgradeForbidden"],
@@ -336,7 +340,7 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
 
     console.send_ok(Method::DELETE, &path, None).await;
     console
-        .until("gone", async |console| {
+        .wait_until("gone", async |console| {
             let state = console.get(&path).await["status"]["state"].clone();
             assert!(state == "Deleting" || state == "Deleted", "{state}");
             state == "Deleted"
@@ -354,19 +358,19 @@ async fn terraform_creates_refreshes_changes_and_deletes_a_cluster() {
 
 #[tokio::test]
 async fn terraform_manages_project_and_tenant_accounts() {
-    let mut console = Console::start(1.0).await;
-    console.begin_terraform().await;
+    let mut console = PaletteClient::start(1.0).await;
+    console.look_up_project().await;
     let project = console.project.clone();
     for (scope, header) in [("project", project), ("tenant", None)] {
         console.project = header;
-        let account = console.terraform_account().await;
+        let account = console.create_account_like_terraform().await;
         let path = format!("/v1/cloudaccounts/maas/{account}");
         let read = console.get(&path).await;
         assert!(read["spec"]["apiEndpoint"].is_string());
         let gateway = &read["metadata"]["annotations"]["overlordUid"];
         assert_eq!(*gateway, console.testbed.palette_gateway_uid());
         let mut changed = json!({
-            "metadata": metadata(json!({"name": "tf2", "uid": account, "annotations": {"overlordUid": gateway}})),
+            "metadata": with_zero_timestamps(json!({"name": "tf2", "uid": account, "annotations": {"overlordUid": gateway}})),
             "spec": {"apiEndpoint": console.testbed.maas_url(), "apiKey": console.testbed.maas_api_key(), "preferredSubnets": null},
         });
         console
@@ -399,8 +403,8 @@ async fn terraform_manages_project_and_tenant_accounts() {
 
 #[tokio::test]
 async fn terraform_looks_up_a_gateway_and_manages_its_addresses() {
-    let mut console = Console::start(1.0).await;
-    console.begin_terraform().await;
+    let mut console = PaletteClient::start(1.0).await;
+    console.look_up_project().await;
     let gateways = console.get("/v1/overlords").await;
     assert_eq!(gateways["items"][0]["metadata"]["name"], "maas-gateway");
     let gateway = gateways["items"][0]["metadata"]["uid"]
@@ -411,12 +415,14 @@ async fn terraform_looks_up_a_gateway_and_manages_its_addresses() {
     let body = |end: &str| {
         let pool = json!({"gateway": "10.9.0.1", "prefix": 24, "start": "10.9.0.10", "end": end, "nameserver": {"addresses": ["10.9.0.2"], "search": null}});
         Some(
-            json!({"metadata": metadata(json!({"name": "p"})), "spec": {"pool": pool, "restrictToSingleCluster": false}}),
+            json!({"metadata": with_zero_timestamps(json!({"name": "p"})), "spec": {"pool": pool, "restrictToSingleCluster": false}}),
         )
     };
-    let pool = uid(&console
-        .send_ok(Method::POST, &path, body("10.9.0.20"))
-        .await);
+    let pool = response_uid(
+        &console
+            .send_ok(Method::POST, &path, body("10.9.0.20"))
+            .await,
+    );
     console
         .send_ok(Method::PUT, &format!("{path}/{pool}"), body("10.9.0.30"))
         .await;
@@ -432,7 +438,7 @@ async fn terraform_looks_up_a_gateway_and_manages_its_addresses() {
 /// `spectrocloud_pack` example, and the `spectrocloud_role` names.
 #[tokio::test]
 async fn terraform_finds_registries_packs_and_roles() {
-    let mut console = Console::start(1.0).await;
+    let mut console = PaletteClient::start(1.0).await;
     let packs = console.get("/v1/packs?filters=spec.layer%3Dcni").await;
     let versions = |packs: &Value| {
         let items = packs["items"].as_array().unwrap().iter();
@@ -493,7 +499,7 @@ async fn terraform_finds_registries_packs_and_roles() {
 /// (docs.spectrocloud.com/registries-and-packs/helm-charts).
 #[tokio::test]
 async fn terraform_uses_charts_from_an_added_registry() {
-    let mut console = Console::start(1.0).await;
+    let mut console = PaletteClient::start(1.0).await;
     let project = console.project.take();
     let mut registries = Vec::new();
     for (name, is_private) in [("open", false), ("protected", true)] {
@@ -502,7 +508,7 @@ async fn terraform_uses_charts_from_an_added_registry() {
             "spec": {"name": name, "endpoint": "https://charts.example", "isPrivate": is_private, "auth": {"type": "noAuth"}},
         });
         let path = "/v1/registries/helm";
-        let registry = uid(&console.send_ok(Method::POST, path, Some(registry)).await);
+        let registry = response_uid(&console.send_ok(Method::POST, path, Some(registry)).await);
         let status = console.get(&format!("{path}/{registry}/sync/status")).await;
         assert_eq!(status["isSyncSupported"], !is_private);
         registries.push(registry);
@@ -546,7 +552,7 @@ async fn terraform_uses_charts_from_an_added_registry() {
     };
     let path = "/v1/clusterprofiles?publish=true";
     let made = profile("redis", "19.9.1", &pack["packUid"], open);
-    let made = uid(&console.send_ok(Method::POST, path, made).await);
+    let made = response_uid(&console.send_ok(Method::POST, path, made).await);
     let made = console.get(&format!("/v1/clusterprofiles/{made}")).await;
     let layer = &made["spec"]["published"]["packs"][0];
     assert_eq!(
@@ -554,7 +560,7 @@ async fn terraform_uses_charts_from_an_added_registry() {
         (&json!("helm"), &json!(open))
     );
     let private = profile("in-house", "0.1.0", &json!(""), protected);
-    let private = uid(&console.send_ok(Method::POST, path, private).await);
+    let private = response_uid(&console.send_ok(Method::POST, path, private).await);
     // The next plan is empty only if the pack leads back to its registry (`GetPackRegistry`).
     let private = console.get(&format!("/v1/clusterprofiles/{private}")).await;
     let pack = &private["spec"]["published"]["packs"][0]["packUid"];
@@ -571,7 +577,7 @@ async fn terraform_uses_charts_from_an_added_registry() {
 /// A profile can have a pack twice: the second one is named `another--nginx` (`data_source_pack.go`).
 #[tokio::test]
 async fn terraform_adds_the_same_pack_twice() {
-    let console = Console::start(1.0).await;
+    let console = PaletteClient::start(1.0).await;
     let pack = |name: &str| json!({"name": name, "tag": "1.13.1", "type": "spectro", "values": ""});
     let template = json!({"type": "add-on", "cloudType": "all", "packs": [pack("nginx"), pack("another--nginx")]});
     let profile =
@@ -589,7 +595,7 @@ async fn terraform_adds_the_same_pack_twice() {
 /// Destroying it disables both SSO methods.
 #[tokio::test]
 async fn terraform_sets_up_single_sign_on() {
-    let mut console = Console::start(1.0).await;
+    let mut console = PaletteClient::start(1.0).await;
     let tenant = console.get("/v1/users/info").await["tenantUid"].clone();
     let tenant = format!("/v1/tenants/{}", tenant.as_str().expect("uid"));
     console.project = None;
@@ -640,15 +646,17 @@ async fn terraform_sets_up_single_sign_on() {
 /// list, and then activates it.
 #[tokio::test]
 async fn terraform_creates_edge_registration_tokens() {
-    let mut console = Console::start(1.0).await;
+    let mut console = PaletteClient::start(1.0).await;
     let project = console.project.take();
     let body = |days: &str| {
-        let metadata = metadata(json!({"name": "hosts", "annotations": {"description": "rack 1"}}));
+        let metadata = with_zero_timestamps(
+            json!({"name": "hosts", "annotations": {"description": "rack 1"}}),
+        );
         Some(json!({"metadata": metadata, "spec": {"defaultProjectUid": project, "expiry": days}}))
     };
     let path = "/v1/edgehosts/tokens";
     let created = body("2030-01-02T00:00:00.000Z");
-    let token = uid(&console.send_ok(Method::POST, path, created).await);
+    let token = response_uid(&console.send_ok(Method::POST, path, created).await);
     let listed = console.get(path).await["items"][0].clone();
     assert_eq!(listed["status"]["isActive"], true);
     let one = format!("{path}/{token}");
@@ -672,15 +680,15 @@ async fn terraform_creates_edge_registration_tokens() {
 /// `spectrocloud_cluster_edge_native` (`resource_cluster_edge_native.go`) lists those UIDs in a cluster.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn terraform_creates_an_edge_cluster() {
-    let mut console = Console::start(SPEED).await;
-    console.begin_terraform().await;
+    let mut console = PaletteClient::start(CLOCK_SPEED).await;
+    console.look_up_project().await;
     for host in ["edge-1", "edge-2", "edge-3"] {
         let metadata = json!({"name": host, "uid": host, "labels": {"rack": "one"}});
         let body = json!({"metadata": metadata, "spec": {"archType": "amd64"}});
         let created = console
             .send_ok(Method::POST, "/v1/edgehosts", Some(body))
             .await;
-        assert_eq!(uid(&created), host);
+        assert_eq!(response_uid(&created), host);
         let path = format!("/v1/edgehosts/{host}");
         let meta = json!({"metadata": {"name": host, "uid": host, "labels": {"rack": "two"}}});
         console
@@ -691,7 +699,7 @@ async fn terraform_creates_an_edge_cluster() {
             .send_ok(Method::PATCH, &format!("{path}/tunnelConfig"), Some(shell))
             .await;
         console
-            .until("ready_healthy", async |console| {
+            .wait_until("ready_healthy", async |console| {
                 let host = console.get(&path).await;
                 assert_eq!(host["metadata"]["labels"], json!({"rack": "two"}));
                 assert_eq!(host["spec"]["tunnelConfig"]["remoteSsh"], "enabled");
@@ -723,9 +731,9 @@ async fn terraform_creates_an_edge_cluster() {
     let profile =
         json!({"metadata": {"name": "edge"}, "spec": {"version": "1.0.0", "template": template}});
     let path = "/v1/clusterprofiles?publish=true";
-    let profile = uid(&console.send_ok(Method::POST, path, Some(profile)).await);
+    let profile = response_uid(&console.send_ok(Method::POST, path, Some(profile)).await);
     let pool = |name: &str, hosts: &[&str]| {
-        let mut pool = pool(name, 1, name == "cp");
+        let mut pool = pool_body(name, 1, name == "cp");
         pool["poolConfig"]["size"] = json!(hosts.len());
         let nic = json!({"ip": "", "gateway": "", "nicName": "", "subnet": ""});
         let hosts = hosts
@@ -735,7 +743,7 @@ async fn terraform_creates_an_edge_cluster() {
         pool
     };
     let body = json!({
-        "metadata": metadata(json!({"name": "shop"})),
+        "metadata": with_zero_timestamps(json!({"name": "shop"})),
         "spec": {
             "cloudConfig": {"controlPlaneEndpoint": {"host": "10.30.0.250", "type": "VIP"}, "sshKeys": null, "overlayNetworkConfiguration": {"enable": false}},
             "machinepoolconfig": [pool("cp", &["edge-1"]), pool("w", &["edge-2"])],
@@ -748,7 +756,7 @@ async fn terraform_creates_an_edge_cluster() {
     console
         .send_expecting_error(Method::POST, path, Some(wrong))
         .await;
-    let cluster = uid(&console.send_ok(Method::POST, path, Some(body)).await);
+    let cluster = response_uid(&console.send_ok(Method::POST, path, Some(body)).await);
     console.wait_like_terraform(&cluster).await;
     let path = format!("/v1/spectroclusters/{cluster}");
     let read = console.get(&path).await;
@@ -771,7 +779,7 @@ async fn terraform_creates_an_edge_cluster() {
     console.send_ok(Method::PUT, &workers, other).await;
     let workers = format!("{workers}/machines");
     console
-        .until("the other host", async |console| {
+        .wait_until("the other host", async |console| {
             let machines = console.get(&workers).await["items"].clone();
             let hosts = machines.as_array().expect("machines").iter();
             let hosts: Vec<&Value> = hosts.map(|it| &it["spec"]["edgeHostUid"]).collect();
@@ -780,8 +788,8 @@ async fn terraform_creates_an_edge_cluster() {
         .await;
     console.send_ok(Method::DELETE, &path, None).await;
     console
-        .until("gone", async |console| {
-            console.state(&cluster).await == "Deleted"
+        .wait_until("gone", async |console| {
+            console.cluster_state(&cluster).await == "Deleted"
         })
         .await;
     for host in ["edge-1", "edge-2", "edge-3"] {
@@ -795,7 +803,7 @@ async fn terraform_creates_an_edge_cluster() {
 /// every value.
 #[tokio::test]
 async fn terraform_reads_back_only_the_values_it_set() {
-    let mut console = Console::start(1.0).await;
+    let mut console = PaletteClient::start(1.0).await;
     let variable = |name: &str| json!({"name": name, "displayName": name, "defaultValue": "here"});
     let pack = json!({"name": "nginx", "tag": "1.13.1", "type": "spectro", "values": ""});
     let spec = json!({
@@ -803,13 +811,13 @@ async fn terraform_reads_back_only_the_values_it_set() {
     });
     let profile = Some(json!({"metadata": {"name": "web"}, "spec": spec}));
     let path = "/v1/clusterprofiles?publish=true";
-    let profile = uid(&console.send_ok(Method::POST, path, profile).await);
-    let account = console.account().await;
+    let profile = response_uid(&console.send_ok(Method::POST, path, profile).await);
+    let account = console.create_account().await;
     let mut body = console.cluster_body("shop", &account, 1, 0);
     let add_on = json!({"uid": profile, "variables": [{"name": "site", "value": "north"}]});
-    body["spec"]["profiles"] = json!([{"uid": console.profile("1.0.0")}, add_on]);
+    body["spec"]["profiles"] = json!([{"uid": console.profile_version_uid("1.0.0")}, add_on]);
     let path = "/v1/spectroclusters/maas";
-    let cluster = uid(&console.send_ok(Method::POST, path, Some(body)).await);
+    let cluster = response_uid(&console.send_ok(Method::POST, path, Some(body)).await);
     let path = format!("/v1/spectroclusters/{cluster}/variables");
     let read = console.get(&path).await[1]["variables"].clone();
     assert_eq!(
@@ -819,12 +827,14 @@ async fn terraform_reads_back_only_the_values_it_set() {
     assert_eq!(read[1]["defaultValue"], "here");
 
     let workspace = json!({"metadata": {"name": "team-a"}, "spec": {"clusterRefs": [], "clusterNamespaces": [], "clusterRbacs": []}});
-    let workspace = uid(&console
-        .send_ok(Method::POST, "/v1/workspaces", Some(workspace))
-        .await);
+    let workspace = response_uid(
+        &console
+            .send_ok(Method::POST, "/v1/workspaces", Some(workspace))
+            .await,
+    );
     console.project = None;
     let user = json!({"spec": {"emailId": "ada@example.com", "firstName": "Ada", "lastName": "L"}});
-    let user = uid(&console.send_ok(Method::POST, "/v1/users", Some(user)).await);
+    let user = response_uid(&console.send_ok(Method::POST, "/v1/users", Some(user)).await);
     let path = format!("/v1/workspaces/users/{user}/roles");
     assert_eq!(console.get(&path).await["projects"], json!([]));
     let role = console.get("/v1/roles?limit=1").await["items"][0]["metadata"]["uid"].clone();
@@ -839,8 +849,8 @@ async fn terraform_reads_back_only_the_values_it_set() {
 /// (`cluster_common_virtual_machine.go`).
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn terraform_runs_virtual_machines_in_a_cluster() {
-    let console = Console::start(SPEED).await;
-    let cluster = console.healthy_cluster("vms", 1, 0).await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let cluster = console.create_healthy_cluster("vms", 1, 0).await;
     let path = format!("/v1/spectroclusters/{cluster}/vms");
     let template = json!({"spec": {"domain": {"devices": {"disks": []}}, "volumes": []}});
     let body = json!({"metadata": {"name": "web", "namespace": "shop"}, "spec": {"running": true, "template": template}});
@@ -893,7 +903,7 @@ async fn terraform_runs_virtual_machines_in_a_cluster() {
 /// of each manifest.
 #[tokio::test]
 async fn terraform_manages_application_profiles() {
-    let console = Console::start(1.0).await;
+    let console = PaletteClient::start(1.0).await;
     let tier = |name: &str, order: u32| {
         let manifest = json!({"name": "a", "content": format!("kind: {name}")});
         json!({"name": name, "type": "manifest", "installOrder": order, "manifests": [manifest], "properties": [], "values": ""})
@@ -902,12 +912,14 @@ async fn terraform_manages_application_profiles() {
     let body =
         json!({"metadata": {"name": "shop"}, "spec": {"version": "1.0.0", "template": template}});
     let path = "/v1/appProfiles";
-    let profile = uid(&console.send_ok(Method::POST, path, Some(body)).await);
+    let profile = response_uid(&console.send_ok(Method::POST, path, Some(body)).await);
     let path = format!("{path}/{profile}");
     let tiers = format!("{path}/tiers");
-    let store = uid(&console
-        .send_ok(Method::POST, &tiers, Some(tier("store", 1)))
-        .await);
+    let store = response_uid(
+        &console
+            .send_ok(Method::POST, &tiers, Some(tier("store", 1)))
+            .await,
+    );
     let changed = json!({"name": "store", "installOrder": 5, "manifests": [{"name": "b", "content": "kind: Job"}]});
     let one = format!("{tiers}/{store}");
     console.send_ok(Method::PUT, &one, Some(changed)).await;
@@ -937,20 +949,20 @@ async fn terraform_manages_application_profiles() {
 /// (`resource_application.go`), which waits until all tiers are ready.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn terraform_deploys_an_application_in_a_virtual_cluster() {
-    let console = Console::start(SPEED).await;
-    let host = console.healthy_cluster("host", 1, 0).await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let host = console.create_healthy_cluster("host", 1, 0).await;
     let size = json!({"maxCPU": 6, "maxMemInMiB": 6000, "maxStorageGiB": 0, "minCPU": 0, "minMemInMiB": 0, "minStorageGiB": 0});
     let places =
         json!({"hostCluster": {"uid": host}, "clusterGroup": {"uid": ""}, "isHostCluster": false});
     let body = json!({
-        "metadata": metadata(json!({"name": "inner"})),
+        "metadata": with_zero_timestamps(json!({"name": "inner"})),
         "spec": {
             "clusterConfig": {"hostClusterConfig": places}, "cloudConfig": {"kubernetesVersion": ""}, "profiles": [],
             "machinepoolconfig": [{"cloudConfig": {"instanceType": size}}],
         },
     });
     let path = "/v1/spectroclusters/virtual";
-    let inner = uid(&console.send_ok(Method::POST, path, Some(body)).await);
+    let inner = response_uid(&console.send_ok(Method::POST, path, Some(body)).await);
     console.wait_like_terraform(&inner).await;
     let config = console.config_uid(&inner).await;
     let config = format!("/v1/cloudconfigs/virtual/{config}");
@@ -960,15 +972,17 @@ async fn terraform_deploys_an_application_in_a_virtual_cluster() {
 
     let tier = json!({"name": "web", "type": "manifest", "manifests": [], "properties": []});
     let profile = json!({"metadata": {"name": "shop"}, "spec": {"version": "1.0.0", "template": {"appTiers": [tier]}}});
-    let profile = uid(&console
-        .send_ok(Method::POST, "/v1/appProfiles", Some(profile))
-        .await);
+    let profile = response_uid(
+        &console
+            .send_ok(Method::POST, "/v1/appProfiles", Some(profile))
+            .await,
+    );
     let target = json!({"targetSpec": {"clusterUid": inner}});
     let body = json!({"metadata": {"name": "shop"}, "spec": {"config": target, "profile": {"appProfileUid": profile}}});
     let path = "/v1/appDeployments";
     let path = format!(
         "{path}/{}",
-        uid(&console.send_ok(Method::POST, path, Some(body)).await)
+        response_uid(&console.send_ok(Method::POST, path, Some(body)).await)
     );
     let read = console.get(&path).await;
     assert_eq!(
@@ -981,8 +995,8 @@ async fn terraform_deploys_an_application_in_a_virtual_cluster() {
     let path = format!("/v1/spectroclusters/{inner}");
     console.send_ok(Method::DELETE, &path, None).await;
     console
-        .until("gone", async |console| {
-            console.state(&inner).await == "Deleted"
+        .wait_until("gone", async |console| {
+            console.cluster_state(&inner).await == "Deleted"
         })
         .await;
 }
@@ -991,16 +1005,16 @@ async fn terraform_deploys_an_application_in_a_virtual_cluster() {
 /// of one gateway.
 #[tokio::test]
 async fn terraform_maps_a_search_domain_to_a_network_of_a_gateway() {
-    let mut console = Console::start(SPEED).await;
+    let mut console = PaletteClient::start(CLOCK_SPEED).await;
     console.project = None;
     let gateway = console.testbed.palette_gateway_uid().clone();
     let map = |domain: &str, gateway: &str| {
         let spec = json!({"datacenter": "dc", "dnsName": domain, "network": "vlan-10", "privateGatewayUid": gateway});
-        json!({"metadata": metadata(json!({"name": domain})), "spec": spec})
+        json!({"metadata": with_zero_timestamps(json!({"name": domain})), "spec": spec})
     };
     let path = "/v1/users/assets/vsphere/dnsMappings";
     let body = map("lab.example.com", &gateway);
-    let one = uid(&console.send_ok(Method::POST, path, Some(body)).await);
+    let one = response_uid(&console.send_ok(Method::POST, path, Some(body)).await);
     let filter = |of: &str| format!("{path}?filters=spec.privateGatewayUid%3D{of}");
     let found = console.get(&filter(&gateway)).await;
     assert_eq!(found["items"][0]["spec"]["dnsName"], "lab.example.com");

@@ -2,18 +2,18 @@
 
 use std::time::Duration;
 
-use super::console::Console;
+use super::console::PaletteClient;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testbed::palette::Palette;
 
-fn text(value: &Value) -> String {
+fn expect_string(value: &Value) -> String {
     value.as_str().expect("text").to_owned()
 }
 
 #[tokio::test]
 async fn session_can_be_refreshed_until_it_expires() {
-    let mut console = Console::start(1.0).await;
+    let mut console = PaletteClient::start(1.0).await;
     let user = console.testbed.describe()["palette"]["users"][0].clone();
     console.api_key = None;
     let login = |password: &Value| {
@@ -44,11 +44,11 @@ async fn session_can_be_refreshed_until_it_expires() {
             login(&user["password"]),
         )
         .await;
-    let first = text(&first["Authorization"]);
+    let first = expect_string(&first["Authorization"]);
     assert_eq!(first.split('.').count(), 3, "a JWT");
     console.token = Some(first.clone());
     console.get("/v1/users/info").await;
-    let second = text(
+    let second = expect_string(
         &console
             .get(&format!("/v1/auth/refresh/{first}?setCookie=false"))
             .await["Authorization"],
@@ -74,7 +74,7 @@ async fn session_can_be_refreshed_until_it_expires() {
             login(&user["password"]),
         )
         .await;
-    console.token = Some(text(&short["Authorization"]));
+    console.token = Some(expect_string(&short["Authorization"]));
     tokio::time::sleep(Duration::from_millis(1100)).await;
     console
         .send_expecting_error(Method::GET, "/v1/users/info", None)
@@ -83,8 +83,8 @@ async fn session_can_be_refreshed_until_it_expires() {
 
 #[tokio::test]
 async fn role_determines_api_key_permissions() {
-    let mut console = Console::start(1.0).await;
-    let account = console.account().await;
+    let mut console = PaletteClient::start(1.0).await;
+    let account = console.create_account().await;
     let users = console.testbed.describe()["palette"]["users"].clone();
     let viewer = users
         .as_array()
@@ -92,7 +92,7 @@ async fn role_determines_api_key_permissions() {
         .iter()
         .find(|it| it["role"] == "Project Viewer")
         .expect("viewer");
-    let admin = console.api_key.replace(text(&viewer["api_key"]));
+    let admin = console.api_key.replace(expect_string(&viewer["api_key"]));
     console.get("/v1/cloudaccounts/maas").await;
     console.get("/v1/dashboard/projects/metadata").await;
     console.get("/v1/overlords").await;
@@ -102,20 +102,20 @@ async fn role_determines_api_key_permissions() {
         .await;
     assert_eq!((status, code.as_str()), (403, "AccessDenied"));
     assert!(message.contains("cluster.create"), "{message}");
-    let me = text(&console.get("/v1/users/info").await["userUid"]);
+    let me = expect_string(&console.get("/v1/users/info").await["userUid"]);
 
     // The viewer cannot access another project without a role in it.
     console.api_key.clone_from(&admin);
     let home = console.project.take();
     let project =
         json!({"metadata": {"name": "lab"}, "spec": {"logoUid": "", "teams": [], "users": []}});
-    let project = text(
+    let project = expect_string(
         &console
             .send_ok(Method::POST, "/v1/projects", Some(project))
             .await["uid"],
     );
     console.project = Some(project.clone());
-    console.api_key = Some(text(&viewer["api_key"]));
+    console.api_key = Some(expect_string(&viewer["api_key"]));
     let (status, code, _) = console
         .send_expecting_error(Method::GET, "/v1/cloudaccounts/maas", None)
         .await;
@@ -128,7 +128,7 @@ async fn role_determines_api_key_permissions() {
         .expect("roles")
         .iter()
         .find(|it| it["metadata"]["name"] == "Project Admin");
-    let role = text(&role.expect("role")["metadata"]["uid"]);
+    let role = expect_string(&role.expect("role")["metadata"]["uid"]);
     let projects = format!("/v1/users/{me}/projects");
     console
         .send_ok(
@@ -146,12 +146,12 @@ async fn role_determines_api_key_permissions() {
         (&json!("lab"), &json!("Project Admin"))
     );
     console.project = Some(project.clone());
-    console.api_key = Some(text(&viewer["api_key"]));
+    console.api_key = Some(expect_string(&viewer["api_key"]));
     console.get("/v1/cloudaccounts/maas").await;
 
     // A project that has a cluster cannot be deleted.
     console.api_key = admin;
-    let account = console.account().await;
+    let account = console.create_account().await;
     let body = console.cluster_body("c1", &account, 1, 1);
     console
         .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
@@ -177,7 +177,7 @@ async fn role_determines_api_key_permissions() {
         .advance(Duration::from_secs(60))
         .await;
     console
-        .until("only the first account is left", async |console| {
+        .wait_until("only the first account is left", async |console| {
             console.testbed.leftovers().len() == 1
         })
         .await;
@@ -186,10 +186,10 @@ async fn role_determines_api_key_permissions() {
 /// Covers every kind of stored object.
 #[tokio::test]
 async fn stored_objects_round_trip() {
-    let mut console = Console::start(1.0).await;
-    let tenant = text(&console.get("/v1/users/info").await["tenantUid"]);
+    let mut console = PaletteClient::start(1.0).await;
+    let tenant = expect_string(&console.get("/v1/users/info").await["tenantUid"]);
     let tls = json!({"type": "noAuth"});
-    let profile = console.profile("1.0.0");
+    let profile = console.profile_version_uid("1.0.0");
     let storage = json!({"config": {"bucketName": "b", "region": "r", "credentials": {"accessKey": "a", "secretKey": "hidden"}}, "isDefault": false});
     let stored: [(&str, &str, Value); 12] = [
         (
@@ -266,7 +266,7 @@ async fn stored_objects_round_trip() {
             console.project = None;
         }
         let body = json!({"metadata": {"name": "n", "labels": {"a": "b"}}, "spec": spec});
-        let uid = text(
+        let uid = expect_string(
             &console
                 .send_ok(Method::POST, list, Some(body.clone()))
                 .await["uid"],
@@ -342,7 +342,7 @@ async fn stored_objects_round_trip() {
 
 #[tokio::test]
 async fn project_and_tenant_settings_are_independent() {
-    let mut console = Console::start(1000.0).await;
+    let mut console = PaletteClient::start(1000.0).await;
     let settings = "/v1/spectroclusters/upgrade/settings";
     let locked = json!({"spectroComponents": "lock"});
     console

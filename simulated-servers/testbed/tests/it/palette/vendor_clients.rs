@@ -6,17 +6,17 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use testbed::palette::Palette;
 
-use super::console::{Console, pool};
-use crate::common::Maas;
+use super::console::{PaletteClient, pool_body};
+use crate::common::MaasClient;
 
-const SPEED: f64 = 1500.0;
+const CLOCK_SPEED: f64 = 1500.0;
 
-fn uid(answer: &Value) -> String {
+fn response_uid(answer: &Value) -> String {
     answer["uid"].as_str().expect("uid").to_owned()
 }
 
 /// A published add-on profile with a variable `site`, for every cloud.
-async fn add_on(console: &Console) -> String {
+async fn publish_add_on_profile(console: &PaletteClient) -> String {
     let registries = console.get("/v1/registries/metadata").await;
     let registry = &registries["items"][0]["uid"];
     let pack = json!({"name": "nginx", "tag": "1.13.1", "type": "spectro", "registryUid": registry, "values": "a: 1"});
@@ -30,7 +30,7 @@ async fn add_on(console: &Console) -> String {
     let created = console
         .send_ok(Method::POST, "/v1/clusterprofiles", Some(profile))
         .await;
-    let uid = uid(&created);
+    let uid = response_uid(&created);
     let publish = format!("/v1/clusterprofiles/{uid}/publish");
     console.send_ok(Method::PATCH, &publish, None).await;
     uid
@@ -38,16 +38,19 @@ async fn add_on(console: &Console) -> String {
 
 #[tokio::test]
 async fn add_on_profile_keeps_cloud_type_all() {
-    let console = Console::start(1.0).await;
-    let uid = add_on(&console).await;
+    let console = PaletteClient::start(1.0).await;
+    let uid = publish_add_on_profile(&console).await;
     let profile = console.get(&format!("/v1/clusterprofiles/{uid}")).await;
     assert_eq!(profile["spec"]["published"]["cloudType"], "all");
 }
 
 #[tokio::test]
 async fn a_cluster_made_from_a_template_keeps_its_own_variables() {
-    let console = Console::start(SPEED).await;
-    let (infra, web) = (console.profile("1.0.0"), add_on(&console).await);
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let (infra, web) = (
+        console.profile_version_uid("1.0.0"),
+        publish_add_on_profile(&console).await,
+    );
     let template = json!({
         "metadata": {"name": "shop"},
         "spec": {"cloudType": "maas", "profiles": [{"uid": infra}, {"uid": web}]},
@@ -55,8 +58,8 @@ async fn a_cluster_made_from_a_template_keeps_its_own_variables() {
     let template = console
         .send_ok(Method::POST, "/v1/clusterTemplates", Some(template))
         .await;
-    let template = uid(&template);
-    let account = console.account().await;
+    let template = response_uid(&template);
+    let account = console.create_account().await;
     let mut body = console.cluster_body("shop-1", &account, 1, 0);
     body["spec"]["clusterTemplate"] = json!({"uid": template});
     body["spec"]["profiles"] =
@@ -70,8 +73,8 @@ async fn a_cluster_made_from_a_template_keeps_its_own_variables() {
     let cluster = console
         .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await;
-    let cluster = uid(&cluster);
-    let site = async |console: &Console| {
+    let cluster = response_uid(&cluster);
+    let site = async |console: &PaletteClient| {
         let path = format!("/v1/spectroclusters/{cluster}/variables");
         let profiles = console.get(&path).await;
         let profiles = profiles.as_array().expect("profiles");
@@ -79,7 +82,7 @@ async fn a_cluster_made_from_a_template_keeps_its_own_variables() {
         found.expect("the add-on")["variables"][0]["value"].clone()
     };
     assert_eq!(site(&console).await, "north");
-    console.until_healthy(&cluster).await;
+    console.wait_until_healthy(&cluster).await;
     // The SDK omits the cluster list, which selects all clusters.
     let path = format!("/v1/spectroclusters/clusterTemplates/{template}/clusters/upgrade");
     console.send_ok(Method::PATCH, &path, None).await;
@@ -89,17 +92,18 @@ async fn a_cluster_made_from_a_template_keeps_its_own_variables() {
 /// The provider waits for `canBeApplied` after each change of profiles.
 #[tokio::test]
 async fn a_profile_that_was_only_downloaded_can_be_applied() {
-    let console = Console::start(SPEED).await;
-    let cluster = console.healthy_cluster("demo", 1, 0).await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let cluster = console.create_healthy_cluster("demo", 1, 0).await;
     let path = format!("/v1/spectroclusters/{cluster}");
-    let apply = async |console: &Console| console.get(&path).await["status"]["spcApply"].clone();
+    let apply =
+        async |console: &PaletteClient| console.get(&path).await["status"]["spcApply"].clone();
     assert_eq!(
         apply(&console).await,
         json!({"actionType": "DownloadAndInstall", "canBeApplied": true})
     );
     console.testbed.clock().pause();
     let later = json!({
-        "profiles": [{"uid": console.profile("1.1.0"), "replaceWithProfile": console.profile("1.0.0")}],
+        "profiles": [{"uid": console.profile_version_uid("1.1.0"), "replaceWithProfile": console.profile_version_uid("1.0.0")}],
         "spcApplySettings": {"actionType": "DownloadAndInstallLater"},
     });
     let profiles = format!("{path}/profiles?resolveNotification=true");
@@ -108,11 +112,11 @@ async fn a_profile_that_was_only_downloaded_can_be_applied() {
     assert_eq!(apply(&console).await, downloading);
     console.testbed.clock().resume();
     console
-        .until("downloaded", async |console| {
+        .wait_until("downloaded", async |console| {
             apply(console).await["canBeApplied"] == true
         })
         .await;
-    let version = async |console: &Console| {
+    let version = async |console: &PaletteClient| {
         console.get(&path).await["spec"]["clusterProfileTemplates"][0]["profileVersion"].clone()
     };
     assert_eq!(version(&console).await, "1.0.0");
@@ -123,7 +127,7 @@ async fn a_profile_that_was_only_downloaded_can_be_applied() {
     console
         .send_ok(Method::PATCH, &format!("{path}/repave/approve"), None)
         .await;
-    let back = json!({"profiles": [{"uid": console.profile("1.0.0"), "replaceWithProfile": console.profile("1.1.0")}]});
+    let back = json!({"profiles": [{"uid": console.profile_version_uid("1.0.0"), "replaceWithProfile": console.profile_version_uid("1.1.0")}]});
     let (_, code, message) = console
         .send_expecting_error(Method::PATCH, &format!("{path}/profiles"), Some(back))
         .await;
@@ -136,7 +140,7 @@ async fn a_profile_that_was_only_downloaded_can_be_applied() {
 
 #[tokio::test]
 async fn search_without_a_filter_succeeds() {
-    let console = Console::start(1.0).await;
+    let console = PaletteClient::start(1.0).await;
     for path in [
         "/v1/dashboard/spcPolicies?limit=0",
         "/v1/dashboard/clusterTemplates?limit=0",
@@ -148,17 +152,17 @@ async fn search_without_a_filter_succeeds() {
 
 #[tokio::test]
 async fn pool_without_machines_reports_its_unmet_constraints() {
-    let console = Console::start(SPEED).await;
-    let account = console.account().await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let account = console.create_account().await;
     let mut body = console.cluster_body("demo", &account, 1, 1);
     let wanted = &mut body["spec"]["machinepoolconfig"][1]["cloudConfig"];
     wanted["instanceType"]["minCPU"] = json!(4000);
     let cluster = console
         .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await;
-    let path = format!("/v1/spectroclusters/{}", uid(&cluster));
+    let path = format!("/v1/spectroclusters/{}", response_uid(&cluster));
     console
-        .until("the reason", async |console| {
+        .wait_until("the reason", async |console| {
             let status = console.get(&path).await["status"].clone();
             let conditions = status["conditions"].as_array().cloned().unwrap_or_default();
             let mut messages = conditions.iter().filter_map(|it| it["message"].as_str());
@@ -171,7 +175,7 @@ async fn pool_without_machines_reports_its_unmet_constraints() {
 
 #[tokio::test]
 async fn unsimulated_operation_is_named_in_the_error() {
-    let console = Console::start(1.0).await;
+    let console = PaletteClient::start(1.0).await;
     let others = include_str!("../../../spec/not-simulated.txt");
     let operations = Palette::operations();
     let mut count = 0;
@@ -194,18 +198,18 @@ async fn unsimulated_operation_is_named_in_the_error() {
 /// The MAAS provider allocates by CPU, memory, zone, resource pool and the last tag. It never deletes DNS records.
 #[tokio::test]
 async fn allocation_uses_the_last_tag_and_deletion_keeps_the_dns_record() {
-    let console = Console::start(SPEED).await;
-    let account = console.account().await;
+    let console = PaletteClient::start(CLOCK_SPEED).await;
+    let account = console.create_account().await;
     let mut body = console.cluster_body("demo", &account, 1, 0);
-    let mut control_plane = pool("control-plane", 1, true);
+    let mut control_plane = pool_body("control-plane", 1, true);
     control_plane["cloudConfig"]["tags"] = json!(["nobody-has-this", "ssd"]);
     control_plane["cloudConfig"]["instanceType"]["minDiskSizeInGB"] = json!(1_000_000);
     body["spec"]["machinepoolconfig"] = json!([control_plane]);
     let created = console
         .send_ok(Method::POST, "/v1/spectroclusters/maas", Some(body))
         .await;
-    let uid = uid(&created);
-    console.until_healthy(&uid).await;
+    let uid = response_uid(&created);
+    console.wait_until_healthy(&uid).await;
     let machines = console.testbed.region().machines();
     let mut taken = machines
         .iter()
@@ -213,7 +217,7 @@ async fn allocation_uses_the_last_tag_and_deletion_keeps_the_dns_record() {
     let machine = taken.next().expect("a machine");
     assert!(machine.tags.contains(&"ssd".to_owned()));
 
-    let maas = Maas::new(&console.testbed);
+    let maas = MaasClient::new(&console.testbed);
     let names = format!("dnsresources/?fqdn=demo-{}.maas", &uid[..6]);
     let addresses = |found: &Value| -> BTreeSet<String> {
         let addresses = found[0]["ip_addresses"].as_array().expect("one name");
@@ -226,8 +230,8 @@ async fn allocation_uses_the_last_tag_and_deletion_keeps_the_dns_record() {
         .send_ok(Method::DELETE, &format!("/v1/spectroclusters/{uid}"), None)
         .await;
     console
-        .until("Deleted", async |console| {
-            console.state(&uid).await == "Deleted"
+        .wait_until("Deleted", async |console| {
+            console.cluster_state(&uid).await == "Deleted"
         })
         .await;
     assert_eq!(addresses(&maas.get(&names).await), BTreeSet::new());

@@ -4,11 +4,11 @@ use std::collections::{BTreeSet, HashMap};
 
 use serde_json::Value;
 
-use super::ids::Ids;
+use super::ids::IdMap;
 use super::recording::Recording;
 
 /// The response headers that are compared, because clients may read them.
-const HEADERS: [&str; 8] = [
+const COMPARED_HEADERS: [&str; 8] = [
     "content-type",
     "vary",
     "x-maas-api-hash",
@@ -19,7 +19,7 @@ const HEADERS: [&str; 8] = [
     "retry-after",
 ];
 /// Lists in arbitrary database order, and the field that identifies their items.
-pub(crate) const UNORDERED: [(&str, &str); 2] = [
+pub(crate) const UNORDERED_LISTS: [(&str, &str); 2] = [
     ("machines-accept-all", "hostname"),
     ("get-installation-results_", "id"),
 ];
@@ -88,7 +88,7 @@ pub(crate) fn normalise_inner(value: &mut Value, newest_event: Option<u64>) {
 }
 
 /// Masks Unix timestamps, which depend on the recording date.
-pub(crate) fn without_times(text: &str) -> String {
+pub(crate) fn mask_timestamps(text: &str) -> String {
     let mut out = String::new();
     let mut digits = String::new();
     for c in text.chars().chain(['\0']) {
@@ -108,13 +108,18 @@ pub(crate) fn without_times(text: &str) -> String {
 }
 
 /// Appends the differences between two JSON values to `out`.
-pub(crate) fn differences(path: &str, expected: &Value, found: &Value, out: &mut Vec<String>) {
+pub(crate) fn collect_differences(
+    path: &str,
+    expected: &Value,
+    found: &Value,
+    out: &mut Vec<String>,
+) {
     match (expected, found) {
         (Value::Object(expected), Value::Object(found)) => {
             for key in expected.keys().chain(found.keys()).collect::<BTreeSet<_>>() {
                 let missing = Value::from("(missing)");
                 let inner = format!("{path}.{key}");
-                differences(
+                collect_differences(
                     &inner,
                     expected.get(key).unwrap_or(&missing),
                     found.get(key).unwrap_or(&missing),
@@ -124,7 +129,7 @@ pub(crate) fn differences(path: &str, expected: &Value, found: &Value, out: &mut
         }
         (Value::Array(expected), Value::Array(found)) if expected.len() == found.len() => {
             for (index, (expected, found)) in expected.iter().zip(found).enumerate() {
-                differences(&format!("{path}[{index}]"), expected, found, out);
+                collect_differences(&format!("{path}[{index}]"), expected, found, out);
             }
         }
         _ if expected == found => {}
@@ -146,7 +151,7 @@ pub(crate) struct ActualResponse {
     pub(crate) body: Vec<u8>,
 }
 
-pub(crate) fn compare(recording: &Recording, answer: &ActualResponse, ids: &Ids) -> Vec<String> {
+pub(crate) fn compare(recording: &Recording, answer: &ActualResponse, ids: &IdMap) -> Vec<String> {
     let expected = &recording.response;
     let mut out = Vec::new();
     let text = ids.to_recorded(&String::from_utf8_lossy(&answer.body));
@@ -157,7 +162,7 @@ pub(crate) fn compare(recording: &Recording, answer: &ActualResponse, ids: &Ids)
             expected["status"], answer.status
         )];
     }
-    for header in HEADERS {
+    for header in COMPARED_HEADERS {
         let recorded = expected["headers"][header].as_str();
         let found = answer.headers.get(header).map(String::as_str);
         if recorded != found {
@@ -169,16 +174,19 @@ pub(crate) fn compare(recording: &Recording, answer: &ActualResponse, ids: &Ids)
         let mut json = json.clone();
         for value in [&mut json, &mut found] {
             normalise(value);
-            if let Some((_, key)) = UNORDERED.iter().find(|(name, _)| *name == recording.name) {
+            if let Some((_, key)) = UNORDERED_LISTS
+                .iter()
+                .find(|(name, _)| *name == recording.name)
+            {
                 let list = value.as_array_mut().expect("a list");
                 list.sort_by_key(|item| {
                     (item[key].as_u64(), item[key].as_str().map(str::to_owned))
                 });
             }
         }
-        differences("", &json, &found, &mut out);
+        collect_differences("", &json, &found, &mut out);
     } else if let Some(recorded) = expected["text"].as_str()
-        && without_times(recorded) != without_times(&text)
+        && mask_timestamps(recorded) != mask_timestamps(&text)
     {
         out.push(format!("text: recorded {recorded:?}, found {text:?}"));
     }

@@ -5,9 +5,9 @@ use std::collections::HashMap;
 use serde_json::Value;
 
 use super::comparison::ActualResponse;
-use super::recording::{Recording, hashes};
+use super::recording::{Recording, chunk_hash_pairs};
 /// Nodes that were added during recording get different IDs and generated names in the simulator.
-pub(crate) struct Ids {
+pub(crate) struct IdMap {
     /// If the response to a creation was not recorded, a later response shows the ID with the hostname.
     by_name: HashMap<String, String>,
     /// Pairs of simulated and recorded values.
@@ -18,7 +18,7 @@ pub(crate) struct Ids {
     newest_event: Option<u64>,
 }
 
-impl Ids {
+impl IdMap {
     pub(crate) fn new(recordings: &[Recording]) -> Self {
         let mut by_name = HashMap::new();
         for recording in recordings {
@@ -26,28 +26,28 @@ impl Ids {
         }
         Self {
             by_name,
-            pairs: hashes(),
+            pairs: chunk_hash_pairs(),
             links: Vec::new(),
             newest_event: None,
         }
     }
 
     /// Extracts the simulated IDs of new objects from a response.
-    pub(crate) fn learn(&mut self, recording: &Recording, answer: &ActualResponse) {
-        let path = recording.text("path");
+    pub(crate) fn map_ids_from_response(&mut self, recording: &Recording, answer: &ActualResponse) {
+        let path = recording.request_field("path");
         if path.ends_with("/events/?op=query&level=DEBUG&limit=1") {
             let events: Value = serde_json::from_slice(&answer.body).unwrap_or_default();
             self.newest_event = events["events"][0]["id"].as_u64();
         }
         let own: Value = serde_json::from_slice(&answer.body).unwrap_or_default();
-        self.learn_secrets(&recording.response["json"], &own);
+        self.map_random_values(&recording.response["json"], &own);
         if path.contains("/interfaces/") {
-            self.learn_links(&recording.response["json"], &own);
+            self.map_link_ids(&recording.response["json"], &own);
         }
         let adds = ["/machines/", "/devices/"]
             .iter()
             .any(|end| path.ends_with(end));
-        if recording.text("method") != "POST" || !adds || answer.status != 200 {
+        if recording.request_field("method") != "POST" || !adds || answer.status != 200 {
             return;
         }
         let recorded = &recording.response["json"];
@@ -72,7 +72,7 @@ impl Ids {
         }
     }
 
-    pub(crate) fn learn_links(&mut self, recorded: &Value, own: &Value) {
+    pub(crate) fn map_link_ids(&mut self, recorded: &Value, own: &Value) {
         let links = |interface: &Value| interface["links"].as_array().cloned().unwrap_or_default();
         for (recorded, own) in links(recorded).iter().zip(links(own)) {
             if let (Some(own), Some(recorded)) = (own["id"].as_u64(), recorded["id"].as_u64()) {
@@ -82,8 +82,8 @@ impl Ids {
     }
 
     /// Maps random values: keys, and the generated name of a VM host.
-    pub(crate) fn learn_secrets(&mut self, recorded: &Value, own: &Value) {
-        const SECRETS: [&str; 6] = [
+    pub(crate) fn map_random_values(&mut self, recorded: &Value, own: &Value) {
+        const RANDOM_FIELDS: [&str; 6] = [
             "token_key",
             "token_secret",
             "consumer_key",
@@ -96,20 +96,21 @@ impl Ids {
                 let is_host = recorded.get("type").is_some_and(|kind| kind == "virsh");
                 for (key, recorded) in recorded {
                     let Some(own) = own.get(key) else { continue };
-                    let is_secret = SECRETS.contains(&key.as_str()) && (key != "name" || is_host);
+                    let is_secret =
+                        RANDOM_FIELDS.contains(&key.as_str()) && (key != "name" || is_host);
                     match (recorded.as_str(), own.as_str()) {
                         (Some(recorded), Some(own))
                             if is_secret && own != recorded && !recorded.starts_with("third-") =>
                         {
                             self.pairs.push((own.to_owned(), recorded.to_owned()));
                         }
-                        _ => self.learn_secrets(recorded, own),
+                        _ => self.map_random_values(recorded, own),
                     }
                 }
             }
             (Value::Array(recorded), Value::Array(own)) => {
                 for (recorded, own) in recorded.iter().zip(own) {
-                    self.learn_secrets(recorded, own);
+                    self.map_random_values(recorded, own);
                 }
             }
             _ => {}

@@ -15,18 +15,18 @@ pub(crate) struct Recording {
 }
 
 impl Recording {
-    pub(crate) fn text(&self, field: &str) -> &str {
+    pub(crate) fn request_field(&self, field: &str) -> &str {
         self.request[field].as_str().unwrap_or_default()
     }
 
-    pub(crate) fn at(&self) -> f64 {
+    pub(crate) fn request_time_seconds(&self) -> f64 {
         self.request["at"]
             .as_f64()
             .expect("every exchange has its time")
     }
 }
 
-pub(crate) fn recordings(folder: &str) -> Vec<Recording> {
+pub(crate) fn load_recordings(folder: &str) -> Vec<Recording> {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR"))
         .join("../../tests/recordings")
         .join(folder);
@@ -54,7 +54,7 @@ pub(crate) fn recordings(folder: &str) -> Vec<Recording> {
         .collect()
 }
 
-pub(crate) fn sign(key: &str, nonce: &str, age: i64) -> String {
+pub(crate) fn oauth_header(key: &str, nonce: &str, age: i64) -> String {
     let parts: Vec<&str> = key.split(':').collect();
     let timestamp = Timestamp::now().as_second() - age;
     format!(
@@ -65,26 +65,25 @@ pub(crate) fn sign(key: &str, nonce: &str, age: i64) -> String {
 }
 
 /// Builds a recording's `Authorization` header. For signature recordings, the recording's name selects the header.
-pub(crate) fn authorization(recording: &Recording, testbed: &Testbed) -> Option<String> {
+pub(crate) fn authorization_header(recording: &Recording, testbed: &Testbed) -> Option<String> {
     let admin = testbed.maas_api_key();
     let nonce = format!("nonce-{}", recording.number);
-    let good = || sign(admin, &nonce, 0);
+    let good = || oauth_header(admin, &nonce, 0);
     let secret = admin.rsplit(':').next().unwrap_or_default();
     Some(match recording.name.as_str() {
         "err-bad-consumer" => good().replace("adminConsumerKey00", "nope"),
         "err-bad-token" => good().replace("adminTokenKey00000", "nope"),
         "err-bad-secret" => good().replace(secret, "nope"),
-        "err-old-timestamp" => sign(admin, &nonce, 400),
-        "err-timestamp-250s-old" => sign(admin, &nonce, 250),
-        "err-future-timestamp" => sign(admin, &nonce, -100_000),
+        "err-old-timestamp" => oauth_header(admin, &nonce, 400),
+        "err-timestamp-250s-old" => oauth_header(admin, &nonce, 250),
+        "err-future-timestamp" => oauth_header(admin, &nonce, -100_000),
         "err-timestamp-float" => good().replace("oauth_timestamp=\"", "oauth_timestamp=\"1."),
-        "nonce-first" | "err-nonce-reused" => sign(admin, "used-twice", 0),
+        "nonce-first" | "err-nonce-reused" => oauth_header(admin, "used-twice", 0),
         "err-no-nonce" => good().replace("oauth_nonce", "nope"),
         "err-no-timestamp" => good().replace("oauth_timestamp", "nope"),
         "err-no-version" => good().replace("oauth_version=\"1.0\", ", ""),
-        "err-hmac-sha1-garbage" => {
-            sign(admin, "b1c98a80ddb44e96a45ace818ca8364c", 0).replace("PLAINTEXT", "HMAC-SHA1")
-        }
+        "err-hmac-sha1-garbage" => oauth_header(admin, "b1c98a80ddb44e96a45ace818ca8364c", 0)
+            .replace("PLAINTEXT", "HMAC-SHA1"),
         "err-sigmethod-unknown" => good().replace("PLAINTEXT", "RSA-SHA1"),
         "sig-unescaped-ampersand" => good().replace("%26", "&"),
         "auth-realm-first" => good().replace("OAuth ", "OAuth realm=\"\", "),
@@ -94,16 +93,16 @@ pub(crate) fn authorization(recording: &Recording, testbed: &Testbed) -> Option<
         "err-basic-auth" => "Basic YWRtaW46YWRtaW4=".to_owned(),
         "err-bearer" => "Bearer abc".to_owned(),
         _ => match recording.request["user"].as_str()? {
-            "user1" => sign(testbed.maas_user_api_key(), &nonce, 0),
-            "user2" => sign(USER2_KEY, &nonce, 0),
+            "user1" => oauth_header(testbed.maas_user_api_key(), &nonce, 0),
+            "user2" => oauth_header(USER2_KEY, &nonce, 0),
             _ => good(),
         },
     })
 }
 
 /// Returns the path, with any `oauth_timestamp` set to the current time.
-pub(crate) fn path(recording: &Recording) -> String {
-    let path = recording.text("path");
+pub(crate) fn request_path(recording: &Recording) -> String {
+    let path = recording.request_field("path");
     match path.split_once("oauth_timestamp=") {
         Some((before, _)) => format!("{before}oauth_timestamp={}", Timestamp::now().as_second()),
         None => path.to_owned(),
@@ -111,12 +110,12 @@ pub(crate) fn path(recording: &Recording) -> String {
 }
 
 /// Returns a substitute image chunk. The recording has only the hash of the original.
-pub(crate) fn chunk() -> String {
+pub(crate) fn fake_image_chunk() -> String {
     "sixteen letters ".repeat(50)
 }
 
 /// Returns the content for an upload of this size. It matches the recording wherever a response shows it.
-pub(crate) fn content(size: &str) -> String {
+pub(crate) fn upload_content(size: &str) -> String {
     let text = match size.trim_end_matches(" bytes>") {
         "6" => "hello\n",
         "28" => "#!/bin/sh\necho commissioned\n",
@@ -126,15 +125,15 @@ pub(crate) fn content(size: &str) -> String {
             "#!/bin/bash\n# --- Start MAAS 1.0 script metadata ---\n# name: rec-script\n# script_type: testing\n# hardware_type: node\n# tags: rec, slow\n\
              # timeout: 00:05:00\n# --- End MAAS 1.0 script metadata ---\nexit 0\n"
         }
-        "800" => return chunk(),
+        "800" => return fake_image_chunk(),
         _ => "file content",
     };
     text.to_owned()
 }
 
-/// Pairs the hashes of one and two [`chunk`]s with the recorded hashes. Includes their prefixes, which appear in file
+/// Pairs the hashes of one and two [`fake_image_chunk`]s with the recorded hashes. Includes their prefixes, which appear in file
 /// names.
-pub(crate) fn hashes() -> Vec<(String, String)> {
+pub(crate) fn chunk_hash_pairs() -> Vec<(String, String)> {
     let sha256 = rustls::crypto::ring::cipher_suite::TLS13_AES_128_GCM_SHA256;
     let sha256 = sha256.tls13().expect("TLS 1.3").common.hash_provider;
     let mut pairs = Vec::new();
@@ -148,7 +147,7 @@ pub(crate) fn hashes() -> Vec<(String, String)> {
             "b754b3f506b1faa322e6e7b2124babc26f4864688cdfe8e738d2abdc70e9f569",
         ),
     ] {
-        let hash = sha256.hash(chunk().repeat(count).as_bytes());
+        let hash = sha256.hash(fake_image_chunk().repeat(count).as_bytes());
         let own = hash
             .as_ref()
             .iter()
@@ -160,8 +159,8 @@ pub(crate) fn hashes() -> Vec<(String, String)> {
 }
 
 /// Builds the request body from the recorded fields and content type.
-pub(crate) fn body(recording: &Recording) -> Vec<u8> {
-    let content_type = recording.text("content_type");
+pub(crate) fn request_body(recording: &Recording) -> Vec<u8> {
+    let content_type = recording.request_field("content_type");
     let fields: Vec<(&str, String)> = recording.request["fields"]
         .as_array()
         .into_iter()
@@ -183,7 +182,7 @@ pub(crate) fn body(recording: &Recording) -> Vec<u8> {
         _ => {}
     }
     if content_type == "application/octet-stream" {
-        return chunk().into_bytes();
+        return fake_image_chunk().into_bytes();
     }
     if content_type.starts_with("application/json") {
         let object: serde_json::Map<String, Value> = recording.request["fields"]
@@ -208,7 +207,7 @@ pub(crate) fn body(recording: &Recording) -> Vec<u8> {
             let file_name = file
                 .map(|(name, _)| format!("; filename=\"{name}\""))
                 .unwrap_or_default();
-            let value = file.map_or(value.clone(), |(_, size)| content(size));
+            let value = file.map_or(value.clone(), |(_, size)| upload_content(size));
             write!(body, "--{boundary}\r\nContent-Disposition: form-data; name=\"{name}\"{file_name}\r\n\r\n{value}\r\n")
                 .expect("text");
         }

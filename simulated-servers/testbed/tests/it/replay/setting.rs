@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use testbed::maas::Timings;
 use testbed::{Region, Testbed};
 
-use super::recording::{Recording, sign};
+use super::recording::{Recording, oauth_header};
 
 /// Unrecorded requests between two exchanges of the first folder: the next exchange, the method, the path and the form.
 /// A hostname in braces stands for its machine.
@@ -43,7 +43,7 @@ pub(crate) const UNRECORDED_REQUESTS: &[(u32, &str, &str, &str)] = &[
 ];
 
 /// Returns the machine timings for a folder. Each folder was recorded from a different region.
-pub(crate) fn timings(folder: &str) -> Timings {
+pub(crate) fn timings_for_folder(folder: &str) -> Timings {
     let mut timings = Timings::recorded();
     if folder != "maas-3.7.3" {
         timings.disk_boot = Duration::MAX;
@@ -92,7 +92,7 @@ pub(crate) fn additional_objects(
     ]
 }
 
-pub(crate) fn prepare(folder: &str, region: &Region) {
+pub(crate) fn prepare_region(folder: &str, region: &Region) {
     if folder == "maas-3.7.3-rules" {
         // These VM host deployments never finished in the recording, because there was no rack controller.
         for name in ["node14", "node17"] {
@@ -131,7 +131,7 @@ pub(crate) async fn send_unrecorded_requests(
             )
             .header(
                 "Authorization",
-                sign(testbed.maas_api_key(), &format!("between-{index}"), 0),
+                oauth_header(testbed.maas_api_key(), &format!("between-{index}"), 0),
             )
             .header("Content-Type", "application/x-www-form-urlencoded")
             .body(*form)
