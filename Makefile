@@ -39,12 +39,17 @@ cargo_test = cargo --config tests/optimised.toml test --locked --quiet --no-fail
 # These tests are CPU-bound and take minutes, so they run at a lower priority beside the others.
 long = document_edits:: concurrent_controllers::
 
+# These tests are reported as ignored, and then run if what they need is there.
+optional = $(if $(VENDOR_SPECS),conformance::) \
+	$(if $(REQUIRE_KUBECTL)$(shell command -v kubectl),kubectl_can_drain_a_node_of_the_fake_cluster)
+
 rust: rust-quick rust-long ## Run the Rust tests, and check that the generated files are up to date.
 
 # Tests spend a third of their time waiting for the simulator, so run two per core.
 rust-quick: export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 rust-quick: lint
 	$(cargo_test) --tests -- $(long:%=--skip %)
+	$(if $(strip $(optional)),$(cargo_test) --test it -- --ignored $(optional))
 
 rust-long: lint
 	nice -n 5 $(cargo_test) --test it -- $(long)

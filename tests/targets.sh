@@ -4,7 +4,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 targets=(thumbv7em-none-eabihf wasm32-unknown-unknown)
 if ! command -v rustup > /dev/null; then
-    echo "tests/targets.sh: left out, since there is no rustup to bring the standard library of ${targets[*]}" >&2
+    echo "tests/targets.sh: SKIPPED, because rustup is needed to install the standard library of ${targets[*]}" >&2
     exit 0
 fi
 rustup --quiet target add "${targets[@]}"

@@ -3,7 +3,7 @@
 //! Arguments arrive as JSON text. Results return in a JSON envelope: `{"value": …}` or `{"error": …}`.
 
 use std::{
-    collections::{BTreeMap, VecDeque},
+    collections::BTreeMap,
     future::Future,
     sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError},
 };
@@ -50,7 +50,7 @@ pub struct CallHandle {
     token: CancellationToken,
     wanted: Wanted,
     messages: Shared<Vec<String>>,
-    elements: Shared<VecDeque<Box<str>>>,
+    elements: Shared<Vec<Box<str>>>,
     interrupt: OnceLock<InterruptFn>,
 }
 
@@ -88,14 +88,19 @@ impl CallHandle {
         std::mem::take(&mut self.messages.lock())
     }
 
-    /// Takes the next chunk of a list result as a JSON array, or returns `None` at the end.
+    /// Takes the last remaining chunk of a list result as a JSON array, or returns `None` if there is none.
+    ///
+    /// The allocator can return memory to the system only from the end of its heap, so the list is freed backwards.
     #[napi]
     pub fn take_elements(&self) -> Option<String> {
         let mut elements = self.elements.lock();
-        let mut text = String::new();
-        while text.len() < CHUNK_BYTES
-            && let Some(element) = elements.pop_front()
-        {
+        let (mut start, mut size) = (elements.len(), 1);
+        while start > 0 && size < CHUNK_BYTES {
+            start -= 1;
+            size += elements[start].len() + 1;
+        }
+        let mut text = String::with_capacity(size);
+        for element in elements.drain(start..) {
             text.push(if text.is_empty() { '[' } else { ',' });
             text.push_str(&element);
         }
@@ -164,7 +169,7 @@ pub(crate) struct CallContext {
     pub(crate) options: String,
     pub(crate) wanted: Wanted,
     pub(crate) tell: MessageSender,
-    elements: Shared<VecDeque<Box<str>>>,
+    elements: Shared<Vec<Box<str>>>,
 }
 
 impl CallContext {
@@ -175,7 +180,7 @@ impl CallContext {
 
     /// Passes the items of a list to JavaScript, separately from the rest of the result.
     pub(crate) fn queue_items(&self, elements: Vec<Box<str>>) {
-        *self.elements.lock() = elements.into();
+        *self.elements.lock() = elements;
     }
 }
 

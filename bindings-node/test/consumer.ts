@@ -198,3 +198,8 @@ export async function typedAtFirstTry(client: Client, clusters: palette.Client):
 
 for (const action of lifecycle.decide({ now_ms: 0 }).actions) console.log(action.id);
 void testbed;
+
+export async function borrow(client: maas.Client): Promise<number> {
+  await using machines = await client.machines.borrow(2, { machines: { tags: 'ssd' }, timeoutMs: 60_000 });
+  return machines.length + (await client.machines.borrow(1, async (others) => others.length));
+}

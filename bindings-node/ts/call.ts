@@ -135,13 +135,15 @@ export async function call(start: Start, arguments_: object | string | null, opt
 }
 
 async function take(handle: CallHandle, elements: unknown[], onAnswer?: (answer: unknown) => void): Promise<void> {
+  const chunks: unknown[][] = [];
   for (let piece = handle.takeElements(); piece !== null; piece = handle.takeElements()) {
     // A long list must not block the event loop.
-    if (elements.length > 0) await setImmediate();
+    if (chunks.length > 0) await setImmediate();
     const found = JSON.parse(piece) as unknown[];
     onAnswer?.(found);
-    for (const element of found) elements.push(element);
+    chunks.push(found);
   }
+  for (const chunk of chunks.reverse()) for (const element of chunk) elements.push(element);
 }
 
 function isCancelled(envelope: string): boolean {

@@ -27,7 +27,27 @@ interface Kinds {
 const KIND = '$palette_maas_kind';
 
 const apis = new Map<string, Kinds>();
-const known = new WeakMap<object, string[]>();
+
+/** Returns its argument as the instance, so that a subclass can add private fields to any object. */
+class Existing {
+  constructor(object: object) {
+    return object;
+  }
+}
+
+/** Stores the API types in a private field. It is as invisible as a `WeakMap` entry, but much cheaper to collect. */
+class Tagged extends Existing {
+  readonly #kinds: string[];
+
+  constructor(object: object, kinds: string[]) {
+    super(object);
+    this.#kinds = kinds;
+  }
+
+  static kindsOf(object: object): string[] | undefined {
+    return #kinds in object ? object.#kinds : undefined;
+  }
+}
 
 function kindsOf(api: string): Kinds {
   let kinds = apis.get(api);
@@ -90,7 +110,7 @@ function see(value: unknown, record: RecordName, records: Kinds['records']): voi
   const fields = value as Record<string, unknown>;
   const kind = records.get(typeof record === 'string' ? record : (record[String(fields['kind'])] ?? record[''] ?? ''));
   if (kind === undefined) return;
-  known.set(value, kind.kinds);
+  new Tagged(value, kind.kinds);
   // Keep a field that a newer server sends under this name.
   for (const [name, property] of kind.also) if (!(name in value)) Object.defineProperty(value, name, property);
   for (const [name, inner] of kind.fields) see(fields[name], inner, records);
@@ -98,6 +118,6 @@ function see(value: unknown, record: RecordName, records: Kinds['records']): voi
 
 /** @internal Tags an object with its API types, if known, so that the native module can reject the wrong type. */
 export function marked(fields: object, original: object): object {
-  const kinds = known.get(original);
+  const kinds = Tagged.kindsOf(original);
   return kinds === undefined ? fields : { ...fields, [KIND]: kinds };
 }

@@ -158,7 +158,7 @@ export interface AdoptedMachines {
   pool: string;
   /** The warnings of the preview. */
   warnings: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -182,42 +182,27 @@ export interface AdoptionPreview {
   pool: string;
   /** Warnings, for example about machines that the next `apply` will replace. */
   warnings: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
-/**
- * A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `agreed`
- * restricts an operation to it.
- */
-export interface Agreement {
-  /** The number of nodes that may be removed from each pool, where Palette or Cluster API chooses the nodes. */
-  chosen: Record<string, number>;
-  /** A fingerprint of the document or options that the plan was made for. */
-  document: string;
-  /** A checksum of the plan. Machines that are allocated under the plan are annotated with it. */
-  id: string;
-  /**
-   * Resources that may be released, redeployed or deleted. Includes machines that a rolling restart powers off
-   * temporarily.
-   */
-  lost: Lost[];
-  /** The name of the cluster, gateway or machine pools. */
+/** A resource in use that an operation may release, redeploy or delete. */
+export interface AffectedResource {
+  /** The MAAS ID of the current installation on a machine in a machine pool. */
+  installation?: number | null;
+  /** The kind of resource. */
+  kind: ResourceKind;
+  /** The name of the resource. */
   name: string;
-  /** The endpoints that the plan is valid for. */
-  place: Place;
-  /** The operation that the plan is for. */
-  purpose: Purpose;
-  /** System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready. */
-  staying?: string[];
-  /** The number of machines that may be allocated for each pool. */
-  taken: Record<string, number>;
-  /** The UID of the cluster or gateway, if it exists. */
-  uid?: string | null;
-  /** Machines that were allocated earlier and are not in service yet. They may be deployed or released. */
-  unfinished: Lost[];
-  /** The format version, currently 1. */
-  version: number;
+  /** The pool of a machine. */
+  pool?: string | null;
+  /**
+   * When a machine in a machine pool was allocated, in milliseconds since the epoch. This tells allocations apart,
+   * because the system ID stays the same.
+   */
+  taken_ms?: number | null;
+  /** The MAAS system ID of a machine in a machine pool. Otherwise the UID in Palette or Kubernetes. */
+  uid: string;
 }
 
 /** Summary of a preview of the same request with a different strategy or one more spare machine. */
@@ -246,14 +231,14 @@ export interface AppliedCluster {
   /** Whether this operation created the cluster. */
   is_new: boolean;
   /** The last observed status of the cluster. */
-  look: Look;
+  look: DriverStatus;
   /** The cluster's name. */
   name: string;
   /** The cluster's UID. */
   uid: string;
   /** Warnings from planning. See `warnings`. */
   warnings?: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -262,12 +247,12 @@ export interface AppliedPools {
   /** The duration of the operation, in seconds. */
   duration_s: number;
   /** The final status of the machines. */
-  look: Look;
+  look: DriverStatus;
   /** The name of the document. */
   name: string;
   /** Warnings about machines that were skipped because they are locked or in maintenance. */
   warnings: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -283,7 +268,7 @@ export interface AppliedProfile {
   uid: string;
   /** The published version. */
   version: string;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -373,7 +358,7 @@ export type ClusterChange = {
   replaces_nodes: boolean;
   /** The name and version of the desired profile. */
   to: string;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 } | {
   /** The fields that differ. */
@@ -544,7 +529,7 @@ export interface ClusterObs {
 /** The changes that `apply` would make to a cluster. */
 export interface ClusterPreview {
   /** The plan to save and approve. Absent if the document cannot be applied. */
-  agreement?: Agreement | null;
+  agreement?: SavedPlan | null;
   /** Problems that prevent applying the document. */
   blockers?: Problem[];
   /** The differences between the cluster and the document. Empty for a new cluster. */
@@ -577,7 +562,7 @@ export interface ClusterPreview {
   warnings?: Problem[];
   /** The longest time without a ready worker, in seconds. 0 if a worker is always ready, and for a new cluster. */
   without_workers_s: number;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -696,18 +681,6 @@ export interface Condition {
 /** Types of status conditions for clusters and gateways. */
 export type ConditionCode = 'Degraded' | 'QuorumLost' | 'EtcdUnknown' | 'EtcdNotObservable' | 'MassFailure' | 'ObservationStale' | 'CapacityShort' | 'RepavePendingApproval' | 'Paused' | 'Frozen' | 'BlockedByPcg' | 'QueuedBehindPcg' | 'MachineLocked' | 'ReturnStuck' | 'CannotRemediate' | 'InvalidSpec' | 'PaletteError' | 'ZoneSkewTolerated' | 'PendingStuck' | 'DrainBlocked' | 'OutOfService' | 'MayStillRun' | 'LeftBehind' | 'OutsideWindow';
 
-/** A provisioning condition. */
-export interface ConditionSeen {
-  /** A description of the condition. */
-  message: string;
-  /** The type of the condition. */
-  name: string;
-  /** A one-word reason. */
-  reason: string;
-  /** `True`, `False` or `Unknown`. */
-  status: string;
-}
-
 /** The `control_plane` section of a cluster document: size, machine constraints and update settings. */
 export interface ControlPlaneDocument {
   /**
@@ -783,12 +756,12 @@ export interface CreatedCluster {
   /** Seconds until the cluster was running and healthy, on the driver's clock. */
   duration_s: number;
   /** The last observed status of the cluster. */
-  look: Look;
+  look: DriverStatus;
   /** The cluster name. */
   name: string;
   /** The cluster's UID in Palette. */
   uid: string;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -828,14 +801,14 @@ export interface DeletedCluster {
   /** Resources that you must remove manually. Normally empty. */
   leftovers: Leftover[];
   /** Its former machines, with their current MAAS status. */
-  machines: MachineSeen[];
+  machines: ObservedMachine[];
   /** The name of the cluster or gateway. */
   name: string;
   /** Objects that remain in the Cluster API management cluster. They are harmless. */
   objects?: Leftover[];
   /** The UID that it had. Absent if it was already deleted. */
   uid?: string | null;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -847,21 +820,21 @@ export interface DeletedProfile {
   uid: string;
   /** The deleted version. */
   version: string;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
 /** The effects of deleting a cluster, a gateway or machine pools. */
 export interface DeletionPreview {
   /** The plan to save and approve. Absent if there are blockers. */
-  agreement?: Agreement | null;
+  agreement?: SavedPlan | null;
   /** Problems that prevent the deletion. */
   blockers: Problem[];
   /** The hostnames of the machines that will be released. */
   machines: string[];
   /** The name of the cluster, gateway or machine pools. */
   name: string;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -904,7 +877,7 @@ export interface Difference {
   planned: number;
   /** The `"cluster/pool"` that the figure concerns, or empty for the whole operation. */
   subject?: string;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -920,7 +893,7 @@ export interface DisownPreview {
   name: string;
   /** Warnings about work on the machines that will stay unfinished. */
   warnings: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -932,7 +905,7 @@ export interface DisownedMachines {
   name: string;
   /** The warnings of the preview. */
   warnings: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -958,6 +931,39 @@ export type DrainBy = 'none' | 'engine' | 'operator';
 /** Progress of a node's drain. */
 export type DrainState = 'done' | 'blocked' | 'running';
 
+/** A snapshot of the status of a cluster or machine pools. */
+export interface DriverStatus {
+  /** When the abort started, in milliseconds since the epoch. */
+  abort_started_ms?: number | null;
+  /** The time of the snapshot, in milliseconds since the epoch on the driver's clock. */
+  at_ms: number;
+  /** The provisioning conditions. */
+  conditions: ObservedCondition[];
+  /** When the deletion started, in milliseconds since the epoch. */
+  deletion_started_ms?: number | null;
+  /** The health as Palette names it. */
+  health?: string | null;
+  /** The Kubernetes version that the cluster runs or is upgrading to. Absent for machine pools. */
+  kubernetes_version?: string | null;
+  /** The MAAS machines that back the nodes, or did so earlier in this operation. */
+  machines: ObservedMachine[];
+  /**
+   * When the next maintenance window opens, in milliseconds since the epoch. Present only while work is waiting for it,
+   * and only in a status that was read with the document.
+   */
+  next_window_ms?: number | null;
+  /** The nodes. */
+  nodes: ObservedNode[];
+  /** The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`. */
+  repairs?: RepairStatus[];
+  /** Whether replacing nodes is waiting for approval. */
+  repave_pending: boolean;
+  /** The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists. */
+  state?: string | null;
+  /** The Palette packs that have failed, or that a running cluster is still installing. */
+  unready_packs?: UnreadyPack[];
+}
+
 /** Whether an operation or a configuration is allowed, and why. */
 export interface Eligibility {
   /** The operation that removes a cluster in this state. Only `can_delete` sets it. */
@@ -972,8 +978,20 @@ export interface Eligibility {
   reason: string;
   /** The time until it becomes allowed, in milliseconds. Absent if waiting does not help. */
   retry_after_ms?: number | null;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
+}
+
+/** The endpoints that a saved plan is valid for. */
+export interface Endpoints {
+  /** The MAAS URL. */
+  maas: string;
+  /** The UID of the `kube-system` namespace of the Cluster API management cluster. */
+  management_cluster?: string | null;
+  /** The Palette URL. */
+  palette?: string | null;
+  /** The Palette project. Empty for the tenant scope. */
+  project?: string | null;
 }
 
 /** How MAAS erases a machine's disks when it is released. */
@@ -1037,7 +1055,7 @@ export type Event = {
   left_s?: number | null;
   /** Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event. */
   up_to_date?: boolean;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 } & ({
   kind: 'step';
@@ -1211,7 +1229,7 @@ export interface Finding {
   path: string;
   /** Whether the finding is an error or a warning. */
   severity: Severity;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -1390,7 +1408,7 @@ export interface HeldMachine {
   status: string;
   /** The MAAS system ID. */
   system_id: string;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -1449,7 +1467,7 @@ export interface InstalledGateway {
   name: string;
   /** The gateway's UID in Palette. */
   uid: string;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -1470,7 +1488,7 @@ export interface Leftover {
   detail: string;
   /** The remaining resource. */
   resource: Resource;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -1482,56 +1500,6 @@ export interface Limits {
   machines?: number;
   /** Maximum total number of nodes. Default: 200000. */
   nodes?: number;
-}
-
-/** A snapshot of the status of a cluster or machine pools. */
-export interface Look {
-  /** When the abort started, in milliseconds since the epoch. */
-  abort_started_ms?: number | null;
-  /** The time of the snapshot, in milliseconds since the epoch on the driver's clock. */
-  at_ms: number;
-  /** The provisioning conditions. */
-  conditions: ConditionSeen[];
-  /** When the deletion started, in milliseconds since the epoch. */
-  deletion_started_ms?: number | null;
-  /** The health as Palette names it. */
-  health?: string | null;
-  /** The MAAS machines that back the nodes, or did so earlier in this operation. */
-  machines: MachineSeen[];
-  /**
-   * When the next maintenance window opens, in milliseconds since the epoch. Present only while work is waiting for it,
-   * and only in a status that was read with the document.
-   */
-  next_window_ms?: number | null;
-  /** The nodes. */
-  nodes: NodeSeen[];
-  /** The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`. */
-  repairs?: RepairStatus[];
-  /** Whether replacing nodes is waiting for approval. */
-  repave_pending: boolean;
-  /** The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists. */
-  state?: string | null;
-  /** The Palette packs that have failed, or that a running cluster is still installing. */
-  unready_packs?: UnreadyPack[];
-}
-
-/** A resource in use that an operation may release, redeploy or delete. */
-export interface Lost {
-  /** The MAAS ID of the current installation on a machine in a machine pool. */
-  installation?: number | null;
-  /** The kind of resource. */
-  kind: ResourceKind;
-  /** The name of the resource. */
-  name: string;
-  /** The pool of a machine. */
-  pool?: string | null;
-  /**
-   * When a machine in a machine pool was allocated, in milliseconds since the epoch. This tells allocations apart,
-   * because the system ID stays the same.
-   */
-  taken_ms?: number | null;
-  /** The MAAS system ID of a machine in a machine pool. Otherwise the UID in Palette or Kubernetes. */
-  uid: string;
 }
 
 /** URL and credentials that the gateway uses for MAAS. The gateway's cloud account is created with the same values. */
@@ -1621,7 +1589,7 @@ export interface MachineHolders {
   machines: HeldMachine[];
   /** A warning for each source that could not be read completely. */
   warnings: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -1753,24 +1721,6 @@ export interface MachineRequirements {
   tags?: string[];
 }
 
-/** The observed state of a MAAS machine. */
-export interface MachineSeen {
-  /** Whether the machine is released: it is free, or another user has allocated it since. */
-  back: boolean;
-  /** The hostname. */
-  hostname: string;
-  /** The status as MAAS labels it. */
-  label: string;
-  /** The pool that the machine belongs or belonged to. */
-  pool: string;
-  /** When this status was first observed, in milliseconds since the epoch. */
-  since_ms: number;
-  /** The MAAS status. */
-  status: MachineStatus;
-  /** The MAAS system ID. */
-  system_id: string;
-}
-
 /** Selects MAAS machines by system ID, zone or tag. */
 export type MachineSet = {
   machine: string;
@@ -1812,7 +1762,7 @@ export interface Manifests {
   warnings?: Problem[];
   /** The YAML text for `kubectl apply -f`, Argo or Flux. */
   yaml: string;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -2003,33 +1953,6 @@ export interface NodeMemory {
   suspect_since_ms?: number | null;
 }
 
-/** The observed state of a cluster node, or of a machine in a machine pool. */
-export interface NodeSeen {
-  /** The IP addresses of the node. */
-  addresses: string[];
-  /** Whether the node is cordoned for maintenance. */
-  cordoned: boolean;
-  /** When the node was created, in milliseconds since the epoch. */
-  created_ms?: number | null;
-  /** The name of the node, which is the machine's hostname. A cluster's node keeps its name if the machine is renamed. */
-  name: string;
-  /** The pool of the node. */
-  pool: string;
-  /** Whether the node is ready. */
-  ready: boolean;
-  /**
-   * The state as Palette names it. For a machine in a machine pool, the MAAS status, or `Running` once it is ready.
-   * An unhealthy node is never `Running`: in a cluster, it is `NotReady`, or `Unhealthy` if `ready` is still true.
-   */
-  state: string;
-  /** The MAAS system ID of the node's machine. Absent until the node has a machine. */
-  system_id?: string | null;
-  /** The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool. */
-  uid: string;
-  /** The MAAS zone. */
-  zone?: string | null;
-}
-
 /** A snapshot of all machines, nodes, etcd members and subnets, which the caller collects before each decision. */
 export interface Observed {
   /** Time of the snapshot in milliseconds since the Unix epoch, taken from the server's clock before the first read. */
@@ -2053,6 +1976,63 @@ export interface Observed {
    * conclusions from data that is missing from these sources.
    */
   unread?: string[];
+}
+
+/** A provisioning condition. */
+export interface ObservedCondition {
+  /** A description of the condition. */
+  message: string;
+  /** The type of the condition. */
+  name: string;
+  /** A one-word reason. */
+  reason: string;
+  /** `True`, `False` or `Unknown`. */
+  status: string;
+}
+
+/** The observed state of a MAAS machine. */
+export interface ObservedMachine {
+  /** Whether the machine is released: it is free, or another user has allocated it since. */
+  back: boolean;
+  /** The hostname. */
+  hostname: string;
+  /** The status as MAAS labels it. */
+  label: string;
+  /** The pool that the machine belongs or belonged to. */
+  pool: string;
+  /** When this status was first observed, in milliseconds since the epoch. */
+  since_ms: number;
+  /** The MAAS status. */
+  status: MachineStatus;
+  /** The MAAS system ID. */
+  system_id: string;
+}
+
+/** The observed state of a cluster node, or of a machine in a machine pool. */
+export interface ObservedNode {
+  /** The IP addresses of the node. */
+  addresses: string[];
+  /** Whether the node is cordoned for maintenance. */
+  cordoned: boolean;
+  /** When the node was created, in milliseconds since the epoch. */
+  created_ms?: number | null;
+  /** The name of the node, which is the machine's hostname. A cluster's node keeps its name if the machine is renamed. */
+  name: string;
+  /** The pool of the node. */
+  pool: string;
+  /** Whether the node is ready. */
+  ready: boolean;
+  /**
+   * The state as Palette names it. For a machine in a machine pool, the MAAS status, or `Running` once it is ready.
+   * An unhealthy node is never `Running`: in a cluster, it is `NotReady`, or `Unhealthy` if `ready` is still true.
+   */
+  state: string;
+  /** The MAAS system ID of the node's machine. Absent until the node has a machine. */
+  system_id?: string | null;
+  /** The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool. */
+  uid: string;
+  /** The MAAS zone. */
+  zone?: string | null;
 }
 
 /** Action to take if draining a node takes longer than the pool's drain deadline. */
@@ -2196,18 +2176,6 @@ export interface PendingAction {
   issued_ms: number;
 }
 
-/** The endpoints that a saved plan is valid for. */
-export interface Place {
-  /** The MAAS URL. */
-  maas: string;
-  /** The UID of the `kube-system` namespace of the Cluster API management cluster. */
-  management_cluster?: string | null;
-  /** The Palette URL. */
-  palette?: string | null;
-  /** The Palette project. Empty for the tenant scope. */
-  project?: string | null;
-}
-
 /**
  * The result of `preview`: the simulated steps of a change, its estimated duration and its risks.
  *
@@ -2254,7 +2222,13 @@ export interface Plan {
   total_min_available: number;
   /** Maximum number of machines that all pools together use at the same time. */
   total_peak_machines: number;
-  /** What it says, in words. */
+  /** The estimated duration in milliseconds, if every step takes its median time. Not enumerable. */
+  readonly duration: number;
+  /** The estimated duration in milliseconds, if every step takes its 90th-percentile time. Not enumerable. */
+  readonly duration_p90: number;
+  /** The warnings about the change, which the JSON form calls `risks`. Not enumerable. */
+  readonly warnings: Finding[];
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -2534,7 +2508,7 @@ export interface PoolsDocument {
 /** The plan for applying a machine pools document. */
 export interface PoolsPreview {
   /** The saved plan, which limits what a later `apply` may allocate and release. Absent if it is not feasible. */
-  agreement?: Agreement | null;
+  agreement?: SavedPlan | null;
   /** The problems that prevent the plan from being applied. */
   blockers: Problem[];
   /** Whether the plan can be applied. If not, `blockers` has the reasons. */
@@ -2553,7 +2527,7 @@ export interface PoolsPreview {
   steps: unknown[][];
   /** Warnings, for example about machines that are skipped because they are locked or in maintenance. */
   warnings: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -2576,7 +2550,7 @@ export interface Preflight {
   checks: Check[];
   /** Whether no check found an error. */
   ok: boolean;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -2611,7 +2585,7 @@ export interface Problem {
   position?: Position | null;
   /** Whether this is an error or a warning. */
   severity: Severity;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -2676,7 +2650,7 @@ export interface ProfilePack {
 /** The changes that applying a cluster profile document would make. */
 export interface ProfilePreview {
   /** The plan to save and approve. Absent if the document cannot be applied. */
-  agreement?: Agreement | null;
+  agreement?: SavedPlan | null;
   /** Problems that prevent applying the document. */
   blockers: Problem[];
   /** The packs, manifests, variables and settings that differ. */
@@ -2695,7 +2669,7 @@ export interface ProfilePreview {
   version: string;
   /** Problems that do not prevent applying the document. */
   warnings: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -2794,7 +2768,7 @@ export interface ReleasedPools {
   machines: string[];
   /** The name of the document. */
   name: string;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -2850,12 +2824,12 @@ export interface RepairPreview {
   /** The number of machines that the repair allocates now, because pools with a repair policy are too small. */
   allocations: number;
   /** The machines that are unhealthy or in repair, or whose repair was requested by hostname or by a node label. */
-  machines: SilentServer[];
+  machines: UnhealthyMachine[];
   /** The name of the cluster or machine pools document. */
   name: string;
   /** Warnings, such as skipped machines or a pool with too many unhealthy machines to repair. */
   warnings: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -2875,7 +2849,7 @@ export interface RepairStatus {
 }
 
 /** The result of a repair. */
-export interface RepairedServers {
+export interface RepairedMachines {
   /** The duration of the repair in seconds, measured by the driver's clock. */
   duration_s: number;
   /** Hostnames of the machines that recovered. */
@@ -2888,7 +2862,7 @@ export interface RepairedServers {
   silent: string[];
   /** Hostnames of the replaced machines that could not be released or marked Broken. Every later run tries again. */
   stuck: string[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -2999,7 +2973,7 @@ export interface Resource {
   namespace?: string | null;
   /** The ID on its server. Absent if the resource was requested and the outcome is unknown. */
   uid?: string | null;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -3032,6 +3006,40 @@ export interface RolloutMemory {
   revision: string;
   /** Time at which the rolling update began, in milliseconds since the Unix epoch. */
   started_ms: number;
+}
+
+/**
+ * A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `plan`
+ * restricts an operation to it.
+ */
+export interface SavedPlan {
+  /** The number of nodes that may be removed from each pool, where Palette or Cluster API chooses the nodes. */
+  chosen: Record<string, number>;
+  /** A fingerprint of the document or options that the plan was made for. */
+  document: string;
+  /** A checksum of the plan. Machines that are allocated under the plan are annotated with it. */
+  id: string;
+  /**
+   * Resources that may be released, redeployed or deleted. Includes machines that a rolling restart powers off
+   * temporarily.
+   */
+  lost: AffectedResource[];
+  /** The name of the cluster, gateway or machine pools. */
+  name: string;
+  /** The endpoints that the plan is valid for. */
+  place: Endpoints;
+  /** The operation that the plan is for. */
+  purpose: Purpose;
+  /** System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready. */
+  staying?: string[];
+  /** The number of machines that may be allocated for each pool. */
+  taken: Record<string, number>;
+  /** The UID of the cluster or gateway, if it exists. */
+  uid?: string | null;
+  /** Machines that were allocated earlier and are not in service yet. They may be deployed or released. */
+  unfinished: AffectedResource[];
+  /** The format version, currently 1. */
+  version: number;
 }
 
 /** Settings for one type of scan. */
@@ -3074,7 +3082,7 @@ export interface SecretVariable {
 /** The plan of `service`. */
 export interface ServicePreview {
   /** The plan to approve, which lists the machines that may be powered off. Absent if there are blockers. */
-  agreement?: Agreement | null;
+  agreement?: SavedPlan | null;
   /** Problems that prevent the operation from starting. */
   blockers: Problem[];
   /** Hostnames of the machines that an earlier identical call has finished. */
@@ -3087,7 +3095,7 @@ export interface ServicePreview {
   name: string;
   /** Warnings, such as machines that are skipped because they are locked or in maintenance. */
   warnings: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -3099,38 +3107,12 @@ export interface ServicedPools {
   machines: string[];
   /** The name of the cluster or machine pools document. */
   name: string;
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
 /** Whether a finding is an error or a warning. */
 export type Severity = 'error' | 'warning';
-
-/** A machine that is unhealthy or in repair, or whose repair was requested. */
-export interface SilentServer {
-  /** The reason why the machine gets no step now. */
-  blocker?: string | null;
-  /** Whether a repair has replaced the machine, but cannot release it or mark it Broken. */
-  is_stuck: boolean;
-  /** The machine's hostname. */
-  name: string;
-  /**
-   * The step that is in progress or comes next: `restart`, `power_cycle`, `test`, `redeploy` or `replace`. Work that
-   * an earlier step left unfinished is `power_on`, `release` or `mark_broken`. Absent if no step is possible.
-   */
-  next?: string | null;
-  /**
-   * The time at which the next step is due, in milliseconds since the Unix epoch. Absent while it waits for other
-   * machines.
-   */
-  next_ms?: number | null;
-  /** The name of the machine's pool. */
-  pool: string;
-  /** The time at which the machine was first found unhealthy, if recorded, in milliseconds since the Unix epoch. */
-  since_ms?: number | null;
-  /** The reason why the machine needs repair. */
-  why: string;
-}
 
 /** Lifecycle state of a cluster or gateway. `Installing`, `Upgrading` and `Resizing` apply only to gateways. */
 export type State = 'pending' | 'provisioning' | 'running' | 'updating' | 'aborting' | 'deleting' | 'deleted' | 'installing' | 'upgrading' | 'resizing';
@@ -3274,6 +3256,32 @@ export type UnblockKind = 'time' | 'machine' | 'node' | 'etcd' | 'control_plane'
 /** An operation on a cluster that is still in progress. */
 export type Unfinished = 'creation' | 'change';
 
+/** A machine that is unhealthy or in repair, or whose repair was requested. */
+export interface UnhealthyMachine {
+  /** The reason why the machine gets no step now. */
+  blocker?: string | null;
+  /** Whether a repair has replaced the machine, but cannot release it or mark it Broken. */
+  is_stuck: boolean;
+  /** The machine's hostname. */
+  name: string;
+  /**
+   * The step that is in progress or comes next: `restart`, `power_cycle`, `test`, `redeploy` or `replace`. Work that
+   * an earlier step left unfinished is `power_on`, `release` or `mark_broken`. Absent if no step is possible.
+   */
+  next?: string | null;
+  /**
+   * The time at which the next step is due, in milliseconds since the Unix epoch. Absent while it waits for other
+   * machines.
+   */
+  next_ms?: number | null;
+  /** The name of the machine's pool. */
+  pool: string;
+  /** The time at which the machine was first found unhealthy, if recorded, in milliseconds since the Unix epoch. */
+  since_ms?: number | null;
+  /** The reason why the machine needs repair. */
+  why: string;
+}
+
 /** A Palette pack that has failed or is being installed. */
 export interface UnreadyPack {
   /** Whether Palette reports an error for the pack. */
@@ -3299,7 +3307,7 @@ export interface UpdatePreview {
   plan: Plan;
   /** Risks, and document fields that have no effect on a running cluster or cannot be compared. */
   warnings?: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -3310,7 +3318,7 @@ export interface UpdatedCluster {
   /** A comparison of the plan with the actual run. */
   comparison: Comparison;
   /** The last observed status of the cluster. */
-  look: Look;
+  look: DriverStatus;
   /** The cluster name. */
   name: string;
   /** The plan from before the update. */
@@ -3319,7 +3327,7 @@ export interface UpdatedCluster {
   uid: string;
   /** The warnings from before the update. See `warnings`. */
   warnings?: Problem[];
-  /** What it says, in words. */
+  /** Formats the value as text. */
   toString(): string;
 }
 
@@ -3487,6 +3495,33 @@ export interface World {
   policy?: Policy;
 }
 
+/** @hidden */
+export type Agreement = SavedPlan;
+
+/** @hidden */
+export type ConditionSeen = ObservedCondition;
+
+/** @hidden */
+export type Look = DriverStatus;
+
+/** @hidden */
+export type Lost = AffectedResource;
+
+/** @hidden */
+export type MachineSeen = ObservedMachine;
+
+/** @hidden */
+export type NodeSeen = ObservedNode;
+
+/** @hidden */
+export type Place = Endpoints;
+
+/** @hidden */
+export type RepairedServers = RepairedMachines;
+
+/** @hidden */
+export type SilentServer = UnhealthyMachine;
+
 /** @internal Types that have a text representation, and the fields that contain such types. */
 export const worded: Record<string, { prints: boolean; fields: Record<string, string> }> = {
   Admission: { prints: false, fields: { warnings: 'Finding' } },
@@ -3524,7 +3559,7 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   ProfilePreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
   ReleasedPools: { prints: true, fields: {} },
   RepairPreview: { prints: true, fields: { warnings: 'Problem' } },
-  RepairedServers: { prints: true, fields: {} },
+  RepairedMachines: { prints: true, fields: {} },
   Resource: { prints: true, fields: {} },
   ServicePreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
   ServicedPools: { prints: true, fields: {} },

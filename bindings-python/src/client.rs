@@ -378,7 +378,7 @@ impl Client {
             }
             let (progress, callback) = (progress.clone(), Arc::new(callback.unbind()));
             given.progress = Some(Arc::new(move |look| {
-                progress.report_wait_progress(&callback, look)
+                progress.report_wait_progress(&callback, look);
             }));
         }
         let server = self.api_client_with_timeout(timeout)?;

@@ -1,29 +1,20 @@
 //! Helpers of the conformance tests, which compare the project's API descriptions with the vendors' files.
 
-use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
 /// Returns the folder that `VENDOR_SPECS` names, which may be relative to the repository.
-///
-/// If the variable is unset or empty, reports that the calling test is skipped and returns `None`.
-pub(crate) fn folder_or_skip() -> Option<PathBuf> {
-    let Some(folder) = std::env::var_os("VENDOR_SPECS").filter(|folder| !folder.is_empty()) else {
-        let thread = std::thread::current();
-        let test = thread.name().unwrap_or("a conformance test");
-        let notice = format!("\nSKIPPED {test}: VENDOR_SPECS is not set\n");
-        // The test harness hides the output of `eprintln!` when a test passes, but not direct writes.
-        std::io::stderr().write_all(notice.as_bytes()).unwrap();
-        return None;
-    };
+pub(crate) fn vendor_folder() -> PathBuf {
+    let folder = std::env::var_os("VENDOR_SPECS")
+        .expect("set VENDOR_SPECS to the folder of the vendors' files");
     let repository = Path::new(env!("CARGO_MANIFEST_DIR"))
         .ancestors()
         .find(|ancestor| ancestor.join("Cargo.lock").exists());
-    Some(repository.unwrap().join(folder))
+    repository.unwrap().join(folder)
 }
 
-/// Reads a vendor's file. A missing file fails the test, so that a wrong `VENDOR_SPECS` cannot pass for a skip.
+/// Reads a vendor's file. A missing file fails the test.
 pub(crate) fn read(path: &Path) -> String {
     std::fs::read_to_string(path)
         .unwrap_or_else(|error| panic!("VENDOR_SPECS: cannot read {}: {error}", path.display()))

@@ -1,5 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
+import { BorrowCalls } from '../borrow.js';
 import { type CallOptions, Calls, type Endless, type List, type Many, type Secret, type WaitOptions, definite, definiteWithin, named } from '../calls.js';
 import type { Bcache, CacheMode } from './bcache.js';
 import type { BlockDevice } from './block_device.js';
@@ -468,6 +469,8 @@ export interface DeployAny {
   /** What to do with a machine whose deployment fails. */
   after_failure?: AfterFailure | undefined;
   /** Maximum number of concurrent deployments. Default: the requested count. */
+  concurrency?: number | undefined;
+  /** @hidden The former name of `concurrency`. */
   at_once?: number | undefined;
   /**
    * Maximum time to wait for matching machines to become Ready, in milliseconds. 0 means do not wait. Default: the
@@ -1754,7 +1757,7 @@ export class MachineHandle extends Calls {
  *
  * These calls select machines or act on several at once. To act on one known machine, use `MachineHandle`.
  */
-export class Machines extends Calls {
+export class Machines extends BorrowCalls {
   /**
    * Previews the changes that `Machines.applyEach` would make. Does not change anything.
    *

@@ -27,6 +27,10 @@ export interface AttachedProfile {
   metadata: Metadata;
   /** The specification of the attached profile. */
   spec: AttachedProfileSpec;
+  /** The profile's packs. This property is not enumerable. */
+  readonly packs: Pack[];
+  /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
+  readonly kubernetes_version: string | null;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */

@@ -20,6 +20,8 @@ export interface CloudAccount {
   spec: CloudAccountSpec;
   /** The current status of the cloud account. */
   status: CloudAccountStatus | null;
+  /** The state that Palette reports. This property is not enumerable. */
+  readonly state: string | null;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
@@ -85,6 +87,8 @@ export interface CloudAccountSummary {
   spec: CloudAccountSummarySpec;
   /** The current status of the cloud account. */
   status: CloudAccountStatus;
+  /** The state that Palette reports. This property is not enumerable. */
+  readonly state: string;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */

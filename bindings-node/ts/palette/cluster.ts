@@ -18,6 +18,7 @@ import type { Condition, Metadata, Reference } from './metadata.js';
 import type { Namespace, NamespaceLimits, NamespacesOptions } from './namespace.js';
 import type { NodePool } from './node_pool.js';
 import type { Notification, NotificationFilter } from './notification.js';
+import type { Pack } from './pack.js';
 import type { BackupPolicy, OsPatchPolicy, ScanPolicy } from './policy.js';
 import type { ClusterRate, ClusterRateOptions } from './rate.js';
 import type { Rbac, RbacsOptions } from './rbac.js';
@@ -142,6 +143,14 @@ export interface Cluster {
   spec: ClusterSpec;
   /** The observed state of the cluster. Briefly absent right after creation. */
   status: ClusterStatus | null;
+  /** The cluster's state, such as `Running`. This property is not enumerable. */
+  readonly state: ClusterState | null;
+  /** The attached cluster profiles. This property is not enumerable. */
+  readonly profiles: ClusterProfileTemplate[];
+  /** The packs of all attached profiles. This property is not enumerable. */
+  readonly packs: Pack[];
+  /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
+  readonly kubernetes_version: string | null;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
@@ -1084,6 +1093,11 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such scan.
    */
+  async sbom(report: string | Pick<SyftReport, 'metadata'>, image: string, call?: CallOptions): Promise<Uint8Array> {
+    return this._bytes('ClusterHandle.sbom', { report, image }, {}, call);
+  }
+
+  /** @hidden The former name of `sbom`. */
   async softwareBill(report: string | Pick<SyftReport, 'metadata'>, image: string, call?: CallOptions): Promise<Uint8Array> {
     return this._bytes('ClusterHandle.software_bill', { report, image }, {}, call);
   }

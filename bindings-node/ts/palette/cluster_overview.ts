@@ -92,6 +92,14 @@ export interface ClusterOverview {
   spec: ClusterOverviewSpec;
   /** The current status of the cluster. */
   status: ClusterOverviewStatus;
+  /** The health, such as `Healthy`, if Palette reports it. This property is not enumerable. */
+  readonly health: string | null;
+  /** The attached cluster profiles. This property is not enumerable. */
+  readonly profiles: ProfileSummary[];
+  /** The packs of all attached profiles. This property is not enumerable. */
+  readonly packs: Pack[];
+  /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
+  readonly kubernetes_version: string | null;
   /** Alias of `status.state`. This property is not enumerable. */
   readonly state: ClusterState | null;
   /** Alias of `metadata.name`. This property is not enumerable. */
@@ -177,6 +185,14 @@ export interface ClusterSummary {
   spec: ClusterSummarySpec;
   /** The current status of the cluster. */
   status: ClusterSummaryStatus;
+  /** The health, such as `Healthy`, if Palette reports it. This property is not enumerable. */
+  readonly health: string | null;
+  /** The attached cluster profiles. This property is not enumerable. */
+  readonly profiles: ProfileSummary[];
+  /** The packs of all attached profiles. This property is not enumerable. */
+  readonly packs: Pack[];
+  /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
+  readonly kubernetes_version: string | null;
   /** Alias of `status.state`. This property is not enumerable. */
   readonly state: ClusterState | null;
   /** Alias of `metadata.name`. This property is not enumerable. */

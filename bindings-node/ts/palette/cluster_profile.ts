@@ -82,6 +82,10 @@ export interface ClusterProfile {
   spec: ClusterProfileSpec;
   /** The profile's status, including the clusters that use it. */
   status: ClusterProfileStatus;
+  /** The profile's packs. This property is not enumerable. */
+  readonly packs: Pack[];
+  /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
+  readonly kubernetes_version: string | null;
   /** Alias of `spec.version`. This property is not enumerable. */
   readonly version: string;
   /** Alias of `metadata.name`. This property is not enumerable. */
@@ -184,6 +188,10 @@ export interface ClusterProfileSummary {
   spec: ClusterProfileSpec;
   /** The profile's status, including the clusters that use it. */
   status: ClusterProfileStatus;
+  /** The profile's packs. This property is not enumerable. */
+  readonly packs: Pack[];
+  /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
+  readonly kubernetes_version: string | null;
   /** Alias of `spec.version`. This property is not enumerable. */
   readonly version: string;
   /** Alias of `metadata.name`. This property is not enumerable. */
@@ -294,6 +302,8 @@ export interface ProfileName {
   metadata: Reference;
   /** The version and cloud type of the profile. */
   spec: ProfileNameSpec;
+  /** The version, such as `1.0.0`. This property is not enumerable. */
+  readonly version: string;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */

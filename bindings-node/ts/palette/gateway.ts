@@ -20,6 +20,10 @@ export interface Gateway {
   spec: GatewaySpec;
   /** The current status of the gateway. */
   status: GatewayStatus;
+  /** The state that Palette reports. This property is not enumerable. */
+  readonly state: string;
+  /** The health, such as `Healthy`, if Palette reports it. This property is not enumerable. */
+  readonly health: string | null;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */

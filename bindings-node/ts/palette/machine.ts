@@ -45,6 +45,10 @@ export interface Machine {
   spec: MachineSpec;
   /** The current status of the machine. */
   status: MachineStatus;
+  /** The node's state, such as `Running`. This property is not enumerable. */
+  readonly state: MachineState | null;
+  /** The health, such as `Healthy`, if Palette reports it. This property is not enumerable. */
+  readonly health: string | null;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */

@@ -403,6 +403,8 @@ export interface PackVersion {
   metadata: Metadata;
   /** The specification of the pack version. */
   spec: Pack;
+  /** The version, such as `1.0.0`. This property is not enumerable. */
+  readonly version: string;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */

@@ -381,37 +381,23 @@ class AdoptionPreview(Data):
     """Warnings, for example about machines that the next `apply` will replace."""
 
 
-class Agreement(Data):
-    """A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `agreed`
-    restricts an operation to it.
-    """
+class AffectedResource(Data):
+    """A resource in use that an operation may release, redeploy or delete."""
 
-    chosen: dict[str, int]
-    """The number of nodes that may be removed from each pool, where Palette or Cluster API chooses the nodes."""
-    document: str
-    """A fingerprint of the document or options that the plan was made for."""
-    id: str
-    """A checksum of the plan. Machines that are allocated under the plan are annotated with it."""
-    lost: list[Lost]
-    """Resources that may be released, redeployed or deleted. Includes machines that a rolling restart powers off
-    temporarily.
-    """
+    installation: int | None = None
+    """The MAAS ID of the current installation on a machine in a machine pool."""
+    kind: ResourceKind
+    """The kind of resource."""
     name: str
-    """The name of the cluster, gateway or machine pools."""
-    place: Place
-    """The endpoints that the plan is valid for."""
-    purpose: Purpose
-    """The operation that the plan is for."""
-    staying: list[str] = default([])
-    """System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready."""
-    taken: dict[str, int]
-    """The number of machines that may be allocated for each pool."""
-    uid: str | None = None
-    """The UID of the cluster or gateway, if it exists."""
-    unfinished: list[Lost]
-    """Machines that were allocated earlier and are not in service yet. They may be deployed or released."""
-    version: int
-    """The format version, currently 1."""
+    """The name of the resource."""
+    pool: str | None = None
+    """The pool of a machine."""
+    taken_ms: int | None = None
+    """When a machine in a machine pool was allocated, in milliseconds since the epoch. This tells allocations apart,
+    because the system ID stays the same.
+    """
+    uid: str
+    """The MAAS system ID of a machine in a machine pool. Otherwise the UID in Palette or Kubernetes."""
 
 
 class Alternative(Data):
@@ -438,7 +424,7 @@ class AppliedCluster(Data):
     """The duration in seconds, on the driver's clock."""
     is_new: bool
     """Whether this operation created the cluster."""
-    look: Look
+    look: DriverStatus
     """The last observed status of the cluster."""
     name: str
     """The cluster's name."""
@@ -453,7 +439,7 @@ class AppliedPools(Data):
 
     duration_s: int
     """The duration of the operation, in seconds."""
-    look: Look
+    look: DriverStatus
     """The final status of the machines."""
     name: str
     """The name of the document."""
@@ -764,7 +750,7 @@ class ClusterObs(TypedDict):
 class ClusterPreview(Data):
     """The changes that `apply` would make to a cluster."""
 
-    agreement: Agreement | None = None
+    agreement: SavedPlan | None = None
     """The plan to save and approve. Absent if the document cannot be applied."""
     blockers: list[Problem] = default([])
     """Problems that prevent applying the document."""
@@ -902,19 +888,6 @@ class Condition(Data):
     """Code that identifies the status condition."""
 
 
-class ConditionSeen(Data):
-    """A provisioning condition."""
-
-    message: str
-    """A description of the condition."""
-    name: str
-    """The type of the condition."""
-    reason: str
-    """A one-word reason."""
-    status: str
-    """`True`, `False` or `Unknown`."""
-
-
 class ControlPlaneDocument(Data):
     """The `control_plane` section of a cluster document: size, machine constraints and update settings."""
 
@@ -979,7 +952,7 @@ class CreatedCluster(Data):
     """The resources that the operation created."""
     duration_s: int
     """Seconds until the cluster was running and healthy, on the driver's clock."""
-    look: Look
+    look: DriverStatus
     """The last observed status of the cluster."""
     name: str
     """The cluster name."""
@@ -1019,7 +992,7 @@ class DeletedCluster(Data):
     """Seconds until all machines were released, on the driver's clock."""
     leftovers: list[Leftover]
     """Resources that you must remove manually. Normally empty."""
-    machines: list[MachineSeen]
+    machines: list[ObservedMachine]
     """Its former machines, with their current MAAS status."""
     name: str
     """The name of the cluster or gateway."""
@@ -1043,7 +1016,7 @@ class DeletedProfile(Data):
 class DeletionPreview(Data):
     """The effects of deleting a cluster, a gateway or machine pools."""
 
-    agreement: Agreement | None = None
+    agreement: SavedPlan | None = None
     """The plan to save and approve. Absent if there are blockers."""
     blockers: list[Problem]
     """Problems that prevent the deletion."""
@@ -1133,6 +1106,39 @@ class Drain(TypedDict):
     """Whether the drain is running, blocked or done."""
 
 
+class DriverStatus(Data):
+    """A snapshot of the status of a cluster or machine pools."""
+
+    abort_started_ms: int | None = None
+    """When the abort started, in milliseconds since the epoch."""
+    at_ms: int
+    """The time of the snapshot, in milliseconds since the epoch on the driver's clock."""
+    conditions: list[ObservedCondition]
+    """The provisioning conditions."""
+    deletion_started_ms: int | None = None
+    """When the deletion started, in milliseconds since the epoch."""
+    health: str | None = None
+    """The health as Palette names it."""
+    kubernetes_version: str | None = None
+    """The Kubernetes version that the cluster runs or is upgrading to. Absent for machine pools."""
+    machines: list[ObservedMachine]
+    """The MAAS machines that back the nodes, or did so earlier in this operation."""
+    next_window_ms: int | None = None
+    """When the next maintenance window opens, in milliseconds since the epoch. Present only while work is waiting for it,
+    and only in a status that was read with the document.
+    """
+    nodes: list[ObservedNode]
+    """The nodes."""
+    repairs: list[RepairStatus] = default([])
+    """The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`."""
+    repave_pending: bool
+    """Whether replacing nodes is waiting for approval."""
+    state: str | None = None
+    """The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists."""
+    unready_packs: list[UnreadyPack] = default([])
+    """The Palette packs that have failed, or that a running cluster is still installing."""
+
+
 class Eligibility(Data):
     """Whether an operation or a configuration is allowed, and why."""
 
@@ -1157,6 +1163,19 @@ class Eligibility(Data):
     def __bool__(self) -> bool:
         """Returns `allowed`."""
         return self.allowed
+
+
+class Endpoints(Data):
+    """The endpoints that a saved plan is valid for."""
+
+    maas: str
+    """The MAAS URL."""
+    management_cluster: str | None = None
+    """The UID of the `kube-system` namespace of the Cluster API management cluster."""
+    palette: str | None = None
+    """The Palette URL."""
+    project: str | None = None
+    """The Palette project. Empty for the tenant scope."""
 
 
 class EraseRate(TypedDict):
@@ -1823,56 +1842,6 @@ class Limits(TypedDict):
     """Maximum total number of nodes. Default: 200000."""
 
 
-class Look(Data):
-    """A snapshot of the status of a cluster or machine pools."""
-
-    abort_started_ms: int | None = None
-    """When the abort started, in milliseconds since the epoch."""
-    at_ms: int
-    """The time of the snapshot, in milliseconds since the epoch on the driver's clock."""
-    conditions: list[ConditionSeen]
-    """The provisioning conditions."""
-    deletion_started_ms: int | None = None
-    """When the deletion started, in milliseconds since the epoch."""
-    health: str | None = None
-    """The health as Palette names it."""
-    machines: list[MachineSeen]
-    """The MAAS machines that back the nodes, or did so earlier in this operation."""
-    next_window_ms: int | None = None
-    """When the next maintenance window opens, in milliseconds since the epoch. Present only while work is waiting for it,
-    and only in a status that was read with the document.
-    """
-    nodes: list[NodeSeen]
-    """The nodes."""
-    repairs: list[RepairStatus] = default([])
-    """The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`."""
-    repave_pending: bool
-    """Whether replacing nodes is waiting for approval."""
-    state: str | None = None
-    """The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists."""
-    unready_packs: list[UnreadyPack] = default([])
-    """The Palette packs that have failed, or that a running cluster is still installing."""
-
-
-class Lost(Data):
-    """A resource in use that an operation may release, redeploy or delete."""
-
-    installation: int | None = None
-    """The MAAS ID of the current installation on a machine in a machine pool."""
-    kind: ResourceKind
-    """The kind of resource."""
-    name: str
-    """The name of the resource."""
-    pool: str | None = None
-    """The pool of a machine."""
-    taken_ms: int | None = None
-    """When a machine in a machine pool was allocated, in milliseconds since the epoch. This tells allocations apart,
-    because the system ID stays the same.
-    """
-    uid: str
-    """The MAAS system ID of a machine in a machine pool. Otherwise the UID in Palette or Kubernetes."""
-
-
 class MaasAccess(Data):
     """URL and credentials that the gateway uses for MAAS. The gateway's cloud account is created with the same values."""
 
@@ -2075,25 +2044,6 @@ class MachineRequirements(Data):
     """MAAS tags that a machine must have. A machine needs all of the listed tags, but Palette versions before 4.9.14
     request only the last tag from MAAS. Default: none.
     """
-
-
-class MachineSeen(Data):
-    """The observed state of a MAAS machine."""
-
-    back: bool
-    """Whether the machine is released: it is free, or another user has allocated it since."""
-    hostname: str
-    """The hostname."""
-    label: str
-    """The status as MAAS labels it."""
-    pool: str
-    """The pool that the machine belongs or belonged to."""
-    since_ms: int
-    """When this status was first observed, in milliseconds since the epoch."""
-    status: MachineStatus
-    """The MAAS status."""
-    system_id: str
-    """The MAAS system ID."""
 
 
 class MachineSetMachine(TypedDict):
@@ -2319,7 +2269,64 @@ class NodeMemory(Data):
     """Time since which the node has been unhealthy, in milliseconds since the Unix epoch."""
 
 
-class NodeSeen(Data):
+class Observed(TypedDict):
+    """A snapshot of all machines, nodes, etcd members and subnets, which the caller collects before each decision."""
+
+    as_of_ms: int
+    """Time of the snapshot in milliseconds since the Unix epoch, taken from the server's clock before the first read."""
+    clusters: NotRequired[dict[str, ClusterObs]]
+    """Reported state and lifecycle timestamps of each cluster and gateway, keyed by name."""
+    etcd: NotRequired[dict[str, EtcdView]]
+    """State of etcd, keyed by cluster or gateway name."""
+    machines: NotRequired[list[Machine]]
+    """All MAAS machines, both free and in use."""
+    nodes: NotRequired[list[Node]]
+    """Nodes of all clusters and gateways."""
+    pcgs: NotRequired[dict[str, PcgObs]]
+    """State of each Palette-managed gateway, keyed by name."""
+    pending: NotRequired[list[PendingAction]]
+    """Actions that the caller has started, and whose effects are not in this snapshot yet."""
+    subnets: NotRequired[list[Subnet]]
+    """MAAS subnets. The engine does not check for free IP addresses in a subnet that is not listed."""
+    unread: NotRequired[list[str]]
+    """Sources that could not be read: `machines`, `nodes/<cluster>` or `etcd/<cluster>`. The engine draws no
+    conclusions from data that is missing from these sources.
+    """
+
+
+class ObservedCondition(Data):
+    """A provisioning condition."""
+
+    message: str
+    """A description of the condition."""
+    name: str
+    """The type of the condition."""
+    reason: str
+    """A one-word reason."""
+    status: str
+    """`True`, `False` or `Unknown`."""
+
+
+class ObservedMachine(Data):
+    """The observed state of a MAAS machine."""
+
+    back: bool
+    """Whether the machine is released: it is free, or another user has allocated it since."""
+    hostname: str
+    """The hostname."""
+    label: str
+    """The status as MAAS labels it."""
+    pool: str
+    """The pool that the machine belongs or belonged to."""
+    since_ms: int
+    """When this status was first observed, in milliseconds since the epoch."""
+    status: MachineStatus
+    """The MAAS status."""
+    system_id: str
+    """The MAAS system ID."""
+
+
+class ObservedNode(Data):
     """The observed state of a cluster node, or of a machine in a machine pool."""
 
     addresses: list[str]
@@ -2344,31 +2351,6 @@ class NodeSeen(Data):
     """The machine's UID in Palette, or the MAAS system ID of a machine in a machine pool."""
     zone: str | None = None
     """The MAAS zone."""
-
-
-class Observed(TypedDict):
-    """A snapshot of all machines, nodes, etcd members and subnets, which the caller collects before each decision."""
-
-    as_of_ms: int
-    """Time of the snapshot in milliseconds since the Unix epoch, taken from the server's clock before the first read."""
-    clusters: NotRequired[dict[str, ClusterObs]]
-    """Reported state and lifecycle timestamps of each cluster and gateway, keyed by name."""
-    etcd: NotRequired[dict[str, EtcdView]]
-    """State of etcd, keyed by cluster or gateway name."""
-    machines: NotRequired[list[Machine]]
-    """All MAAS machines, both free and in use."""
-    nodes: NotRequired[list[Node]]
-    """Nodes of all clusters and gateways."""
-    pcgs: NotRequired[dict[str, PcgObs]]
-    """State of each Palette-managed gateway, keyed by name."""
-    pending: NotRequired[list[PendingAction]]
-    """Actions that the caller has started, and whose effects are not in this snapshot yet."""
-    subnets: NotRequired[list[Subnet]]
-    """MAAS subnets. The engine does not check for free IP addresses in a subnet that is not listed."""
-    unread: NotRequired[list[str]]
-    """Sources that could not be read: `machines`, `nodes/<cluster>` or `etcd/<cluster>`. The engine draws no
-    conclusions from data that is missing from these sources.
-    """
 
 
 class Opening(TypedDict):
@@ -2511,19 +2493,6 @@ class PendingAction(TypedDict):
     """Time at which the action was started, in milliseconds since the Unix epoch."""
 
 
-class Place(Data):
-    """The endpoints that a saved plan is valid for."""
-
-    maas: str
-    """The MAAS URL."""
-    management_cluster: str | None = None
-    """The UID of the `kube-system` namespace of the Cluster API management cluster."""
-    palette: str | None = None
-    """The Palette URL."""
-    project: str | None = None
-    """The Palette project. Empty for the tenant scope."""
-
-
 class Plan(Data):
     """The result of `preview`: the simulated steps of a change, its estimated duration and its risks.
 
@@ -2570,6 +2539,21 @@ class Plan(Data):
     """Minimum number of nodes that are available in all pools together at any time."""
     total_peak_machines: int
     """Maximum number of machines that all pools together use at the same time."""
+
+    @property
+    def duration(self) -> timedelta:
+        """The estimated duration, if every step takes its median time."""
+        return timedelta(seconds=self.duration_p50_s)
+
+    @property
+    def duration_p90(self) -> timedelta:
+        """The estimated duration, if every step takes its 90th-percentile time."""
+        return timedelta(seconds=self.duration_p90_s)
+
+    @property
+    def warnings(self) -> list[Finding]:
+        """The warnings about the change, which the JSON form calls `risks`."""
+        return self.risks
 
 
 class Policy(TypedDict):
@@ -2846,7 +2830,7 @@ class PoolsDocument(Data):
 class PoolsPreview(Data):
     """The plan for applying a machine pools document."""
 
-    agreement: Agreement | None = None
+    agreement: SavedPlan | None = None
     """The saved plan, which limits what a later `apply` may allocate and release. Absent if it is not feasible."""
     blockers: list[Problem]
     """The problems that prevent the plan from being applied."""
@@ -3001,7 +2985,7 @@ class ProfilePack(Data):
 class ProfilePreview(Data):
     """The changes that applying a cluster profile document would make."""
 
-    agreement: Agreement | None = None
+    agreement: SavedPlan | None = None
     """The plan to save and approve. Absent if the document cannot be applied."""
     blockers: list[Problem]
     """Problems that prevent applying the document."""
@@ -3155,7 +3139,7 @@ class RepairPreview(Data):
 
     allocations: int
     """The number of machines that the repair allocates now, because pools with a repair policy are too small."""
-    machines: list[SilentServer]
+    machines: list[UnhealthyMachine]
     """The machines that are unhealthy or in repair, or whose repair was requested by hostname or by a node label."""
     name: str
     """The name of the cluster or machine pools document."""
@@ -3176,7 +3160,7 @@ class RepairStatus(Data):
     """`unhealthy`, `in_repair`, or `stuck` if a replaced machine cannot be released."""
 
 
-class RepairedServers(Data):
+class RepairedMachines(Data):
     """The result of a repair."""
 
     duration_s: int
@@ -3391,6 +3375,39 @@ class RolloutWaiting(Data, of='Rollout'):
     waiting: str
 
 
+class SavedPlan(Data):
+    """A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `plan`
+    restricts an operation to it.
+    """
+
+    chosen: dict[str, int]
+    """The number of nodes that may be removed from each pool, where Palette or Cluster API chooses the nodes."""
+    document: str
+    """A fingerprint of the document or options that the plan was made for."""
+    id: str
+    """A checksum of the plan. Machines that are allocated under the plan are annotated with it."""
+    lost: list[AffectedResource]
+    """Resources that may be released, redeployed or deleted. Includes machines that a rolling restart powers off
+    temporarily.
+    """
+    name: str
+    """The name of the cluster, gateway or machine pools."""
+    place: Endpoints
+    """The endpoints that the plan is valid for."""
+    purpose: Purpose
+    """The operation that the plan is for."""
+    staying: list[str] = default([])
+    """System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready."""
+    taken: dict[str, int]
+    """The number of machines that may be allocated for each pool."""
+    uid: str | None = None
+    """The UID of the cluster or gateway, if it exists."""
+    unfinished: list[AffectedResource]
+    """Machines that were allocated earlier and are not in service yet. They may be deployed or released."""
+    version: int
+    """The format version, currently 1."""
+
+
 class Scan(Data):
     """Settings for one type of scan."""
 
@@ -3435,7 +3452,7 @@ class SecretVariable(Data):
 class ServicePreview(Data):
     """The plan of `service`."""
 
-    agreement: Agreement | None = None
+    agreement: SavedPlan | None = None
     """The plan to approve, which lists the machines that may be powered off. Absent if there are blockers."""
     blockers: list[Problem]
     """Problems that prevent the operation from starting."""
@@ -3460,31 +3477,6 @@ class ServicedPools(Data):
     """Hostnames of the serviced machines, including machines that an earlier call finished."""
     name: str
     """The name of the cluster or machine pools document."""
-
-
-class SilentServer(Data):
-    """A machine that is unhealthy or in repair, or whose repair was requested."""
-
-    blocker: str | None = None
-    """The reason why the machine gets no step now."""
-    is_stuck: bool
-    """Whether a repair has replaced the machine, but cannot release it or mark it Broken."""
-    name: str
-    """The machine's hostname."""
-    next: str | None = None
-    """The step that is in progress or comes next: `restart`, `power_cycle`, `test`, `redeploy` or `replace`. Work that
-    an earlier step left unfinished is `power_on`, `release` or `mark_broken`. Absent if no step is possible.
-    """
-    next_ms: int | None = None
-    """The time at which the next step is due, in milliseconds since the Unix epoch. Absent while it waits for other
-    machines.
-    """
-    pool: str
-    """The name of the machine's pool."""
-    since_ms: int | None = None
-    """The time at which the machine was first found unhealthy, if recorded, in milliseconds since the Unix epoch."""
-    why: str
-    """The reason why the machine needs repair."""
 
 
 class Status(Data):
@@ -3624,6 +3616,31 @@ class Unblock(Data):
     """What the engine is waiting for, such as a machine or an approval."""
 
 
+class UnhealthyMachine(Data):
+    """A machine that is unhealthy or in repair, or whose repair was requested."""
+
+    blocker: str | None = None
+    """The reason why the machine gets no step now."""
+    is_stuck: bool
+    """Whether a repair has replaced the machine, but cannot release it or mark it Broken."""
+    name: str
+    """The machine's hostname."""
+    next: str | None = None
+    """The step that is in progress or comes next: `restart`, `power_cycle`, `test`, `redeploy` or `replace`. Work that
+    an earlier step left unfinished is `power_on`, `release` or `mark_broken`. Absent if no step is possible.
+    """
+    next_ms: int | None = None
+    """The time at which the next step is due, in milliseconds since the Unix epoch. Absent while it waits for other
+    machines.
+    """
+    pool: str
+    """The name of the machine's pool."""
+    since_ms: int | None = None
+    """The time at which the machine was first found unhealthy, if recorded, in milliseconds since the Unix epoch."""
+    why: str
+    """The reason why the machine needs repair."""
+
+
 class UnreadyPack(Data):
     """A Palette pack that has failed or is being installed."""
 
@@ -3659,7 +3676,7 @@ class UpdatedCluster(Data):
     """The changes that were made. Empty if the cluster was up to date."""
     comparison: Comparison
     """A comparison of the plan with the actual run."""
-    look: Look
+    look: DriverStatus
     """The last observed status of the cluster."""
     name: str
     """The cluster name."""
@@ -3940,5 +3957,16 @@ Verdict = Literal['did', 'waiting', 'blocked', 'refused']
 """Outcome of a rule for a cluster, pool or node."""
 Version = str
 """A Kubernetes version."""
+
+# Former names.
+Agreement = SavedPlan
+ConditionSeen = ObservedCondition
+Look = DriverStatus
+Lost = AffectedResource
+MachineSeen = ObservedMachine
+NodeSeen = ObservedNode
+Place = Endpoints
+RepairedServers = RepairedMachines
+SilentServer = UnhealthyMachine
 
 resolve(globals())

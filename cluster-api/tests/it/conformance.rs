@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::common::stored_manifests;
 use crate::kinds::{generated_crds, manifest_kinds};
-use crate::vendor_specs::{assert_conforms, edit_schemas, folder_or_skip, read};
+use crate::vendor_specs::{assert_conforms, edit_schemas, read, vendor_folder};
 
 /// Returns the vendor's `apiVersion` and the schema of `spec` for a kind.
 fn load_vendor_schema(folder: &Path, name: &str) -> Value {
@@ -44,10 +44,9 @@ fn normalize_schema(schema: &mut Value) {
 }
 
 #[test]
+#[ignore = "needs VENDOR_SPECS"]
 fn described_fields_match_the_vendor_schemas() {
-    let Some(folder) = folder_or_skip() else {
-        return;
-    };
+    let folder = vendor_folder();
     let kinds = manifest_kinds();
     assert_eq!(kinds.len(), 7);
     for kind in kinds {
@@ -61,10 +60,9 @@ fn described_fields_match_the_vendor_schemas() {
 }
 
 #[test]
+#[ignore = "needs VENDOR_SPECS"]
 fn generated_crds_match_the_provider_crds_except_for_documentation() {
-    let Some(folder) = folder_or_skip() else {
-        return;
-    };
+    let folder = vendor_folder();
     let crds = generated_crds();
     let files = std::fs::read_dir(folder.join("maas-provider")).expect("VENDOR_SPECS");
     assert_eq!(crds.len(), files.count());
@@ -93,10 +91,9 @@ fn generated_crds_match_the_provider_crds_except_for_documentation() {
 }
 
 #[test]
+#[ignore = "needs VENDOR_SPECS"]
 fn generated_manifests_are_valid_for_the_vendor_schemas() {
-    let Some(folder) = folder_or_skip() else {
-        return;
-    };
+    let folder = vendor_folder();
     let mut unchecked: BTreeSet<String> =
         manifest_kinds().into_iter().map(|kind| kind.name).collect();
     let objects = stored_manifests().concat();

@@ -30,10 +30,11 @@ impl AdmissionContext<'_> {
     pub(super) fn admit_abort(&self, id: &str) -> AdmissionResult {
         let cluster = self.require_cluster(id)?;
         match self.state(cluster) {
-            State::Pending | State::Provisioning => Ok(self
-                .admit_with_cluster_change(id, |spec| {
-                    spec.abort_requested_ms = Some(self.clock.t)
-                })),
+            State::Pending | State::Provisioning => {
+                Ok(self.admit_with_cluster_change(id, |spec| {
+                    spec.abort_requested_ms = Some(self.clock.t);
+                }))
+            }
             State::Aborting => self.admit_unchanged(),
             state => Err(refusal_if_terminating(id, state).unwrap_or_else(|| {
                 let message = "cannot abort a cluster that is already provisioned";

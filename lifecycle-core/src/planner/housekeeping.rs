@@ -47,7 +47,7 @@ fn run_node_housekeeping(
         }
         Phase::Leaving => release_unless_locked(at, view, out),
         Phase::Discarded if may_release_failed_node(at, view) => {
-            release_unless_locked(&tidies, view, out)
+            release_unless_locked(&tidies, view, out);
         }
         Phase::Allocated | Phase::Deploying | Phase::Joining
             if has_obsolete_spec(at, view, out) =>

@@ -414,7 +414,7 @@ impl MemberEvaluator<'_, '_> {
         match self.limits.start_blocker(machine, window) {
             None => self.claim_step(step, trigger, Phase::Claimed),
             Some(blocker @ (Blocker::Paused | Blocker::OutsideWindow(_))) => {
-                self.report_blocker(blocker)
+                self.report_blocker(blocker);
             }
             blocker => {
                 let is_pending = self.decision.is_pending

@@ -330,7 +330,7 @@ impl Scenario {
         self.add_intermediate_upgrades(&mut plan, is_cancelled);
         match &self.after {
             Some(after) => {
-                add_document_details(&mut plan, &self.world, self.before.as_ref(), after)
+                add_document_details(&mut plan, &self.world, self.before.as_ref(), after);
             }
             None => {
                 for finding in plan.risks.iter_mut().chain(&mut plan.blockers) {

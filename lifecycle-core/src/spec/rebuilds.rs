@@ -63,7 +63,7 @@ pub fn rebuilds(before: &ClusterDocument, after: &ClusterDocument) -> Vec<Rebuil
         let mut because = Vec::new();
         match old {
             Some(old) => {
-                because.extend(changes_that_replace_nodes(&before, old, &after, &pool, by))
+                because.extend(changes_that_replace_nodes(&before, old, &after, &pool, by));
             }
             None => because.push("/name".to_owned()),
         }

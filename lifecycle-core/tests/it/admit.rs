@@ -238,7 +238,7 @@ fn admission_matches_the_state_request_table() {
     for (state, world, expected) in rows {
         let requests = [
             update_request(changed_spec(&world, |c| {
-                c.workers[0].revision = "r3".into()
+                c.workers[0].revision = "r3".into();
             })),
             update_request(changed_spec(&world, |c| c.workers[0].size = 3)),
             Request::Delete {
@@ -358,7 +358,7 @@ fn pausing_and_resuming() {
     let updated = expect_admission(
         &world,
         &update_request(changed_spec(&world, |c| {
-            (c.paused, c.priority) = (false, 1)
+            (c.paused, c.priority) = (false, 1);
         })),
     )
     .desired;

@@ -120,7 +120,7 @@ fn each_error_has_its_code_and_path() {
         (
             |c| {
                 (control_plane_mut(c).size, control_plane_mut(c).strategy) =
-                    (1, Strategy::ContractFirst)
+                    (1, Strategy::ContractFirst);
             },
             Code::CpContractSingle,
             "/clusters/0/control_plane/strategy",
@@ -234,7 +234,8 @@ fn each_error_has_its_code_and_path() {
         ),
         (
             |c| {
-                control_plane_mut(c).taints = vec![taint("a", "NoExecute"), taint("a", "NoExecute")]
+                control_plane_mut(c).taints =
+                    vec![taint("a", "NoExecute"), taint("a", "NoExecute")];
             },
             Code::Invalid,
             "/clusters/0/control_plane/taints/1",

@@ -14,6 +14,7 @@ use super::context::{Context, is_worth_retrying};
 use super::desired_state::{DesiredState, DocumentSizes, PoolsFile};
 use super::observe::{read_members_and_log_other_owners, read_snapshot};
 use super::snapshot::Snapshot;
+use super::store::annotations::LEAVING;
 use super::store::annotations::SIZES;
 use super::store::settings_tags::Setting;
 use super::store::{annotate_if_owned, annotate_machines};
@@ -184,8 +185,15 @@ pub(super) async fn save_size_overrides(
         };
         Some((pool.name.clone(), unchanged.unwrap_or(changed)))
     });
-    let wanted = serialize_size_overrides(&wanted.collect());
-    match snapshot.tagged_sizes.as_ref().filter(|it| **it != wanted) {
+    let wanted: SizeOverrides = wanted.collect();
+    // If a user has deleted the tag, the sizes would be lost with the annotations of the last member.
+    let needs_tag = wanted.values().any(|it| it.size.is_some())
+        && snapshot
+            .member_machines()
+            .all(|it| it.workload_annotations.contains_key(LEAVING));
+    let wanted = serialize_size_overrides(&wanted);
+    let tagged = snapshot.tagged_sizes.as_deref().or(needs_tag.then_some(""));
+    match tagged.filter(|it| *it != wanted) {
         Some(_) if wanted.is_empty() => drop(Setting::Sizes.delete(ctx, &snapshot.name).await?),
         Some(_) => drop(ignore_error_kinds(
             &[ErrorKind::Forbidden],

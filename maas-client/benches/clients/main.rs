@@ -100,17 +100,17 @@ fn bench_machine_list(region: &MockRegion) {
             command_from_env("BENCH_LIBMAAS"),
             (1.0, 1.0),
         ),
-        lister("maas-client, machines", current_executable(), (6.0, 3.0)),
+        lister("maas-client, machines", current_executable(), (8.0, 4.0)),
         lister("maas-client, summaries", current_executable(), (12.0, 5.0)),
         lister(
             "palette_maas in Python",
             command_from_env("BENCH_PYTHON"),
-            (8.0, 5.0),
+            (10.0, 8.0),
         ),
         lister(
             "palette-maas in Node",
             command_from_env("BENCH_NODE"),
-            (4.0, 2.0),
+            (6.0, 4.0),
         ),
     ];
     let round = || {

@@ -4,6 +4,7 @@
 
 mod any_answer;
 mod behaviour;
+mod borrowing;
 mod common;
 mod contract;
 mod corrections;

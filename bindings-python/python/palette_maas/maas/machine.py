@@ -8,12 +8,13 @@ from datetime import timedelta
 from typing import Any, Final, Literal
 
 from .. import maas
-from .._calls import Calls, Handle, checked
+from .._calls import Handle, checked
 from .._list import List
 from .._model import Model, other_name
 from .._native import ANY, KEEP, Secret, WaitProgress
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
+from . import _borrow
 
 
 AfterFailure = Literal["release", "mark_broken", "keep"]
@@ -4028,7 +4029,7 @@ class AsyncMachineHandle(Handle):
         }, on_progress=on_progress)
 
 
-class Machines(Calls):
+class Machines(_borrow.Machines):
     """Lists, allocates, enlists and deploys machines.
 
     These calls select machines or act on several at once. To act on one known machine, use `MachineHandle`.
@@ -4965,6 +4966,7 @@ class Machines(Calls):
         deployment: DeployOptions | Mapping[str, Any],
         attempts: int | None = None,
         after_failure: AfterFailure | None = None,
+        concurrency: int | None = None,
         at_once: int | None = None,
         free_timeout: float | timedelta | None = None,
         extra: Mapping[str, Any] | None = None,
@@ -4989,7 +4991,7 @@ class Machines(Calls):
                 calls deployed under the same name.
             attempts: Maximum number of machines to try. Default: the requested count plus two.
             after_failure: What to do with a machine whose deployment fails.
-            at_once: Maximum number of concurrent deployments. Default: the requested count.
+            concurrency: Maximum number of concurrent deployments. Default: the requested count.
             free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
                 Default: the call's `timeout` if set, otherwise 0.
             extra: Additional request parameters that this version has no argument for.
@@ -5011,6 +5013,7 @@ class Machines(Calls):
             "deployment": deployment,
             "attempts": attempts,
             "after_failure": after_failure,
+            "concurrency": concurrency,
             "at_once": at_once,
             "free_timeout": free_timeout,
             "extra": extra,
@@ -5027,6 +5030,7 @@ class Machines(Calls):
         deployment: DeployOptions | Mapping[str, Any],
         attempts: int | None = None,
         after_failure: AfterFailure | None = None,
+        concurrency: int | None = None,
         at_once: int | None = None,
         free_timeout: float | timedelta | None = None,
         extra: Mapping[str, Any] | None = None,
@@ -5047,7 +5051,7 @@ class Machines(Calls):
                 calls deployed under the same name.
             attempts: Maximum number of machines to try. Default: the requested count plus two.
             after_failure: What to do with a machine whose deployment fails.
-            at_once: Maximum number of concurrent deployments. Default: the requested count.
+            concurrency: Maximum number of concurrent deployments. Default: the requested count.
             free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
                 Default: the call's `timeout` if set, otherwise 0.
             extra: Additional request parameters that this version has no argument for.
@@ -5066,6 +5070,7 @@ class Machines(Calls):
             "deployment": deployment,
             "attempts": attempts,
             "after_failure": after_failure,
+            "concurrency": concurrency,
             "at_once": at_once,
             "free_timeout": free_timeout,
             "extra": extra,
@@ -5082,6 +5087,7 @@ class Machines(Calls):
         deployment: DeployOptions | Mapping[str, Any],
         attempts: int | None = None,
         after_failure: AfterFailure | None = None,
+        concurrency: int | None = None,
         at_once: int | None = None,
         free_timeout: float | timedelta | None = None,
         extra: Mapping[str, Any] | None = None,
@@ -5100,7 +5106,7 @@ class Machines(Calls):
                 calls deployed under the same name.
             attempts: Maximum number of machines to try. Default: the requested count plus two.
             after_failure: What to do with a machine whose deployment fails.
-            at_once: Maximum number of concurrent deployments. Default: the requested count.
+            concurrency: Maximum number of concurrent deployments. Default: the requested count.
             free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
                 Default: the call's `timeout` if set, otherwise 0.
             extra: Additional request parameters that this version has no argument for.
@@ -5114,6 +5120,7 @@ class Machines(Calls):
             "deployment": deployment,
             "attempts": attempts,
             "after_failure": after_failure,
+            "concurrency": concurrency,
             "at_once": at_once,
             "free_timeout": free_timeout,
             "extra": extra,
@@ -5580,7 +5587,7 @@ class Machines(Calls):
         }, timeout)
 
 
-class AsyncMachines(Calls):
+class AsyncMachines(_borrow.AsyncMachines):
     """Lists, allocates, enlists and deploys machines.
 
     These calls select machines or act on several at once. To act on one known machine, use `MachineHandle`.
@@ -6517,6 +6524,7 @@ class AsyncMachines(Calls):
         deployment: DeployOptions | Mapping[str, Any],
         attempts: int | None = None,
         after_failure: AfterFailure | None = None,
+        concurrency: int | None = None,
         at_once: int | None = None,
         free_timeout: float | timedelta | None = None,
         extra: Mapping[str, Any] | None = None,
@@ -6541,7 +6549,7 @@ class AsyncMachines(Calls):
                 calls deployed under the same name.
             attempts: Maximum number of machines to try. Default: the requested count plus two.
             after_failure: What to do with a machine whose deployment fails.
-            at_once: Maximum number of concurrent deployments. Default: the requested count.
+            concurrency: Maximum number of concurrent deployments. Default: the requested count.
             free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
                 Default: the call's `timeout` if set, otherwise 0.
             extra: Additional request parameters that this version has no argument for.
@@ -6564,6 +6572,7 @@ class AsyncMachines(Calls):
             "deployment": deployment,
             "attempts": attempts,
             "after_failure": after_failure,
+            "concurrency": concurrency,
             "at_once": at_once,
             "free_timeout": free_timeout,
             "extra": extra,
@@ -6580,6 +6589,7 @@ class AsyncMachines(Calls):
         deployment: DeployOptions | Mapping[str, Any],
         attempts: int | None = None,
         after_failure: AfterFailure | None = None,
+        concurrency: int | None = None,
         at_once: int | None = None,
         free_timeout: float | timedelta | None = None,
         extra: Mapping[str, Any] | None = None,
@@ -6600,7 +6610,7 @@ class AsyncMachines(Calls):
                 calls deployed under the same name.
             attempts: Maximum number of machines to try. Default: the requested count plus two.
             after_failure: What to do with a machine whose deployment fails.
-            at_once: Maximum number of concurrent deployments. Default: the requested count.
+            concurrency: Maximum number of concurrent deployments. Default: the requested count.
             free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
                 Default: the call's `timeout` if set, otherwise 0.
             extra: Additional request parameters that this version has no argument for.
@@ -6620,6 +6630,7 @@ class AsyncMachines(Calls):
             "deployment": deployment,
             "attempts": attempts,
             "after_failure": after_failure,
+            "concurrency": concurrency,
             "at_once": at_once,
             "free_timeout": free_timeout,
             "extra": extra,
@@ -6636,6 +6647,7 @@ class AsyncMachines(Calls):
         deployment: DeployOptions | Mapping[str, Any],
         attempts: int | None = None,
         after_failure: AfterFailure | None = None,
+        concurrency: int | None = None,
         at_once: int | None = None,
         free_timeout: float | timedelta | None = None,
         extra: Mapping[str, Any] | None = None,
@@ -6654,7 +6666,7 @@ class AsyncMachines(Calls):
                 calls deployed under the same name.
             attempts: Maximum number of machines to try. Default: the requested count plus two.
             after_failure: What to do with a machine whose deployment fails.
-            at_once: Maximum number of concurrent deployments. Default: the requested count.
+            concurrency: Maximum number of concurrent deployments. Default: the requested count.
             free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
                 Default: the call's `timeout` if set, otherwise 0.
             extra: Additional request parameters that this version has no argument for.
@@ -6668,6 +6680,7 @@ class AsyncMachines(Calls):
             "deployment": deployment,
             "attempts": attempts,
             "after_failure": after_failure,
+            "concurrency": concurrency,
             "at_once": at_once,
             "free_timeout": free_timeout,
             "extra": extra,

@@ -52,6 +52,16 @@ class AttachedProfile(Model):
         return self._get("spec")
 
     @other_name
+    def packs(self) -> list[palette.Pack]:
+        """The profile's packs."""
+        return self._get("packs")
+
+    @other_name
+    def kubernetes_version(self) -> str | None:
+        """The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack."""
+        return self._get("kubernetes_version")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name

@@ -46,6 +46,11 @@ class CloudAccount(Model):
         return self._get("status")
 
     @other_name
+    def state(self) -> str | None:
+        """The state that Palette reports."""
+        return self._get("state")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -124,6 +129,11 @@ class CloudAccountSummary(Model):
     def status(self) -> CloudAccountStatus:
         """The current status of the cloud account."""
         return self._get("status")
+
+    @other_name
+    def state(self) -> str:
+        """The state that Palette reports."""
+        return self._get("state")
 
     @other_name
     def name(self) -> str:

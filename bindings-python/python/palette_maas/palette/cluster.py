@@ -170,6 +170,26 @@ class Cluster(Model):
         return self._get("status")
 
     @other_name
+    def state(self) -> ClusterState | None:
+        """The cluster's state, such as `Running`."""
+        return self._get("state")
+
+    @other_name
+    def profiles(self) -> list[palette.ClusterProfileTemplate]:
+        """The attached cluster profiles."""
+        return self._get("profiles")
+
+    @other_name
+    def packs(self) -> list[palette.Pack]:
+        """The packs of all attached profiles."""
+        return self._get("packs")
+
+    @other_name
+    def kubernetes_version(self) -> str | None:
+        """The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack."""
+        return self._get("kubernetes_version")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -2166,13 +2186,7 @@ class ClusterHandle(Handle):
         return self._client.invoke("ClusterHandle.syft_report", {"uid": self.uid, "report": report}, timeout)
 
     @checked
-    def software_bill(
-        self,
-        report: str | palette.SyftReport,
-        image: str,
-        *,
-        timeout: float | timedelta | None = None,
-    ) -> bytes:
+    def sbom(self, report: str | palette.SyftReport, image: str, *, timeout: float | timedelta | None = None) -> bytes:
         """Downloads the software bill of materials (SBOM) of one container image.
 
         Calls `GET /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}/drivers/syft/sbom`.
@@ -2182,6 +2196,21 @@ class ClusterHandle(Handle):
 
         Raises:
             `NotFoundError` if there is no such scan.
+        """
+        return self._client.invoke("ClusterHandle.sbom", {"uid": self.uid, "report": report, "image": image}, timeout)
+
+    @checked
+    def software_bill(
+        self,
+        report: str | palette.SyftReport,
+        image: str,
+        *,
+        timeout: float | timedelta | None = None,
+    ) -> bytes:
+        """The former name of `sbom`.
+
+        Args:
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return self._client.invoke("ClusterHandle.software_bill", {
             "uid": self.uid,
@@ -3968,7 +3997,7 @@ class AsyncClusterHandle(Handle):
         return await self._client.invoke("ClusterHandle.syft_report", {"uid": self.uid, "report": report}, timeout)
 
     @checked
-    async def software_bill(
+    async def sbom(
         self,
         report: str | palette.SyftReport,
         image: str,
@@ -3984,6 +4013,25 @@ class AsyncClusterHandle(Handle):
 
         Raises:
             `NotFoundError` if there is no such scan.
+        """
+        return await self._client.invoke("ClusterHandle.sbom", {
+            "uid": self.uid,
+            "report": report,
+            "image": image,
+        }, timeout)
+
+    @checked
+    async def software_bill(
+        self,
+        report: str | palette.SyftReport,
+        image: str,
+        *,
+        timeout: float | timedelta | None = None,
+    ) -> bytes:
+        """The former name of `sbom`.
+
+        Args:
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterHandle.software_bill", {
             "uid": self.uid,

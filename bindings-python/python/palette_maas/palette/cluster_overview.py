@@ -168,6 +168,26 @@ class ClusterOverview(Model):
         return self._get("status")
 
     @other_name
+    def health(self) -> str | None:
+        """The health, such as `Healthy`, if Palette reports it."""
+        return self._get("health")
+
+    @other_name
+    def profiles(self) -> list[ProfileSummary]:
+        """The attached cluster profiles."""
+        return self._get("profiles")
+
+    @other_name
+    def packs(self) -> list[palette.Pack]:
+        """The packs of all attached profiles."""
+        return self._get("packs")
+
+    @other_name
+    def kubernetes_version(self) -> str | None:
+        """The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack."""
+        return self._get("kubernetes_version")
+
+    @other_name
     def state(self) -> palette.ClusterState | None:
         """The same as `status.state`."""
         return self.status.state
@@ -357,6 +377,26 @@ class ClusterSummary(Model):
     def status(self) -> ClusterSummaryStatus:
         """The current status of the cluster."""
         return self._get("status")
+
+    @other_name
+    def health(self) -> str | None:
+        """The health, such as `Healthy`, if Palette reports it."""
+        return self._get("health")
+
+    @other_name
+    def profiles(self) -> list[ProfileSummary]:
+        """The attached cluster profiles."""
+        return self._get("profiles")
+
+    @other_name
+    def packs(self) -> list[palette.Pack]:
+        """The packs of all attached profiles."""
+        return self._get("packs")
+
+    @other_name
+    def kubernetes_version(self) -> str | None:
+        """The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack."""
+        return self._get("kubernetes_version")
 
     @other_name
     def state(self) -> palette.ClusterState | None:

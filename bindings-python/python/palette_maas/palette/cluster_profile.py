@@ -106,6 +106,16 @@ class ClusterProfile(Model):
         return self._get("status")
 
     @other_name
+    def packs(self) -> list[palette.Pack]:
+        """The profile's packs."""
+        return self._get("packs")
+
+    @other_name
+    def kubernetes_version(self) -> str | None:
+        """The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack."""
+        return self._get("kubernetes_version")
+
+    @other_name
     def version(self) -> str:
         """The same as `spec.version`."""
         return self.spec.version
@@ -207,6 +217,16 @@ class ClusterProfileSummary(Model):
     def status(self) -> ClusterProfileStatus:
         """The profile's status, including the clusters that use it."""
         return self._get("status")
+
+    @other_name
+    def packs(self) -> list[palette.Pack]:
+        """The profile's packs."""
+        return self._get("packs")
+
+    @other_name
+    def kubernetes_version(self) -> str | None:
+        """The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack."""
+        return self._get("kubernetes_version")
 
     @other_name
     def version(self) -> str:
@@ -405,6 +425,11 @@ class ProfileName(Model):
     def spec(self) -> ProfileNameSpec:
         """The version and cloud type of the profile."""
         return self._get("spec")
+
+    @other_name
+    def version(self) -> str:
+        """The version, such as `1.0.0`."""
+        return self._get("version")
 
     @other_name
     def name(self) -> str:

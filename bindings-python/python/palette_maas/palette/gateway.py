@@ -39,6 +39,16 @@ class Gateway(Model):
         return self._get("status")
 
     @other_name
+    def state(self) -> str:
+        """The state that Palette reports."""
+        return self._get("state")
+
+    @other_name
+    def health(self) -> str | None:
+        """The health, such as `Healthy`, if Palette reports it."""
+        return self._get("health")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name

@@ -61,6 +61,16 @@ class Machine(Model):
         return self._get("status")
 
     @other_name
+    def state(self) -> MachineState | None:
+        """The node's state, such as `Running`."""
+        return self._get("state")
+
+    @other_name
+    def health(self) -> str | None:
+        """The health, such as `Healthy`, if Palette reports it."""
+        return self._get("health")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name

@@ -722,6 +722,11 @@ class PackVersion(Model):
         return self._get("spec")
 
     @other_name
+    def version(self) -> str:
+        """The version, such as `1.0.0`."""
+        return self._get("version")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name

@@ -83,7 +83,7 @@ fn normalize_json(
     text: &[u8],
     object_lists_last: bool,
 ) -> Result<String, serde_json::Error> {
-    let mut out = Vec::with_capacity(text.len());
+    let mut out = Vec::with_capacity(text.len() + text.len() / 4);
     let mut deserializer = serde_json::Deserializer::from_str(lenient::validate_utf8(text)?);
     Normalizer {
         kind,
@@ -184,7 +184,11 @@ impl<'a> Normalizer<'a> {
         match self.kind.required().0 {
             Type::Count if negative => Err(E::custom(format!("{value} is out of range"))),
             Type::Integer | Type::Count | Type::Number | Type::Duration | Type::Json => {
-                self.write_value(&value)
+                // Formatting 128 bits is much slower.
+                match i64::try_from(value) {
+                    Ok(value) => self.write_value(&value),
+                    Err(_) => self.write_value(&value),
+                }
             }
             Type::Choice(choices) => self.write_enum_label(choices(), value),
             Type::Text => Err(E::invalid_type(Unexpected::Other("number"), &"text")),
@@ -365,7 +369,11 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
         let out = self.out;
         out.push(b'{');
         let start = out.len();
-        let mut object_lists = Vec::new();
+        let mut object_lists = Vec::with_capacity(if self.object_lists_last {
+            out.capacity()
+        } else {
+            0
+        });
         let mut present = 0_u128;
         while let Some(BorrowedName(name)) = map.next_key()? {
             match place(&name) {

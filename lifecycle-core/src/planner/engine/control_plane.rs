@@ -498,7 +498,12 @@ fn postpone_replacements(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) 
         let text = "control-plane replacements are on hold: {node} is {why}";
         match node.left_alone {
             Some(left_alone) => {
-                out.explain_needs_operator(at.pool_subject_and_rule(), text, facts, left_alone.back)
+                out.explain_needs_operator(
+                    at.pool_subject_and_rule(),
+                    text,
+                    facts,
+                    left_alone.back,
+                );
             }
             None => out.explain_waiting(at.pool_subject_and_rule(), text, facts, node),
         }

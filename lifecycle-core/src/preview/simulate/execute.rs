@@ -19,10 +19,10 @@ impl Simulation {
         let t = self.world.policy.timings.clone();
         match &action.verb {
             Verb::Allocate { .. } => {
-                self.schedule_action(action, self.step_duration_ms(t.allocate))
+                self.schedule_action(action, self.step_duration_ms(t.allocate));
             }
             Verb::RemoveEtcdMember { .. } => {
-                self.schedule_action(action, self.step_duration_ms(t.remove))
+                self.schedule_action(action, self.step_duration_ms(t.remove));
             }
             Verb::Deploy {
                 node,
@@ -31,7 +31,7 @@ impl Simulation {
                 mode,
             } => self.start_deployment(action, node, system_id, revision, *mode),
             Verb::Drain { node, .. } => {
-                self.start_node_drain((cluster_and_node_names(action).0, node))
+                self.start_node_drain((cluster_and_node_names(action).0, node));
             }
             Verb::Release { system_id, erase } => self.start_release(action, system_id, *erase),
             Verb::PowerOn { .. } | Verb::PowerCycle { .. } => {

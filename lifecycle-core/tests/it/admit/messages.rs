@@ -501,7 +501,7 @@ fn other_message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
         (Code::AzUnknown, "", {
             let world = running_world();
             let there = update_request(changed_spec(&world, |c| {
-                c.workers[0].azs = vec!["z9".into()]
+                c.workers[0].azs = vec!["z9".into()];
             }));
             refusal_for(&world, &there)
         }),
@@ -571,7 +571,7 @@ fn warning_message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
             let mut world = running_world();
             world.observed.machines.retain(|m| m.owner.is_some());
             let next = update_request(changed_spec(&world, |c| {
-                control_plane_mut(c).revision = "r2".into()
+                control_plane_mut(c).revision = "r2".into();
             }));
             warning_with_code(Code::NoSpare, admit(&next, &world).unwrap())
         }),

@@ -445,7 +445,7 @@ fn unapproved_change_keeps_the_approved_revision() {
     let again = expect_admission(
         &world,
         &update_request(changed_spec(&world, |c| {
-            c.workers[0].revision = "r3".into()
+            c.workers[0].revision = "r3".into();
         })),
     )
     .desired;
@@ -501,7 +501,7 @@ fn change_after_a_revert_needs_a_new_approval() {
 
     let again = with(
         &update_request(changed_spec(&world, |c| {
-            c.workers[0].revision = "r3".into()
+            c.workers[0].revision = "r3".into();
         })),
         &world,
     );
@@ -601,7 +601,7 @@ fn update_cannot_overwrite_timestamps() {
 fn an_old_observation_and_an_unknown_zone_are_refused() {
     let mut world = running_world();
     let request = update_request(changed_spec(&world, |c| {
-        c.workers[0].azs = vec!["z9".into()]
+        c.workers[0].azs = vec!["z9".into()];
     }));
     let refusal = expect_refusal(&world, &request);
     assert_eq!(

@@ -99,10 +99,10 @@ fn deploy_guard_checks_owner_and_single_initialization() {
                 machine_mut(w, "f1").status = MachineStatus::Deployed;
             }),
             ("owner", &|w| {
-                assign_machine_to_cluster(w, "f1", "d", "cp-1")
+                assign_machine_to_cluster(w, "f1", "d", "cp-1");
             }),
             ("owner", &|w| {
-                assign_machine_to_cluster(w, "f1", "c", "cp-2")
+                assign_machine_to_cluster(w, "f1", "c", "cp-2");
             }),
             ("uninitialised", &|w| {
                 let seen = w.observed.clusters.entry("c".into()).or_default();
@@ -178,7 +178,7 @@ fn leadership_moves_only_from_the_leader_to_a_healthy_voter() {
         &[
             ("", &|w| etcd_view_mut(w).as_of_ms = T0 - 30_000),
             ("view_max_age_s", &|w| {
-                etcd_view_mut(w).as_of_ms = T0 - 30_001
+                etcd_view_mut(w).as_of_ms = T0 - 30_001;
             }),
             ("view_max_age_s", &|w| etcd_view_mut(w).reachable = false),
             ("leads", &|w| member_mut(w, "cp-5").leader = false),
@@ -201,13 +201,13 @@ fn voter_removal_needs_unchanged_membership() {
         &[
             ("", &|w| etcd_view_mut(w).as_of_ms = T0 - 30_000),
             ("view_max_age_s", &|w| {
-                etcd_view_mut(w).as_of_ms = T0 - 30_001
+                etcd_view_mut(w).as_of_ms = T0 - 30_001;
             }),
             ("members", &|w| {
                 etcd_view_mut(w).members.remove(0);
             }),
             ("members", &|w| {
-                add_etcd_member(w, "c", "cp-9", false, Tri::True)
+                add_etcd_member(w, "c", "cp-9", false, Tri::True);
             }),
             ("healthy_now", &|w| {
                 for id in ["cp-1", "cp-2"] {
@@ -255,10 +255,10 @@ fn release_needs_ownership_and_no_etcd_membership() {
         "c/w/w-1/release",
         &[
             ("owner", &|w| {
-                assign_machine_to_cluster(w, "c-w-1", "d", "w-1")
+                assign_machine_to_cluster(w, "c-w-1", "d", "w-1");
             }),
             ("owner", &|w| {
-                assign_machine_to_cluster(w, "c-w-1", "c", "w-9")
+                assign_machine_to_cluster(w, "c-w-1", "c", "w-9");
             }),
             ("", &|w| w.observed.etcd.clear()),
         ],
@@ -363,7 +363,7 @@ fn power_actions_apply_only_to_failed_nodes() {
                 machine_mut(w, "c-w-1").status = MachineStatus::RescueMode;
             }),
             ("owner", &|w| {
-                assign_machine_to_cluster(w, "c-w-1", "d", "w-1")
+                assign_machine_to_cluster(w, "c-w-1", "d", "w-1");
             }),
         ],
     );
@@ -387,7 +387,7 @@ fn power_actions_apply_only_to_failed_nodes() {
         "c/cp/cp-1/power_cycle",
         &[
             ("view_max_age_s", &|w| {
-                etcd_view_mut(w).as_of_ms = T0 - 30_001
+                etcd_view_mut(w).as_of_ms = T0 - 30_001;
             }),
             ("member_unhealthy", &|w| {
                 member_mut(w, "cp-1").healthy = Tri::Unknown;
@@ -416,10 +416,10 @@ fn a_cluster_is_deleted_only_when_no_machine_of_it_is_left() {
                 set_machine_owner(w, "f1", "w-1", MachineStatus::Releasing);
             }),
             ("", &|w| {
-                set_machine_owner(w, "f1", "w-1", MachineStatus::Ready)
+                set_machine_owner(w, "f1", "w-1", MachineStatus::Ready);
             }),
             ("", &|w| {
-                set_machine_owner(w, "f1", "w-1", MachineStatus::Retired)
+                set_machine_owner(w, "f1", "w-1", MachineStatus::Retired);
             }),
         ],
     );

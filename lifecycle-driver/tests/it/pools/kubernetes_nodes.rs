@@ -445,6 +445,7 @@ async fn unusable_kubeconfig_or_cluster_is_rejected_before_allocation() {
 
 /// Validates the fake cluster's nodes, pods and evictions against a real client.
 #[tokio::test(start_paused = true)]
+#[ignore = "needs kubectl"]
 async fn kubectl_can_drain_a_node_of_the_fake_cluster() {
     let kubernetes = FakeKubernetes::start().await;
     let folder = tempfile::tempdir().unwrap();
@@ -469,12 +470,7 @@ async fn kubectl_can_drain_a_node_of_the_fake_cluster() {
         Some(String::from_utf8_lossy(&text).into_owned())
     };
     let drain = "drain node-1 --ignore-daemonsets --timeout=2s";
-    let Some(text) = run(drain).await else {
-        let is_required = std::env::var_os("REQUIRE_KUBECTL").is_some();
-        assert!(!is_required, "kubectl is not installed");
-        eprintln!("skipped: kubectl is not installed");
-        return;
-    };
+    let text = run(drain).await.expect("kubectl is not installed");
     assert!(text.contains("node/node-1 cordoned"), "{text}");
     assert!(
         text.contains("would violate the pod's disruption budget"),

@@ -43,7 +43,7 @@ impl State {
                     tracing::debug!(action = %action.id, broken, "guard failed");
                 }
                 Err(ActionError::Missing) => {
-                    tracing::debug!(action = %action.id, "nothing to act on")
+                    tracing::debug!(action = %action.id, "nothing to act on");
                 }
                 Err(ActionError::Region(error)) => {
                     if let Ok(cluster) = self.cluster_mut(&cluster) {

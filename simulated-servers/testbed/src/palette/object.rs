@@ -423,7 +423,7 @@ fn handle_item(state: &mut State, kind: &Kind, part: &str, call: &Call) -> Handl
             object.metadata = metadata.as_object().cloned().unwrap_or_default();
         }
         (_, _) if call.body["isActive"].is_boolean() => {
-            merge_objects(&mut object.status, &call.body)
+            merge_objects(&mut object.status, &call.body);
         }
         _ => merge_objects(&mut object.spec, &call.body),
     }

@@ -175,7 +175,7 @@ impl Validator<'_> {
                 Some(_) if value.is_null() => {}
                 Some(schema) => self.validate_value(&join_field_path(place, name), schema, value),
                 None if others.is_object() => {
-                    self.validate_value(&join_field_path(place, name), others, value)
+                    self.validate_value(&join_field_path(place, name), others, value);
                 }
                 None if known.is_object() && others != true || others == false => {
                     self.add_violation(

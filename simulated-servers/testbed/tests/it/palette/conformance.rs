@@ -5,7 +5,7 @@ use std::path::Path;
 use serde_json::{Map, Value, json};
 use testbed::palette::Palette;
 
-use crate::vendor_specs::{assert_conforms, edit_schemas, folder_or_skip, read};
+use crate::vendor_specs::{assert_conforms, edit_schemas, read, vendor_folder};
 
 /// Schema keywords that the descriptions omit, because neither the simulator nor a test reads them.
 const OMITTED_KEYWORDS: &[&str] = &[
@@ -101,20 +101,18 @@ fn normalize_operations(document: &Value) -> Value {
 }
 
 #[test]
+#[ignore = "needs VENDOR_SPECS"]
 fn operations_match_the_palette_specification() {
-    let Some(folder) = folder_or_skip() else {
-        return;
-    };
+    let folder = vendor_folder();
     let ours = normalize_operations(&Palette::specification());
     let vendor = normalize_operations(&vendor_document(&folder));
     assert_conforms("operations", &ours, &vendor);
 }
 
 #[test]
+#[ignore = "needs VENDOR_SPECS"]
 fn types_match_the_palette_specification() {
-    let Some(folder) = folder_or_skip() else {
-        return;
-    };
+    let folder = vendor_folder();
     let ours = normalize_types(&Palette::specification());
     let vendor = normalize_types(&vendor_document(&folder));
     assert_conforms("types", &ours, &vendor);

@@ -1,0 +1,49 @@
+"""Flat accessors of Palette objects and plans, and the standard names."""
+
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+
+from palette_maas import driver, errors, lifecycle, palette, pools, testbed
+
+
+def test_every_view_of_a_cluster_has_the_same_flat_values(bed):
+    document = driver.ClusterDocument.read(Path(__file__).parents[2] / "examples/cluster.yaml")
+    with testbed.environment(bed):
+        clusters, client = driver.Driver.from_env(), palette.Client.from_env()
+        clusters.apply(document, plan=clusters.preview(document), ignore_blockers=True).result()
+        handle, status = client.cluster(document.name), clusters.status(document.name)
+        for cluster in (handle.get(), handle.overview(), *client.clusters.list()):
+            assert (cluster.name, cluster.state, cluster.kubernetes_version) == (document.name, "Running", "1.32.8")
+            assert "k8s" in [pack.layer for pack in cluster.packs]
+            assert "packs" not in cluster.to_dict()
+        assert client.cluster_profile(handle.get().profiles[0].uid).get().kubernetes_version == "1.32.8"
+        assert isinstance(status, driver.Status)
+        assert isinstance(status, driver.Look)
+        assert status.kubernetes_version == "1.32.8"
+        clusters.delete(document).result()
+
+
+def test_cluster_without_a_status_or_profiles_has_no_values():
+    cluster = palette.Cluster.from_dict({})
+    assert (cluster.state, cluster.packs, cluster.kubernetes_version) == (None, [], None)
+
+
+def test_plan_has_a_duration_and_warnings():
+    plan = lifecycle.plan_rollout(size=1, strategy="contract_first")
+    assert plan.duration == timedelta(seconds=plan.duration_p50_s) < plan.duration_p90
+    assert plan.warnings == plan.risks != []
+
+
+def test_plan_argument_limits_the_run_and_rejects_other_values(client):
+    pool_driver = pools.PoolDriver(client)
+    document = pools.PoolsDocument.from_dict({"name": "lab", "pools": [{"name": "a", "size": 1, "image": "jammy"}]})
+    preview = pool_driver.preview(document)
+    for arguments in ({"plan": None}, {"plan": preview.plan}, {"plan": preview, "agreed": preview}):
+        with pytest.raises(errors.InvalidInputError, match="`plan`"):
+            pool_driver.apply(document, **arguments).result()
+    document.pools[0].size = 2
+    with pytest.raises(errors.Error, match="plan"):
+        pool_driver.apply(document, plan=preview).result()
+    assert not pool_driver.list()
