@@ -19,6 +19,7 @@ test('every view of a cluster has the same flat values', async (t) => {
     assert.ok(cluster.packs.some(({ layer }) => layer === 'k8s'));
     assert.deepEqual(structuredClone(cluster), cluster);
   }
+  assert.equal((await driver.preview(document)).has_changes, false);
   await driver.delete(document);
 });
 

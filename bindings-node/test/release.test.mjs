@@ -61,7 +61,10 @@ function* lostIn(program, then, now, compareResults) {
   const isPublic = (symbol) => !/^[_#]/.test(symbol.name) && !symbol.getJsDocTags(checker).some((tag) => tag.name === 'internal');
   const target = (symbol) => (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
   const parts = (type) => (type.isUnion() ? type.types : [type]);
-  const text = (type) => checker.typeToString(type, undefined, ts.TypeFormatFlags.NoTruncation);
+  // `type Old = New` keeps the old name of a type, so compare it under its new name.
+  const aliases = program.getSourceFile(join(dirname(now), 'lifecycle-types.d.ts')).text.matchAll(/^export type (\w+) = ([A-Z]\w+);$/gm);
+  const currentNames = new Map(Array.from(aliases, ([, old, current]) => [old, current]));
+  const text = (type) => checker.typeToString(type, undefined, ts.TypeFormatFlags.NoTruncation).replace(/\w+/g, (name) => currentNames.get(name) ?? name);
   // Classes of both versions are strangers to each other, so names decide first.
   const same = (one, part) => text(one) === text(part) || checker.isTypeAssignableTo(part, one);
   // More options may stand beside those that there were.

@@ -562,6 +562,8 @@ export interface ClusterPreview {
   warnings?: Problem[];
   /** The longest time without a ready worker, in seconds. 0 if a worker is always ready, and for a new cluster. */
   without_workers_s: number;
+  /** Whether `apply` has anything to do. Not enumerable. */
+  readonly has_changes: boolean;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -978,6 +980,8 @@ export interface Eligibility {
   reason: string;
   /** The time until it becomes allowed, in milliseconds. Absent if waiting does not help. */
   retry_after_ms?: number | null;
+  /** The same as `reason`. Not enumerable. */
+  readonly message: string;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -2527,6 +2531,8 @@ export interface PoolsPreview {
   steps: unknown[][];
   /** Warnings, for example about machines that are skipped because they are locked or in maintenance. */
   warnings: Problem[];
+  /** Whether `apply` has anything to do. Not enumerable. */
+  readonly has_changes: boolean;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -2669,6 +2675,8 @@ export interface ProfilePreview {
   version: string;
   /** Problems that do not prevent applying the document. */
   warnings: Problem[];
+  /** Whether `apply` has anything to do. Not enumerable. */
+  readonly has_changes: boolean;
   /** Formats the value as text. */
   toString(): string;
 }

@@ -20,7 +20,7 @@ import { written } from './driver.js';
 import { invalidInput } from './error.js';
 import { lifecycle, lifecycleAsync } from './native.js';
 import type {
-  Admission, ClusterDocument, ClusterSpec, Decision, Desired, Eligibility, Finding, ManagedBy, NetworkInput, NetworkPlan, Plan, PoolRole, PoolsDocument,
+  Admission, ClusterDocument, ClusterSpec, Decision, Desired, Eligibility, Erase, OnNoSpare, Finding, ManagedBy, NetworkInput, NetworkPlan, Plan, PoolRole, PoolsDocument,
   PreviewOptions, Rebuild, Request, Role, State, Strategy, World,
 } from './lifecycle-types.js';
 import { knownOptions } from './plain-data.js';
@@ -67,9 +67,19 @@ export interface RolloutOptions {
   zones?: readonly string[] | undefined;
   /** The back end whose rules apply. Default: `engine`, which manages machine pools. */
   backend?: ManagedBy | undefined;
+  /** Shorthand for `role: 'control_plane'`. */
+  controlPlane?: boolean | undefined;
+  /** Maximum number of extra nodes, such as 2 or `'20%'`. Selects a custom strategy. */
+  maxSurge?: number | string | undefined;
+  /** Maximum number of unavailable nodes. If you set only one of these limits, the other is 0. */
+  maxUnavailable?: number | string | undefined;
+  /** What Expand First does without a spare machine. Default: `wait`. */
+  onNoSpare?: OnNoSpare | undefined;
+  /** How the disks of a released machine are erased. Default: `none`. */
+  erase?: Erase | undefined;
 }
 
-const ROLLOUT_OPTIONS = ['size', 'strategy', 'spareMachines', 'role', 'maxParallel', 'zones', 'backend'];
+const ROLLOUT_OPTIONS = ['size', 'strategy', 'spareMachines', 'role', 'maxParallel', 'zones', 'backend', 'controlPlane', 'maxSurge', 'maxUnavailable', 'onNoSpare', 'erase'];
 
 /**
  * Plans a rolling update that replaces every node of a healthy pool. The plan prints as a table.
@@ -156,7 +166,8 @@ export function canForceDelete(query: ForceDeleteQuery): Eligibility {
 }
 
 /** Returns whether a gateway can be deleted, given the number or the list of the clusters that use it. */
-export function canDeleteGateway(clusters: number | readonly unknown[]): Eligibility {
+export function canDeleteGateway(clusters: number | readonly unknown[] | { clusters: number | readonly unknown[] }): Eligibility {
+  if (typeof clusters === 'object' && clusters !== null && 'clusters' in clusters) return canDeleteGateway(clusters.clusters);
   return callEngine('can_delete_gateway', 'Eligibility', { clusters: Array.isArray(clusters) ? clusters.length : clusters });
 }
 

@@ -1,17 +1,27 @@
-/** Adds readable text output to plain result objects. */
+/** Adds readable text output and computed properties to plain result objects. */
 
 import { inspect } from 'node:util';
 
 import { open } from './call.js';
 import { getter } from './kinds.js';
-import { type Plan, worded } from './lifecycle-types.js';
-import { inWords } from './native.js';
+import { type Eligibility, type Plan, worded } from './lifecycle-types.js';
+import { inWords, lifecycle } from './native.js';
 
-const PLAN_PROPERTIES = Object.fromEntries([
-  getter('duration', (plan: Plan) => plan.duration_p50_s * 1000),
-  getter('duration_p90', (plan: Plan) => plan.duration_p90_s * 1000),
-  getter('warnings', (plan: Plan) => plan.risks),
-]);
+const hasChanges = (kind: string): [string, PropertyDescriptor] =>
+  getter('has_changes', (preview: object) => open(lifecycle(`${kind}.has_changes`, [JSON.stringify({ preview })])));
+
+/** The computed properties of each type. */
+const PROPERTIES: Record<string, [string, PropertyDescriptor][]> = {
+  ClusterPreview: [hasChanges('ClusterPreview')],
+  Eligibility: [getter('message', (result: Eligibility) => result.reason)],
+  Plan: [
+    getter('duration', (plan: Plan) => plan.duration_p50_s * 1000),
+    getter('duration_p90', (plan: Plan) => plan.duration_p90_s * 1000),
+    getter('warnings', (plan: Plan) => plan.risks),
+  ],
+  PoolsPreview: [hasChanges('PoolsPreview')],
+  ProfilePreview: [hasChanges('ProfilePreview')],
+};
 
 /**
  * @internal Makes `console.log`, `String` and template literals format a value and its contents as Rust does.
@@ -27,7 +37,7 @@ export function inWordsToo<T>(kind: string, value: T): T {
     return value;
   }
   for (const [field, kind] of Object.entries(type.fields)) inWordsToo(kind, (value as Record<string, unknown>)[field]);
-  if (kind === 'Plan') Object.defineProperties(value, PLAN_PROPERTIES);
+  for (const [name, property] of PROPERTIES[kind] ?? []) Object.defineProperty(value, name, property);
   if (type.prints) {
     const say = (): string => open(inWords(kind, JSON.stringify(value))) as string;
     Object.defineProperty(value, 'toString', { value: say, configurable: true });

@@ -11,7 +11,7 @@ from palette_maas import driver, errors, lifecycle, palette, pools, testbed
 def test_every_view_of_a_cluster_has_the_same_flat_values(bed):
     document = driver.ClusterDocument.read(Path(__file__).parents[2] / "examples/cluster.yaml")
     with testbed.environment(bed):
-        clusters, client = driver.Driver.from_env(), palette.Client.from_env()
+        clusters, client = driver.Driver.from_env(maas_api_key=bed.maas_api_key), palette.Client.from_env()
         clusters.apply(document, plan=clusters.preview(document), ignore_blockers=True).result()
         handle, status = client.cluster(document.name), clusters.status(document.name)
         for cluster in (handle.get(), handle.overview(), *client.clusters.list()):
@@ -22,6 +22,7 @@ def test_every_view_of_a_cluster_has_the_same_flat_values(bed):
         assert isinstance(status, driver.Status)
         assert isinstance(status, driver.Look)
         assert status.kubernetes_version == "1.32.8"
+        assert not clusters.preview(document).has_changes
         clusters.delete(document).result()
 
 
@@ -40,6 +41,7 @@ def test_plan_argument_limits_the_run_and_rejects_other_values(client):
     pool_driver = pools.PoolDriver(client)
     document = pools.PoolsDocument.from_dict({"name": "lab", "pools": [{"name": "a", "size": 1, "image": "jammy"}]})
     preview = pool_driver.preview(document)
+    assert preview.has_changes
     for arguments in ({"plan": None}, {"plan": preview.plan}, {"plan": preview, "agreed": preview}):
         with pytest.raises(errors.InvalidInputError, match="`plan`"):
             pool_driver.apply(document, **arguments).result()
@@ -47,3 +49,12 @@ def test_plan_argument_limits_the_run_and_rejects_other_values(client):
     with pytest.raises(errors.Error, match="plan"):
         pool_driver.apply(document, plan=preview).result()
     assert not pool_driver.list()
+
+
+def test_rollout_options_change_the_plan():
+    assert lifecycle.plan_rollout(10, max_surge="30%").total_peak_machines >= 13
+    assert lifecycle.plan_rollout(3, control_plane=True).min_etcd_tolerance
+    assert lifecycle.plan_rollout(3, spare_machines=0, on_no_spare="fallback_contract").feasible
+    assert lifecycle.plan_rollout(3, erase="secure").duration > lifecycle.plan_rollout(3).duration
+    with pytest.raises(errors.InvalidInputError, match="omit `strategy`"):
+        lifecycle.plan_rollout(3, strategy="contract_first", max_surge=1)

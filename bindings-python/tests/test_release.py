@@ -71,7 +71,7 @@ def load_package(folder: Path) -> Any:
             if not member.is_alias and member.is_attribute and isinstance(member.value, griffe.ExprName):
                 target = module.members.get(member.value.name)
                 if target is not None and not target.is_alias and not target.is_attribute:
-                    module.set_member(name, griffe.Alias(name, target))
+                    module.set_member(name, griffe.Alias(name, target, parent=module))
     return package
 
 

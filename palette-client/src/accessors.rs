@@ -1,13 +1,18 @@
 //! Flat accessors for the values that Palette nests in `spec` and `status`.
 
 use crate::{
-    AttachedProfile, CloudAccount, CloudAccountSummary, Cluster, ClusterOverview, ClusterProfile,
-    ClusterProfileSpec, ClusterProfileSummary, ClusterProfileTemplate, ClusterState,
-    ClusterSummary, Gateway, Machine, MachineState, Pack, PackLayer, PackVersion, ProfileName,
-    ProfileSummary,
+    AttachedPack, AttachedProfile, CloudAccount, CloudAccountSummary, Cluster, ClusterOverview,
+    ClusterProfile, ClusterProfileSpec, ClusterProfileSummary, ClusterProfileTemplate,
+    ClusterState, ClusterSummary, Gateway, Machine, MachineState, Pack, PackLayer, PackVersion,
+    ProfileName, ProfileSummary,
 };
 
 impl Cluster {
+    /// Returns the tags, each as `key` or `key:value`.
+    pub fn tags(&self) -> Vec<String> {
+        self.metadata.tags()
+    }
+
     /// Returns the attached cluster profiles.
     pub fn profiles(&self) -> &[ClusterProfileTemplate] {
         &self.spec.profiles
@@ -25,6 +30,11 @@ impl Cluster {
 }
 
 impl ClusterSummary {
+    /// Returns the tags, each as `key` or `key:value`.
+    pub fn tags(&self) -> Vec<String> {
+        self.metadata.tags()
+    }
+
     /// Returns the state that Palette reports.
     pub fn state(&self) -> Option<&ClusterState> {
         self.status.state.as_ref()
@@ -52,6 +62,11 @@ impl ClusterSummary {
 }
 
 impl ClusterOverview {
+    /// Returns the tags, each as `key` or `key:value`.
+    pub fn tags(&self) -> Vec<String> {
+        self.metadata.tags()
+    }
+
     /// Returns the state that Palette reports.
     pub fn state(&self) -> Option<&ClusterState> {
         self.status.state.as_ref()
@@ -79,6 +94,11 @@ impl ClusterOverview {
 }
 
 impl ClusterProfile {
+    /// Returns the tags, each as `key` or `key:value`.
+    pub fn tags(&self) -> Vec<String> {
+        self.metadata.tags()
+    }
+
     /// Returns the version, such as `1.0.0`.
     pub fn version(&self) -> &str {
         &self.spec.version
@@ -96,6 +116,11 @@ impl ClusterProfile {
 }
 
 impl ClusterProfileSummary {
+    /// Returns the tags, each as `key` or `key:value`.
+    pub fn tags(&self) -> Vec<String> {
+        self.metadata.tags()
+    }
+
     /// Returns the version, such as `1.0.0`.
     pub fn version(&self) -> &str {
         &self.spec.version
@@ -124,6 +149,27 @@ impl AttachedProfile {
     }
 }
 
+impl AttachedPack {
+    /// Returns the pack's version.
+    pub fn version(&self) -> &str {
+        &self.spec.version
+    }
+
+    /// Returns the tag that selects the version, such as `1.33.x`, or else the version.
+    pub fn tag(&self) -> &str {
+        if self.spec.tag.is_empty() {
+            &self.spec.version
+        } else {
+            &self.spec.tag
+        }
+    }
+
+    /// Returns the pack's layer.
+    pub fn layer(&self) -> Option<&PackLayer> {
+        self.spec.layer.as_ref()
+    }
+}
+
 impl ProfileName {
     /// Returns the version, such as `1.0.0`.
     pub fn version(&self) -> &str {
@@ -139,6 +185,14 @@ impl PackVersion {
 }
 
 impl Gateway {
+    /// Returns whether Palette reports the gateway as healthy.
+    pub fn is_healthy(&self) -> bool {
+        self.status
+            .health
+            .as_ref()
+            .is_some_and(crate::Health::is_healthy)
+    }
+
     /// Returns the state that Palette reports.
     pub fn state(&self) -> &str {
         &self.status.state

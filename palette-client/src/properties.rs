@@ -4,9 +4,9 @@ use sdk_transport::Error;
 use sdk_transport::definition::{Described, Type};
 
 use crate::{
-    AttachedProfile, CloudAccount, CloudAccountSummary, Cluster, ClusterOverview, ClusterProfile,
-    ClusterProfileSummary, ClusterProfileTemplate, ClusterState, ClusterSummary, Gateway, Machine,
-    MachineState, Pack, PackVersion, ProfileName, ProfileSummary,
+    AttachedPack, AttachedProfile, CloudAccount, CloudAccountSummary, Cluster, ClusterOverview,
+    ClusterProfile, ClusterProfileSummary, ClusterProfileTemplate, ClusterState, ClusterSummary,
+    Gateway, Machine, MachineState, Pack, PackLayer, PackVersion, ProfileName, ProfileSummary,
 };
 
 /// A computed property of a model.
@@ -71,7 +71,13 @@ properties! {
     /// The health, such as `Healthy`, if Palette reports it.
     health: Option<String> = ClusterSummary, ClusterOverview, Gateway, Machine;
     /// The version, such as `1.0.0`.
-    version: String = ProfileName, PackVersion;
+    version: String = ProfileName, PackVersion, AttachedPack;
+    /// The tag that selects the version, such as `1.33.x`, or else the version.
+    tag: String = AttachedPack;
+    /// The pack's layer.
+    layer: Option<PackLayer> = AttachedPack;
+    /// The tags, each as `key` or `key:value`.
+    tags: Vec<String> = Cluster, ClusterSummary, ClusterOverview, ClusterProfile, ClusterProfileSummary;
     /// The attached cluster profiles.
     profiles: Vec<ClusterProfileTemplate> = Cluster;
     /// The attached cluster profiles.

@@ -195,6 +195,7 @@ const CROSS_BACK_END_MODULES: &[&str] = &[
     "any",
     "cluster_api/worker_machines.rs",
     "ffi",
+    "former_names.rs",
     "lib.rs",
     "manifests.rs",
     "palette/driver.rs",

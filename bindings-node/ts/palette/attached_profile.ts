@@ -4,7 +4,7 @@ import type { Many } from '../calls.js';
 import type { ApplyAction } from './cluster.js';
 import type { ClusterProfile } from './cluster_profile.js';
 import type { Metadata, Reference } from './metadata.js';
-import type { ManifestOptions, Pack, PackOptions, PackType } from './pack.js';
+import type { ManifestOptions, Pack, PackLayer, PackOptions, PackType } from './pack.js';
 
 /** A pack of an attached profile. Mirrors `v1ClusterProfilePacksEntity`. */
 export interface AttachedPack {
@@ -12,6 +12,12 @@ export interface AttachedPack {
   metadata: Metadata;
   /** The pack and its values. */
   spec: Pack;
+  /** The version, such as `1.0.0`. This property is not enumerable. */
+  readonly version: string;
+  /** The tag that selects the version, such as `1.33.x`, or else the version. This property is not enumerable. */
+  readonly tag: string;
+  /** The pack's layer. This property is not enumerable. */
+  readonly layer: PackLayer | null;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */

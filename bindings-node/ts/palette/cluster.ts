@@ -145,6 +145,8 @@ export interface Cluster {
   status: ClusterStatus | null;
   /** The cluster's state, such as `Running`. This property is not enumerable. */
   readonly state: ClusterState | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** The attached cluster profiles. This property is not enumerable. */
   readonly profiles: ClusterProfileTemplate[];
   /** The packs of all attached profiles. This property is not enumerable. */

@@ -94,6 +94,8 @@ export interface ClusterOverview {
   status: ClusterOverviewStatus;
   /** The health, such as `Healthy`, if Palette reports it. This property is not enumerable. */
   readonly health: string | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** The attached cluster profiles. This property is not enumerable. */
   readonly profiles: ProfileSummary[];
   /** The packs of all attached profiles. This property is not enumerable. */
@@ -187,6 +189,8 @@ export interface ClusterSummary {
   status: ClusterSummaryStatus;
   /** The health, such as `Healthy`, if Palette reports it. This property is not enumerable. */
   readonly health: string | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** The attached cluster profiles. This property is not enumerable. */
   readonly profiles: ProfileSummary[];
   /** The packs of all attached profiles. This property is not enumerable. */

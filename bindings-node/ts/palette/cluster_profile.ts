@@ -82,6 +82,8 @@ export interface ClusterProfile {
   spec: ClusterProfileSpec;
   /** The profile's status, including the clusters that use it. */
   status: ClusterProfileStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** The profile's packs. This property is not enumerable. */
   readonly packs: Pack[];
   /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
@@ -188,6 +190,8 @@ export interface ClusterProfileSummary {
   spec: ClusterProfileSpec;
   /** The profile's status, including the clusters that use it. */
   status: ClusterProfileStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** The profile's packs. This property is not enumerable. */
   readonly packs: Pack[];
   /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */

@@ -31,10 +31,12 @@ from .lifecycle_types import (
     Decision,
     Desired,
     Eligibility,
+    Erase,
     Finding,
     ManagedBy,
     NetworkInput,
     NetworkPlan,
+    OnNoSpare,
     Plan,
     PoolRole,
     PreviewOptions,
@@ -96,6 +98,11 @@ def plan_rollout(
     max_parallel: int | None = None,
     zones: Sequence[str] = (),
     backend: ManagedBy = "engine",
+    control_plane: bool = False,
+    max_surge: int | str | None = None,
+    max_unavailable: int | str | None = None,
+    on_no_spare: OnNoSpare = "wait",
+    erase: Erase = "none",
 ) -> Plan:
     """Plans a rolling update that replaces every node of a healthy pool. The plan prints as a table.
 
@@ -107,11 +114,17 @@ def plan_rollout(
         max_parallel: Maximum number of nodes that are replaced at once. Default: 1, or what a custom strategy allows.
         zones: Availability zones across which the nodes and the spare machines are spread. Default: one zone.
         backend: The back end whose rules apply: `"engine"` (machine pools), `"palette"` or `"cluster_api"`.
+        control_plane: Shorthand for `role="control_plane"`.
+        max_surge: Maximum number of extra nodes, such as 2 or `"20%"`. Selects a custom strategy.
+        max_unavailable: Maximum number of unavailable nodes. If you set only one of these limits, the other is 0.
+        on_no_spare: What Expand First does without a spare machine.
+        erase: How the disks of a released machine are erased.
 
     Raises:
         InvalidInputError: No such pool can exist. The message names the argument.
     """
-    options = dict(strategy=strategy, spare_machines=spare_machines, role=role, max_parallel=max_parallel, zones=zones, backend=backend)
+    options: dict[str, object] = dict(strategy=strategy, spare_machines=spare_machines, role=role, max_parallel=max_parallel, zones=zones, backend=backend)
+    options |= dict(control_plane=control_plane, max_surge=max_surge, max_unavailable=max_unavailable, on_no_spare=on_no_spare, erase=erase)
     return given(Plan, _call("plan_rollout", size=size, **options))
 
 
@@ -126,9 +139,15 @@ def plan_resize(
     max_parallel: int | None = None,
     zones: Sequence[str] = (),
     backend: ManagedBy = "engine",
+    control_plane: bool = False,
+    max_surge: int | str | None = None,
+    max_unavailable: int | str | None = None,
+    on_no_spare: OnNoSpare = "wait",
+    erase: Erase = "none",
 ) -> Plan:
     """Plans the scaling of a healthy pool from `size` nodes to `to` nodes. See `plan_rollout()` for the other arguments."""
-    options = dict(strategy=strategy, spare_machines=spare_machines, role=role, max_parallel=max_parallel, zones=zones, backend=backend)
+    options: dict[str, object] = dict(strategy=strategy, spare_machines=spare_machines, role=role, max_parallel=max_parallel, zones=zones, backend=backend)
+    options |= dict(control_plane=control_plane, max_surge=max_surge, max_unavailable=max_unavailable, on_no_spare=on_no_spare, erase=erase)
     return given(Plan, _call("plan_resize", size=size, to=to, **options))
 
 

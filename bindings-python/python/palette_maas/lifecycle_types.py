@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any, Literal, Union, overload
 
+from . import _native
 from ._data import Data, default, resolve
 from ._typing import NotRequired, TypedDict
 
@@ -783,6 +784,11 @@ class ClusterPreview(Data):
     without_workers_s: int
     """The longest time without a ready worker, in seconds. 0 if a worker is always ready, and for a new cluster."""
 
+    @property
+    def has_changes(self) -> bool:
+        """Whether `apply` has anything to do."""
+        return _native.call_engine(f"{self._of}.has_changes", {"preview": self}) == "true"
+
 
 class ClusterProfile(Data):
     """Reference to a Palette cluster profile by name or UID, with optional overrides."""
@@ -1159,6 +1165,11 @@ class Eligibility(Data):
     def retry_after(self) -> timedelta | None:
         """The time until the operation becomes allowed, or `None` if waiting does not help."""
         return None if self.retry_after_ms is None else timedelta(milliseconds=self.retry_after_ms)
+
+    @property
+    def message(self) -> str:
+        """The same as `reason`."""
+        return self.reason
 
     def __bool__(self) -> bool:
         """Returns `allowed`."""
@@ -2851,6 +2862,11 @@ class PoolsPreview(Data):
     warnings: list[Problem]
     """Warnings, for example about machines that are skipped because they are locked or in maintenance."""
 
+    @property
+    def has_changes(self) -> bool:
+        """Whether `apply` has anything to do."""
+        return _native.call_engine(f"{self._of}.has_changes", {"preview": self}) == "true"
+
 
 class Position(Data):
     """A line and column in a source text."""
@@ -3005,6 +3021,11 @@ class ProfilePreview(Data):
     """The version in the document."""
     warnings: list[Problem]
     """Problems that do not prevent applying the document."""
+
+    @property
+    def has_changes(self) -> bool:
+        """Whether `apply` has anything to do."""
+        return _native.call_engine(f"{self._of}.has_changes", {"preview": self}) == "true"
 
 
 class Progress(Data):

@@ -234,7 +234,7 @@ pub fn sync_scope<T>(
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Message {
     text: String,
-    /// The suggestions in order, each with the position of its default text in `text`.
+    /// The suggestions in order, each with the range of `text` that a front end may replace with its own wording.
     suggestions: Vec<(Range<usize>, Suggestion)>,
 }
 

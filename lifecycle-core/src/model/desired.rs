@@ -756,3 +756,19 @@ pub struct Taint {
     /// Effect of the taint: `NoSchedule`, `PreferNoSchedule` or `NoExecute`.
     pub effect: String,
 }
+
+impl Taint {
+    /// Creates the taint `key=value:effect`. An empty value means none.
+    #[must_use]
+    pub fn new(
+        key: impl Into<String>,
+        value: impl Into<String>,
+        effect: impl Into<String>,
+    ) -> Self {
+        Self {
+            key: key.into(),
+            value: Some(value.into()).filter(|it| !it.is_empty()),
+            effect: effect.into(),
+        }
+    }
+}

@@ -309,6 +309,12 @@ pub struct Refusal {
 }
 
 impl Refusal {
+    /// Returns the stable code, as the errors of the clients do.
+    #[must_use]
+    pub const fn code(&self) -> Code {
+        self.code
+    }
+
     /// Creates an error with this code and message, and no hint or arguments.
     pub fn new(code: Code, message: impl Into<String>) -> Self {
         Self {

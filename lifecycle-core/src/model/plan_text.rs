@@ -133,11 +133,7 @@ impl fmt::Display for Plan {
         if !self.min_etcd_tolerance.is_empty() {
             rows.push((
                 "min etcd tolerance",
-                join_shortened(
-                    self.min_etcd_tolerance
-                        .iter()
-                        .map(|(cluster, count)| format!("{count} in {cluster}")),
-                ),
+                self.format_counts(&self.min_etcd_tolerance),
             ));
         }
         rows.push(("steps", self.steps.len().to_string()));

@@ -56,6 +56,12 @@ impl Pct {
     }
 }
 
+impl From<u32> for Pct {
+    fn from(count: u32) -> Self {
+        Self::Count(count)
+    }
+}
+
 impl FromStr for Pct {
     type Err = ValueError;
     fn from_str(s: &str) -> Result<Self, ValueError> {

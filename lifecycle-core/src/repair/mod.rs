@@ -1,11 +1,11 @@
 //! The repair state machine: decides how to restart, test, redeploy or replace unhealthy machines. A rolling restart
 //! runs on it too, as a series of requests under a [`Policy::service_step`].
 //!
-//! [`decide_for_member`] is the only place where repair decisions are made. Previews, runs, status and metrics all use its
+//! [`decide`] is the only place where repair decisions are made. Previews, runs, status and metrics all use its
 //! result. A *controller* repeats these steps:
 //!
 //! 1. Observe the machines of a pool, with the [`Incident`] that is stored for each.
-//! 2. Call [`decide_for_member`].
+//! 2. Call [`decide`].
 //! 3. Store each changed incident, unless another controller has changed it since step 1.
 //! 4. Execute each [`Action`] whose incident is stored, and pass its outcome to the next call.
 //!

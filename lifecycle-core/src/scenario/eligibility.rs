@@ -41,6 +41,12 @@ pub enum DeleteAction {
 }
 
 impl Eligibility {
+    /// Returns `reason`, under the name that errors and warnings use.
+    #[must_use]
+    pub fn message(&self) -> &str {
+        &self.reason
+    }
+
     /// Returns the time until the operation becomes allowed, or `None` if waiting does not help.
     #[must_use]
     pub fn retry_after(&self) -> Option<Duration> {

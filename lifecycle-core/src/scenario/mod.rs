@@ -8,6 +8,7 @@ use self::document_checks::{add_document_details, count_intermediate_versions, r
 use self::source::{WorldSource, specs_before_and_after};
 use self::world::world_before_change;
 use crate::model::count_with_noun;
+use crate::model::{Erase, OnNoSpare, Planner};
 use crate::prelude::*;
 use crate::validate::first_error;
 use crate::{
@@ -45,6 +46,10 @@ pub struct RolloutOptions {
     pub zones: Vec<String>,
     /// The back end whose rules apply. Default: the engine, which manages machine pools.
     pub backend: ManagedBy,
+    /// What Expand First does without a spare machine. Default: wait.
+    pub on_no_spare: OnNoSpare,
+    /// How the disks of a released machine are erased. Default: not at all.
+    pub erase: Erase,
 }
 
 impl Default for RolloutOptions {
@@ -64,6 +69,8 @@ impl RolloutOptions {
             max_parallel: None,
             zones: Vec::new(),
             backend: ManagedBy::Engine,
+            on_no_spare: OnNoSpare::Wait,
+            erase: Erase::None,
         }
     }
 
@@ -112,6 +119,31 @@ impl RolloutOptions {
         Self { backend, ..self }
     }
 
+    /// Makes the pool a control plane, or a worker pool. This is a shorthand for [`role`](Self::role).
+    #[must_use]
+    pub fn control_plane(self, is_control_plane: bool) -> Self {
+        self.role(if is_control_plane {
+            PoolRole::ControlPlane
+        } else {
+            PoolRole::Worker
+        })
+    }
+
+    /// Sets what Expand First does without a spare machine.
+    #[must_use]
+    pub fn on_no_spare(self, on_no_spare: OnNoSpare) -> Self {
+        Self {
+            on_no_spare,
+            ..self
+        }
+    }
+
+    /// Sets how the disks of a released machine are erased.
+    #[must_use]
+    pub fn erase(self, erase: Erase) -> Self {
+        Self { erase, ..self }
+    }
+
     /// Returns a cluster with only this pool.
     fn to_spec(&self, size: u32, revision: &str) -> ClusterSpec {
         let name = match self.role {
@@ -124,6 +156,11 @@ impl RolloutOptions {
             .azs(&self.zones);
         let (surge, unavailable) = pool.surge_and_unavailable();
         let pool = pool.max_parallel(self.max_parallel.unwrap_or(surge.max(unavailable)));
+        let pool = PoolSpec {
+            on_no_spare: self.on_no_spare,
+            erase: self.erase,
+            ..pool
+        };
         let cluster = ClusterSpec {
             managed_by: self.backend,
             ..ClusterSpec::new(PLACEHOLDER_CLUSTER_NAME)
@@ -147,6 +184,8 @@ impl RolloutOptions {
                 ("strategy", "strategy"),
                 ("max_parallel", "max_parallel"),
                 ("azs", "zones"),
+                ("on_no_spare", "on_no_spare"),
+                ("erase", "erase"),
             ];
             let found = arguments
                 .into_iter()
@@ -305,6 +344,10 @@ impl Scenario {
     pub fn plan(&self, is_cancelled: IsCancelled<'_>) -> Plan {
         if !self.blockers.is_empty() {
             return Plan {
+                planner: match self.target.managed_by {
+                    ManagedBy::Engine => Planner::Engine,
+                    _ => Planner::ClusterApi,
+                },
                 blockers: self.blockers.clone(),
                 ..Plan::default()
             };

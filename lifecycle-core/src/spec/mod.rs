@@ -50,6 +50,7 @@ mod secret;
 mod template;
 pub mod tree;
 
+pub use crate::model::{Erase, OnDrainDeadline, OnNoSpare, Strategy, Taint};
 pub use access::{ImageRegistry, MaasAccess, PaletteAccess, Proxy};
 pub use cluster::{CloudAccount, ClusterDocument};
 pub use features::{BackupPolicy, Features, IncludeClusterResources, OsPatching, Scan, ScanPolicy};

@@ -1,4 +1,4 @@
-//! Standard conversions from text, for documents that are not read from a file.
+//! Standard conversions between documents and text.
 
 use std::str::FromStr;
 
@@ -37,6 +37,22 @@ from_text!(
     PoolsFile,
     ProfileFile
 );
+
+macro_rules! to_yaml {
+    ($($document:ty),*) => {$(
+        impl $document {
+            /// Formats the document as YAML, without the comments of its source.
+            ///
+            /// # Errors
+            /// See [`write`](super::write).
+            pub fn to_yaml(&self) -> Result<String, Error> {
+                super::write(&self.document)
+            }
+        }
+    )*};
+}
+
+to_yaml!(ClusterFile, GatewayFile, PoolsFile, ProfileFile);
 
 #[cfg(test)]
 mod tests {

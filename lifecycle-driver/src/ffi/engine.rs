@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use lifecycle_core::{
-    ClusterSpec, ForceDeleteQuery, IsCancelled, Refusal, Role, RolloutOptions, Scenario, State,
-    WorldSource, can_delete, can_delete_gateway, can_force_delete, can_resize_gateway, check_pool,
-    running_world,
+    ClusterSpec, ForceDeleteQuery, IsCancelled, Pct, PoolRole, Refusal, Role, RolloutOptions,
+    Scenario, State, Strategy, WorldSource, can_delete, can_delete_gateway, can_force_delete,
+    can_resize_gateway, check_pool, running_world,
 };
 use sdk_transport::Error;
 use sdk_transport::input::{self, Quoting};
@@ -18,6 +18,7 @@ use crate::any::AnyDocument;
 use crate::any::DocumentKind;
 use crate::any::offline_preview::{plan_documents, to_world_source};
 use crate::problem::bad_argument_to_error;
+use crate::{ClusterPreview, ProfilePreview, pools::PoolsPreview};
 
 /// Calls `plan_rollout`, `can_delete` or another of the engine's short calls, and returns its result as JSON.
 ///
@@ -81,6 +82,15 @@ pub fn call_engine(
             args.required("size")?,
             args.optional("strategy")?.unwrap_or_default(),
         )),
+        "ClusterPreview.has_changes" => {
+            to_json(&args.required::<ClusterPreview>("preview")?.has_changes())
+        }
+        "PoolsPreview.has_changes" => {
+            to_json(&args.required::<PoolsPreview>("preview")?.has_changes())
+        }
+        "ProfilePreview.has_changes" => {
+            to_json(&args.required::<ProfilePreview>("preview")?.has_changes())
+        }
         _ => Err(Error::invalid_input(format!("unknown function {name}"))),
     }
 }
@@ -144,6 +154,27 @@ impl Arguments {
         options.max_parallel = self.optional("max_parallel")?;
         options.zones = self.optional("zones")?.unwrap_or_default();
         options.backend = self.optional("backend")?.unwrap_or_default();
+        options.on_no_spare = self.optional("on_no_spare")?.unwrap_or_default();
+        options.erase = self.optional("erase")?.unwrap_or_default();
+        if self.optional("control_plane")? == Some(true) {
+            options.role = PoolRole::ControlPlane;
+        }
+        let (surge, unavailable) = (
+            self.optional("max_surge")?,
+            self.optional("max_unavailable")?,
+        );
+        if surge.is_some() || unavailable.is_some() {
+            if options.strategy != Strategy::default() {
+                return Err(Error::invalid_input(
+                    "limits for surge and unavailable nodes cannot be combined with `strategy`",
+                )
+                .with_hint("omit `strategy`"));
+            }
+            options.strategy = Strategy::Custom {
+                max_surge: surge.unwrap_or(Pct::Count(0)),
+                max_unavailable: unavailable.unwrap_or(Pct::Count(0)),
+            };
+        }
         Ok(options)
     }
 

@@ -55,6 +55,12 @@ pub struct ClusterPreview {
 }
 
 impl ClusterPreview {
+    /// Returns whether `apply` has anything to do.
+    #[must_use]
+    pub fn has_changes(&self) -> bool {
+        self.has_work()
+    }
+
     /// Warns that machines in `remove_first` may be allocated again, because the same change also replaces nodes of
     /// their pool.
     pub(crate) fn warn_if_node_rejoins(

@@ -131,6 +131,12 @@ fn machines_to_power_on(plan: &Plan) -> BTreeMap<&str, BTreeSet<&str>> {
 }
 
 impl PoolsPreview {
+    /// Returns whether `apply` has anything to do.
+    #[must_use]
+    pub fn has_changes(&self) -> bool {
+        !self.steps.is_empty()
+    }
+
     /// Returns the plan as it is shown.
     #[doc(hidden)]
     #[must_use]

@@ -83,7 +83,7 @@ impl Snapshot {
         description
     }
 
-    /// Builds a description for a rollback, with power parameters and explicitly empty text and kernel options.
+    /// Builds a description that restores this snapshot. Unset fields are empty strings, so that a rollback clears them.
     pub(super) fn rollback_description(&self) -> MachineDescription {
         let mut description = self.to_description();
         description.power_parameters = self.region.current_power_parameters().cloned();

@@ -171,10 +171,10 @@ impl Allocation {
                 };
             }
             result = handle.release(&ReleaseOptions::new()).await.map(drop);
-            if !result
-                .as_ref()
-                .is_err_and(|it| is_transient_error(it) || it.kind() == ErrorKind::OutcomeUnknown)
-            {
+            if !result.as_ref().is_err_and(|it| {
+                is_transient_error(it)
+                    || matches!(it.kind(), ErrorKind::OutcomeUnknown | ErrorKind::Decode)
+            }) {
                 break;
             }
         }

@@ -24,6 +24,7 @@ from collections.abc import Mapping
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any, Literal, Union, overload
 
+from . import _native
 from ._data import Data, default, resolve
 from ._typing import NotRequired, TypedDict
 ";
@@ -34,9 +35,21 @@ const ELIGIBILITY_METHODS: &str = r#"
         """The time until the operation becomes allowed, or `None` if waiting does not help."""
         return None if self.retry_after_ms is None else timedelta(milliseconds=self.retry_after_ms)
 
+    @property
+    def message(self) -> str:
+        """The same as `reason`."""
+        return self.reason
+
     def __bool__(self) -> bool:
         """Returns `allowed`."""
         return self.allowed
+"#;
+
+const PREVIEW_METHODS: &str = r#"
+    @property
+    def has_changes(self) -> bool:
+        """Whether `apply` has anything to do."""
+        return _native.call_engine(f"{self._of}.has_changes", {"preview": self}) == "true"
 "#;
 
 const PLAN_METHODS: &str = r#"
@@ -287,6 +300,7 @@ fn render_result_class(
         "ClusterDocument" | "GatewayDocument" | "PoolsDocument" | "ProfileDocument" => {
             document_constructors(fields)
         }
+        "ClusterPreview" | "PoolsPreview" | "ProfilePreview" => PREVIEW_METHODS.to_owned(),
         "Plan" => PLAN_METHODS.to_owned(),
         "Eligibility" => ELIGIBILITY_METHODS.to_owned(),
         _ => String::new(),

@@ -12,15 +12,27 @@ use crate::{
     shape::{Definition, Record, Shape, collect_definitions, reachable_types},
 };
 
-/// The end of the `Plan` interface, with the properties that `words.ts` adds.
 const PLAN_PROPERTIES: &str = "
   /** The estimated duration in milliseconds, if every step takes its median time. Not enumerable. */
   readonly duration: number;
   /** The estimated duration in milliseconds, if every step takes its 90th-percentile time. Not enumerable. */
   readonly duration_p90: number;
   /** The warnings about the change, which the JSON form calls `risks`. Not enumerable. */
-  readonly warnings: Finding[];
-}";
+  readonly warnings: Finding[];";
+
+/// Returns the declarations of the properties that `words.ts` adds to a type.
+fn computed_properties(name: &str) -> &'static str {
+    match name {
+        "Plan" => PLAN_PROPERTIES,
+        "Eligibility" => {
+            "\n  /** The same as `reason`. Not enumerable. */\n  readonly message: string;"
+        }
+        "ClusterPreview" | "PoolsPreview" | "ProfilePreview" => {
+            "\n  /** Whether `apply` has anything to do. Not enumerable. */\n  readonly has_changes: boolean;"
+        }
+        _ => "",
+    }
+}
 
 pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
     let mut text = "// Made by `make generate` from the types of lifecycle-core.\n".to_owned();
@@ -29,10 +41,6 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
         text.push('\n');
         text.push_str(&tsdoc(&definition.doc, ""));
         let declared = match &definition.shape {
-            Shape::Record(record) if name == "Plan" => format!(
-                "export interface {name} {}\n",
-                render_object_type(record, "").replace("\n}", PLAN_PROPERTIES)
-            ),
             // Released programs read `values` as a string, so `ClusterDocument` fills it in for a pack with only a patch.
             Shape::Record(record) if name == "PackOverride" => format!(
                 "export interface {name} {}\n",
@@ -46,6 +54,7 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
             }
             shape => format!("export type {name} = {};\n", type_expression(shape, "")),
         };
+        let declared = declared.replacen("\n}", &format!("{}\n}}", computed_properties(name)), 1);
         text.push_str(&if WORDED.contains(&name.as_str()) {
             declared.replacen(
                 "\n}",

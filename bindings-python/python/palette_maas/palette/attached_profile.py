@@ -26,6 +26,21 @@ class AttachedPack(Model):
         return self._get("spec")
 
     @other_name
+    def version(self) -> str:
+        """The version, such as `1.0.0`."""
+        return self._get("version")
+
+    @other_name
+    def tag(self) -> str:
+        """The tag that selects the version, such as `1.33.x`, or else the version."""
+        return self._get("tag")
+
+    @other_name
+    def layer(self) -> palette.PackLayer | None:
+        """The pack's layer."""
+        return self._get("layer")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name

@@ -175,6 +175,11 @@ class Cluster(Model):
         return self._get("state")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def profiles(self) -> list[palette.ClusterProfileTemplate]:
         """The attached cluster profiles."""
         return self._get("profiles")

@@ -173,6 +173,11 @@ class ClusterOverview(Model):
         return self._get("health")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def profiles(self) -> list[ProfileSummary]:
         """The attached cluster profiles."""
         return self._get("profiles")
@@ -382,6 +387,11 @@ class ClusterSummary(Model):
     def health(self) -> str | None:
         """The health, such as `Healthy`, if Palette reports it."""
         return self._get("health")
+
+    @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
 
     @other_name
     def profiles(self) -> list[ProfileSummary]:

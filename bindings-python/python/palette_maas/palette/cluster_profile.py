@@ -106,6 +106,11 @@ class ClusterProfile(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def packs(self) -> list[palette.Pack]:
         """The profile's packs."""
         return self._get("packs")
@@ -217,6 +222,11 @@ class ClusterProfileSummary(Model):
     def status(self) -> ClusterProfileStatus:
         """The profile's status, including the clusters that use it."""
         return self._get("status")
+
+    @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
 
     @other_name
     def packs(self) -> list[palette.Pack]:

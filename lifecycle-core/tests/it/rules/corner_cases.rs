@@ -394,7 +394,7 @@ fn failed_etcd_member_does_not_shorten_the_kubelet_grace_period() {
 }
 
 #[test]
-fn unapproved_cluster_does_not_start_and_running_cluster_reports_it() {
+fn pending_repave_approval_blocks_cluster_creation_and_rollout() {
     let mut w = world_with_spares(1);
     let mut spec = ClusterSpec::new("c").control_plane(PoolSpec::control_plane("cp", 1));
     spec.repave = Repave::Pending;

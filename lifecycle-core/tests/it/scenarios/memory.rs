@@ -523,7 +523,7 @@ fn outdated_node_is_not_replaced_until_it_has_joined() {
 }
 
 #[test]
-fn operator_holds_are_explained() {
+fn decision_explains_the_user_action_that_blocks_a_repair_or_rollout() {
     let told = |change: &dyn Fn(&mut World)| {
         let mut w = worker_world(5, 1);
         mark_not_ready(&mut w, "c", "w-1", 10);

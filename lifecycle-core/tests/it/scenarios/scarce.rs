@@ -137,7 +137,7 @@ fn cluster_queued_behind_a_gateway_has_an_eta() {
 }
 
 #[test]
-fn undeployed_machines_count_toward_the_concurrent_deployment_limit() {
+fn unfinished_deployments_count_toward_the_concurrent_deployment_limit() {
     let created = |status: Option<MachineStatus>| {
         let mut w = world_with_spares(5);
         add_running_cluster(&mut w, worker_cluster("c", 0, &[("w", 2)]));
@@ -465,7 +465,7 @@ fn reclaim_counts_releasing_machines_unless_stuck() {
 }
 
 #[test]
-fn reclaim_counts_surplus_already_being_removed() {
+fn no_extra_machine_is_reclaimed_while_a_surplus_node_is_drained() {
     // Cluster d has one surplus worker, and an unfinished worker in another pool.
     let world = || {
         let mut w = control_plane_missing_a_node();

@@ -62,6 +62,12 @@ pub enum ProfileAction {
 impl ProfilePreview {
     /// Returns whether `apply` has anything to do.
     #[must_use]
+    pub fn has_changes(&self) -> bool {
+        self.has_work()
+    }
+
+    /// Returns whether `apply` has anything to do.
+    #[must_use]
     pub fn has_work(&self) -> bool {
         self.is_new || !self.changes.is_empty()
     }

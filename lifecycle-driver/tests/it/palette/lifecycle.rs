@@ -613,7 +613,7 @@ async fn update_without_a_spare_machine_is_rejected_unless_blockers_are_overridd
         .await;
     let error = refused.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Refused, "{error}");
-    assert!(error.to_string().contains("despite_blockers"), "{error}");
+    assert!(error.to_string().contains("ignore_blockers"), "{error}");
     assert_eq!(write_summaries(&fixture.testbed).len(), before);
 
     let options = UpdateOptions::new().despite_blockers(true);

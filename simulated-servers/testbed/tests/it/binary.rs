@@ -51,7 +51,7 @@ fn prints_urls_and_keys_and_stops_on_ctrl_c() {
 }
 
 #[test]
-fn prints_clock_and_certificate_paths() {
+fn prints_the_paths_of_the_clock_file_and_the_certificate() {
     let mut child = testbed_command(&["--tls"]).spawn().expect("starts");
     let stdout = BufReader::new(child.stdout.take().expect("stdout")).lines();
     let mut found = stdout.map(|line| line.expect("text")).filter_map(|line| {

@@ -47,11 +47,9 @@ impl Checker {
 
     fn is_out_of_service(&self, host: &Host) -> bool {
         let is_cordoned = self.hosts.node(host).is_some_and(is_cordoned_or_tainted);
-        let is_held = is_cordoned
-            || host.is_in_maintenance()
-            || host.has_annotation("service")
-            || host.is_under_repair();
-        is_held && !host.has_annotation("leaving")
+        let is_held = is_cordoned || host.has_annotation("service") || host.is_under_repair();
+        // Maintenance also stops a release that has begun.
+        host.is_in_maintenance() || is_held && !host.has_annotation("leaving")
     }
 
     fn has_replace_label(&self, host: &Host) -> bool {

@@ -78,7 +78,9 @@ impl Checker {
         let is_requested = run.is_deletion()
             || run.command == Command::ApplyIgnoringWindows
             || run.names(host)
-            || host.has_annotation("removed");
+            || host.has_annotation("removed")
+// Its release has started already, and only needs to be finished.
+|| host.has_status(&["Releasing failed", "Failed disk erasing"]);
         // Its workloads have not returned since its drain was cancelled, or since its boot.
         let is_unavailable = self.shutdowns.has_been_unhealthy(host)
             || host.has_annotation("rejoining")
