@@ -75,7 +75,7 @@ export interface RolloutOptions {
   maxUnavailable?: number | string | undefined;
   /** What Expand First does without a spare machine. Default: `wait`. */
   onNoSpare?: OnNoSpare | undefined;
-  /** How the disks of a released machine are erased. Default: `none`. */
+  /** How the disks of a released machine are erased. A secure erase assumes 1,000 GB. Default: `none`. */
   erase?: Erase | undefined;
 }
 

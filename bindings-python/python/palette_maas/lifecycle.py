@@ -118,7 +118,7 @@ def plan_rollout(
         max_surge: Maximum number of extra nodes, such as 2 or `"20%"`. Selects a custom strategy.
         max_unavailable: Maximum number of unavailable nodes. If you set only one of these limits, the other is 0.
         on_no_spare: What Expand First does without a spare machine.
-        erase: How the disks of a released machine are erased.
+        erase: How the disks of a released machine are erased. A secure erase assumes 1,000 GB.
 
     Raises:
         InvalidInputError: No such pool can exist. The message names the argument.

@@ -48,7 +48,7 @@ pub struct RolloutOptions {
     pub backend: ManagedBy,
     /// What Expand First does without a spare machine. Default: wait.
     pub on_no_spare: OnNoSpare,
-    /// How the disks of a released machine are erased. Default: not at all.
+    /// How the disks of a released machine are erased. A secure erase assumes 1,000 GB. Default: not at all.
     pub erase: Erase,
 }
 
@@ -159,6 +159,12 @@ impl RolloutOptions {
         let pool = PoolSpec {
             on_no_spare: self.on_no_spare,
             erase: self.erase,
+            // The time of a secure erase depends on the size of the disk.
+            min_disk_gb: if self.erase == Erase::Secure {
+                1000
+            } else {
+                pool.min_disk_gb
+            },
             ..pool
         };
         let cluster = ClusterSpec {

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+use crate::in_process_transport::InProcessTransport;
 use std::{collections::BTreeMap, time::Duration};
 
 use maas_client::{
@@ -25,6 +26,7 @@ async fn start_testbed() -> (Testbed, Client) {
 fn client_with_key(testbed: &Testbed, key: &str) -> Client {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     Client::builder(testbed.maas_url())
+        .transport(InProcessTransport::new(testbed))
         .api_key(key.parse().unwrap())
         .clock(Clock::new(
             move || now.now(),
@@ -38,7 +40,7 @@ fn client_with_key(testbed: &Testbed, key: &str) -> Client {
         .unwrap()
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_machine_is_allocated_deployed_and_released() {
     let (testbed, maas) = start_testbed().await;
     assert_eq!(maas.version().await.unwrap().major_minor(), Some((3, 7)));
@@ -113,7 +115,7 @@ async fn a_machine_is_allocated_deployed_and_released() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_failed_deployment_ends_the_wait_with_a_reason() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node22").await.unwrap();
@@ -126,7 +128,7 @@ async fn a_failed_deployment_ends_the_wait_with_a_reason() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn wait_fails_when_deployment_is_aborted() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas
@@ -147,7 +149,7 @@ async fn wait_fails_when_deployment_is_aborted() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn unmatched_constraints_and_missing_objects_have_specific_error_kinds() {
     let (testbed, maas) = start_testbed().await;
     let error = maas
@@ -179,7 +181,7 @@ async fn unmatched_constraints_and_missing_objects_have_specific_error_kinds() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn invalid_api_key_error_names_the_wrong_part() {
     let (testbed, _) = start_testbed().await;
     let key = testbed.maas_api_key();
@@ -206,7 +208,7 @@ async fn invalid_api_key_error_names_the_wrong_part() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn allocation_with_lost_response_is_found_by_agent_name() {
     let (testbed, maas) = start_testbed().await;
     let lost = Fault::new("POST", "/MAAS/api/2.0/machines/", FaultKind::Refuse)
@@ -233,7 +235,7 @@ async fn allocation_with_lost_response_is_found_by_agent_name() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn database_conflict_and_truncated_list_are_retried() {
     let (testbed, maas) = start_testbed().await;
     let busy = FaultKind::Status {
@@ -261,7 +263,7 @@ async fn database_conflict_and_truncated_list_are_retried() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn zone_is_created_updated_and_deleted() {
     let (testbed, maas) = start_testbed().await;
     let zones = maas.zones();
@@ -311,7 +313,7 @@ async fn zone_is_created_updated_and_deleted() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn resource_pool_is_created_updated_and_deleted() {
     let (testbed, maas) = start_testbed().await;
     let pools = maas.resource_pools();
@@ -330,7 +332,7 @@ async fn resource_pool_is_created_updated_and_deleted() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn subnet_is_created_updated_and_deleted() {
     let (testbed, maas) = start_testbed().await;
     let subnets = maas.subnets();
@@ -351,7 +353,7 @@ async fn subnet_is_created_updated_and_deleted() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn machine_update_requires_admin() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node01").await.unwrap();
@@ -439,7 +441,7 @@ async fn wrong_url_scheme_or_path_fails_with_hint() {
     assert_eq!((error.kind(), error.hint()), (ErrorKind::NotFound, None));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn html_response_error_names_the_url_to_check() {
     let (testbed, maas) = start_testbed().await;
     let page = FaultKind::Status {

@@ -11,6 +11,7 @@ use maas_client::{
 };
 use testbed::{Fault, FaultKind, Testbed, maas::Timings};
 
+use crate::in_process_transport::InProcessTransport;
 use crate::operations::client_with_key;
 
 async fn start_testbed() -> (Testbed, Client) {
@@ -53,7 +54,7 @@ fn no_match_evidence(error: &maas_client::Error) -> String {
     reason.unwrap().1.to_string()
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_machine_that_fails_is_replaced_and_an_undeployable_machine_is_skipped() {
     let (testbed, maas) = start_testbed().await;
     let bare = maas.machine(&maas.machines().find("node01").await.unwrap());
@@ -98,7 +99,7 @@ async fn a_machine_that_fails_is_replaced_and_an_undeployable_machine_is_skipped
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn timed_out_machine_is_released_instead_of_marked_broken() {
     let (testbed, maas) = start_testbed().await;
     testbed
@@ -128,7 +129,7 @@ async fn timed_out_machine_is_released_instead_of_marked_broken() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn deployment_recovers_from_lost_responses() {
     let (testbed, maas) = start_testbed().await;
     for (operation, is_done) in [
@@ -157,7 +158,7 @@ async fn deployment_recovers_from_lost_responses() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn deployment_survives_maas_restart() {
     let (testbed, maas) = start_testbed().await;
     let unavailable = FaultKind::Status {
@@ -180,7 +181,7 @@ async fn deployment_survives_maas_restart() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn wait_continues_through_proxy_503_errors() {
     let (testbed, maas) = start_testbed().await;
     let wanted = AllocateOptions::new().hostname("node01");
@@ -201,7 +202,7 @@ async fn wait_continues_through_proxy_503_errors() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn watch_resumes_after_maas_restart() {
     let (testbed, maas) = start_testbed().await;
     let free = MachineFilter::new()
@@ -235,7 +236,7 @@ async fn watch_resumes_after_maas_restart() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_machine_that_another_user_allocates_is_replaced() {
     let (testbed, maas) = start_testbed().await;
     let taken = maas.machines().find("node01").await.unwrap().system_id;
@@ -274,7 +275,7 @@ enum CompetingAction {
     Deploys,
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn machine_reallocated_by_same_user_is_neither_returned_nor_released() {
     let (testbed, maas) = start_testbed().await;
     let own_name = deploy_options_for(["node01"]);
@@ -337,7 +338,7 @@ async fn machine_reallocated_by_same_user_is_neither_returned_nor_released() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn deployed_machines_are_found_by_agent_name() {
     let (testbed, maas) = start_testbed().await;
     let deployment = DeployOptions::new()
@@ -366,7 +367,7 @@ async fn deployed_machines_are_found_by_agent_name() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn deployed_machine_reallocated_during_batch_is_replaced() {
     let (testbed, maas) = start_testbed().await;
     testbed
@@ -399,7 +400,7 @@ async fn deployed_machine_reallocated_during_batch_is_replaced() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_deployment_can_wait_for_a_machine_to_be_released() {
     let (testbed, maas) = start_testbed().await;
     let busy = maas
@@ -448,10 +449,12 @@ async fn a_deployment_can_wait_for_a_machine_to_be_released() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn allocation_error_names_the_too_strict_constraint() {
     let (testbed, _) = start_testbed().await;
-    let maas = Client::builder(testbed.maas_url()).api_key(testbed.maas_api_key().parse().unwrap());
+    let maas = Client::builder(testbed.maas_url())
+        .transport(InProcessTransport::new(&testbed))
+        .api_key(testbed.maas_api_key().parse().unwrap());
     let maas = maas.build().unwrap();
     let conditions = AllocateOptions::new()
         .min_cpu(16)

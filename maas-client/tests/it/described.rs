@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::operations::start_testbed;
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn describe_uses_names_and_omits_empty_values() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node02").await.unwrap();
@@ -43,7 +43,7 @@ async fn describe_uses_names_and_omits_empty_values() {
 }
 
 /// Applying a description in another region creates its tags with their kernel options. Existing tags are unchanged.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn description_copies_tag_kernel_options_to_another_region() {
     let (testbed, maas) = start_testbed().await;
     let tags = maas.tags();

@@ -57,7 +57,7 @@ async fn deploy_and_list_problems(maas: &Client, system: &str) -> Vec<String> {
     problems.map(|problem| problem.code.clone()).collect()
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn storage_layout_unsupported_by_os_is_rejected() {
     let (testbed, maas) = start_testbed().await;
     set_up_esxi_image_and_ssd(&maas).await;
@@ -84,7 +84,7 @@ async fn storage_layout_unsupported_by_os_is_rejected() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn layout_without_datastore_or_boot_mount_is_rejected() {
     let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(set_up_esxi_image_and_ssd(&maas).await);
@@ -116,7 +116,7 @@ async fn layout_without_datastore_or_boot_mount_is_rejected() {
 }
 
 /// Machine pools check a machine before they release it, so a deployed machine of a real MAAS must not look defective.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn recorded_deployed_machine_fails_only_the_status_check() {
     let (_testbed, maas) = start_testbed().await;
     let facts = DeployFacts::gather(&maas, []).await.unwrap();

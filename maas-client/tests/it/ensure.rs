@@ -22,7 +22,7 @@ fn guest_vm_options(number: u32) -> EnsureMachine {
         )
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn machines_sharing_a_bmc_are_distinguished() {
     let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
@@ -47,7 +47,7 @@ async fn machines_sharing_a_bmc_are_distinguished() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn ensure_updates_hostname_and_power_settings() {
     let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
@@ -81,7 +81,7 @@ async fn ensure_updates_hostname_and_power_settings() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn ipmi_machine_is_enlisted_without_mac_addresses() {
     let (testbed, maas) = start_testbed().await;
     let power = PowerParameters::new().with("power_address", "10.250.0.12");
@@ -103,7 +103,7 @@ async fn ipmi_machine_is_enlisted_without_mac_addresses() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn non_admin_ensure_fails_before_making_changes() {
     let (testbed, maas) = start_testbed().await;
     let user = client_with_key(&testbed, testbed.maas_user_api_key());
@@ -149,7 +149,7 @@ async fn deploy_and_wait(maas: &Client, machine: &Machine) -> Machine {
     handle.wait_deployed(&WaitOptions::new()).await.unwrap()
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn deployed_machine_is_found_by_equivalent_bmc_address() {
     let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
@@ -184,7 +184,7 @@ async fn deployed_machine_is_found_by_equivalent_bmc_address() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn ambiguous_bmc_error_lists_matching_machines() {
     let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
@@ -217,7 +217,7 @@ async fn ambiguous_bmc_error_lists_matching_machines() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn concurrent_ensure_by_bmc_creates_one_machine() {
     let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
@@ -252,7 +252,7 @@ async fn concurrent_ensure_by_bmc_creates_one_machine() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn duplicate_hostname_leaves_no_temporary_machine() {
     let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
@@ -265,7 +265,7 @@ async fn duplicate_hostname_leaves_no_temporary_machine() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn placeholder_serial_number_matches_no_machine() {
     let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
@@ -279,7 +279,7 @@ async fn placeholder_serial_number_matches_no_machine() {
 }
 
 /// Inventory rows get copied, and blades share the serial number of their chassis.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn machine_with_different_nics_is_not_mistaken_for_deployed_machine() {
     let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());
@@ -359,7 +359,7 @@ async fn machine_with_different_nics_is_not_mistaken_for_deployed_machine() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn concurrent_ensure_by_mac_address_creates_one_machine() {
     let (testbed, maas) = start_testbed().await;
     let (machines, wait) = (maas.machines(), WaitOptions::new());

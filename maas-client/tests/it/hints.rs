@@ -19,7 +19,7 @@ async fn invoke_by_name(maas: &Client, name: &str, arguments: Value) -> Result<(
     response.map(drop)
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn correcting_the_arguments_as_hinted_resolves_the_error() {
     let (testbed, maas) = start_testbed().await;
     let node12 = maas.machines().find("node12").await.unwrap().system_id;
@@ -92,7 +92,7 @@ async fn correcting_the_arguments_as_hinted_resolves_the_error() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn decoding_base64_user_data_resolves_the_warning() {
     let (testbed, maas) = start_testbed().await;
     let deploy = async |hostname: &str, user_data: &str| -> Vec<String> {
@@ -115,7 +115,7 @@ async fn decoding_base64_user_data_resolves_the_warning() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn diagnose_explains_a_failed_wait() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas.machine(&maas.machines().find("node22").await.unwrap());

@@ -23,7 +23,7 @@ fn disk_names(machine: &Machine) -> Vec<&str> {
     disks.map(|disk| disk.name.as_str()).collect()
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn kept_disk_is_removed_from_maas_and_survives_deployment() {
     let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
@@ -48,7 +48,7 @@ async fn kept_disk_is_removed_from_maas_and_survives_deployment() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn machine_allocated_by_another_process_is_not_deployed() {
     let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
@@ -70,7 +70,7 @@ async fn machine_allocated_by_another_process_is_not_deployed() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn rejected_keep_disks_deployment_leaves_machine_ready_with_all_disks() {
     let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
@@ -117,7 +117,7 @@ async fn rejected_keep_disks_deployment_leaves_machine_ready_with_all_disks() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn deploy_any_rejects_keep_disks_and_releases_the_machine() {
     let (testbed, maas) = start_testbed().await;
     let wanted = DeployAny::new()
@@ -138,7 +138,7 @@ async fn deploy_any_rejects_keep_disks_and_releases_the_machine() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_machine_that_another_process_allocated_meanwhile_is_not_released() {
     let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);
@@ -172,7 +172,7 @@ async fn storage_problems(maas: &Client, wanted: &DeployAny) -> Vec<String> {
 
 /// Some controllers report the same model and serial number for all disks. The installer uses these to select disks to
 /// wipe.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn keep_disks_rejects_duplicate_model_and_serial() {
     let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(maas.machines().find("node12").await.unwrap().system_id);

@@ -66,7 +66,7 @@ fn recorded_machine_with(all: &[Exchange], fields: &Value) -> MachineHandle {
     replay_client(transport).machine("csgrfs")
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn partitions_are_matched_by_number_not_response_order() {
     let all = load_exchanges();
     let disks = all.iter().filter(|it| it.name == "disk");
@@ -103,7 +103,7 @@ async fn partitions_are_matched_by_number_not_response_order() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn unpartitioned_disk_returns_empty_partition_list() {
     let all = load_exchanges();
     let is_it = |it: &&Exchange| it.name == "partitions-of-a-disk-without-any";
@@ -124,7 +124,7 @@ async fn unpartitioned_disk_returns_empty_partition_list() {
 }
 
 /// For a DHCP link, MAAS reports the subnet in which commissioning discovered an address.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn dhcp_link_with_subnet_discovered_on_another_vlan_is_up_to_date() {
     let all = load_exchanges();
     let nic = recorded_response(&all, "dhcp-wanted-on-subnet-1", "op=link_subnet");
@@ -141,7 +141,7 @@ async fn dhcp_link_with_subnet_discovered_on_another_vlan_is_up_to_date() {
 }
 
 /// MAAS reports the discovered IPv4 subnet even if the DHCP link is for IPv6.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn ipv6_dhcp_link_is_up_to_date_after_apply() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
@@ -160,7 +160,7 @@ async fn ipv6_dhcp_link_is_up_to_date_after_apply() {
 }
 
 /// An interface without an explicit MTU inherits the MTU of a VLAN interface that is created on it.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn plan_includes_mtu_affected_by_new_vlan() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
@@ -180,7 +180,7 @@ async fn plan_includes_mtu_affected_by_new_vlan() {
 }
 
 /// When a new bridge moves a bond to another VLAN, the bond's members move too.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn plan_includes_bond_members_that_change_vlan() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
@@ -198,7 +198,7 @@ async fn plan_includes_bond_members_that_change_vlan() {
 
 /// MAAS puts a new bridge on the VLAN of its NIC (`_set_default_vlan` in `forms/interface.py`). The NIC keeps its VLAN,
 /// because a description cannot change the cabling.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn bridge_without_address_moves_to_vlan_of_new_parent() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas.machine(&maas.machines().find("node12").await.unwrap());
@@ -255,7 +255,7 @@ async fn swap_disk_names(maas: &Client, machine: &MachineHandle) {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn disk_is_matched_by_hardware_identity_after_rename() {
     let (testbed, maas) = start_testbed().await;
     let machine = machine_with_similar_disks(&maas).await;
@@ -342,7 +342,7 @@ fn lvm_description() -> MachineDescription {
 }
 
 /// Two clients apply the same description concurrently. If either succeeds, the machine must end up matching it.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn concurrent_applies_do_not_undo_each_other() {
     let (testbed, maas) = start_testbed().await;
     let wanted = lvm_description();
@@ -375,7 +375,7 @@ async fn concurrent_applies_do_not_undo_each_other() {
 }
 
 /// A failed apply rolls back its own steps and keeps changes by other processes.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn rollback_preserves_changes_by_other_processes() {
     let (testbed, maas) = start_testbed().await;
     let machine = machine_with_similar_disks(&maas).await;
@@ -439,7 +439,7 @@ async fn rollback_preserves_changes_by_other_processes() {
 }
 
 /// A later MAAS version may remove a call. MAAS 4 lists the VM host endpoints in `maasserver/api/gone.py`.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn removed_call_warns_on_last_supported_version_and_fails_on_later_versions() {
     let region = |version: &str| {
         let version = json!({ "version": version, "subversion": "", "capabilities": [] });

@@ -15,6 +15,8 @@ mod disk_layouts;
 mod ensure;
 mod hints;
 mod hostile;
+#[path = "../../../tests/support/in_process_transport.rs"]
+mod in_process_transport;
 mod keep_disks;
 mod layouts;
 mod objects;

@@ -3,6 +3,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+use crate::in_process_transport::InProcessTransport;
 use std::{io::Write, time::Duration};
 
 use futures_util::StreamExt;
@@ -32,6 +33,7 @@ pub(crate) async fn start_testbed() -> (Testbed, Client) {
 pub(crate) fn client_with_key(testbed: &Testbed, key: &str) -> Client {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     Client::builder(testbed.maas_url())
+        .transport(InProcessTransport::new(testbed))
         .api_key(key.parse().unwrap())
         .clock(Clock::new(
             move || now.now(),
@@ -51,7 +53,7 @@ fn mounted_filesystem(fstype: &str, place: &str) -> FilesystemDescription {
         .mount_point(place)
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn applying_a_description_is_idempotent() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node12").await.unwrap();
@@ -130,7 +132,7 @@ async fn applying_a_description_is_idempotent() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn new_description_replaces_existing_storage_layout() {
     let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
@@ -161,7 +163,7 @@ async fn new_description_replaces_existing_storage_layout() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn infeasible_description_is_rejected_with_details() {
     let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
@@ -202,7 +204,7 @@ async fn infeasible_description_is_rejected_with_details() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn ensure_is_idempotent() {
     let (testbed, maas) = start_testbed().await;
     let power = PowerParameters::new()
@@ -236,7 +238,7 @@ async fn ensure_is_idempotent() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn deploy_any_tries_next_machine_after_failure() {
     let (testbed, maas) = start_testbed().await;
     testbed
@@ -267,7 +269,7 @@ async fn deploy_any_tries_next_machine_after_failure() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn rejected_allocation_or_deployment_leaves_machine_ready() {
     let (testbed, maas) = start_testbed().await;
     let wanted = |series| {
@@ -298,7 +300,7 @@ async fn rejected_allocation_or_deployment_leaves_machine_ready() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn check_deployment_predicts_maas_rejections() {
     let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(&maas.machines().find("node12").await.unwrap());
@@ -393,7 +395,7 @@ async fn check_deployment_predicts_maas_rejections() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn watch_reports_existing_machines_then_changes() {
     let (testbed, maas) = start_testbed().await;
     let filter = MachineFilter::new().hostname(["node01", "node02"]);
@@ -419,7 +421,7 @@ async fn watch_reports_existing_machines_then_changes() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn bulk_operations_report_an_outcome_per_machine() {
     let (testbed, maas) = start_testbed().await;
     let ids = ["p77gwg", "zzzzzz", "gfgygt"];
@@ -440,7 +442,7 @@ async fn bulk_operations_report_an_outcome_per_machine() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn tagging_nonexistent_machines_fails() {
     let (testbed, maas) = start_testbed().await;
     let tags = maas.tags();
@@ -490,7 +492,7 @@ async fn tagging_nonexistent_machines_fails() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn call_succeeds_if_object_is_already_in_requested_state() {
     let (testbed, maas) = start_testbed().await;
     let deployed = maas.machine("gfgygt");
@@ -510,7 +512,7 @@ async fn call_succeeds_if_object_is_already_in_requested_state() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn image_upload_is_chunked_and_idempotent() {
     let (testbed, maas) = start_testbed().await;
     let content: Vec<u8> = (0_u32..1_300_000).flat_map(u32::to_le_bytes).collect();
@@ -572,10 +574,13 @@ async fn image_upload_is_chunked_and_idempotent() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn password_login_returns_api_key() {
     let (testbed, _) = start_testbed().await;
-    let guest = Client::builder(testbed.maas_url()).build().unwrap();
+    let guest = Client::builder(testbed.maas_url())
+        .transport(InProcessTransport::new(&testbed))
+        .build()
+        .unwrap();
     let error = guest.whoami().await.unwrap_err();
     assert!(error.hint().unwrap().contains("log_in"), "{error}");
     let password = Secret::new("user1");
@@ -600,7 +605,7 @@ async fn password_login_returns_api_key() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn machines_are_filtered_by_typed_disk_constraints() {
     let (testbed, maas) = start_testbed().await;
     let filter = MachineFilter::new()
@@ -627,7 +632,7 @@ async fn machine_with_data_disk(maas: &Client) -> maas_client::MachineHandle {
     handle
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn apply_preserves_configuration_that_description_omits() {
     let (testbed, maas) = start_testbed().await;
     let handle = machine_with_data_disk(&maas).await;
@@ -689,7 +694,7 @@ async fn apply_preserves_configuration_that_description_omits() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn failed_step_rolls_back_earlier_steps() {
     let (testbed, maas) = start_testbed().await;
     let handle = machine_with_data_disk(&maas).await;
@@ -724,7 +729,7 @@ async fn failed_step_rolls_back_earlier_steps() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn destructive_apply_each_requires_a_filter() {
     let (testbed, maas) = start_testbed().await;
     let description = |text| serde_json::from_str(text).unwrap();
@@ -763,7 +768,7 @@ async fn destructive_apply_each_requires_a_filter() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn wait_for_hardware_tests_reports_failed_scripts_with_reason() {
     let (testbed, maas) = start_testbed().await;
     let region = testbed.region();
@@ -780,7 +785,7 @@ async fn wait_for_hardware_tests_reports_failed_scripts_with_reason() {
     assert_eq!(tested.status, NodeStatus::Ready);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn waiting_for_manual_power_fails_immediately() {
     let (testbed, maas) = start_testbed().await;
     let handle = maas.machine(&maas.machines().find("node04").await.unwrap());

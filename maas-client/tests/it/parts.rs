@@ -4,7 +4,7 @@ use maas_client::CreateVlanOptions;
 
 use crate::operations::start_testbed;
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn child_accessor_lists_resources_and_exposes_their_calls() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas.machine(&maas.machines().find("node02").await.unwrap());

@@ -19,7 +19,7 @@ async fn add_reservation_tag(maas: &Client, tag: &str, hostnames: &[&str]) {
     maas.tags().update_nodes(tag, &add).await.unwrap();
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn allocation_skips_machines_reserved_for_a_pool() {
     let (testbed, maas) = start_testbed().await;
     let any = AllocateOptions::new().zone("zone-a");
@@ -55,7 +55,7 @@ async fn allocation_skips_machines_reserved_for_a_pool() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn error_explains_that_all_free_machines_are_reserved() {
     let (testbed, maas) = start_testbed().await;
     let gpus = MachineFilter::new().tags("gpu").status(NodeStatus::Ready);

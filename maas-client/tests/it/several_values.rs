@@ -8,7 +8,7 @@ use serde_json::json;
 
 use crate::operations::start_testbed;
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn dns_resources_and_settings_store_all_list_values() {
     let (testbed, maas) = start_testbed().await;
     let names = maas.dns_resources();
@@ -41,7 +41,7 @@ async fn dns_resources_and_settings_store_all_list_values() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn duplicate_user_or_ssh_key_fails_with_already_exists() {
     let (testbed, maas) = start_testbed().await;
     let password = Secret::new("pw");
@@ -59,7 +59,7 @@ async fn duplicate_user_or_ssh_key_fails_with_already_exists() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn vlan_is_resolved_by_vid_or_id() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node02").await.unwrap();
@@ -94,7 +94,7 @@ async fn vlan_is_resolved_by_vid_or_id() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn maas_chooses_the_address_of_a_static_link() {
     let (testbed, maas) = start_testbed().await;
     let machine = maas.machines().find("node04").await.unwrap();

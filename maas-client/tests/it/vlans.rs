@@ -6,7 +6,7 @@ use testbed::Testbed;
 
 use crate::operations::client_with_key;
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn one_vlan_update_clears_both_rack_controllers() {
     let rack = |name: &str, mac: &str| {
         let card = json!({ "name": "eth0", "type": "physical", "mac_address": mac, "vlan": { "id": 5001 } });
@@ -43,7 +43,7 @@ async fn one_vlan_update_clears_both_rack_controllers() {
 }
 
 /// Enables DHCP in the same way as the Terraform provider's `maas_vlan_dhcp` resource.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn dhcp_can_be_enabled_on_a_vlan_of_a_healthy_region() {
     let testbed = Testbed::builder().healthy(true).start().await.unwrap();
     let maas = client_with_key(&testbed, testbed.maas_api_key());

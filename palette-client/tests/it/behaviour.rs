@@ -12,6 +12,7 @@ mod sessions;
 mod tenant;
 mod workspaces;
 
+use crate::in_process_transport::InProcessTransport;
 use std::{
     sync::{Arc, Mutex},
     time::Duration,
@@ -40,6 +41,7 @@ async fn start_testbed() -> (Testbed, Client) {
 fn client_with_key(testbed: &Testbed, key: &str) -> Client {
     let (now, sleep) = (testbed.clock(), testbed.clock());
     Client::builder(testbed.palette_url())
+        .transport(InProcessTransport::new(testbed))
         .api_key(key)
         .project(testbed.palette().project_name())
         .clock(Clock::new(
@@ -108,7 +110,7 @@ fn wait_options() -> WaitOptions {
     WaitOptions::new().timeout(Duration::from_secs(4 * 3600))
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn cluster_lifecycle_from_account_creation_to_deletion() {
     let (testbed, palette) = start_testbed().await;
     assert!(!palette.whoami().await.unwrap().tenant_uid.is_empty());
@@ -213,7 +215,7 @@ async fn cluster_lifecycle_from_account_creation_to_deletion() {
     assert_eq!(testbed.leftovers(), []);
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn repave_waits_for_approval() {
     let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
@@ -256,7 +258,7 @@ async fn repave_waits_for_approval() {
     assert_ne!(now[0].metadata.uid, old[0].metadata.uid);
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn cluster_pack_values_override_profile_values() {
     let (testbed, palette) = start_testbed().await;
     let account = create_account(&testbed, &palette).await;
@@ -345,7 +347,7 @@ async fn rejected_requests_report_error_kind_and_cause() {
     assert!(!gateway.get().await.unwrap().is_running());
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn lost_response_does_not_duplicate_create_or_fail_delete() {
     let (testbed, palette) = start_testbed().await;
     let account = create_account(&testbed, &palette).await;
@@ -373,7 +375,7 @@ async fn lost_response_does_not_duplicate_create_or_fail_delete() {
     palette.cloud_account(&spare).delete().await.unwrap();
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn concurrent_requests_stay_under_rate_limits() {
     let (testbed, _) = start_testbed().await;
     testbed.palette().set_rate_limits(true);
@@ -386,6 +388,7 @@ async fn concurrent_requests_stay_under_rate_limits() {
     };
     let builder = || {
         Client::builder(testbed.palette_url())
+            .transport(InProcessTransport::new(&testbed))
             .api_key(testbed.palette().api_key())
             .max_in_flight(30)
             .retry(RetryPolicy::never())
@@ -423,7 +426,7 @@ fn futures_are_send() {
     assert_send(client.clusters().list(&ClusterFilter::new()).collect_all());
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn html_response_fails_with_url_hint() {
     let (testbed, palette) = start_testbed().await;
     let page = FaultKind::Status {

@@ -5,4 +5,6 @@
 mod behaviour;
 mod client;
 mod contract;
+#[path = "../../../tests/support/in_process_transport.rs"]
+mod in_process_transport;
 mod wire;

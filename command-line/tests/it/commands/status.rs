@@ -248,3 +248,16 @@ async fn watch_exits_when_stdout_is_closed() {
         assert_eq!(ended.await.unwrap(), Some(0));
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn list_shows_machine_pools_to_people_and_only_clusters_to_scripts() {
+    let shell = crate::support::Shell::start().await;
+    shell.write_pools(1, "jammy");
+    shell.succeed("apply pools.yaml --yes").await;
+    let text = shell.succeed("status").await;
+    assert!(
+        text.contains("Machine pools:\nNAME") && !text.contains("No clusters"),
+        "{text}"
+    );
+    assert_eq!(shell.succeed("status -o json").await.trim(), "[]");
+}

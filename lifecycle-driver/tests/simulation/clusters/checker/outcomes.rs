@@ -105,10 +105,21 @@ impl Checker {
         let has_pending_repave = !plan.replaces.is_empty() && self.has_upgraded_profile;
         // So can a change that Palette has not finished.
         let is_held = plan.blockers.iter().all(|it| it.code == "E_IN_MAINTENANCE");
+        // An interrupted run may have recorded an add-on that it never attached. Dropping that record changes no profile.
+        let is_unchanged = plan.changes.iter().all(|it| {
+            matches!(
+                it,
+                Change::AddonProfile {
+                    from: None,
+                    to: None,
+                    ..
+                }
+            )
+        });
         if self
             .trace
             .check_applies(promise, self.is_undisturbed(process))
-            && !((plan.feasible || has_pending_repave || is_held) && plan.changes.is_empty())
+            && !((plan.feasible || has_pending_repave || is_held) && is_unchanged)
         {
             self.trace.violate(promise, plan);
         }
