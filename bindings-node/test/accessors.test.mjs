@@ -2,14 +2,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { lifecycle, maas, palette, testbed } from 'palette-maas';
+import { lifecycle, palette, testbed } from 'palette-maas';
 import { ClusterDocument, Driver } from 'palette-maas/driver';
 
 test('every view of a cluster has the same flat values', async (t) => {
   const bed = await testbed.start({ speed: 1000, environment: true });
   t.after(() => bed.stop());
-  const client = new palette.Client();
-  const driver = new Driver(new maas.Client(), client, { maasApiKey: bed.maasApiKey });
+  const client = palette.Client.fromEnv();
+  const driver = Driver.fromEnv({ maasApiKey: bed.maasApiKey });
   const document = await ClusterDocument.read('cluster.yaml');
   await assert.rejects(async () => driver.apply(document, { plan: undefined }), /`plan`/);
   await driver.apply(document, { plan: await driver.preview(document), ignore_blockers: true });
@@ -28,4 +28,15 @@ test('a plan has a duration in milliseconds and warnings, which its JSON omits',
   assert.equal(plan.duration, plan.duration_p50_s * 1000);
   assert.ok(plan.warnings.length > 0);
   assert.ok(!('duration' in JSON.parse(JSON.stringify(plan))));
+});
+
+test('`from` is another name for the size of a pool that is resized', () => {
+  assert.deepEqual(lifecycle.planResize({ from: 2, to: 3 }), lifecycle.planResize({ size: 2, to: 3 }));
+});
+
+test('an edited document is validated without a server', async () => {
+  const document = await ClusterDocument.read('cluster.yaml');
+  document.validate();
+  document.control_plane.size = 4;
+  assert.throws(() => document.validate(), /control.plane/);
 });

@@ -165,6 +165,11 @@ export class ClusterDocument extends Written<ClusterFields> {
     return this.yaml('ClusterDocument');
   }
 
+  /** Validates the fields without a server, as `read` does. Line numbers refer to the text of `toYaml`. */
+  validate(): void {
+    ClusterDocument.parse(this.toYaml());
+  }
+
   /** @internal Creates a document from fields that the native module returned. */
   static _of(fields: ClusterInput, warnings: readonly Problem[] = []): ClusterDocument {
     return new ClusterDocument(fields, warnings);
@@ -234,6 +239,11 @@ export class GatewayDocument extends Written<GatewayFields> {
     return this.yaml('GatewayDocument');
   }
 
+  /** Validates the fields without a server, as `read` does. Line numbers refer to the text of `toYaml`. */
+  validate(): void {
+    GatewayDocument.parse(this.toYaml());
+  }
+
   /** Returns a deep copy of the document. */
   copy(): GatewayDocument {
     return copied(this, new GatewayDocument(structuredClone({ ...this }), this.warnings));
@@ -288,6 +298,11 @@ export class ProfileDocument extends Written<ProfileFields> {
   /** Serializes the document to YAML. Comments in the original file are not preserved. */
   toYaml(): string {
     return this.yaml('ProfileDocument');
+  }
+
+  /** Validates the fields without a server, as `read` does. Line numbers refer to the text of `toYaml`. */
+  validate(): void {
+    ProfileDocument.parse(this.toYaml());
   }
 
   /** Returns a deep copy of the document. */
@@ -768,6 +783,11 @@ export interface ForceDeleteOptions {
  */
 export class Driver {
   readonly #native = new NativeDriver();
+
+  /** Creates an instance whose servers and API keys come from the environment variables. */
+  static fromEnv(options?: DriverOptions): Driver {
+    return new Driver(new MaasClient(), new PaletteClient(), options);
+  }
 
   /** Creates a driver whose MAAS and Palette clients are configured from environment variables. */
   constructor();

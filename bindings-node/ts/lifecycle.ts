@@ -90,9 +90,19 @@ export function planRollout(options: RolloutOptions): Plan {
   return callEngine('plan_rollout', 'Plan', knownOptions(options, ROLLOUT_OPTIONS));
 }
 
+/** Like {@link RolloutOptions}, with `from` as another name for `size`. */
+export type ResizeFromOptions = Omit<RolloutOptions, 'size'> & { from: number; to: number };
+
+function renameFromToSize(options: object): object {
+  if (!('from' in options)) return options;
+  if ('size' in options) throw invalidInput('`from` and `size` mean the same', 'pass only one of them');
+  const { from, ...others } = options;
+  return { ...others, size: from };
+}
+
 /** Plans the scaling of a healthy pool from `size` nodes to `to` nodes. */
-export function planResize(options: RolloutOptions & { to: number }): Plan {
-  return callEngine('plan_resize', 'Plan', knownOptions(options, [...ROLLOUT_OPTIONS, 'to']));
+export function planResize(options: (RolloutOptions & { to: number }) | ResizeFromOptions): Plan {
+  return callEngine('plan_resize', 'Plan', renameFromToSize(knownOptions(options, [...ROLLOUT_OPTIONS, 'from', 'to'])));
 }
 
 /**
@@ -123,9 +133,9 @@ export async function planRolloutAsync(options: RolloutOptions & AsyncPlanOption
 }
 
 /** Like {@link planResize}, but does not block the event loop. */
-export async function planResizeAsync(options: RolloutOptions & { to: number } & AsyncPlanOptions): Promise<Plan> {
-  const { signal, ...pool } = knownOptions(options, [...ROLLOUT_OPTIONS, 'to', 'signal']);
-  return planOnThread('plan_resize', [pool], signal);
+export async function planResizeAsync(options: (RolloutOptions & { to: number } & AsyncPlanOptions) | (ResizeFromOptions & AsyncPlanOptions)): Promise<Plan> {
+  const { signal, ...pool } = knownOptions(options, [...ROLLOUT_OPTIONS, 'from', 'to', 'signal']);
+  return planOnThread('plan_resize', [renameFromToSize(pool)], signal);
 }
 
 /** Like {@link planChange}, but does not block the event loop. */

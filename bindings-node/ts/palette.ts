@@ -48,6 +48,11 @@ export interface AnyCall {
  * ```
  */
 export class Client extends ClientCalls {
+  /** Creates an instance whose servers and API keys come from the environment variables. */
+  static fromEnv(options: Omit<ClientOptions, 'url' | 'apiKey'> = {}): Client {
+    return new Client(options);
+  }
+
   constructor(options?: ClientOptions);
   constructor(url: string | URL, apiKey: string | Secret, options?: ClientOptions);
   /** Creates a client without an API key. Call `logIn` before any other method. */

@@ -119,6 +119,11 @@ export class PoolsDocument extends Written<PoolsFields> {
     return this.yaml('PoolsDocument');
   }
 
+  /** Validates the fields without a server, as `read` does. Line numbers refer to the text of `toYaml`. */
+  validate(): void {
+    PoolsDocument.parse(this.toYaml());
+  }
+
   /** Returns a deep copy of the document. */
   copy(): PoolsDocument {
     return copied(this, new PoolsDocument(structuredClone({ ...this }), this.warnings));
@@ -199,6 +204,11 @@ export interface PoolDriverOptions {
 export class PoolDriver {
   readonly #native = new NativeDriver();
   readonly #hooks: Hooks = {};
+
+  /** Creates an instance whose servers and API keys come from the environment variables. */
+  static fromEnv(options?: PoolDriverOptions): PoolDriver {
+    return new PoolDriver(new MaasClient(), options);
+  }
 
   /** Creates a driver from the `MAAS_URL` and `MAAS_API_KEY` environment variables. */
   constructor();

@@ -23,7 +23,23 @@ def test_every_view_of_a_cluster_has_the_same_flat_values(bed):
         assert isinstance(status, driver.Look)
         assert status.kubernetes_version == "1.32.8"
         assert not clusters.preview(document).has_changes
+
+        workers = next(pool for pool in handle.node_pools() if not pool.is_control_plane)
+        handle.add_node_pool(**workers.to_options() | {"name": "extra", "size": 1})
+        handle.scale_node_pool("extra", 2)
+        assert {pool.name: pool.size for pool in handle.node_pools()}["extra"] == 2
+        handle.delete_node_pool("extra")
+        assert "extra" not in handle.node_pools()
+        assert handle.wait_running().state == "Running"
         clusters.delete(document).result()
+
+
+def test_edited_document_is_validated_without_a_server():
+    document = driver.ClusterDocument.read(Path(__file__).parents[2] / "examples/cluster.yaml")
+    document.validate()
+    document.control_plane.size = 4
+    with pytest.raises(errors.InvalidInputError, match=r"control.plane"):
+        document.validate()
 
 
 def test_cluster_without_a_status_or_profiles_has_no_values():

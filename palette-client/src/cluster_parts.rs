@@ -3,11 +3,14 @@
 use std::collections::BTreeMap;
 
 use sdk_transport::{
-    Error, List, WaitOptions,
+    Error, ErrorKind, List, WaitOptions,
     definition::{calls, options},
 };
 
-use crate::{ClusterHandle, ClusterOverview, Machine, MachineFilter, labels_from_tags};
+use crate::{
+    CloudConfigHandle, ClusterHandle, ClusterOverview, Machine, MachineFilter, NodePoolOptions,
+    labels_from_tags,
+};
 
 /// The description, tags or labels to set on a cluster.
 #[options]
@@ -31,6 +34,54 @@ impl ClusterHandle {
         match self.get().await?.cloud_config_uid() {
             Some(config) => self.client.cloud_config(config).node_pools().await,
             None => Ok(Vec::new()),
+        }
+    }
+
+    /// Adds a node pool and returns its UID.
+    ///
+    /// # Errors
+    /// The same errors as [`ClusterHandle::get`] and [`CloudConfigHandle::create_node_pool`].
+    pub async fn add_node_pool(&self, options: &NodePoolOptions) -> Result<String, Error> {
+        self.find_cloud_config()
+            .await?
+            .create_node_pool(options)
+            .await
+    }
+
+    /// Scales a node pool to `size` nodes.
+    ///
+    /// Returns before the nodes change. To check the capacity and wait for the nodes, use the driver's `apply`.
+    ///
+    /// # Errors
+    /// [`NotFound`](ErrorKind::NotFound) if there is no such cluster or pool.
+    pub async fn scale_node_pool(&self, name: &str, size: u32) -> Result<(), Error> {
+        self.find_cloud_config()
+            .await?
+            .node_pool(name)
+            .resize(size)
+            .await
+    }
+
+    /// Deletes a node pool and its nodes.
+    ///
+    /// # Errors
+    /// [`NotFound`](ErrorKind::NotFound) if there is no such cluster or pool.
+    pub async fn delete_node_pool(&self, name: &str) -> Result<(), Error> {
+        self.find_cloud_config()
+            .await?
+            .node_pool(name)
+            .delete()
+            .await
+    }
+
+    async fn find_cloud_config(&self) -> Result<CloudConfigHandle, Error> {
+        match self.get().await?.cloud_config_uid() {
+            Some(uid) => Ok(self.client.cloud_config(uid)),
+            None => Err(Error::new(
+                ErrorKind::StateConflict,
+                "Palette is still preparing the cluster",
+            )
+            .with_hint("retry in a minute")),
         }
     }
 
@@ -80,6 +131,18 @@ impl ClusterHandle {
     }
 
     /// Waits until the cluster is running and healthy. An alias for [`ClusterHandle::wait_running_and_healthy`].
+    ///
+    /// A cluster stays running while a pool is scaled, so this does not wait for new nodes.
+    ///
+    /// # Errors
+    /// The same errors as [`ClusterHandle::wait_running_and_healthy`].
+    pub async fn wait_running(&self, options: &WaitOptions) -> Result<ClusterOverview, Error> {
+        self.wait_running_and_healthy(options).await
+    }
+
+    /// Waits until the cluster is running and healthy. An alias for [`ClusterHandle::wait_running_and_healthy`].
+    ///
+    /// A cluster stays running while a pool is scaled, so this does not wait for new nodes.
     ///
     /// # Errors
     /// The same errors as [`ClusterHandle::wait_running_and_healthy`].

@@ -16,7 +16,7 @@ import type { Event, EventFilter } from './event.js';
 import type { Machine } from './machine.js';
 import type { Condition, Metadata, Reference } from './metadata.js';
 import type { Namespace, NamespaceLimits, NamespacesOptions } from './namespace.js';
-import type { NodePool } from './node_pool.js';
+import type { NodePool, NodePoolOptions } from './node_pool.js';
 import type { Notification, NotificationFilter } from './notification.js';
 import type { Pack } from './pack.js';
 import type { BackupPolicy, OsPatchPolicy, ScanPolicy } from './policy.js';
@@ -798,6 +798,35 @@ export class ClusterHandle extends Calls {
   }
 
   /**
+   * Adds a node pool and returns its UID.
+   *
+   * @throws The same errors as `ClusterHandle.get` and `CloudConfigHandle.createNodePool`.
+   */
+  async addNodePool(options: NodePoolOptions & CallOptions, call?: CallOptions): Promise<string> {
+    return this._value('ClusterHandle.add_node_pool', {}, options, call);
+  }
+
+  /**
+   * Scales a node pool to `size` nodes.
+   *
+   * Returns before the nodes change. To check the capacity and wait for the nodes, use the driver's `apply`.
+   *
+   * @throws `NOT_FOUND` if there is no such cluster or pool.
+   */
+  async scaleNodePool(name: string, size: number, call?: CallOptions): Promise<void> {
+    await this._value('ClusterHandle.scale_node_pool', { name, size }, {}, call);
+  }
+
+  /**
+   * Deletes a node pool and its nodes.
+   *
+   * @throws `NOT_FOUND` if there is no such cluster or pool.
+   */
+  async deleteNodePool(name: string, call?: CallOptions): Promise<void> {
+    await this._value('ClusterHandle.delete_node_pool', { name }, {}, call);
+  }
+
+  /**
    * Lists the machines in all of the cluster's node pools. The list is empty while Palette is still preparing the
    * cluster.
    *
@@ -819,6 +848,19 @@ export class ClusterHandle extends Calls {
 
   /**
    * Waits until the cluster is running and healthy. An alias for `ClusterHandle.waitRunningAndHealthy`.
+   *
+   * A cluster stays running while a pool is scaled, so this does not wait for new nodes.
+   *
+   * @throws The same errors as `ClusterHandle.waitRunningAndHealthy`.
+   */
+  async waitRunning(wait?: WaitOptions): Promise<ClusterOverview> {
+    return this._wait('ClusterHandle.wait_running', {}, {}, wait);
+  }
+
+  /**
+   * Waits until the cluster is running and healthy. An alias for `ClusterHandle.waitRunningAndHealthy`.
+   *
+   * A cluster stays running while a pool is scaled, so this does not wait for new nodes.
    *
    * @throws The same errors as `ClusterHandle.waitRunningAndHealthy`.
    */

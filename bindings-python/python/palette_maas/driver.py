@@ -213,9 +213,13 @@ class _Document:
     def from_dict(cls, fields: Mapping[str, Any]) -> Self:
         """Builds a document from a dict, such as the result of `yaml.safe_load()`.
 
-        The fields are not validated here. Use the driver's `check()` to validate them.
+        The fields are not validated here. Call `validate()`, or the driver's `check()`.
         """
         return cast("Self", cls._shaped(dict(fields)))  # type: ignore[attr-defined]
+
+    def validate(self) -> None:
+        """Validates the fields without a server, as `read()` does. Line numbers refer to the text of `to_yaml()`."""
+        self.parse(self.to_yaml())
 
     def to_dict(self) -> dict[str, Any]:
         """Returns a copy of the fields as plain dicts and lists, which `yaml.safe_dump()` and `from_dict()` accept."""

@@ -15,6 +15,7 @@ fn action_of(known: &ApiCommand) -> Option<&'static str> {
         ("ClusterHandle", "delete") => Some("Delete cluster"),
         ("ClusterHandle", "force_delete") => Some("Force delete cluster"),
         ("GatewayHandle", "delete" | "delete_in_use") => Some("Delete gateway"),
+        ("ClusterHandle", "delete_node_pool") => Some("Delete a node pool of cluster"),
         ("NodePoolHandle", "delete") => Some("Delete node pool"),
         _ => None,
     }

@@ -1587,6 +1587,141 @@ class ClusterHandle(Handle):
         return self._client.invoke("ClusterHandle.node_pools", {"uid": self.uid}, timeout)
 
     @checked
+    def add_node_pool(
+        self,
+        *,
+        name: str,
+        resource_pool: str,
+        size: int | None = None,
+        min_size: int | None = None,
+        max_size: int | None = None,
+        control_plane: bool = False,
+        workers_on_control_plane: bool = False,
+        labels: str | Sequence[str] | None = None,
+        min_cpu: int | None = None,
+        min_memory_mib: int | None = None,
+        min_disk_gib: int | None = None,
+        zones: str | Sequence[str] | None = None,
+        tags: str | Sequence[str] | None = None,
+        use_lxd_vm: bool = False,
+        network: palette.NodePoolNetworkOptions | Mapping[str, Any] | None = None,
+        update_strategy: palette.UpdateStrategyType | None = None,
+        max_surge: str | None = None,
+        max_unavailable: str | None = None,
+        node_repave_interval: int | None = None,
+        skip_kubernetes_upgrade: palette.SkipKubernetesUpgrade | None = None,
+        taints: Sequence[palette.TaintOptions | Mapping[str, Any]] | None = None,
+        node_labels: Mapping[str, str] | None = None,
+        node_annotations: Mapping[str, str] | None = None,
+        resource_tags: Mapping[str, str] | None = None,
+        architecture: palette.Architecture | None = None,
+        kubeadm_configuration: str | None = None,
+        cluster_api_configuration: str | None = None,
+        health_check_configuration: str | None = None,
+        extra: Mapping[str, Any] | None = None,
+        timeout: float | timedelta | None = None,
+    ) -> str:
+        """Adds a node pool and returns its UID.
+
+        Args:
+            name: The name of the node pool. Unique within the cluster.
+            resource_pool: The MAAS resource pool to allocate machines from. An empty string means any resource pool.
+            size: The number of nodes in the pool. Required.
+            min_size: Minimum number of nodes when autoscaling.
+            max_size: Maximum number of nodes when autoscaling.
+            control_plane: Whether this is the control plane pool.
+            workers_on_control_plane: Whether control plane nodes also run workloads. Ignored for worker pools.
+            labels: The labels of the pool itself (not of its nodes). Default: `control-plane` or `worker`.
+            min_cpu: Minimum number of CPU cores for each machine.
+            min_memory_mib: Minimum memory for each machine, in MiB.
+            min_disk_gib: Minimum disk size for each machine, in GiB.
+            zones: The MAAS availability zones to allocate machines from.
+            tags: The MAAS tags that each machine must have. All must match.
+            use_lxd_vm: Whether the nodes are LXD virtual machines.
+            network: The network settings, for nodes with static IP addresses.
+            update_strategy: The rolling update strategy. Default: Expand First.
+            max_surge: Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
+            max_unavailable: Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
+            node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
+                pools only.
+            skip_kubernetes_upgrade: Whether the pool skips Kubernetes upgrades. Worker pools only.
+            taints: The Kubernetes taints to apply to the nodes.
+            node_labels: The Kubernetes labels to apply to the nodes.
+            node_annotations: The Kubernetes annotations to apply to the nodes. Support on MAAS depends on the Palette
+                version.
+            resource_tags: Additional tags for the pool's cloud resources.
+            architecture: The CPU architecture of the machines. Default: `amd64`.
+            kubeadm_configuration: YAML that overrides the kubeadm settings of the Kubernetes pack. Worker pools only.
+                Support on MAAS depends on the Palette version.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            health_check_configuration: YAML that overrides the machine health check settings. Requires a recent Palette
+                version.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            The same errors as `ClusterHandle.get` and `CloudConfigHandle.create_node_pool`.
+        """
+        return self._client.invoke("ClusterHandle.add_node_pool", {
+            "uid": self.uid,
+            "name": name,
+            "size": size,
+            "min_size": min_size,
+            "max_size": max_size,
+            "control_plane": control_plane,
+            "workers_on_control_plane": workers_on_control_plane,
+            "labels": labels,
+            "min_cpu": min_cpu,
+            "min_memory_mib": min_memory_mib,
+            "min_disk_gib": min_disk_gib,
+            "resource_pool": resource_pool,
+            "zones": zones,
+            "tags": tags,
+            "use_lxd_vm": use_lxd_vm,
+            "network": network,
+            "update_strategy": update_strategy,
+            "max_surge": max_surge,
+            "max_unavailable": max_unavailable,
+            "node_repave_interval": node_repave_interval,
+            "skip_kubernetes_upgrade": skip_kubernetes_upgrade,
+            "taints": taints,
+            "node_labels": node_labels,
+            "node_annotations": node_annotations,
+            "resource_tags": resource_tags,
+            "architecture": architecture,
+            "kubeadm_configuration": kubeadm_configuration,
+            "cluster_api_configuration": cluster_api_configuration,
+            "health_check_configuration": health_check_configuration,
+            "extra": extra,
+        }, timeout)
+
+    @checked
+    def scale_node_pool(self, name: str, size: int, *, timeout: float | timedelta | None = None) -> None:
+        """Scales a node pool to `size` nodes.
+
+        Returns before the nodes change. To check the capacity and wait for the nodes, use the driver's `apply`.
+
+        Args:
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `NotFoundError` if there is no such cluster or pool.
+        """
+        self._client.invoke("ClusterHandle.scale_node_pool", {"uid": self.uid, "name": name, "size": size}, timeout)
+
+    @checked
+    def delete_node_pool(self, name: str, *, timeout: float | timedelta | None = None) -> None:
+        """Deletes a node pool and its nodes.
+
+        Args:
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `NotFoundError` if there is no such cluster or pool.
+        """
+        self._client.invoke("ClusterHandle.delete_node_pool", {"uid": self.uid, "name": name}, timeout)
+
+    @checked
     def nodes(self, *, timeout: float | timedelta | None = None) -> List[palette.Machine]:
         """Lists the machines in all of the cluster's node pools. The list is empty while Palette is still preparing the
         cluster.
@@ -1631,6 +1766,36 @@ class ClusterHandle(Handle):
         }, timeout)
 
     @checked
+    def wait_running(
+        self,
+        *,
+        timeout: float | timedelta | None = None,
+        min_delay: float | timedelta | None = None,
+        max_delay: float | timedelta | None = None,
+        on_progress: Callable[[WaitProgress], object] | None = None,
+    ) -> palette.ClusterOverview:
+        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`.
+
+        A cluster stays running while a pool is scaled, so this does not wait for new nodes.
+
+        Args:
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
+
+        Raises:
+            The same errors as `ClusterHandle.wait_running_and_healthy`.
+        """
+        return self._client.invoke("ClusterHandle.wait_running", {
+            "uid": self.uid,
+            "timeout": timeout,
+            "min_delay": min_delay,
+            "max_delay": max_delay,
+        }, on_progress=on_progress)
+
+    @checked
     def wait_ready(
         self,
         *,
@@ -1640,6 +1805,8 @@ class ClusterHandle(Handle):
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
         """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`.
+
+        A cluster stays running while a pool is scaled, so this does not wait for new nodes.
 
         Args:
             timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
@@ -3379,6 +3546,145 @@ class AsyncClusterHandle(Handle):
         return await self._client.invoke("ClusterHandle.node_pools", {"uid": self.uid}, timeout)
 
     @checked
+    async def add_node_pool(
+        self,
+        *,
+        name: str,
+        resource_pool: str,
+        size: int | None = None,
+        min_size: int | None = None,
+        max_size: int | None = None,
+        control_plane: bool = False,
+        workers_on_control_plane: bool = False,
+        labels: str | Sequence[str] | None = None,
+        min_cpu: int | None = None,
+        min_memory_mib: int | None = None,
+        min_disk_gib: int | None = None,
+        zones: str | Sequence[str] | None = None,
+        tags: str | Sequence[str] | None = None,
+        use_lxd_vm: bool = False,
+        network: palette.NodePoolNetworkOptions | Mapping[str, Any] | None = None,
+        update_strategy: palette.UpdateStrategyType | None = None,
+        max_surge: str | None = None,
+        max_unavailable: str | None = None,
+        node_repave_interval: int | None = None,
+        skip_kubernetes_upgrade: palette.SkipKubernetesUpgrade | None = None,
+        taints: Sequence[palette.TaintOptions | Mapping[str, Any]] | None = None,
+        node_labels: Mapping[str, str] | None = None,
+        node_annotations: Mapping[str, str] | None = None,
+        resource_tags: Mapping[str, str] | None = None,
+        architecture: palette.Architecture | None = None,
+        kubeadm_configuration: str | None = None,
+        cluster_api_configuration: str | None = None,
+        health_check_configuration: str | None = None,
+        extra: Mapping[str, Any] | None = None,
+        timeout: float | timedelta | None = None,
+    ) -> str:
+        """Adds a node pool and returns its UID.
+
+        Args:
+            name: The name of the node pool. Unique within the cluster.
+            resource_pool: The MAAS resource pool to allocate machines from. An empty string means any resource pool.
+            size: The number of nodes in the pool. Required.
+            min_size: Minimum number of nodes when autoscaling.
+            max_size: Maximum number of nodes when autoscaling.
+            control_plane: Whether this is the control plane pool.
+            workers_on_control_plane: Whether control plane nodes also run workloads. Ignored for worker pools.
+            labels: The labels of the pool itself (not of its nodes). Default: `control-plane` or `worker`.
+            min_cpu: Minimum number of CPU cores for each machine.
+            min_memory_mib: Minimum memory for each machine, in MiB.
+            min_disk_gib: Minimum disk size for each machine, in GiB.
+            zones: The MAAS availability zones to allocate machines from.
+            tags: The MAAS tags that each machine must have. All must match.
+            use_lxd_vm: Whether the nodes are LXD virtual machines.
+            network: The network settings, for nodes with static IP addresses.
+            update_strategy: The rolling update strategy. Default: Expand First.
+            max_surge: Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
+            max_unavailable: Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
+            node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
+                pools only.
+            skip_kubernetes_upgrade: Whether the pool skips Kubernetes upgrades. Worker pools only.
+            taints: The Kubernetes taints to apply to the nodes.
+            node_labels: The Kubernetes labels to apply to the nodes.
+            node_annotations: The Kubernetes annotations to apply to the nodes. Support on MAAS depends on the Palette
+                version.
+            resource_tags: Additional tags for the pool's cloud resources.
+            architecture: The CPU architecture of the machines. Default: `amd64`.
+            kubeadm_configuration: YAML that overrides the kubeadm settings of the Kubernetes pack. Worker pools only.
+                Support on MAAS depends on the Palette version.
+            cluster_api_configuration: YAML that overrides Cluster API settings. Requires a recent Palette version.
+            health_check_configuration: YAML that overrides the machine health check settings. Requires a recent Palette
+                version.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            The same errors as `ClusterHandle.get` and `CloudConfigHandle.create_node_pool`.
+        """
+        return await self._client.invoke("ClusterHandle.add_node_pool", {
+            "uid": self.uid,
+            "name": name,
+            "size": size,
+            "min_size": min_size,
+            "max_size": max_size,
+            "control_plane": control_plane,
+            "workers_on_control_plane": workers_on_control_plane,
+            "labels": labels,
+            "min_cpu": min_cpu,
+            "min_memory_mib": min_memory_mib,
+            "min_disk_gib": min_disk_gib,
+            "resource_pool": resource_pool,
+            "zones": zones,
+            "tags": tags,
+            "use_lxd_vm": use_lxd_vm,
+            "network": network,
+            "update_strategy": update_strategy,
+            "max_surge": max_surge,
+            "max_unavailable": max_unavailable,
+            "node_repave_interval": node_repave_interval,
+            "skip_kubernetes_upgrade": skip_kubernetes_upgrade,
+            "taints": taints,
+            "node_labels": node_labels,
+            "node_annotations": node_annotations,
+            "resource_tags": resource_tags,
+            "architecture": architecture,
+            "kubeadm_configuration": kubeadm_configuration,
+            "cluster_api_configuration": cluster_api_configuration,
+            "health_check_configuration": health_check_configuration,
+            "extra": extra,
+        }, timeout)
+
+    @checked
+    async def scale_node_pool(self, name: str, size: int, *, timeout: float | timedelta | None = None) -> None:
+        """Scales a node pool to `size` nodes.
+
+        Returns before the nodes change. To check the capacity and wait for the nodes, use the driver's `apply`.
+
+        Args:
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `NotFoundError` if there is no such cluster or pool.
+        """
+        await self._client.invoke("ClusterHandle.scale_node_pool", {
+            "uid": self.uid,
+            "name": name,
+            "size": size,
+        }, timeout)
+
+    @checked
+    async def delete_node_pool(self, name: str, *, timeout: float | timedelta | None = None) -> None:
+        """Deletes a node pool and its nodes.
+
+        Args:
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `NotFoundError` if there is no such cluster or pool.
+        """
+        await self._client.invoke("ClusterHandle.delete_node_pool", {"uid": self.uid, "name": name}, timeout)
+
+    @checked
     async def nodes(self, *, timeout: float | timedelta | None = None) -> List[palette.Machine]:
         """Lists the machines in all of the cluster's node pools. The list is empty while Palette is still preparing the
         cluster.
@@ -3423,6 +3729,37 @@ class AsyncClusterHandle(Handle):
         }, timeout)
 
     @checked
+    async def wait_running(
+        self,
+        *,
+        timeout: float | timedelta | None = None,
+        min_delay: float | timedelta | None = None,
+        max_delay: float | timedelta | None = None,
+        on_progress: Callable[[WaitProgress], object] | None = None,
+    ) -> palette.ClusterOverview:
+        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`.
+
+        A cluster stays running while a pool is scaled, so this does not wait for new nodes.
+
+        Args:
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
+
+        Raises:
+            The same errors as `ClusterHandle.wait_running_and_healthy`.
+        """
+        return await self._client.invoke("ClusterHandle.wait_running", {
+            "uid": self.uid,
+            "timeout": timeout,
+            "min_delay": min_delay,
+            "max_delay": max_delay,
+        }, on_progress=on_progress)
+
+    @checked
     async def wait_ready(
         self,
         *,
@@ -3432,6 +3769,8 @@ class AsyncClusterHandle(Handle):
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
         """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`.
+
+        A cluster stays running while a pool is scaled, so this does not wait for new nodes.
 
         Args:
             timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
