@@ -10,7 +10,7 @@ use lifecycle_driver::{Driver, Operation, WatchOptions};
 use sdk_transport::{Clock, RetryPolicy};
 use testbed::{Testbed, TestbedBuilder, Timings};
 
-use super::virtual_network::{maas_builder, palette_builder};
+use super::virtual_network::{direct_transport, maas_builder, palette_builder};
 
 const OPERATION_TIMEOUT: Duration = Duration::from_secs(5 * 3600);
 const POLL_INTERVAL: Duration = Duration::from_secs(60);
@@ -49,7 +49,7 @@ pub(crate) fn maas_client(testbed: &Testbed) -> maas_client::Client {
 }
 
 pub(crate) fn maas_client_with_key(testbed: &Testbed, key: &str) -> maas_client::Client {
-    let client = maas_builder(testbed);
+    let client = maas_builder(testbed).shared_transport(direct_transport(testbed));
     let client = client.api_key(key.parse().unwrap());
     let client = client
         .clock(advancing_clock(testbed))
@@ -63,7 +63,7 @@ fn immediate_retries() -> RetryPolicy {
 }
 
 pub(crate) fn palette_client(testbed: &Testbed) -> palette_client::Client {
-    let client = palette_builder(testbed);
+    let client = palette_builder(testbed).shared_transport(direct_transport(testbed));
     let client = client.api_key(testbed.palette_api_key());
     let client = client.project(testbed.palette().project_name());
     let client = client.no_rate_limits().clock(advancing_clock(testbed));

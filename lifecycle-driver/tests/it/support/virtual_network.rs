@@ -41,17 +41,18 @@ pub(crate) fn palette_builder(testbed: &Testbed) -> palette_client::ClientBuilde
     }
 }
 
+/// Returns a transport without a socket for any runtime. A request then needs much less CPU time.
+pub(crate) fn direct_transport(testbed: &Testbed) -> Arc<dyn Transport> {
+    connect(testbed).unwrap_or_else(|| Arc::new(Network::new(testbed, None)))
+}
+
 /// Returns the transport for a testbed's clients, or `None` in real time. Until the runtime ends, the driver uses it for
 /// Kubernetes too.
 fn connect(testbed: &Testbed) -> Option<Arc<dyn Transport>> {
     if !is_time_paused() {
         return None;
     }
-    let network = Network {
-        testbed_port: testbed.maas_url().parse::<http::Uri>().unwrap().port_u16(),
-        testbed: testbed.in_process_server(),
-        sockets: Arc::default(),
-    };
+    let network = Network::new(testbed, Some(LATENCY));
     if HOST.take().is_none() {
         let reset = HostReset;
         tokio::spawn(async move {
@@ -82,10 +83,20 @@ impl Drop for HostReset {
 struct Network {
     testbed_port: Option<u16>,
     testbed: InProcessServer,
+    latency: Option<Duration>,
     sockets: Arc<OnceLock<reqwest::Client>>,
 }
 
 impl Network {
+    fn new(testbed: &Testbed, latency: Option<Duration>) -> Self {
+        Self {
+            testbed_port: testbed.maas_url().parse::<http::Uri>().unwrap().port_u16(),
+            testbed: testbed.in_process_server(),
+            latency,
+            sockets: Arc::default(),
+        }
+    }
+
     /// Sends a request to a mock server on another thread. The clock stands still while a blocking task is running.
     async fn send_over_socket(&self, request: Request<Bytes>) -> reqwest::Result<Response<Bytes>> {
         let (_in_flight, finished) = mpsc::channel::<()>();
@@ -110,7 +121,10 @@ impl Network {
 #[async_trait]
 impl Transport for Network {
     async fn send(&self, request: Request<Bytes>) -> Result<Response<BodyStream>, TransportError> {
-        tokio::time::sleep(LATENCY).await;
+        match self.latency {
+            Some(latency) => tokio::time::sleep(latency).await,
+            None => tokio::task::yield_now().await,
+        }
         let response = if request.uri().port_u16() == self.testbed_port {
             let response = self.testbed.respond(request).await;
             response.ok_or_else(|| {
