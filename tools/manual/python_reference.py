@@ -28,12 +28,20 @@ FORMER_NAMES = {
 }
 
 
-def hide_former_names(namespace: pdoc.doc.Namespace[Any]) -> None:
+def show_members_of_private_bases(cls: pdoc.doc.Class) -> None:
+    """Lists methods such as `Machines.borrow` under the public class, because a private base class has no page."""
+    for module, base in list(cls.inherited_members):
+        if module.endswith(("._borrow", "._by_hand")) or (module.startswith("palette_maas") and base.startswith("_")):
+            cls.own_members = [*cls.own_members, *cls.inherited_members.pop((module, base))]
+
+
+def select_members(namespace: pdoc.doc.Namespace[Any]) -> None:
     for name, member in list(namespace.members.items()):
         if name in FORMER_NAMES:
             del namespace.members[name]
         elif isinstance(member, pdoc.doc.Class):
-            hide_former_names(member)
+            select_members(member)
+            show_members_of_private_bases(member)
         elif isinstance(member, pdoc.doc.Function) and not FORMER_NAMES.isdisjoint(member.signature.parameters):
             current = [it for it in member.signature.parameters.values() if it.name not in FORMER_NAMES]
             member.signature = member.signature.replace(parameters=current)
@@ -43,7 +51,7 @@ def main(output: str, *modules: str) -> None:
     pdoc.render.configure(docformat="google", show_source=False)
     # pdoc caches these objects, so it renders them as they are left here.
     for module in pdoc.extract.walk_specs(modules):
-        hide_former_names(pdoc.doc.Module.from_name(module))
+        select_members(pdoc.doc.Module.from_name(module))
     pdoc.pdoc(*modules, output_directory=Path(output))
 
 
