@@ -33,10 +33,3 @@ test('a plan has a duration in milliseconds and warnings, which its JSON omits',
 test('`from` is another name for the size of a pool that is resized', () => {
   assert.deepEqual(lifecycle.planResize({ from: 2, to: 3 }), lifecycle.planResize({ size: 2, to: 3 }));
 });
-
-test('an edited document is validated without a server', async () => {
-  const document = await ClusterDocument.read('cluster.yaml');
-  document.validate();
-  document.control_plane.size = 4;
-  assert.throws(() => document.validate(), /control.plane/);
-});

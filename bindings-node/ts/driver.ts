@@ -165,11 +165,6 @@ export class ClusterDocument extends Written<ClusterFields> {
     return this.yaml('ClusterDocument');
   }
 
-  /** Validates the fields without a server, as `read` does. Line numbers refer to the text of `toYaml`. */
-  validate(): void {
-    ClusterDocument.parse(this.toYaml());
-  }
-
   /** @internal Creates a document from fields that the native module returned. */
   static _of(fields: ClusterInput, warnings: readonly Problem[] = []): ClusterDocument {
     return new ClusterDocument(fields, warnings);
@@ -239,11 +234,6 @@ export class GatewayDocument extends Written<GatewayFields> {
     return this.yaml('GatewayDocument');
   }
 
-  /** Validates the fields without a server, as `read` does. Line numbers refer to the text of `toYaml`. */
-  validate(): void {
-    GatewayDocument.parse(this.toYaml());
-  }
-
   /** Returns a deep copy of the document. */
   copy(): GatewayDocument {
     return copied(this, new GatewayDocument(structuredClone({ ...this }), this.warnings));
@@ -298,11 +288,6 @@ export class ProfileDocument extends Written<ProfileFields> {
   /** Serializes the document to YAML. Comments in the original file are not preserved. */
   toYaml(): string {
     return this.yaml('ProfileDocument');
-  }
-
-  /** Validates the fields without a server, as `read` does. Line numbers refer to the text of `toYaml`. */
-  validate(): void {
-    ProfileDocument.parse(this.toYaml());
   }
 
   /** Returns a deep copy of the document. */

@@ -119,11 +119,6 @@ export class PoolsDocument extends Written<PoolsFields> {
     return this.yaml('PoolsDocument');
   }
 
-  /** Validates the fields without a server, as `read` does. Line numbers refer to the text of `toYaml`. */
-  validate(): void {
-    PoolsDocument.parse(this.toYaml());
-  }
-
   /** Returns a deep copy of the document. */
   copy(): PoolsDocument {
     return copied(this, new PoolsDocument(structuredClone({ ...this }), this.warnings));
