@@ -82,10 +82,22 @@ pub use status::{
     ObservedCondition, ObservedMachine, ObservedNode, RepairStatus, Status, UnreadyPack,
 };
 
+// Former names. The reference of the `palette-maas` crate omits hidden aliases, but would list hidden re-exports.
+#[doc(hidden)]
+pub type Lost = AffectedResource;
+#[doc(hidden)]
+pub type Place = Endpoints;
+#[doc(hidden)]
+pub type ConditionSeen = ObservedCondition;
+#[doc(hidden)]
+pub type MachineSeen = ObservedMachine;
+#[doc(hidden)]
+pub type NodeSeen = ObservedNode;
+#[doc(hidden)]
+pub type Agreement = SavedPlan;
+#[doc(hidden)]
+pub type Look = Status;
+
 // Former names, which existing code may still use.
 #[doc(hidden)]
-pub use {
-    AffectedResource as Lost, DocumentRef as Written, Endpoints as Place,
-    ObservedCondition as ConditionSeen, ObservedMachine as MachineSeen, ObservedNode as NodeSeen,
-    Remainder as Left, SavedPlan as Agreement, Status as Look, ffi as plain,
-};
+pub use {DocumentRef as Written, Remainder as Left, ffi as plain};

@@ -61,12 +61,17 @@ pub use self::service_targets::ServiceTargets;
 pub use self::store::annotations::{rename_annotations, snapshot_annotations};
 pub use self::store::ownership::{agent_name_of, owner_of};
 
+// Former names. The reference of the `palette-maas` crate omits hidden aliases, but would list hidden re-exports.
+#[doc(hidden)]
+pub type RepairedServers = RepairedMachines;
+#[doc(hidden)]
+pub type SilentServer = UnhealthyMachine;
+
 // Former names, which existing code may still use.
 #[doc(hidden)]
 pub use self::{
     HookReplies as Answers, HookRequest as Question, HookedOperation as Asking,
-    OperationItem as Told, RepairedMachines as RepairedServers, ServiceTargets as Servers,
-    UnhealthyMachine as SilentServer, rename_annotations as rename_notes,
+    OperationItem as Told, ServiceTargets as Servers, rename_annotations as rename_notes,
 };
 
 use std::collections::BTreeMap;
