@@ -116,7 +116,7 @@ pub(super) struct WorkingSet {
     used: Option<(u32, u32)>,
 }
 
-/// What [`WorkingSet::take_idle`] learned about the world.
+/// What [`WorkingSet::take_idle_nodes_and_machines`] learned about the world.
 struct IdleScanResult {
     /// The keys of the pools that have nodes, but no spec.
     removed_pools: Vec<String>,

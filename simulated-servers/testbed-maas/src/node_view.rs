@@ -10,7 +10,7 @@ use super::object::kinds::{ADDRESS, DOMAIN, POOL, SUBNET, VLAN, ZONE};
 use super::reply::Reply;
 use super::state::State;
 
-/// The code and name fields for script statuses, in the order of [`Node::result_codes`].
+/// The code and name fields for script statuses, in the order of [`Node::script_status_codes`].
 pub(crate) const SCRIPT_STATUS_FIELDS: [(&str, &str); 8] = [
     ("commissioning_status", "commissioning_status_name"),
     ("testing_status", "testing_status_name"),
