@@ -2,7 +2,7 @@
 use core::cmp::Reverse;
 
 use crate::prelude::*;
-use crate::{Millis, RolloutMemory, Timings, Verb, ms_of};
+use crate::{Millis, RecordField, RolloutMemory, Timings, Verb, ms_of};
 
 use crate::fleet::pool::rollout_to_current_target;
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool};
@@ -76,9 +76,15 @@ pub(super) fn remember_rollout(
     if last_success.is_some_and(is_overcome) {
         clear_failures(&mut r);
     }
+    let resumed = cluster.spec.resumed_ms.max(pool.spec.resumed_ms);
     // Count failures after successes, because these failures are more recent.
     for node in pool.nodes_in_phase(Phase::Discarded) {
-        if record_failure_and_quarantine(fleet, node, node.created_ms, out) && node.at_target {
+        // A resume also covers the failures that only a preview has seen, which are not in the memory.
+        let precedes_resume = resumed.is_some_and(|at_ms| node.created_ms < at_ms);
+        if record_failure_and_quarantine(fleet, node, node.created_ms, out)
+            && node.at_target
+            && !precedes_resume
+        {
             r.failures = r.failures.saturating_add(1);
             r.failed_ms = Some(now);
             r.failed_machines
@@ -91,7 +97,6 @@ pub(super) fn remember_rollout(
     if gone {
         r.last_progress_ms = now;
     }
-    let resumed = cluster.spec.resumed_ms.max(pool.spec.resumed_ms);
     if r.frozen_ms.is_some() && resumed > r.frozen_ms {
         clear_failures(&mut r);
         r.last_progress_ms = now;
@@ -125,12 +130,19 @@ pub(crate) fn suspend_stalled_rollouts(fleet: &Fleet<'_>, out: &mut DecisionDraf
                 || cluster.provisioned_ms.is_none()
                 || cluster.spec.paused
                 || (pool.creating == 0 && pool.draining == 0);
-            // I-A4: a decision that drains a node must not also suspend its pool. The next decision checks again.
-            let starts_drain = || {
+            // A decision that drains a node (I-A4), or records that one has joined, must not also suspend its pool. The
+            // next decision checks again.
+            let makes_progress = || {
                 let mut actions = out.actions.iter();
                 actions.any(|a| {
-                    matches!(a.verb, Verb::Drain { .. })
-                        && a.targets_pool(cluster.id, &pool.spec.id)
+                    matches!(
+                        a.verb,
+                        Verb::Drain { .. }
+                            | Verb::Record {
+                                field: RecordField::JoinedMs,
+                                ..
+                            }
+                    ) && a.targets_pool(cluster.id, &pool.spec.id)
                 })
             };
             let Some(r) = out.pools[pool.number].rollout.as_mut() else {
@@ -141,7 +153,7 @@ pub(crate) fn suspend_stalled_rollouts(fleet: &Fleet<'_>, out: &mut DecisionDraf
             } else if r.frozen_ms.is_none() {
                 let patience = ms_of(replacement_p90_s(timings, pool).saturating_mul(3));
                 let has_timed_out = now.saturating_sub(r.last_progress_ms) >= patience;
-                r.frozen_ms = (has_timed_out && !starts_drain()).then_some(now);
+                r.frozen_ms = (has_timed_out && !makes_progress()).then_some(now);
             }
         }
     }

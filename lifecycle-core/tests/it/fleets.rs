@@ -320,6 +320,41 @@ fn rollout_is_not_suspended_by_the_decision_that_drains_its_next_node() {
     run_script(&shape, &script);
 }
 
+/// The clock jumps forward, so the time limit for progress expires just as the new node joins.
+#[test]
+fn rollout_is_not_suspended_by_the_decision_that_records_a_join() {
+    let cluster = || ClusterShape {
+        cp: PoolShape {
+            size: 1,
+            strategy: Rollout::ExpandFirst,
+            on_no_spare: OnNoSpare::Wait,
+            max_parallel: 1,
+            zones: 0,
+            wide: false,
+        },
+        workers: Vec::new(),
+        priority: 0,
+        behind: None,
+        running: true,
+        rolls: false,
+    };
+    let shape = FleetShape {
+        clusters: vec![cluster(), cluster()],
+        gateways: Vec::new(),
+        spares: 1,
+        addresses: None,
+        pools_rolling: 1,
+        leases_held: false,
+    };
+    let script = [
+        (0, Event::Blind(23834)),
+        (0, Event::SetBack(138)),
+        (0, Event::Revise(16153)),
+        (1, Event::Fails(0)),
+    ];
+    run_script(&shape, &script);
+}
+
 fn proptest_settings(cases: u32, proving: u32) -> ProptestConfig {
     let proves = is_exhaustive_run();
     ProptestConfig {
