@@ -61,7 +61,7 @@ impl Parse for CallsArgs {
         }
         let noun: Ident = input.parse()?;
         if noun != "noun" {
-            return Err(syn::Error::new(noun.span(), "`noun = \"…\"` is expected"));
+            return Err(syn::Error::new(noun.span(), "expected `noun = \"…\"`"));
         }
         input.parse::<Token![=]>()?;
         let noun = input.parse()?;
@@ -69,7 +69,7 @@ impl Parse for CallsArgs {
         if input.parse::<Option<Token![,]>>()?.is_some() {
             let name: Ident = input.parse()?;
             if name != "part" {
-                return Err(syn::Error::new(name.span(), "`part = \"…\"` is expected"));
+                return Err(syn::Error::new(name.span(), "expected `part = \"…\"`"));
             }
             input.parse::<Token![=]>()?;
             part = Some(input.parse()?);
@@ -236,7 +236,7 @@ impl RequestAttribute {
                         "tenant" => request.tenant = true,
                         _ => {
                             return Err(meta.error(
-                                "there are `op`, `idempotent`, `reading`, `once`, `files`, `octets`, `anonymous`, `owner`, `administrator`, `tenant`, `since`, `until`, `already`, `body`, `answer` and `called`",
+                                "expected `op`, `idempotent`, `reading`, `once`, `files`, `octets`, `anonymous`, `owner`, `administrator`, `tenant`, `since`, `until`, `already`, `body`, `answer` or `called`",
                             ));
                         }
                     }
@@ -273,7 +273,7 @@ impl RequestAttribute {
                 return Err(syn::Error::new(
                     self.path.span(),
                     format!(
-                        "`{{{name}}}` is no argument; there is `{}`",
+                        "`{{{name}}}` is not an argument; expected `{}`",
                         known.join("`, `")
                     ),
                 ));
@@ -412,7 +412,7 @@ impl Argument {
         let Pat::Ident(pattern) = &*argument.pat else {
             return Err(syn::Error::new_spanned(
                 &argument.pat,
-                "an argument has a name",
+                "an argument must have a name",
             ));
         };
         let name = pattern.ident.clone();
@@ -500,7 +500,7 @@ fn result_type(signature: &Signature) -> syn::Result<Type> {
         }
         ReturnType::Default => Err(syn::Error::new_spanned(
             signature,
-            "a call answers `Result<…, Error>`, or a `Pager<…>`",
+            "a call must return `Result<…, Error>` or `Pager<…>`",
         )),
     }
 }
@@ -640,9 +640,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
                     .join(", ");
                 errors.push(syn::Error::new(
                     name.span(),
-                    format!(
-                        "`{name}` has no body, and nothing says what is sent: there are {known}"
-                    ),
+                    format!("`{name}` needs a body or a request attribute, one of {known}"),
                 ));
                 let mut body = Group::new(Delimiter::Brace, quote! { ::std::unimplemented!() });
                 body.set_span(at);
@@ -764,7 +762,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
             function.signature.output = syn::parse_quote!(-> ::sdk_transport::call::Call<#answer>);
             function.attributes.extend([
                 syn::parse_quote!(#[inline]),
-                syn::parse_quote!(#[allow(clippy::needless_pass_by_value, reason = "options are handed over as they come")]),
+                syn::parse_quote!(#[allow(clippy::needless_pass_by_value, reason = "callers pass options by value")]),
             ]);
         }
         if let Some(parts) = parts {

@@ -126,7 +126,7 @@ fn parse_fields(item: &mut ItemStruct) -> syn::Result<Vec<ParsedField>> {
     let Fields::Named(fields) = &mut item.fields else {
         return Err(syn::Error::new(
             item.ident.span(),
-            "a struct with named fields is expected",
+            "expected a struct with named fields",
         ));
     };
     fields
@@ -223,7 +223,7 @@ pub(crate) fn expand_model(arguments: TokenStream, item: TokenStream) -> syn::Re
                 Ok(())
             });
         }
-        Err(meta.error("there are `also`, `key`, `names`, `names_any`, `tag` and `text`"))
+        Err(meta.error("expected `also`, `key`, `names`, `names_any`, `tag` or `text`"))
     });
     parser.parse2(arguments)?;
     let mut item: ItemStruct = syn::parse2(item)?;
@@ -393,7 +393,7 @@ impl Parse for OptionsArgs {
             } else if meta.path.is_ident("new") {
                 marks.new = meta.value()?.parse::<syn::LitBool>()?.value;
             } else {
-                return Err(meta.error("there are `filter`, `finish` and `new`"));
+                return Err(meta.error("expected `filter`, `finish` or `new`"));
             }
             Ok(())
         });

@@ -28,7 +28,7 @@ fn parse_variant(ident: &Ident, expression: Option<&Expr>) -> syn::Result<KnownV
     let wrong = || {
         syn::Error::new(
             ident.span(),
-            "a value is `Name = \"name\"`, or `Name = (number, \"name\", \"what people see\")`",
+            "expected `Name = \"name\"`, or `Name = (number, \"name\", \"label\")`",
         )
     };
     let expression = expression.ok_or_else(wrong)?;
@@ -63,7 +63,7 @@ pub(crate) fn expand_open_enum(
             sends_number = true;
             return Ok(());
         }
-        Err(meta.error("there is `sends_number`"))
+        Err(meta.error("expected `sends_number`"))
     });
     parser.parse2(arguments)?;
     let mut item: ItemEnum = syn::parse2(item)?;

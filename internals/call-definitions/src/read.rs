@@ -38,7 +38,7 @@ impl ReadAttributes {
                 } else if is_read_attribute && meta.path.is_ident("new") {
                     marks.new = Some(meta.value()?.parse()?);
                 } else if is_read_attribute {
-                    return Err(meta.error("known are `with`, `check` and `new`"));
+                    return Err(meta.error("expected `with`, `check` or `new`"));
                 } else if meta.path.is_ident("default") {
                     let path = has_value.then(|| meta.value()?.parse::<LitStr>()?.parse());
                     marks.default = Some(path.transpose()?);
@@ -67,7 +67,7 @@ pub(crate) fn derive_read(item: TokenStream) -> syn::Result<TokenStream> {
             });
             quote! { reader.one_of(node, path, &[#(#variants),*]) }
         }
-        Data::Union(_) => return Err(Error::new_spanned(name, "a union is no document")),
+        Data::Union(_) => return Err(Error::new_spanned(name, "unions are not supported")),
     };
     Ok(quote! {
         impl crate::spec::reader::Read for #name {
@@ -131,7 +131,7 @@ pub(crate) fn derive_new(item: TokenStream) -> syn::Result<TokenStream> {
     let item: DeriveInput = syn::parse2(item)?;
     let name = &item.ident;
     let Data::Struct(data) = &item.data else {
-        return Err(Error::new_spanned(name, "only a struct has fields"));
+        return Err(Error::new_spanned(name, "expected a struct"));
     };
     let (mut taken, mut initializers, mut setters) = (Vec::new(), Vec::new(), Vec::new());
     for field in &data.fields {
