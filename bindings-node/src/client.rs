@@ -122,6 +122,15 @@ impl NativeClient {
         }
     }
 
+    /// Returns a copy of the client that stays open when this one is closed.
+    #[napi]
+    pub fn for_cleanup(&self) -> Self {
+        Self {
+            client: Mutex::new(self.require_open_client().ok()),
+            closed: Arc::default(),
+        }
+    }
+
     /// Calls an API method by name, such as `MachineHandle.deploy`.
     #[napi(ts_return_type = "Promise<string>")]
     #[allow(

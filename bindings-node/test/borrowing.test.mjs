@@ -26,6 +26,12 @@ test('releases the machines if the callback throws', async () => {
   assert.equal(await countAllocated(), 0);
 });
 
+test('releases the machines if the callback closes the client', async () => {
+  const closed = new maas.Client({ url: bed.maasUrl, apiKey: bed.maasApiKey, clock: bed.clock });
+  await closed.machines.borrow(2, { machines }, () => closed.close());
+  assert.equal(await countAllocated(), 0);
+});
+
 test('releases the machines when they are disposed', async () => {
   const borrowed = await client.machines.borrow(2, { machines });
   assert.deepEqual(borrowed.map(({ status }) => status), ['Deployed', 'Deployed']);

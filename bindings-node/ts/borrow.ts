@@ -15,6 +15,8 @@ export type BorrowOptions = Partial<DeployAny> & Pick<WaitOptions, 'signal' | 't
 /** Deployed machines that are released when an `await using` block ends. */
 export type BorrowedMachines = Machine[] & AsyncDisposable;
 
+class CleanupCalls extends Calls {}
+
 /** Base class of the machine calls, which adds `borrow`. */
 export abstract class BorrowCalls extends Calls {
   /**
@@ -47,8 +49,9 @@ export abstract class BorrowCalls extends Calls {
     const { signal, timeoutMs, onProgress, ...wanted } = optionsOf(options as BorrowOptions | undefined);
     const deployment = definiteWithin({ machines: {}, deployment: {}, ...wanted }, 'machines');
     const loan = { loan_id: randomUUID() };
+    const cleanup = new CleanupCalls(this._connection.forCleanup());
     const release = async (): Promise<void> => {
-      await this._value('Machines.end_loan', loan, {});
+      await cleanup._value('Machines.end_loan', loan, {});
     };
     let result: unknown;
     try {

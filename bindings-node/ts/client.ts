@@ -85,6 +85,12 @@ export class Connection {
     return this.source.opened.native;
   }
 
+  /** Returns a copy of the connection that stays open when this one is closed. */
+  forCleanup(): Connection {
+    const opened = { ...this.source.opened, native: this.native.forCleanup() };
+    return new Connection(new Source(() => opened, false), this.api, this.log);
+  }
+
   forHandle(): Connection {
     return new Connection(this.source.forHandle(), this.api, this.log);
   }

@@ -27,6 +27,7 @@ export interface NativeClient {
   close(): void;
   scoped(project?: string): NativeClient;
   forHandle(): NativeClient;
+  forCleanup(): NativeClient;
   call(name: string, arguments_: string, options: string, handle: CallHandle, listener: () => void): Promise<string>;
 }
 

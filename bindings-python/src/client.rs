@@ -397,6 +397,11 @@ impl Client {
         Ok(self.derive_client(server))
     }
 
+    /// Returns a copy of the client that stays open when this one is closed.
+    fn for_cleanup(&self) -> PyResult<Self> {
+        Ok(Self::open(self.api_client()?, self.awaited))
+    }
+
     /// Extracts a handle's key from an argument, which is either the key itself or the object that has the key.
     fn key(&self, definition: &str, name: &str, value: &Bound<'_, PyAny>) -> PyResult<String> {
         let given = argument_to_json(value, name)?;

@@ -19,6 +19,13 @@ def test_machines_are_released_after_the_block(client):
     assert allocated(client) == []
 
 
+def test_machines_are_released_if_the_block_closes_the_client(bed, client):
+    closed = maas.Client(bed.maas_url, bed.maas_api_key, clock=bed.clock)
+    with closed.machines.borrow(2, machines=CANDIDATES):
+        closed.close()
+    assert allocated(client) == []
+
+
 def test_interrupted_deployment_is_released(client):
     def interrupt(_):
         raise KeyboardInterrupt

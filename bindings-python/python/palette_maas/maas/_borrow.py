@@ -102,15 +102,16 @@ def _scope(
     client: Client, arguments: dict[str, Any], on_progress: Callable[[WaitProgress], object] | None
 ) -> Generator[list[maas.Machine], None, None]:
     loan = {"loan_id": os.urandom(16).hex()}
+    cleanup = client.for_cleanup()
     try:
         yield client.invoke("Machines.begin_loan", arguments | loan, on_progress=on_progress)
     except BaseException as error:
         try:
-            client.invoke("Machines.end_loan", loan)
+            cleanup.invoke("Machines.end_loan", loan)
         except errors.Error as failure:
             explain(error, str(failure), unseen=True)
         raise
-    client.invoke("Machines.end_loan", loan)
+    cleanup.invoke("Machines.end_loan", loan)
 
 
 @asynccontextmanager
@@ -118,15 +119,16 @@ async def _async_scope(
     client: Client, arguments: dict[str, Any], on_progress: Callable[[WaitProgress], object] | None
 ) -> AsyncGenerator[list[maas.Machine], None]:
     loan = {"loan_id": os.urandom(16).hex()}
+    cleanup = client.for_cleanup()
     try:
         yield await client.invoke("Machines.begin_loan", arguments | loan, on_progress=on_progress)
     except BaseException as error:
         try:
-            await _release_despite_cancellation(client, loan)
+            await _release_despite_cancellation(cleanup, loan)
         except errors.Error as failure:
             explain(error, str(failure), unseen=True)
         raise
-    await _release_despite_cancellation(client, loan)
+    await _release_despite_cancellation(cleanup, loan)
 
 
 async def _release_despite_cancellation(client: Client, loan: dict[str, str]) -> None:
