@@ -61,6 +61,14 @@ pub(super) async fn adopt_machines(
         .read_lists(ctx, &settings, &file.to_spec()?, &snapshot)
         .await?;
     protections.store(ctx, &snapshot).await?;
+    if let Some(workers) = &plan.workers {
+        let selected = [&plan.preview.machines, &plan.preview.already_members];
+        for member in snapshot.member_machines() {
+            if selected.iter().any(|it| it.contains(&member.hostname)) {
+                workers.record_match(member).await?;
+            }
+        }
+    }
     Ok(plan.preview.into())
 }
 

@@ -16,6 +16,7 @@ use crate::pools::desired_state::{DesiredState, PoolsFile, Template};
 use crate::pools::error_codes::{ADOPTION_REPLACES, ADOPTION_UNVERIFIED};
 use crate::pools::nodes::ambiguity::find_ambiguity;
 use crate::pools::nodes::check_cluster_access;
+use crate::pools::nodes::workers::Workers;
 use crate::pools::observe::read_snapshot;
 use crate::pools::pause::has_pause_tag;
 use crate::pools::preflight::{resolve_images_and_sizes, undeclared_pools_error};
@@ -40,6 +41,8 @@ pub(crate) struct AdoptionPlan {
     pub(super) new_members: Vec<Machine>,
     /// System IDs of the machines that need the adoption tag.
     pub(super) untagged: Vec<String>,
+    /// The Nodes of the members, including the new ones.
+    pub(super) workers: Option<Workers>,
 }
 
 pub(crate) fn plan_adoption<'a>(
@@ -128,6 +131,7 @@ pub(crate) fn plan_adoption<'a>(
             preview,
             untagged: untagged.map(|it| it.system_id.clone()).collect(),
             new_members,
+            workers: snapshot.workers,
         })
     })
 }

@@ -11,9 +11,11 @@ use serde_json::{Map, Value, json};
 use super::ambiguous_match::Ambiguity;
 use super::cordon::{Cordon, stale_marker_patch};
 use super::fence_marker::has_foreign_taint;
+use super::matching::has_joined;
 use crate::kubernetes::core_v1::{Metadata, Pod};
 use crate::kubernetes::drain::{PodAction, PodRules};
 use crate::kubernetes::{ApiServer, core_v1};
+use crate::pools::store::annotations::NODE_ANNOTATION;
 
 /// If `true`, the cluster autoscaler does not remove the Node.
 const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
@@ -291,6 +293,24 @@ impl Workers {
             }
         }
         Ok(())
+    }
+
+    /// Copies a member's owner annotation to its Node, so that the two still match if the machine is renamed.
+    ///
+    /// The Node of a machine that is still joining is left to `apply`, which may have labels to restore first.
+    pub(crate) async fn record_match(&self, machine: &Machine) -> Result<(), Error> {
+        let Some(Worker { node, .. }) = self.by_machine.get(&machine.system_id) else {
+            return Ok(());
+        };
+        let owner = machine.workload_annotations.get(NODE_ANNOTATION);
+        if !has_joined(machine)
+            || owner.is_none()
+            || owner == node.metadata.annotations.get(NODE_ANNOTATION)
+        {
+            return Ok(());
+        }
+        let patch = json!({"metadata": {"annotations": {NODE_ANNOTATION: owner}}});
+        self.api.patch_node(node, &patch).await
     }
 
     /// Removes the markers of cordons that no longer exist from a member's Node.

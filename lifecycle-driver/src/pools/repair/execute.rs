@@ -93,6 +93,7 @@ async fn store_decision(
         if ignore_error_kinds(&[ErrorKind::StateConflict], removed)?.is_none() {
             return Ok(false);
         }
+        workers.record_match(machine).await?;
     }
     let is_stored = store_incident(tick, machine, plan, service.map(|it| &it.job)).await?;
     if is_stored {
