@@ -171,7 +171,7 @@ pub(super) fn plan_tick(
         !is_done && !is_outdated && guard_holds(&world, action).is_ok()
     });
     drop_releases_of_held_machines(&mut actions, &world, &state.hooks);
-    let nodes = NodePlan::new(desired, &snapshot, &mut actions, is_paused);
+    let nodes = NodePlan::new(desired, &snapshot, &world, &mut actions, is_paused);
 
     let changes = StateChanges {
         awaits_redeploy: is_protected_member_being_released(&snapshot, &decision, state),

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::{Action, Millis, Owner, Verb};
+use lifecycle_core::{Action, Millis, Owner, Verb, World};
 use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
@@ -42,6 +42,7 @@ impl NodePlan {
     pub(crate) fn new(
         desired: &DesiredState,
         snapshot: &Snapshot,
+        world: &World,
         actions: &mut Vec<Action>,
         is_paused: bool,
     ) -> Self {
@@ -53,6 +54,12 @@ impl NodePlan {
         else {
             return plan;
         };
+        let out_of_service = world
+            .observed
+            .nodes
+            .iter()
+            .filter(|it| it.out_of_service.is_some());
+        let out_of_service = BTreeSet::from_iter(out_of_service.map(|it| &it.id));
         for (machine, owner) in snapshot.members().filter(|(it, _)| !is_released(it)) {
             let id = &machine.system_id;
             let (Some(worker), Some(node)) = (workers.by_machine.get(id), &owner.node) else {
@@ -86,10 +93,14 @@ impl NodePlan {
                 release.is_some() || machine.workload_annotations.contains_key(JOINED);
             let is_held =
                 is_paused || machine.locked || snapshot.tagged_for_maintenance.contains(id);
-            if is_leaving && is_unwanted && !is_cancelled && !is_held {
-                plan.draining.insert(id.clone());
-            } else {
+            // The engine does not check the drain of a node that a repair or restart holds, so that drain must wait.
+            let is_unchecked = out_of_service.contains(node)
+                && release.is_none()
+                && position(actions, |it| matches!(it, Verb::Drain { .. })).is_none();
+            if !is_leaving || !is_unwanted || is_cancelled || is_held {
                 plan.staying.insert(id.clone());
+            } else if !is_unchecked {
+                plan.draining.insert(id.clone());
             }
         }
         plan
