@@ -4,6 +4,7 @@ pub(super) const ADDRESS_RESERVED: &str = "W_ADDRESS_RESERVED";
 pub(super) const ADOPTION_REPLACES: &str = "E_ADOPTION_REPLACES";
 pub(super) const ADOPTION_UNVERIFIED: &str = "W_ADOPTION_UNVERIFIED";
 pub(super) const DATA_NOT_KEPT: &str = "W_DATA_NOT_KEPT";
+pub(super) const ERASING: &str = "W_ERASING";
 pub(super) const DISKS_EXPOSED: &str = "W_DISKS_EXPOSED";
 pub(super) const HOOK_FAILED: &str = "E_HOOK_FAILED";
 pub(super) const LEFT_ALONE: &str = "W_LEFT_ALONE";

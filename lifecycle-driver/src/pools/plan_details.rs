@@ -6,7 +6,9 @@ use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::spec::change_rules::{Deployment, replacement_causes};
 use lifecycle_core::{Code, Erase, Plan, Verb};
 use maas_client::Machine;
+use maas_client::NodeStatus;
 
+use super::error_codes::ERASING;
 use super::power::has_power_control;
 use super::snapshot::Snapshot;
 use super::store::annotations::{REVISION, UNMATCHED_REVISION};
@@ -93,4 +95,17 @@ pub(super) fn manual_power_warnings(plan: &Plan, snapshot: &Snapshot) -> Vec<Pro
             Some(warning.arg("machine", hostname).arg("reason", task))
         });
     steps.collect()
+}
+
+/// Returns a warning for each member whose disks are being erased. That can take hours, and is no step of the plan.
+pub(super) fn erasing_warnings(snapshot: &Snapshot) -> impl Iterator<Item = Problem> {
+    let erasing = snapshot
+        .member_machines()
+        .filter(|it| it.status == NodeStatus::DiskErasing);
+    erasing.map(|machine| {
+        let hostname = &*machine.hostname;
+        Problem::warning(ERASING, format!("the run waits until MAAS has erased the disks of {hostname}"))
+            .hint("if the erasure makes no progress, check that the machine has booted, or abort it in MAAS")
+            .arg("machine", hostname)
+    })
 }

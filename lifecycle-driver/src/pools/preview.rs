@@ -25,7 +25,9 @@ use super::nodes::local_volumes::local_volume_warnings;
 use super::observation::restore_members;
 use super::observe::{add_just_allocated_members, read_snapshot};
 use super::pause::{observe_pause_tag, pause_warning};
-use super::plan_details::{add_replacement_causes, manual_power_warnings, read_deployments};
+use super::plan_details::{
+    add_replacement_causes, erasing_warnings, manual_power_warnings, read_deployments,
+};
 use super::planning_input::{PlanningInput, build_planning_input};
 use super::preflight::{
     missing_images, resolve_images_and_sizes, undeclared_pools_error,
@@ -398,6 +400,7 @@ pub(super) fn preview_with_options<'a>(
         warnings.extend(unmanaged_pods_warning(&snapshot, &releases).await?);
         warnings.extend(local_volume_warnings(&snapshot, &file.document, &releases).await?);
         warnings.extend(manual_power_warnings(&plan, &snapshot));
+        warnings.extend(erasing_warnings(&snapshot));
         warnings.extend(drain_permission_warnings(&snapshot, &releases).await?);
         // An empty plan releases no machine, so it has no such risk.
         let risk = reallocation_race_risk(&file.document);

@@ -68,6 +68,7 @@ impl Checker {
         if let Err(error) = result {
             let warning = match error.code() {
                 "E_STUCK" => "W_LEFT_ALONE",
+                "TIMEOUT" if error.to_string().contains("(Disk erasing)") => "W_ERASING",
                 "E_NOT_SERVICED" => "must wait",
                 code => code,
             };
