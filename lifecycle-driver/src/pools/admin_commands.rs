@@ -108,7 +108,7 @@ pub(super) async fn end_maintenance(
     try_join_all(fixed).await?;
     for machine in list_machines_in_unfinished_maintenance_setup(ctx, &found).await? {
         let options = ReleaseOptions::new();
-        Guard::for_maintenance(ctx)
+        Guard::ignoring_maintenance(ctx)
             .release(&machine, &options)
             .await?;
     }
@@ -140,13 +140,13 @@ async fn mark_free_machine_broken(
         let options = AllocateOptions::new()
             .system_id([machine.system_id.clone()])
             .agent_name(MAINTENANCE_AGENT);
-        match Guard::for_maintenance(ctx).allocate(&options).await {
+        match Guard::ignoring_maintenance(ctx).allocate(&options).await {
             // Another user has allocated the machine.
             Err(error) if error.kind() == ErrorKind::NoMatchingMachine => return Ok(()),
             allocation => drop(allocation?),
         }
     }
-    let marked = Guard::for_maintenance(ctx)
+    let marked = Guard::ignoring_maintenance(ctx)
         .mark_broken(machine, reason)
         .await;
     marked.map(drop)

@@ -27,7 +27,7 @@ pub(super) struct Guard<'a> {
     maas: &'a Client,
     identity: &'a Identity,
     approved: Option<&'a SavedPlan>,
-    /// Absent for the commands that begin and end maintenance.
+    /// Absent for the commands that begin and end maintenance, and for the power-on that ends a restart.
     maintenance_tag: Option<&'a String>,
 }
 
@@ -45,7 +45,7 @@ impl<'a> Guard<'a> {
         }
     }
 
-    pub(super) fn for_maintenance(ctx: &'a Context) -> Self {
+    pub(super) fn ignoring_maintenance(ctx: &'a Context) -> Self {
         Self {
             maintenance_tag: None,
             ..Self::new(ctx)
@@ -84,19 +84,24 @@ impl<'a> Guard<'a> {
         Err(Error::new(ErrorKind::StateConflict, message))
     }
 
+    fn check_not_in_maintenance(&self, machine: &Machine) -> Result<(), Error> {
+        if self
+            .maintenance_tag
+            .is_some_and(|tag| machine.tag_names.contains(tag))
+        {
+            let message = format!("skipping {}: it is in maintenance", machine.hostname);
+            return Err(Error::new(ErrorKind::StateConflict, message));
+        }
+        Ok(())
+    }
+
     /// Returns the handle of a machine that passes every check of this module.
     pub(crate) async fn check_may_change(&self, machine: &Machine) -> Result<MachineHandle, Error> {
         let now = self.reload_and_check_owner(machine).await?;
         if now.locked {
             return Err(locked_error(&now));
         }
-        if self
-            .maintenance_tag
-            .is_some_and(|tag| now.tag_names.contains(tag))
-        {
-            let message = format!("skipping {}: it is in maintenance", now.hostname);
-            return Err(Error::new(ErrorKind::StateConflict, message));
-        }
+        self.check_not_in_maintenance(&now)?;
         let has_joined = now.workload_annotations.contains_key(JOINED) && !is_retiring(machine);
         match self.approved {
             Some(approved) if !self.is_in_saved_plan(machine, has_joined) => {
@@ -113,6 +118,7 @@ impl<'a> Guard<'a> {
     /// The power state that MAAS stores can be five minutes old, and IPMI power-cycles a machine that is already on.
     pub(super) async fn power_on_if_off(&self, machine: &Machine) -> Result<bool, Error> {
         let now = self.reload_and_check_owner(machine).await?;
+        self.check_not_in_maintenance(&now)?;
         if let Some(reason) = power_on_obstacle(&now) {
             let message = format!("cannot power on {}: {reason}", now.hostname);
             return Err(Error::new(ErrorKind::StateConflict, message));
