@@ -247,9 +247,22 @@ async fn check_cloud_account(
             return Check::passed(NAME, format!("{name} exists and will be reused"));
         };
         let message = format!("cloud account \"{name}\" already exists with a different {field}");
+        let is_gateway_gone = account.gateway_uid().is_some_and(|uid| {
+            inventory
+                .gateways
+                .iter()
+                .flatten()
+                .all(|it| it.metadata.uid != uid)
+        });
+        let hint = match is_gateway_gone {
+            true => {
+                "that gateway was not found: delete the cloud account, or change `cloud_account.name`"
+            }
+            false => "change `cloud_account.name` to create a separate account",
+        };
         let problem = Problem::new(Code::NameTaken, "/cloud_account/name", message)
             .with_evidence(&format!("existing {field}"), actual)
-            .hint("change `cloud_account.name` to create a separate account");
+            .hint(hint);
         return Check::failed(NAME, "name already in use", problem);
     }
     if !gateway.is_running() {

@@ -30,6 +30,7 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
         != Subject::Gateway.name()
         || lab.checker().cluster(Subject::Gateway).is_some();
     if has_gateway {
+        delete_accounts_of_deleted_gateways(lab).await;
         accept_updates(lab).await;
         converge(lab, users).await;
     }
@@ -63,6 +64,27 @@ async fn remove_blockers(lab: &Lab) {
         .filter(|it| it.agent_name == OTHER_USER)
     {
         region.release(&machine.system_id, false).unwrap();
+    }
+}
+
+/// An interrupted creation leaves its cloud account, which cannot be used with a reinstalled gateway.
+async fn delete_accounts_of_deleted_gateways(lab: &Lab) {
+    let accounts = lab.palette.cloud_accounts().list(&Default::default());
+    for account in accounts.collect_all().await.unwrap() {
+        if let Some(uid) = account.gateway_uid()
+            && lab
+                .palette
+                .gateway(uid)
+                .get()
+                .await
+                .is_err_and(|it| it.kind() == ErrorKind::NotFound)
+        {
+            lab.palette
+                .cloud_account(&account.metadata.uid)
+                .delete()
+                .await
+                .unwrap();
+        }
     }
 }
 
