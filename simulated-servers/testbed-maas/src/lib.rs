@@ -577,6 +577,14 @@ impl Region {
         state.deploy_overrides.entry(hostname).or_default().fail = Some(reason.to_owned());
     }
 
+    /// Reverts [`Region::fail_next_deploy`], which otherwise outlasts a deployment that is aborted.
+    #[doc(hidden)]
+    pub fn pass_next_deploy(&self, hostname: &str) {
+        let mut state = self.state();
+        let hostname = state.hostname_of(hostname);
+        state.deploy_overrides.entry(hostname).or_default().fail = None;
+    }
+
     /// Makes a testing script fail on the machine, with `output` as the end of its output.
     ///
     /// The script fails `times` times, or until you call [`Region::pass_tests`].

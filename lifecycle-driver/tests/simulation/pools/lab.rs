@@ -167,11 +167,13 @@ impl Lab {
         let mut checker = self.checker();
         let change = Change::of(&call, &checker.hosts);
         let host = change.system_id.as_ref().map(|id| checker.hosts.get(id));
-        if let Some(host) = host.filter(|_| change.kind == Kind::Deploy)
-            && self.faults.lock().unwrap().deployments.remove(host.id())
-        {
-            self.region
-                .fail_next_deploy(host.name(), "a cable is loose");
+        if let Some(host) = host.filter(|_| change.kind == Kind::Deploy) {
+            match self.faults.lock().unwrap().deployments.remove(host.id()) {
+                true => self
+                    .region
+                    .fail_next_deploy(host.name(), "a cable is loose"),
+                false => self.region.pass_next_deploy(host.name()),
+            }
         }
         let summary = format!(
             "#{} {:?} {}",
