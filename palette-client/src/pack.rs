@@ -511,5 +511,5 @@ pub fn has_masked_value(values: &str) -> bool {
         .lines()
         .filter(|line| !line.trim_start().starts_with('#'));
     let mut words = lines.flat_map(|line| line.split([' ', '"', '\'', ',', '[', ']', '}']));
-    words.any(|word| word == MASK)
+    values.contains(MASK) && words.any(|word| word == MASK)
 }

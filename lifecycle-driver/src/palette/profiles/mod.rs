@@ -123,7 +123,9 @@ impl AttachedProfile {
     /// Returns whether the cluster overrides a pack's values. Palette masks both sides alike.
     fn overrides(&self, pack: &Pack) -> bool {
         use lifecycle_core::spec::pack_values;
-        let differs = |source: &Pack| pack_values(&source.values) != pack_values(&pack.values);
+        let differs = |source: &Pack| {
+            source.values != pack.values && pack_values(&source.values) != pack_values(&pack.values)
+        };
         !pack.values.is_empty() && self.source_pack(&pack.name).is_some_and(differs)
     }
 }

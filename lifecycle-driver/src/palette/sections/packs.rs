@@ -30,7 +30,7 @@ pub(crate) fn same_normalized_values(
     normalize: fn(&str) -> String,
 ) -> bool {
     if !has_masked_value(one) && !has_masked_value(other) {
-        return normalize(one) == normalize(other);
+        return one == other || normalize(one) == normalize(other);
     }
     // Without quotes, YAML reads the mask as an alias.
     let parse = |text: &str| {

@@ -317,6 +317,7 @@ pub(crate) fn document_reverts_pending_repave(
 
 fn packs_differ_only_in_values(before: &Pack, after: &Pack) -> bool {
     pack_version(before) == pack_version(after)
+        && before.values != after.values
         && pack_values(&before.values) != pack_values(&after.values)
 }
 

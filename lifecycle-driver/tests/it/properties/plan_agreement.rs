@@ -1,7 +1,8 @@
 //! For an edit of any field, on any back end, the offline plan, the server's plan and the run agree.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
+use std::iter::from_fn;
 
 use lifecycle_core::spec::{ClusterDocument, POOLS_FIELDS};
 use lifecycle_core::{Plan, Verb};
@@ -369,7 +370,11 @@ async fn run_pool(lab: &PoolsFixture, file: &PoolsFile) -> Option<PoolOutcome> {
     let (free, deployed) = (count(&["Ready"]), count(&["Deployed"]));
     let (peak, least) = (Cell::new(2), Cell::new(2));
     let mut run = lab.admin.apply(file);
+    let changes = RefCell::new(lab.testbed.region().subscribe());
     run_until(&lab.testbed, &mut run, 12 * HOUR, || {
+        if from_fn(|| changes.borrow_mut().try_recv().ok()).count() == 0 {
+            return false;
+        }
         peak.set(peak.get().max(2 + free - count(&["Ready"])));
         least.set(least.get().min(2 + count(&["Deployed"]) - deployed));
         false

@@ -105,7 +105,8 @@ impl FakeKubernetes {
         tokio::spawn(async move {
             loop {
                 clock.sleep(Duration::from_secs(20)).await;
-                for machine in region.machines() {
+                let names = Vec::from_iter(kubernetes.state().nodes.keys().cloned());
+                for machine in names.iter().filter_map(|it| region.machine_named(it)) {
                     let mut state = kubernetes.state();
                     let Some(node) = state.nodes.get(&machine.hostname) else {
                         continue;
