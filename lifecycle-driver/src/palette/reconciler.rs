@@ -236,7 +236,9 @@ impl<'a> UpdateReconciler<'a> {
     /// Returns whether there are unsent changes, and the changes that were sent but still differ.
     fn split_sent_and_unsent_changes(&self, diff: &ClusterDiff) -> (bool, Vec<Change>) {
         let steps = diff.changes.steps.iter();
-        let steps = steps.filter(|step| step.request != UpdateRequest::RemovePool);
+        // A new cluster has an extra pool only if another client has added it.
+        let steps =
+            steps.filter(|step| self.is_created || step.request != UpdateRequest::RemovePool);
         let (sent, new): (Vec<_>, Vec<_>) =
             steps.partition(|it| self.is_request_already_sent(&it.request, diff));
         let drifted = sent.into_iter().map(|step| step.change.clone());
