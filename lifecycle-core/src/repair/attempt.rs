@@ -676,7 +676,7 @@ impl AttemptRunner<'_, '_> {
         let shutdown = incident.shutdown.as_ref().filter(|it| {
             self.is_replacement()
                 && it.step == self.attempt.step
-                && self.attempt.phase == Phase::Fencing
+                && matches!(self.attempt.phase, Phase::ShuttingDown | Phase::Fencing)
         });
         incident.since_ms > Some(shutdown.map_or(self.attempt.phase_ms, |it| it.at_ms))
     }

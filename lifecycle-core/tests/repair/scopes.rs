@@ -615,6 +615,14 @@ fn replacement_fences_before_the_release() {
 }
 
 #[test]
+fn replacement_that_a_lock_interrupts_waits_again() {
+    let faults = faults_on_first_machine(&[DeadBmc, Lock]);
+    Scope::new(RESTART_THEN_REPLACE, &[Break(0, Frozen)], &[&faults])
+        .with_fencing()
+        .verify(2, 2);
+}
+
+#[test]
 fn two_controllers_finish_each_others_fence() {
     let faults = [Begin(0, Condition::StuckPod), NetworkOutage];
     let mut scope = Scope::new(

@@ -184,9 +184,10 @@ impl KeyBuilder<'_> {
             incident.shutdown.is_some(),
             incident.attempt.is_some(),
             incident.fence.is_set,
-            incident.fence.blocker.is_some(),
             incident.fence.failure.is_some(),
         ]);
+        // A different reason causes a write.
+        self.add(&incident.fence.blocker);
         let uncounted_ms = self.uncounted_ms(incident.checked_ms, incident.is_paused);
         self.add_remaining(
             self.world.scope.longest_delay_ms() - incident.counted_ms - uncounted_ms,
@@ -209,6 +210,8 @@ impl KeyBuilder<'_> {
                 shutdown.is_complete,
                 shutdown.has_tried_power_on,
                 self.is_within(Some(shutdown.at_ms), DAY_MS),
+                matches!(shutdown.step, Step::Redeploy | Step::Replace)
+                    && incident.since_ms > Some(shutdown.at_ms),
             ]);
         }
         if let Some(attempt) = &incident.attempt {
