@@ -242,7 +242,9 @@ impl ReleaseLimiter {
             let node = nodes.get(&*machine.system_id);
             let is = |test: fn(&Node) -> bool| node.is_some_and(|node| test(node));
             let is_ready = is(|node| node.ready.is_true());
-            let is_draining = annotations.contains_key(LEAVING);
+            // The drain of such a machine has stopped, even if MAAS still has its annotation.
+            let is_protected = machine.locked || snapshot.is_in_maintenance(machine);
+            let is_draining = annotations.contains_key(LEAVING) && !is_protected;
             let revision = node.and_then(|node| node.revision.as_ref());
             Member {
                 is_in_use: is_ready
@@ -253,8 +255,7 @@ impl ReleaseLimiter {
                     .pool(pool)
                     .is_none_or(|pool| revision.is_some_and(|it| *it != pool.revision)),
                 needs_replacing: is(|node| node.must_go.is_some() || node.failed.is_some()),
-                is_pinned: machine.locked
-                    || snapshot.is_in_maintenance(machine)
+                is_pinned: is_protected
                     || is(|node| node.must_stay.is_some())
                     || is(|node| node.cordoned) && !is_draining,
                 is_leaving: is_draining || victims.contains(&*machine.system_id),
