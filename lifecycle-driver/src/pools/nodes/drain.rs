@@ -54,12 +54,13 @@ impl NodePlan {
         else {
             return plan;
         };
-        let out_of_service = world
+        // The engine does not check the drain of a node that a repair or restart holds, or whose pool is out of scope.
+        let checked = world
             .observed
             .nodes
             .iter()
-            .filter(|it| it.out_of_service.is_some());
-        let out_of_service = BTreeSet::from_iter(out_of_service.map(|it| &it.id));
+            .filter(|it| it.out_of_service.is_none());
+        let checked = BTreeSet::from_iter(checked.map(|it| &it.id));
         for (machine, owner) in snapshot.members().filter(|(it, _)| !is_released(it)) {
             let id = &machine.system_id;
             let (Some(worker), Some(node)) = (workers.by_machine.get(id), &owner.node) else {
@@ -93,8 +94,7 @@ impl NodePlan {
                 release.is_some() || machine.workload_annotations.contains_key(JOINED);
             let is_held =
                 is_paused || machine.locked || snapshot.tagged_for_maintenance.contains(id);
-            // The engine does not check the drain of a node that a repair or restart holds, so that drain must wait.
-            let is_unchecked = out_of_service.contains(node)
+            let is_unchecked = !checked.contains(node)
                 && release.is_none()
                 && position(actions, |it| matches!(it, Verb::Drain { .. })).is_none();
             if !is_leaving || !is_unwanted || is_cancelled || is_held {
