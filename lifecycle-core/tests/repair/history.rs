@@ -117,8 +117,8 @@ impl History {
         }
     }
 
-    /// Records a node's late report of an earlier boot, which is indistinguishable from the current step's effect.
-    pub(crate) fn record_late_boot_report(&mut self) {
+    /// Records a user's power-on, or a late report of an earlier boot. Either looks like the current step's effect.
+    pub(crate) fn record_boot_during_step(&mut self) {
         if let Some((step, _)) = self.current_step.filter(|(step, _)| *step < Step::Test) {
             self.attempted[step as usize] = true;
         }

@@ -283,7 +283,7 @@ impl<'a> World<'a> {
         let reported = self.servers[index].reported_boot_count;
         self.servers[index].set(condition, false);
         if self.servers[index].reported_boot_count != reported {
-            self.histories[index].record_late_boot_report();
+            self.histories[index].record_boot_during_step();
         }
         let reports = self
             .controllers
@@ -336,6 +336,7 @@ impl<'a> World<'a> {
                 server.uncordon();
                 (server.system, server.has_failed_tests) = (RunningSystem::Booting, false);
                 self.histories[index].powered_off_by = None;
+                self.histories[index].record_boot_during_step();
             }
             Fault::Pause => self.is_paused = true,
             Fault::CloseWindow => self.window_closed_ms = Some(self.now_ms),
