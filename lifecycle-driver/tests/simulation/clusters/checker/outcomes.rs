@@ -81,10 +81,27 @@ impl Checker {
                 }
                 _ => true,
             });
+        // Nor does it say whether a pool has missed pack values while it skipped updates.
+        let only_catches_up = |name: &str| {
+            let mut replacing = plan.changes.iter().filter(|it| it.replaces_nodes());
+            let stops_skipping = |change: &Change| {
+                matches!(change, Change::Pool { pool, fields, .. }
+                    if pool == name && fields.iter().any(|it| it.starts_with("skip_update")))
+            };
+            replacing.clone().any(stops_skipping)
+                && replacing.all(|change| match change {
+                    Change::Profile { from, to, .. } => from == to,
+                    Change::Pool { pool, fields, .. } => {
+                        pool != name || !fields.iter().any(|it| it.starts_with("machines"))
+                    }
+                    _ => false,
+                })
+        };
         let kept = plan.replaces.iter().find(|name| {
             let machine = self.region.machine_named(name);
             cluster.nodes.iter().any(|it| {
                 (!may_keep_workers || it.is_control_plane)
+                    && !only_catches_up(&it.pool)
                     && run.first_nodes.contains(&it.uid)
                     && machine
                         .as_ref()
