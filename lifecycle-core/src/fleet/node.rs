@@ -211,6 +211,15 @@ impl<'a> NodeView<'a> {
         self.member.is_some_and(EtcdMember::is_healthy_voter)
     }
 
+    /// Returns whether a draining control-plane node may have left etcd, for use while the members are unknown. It may
+    /// have left once it is detached from the endpoint, or once it is drained if there is no endpoint.
+    pub(crate) fn may_have_left_etcd(&self) -> bool {
+        match self.observed.and_then(|n| n.endpoint_attached) {
+            Some(is_attached) => !is_attached,
+            None => self.phase == Phase::Drained,
+        }
+    }
+
     /// Returns whether an override has deliberately taken the node out of service.
     pub(crate) fn is_taken_out_of_service(&self) -> bool {
         self.left_alone.is_some_and(|left_alone| !left_alone.serves)

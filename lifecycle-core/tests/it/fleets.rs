@@ -355,6 +355,53 @@ fn rollout_is_not_suspended_by_the_decision_that_records_a_join() {
     run_script(&shape, &script);
 }
 
+/// A lock delays the release of that node, and the breaker opens while etcd cannot be read.
+#[test]
+fn circuit_breaker_does_not_return_a_node_that_has_left_etcd() {
+    let pool = |strategy, wide| PoolShape {
+        size: 3,
+        strategy,
+        on_no_spare: OnNoSpare::Wait,
+        max_parallel: 1,
+        zones: 0,
+        wide,
+    };
+    let cluster = ClusterShape {
+        cp: pool(Rollout::ContractFirst, true),
+        workers: vec![pool(Rollout::ExpandFirst, false)],
+        priority: 0,
+        behind: None,
+        running: true,
+        rolls: true,
+    };
+    let shape = FleetShape {
+        clusters: vec![cluster],
+        gateways: Vec::new(),
+        spares: 4,
+        addresses: None,
+        pools_rolling: 1,
+        leases_held: false,
+    };
+    let script = [
+        (5, Event::ResizeCp(0, 0)),
+        (10, Event::Heals(0)),
+        (1, Event::Locks(62280)),
+        (6, Event::Taken(0)),
+        (3, Event::PowerFails(3059)),
+        (9, Event::GatewayGrows(0)),
+        (7, Event::DeployFails(55)),
+        (6, Event::Blind(27424)),
+        (18, Event::Cordons(36271)),
+        (2, Event::Fails(61076)),
+        (18, Event::PowerFails(2335)),
+        (5, Event::Sees),
+        (3, Event::Locks(42434)),
+        (4, Event::Sees),
+        (7, Event::Taken(47281)),
+    ];
+    run_script(&shape, &script);
+}
+
 fn proptest_settings(cases: u32, proving: u32) -> ProptestConfig {
     let proves = is_exhaustive_run();
     ProptestConfig {

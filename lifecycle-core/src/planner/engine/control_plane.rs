@@ -216,13 +216,7 @@ fn wait_for_etcd(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleF
     for node in filter_nodes(&at.pool.nodes, |node| node.phase.is_draining()) {
         let now = at.fleet.index.now;
         let until = node.drain_ms.unwrap_or(now).saturating_add(ETCD_GRACE_MS);
-        // A node may already have left etcd once it is detached from the endpoint, or once it is drained if there is no
-        // endpoint.
-        let may_have_left = match node.observed.and_then(|n| n.endpoint_attached) {
-            Some(is_attached) => !is_attached,
-            None => node.phase == Phase::Drained,
-        };
-        if may_have_left {
+        if node.may_have_left_etcd() {
             continue;
         }
         if now >= until {

@@ -194,6 +194,12 @@ fn cancel_drains(
 ) {
     for at in RuleContext::for_all_pools(fleet, cluster) {
         for node in filter_nodes(&at.pool.nodes, |node| node.phase.is_draining()) {
+            if at.pool.is_cp
+                && cluster.etcd.view == QuorumState::Unknown
+                && node.may_have_left_etcd()
+            {
+                continue;
+            }
             let id = actions::cancel_drain(&at, node).id;
             if !out.current_cluster_actions().iter().any(|a| a.id == id) {
                 at.with_rule(rule).cancel_node_drain(node, why, out);
