@@ -402,6 +402,47 @@ fn circuit_breaker_does_not_return_a_node_that_has_left_etcd() {
     run_script(&shape, &script);
 }
 
+#[test]
+fn node_that_loses_power_during_its_drain_for_maintenance_frees_its_slot() {
+    let pool = |size, wide| PoolShape {
+        size,
+        strategy: Rollout::ExpandFirst,
+        on_no_spare: OnNoSpare::Wait,
+        max_parallel: 1,
+        zones: 0,
+        wide,
+    };
+    let cluster = |cp, workers, rolls| ClusterShape {
+        cp,
+        workers,
+        priority: 0,
+        behind: None,
+        running: true,
+        rolls,
+    };
+    let shape = FleetShape {
+        clusters: vec![
+            cluster(pool(3, true), vec![pool(1, false)], false),
+            cluster(pool(3, false), vec![pool(4, false)], true),
+            cluster(pool(3, false), Vec::new(), false),
+        ],
+        gateways: vec![1, 1],
+        spares: 2,
+        addresses: None,
+        pools_rolling: 1,
+        leases_held: false,
+    };
+    let script = [
+        (0, Event::KubeletFails(2485)),
+        (17, Event::Stale(3)),
+        (16, Event::Resume(0)),
+        (18, Event::Maintains(49894)),
+        (1, Event::PowerFails(27974)),
+        (3, Event::Fails(0)),
+    ];
+    run_script(&shape, &script);
+}
+
 fn proptest_settings(cases: u32, proving: u32) -> ProptestConfig {
     let proves = is_exhaustive_run();
     ProptestConfig {

@@ -303,9 +303,11 @@ impl Fleet {
                     let machine = w.observed.machines.iter().find(own);
                     machine.is_some_and(|m| w.desired.maintenance.iter().any(|set| set.has(m)))
                 };
-                // A node that was drained for maintenance stays drained.
-                let is_emptied =
-                    |n: &Node| n.drain.state == DrainState::Done && is_maintenance_requested(n);
+                // A maintenance has begun once its node is drained or down.
+                let is_emptied = |n: &Node| {
+                    (n.drain.state == DrainState::Done || !n.ready.is_true())
+                        && is_maintenance_requested(n)
+                };
                 let deployed = |n: &Node| {
                     w.observed.machines.iter().any(|m| {
                         Some(&m.system_id) == n.system_id.as_ref()
