@@ -30,7 +30,7 @@ pub(super) const UNCLEAR_MACHINE: &str = "W_UNCLEAR_MACHINE";
 pub(super) const UPDATE_BLOCKED: &str = "W_UPDATE_BLOCKED";
 
 /// The error and warning codes that are specific to machine pools, each with its description.
-pub const CODES: [(&str, &str); 26] = [
+pub const CODES: [(&str, &str); 27] = [
     (
         ADDRESS_RESERVED,
         "MAAS released an automatic IP address after a machine failed its tests. The address was reserved, because the installed system still uses it.",
@@ -46,6 +46,10 @@ pub const CODES: [(&str, &str); 26] = [
     (
         NOT_ADOPTABLE,
         "A machine cannot be adopted, for example because it is not Deployed or something else holds it.",
+    ),
+    (
+        ERASING,
+        "MAAS is erasing the disks of a released machine, and the run waits until it has finished.",
     ),
     (
         DATA_NOT_KEPT,
