@@ -3,8 +3,8 @@
 use lifecycle_core::MassFailure;
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{
-    ClusterSpec, Desired, Drain, DrainBy, DrainState, Exclusion, Millis, Node, Owner, Policy, Tri,
-    World, cluster_pool_key,
+    ClusterSpec, Desired, Drain, DrainBy, DrainState, Exclusion, Millis, Node, Owner, Plan, Policy,
+    Tri, Verb, World, cluster_pool_key,
 };
 use maas_client::{Machine, NodeStatus};
 
@@ -282,6 +282,28 @@ fn to_engine_node(
         node.cordoned = is_cordoned && !annotations.contains_key(REMOVED);
     }
     Some(node)
+}
+
+/// Shows the cordons and taints of users on the nodes whose drain a plan cancels. A drain hides them from the engine,
+/// which would plan to drain those nodes again. Returns whether there are any.
+pub(super) fn restore_user_cordons(snapshot: &Snapshot, plan: &Plan, world: &mut World) -> bool {
+    let Some(workers) = &snapshot.workers else {
+        return false;
+    };
+    let actions = plan.steps.iter().flat_map(|step| &step.actions);
+    let cancelled = actions.filter(|it| matches!(it.verb, Verb::CancelDrain { .. }));
+    let mut is_changed = false;
+    for machine in cancelled.filter_map(|it| snapshot.machine_for_action(it)) {
+        let (id, mut nodes) = (&machine.system_id, world.observed.nodes.iter_mut());
+        if workers.is_cordoned_by_user(id)
+            && !machine.workload_annotations.contains_key(REMOVED)
+            && let Some(node) = nodes.find(|it| it.system_id.as_ref() == Some(id))
+        {
+            (node.cordoned, node.drain) = (true, Drain::default());
+            is_changed = true;
+        }
+    }
+    is_changed
 }
 
 /// Extends each pool to its current size and zones, so that the engine only replaces missing machines.

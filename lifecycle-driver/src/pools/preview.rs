@@ -28,7 +28,7 @@ use super::pause::{observe_pause_tag, pause_warning};
 use super::plan_details::{
     add_replacement_causes, erasing_warnings, manual_power_warnings, read_deployments,
 };
-use super::planning_input::{PlanningInput, build_planning_input};
+use super::planning_input::{PlanningInput, build_planning_input, restore_user_cordons};
 use super::preflight::{
     missing_images, resolve_images_and_sizes, undeclared_pools_error,
     unsupported_maas_feature_error,
@@ -351,7 +351,10 @@ pub(super) fn preview_with_options<'a>(
             restrictions,
         } = build_planning_input(ctx, Some(document), spec, &snapshot, &state);
         restrictions.apply(&mut state);
-        let (world, mut plan) = simulate(world, alternatives).await?;
+        let (mut world, mut plan) = simulate(world, alternatives).await?;
+        if restore_user_cordons(&snapshot, &plan, &mut world) {
+            (world, plan) = simulate(world, alternatives).await?;
+        }
         allow_partial_plan(&snapshot, &mut plan);
         count_machines_in_other_resource_pools(ctx, &snapshot, &mut plan).await?;
         let decision = decide(&world);
