@@ -81,7 +81,7 @@ prove: export PROVE = 1
 prove: ## Run the long tests: exhaustive searches, soak tests, fault injection, python-libmaas compatibility and a browser check.
 	cargo test --locked --release -p lifecycle-core --test it -- --nocapture search:: fleets:: hostile_json:: golden:: large_pools::
 	cargo test --locked --release -p lifecycle-core --test repair -- --nocapture --test-threads 2
-	cargo test --locked --release -p lifecycle-core --test growth -- --nocapture
+	cargo test --locked --release -p lifecycle-core --test growth -- --ignored --nocapture
 	cargo test --locked --release -p testbed --test it soak::
 	cargo test --locked --release -p lifecycle-driver --test it -- unrelated_settings:: document_edits:: concurrent_controllers:: repair_soak adoption::
 	bash tests/libmaas.sh

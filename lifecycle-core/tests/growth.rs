@@ -19,7 +19,12 @@ const MIN_ROUND_TIME: Duration = Duration::from_millis(60);
 
 fn assert_subquadratic<T>(name: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) {
     let (small, large) = (make(n), make(4 * n));
-    let factor = measure::factor(MAX_GROWTH_FACTOR, ROUND, || run(&small), || run(&large));
+    let factor = measure::run_time_ratio(
+        MAX_GROWTH_FACTOR,
+        MIN_ROUND_TIME,
+        || run(&small),
+        || run(&large),
+    );
     println!("{name:<30} {n:>6} ×4: ×{factor:.2}");
     assert!(
         factor <= MAX_GROWTH_FACTOR,
@@ -29,33 +34,39 @@ fn assert_subquadratic<T>(name: &str, n: usize, make: impl Fn(usize) -> T, run: 
 
 /// Runs the measurements sequentially, because parallel runs would share CPU caches.
 #[test]
+#[ignore = "measures time, so `make prove` runs it with nothing else running"]
 fn run_time_is_not_quadratic() {
-    decide_grows_with_the_fleet();
-    the_sweep_over_ranges_grows_with_their_number();
-    preview_grows_with_the_pool();
+    check_decide_growth();
+    check_network_plan_growth();
+    check_preview_growth();
 }
 
 fn check_decide_growth() {
     let run = |w: &lifecycle_core::World| drop(decide(w));
     let pool = |n: usize| u32::try_from(n).unwrap();
-    grows("converged", 400, worlds::converged, run);
-    grows("every cluster rolling", 400, worlds::rolling, run);
-    grows("rolling, no spare", 400, worlds::short, run);
-    grows("deleting", 400, worlds::deleting, run);
-    grows("queued", 400, worlds::queued, run);
-    grows("one huge pool", 2000, |n| worlds::huge_pool(pool(n)), run);
-    grows(
+    assert_subquadratic("converged", 400, worlds::converged_fleet, run);
+    assert_subquadratic("every cluster rolling", 400, worlds::updating_fleet, run);
+    assert_subquadratic("rolling, no spare", 400, worlds::fleet_without_spares, run);
+    assert_subquadratic("deleting", 400, worlds::deleting_fleet, run);
+    assert_subquadratic("queued", 400, worlds::queued_fleet, run);
+    assert_subquadratic("one huge pool", 2000, |n| worlds::huge_pool(pool(n)), run);
+    assert_subquadratic(
         "one huge pool, short",
         2000,
-        |n| worlds::huge_pool_short(pool(n)),
+        |n| worlds::huge_pool_with_shortage(pool(n)),
         run,
     );
-    grows("selection", 500, |n| worlds::selection(4 * n, n), run);
+    assert_subquadratic(
+        "selection",
+        500,
+        |n| worlds::machine_selection_world(4 * n, n),
+        run,
+    );
 }
 
 fn check_network_plan_growth() {
-    let sweep = |n: usize| worlds::ranges(u32::try_from(n).unwrap());
-    grows("ranges", 4000, sweep, |input| drop(plan_network(input)));
+    let sweep = |n: usize| worlds::network_with_ranges(u32::try_from(n).unwrap());
+    assert_subquadratic("ranges", 4000, sweep, |input| drop(plan_network(input)));
 }
 
 fn check_preview_growth() {
@@ -64,7 +75,7 @@ fn check_preview_growth() {
         alternatives: false,
         ..PreviewOptions::default()
     };
-    grows("preview", 100, pool, |w| {
-        assert!(preview(w, None, &options).feasible)
+    assert_subquadratic("preview", 100, pool, |w| {
+        assert!(preview(w, None, &options).feasible);
     });
 }
