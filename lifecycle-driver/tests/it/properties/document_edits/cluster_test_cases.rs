@@ -165,6 +165,7 @@ fn top_level_edits() -> Vec<Edit> {
             "written otherwise",
             json!({"/cluster_profile/packs/0/values": format!("# for the lab\n{}", values(""))}),
         )
+        .created_with(json!({"/cluster_profile/packs/0/values": values("")}))
         .expect_no_change(),
         set_field(
             "/cluster_profile/variables",
