@@ -212,6 +212,39 @@ fn run_script(shape: &FleetShape, script: &[(u8, Event)]) {
     }
 }
 
+fn expanding_pool(size: u32, wide: bool) -> PoolShape {
+    PoolShape {
+        size,
+        strategy: Rollout::ExpandFirst,
+        on_no_spare: OnNoSpare::Wait,
+        max_parallel: 1,
+        zones: 0,
+        wide,
+    }
+}
+
+fn running_cluster(cp: PoolShape, workers: Vec<PoolShape>, rolls: bool) -> ClusterShape {
+    ClusterShape {
+        cp,
+        workers,
+        priority: 0,
+        behind: None,
+        running: true,
+        rolls,
+    }
+}
+
+fn fleet_of(clusters: Vec<ClusterShape>, spares: u32) -> FleetShape {
+    FleetShape {
+        clusters,
+        gateways: Vec::new(),
+        spares,
+        addresses: None,
+        pools_rolling: 1,
+        leases_held: false,
+    }
+}
+
 /// A lock delays the release of an old control-plane node that has left etcd. The node is cordoned after the workers
 /// were upgraded.
 #[test]
@@ -281,14 +314,7 @@ fn rollout_is_not_suspended_by_the_decision_that_drains_its_next_node() {
         zones: 0,
         wide: false,
     };
-    let cluster = |cp, workers| ClusterShape {
-        cp,
-        workers,
-        priority: 0,
-        behind: None,
-        running: true,
-        rolls: false,
-    };
+    let cluster = |cp, workers| running_cluster(cp, workers, false);
     let falling_back = PoolShape {
         on_no_spare: OnNoSpare::FallbackContract,
         ..pool(3, Rollout::ExpandFirst, 1)
@@ -323,29 +349,8 @@ fn rollout_is_not_suspended_by_the_decision_that_drains_its_next_node() {
 /// The clock jumps forward, so the time limit for progress expires just as the new node joins.
 #[test]
 fn rollout_is_not_suspended_by_the_decision_that_records_a_join() {
-    let cluster = || ClusterShape {
-        cp: PoolShape {
-            size: 1,
-            strategy: Rollout::ExpandFirst,
-            on_no_spare: OnNoSpare::Wait,
-            max_parallel: 1,
-            zones: 0,
-            wide: false,
-        },
-        workers: Vec::new(),
-        priority: 0,
-        behind: None,
-        running: true,
-        rolls: false,
-    };
-    let shape = FleetShape {
-        clusters: vec![cluster(), cluster()],
-        gateways: Vec::new(),
-        spares: 1,
-        addresses: None,
-        pools_rolling: 1,
-        leases_held: false,
-    };
+    let cluster = || running_cluster(expanding_pool(1, false), Vec::new(), false);
+    let shape = fleet_of(vec![cluster(), cluster()], 1);
     let script = [
         (0, Event::Blind(23834)),
         (0, Event::SetBack(138)),
@@ -355,33 +360,15 @@ fn rollout_is_not_suspended_by_the_decision_that_records_a_join() {
     run_script(&shape, &script);
 }
 
-/// A lock delays the release of that node, and the breaker opens while etcd cannot be read.
+/// A lock delays the release of a former etcd member, and the breaker opens while etcd cannot be read.
 #[test]
 fn circuit_breaker_does_not_return_a_node_that_has_left_etcd() {
-    let pool = |strategy, wide| PoolShape {
-        size: 3,
-        strategy,
-        on_no_spare: OnNoSpare::Wait,
-        max_parallel: 1,
-        zones: 0,
-        wide,
+    let control_plane = PoolShape {
+        strategy: Rollout::ContractFirst,
+        ..expanding_pool(3, true)
     };
-    let cluster = ClusterShape {
-        cp: pool(Rollout::ContractFirst, true),
-        workers: vec![pool(Rollout::ExpandFirst, false)],
-        priority: 0,
-        behind: None,
-        running: true,
-        rolls: true,
-    };
-    let shape = FleetShape {
-        clusters: vec![cluster],
-        gateways: Vec::new(),
-        spares: 4,
-        addresses: None,
-        pools_rolling: 1,
-        leases_held: false,
-    };
+    let cluster = running_cluster(control_plane, vec![expanding_pool(3, false)], true);
+    let shape = fleet_of(vec![cluster], 4);
     let script = [
         (5, Event::ResizeCp(0, 0)),
         (10, Event::Heals(0)),
@@ -404,33 +391,22 @@ fn circuit_breaker_does_not_return_a_node_that_has_left_etcd() {
 
 #[test]
 fn node_that_loses_power_during_its_drain_for_maintenance_frees_its_slot() {
-    let pool = |size, wide| PoolShape {
-        size,
-        strategy: Rollout::ExpandFirst,
-        on_no_spare: OnNoSpare::Wait,
-        max_parallel: 1,
-        zones: 0,
-        wide,
-    };
-    let cluster = |cp, workers, rolls| ClusterShape {
-        cp,
-        workers,
-        priority: 0,
-        behind: None,
-        running: true,
-        rolls,
-    };
+    let clusters = vec![
+        running_cluster(
+            expanding_pool(3, true),
+            vec![expanding_pool(1, false)],
+            false,
+        ),
+        running_cluster(
+            expanding_pool(3, false),
+            vec![expanding_pool(4, false)],
+            true,
+        ),
+        running_cluster(expanding_pool(3, false), Vec::new(), false),
+    ];
     let shape = FleetShape {
-        clusters: vec![
-            cluster(pool(3, true), vec![pool(1, false)], false),
-            cluster(pool(3, false), vec![pool(4, false)], true),
-            cluster(pool(3, false), Vec::new(), false),
-        ],
         gateways: vec![1, 1],
-        spares: 2,
-        addresses: None,
-        pools_rolling: 1,
-        leases_held: false,
+        ..fleet_of(clusters, 2)
     };
     let script = [
         (0, Event::KubeletFails(2485)),
