@@ -256,7 +256,7 @@ async fn check_cloud_account(
         });
         let hint = match is_gateway_gone {
             true => {
-                "that gateway was not found: delete the cloud account, or change `cloud_account.name`"
+                "the account's gateway was not found: delete the account, or change `cloud_account.name`"
             }
             false => "change `cloud_account.name` to create a separate account",
         };

@@ -20,10 +20,10 @@ use self::lab::Lab;
 use self::steps::{Action, Apply, Command, OtherAction, Start, UserAction};
 use crate::coverage::{assert_covered, public_methods, schema_field_paths};
 use crate::edits::Field;
-use crate::history::{Step, flow_style};
+use crate::history::{History, Step, flow_style};
 use crate::processes::MINUTE;
 use crate::search::{
-    HistoryOf, Scenario, assert_deterministic, log_of_steps, replay_stored_histories, search,
+    HistoryOf, Scenario, assert_deterministic, log_of_steps, replay_stored_histories, run, search,
 };
 use crate::trace::Trace;
 
@@ -128,6 +128,29 @@ steps:
         log.contains("may replace the nodes of pool \"workers\" before the pool is removed"),
         "{log}"
     );
+}
+
+#[test]
+fn creation_reports_a_pool_that_another_client_has_added() {
+    let history = include_str!("../histories/clusters/pool-added-while-the-creation-waits.yaml");
+    let log = run::<PaletteClusters>(&History::parse(history))
+        .log
+        .join("\n");
+    assert!(
+        log.lines()
+            .any(|it| it.contains("another client changed") && it.contains("canary")),
+        "{log}"
+    );
+}
+
+#[test]
+fn apply_says_that_the_gateway_of_a_cloud_account_is_gone() {
+    let history = include_str!("../histories/clusters/cloud-account-outlives-its-gateway.yaml");
+    let history = format!("{history}  - {{do: {{apply: {{approve: true}}}}}}\n");
+    let log = run::<PaletteClusters>(&History::parse(&history))
+        .log
+        .join("\n");
+    assert!(log.contains("the account's gateway was not found"), "{log}");
 }
 
 #[test]
