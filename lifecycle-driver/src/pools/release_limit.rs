@@ -242,7 +242,7 @@ impl ReleaseLimiter {
             let node = nodes.get(&*machine.system_id);
             let is = |test: fn(&Node) -> bool| node.is_some_and(|node| test(node));
             let is_ready = is(|node| node.ready.is_true());
-            // The drain of such a machine has stopped, even if MAAS still has its annotation.
+            // A lock or maintenance stops a drain, even if MAAS still has its annotation.
             let is_protected = machine.locked || snapshot.is_in_maintenance(machine);
             let is_draining = annotations.contains_key(LEAVING) && !is_protected;
             let revision = node.and_then(|node| node.revision.as_ref());

@@ -94,12 +94,12 @@ impl NodePlan {
                 release.is_some() || machine.workload_annotations.contains_key(JOINED);
             let is_held =
                 is_paused || machine.locked || snapshot.tagged_for_maintenance.contains(id);
-            let is_unchecked = !checked.contains(node)
-                && release.is_none()
-                && position(actions, |it| matches!(it, Verb::Drain { .. })).is_none();
+            let may_continue = checked.contains(node)
+                || release.is_some()
+                || position(actions, |it| matches!(it, Verb::Drain { .. })).is_some();
             if !is_leaving || !is_unwanted || is_cancelled || is_held {
                 plan.staying.insert(id.clone());
-            } else if !is_unchecked {
+            } else if may_continue {
                 plan.draining.insert(id.clone());
             }
         }
