@@ -9,6 +9,8 @@ use maas_client::{
 use sdk_transport::CancellationToken;
 use testbed::{Fault, FaultKind, Testbed};
 
+use crate::operations::client_with_key;
+
 const CANDIDATES: [&str; 2] = ["node01", "node02"];
 
 async fn start() -> (Testbed, Client) {
@@ -18,8 +20,8 @@ async fn start() -> (Testbed, Client) {
         .start()
         .await
         .unwrap();
-    let maas = Client::builder(testbed.maas_url()).api_key(testbed.maas_api_key().parse().unwrap());
-    (testbed, maas.build().unwrap())
+    let maas = client_with_key(&testbed, testbed.maas_api_key());
+    (testbed, maas)
 }
 
 fn options() -> DeployAny {
@@ -27,7 +29,7 @@ fn options() -> DeployAny {
 }
 
 fn wait() -> WaitOptions {
-    WaitOptions::new().delays(Duration::from_millis(20), Duration::from_millis(20))
+    WaitOptions::new().delays(Duration::from_secs(10), Duration::from_secs(10))
 }
 
 fn allocated(testbed: &Testbed) -> Vec<String> {
@@ -49,7 +51,7 @@ async fn until(condition: impl Fn() -> bool) {
         .unwrap();
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn machines_are_released_after_success_even_if_a_response_is_lost() {
     let (testbed, maas) = start().await;
     testbed.faults().inject(
@@ -70,7 +72,7 @@ async fn machines_are_released_after_success_even_if_a_response_is_lost() {
     assert!(allocated(&testbed).is_empty());
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn machines_are_released_if_the_closure_or_the_deployment_fails() {
     for (count, expected) in [
         (2, ErrorKind::InvalidInput),
@@ -88,7 +90,7 @@ async fn machines_are_released_if_the_closure_or_the_deployment_fails() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn cancellation_waits_for_requests_in_flight_before_it_releases() {
     for operation in ["allocate", "deploy"] {
         let (testbed, maas) = start().await;
@@ -113,7 +115,7 @@ async fn cancellation_waits_for_requests_in_flight_before_it_releases() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn dropped_future_releases_in_the_background() {
     let (testbed, maas) = start().await;
     let task = tokio::spawn(async move {
@@ -128,7 +130,7 @@ async fn dropped_future_releases_in_the_background() {
     until(|| allocated(&testbed).is_empty()).await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn reallocated_and_adopted_machines_are_not_released() {
     for deployment in [DeployOptions::new(), DeployOptions::new().agent_name("ci")] {
         let (testbed, maas) = start().await;
@@ -162,7 +164,7 @@ async fn reallocated_and_adopted_machines_are_not_released() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn release_that_fails_at_the_bmc_is_reported_and_does_not_stop_the_others() {
     let (testbed, maas) = start().await;
     let result = maas

@@ -3,17 +3,18 @@
 
 #![allow(clippy::unwrap_used)]
 
-use std::{collections::BTreeMap, time::Duration};
+use std::collections::BTreeMap;
 
 use maas_client::{
-    BcacheDescription, BlockDevice, BondDescription, BridgeDescription, Client, Clock,
-    DiskDescription, FilesystemDescription, InterfaceDescription, LinkDescription, LinkMode,
-    Machine, MachineDescription, PartitionDescription, RaidDescription, RaidLevel, RetryPolicy,
-    StorageLayout, StorageLayoutOptions, VlanDescription, VolumeDescription,
-    VolumeGroupDescription,
+    BcacheDescription, BlockDevice, BondDescription, BridgeDescription, Client, DiskDescription,
+    FilesystemDescription, InterfaceDescription, LinkDescription, LinkMode, Machine,
+    MachineDescription, PartitionDescription, RaidDescription, RaidLevel, StorageLayout,
+    StorageLayoutOptions, VlanDescription, VolumeDescription, VolumeGroupDescription,
 };
 use proptest::{collection::vec, option, prelude::*, sample::select, test_runner::TestRunner};
 use testbed::Testbed;
+
+use crate::operations::client_with_key;
 
 const GB: u64 = 1_000_000_000;
 const DEVICE_NAMES: [&str; 9] = [
@@ -326,20 +327,7 @@ impl Fixture {
             .start()
             .await
             .unwrap();
-        let (now, sleep) = (testbed.clock(), testbed.clock());
-        let clock = Clock::new(
-            move || now.now(),
-            move |duration| {
-                let sleep = sleep.clone();
-                async move { sleep.sleep(duration).await }
-            },
-        );
-        let maas = Client::builder(testbed.maas_url())
-            .api_key(testbed.maas_api_key().parse().unwrap())
-            .clock(clock)
-            .retry(RetryPolicy::default().base_delay(Duration::from_millis(1)))
-            .build()
-            .unwrap();
+        let maas = client_with_key(&testbed, testbed.maas_api_key());
         Self { testbed, maas }
     }
 
@@ -408,9 +396,17 @@ impl Fixture {
     }
 }
 
+fn paused_runtime() -> tokio::runtime::Runtime {
+    tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .start_paused(true)
+        .build()
+        .unwrap()
+}
+
 /// Runs the property test. Requires some descriptions to be accepted, so that it cannot pass vacuously.
 fn run_property_test(strategy: impl Strategy<Value = MachineDescription>) {
-    let runtime = tokio::runtime::Runtime::new().unwrap();
+    let runtime = paused_runtime();
     let fixture = runtime.block_on(Fixture::start());
     let layouts = select(vec![
         StorageLayout::Flat,
@@ -449,7 +445,7 @@ fn storage_description_is_fully_applied_or_changes_nothing() {
 
 #[test]
 fn network_description_is_fully_applied_or_changes_nothing() {
-    let runtime = tokio::runtime::Runtime::new().unwrap();
+    let runtime = paused_runtime();
     let vlans = runtime.block_on(async {
         let fixture = Fixture::start().await;
         let fabrics = fixture

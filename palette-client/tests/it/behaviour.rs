@@ -285,7 +285,7 @@ async fn cluster_pack_values_override_profile_values() {
     assert_eq!(kept.unwrap().spec.values, values);
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn rejected_requests_report_error_kind_and_cause() {
     let (testbed, palette) = start_testbed().await;
     let expect = |result: Result<(), Error>, kind: ErrorKind, part: &str| {

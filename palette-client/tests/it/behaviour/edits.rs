@@ -9,7 +9,7 @@ use palette_client::{
 
 use super::{create_running_cluster, start_testbed, wait_options};
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn cluster_setting_updates_are_persisted() {
     let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
@@ -82,7 +82,7 @@ async fn cluster_setting_updates_are_persisted() {
     testbed.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn node_pool_create_delete_cordon_and_ntp_update_succeed() {
     let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;

@@ -8,7 +8,7 @@ use super::{
     create_account, create_running_cluster, maas_credentials, start_testbed, wait_options,
 };
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn gateway_can_be_created_renamed_updated_and_deleted() {
     let (testbed, palette) = start_testbed().await;
     let gateways = palette.gateways();
@@ -77,7 +77,7 @@ async fn gateway_can_be_created_renamed_updated_and_deleted() {
     testbed.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn a_gateway_in_use_can_be_deleted_after_migrating_its_clusters() {
     let (testbed, palette) = start_testbed().await;
     create_running_cluster(&testbed, &palette).await;
@@ -117,7 +117,7 @@ async fn a_gateway_in_use_can_be_deleted_after_migrating_its_clusters() {
     testbed.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn replace_key_keeps_old_key_if_new_key_is_invalid() {
     let (testbed, palette) = start_testbed().await;
     let handle = palette.cloud_account(create_account(&testbed, &palette).await);

@@ -5,9 +5,9 @@ use std::time::Duration;
 use palette_client::{Client, ClusterUpdate, ErrorKind, WaitOptions};
 use testbed::palette::GatewayState;
 
-use super::{create_running_cluster, start_testbed, wait_options};
+use super::{InProcessTransport, create_running_cluster, start_testbed, wait_options};
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn force_delete_ends_a_deletion_that_timed_out() {
     let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
@@ -29,7 +29,7 @@ async fn force_delete_ends_a_deletion_that_timed_out() {
     testbed.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn correcting_the_arguments_as_hinted_resolves_the_error() {
     let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
@@ -43,6 +43,7 @@ async fn correcting_the_arguments_as_hinted_resolves_the_error() {
 
     let find_in = async |project: &str| {
         let client = Client::builder(testbed.palette_url()).api_key(testbed.palette_api_key());
+        let client = client.transport(InProcessTransport::new(&testbed));
         let client = client.project(project).build().unwrap();
         client.clusters().find("c1").await
     };

@@ -4,7 +4,7 @@ use palette_client::{ClusterUpdate, ErrorKind};
 
 use super::{create_running_cluster, profile_uid, start_testbed};
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn clusters_and_accounts_are_resolved_by_name() {
     let (testbed, palette) = start_testbed().await;
     let uid = create_running_cluster(&testbed, &palette)
@@ -27,7 +27,7 @@ async fn clusters_and_accounts_are_resolved_by_name() {
     assert!(error.to_string().contains("use one of: \"c1\""), "{error}");
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn ambiguous_profile_name_requires_a_version() {
     let (testbed, palette) = start_testbed().await;
     let name = testbed.palette().profile_name();

@@ -8,7 +8,7 @@ use palette_client::{
 
 use super::start_testbed;
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn profile_can_be_created_copied_exported_and_imported() {
     let (testbed, palette) = start_testbed().await;
     let registry = palette.registries().list().await.unwrap()[0].clone();
@@ -76,7 +76,7 @@ async fn profile_can_be_created_copied_exported_and_imported() {
     testbed.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn pack_registry_sync_completes() {
     let (testbed, palette) = start_testbed().await;
     let registries = palette.tenant().pack_registries();
@@ -93,7 +93,7 @@ async fn pack_registry_sync_completes() {
     testbed.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn new_profile_version_requires_only_the_changed_pack() {
     let (testbed, palette) = start_testbed().await;
     let copy = palette

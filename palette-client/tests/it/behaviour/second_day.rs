@@ -9,7 +9,7 @@ use palette_client::{
 
 use super::{create_running_cluster, start_testbed, wait_options};
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn backup_restore_scan_and_log_download_succeed() {
     let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
@@ -77,7 +77,7 @@ async fn backup_restore_scan_and_log_download_succeed() {
     testbed.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[tokio::test(start_paused = true)]
 async fn follow_events_yields_events_in_order_without_duplicates() {
     let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;

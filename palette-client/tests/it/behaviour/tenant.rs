@@ -10,7 +10,7 @@ use palette_client::{
 
 use super::{client_with_key, start_testbed};
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn tenant_settings_are_persisted() {
     let (testbed, palette) = start_testbed().await;
     let tenant = palette.whoami().await.unwrap().tenant_uid;
@@ -92,7 +92,7 @@ async fn tenant_settings_are_persisted() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn replacing_with_empty_list_removes_all_items() {
     let (testbed, palette) = start_testbed().await;
     let tenant = palette.whoami().await.unwrap().tenant_uid;
@@ -120,7 +120,7 @@ async fn replacing_with_empty_list_removes_all_items() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn cloudwatch_and_splunk_sinks_can_be_created_updated_and_deleted() {
     let (testbed, palette) = start_testbed().await;
     let tenant = palette.whoami().await.unwrap().tenant_uid;
@@ -180,7 +180,7 @@ async fn cloudwatch_and_splunk_sinks_can_be_created_updated_and_deleted() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn project_alerts_can_be_set_and_cleared() {
     let (testbed, palette) = start_testbed().await;
     let (projects, project) = (palette.projects(), testbed.palette().project_uid());

@@ -27,7 +27,7 @@ fn viewer_rbac(group: &str) -> RbacOptions {
         .subjects([SubjectOptions::new().kind(SubjectType::Group).name(group)])])
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn multi_cluster_workspace_can_be_created_updated_and_deleted() {
     let (testbed, palette) = start_testbed().await;
     let workspaces = palette.workspaces();
@@ -112,7 +112,7 @@ async fn multi_cluster_workspace_can_be_created_updated_and_deleted() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn workspace_roles_can_be_assigned_to_users_and_teams() {
     let (testbed, palette) = start_testbed().await;
     let options = WorkspaceOptions::new().name("shop");
@@ -150,7 +150,7 @@ async fn workspace_roles_can_be_assigned_to_users_and_teams() {
     testbed.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn cluster_group_can_be_created_updated_and_deleted() {
     let (testbed, palette) = start_testbed().await;
     let groups = palette.cluster_groups();
