@@ -75,6 +75,7 @@ pub(super) fn describe_value(value: &Value) -> Cow<'_, str> {
     let what = match value {
         Value::Null => "null",
         Value::Bool(_) => "a boolean",
+        Value::Number(number) if number.as_f64() < Some(0.0) => "a negative number",
         Value::Number(number) if number.is_f64() => "a decimal number",
         Value::Number(_) => "a number",
         Value::String(_) => "text",

@@ -185,7 +185,7 @@ fn invalid_argument_errors_name_the_argument_and_the_reason() {
         ),
         (
             json!({"min_size": -1}),
-            "`min_size` must be a non-negative integer, not a number",
+            "`min_size` must be a non-negative integer, not a negative number",
         ),
         (
             json!({"min_size": "many"}),
