@@ -17,6 +17,7 @@ use super::observation::{Observation, observe_and_sync};
 use super::observe::Tick;
 use super::plan::{TickPlan, plan_tick};
 use super::reconcile_state::ReconcileState;
+use super::repair::end_own_steps;
 use super::repair::execute::execute_repairs;
 use super::repair::state::Repairs;
 use super::size_overrides::save_size_overrides;
@@ -202,6 +203,14 @@ impl<'a> PoolsReconciler<'a> {
             if let Err(error) = Box::pin(cleanup).await {
                 report.report_poll_failure(&error);
             }
+        }
+        // After any other error, the time is up or MAAS cannot be used.
+        if outcome
+            .as_ref()
+            .is_err_and(|it| matches!(it.kind(), ErrorKind::Refused | ErrorKind::FailedState))
+        {
+            let repairs = std::mem::take(&mut self.state.repairs);
+            Box::pin(end_own_steps(ctx, desired, repairs, report)).await;
         }
         outcome?;
         let mut plan = self.last_plan.take().ok_or_else(|| self.timeout_error())?;

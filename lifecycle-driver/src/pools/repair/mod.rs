@@ -113,6 +113,34 @@ pub(super) async fn run_repair(
     summarize_repairs_or_fail(desired, &repairs, report)
 }
 
+/// Ends the steps of an operation that has failed, as a pause does, so that no machine stays drained or powered off.
+pub(super) async fn end_own_steps(
+    ctx: &Context,
+    desired: &DesiredState,
+    mut repairs: Repairs,
+    report: &Reporter,
+) {
+    let mut pending = repairs
+        .latest
+        .machines
+        .iter()
+        .filter(|it| it.decision.is_pending);
+    if !pending.any(|it| repairs.holds_step(&it.decision.incident)) {
+        return;
+    }
+    repairs.is_stopping = true;
+    let mut reconciler = RepairReconciler {
+        ctx,
+        desired,
+        repairs,
+        reported: ReportOnce::default(),
+        is_continuous: false,
+    };
+    if let Err(error) = Box::pin(reconcile(&mut reconciler, &ctx.clock, &ctx.watch, report)).await {
+        report.report_poll_failure(&error);
+    }
+}
+
 /// Fails if a machine is still unhealthy after a step of this run, or if too many machines are unhealthy.
 fn summarize_repairs_or_fail(
     desired: &DesiredState,

@@ -47,6 +47,8 @@ pub(crate) struct Repairs {
     /// Whether the operation starts steps. Otherwise it only ends incidents and finishes interrupted work.
     is_enabled: bool,
     is_repair_only: bool,
+    /// Whether the operation has failed, and only returns the machines of its own steps to service.
+    pub(super) is_stopping: bool,
     /// The policy for pools that have none in their document.
     allowed: Option<Repair>,
     /// The policies of the pools that allow repairs.
@@ -177,7 +179,7 @@ impl Repairs {
             now_ms: snapshot.at_ms,
             observed_ms: snapshot.at_ms,
             controller: controller.clone().unwrap_or_default(),
-            is_paused: is_paused(desired, snapshot),
+            is_paused: self.is_stopping || is_paused(desired, snapshot),
             is_cluster_busy: snapshot.cluster.busy_reason.is_some(),
             maintenance_windows: openings.clone(),
             policy: match &self.service {
@@ -271,10 +273,15 @@ impl Repairs {
                 let is_retiring = matches!(machine.membership, Membership::Retiring(_));
                 let is_in_scope =
                     self.is_pool_in_scope(Some(pool)) || machine.incident != Incident::default();
-                if !(is_retiring
-                    || machine.requested_ms.is_some()
-                    || has_health_checks && is_in_scope)
-                {
+                let is_handled = match self.is_stopping {
+                    true => self.holds_step(&machine.incident),
+                    false => {
+                        is_retiring
+                            || machine.requested_ms.is_some()
+                            || has_health_checks && is_in_scope
+                    }
+                };
+                if !is_handled {
                     (decision.incident, decision.action) = (machine.incident.clone(), None);
                     (decision.is_pending, decision.next, decision.ended) = (false, None, None);
                 }
@@ -289,6 +296,14 @@ impl Repairs {
             }
         }
         RepairPlan { inputs, ..plan }
+    }
+
+    /// Whether this operation has taken the machine out of service for a step that brings it back.
+    pub(super) fn holds_step(&self, incident: &Incident) -> bool {
+        let own = self.controller.as_ref().map(|it| it.id.to_string());
+        incident.attempt.as_ref().is_some_and(|it| {
+            Some(&it.holder) == own.as_ref() && it.phase != repair::Phase::Leaving
+        })
     }
 
     pub(crate) fn has_policy_for(&self, pool: &str) -> bool {
