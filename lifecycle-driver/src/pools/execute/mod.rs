@@ -30,7 +30,7 @@ use super::store::annotations::{
     BROKEN, BY, COMPLETE, CREATED, DeployComment, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION,
     NOTHING_KEPT, REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name, erase_annotation,
 };
-use super::store::lease::is_leased_by_other;
+use super::store::lease::must_wait_for_lease;
 use super::store::ownership::node_name;
 use super::store::{annotate_if_owned, is_lost_race, reload_if_owned, remove_annotations};
 use crate::Problem;
@@ -132,11 +132,8 @@ impl<'a> Executor<'a> {
                 acted = true;
                 continue;
             }
-            // Another controller holds the lease, and will release the machine or cancel its drain.
             let own = self.state.lease.controller_id(report);
-            if matches!(action.verb, Verb::Release { .. } | Verb::CancelDrain { .. })
-                && target.is_some_and(|it| is_leased_by_other(snapshot, &it.system_id, own))
-            {
+            if must_wait_for_lease(snapshot, action, actions, own) {
                 acted = true;
                 continue;
             }

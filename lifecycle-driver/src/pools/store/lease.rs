@@ -7,12 +7,13 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use jiff::Timestamp;
-use lifecycle_core::{Millis, Owner};
+use lifecycle_core::{Action, Millis, Owner, Verb};
 use maas_client::Machine;
 use sdk_transport::Error;
 
 use super::annotations::{
-    BY, CREATED, DOCUMENT, LEAVING, RENEWED, REVISION, parse_event_comment, parse_timestamp,
+    BY, CREATED, DOCUMENT, LEAVING, RENEWED, REVISION, annotated_pool, parse_event_comment,
+    parse_timestamp,
 };
 use super::{RELEASE_EVENTS, last_event_by_current_user};
 use crate::pools::context::Context;
@@ -130,9 +131,33 @@ pub(crate) fn other_lease_holder(
     (other != *own && is_alive).then_some(other)
 }
 
-pub(crate) fn is_leased_by_other(snapshot: &Snapshot, system_id: &str, own: &ControllerId) -> bool {
-    let machine = snapshot.machine(system_id);
-    machine.is_some_and(|it| other_lease_holder(it, own, snapshot.at_ms).is_some())
+/// Whether a release or the cancellation of a drain must wait, because another controller holds a lease.
+///
+/// The abandoned drains of a pool are cancelled together. If one were cancelled first, the engine would continue the
+/// other, and release a machine that the plan keeps.
+pub(crate) fn must_wait_for_lease(
+    snapshot: &Snapshot,
+    action: &Action,
+    actions: &[Action],
+    own: &ControllerId,
+) -> bool {
+    let Some(machine) = snapshot.machine_for_action(action) else {
+        return false;
+    };
+    let is_leased = |it: &Machine| other_lease_holder(it, own, snapshot.at_ms).is_some();
+    match action.verb {
+        Verb::Release { .. } => is_leased(machine),
+        Verb::CancelDrain { .. }
+            if machine.workload_annotations.get(BY) != Some(&own.to_string()) =>
+        {
+            actions
+                .iter()
+                .filter(|it| matches!(it.verb, Verb::CancelDrain { .. }))
+                .filter_map(|it| snapshot.machine_for_action(it))
+                .any(|it| is_leased(it) && annotated_pool(it) == annotated_pool(machine))
+        }
+        _ => false,
+    }
 }
 
 /// Evidence of another controller's work on a machine.
