@@ -129,7 +129,11 @@ pub(crate) async fn finish_releases(
 ) -> Result<FinishedReleases, Error> {
     let tag = pool_tag(&settings.name, pool);
     let mut finished = FinishedReleases::default();
-    for machine in list_released_machines(ctx, &tag, lists).await? {
+    for mut machine in list_released_machines(ctx, &tag, lists).await? {
+        // A leaving machine has lost the tag if someone deleted the tag while its list was being stored.
+        if machine.status == NodeStatus::Ready && !machine.tag_names.contains(&tag) {
+            machine.tag_names.push(tag.clone());
+        }
         let protection = Protection::derive(&machine, pool, settings, lists);
         let is_tagged = machine.tag_names.contains(&tag);
         let is_leaving = protection.stored.as_ref().is_some_and(|it| it.leaving);
