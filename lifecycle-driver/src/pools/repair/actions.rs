@@ -237,6 +237,13 @@ impl ActionTarget {
             return Ok(Outcome::Done);
         }
         let snapshot = read_snapshot_with_nodes(&self.ctx, &self.desired).await?;
+        // The decision did not see a lock or a maintenance tag that has been added since.
+        let restrictions = |it: &Machine| (it.locked, snapshot.is_in_maintenance(it));
+        if snapshot.machine(&self.machine.system_id).map(restrictions)
+            != Some(restrictions(&self.machine))
+        {
+            return Ok(Outcome::Incomplete);
+        }
         let phase_ms = self.attempt.as_ref().map(|attempt| attempt.phase_ms);
         let since_ms = phase_ms
             .max(self.memory.hook_ended_ms)
