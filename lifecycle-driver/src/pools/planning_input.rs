@@ -20,14 +20,24 @@ use super::store::annotations::{
     COMPLETE, CREATED, EXCLUSION_MS, JOINED, LEAVING, REMOVED, RESUMED, REVISION, STARTED,
     parse_timestamp, removal_reason,
 };
+use super::store::lease::is_lease_alive;
 use super::store::ownership::{RELEASE_STATUSES, is_rejoining, is_running, power_on_obstacle};
-use super::store::service_annotation::is_restart_or_test_running;
+use super::store::service_annotation::{JobProgress, is_restart_or_test_running};
 use crate::inventory::to_engine_machine;
 use crate::status::count;
 use crate::status::repairs::repair_incident;
 
 fn unready_reason(unready: &Unready) -> String {
     format!("it is not ready: {}", unready.reason)
+}
+
+fn service_reason(machine: &Machine, now_ms: Millis) -> &'static str {
+    match JobProgress::parse(&machine.workload_annotations) {
+        Some(job) if !is_lease_alive(&job.holder, job.renewed_ms, now_ms) => {
+            "being restarted or tested by a `service` run that has stopped and must be repeated"
+        }
+        _ => "being restarted or tested",
+    }
 }
 
 pub(super) struct PlanningInput {
@@ -253,7 +263,8 @@ fn to_engine_node(
     node.out_of_service = if repair_incident(machine).is_out_of_service() {
         Some("being repaired".to_owned())
     } else {
-        is_restart_or_test_running(annotations).then(|| "being restarted or tested".to_owned())
+        is_restart_or_test_running(annotations)
+            .then(|| service_reason(machine, snapshot.at_ms).to_owned())
     };
     let hooks = &state.hooks;
     // The engine drains only nodes that have joined, and the drain of a locked machine cannot be cancelled in MAAS.

@@ -283,7 +283,7 @@ impl Checker {
             self.report(self.check_run_against_plan(&run, result));
             self.report(self.check_machines_are_back_on(&run));
         }
-        self.shutdowns.record_end(&run, has_succeeded);
+        self.shutdowns.record_end(&run, has_succeeded, &self.hosts);
         if run.is_deletion() || run.command == Command::Resume {
             self.settings.unpaused_ms = self.trace.now_ms();
         }

@@ -79,12 +79,16 @@ impl Shutdowns {
         }
     }
 
-    pub(super) fn record_end(&mut self, run: &Run, has_succeeded: bool) {
+    pub(super) fn record_end(&mut self, run: &Run, has_succeeded: bool, hosts: &Hosts) {
         if let Command::Service(service) = run.command {
             let pool = service
                 .pool
                 .and_then(|index| run.document.pools().nth(index));
             let service = (service, pool.map(|it| it.name().to_owned()));
+            // A repeated run skips a machine that is locked or Broken, which then needs one more run.
+            if has_succeeded && hosts.all.iter().any(|it| it.has_annotation("service")) {
+                return;
+            }
             self.unfinished.retain(|it| *it != service);
             self.unfinished.extend((!has_succeeded).then_some(service));
         }

@@ -1,0 +1,40 @@
+seed: 235215
+start: {clock_change: forward, document: [{field: pools/0/ready/port, to: 22}, {field: maintenance_windows/0/duration_s, to: 2400}, {field: pools/0/image, to: ubuntu/22.04}, {field: pools/0/image, to: ubuntu/jammy}], hook_seconds: 100, running: [deployed_by_hand, deployed_by_hand]}
+steps:
+  - {do: apply}
+  - {do: watch_repairs, then: {writes: 5}}
+  - {do: {update: {field: pools/1/min_size, to: 1}}}
+  - {do: delete, then: {writes: 2}}
+  - {do: watch_repairs}
+  - {do: {allocate_as_other_user: 5}, then: {writes: 1}}
+  - {do: {update: {field: pools/0/size, to: 3}}, then: {seconds: 400}}
+  - {do: {update: {field: pools/1/rolling_update, to: contract_first}}, then: {writes: 9}}
+  - {do: apply, then: {writes: 3}}
+  - {do: delete, then: {writes: 4}}
+  - {do: {erase_on_release: true}, then: {writes: 9}}
+  - {do: {update: {field: pools/1/size, to: 1}}}
+  - {do: {update: {field: pools/0/size, to: 3}}}
+  - {do: {service: {}}}
+  - {do: {delete_tag: 0}, then: {writes: 6}}
+  - {do: repair, then: {writes: 11}}
+  - {do: {allocate_as_other_user: 5}}
+  - {do: repair, then: {seconds: 20}}
+  - {do: {mark_fixed: 1}, then: {writes: 4}}
+  - {do: {crash_before_write: 4}, then: {seconds: 400}}
+  - {do: {service: {}}, then: {seconds: 200}}
+  - {do: {mark_broken: 2}}
+  - {do: {crash_before_write: 3}, then: {writes: 4}}
+  - {do: run_saved_plan, then: {writes: 9}}
+  - {do: {edit: {field: pools/0/erase, to: quick}}}
+  - {do: run_saved_plan, then: {writes: 7}}
+  - {do: {service: {max_parallel: 2, test: true}}, then: {seconds: 400}}
+  - {do: run_saved_plan, then: {seconds: 20}}
+  - {do: {edit: {field: pools/1/image, to: ubuntu/jammy}}, then: {seconds: 0}}
+  - {do: watch_repairs, then: {seconds: 400}}
+  - {do: {service: {}}}
+  - {do: {allocate_as_other_user: 1}, then: {writes: 2}}
+  - {do: {save_plan: delete}, then: {seconds: 20}}
+  - {do: delete_by_name}
+  - {do: {crash_after_write: 15}}
+  - {do: delete, then: {seconds: 20}}
+  - {do: {save_plan: delete}}
