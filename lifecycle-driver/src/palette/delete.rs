@@ -8,7 +8,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use super::context::Context;
 use super::create::{CREATED_FOR_LABEL, find_resource_uid};
 use super::guarded_requests::{
-    authorize_deletion, saved_plan_for_delete, saved_plan_for_leftover_cloud_account,
+    authorize_deletion, saved_plan_for_delete, saved_plan_for_leftover_cloud_accounts,
 };
 use super::inventory::list_cloud_accounts;
 use super::machine_maintenance::check_not_in_maintenance;
@@ -107,8 +107,8 @@ pub(crate) async fn preview_deletion(
 ) -> Result<DeletionPreview, Error> {
     let (scoped, found) = match find_cluster_or_fail(context, name).await {
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            let (scoped, account) = find_leftover_cloud_account(context, name, error).await?;
-            let required = saved_plan_for_leftover_cloud_account(&scoped, name, &account);
+            let (scoped, accounts) = find_leftover_cloud_accounts(context, name, error).await?;
+            let required = saved_plan_for_leftover_cloud_accounts(&scoped, name, &accounts);
             return Ok(DeletionPreview::new(required, Vec::new()));
         }
         found => found?,
@@ -116,7 +116,7 @@ pub(crate) async fn preview_deletion(
     let (stored, watch) = observe_before_deletion(&scoped, name, &found.uid).await?;
     let (stored, before) = (stored.as_ref(), watch.last);
     let account = stored.and_then(|stored| stored.account_uid.as_deref());
-    let account = find_driver_created_cloud_account(&scoped, name, account).await?;
+    let accounts = find_driver_created_cloud_accounts(&scoped, name, account).await?;
     if before.repave_pending {
         sdk_transport::warning::warn(&pending_repave_warning(name).to_string());
     }
@@ -128,7 +128,7 @@ pub(crate) async fn preview_deletion(
     let outcomes = [admission, maintenance, has_no_guests];
     let blockers = outcomes.into_iter().filter_map(Result::err);
     let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
-    let required = saved_plan_for_delete(&scoped, name, &found.uid, &before, account.as_ref());
+    let required = saved_plan_for_delete(&scoped, name, &found.uid, &before, &accounts);
     Ok(DeletionPreview::new(required, blockers))
 }
 
@@ -181,30 +181,36 @@ async fn run_deletion(
         Err(error) if error.kind() == ErrorKind::NotFound => error,
         Err(error) => return Err(error),
     };
-    let (scoped, account) = find_leftover_cloud_account(context, name, error).await?;
-    let required = saved_plan_for_leftover_cloud_account(&scoped, name, &account);
+    let (scoped, accounts) = find_leftover_cloud_accounts(context, name, error).await?;
+    let required = saved_plan_for_leftover_cloud_accounts(&scoped, name, &accounts);
     let permit = scoped.limits.authorize_leftover_cleanup(&required)?;
-    let leftovers = delete_unused_cloud_account(&scoped, &account, permit, report).await?;
+    let mut leftovers = Vec::new();
+    for account in &accounts {
+        leftovers.extend(delete_unused_cloud_account(&scoped, account, permit, report).await?);
+    }
     Ok(DeletedCluster {
         name: name.to_owned(),
         uid: None,
         duration_s: report.duration_s(),
         machines: Vec::new(),
-        leftovers: leftovers.into_iter().collect(),
+        leftovers,
         dns_names: leftover_dns_names(&context.maas, name, &[], &[], report).await,
         objects: Vec::new(),
     })
 }
 
 /// An interrupted deletion may have left the cloud account behind. If not, fails with `not_found`.
-async fn find_leftover_cloud_account(
+async fn find_leftover_cloud_accounts(
     context: &Context,
     name: &str,
     not_found: Error,
-) -> Result<(Context, Resource), Error> {
+) -> Result<(Context, Vec<Resource>), Error> {
     let scoped = try_scope_to_cluster_project(context, name).await;
-    let account = find_driver_created_cloud_account(&scoped, name, None).await?;
-    Ok((scoped, account.ok_or(not_found)?))
+    let accounts = find_driver_created_cloud_accounts(&scoped, name, None).await?;
+    if accounts.is_empty() {
+        return Err(not_found);
+    }
+    Ok((scoped, accounts))
 }
 
 /// Deletes a cluster that exists. `context` must be scoped to its project.
@@ -235,11 +241,11 @@ async fn delete_existing_cluster(
     });
     watch.record_held_machines(report);
     let account_uid = stored.as_ref().and_then(|it| it.account_uid.as_deref());
-    let account = find_driver_created_cloud_account(context, name, account_uid).await?;
-    if let Some(account) = &account {
+    let accounts = find_driver_created_cloud_accounts(context, name, account_uid).await?;
+    for account in &accounts {
         report.update_created_resources(|created| created.put(account.clone()));
     }
-    let required = saved_plan_for_delete(context, name, &found.uid, &before, account.as_ref());
+    let required = saved_plan_for_delete(context, name, &found.uid, &before, &accounts);
     let permit = authorize_deletion(context, &required)?;
     if before.repave_pending && !is_forced {
         report.warn(pending_repave_warning(name));
@@ -261,7 +267,7 @@ async fn delete_existing_cluster(
     let look = delete_and_wait(&mut watch, &cluster, Some(permit), is_forced, report).await?;
     report.mark_resource_removed(&cluster);
     let mut leftovers = Vec::new();
-    if let Some(account) = &account {
+    for account in &accounts {
         leftovers.extend(delete_unused_cloud_account(context, account, permit, report).await?);
     }
     report.report_step(format!("{name} (cluster): checking for leftover resources"));
@@ -384,22 +390,24 @@ async fn estimate_deletion_s(context: &Context, look: &Status) -> Option<u32> {
     })
 }
 
-/// Finds the driver-created cloud account with `uid` or, without a UID, the account that was created for `cluster`.
-async fn find_driver_created_cloud_account(
+/// Finds the driver-created cloud account with `uid`, and those that were created for `cluster`. A creation that has
+/// failed may have left an account that the cluster does not use.
+async fn find_driver_created_cloud_accounts(
     context: &Context,
     cluster: &str,
     uid: Option<&str>,
-) -> Result<Option<Resource>, Error> {
+) -> Result<Vec<Resource>, Error> {
     let accounts = list_cloud_accounts(&context.palette).await?;
-    let ours = accounts.into_iter().find(|account| {
-        let created_for = account.metadata.labels.get(CREATED_FOR_LABEL);
-        match uid {
-            Some(uid) => created_for.is_some() && account.metadata.uid == uid,
-            None => created_for.is_some_and(|name| name == cluster),
-        }
-    });
+    let ours = accounts
+        .into_iter()
+        .map(|it| it.metadata)
+        .filter(|account| {
+            let created_for = account.labels.get(CREATED_FOR_LABEL);
+            created_for.is_some_and(|name| name == cluster || Some(&*account.uid) == uid)
+        });
     Ok(ours
-        .map(|account| Resource::cloud_account(&account.metadata.name, Some(account.metadata.uid))))
+        .map(|it| Resource::cloud_account(&it.name, Some(it.uid)))
+        .collect())
 }
 
 /// Deletes a cloud account unless another cluster uses it. Returns a leftover if the deletion fails.

@@ -82,14 +82,21 @@ pub(crate) fn saved_plan_for_update(
     required.sort_and_compute_id()
 }
 
-pub(crate) fn saved_plan_for_leftover_cloud_account(
+fn to_affected_resource(resource: &Resource) -> AffectedResource {
+    AffectedResource::new(
+        resource.kind,
+        &resource.name,
+        resource.uid.as_deref().unwrap_or_default(),
+    )
+}
+
+pub(crate) fn saved_plan_for_leftover_cloud_accounts(
     context: &Context,
     name: &str,
-    account: &Resource,
+    accounts: &[Resource],
 ) -> SavedPlan {
     let mut required = SavedPlan::new(Purpose::Delete, name, context.endpoints(), String::new());
-    let uid = account.uid.as_deref().unwrap_or_default();
-    required.lost = vec![AffectedResource::new(account.kind, &account.name, uid)];
+    required.lost = accounts.iter().map(to_affected_resource).collect();
     required.sort_and_compute_id()
 }
 
@@ -98,12 +105,12 @@ pub(crate) fn saved_plan_for_delete(
     name: &str,
     uid: &str,
     look: &Status,
-    account: Option<&Resource>,
+    accounts: &[Resource],
 ) -> SavedPlan {
     let mut required = SavedPlan::for_delete(ResourceKind::Cluster, name, uid, context.endpoints());
-    let account = account.and_then(|account| Some((account, account.uid.as_ref()?)));
-    let account = account.map(|(it, uid)| AffectedResource::new(it.kind, &it.name, uid));
-    required.lost.extend(account);
+    required
+        .lost
+        .extend(accounts.iter().map(to_affected_resource));
     required.add_removed_nodes(&look.nodes);
     required.sort_and_compute_id()
 }
