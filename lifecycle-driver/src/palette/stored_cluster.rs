@@ -113,6 +113,7 @@ pub(crate) struct StoredCluster {
     pub(crate) applied_profiles: AppliedProfiles,
     /// The cluster template that manages the profiles, if there is one.
     pub(crate) template_uid: Option<String>,
+    pub(crate) created_ms: Option<i64>,
     pub(crate) pools: Vec<NodePool>,
     /// The MAAS settings that apply to every machine.
     pub(crate) config: MaasConfig,
@@ -153,6 +154,9 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
             .filter(|it| !it.is_empty())
             .cloned(),
         applied_profiles: AppliedProfiles::from_annotations(&metadata.annotations),
+        created_ms: metadata
+            .creation_timestamp
+            .map(jiff::Timestamp::as_millisecond),
         template_uid: cluster
             .spec
             .template

@@ -136,7 +136,12 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
     }
 }
 
-/// Returns whether a pool has nodes older than the newest control plane node, which every upgrade replaces.
+/// No cluster can be deployed and then upgraded in this time.
+const MIN_TIME_TO_UPGRADE_MS: i64 = 5 * 60 * 1000;
+
+/// Returns whether a pool may have missed an upgrade, which always replaces the control plane.
+///
+/// New nodes prove nothing once the control plane has been replaced: a skipping pool deploys them with its old version.
 fn may_have_outdated_nodes(look: &Status, pool: &str, stored: &StoredCluster) -> bool {
     let control_plane = stored.pools.iter().find(|pool| pool.is_control_plane);
     let created = |pool: &str| {
@@ -147,8 +152,13 @@ fn may_have_outdated_nodes(look: &Status, pool: &str, stored: &StoredCluster) ->
     let (Some(updated), Some(nodes)) = (updated, created(pool)) else {
         return true;
     };
-    let newest = updated.into_iter().max();
-    nodes.into_iter().any(|created| Some(created) < newest)
+    let is_original = |created: &i64| {
+        stored
+            .created_ms
+            .is_some_and(|start| created - start < MIN_TIME_TO_UPGRADE_MS)
+    };
+    let newest = updated.iter().copied().max();
+    !updated.iter().any(is_original) || nodes.into_iter().any(|created| Some(created) < newest)
 }
 
 /// Returns the `remove_first` nodes for a scale-down, and the unknown names if more nodes must be removed.
