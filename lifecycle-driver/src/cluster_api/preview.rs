@@ -109,8 +109,9 @@ pub(super) async fn simulate_rollout(
     // Preflight has verified that these resource pools exist.
     let pools = target.pools().map(|pool| pool.resource_pool.clone());
     let pools: Vec<String> = pools.collect();
+    let nodes = staged.observed.nodes();
     let (machines, subnets) = tokio::try_join!(
-        list_candidate_machines(&ctx.maas, &target, &pools),
+        list_candidate_machines(&ctx.maas, &target, &pools, &nodes),
         list_subnets(&ctx.maas, document),
     )?;
     let observed = &staged.observed;

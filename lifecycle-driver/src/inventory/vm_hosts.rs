@@ -8,6 +8,7 @@ use lifecycle_core::{ClusterSpec, Code, Machine, PoolSpec};
 use maas_client::{InterfaceType, List, MachineFilter, NodeStatus, PowerState, VmHost};
 use sdk_transport::{Error, ErrorKind};
 
+use crate::ObservedNode;
 use crate::problem::{Problem, ignore_error_kinds};
 
 /// Tags that the provider sets on hosts whose VMs are being evacuated.
@@ -24,6 +25,14 @@ struct HostCapacity<'h> {
 /// Returns whether the pool's nodes are VMs. No other pool of a cluster has a reservation.
 pub(crate) fn is_vm_pool(pool: &PoolSpec) -> bool {
     pool.reservation.is_some()
+}
+
+/// Returns whether the host is a node of a pool that changes to VMs. It is then released, so it has no room for them.
+pub(crate) fn is_replaced_by_vm(host: &VmHost, spec: &ClusterSpec, nodes: &[ObservedNode]) -> bool {
+    let system_id = host.host.as_ref().and_then(|it| it.system_id.as_ref());
+    let node = system_id.and_then(|id| nodes.iter().find(|it| it.system_id.as_ref() == Some(id)));
+    node.and_then(|it| spec.pool(&it.pool))
+        .is_some_and(is_vm_pool)
 }
 
 /// Returns whether the host has the pool's zone, resource pool and tags. Ignores capacity.

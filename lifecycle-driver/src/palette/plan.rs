@@ -181,7 +181,7 @@ async fn observe_cluster(
     document: &ClusterDocument,
     uid: &str,
 ) -> Result<ObservedCluster, Error> {
-    let ((stored, details, mut profiles), maas, gateways, locations, in_maintenance) = tokio::try_join!(
+    let ((stored, details, mut profiles), mut maas, gateways, locations, in_maintenance) = tokio::try_join!(
         Box::pin(observe_profiles(context, document, uid)),
         MaasInventory::fetch_cached(&context.maas, document, &context.machine_cache),
         list_gateways(&context.palette),
@@ -208,6 +208,7 @@ async fn observe_cluster(
                 answer => answer.unwrap_or(None),
             };
     }
+    maas.exclude_replaced_vm_hosts(&document.plan(), &look.nodes);
     let machines = look.unreleased_machines();
     let system_ids = machines.map(|machine| &*machine.system_id).collect();
     let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &system_ids).await?;
