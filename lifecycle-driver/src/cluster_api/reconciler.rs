@@ -8,7 +8,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion};
 use super::context::{Context, FIELD_MANAGER};
 use super::object::{
     CLUSTER, CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
-    MACHINE_TEMPLATE, Object, template_refs,
+    MACHINE_TEMPLATE, Object, is_worker_pool, template_refs,
 };
 use super::observe::{CLONED_FROM, Snapshot, pool_name, read_cluster_status};
 use super::plan::plan_changes;
@@ -38,6 +38,8 @@ struct ApplyReconciler<'a> {
     first: Option<Snapshot>,
     /// The remaining changes, if this iteration has computed them.
     staged: Option<StagedChanges>,
+    /// Whether this run creates the cluster.
+    is_creation: bool,
     is_control_plane_only: bool,
     /// Whether the last step failed partway. The remaining changes are then computed again.
     is_interrupted: bool,
@@ -76,6 +78,7 @@ impl<'a> ApplyReconciler<'a> {
             source,
             watch,
             first: Some(staged.observed.clone()),
+            is_creation: staged.observed.cluster.is_none(),
             staged: Some(staged),
             is_control_plane_only: false,
             is_interrupted: false,
@@ -202,6 +205,10 @@ impl Reconciler for ApplyReconciler<'_> {
         let Some(mut staged) = self.staged.take() else {
             return Ok(Next::Wait);
         };
+        // A new cluster has an extra pool only if another client has added it.
+        if self.is_creation && staged.surplus.iter().any(is_worker_pool) {
+            return Err(concurrent_change_error(name, &staged.changes));
+        }
         let permit = || self.check_plan_and_approval(&staged);
         let is_pending = |stage| staged.is_stage_pending(stage);
         let Some(at) = staged.stages.iter().position(is_pending) else {
@@ -303,6 +310,13 @@ async fn apply_document(
     let (replacement, _) = staged.nodes_needing_approval(document);
     let has_started = replacement.is_approved_by(staged.observed.approval_annotation());
     let now = has_started.then(|| staged.pool_sizes(document));
+    if let Some(pools) = &now {
+        ctx.limits.check_resumed_replacement(
+            &needed,
+            pools,
+            &staged.observed.to_status(ctx.now_ms()),
+        )?;
+    }
     ctx.limits.authorize_request(&needed, now)?;
     let has_annotation = approve_node_replacement(ctx, source, &staged, options, report).await?;
     if staged.observed.cluster.is_none() || !staged.changes.is_empty() {

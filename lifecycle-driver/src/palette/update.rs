@@ -107,6 +107,11 @@ pub(crate) async fn update_cluster(
     let nothing_differs = preview.changes.is_empty();
     if !nothing_differs {
         let now = diff.resumes_approved_repave().then(|| diff.pool_sizes());
+        if let Some(pools) = &now {
+            context
+                .limits
+                .check_resumed_replacement(&required, pools, &diff.look)?;
+        }
         context.limits.authorize_request(&required, now)?;
     }
     let was_approved = diff.stored.approved.is_some();

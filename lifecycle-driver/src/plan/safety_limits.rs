@@ -11,6 +11,7 @@ use super::saved_plan::{
     AffectedResource, SavedPlan, describe_excess_removals, plan_changed_error,
 };
 use crate::Problem;
+use crate::status::{Status, count};
 
 /// The code of the error for a change that exceeds `max_lost`.
 pub const TOO_MANY_LOST: &str = "TOO_MANY_LOST";
@@ -231,6 +232,40 @@ impl OperationLimits {
         match excess.is_empty() {
             true => Ok(Permit(())),
             false => Err(plan_changed_error(&approved.name, &excess, consequence)),
+        }
+    }
+
+    /// Checks by name the nodes that a resumed run is about to replace in pools that are at rest. No earlier request is
+    /// changing those pools, so equal sizes are not enough.
+    pub(crate) fn check_resumed_replacement(
+        &self,
+        needed: &SavedPlan,
+        pools: &[PoolSize],
+        status: &Status,
+    ) -> Result<(), Error> {
+        let Some(approved) = &self.agreement else {
+            return Ok(());
+        };
+        let is_at_rest = |pool: &&PoolSize| {
+            count(status.pool(&pool.name)) == pool.current
+                && status.pool(&pool.name).all(|it| it.ready)
+        };
+        let pools = pools.iter().filter(|it| it.is_replaced).filter(is_at_rest);
+        let lost = pools.flat_map(|pool| {
+            needed
+                .lost
+                .iter()
+                .filter(|it| it.pool.as_ref() == Some(&pool.name))
+        });
+        let unplanned = lost.filter(|it| !approved.allows_releasing(it));
+        let excess = Vec::from_iter(unplanned.map(AffectedResource::describe_removal));
+        match excess.is_empty() {
+            true => Ok(()),
+            false => Err(plan_changed_error(
+                &approved.name,
+                &excess,
+                "no further change was requested",
+            )),
         }
     }
 

@@ -1,5 +1,6 @@
 //! Clusters that Cluster API manages.
 
+mod concurrent_changes;
 mod drain_rules;
 mod kubeconfig;
 mod manifests;
