@@ -39,6 +39,8 @@ case $platform in *-musl)
     export "CARGO_TARGET_$(echo "$target" | tr a-z- A-Z_)_RUSTFLAGS=-Cforce-unwind-tables=no"
     ;;
 esac
+# With frame pointers, stack accesses and unwind tables are shorter on x86-64.
+export CARGO_TARGET_X86_64_UNKNOWN_LINUX_GNU_RUSTFLAGS=-Cforce-frame-pointers=yes
 if [ "$platform" = win32-x64 ]; then
     # napi links with it, although its feature `dyn-symbols` finds everything when the module is loaded. Only those have one who build Node.
     export LIBNODE_PATH=$CARGO_TARGET_DIR/libnode
