@@ -309,8 +309,9 @@ impl Snapshot {
             {
                 Membership::Leaving
             }
-            // Its workloads return only when `after_deploy` has run again.
+            // Its workloads return only when `after_deploy` has run again. A step in progress must end first.
             _ if is_rejoining(machine)
+                && read_incident(machine).attempt.is_none()
                 && self.health_failure(machine).is_none()
                 && !repair_incident(machine).is_open() =>
             {
