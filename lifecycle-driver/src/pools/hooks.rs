@@ -223,6 +223,14 @@ impl HookRuns {
         )
     }
 
+    /// Whether the hook has failed for this machine, and has not succeeded since.
+    pub(super) fn has_failed(&self, hook: Hook, system_id: &str) -> bool {
+        matches!(
+            self.runs.get(&(hook, system_id.to_owned())),
+            Some(HookState::Failed { .. } | HookState::Running { failures: 1.. })
+        )
+    }
+
     pub(super) fn has_pending_hooks(&self, now: Millis) -> bool {
         self.runs.values().any(|run| run.is_pending(now))
     }

@@ -141,7 +141,11 @@ pub(super) fn plan_tick(
         Some(_) if is_repair_only => {
             count_missing_machines(desired, &snapshot, &state.repairs) == 0 && is_converged()
         }
-        Some(_) => cluster.is_some_and(|it| it.state == State::Running) && is_converged(),
+        Some(_) => {
+            cluster.is_some_and(|it| it.state == State::Running)
+                && is_converged()
+                && !repairs.ends_step_of_unhealthy_machine()
+        }
         None => status.machines.is_empty() && snapshot.retiring.is_empty(),
     };
     let is_done = is_reached
@@ -171,6 +175,7 @@ pub(super) fn plan_tick(
         !is_done && !is_outdated && guard_holds(&world, action).is_ok()
     });
     drop_releases_of_held_machines(&mut actions, &world, &state.hooks);
+    drop_drains_of_rejoining_machines(&mut actions, desired, &world, &snapshot, &state.hooks);
     let nodes = NodePlan::new(desired, &snapshot, &world, &mut actions, is_paused);
 
     let changes = StateChanges {
@@ -247,6 +252,32 @@ fn drop_releases_of_held_machines(actions: &mut Vec<Action>, world: &World, hook
     let held = BTreeSet::from_iter(held.filter_map(|it| it.system_id.as_ref()));
     let is_held = |id: &String| held.contains(id) || hooks.is_running(Hook::AfterDeploy, id);
     actions.retain(|it| !matches!(&it.verb, Verb::Release { system_id, .. } if is_held(system_id)));
+}
+
+/// Drops the drains of healthy machines that are returning from a cancelled drain. The engine selects them first
+/// because they are not ready yet, whereas a plan counts them as ready.
+fn drop_drains_of_rejoining_machines(
+    actions: &mut Vec<Action>,
+    desired: &DesiredState,
+    world: &World,
+    snapshot: &Snapshot,
+    hooks: &HookRuns,
+) {
+    let nodes = world
+        .observed
+        .nodes
+        .iter()
+        .filter(|it| it.rejoining && it.must_go.is_none());
+    // No machine returns to a pool that is being deleted.
+    let nodes = nodes.filter(|it| !desired.is_deletion && desired.templates.contains_key(&it.pool));
+    let ids = nodes.filter_map(|it| it.system_id.as_ref());
+    let rejoining = BTreeSet::from_iter(ids.filter(|id| !hooks.has_failed(Hook::AfterDeploy, id)));
+    actions.retain(|action| {
+        !matches!(action.verb, Verb::Drain { .. })
+            || snapshot
+                .machine_for_action(action)
+                .is_none_or(|it| !rejoining.contains(&it.system_id))
+    });
 }
 
 fn count_up_to_date_machines(desired: &DesiredState, world: &World) -> u32 {

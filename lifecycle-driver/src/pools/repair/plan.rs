@@ -31,6 +31,19 @@ impl RepairPlan {
         plan.is_some_and(|plan| phase(&plan.input.incident) != phase(&plan.decision.incident))
     }
 
+    /// Whether a step ends in this tick and leaves its machine unhealthy. The engine can act on it only in the next tick.
+    pub(crate) fn ends_step_of_unhealthy_machine(&self) -> bool {
+        self.machines.iter().any(
+            |MachinePlan {
+                 input, decision, ..
+             }| {
+                input.health_failure.is_some()
+                    && input.incident.attempt.is_some()
+                    && decision.incident.attempt.is_none()
+            },
+        )
+    }
+
     /// Returns the system IDs of the machines whose repair annotation changes in this tick or soon.
     pub(crate) fn changing_machines(&self) -> impl Iterator<Item = &String> {
         let plans = self.machines.iter();
