@@ -3,7 +3,7 @@
 #
 # Unoptimised code spends most of its time calling small functions of the standard library. This wrapper makes LLVM
 # inline them in libraries, without any other optimisation. `opt-level = 1` would take four times as long to compile.
-# CONTRIBUTING.md gives the measured effect.
+# docs/performance.md gives the measured effect.
 case " $* " in
     # A crate is optimised for its users. Its own unit tests finish sooner than optimising them would take.
     *" -C opt-level="*" --test "* | *" --test "*" -C opt-level="*) exec "$@" -Copt-level=0 -Cdebug-assertions=off ;;

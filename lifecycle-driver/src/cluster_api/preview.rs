@@ -17,8 +17,8 @@ use crate::inventory::{list_candidate_machines, list_subnets};
 use crate::plan::plan_update;
 use crate::plan::preview::workload_downtime_s;
 use crate::problem::problems_from_error;
-use crate::status::count;
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
+use crate::status::{count, pools_by_system_id};
 use crate::{Check, CheckName, ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
 
 pub(super) fn preview_apply<'a>(
@@ -110,8 +110,9 @@ pub(super) async fn simulate_rollout(
     let pools = target.pools().map(|pool| pool.resource_pool.clone());
     let pools: Vec<String> = pools.collect();
     let nodes = staged.observed.nodes();
+    let node_pools = pools_by_system_id(&nodes);
     let (machines, subnets) = tokio::try_join!(
-        list_candidate_machines(&ctx.maas, &target, &pools, &nodes),
+        list_candidate_machines(&ctx.maas, &target, &pools, &node_pools),
         list_subnets(&ctx.maas, document),
     )?;
     let observed = &staged.observed;

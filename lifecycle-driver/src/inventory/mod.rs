@@ -20,7 +20,6 @@ use self::vm_hosts::{
     check_boot_nic_can_be_bridged, host_meets_pool_constraints, is_replaced_by_vm, is_vm_pool,
     usable_vm_hosts, vms_that_fit_on_hosts,
 };
-use crate::ObservedNode;
 use crate::reconcile::is_transient;
 
 /// The MAAS resources that a cluster document can refer to. Each list holds its own read error.
@@ -60,10 +59,14 @@ impl Image {
 
 impl MaasInventory {
     /// Counts the VMs that can be composed again, now that the cluster's nodes are known.
-    pub(crate) fn exclude_replaced_vm_hosts(&mut self, spec: &ClusterSpec, nodes: &[ObservedNode]) {
+    pub(crate) fn exclude_replaced_vm_hosts(
+        &mut self,
+        spec: &ClusterSpec,
+        node_pools: &BTreeMap<&str, &str>,
+    ) {
         let mut hosts = self.vm_hosts.clone();
         hosts.retain(|it| {
-            self.usable_vm_host_ids.contains(&it.id) && !is_replaced_by_vm(it, spec, nodes)
+            self.usable_vm_host_ids.contains(&it.id) && !is_replaced_by_vm(it, spec, node_pools)
         });
         if let Ok(machines) = &mut self.machines {
             machines.retain(|it| it.reservation.is_none());
@@ -279,7 +282,7 @@ pub(crate) async fn list_candidate_machines(
     maas: &maas_client::Client,
     spec: &ClusterSpec,
     known_pools: &[String],
-    nodes: &[ObservedNode],
+    node_pools: &BTreeMap<&str, &str>,
 ) -> Result<Vec<Machine>, Error> {
     let listed =
         list_resource_pool_machines(maas, spec, known_pools, &MachineListCache::default()).await?;
@@ -287,7 +290,7 @@ pub(crate) async fn list_candidate_machines(
     if spec.pools().any(is_vm_pool) {
         let hosts = vm_hosts::list_vm_hosts(maas).await?;
         let mut hosts = usable_vm_hosts(maas, &hosts).await?;
-        hosts.retain(|it| !is_replaced_by_vm(it, spec, nodes));
+        hosts.retain(|it| !is_replaced_by_vm(it, spec, node_pools));
         machines.extend(vms_that_fit_on_hosts(&hosts, spec));
     }
     Ok(machines)

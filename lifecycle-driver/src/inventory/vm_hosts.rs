@@ -8,7 +8,6 @@ use lifecycle_core::{ClusterSpec, Code, Machine, PoolSpec};
 use maas_client::{InterfaceType, List, MachineFilter, NodeStatus, PowerState, VmHost};
 use sdk_transport::{Error, ErrorKind};
 
-use crate::ObservedNode;
 use crate::problem::{Problem, ignore_error_kinds};
 
 /// Tags that the provider sets on hosts whose VMs are being evacuated.
@@ -28,10 +27,16 @@ pub(crate) fn is_vm_pool(pool: &PoolSpec) -> bool {
 }
 
 /// Returns whether the host is a node of a pool that changes to VMs. It is then released, so it has no room for them.
-pub(crate) fn is_replaced_by_vm(host: &VmHost, spec: &ClusterSpec, nodes: &[ObservedNode]) -> bool {
+///
+/// `node_pools` has the pool of each node of the cluster, by system ID.
+pub(crate) fn is_replaced_by_vm(
+    host: &VmHost,
+    spec: &ClusterSpec,
+    node_pools: &BTreeMap<&str, &str>,
+) -> bool {
     let system_id = host.host.as_ref().and_then(|it| it.system_id.as_ref());
-    let node = system_id.and_then(|id| nodes.iter().find(|it| it.system_id.as_ref() == Some(id)));
-    node.and_then(|it| spec.pool(&it.pool))
+    system_id
+        .and_then(|id| spec.pool(node_pools.get(id.as_str())?))
         .is_some_and(is_vm_pool)
 }
 

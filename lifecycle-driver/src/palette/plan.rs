@@ -32,6 +32,7 @@ use crate::plan::render::{PlanView, display_as_plan};
 use crate::preflight::maas::ignored_constraint_warnings;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
+use crate::status::pools_by_system_id;
 use crate::{Change, ClusterPreview, DocumentRef, Problem, Status};
 
 /// The maximum number of reads when slow responses make the engine's input stale.
@@ -208,7 +209,7 @@ async fn observe_cluster(
                 answer => answer.unwrap_or(None),
             };
     }
-    maas.exclude_replaced_vm_hosts(&document.plan(), &look.nodes);
+    maas.exclude_replaced_vm_hosts(&document.plan(), &pools_by_system_id(&look.nodes));
     let machines = look.unreleased_machines();
     let system_ids = machines.map(|machine| &*machine.system_id).collect();
     let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &system_ids).await?;

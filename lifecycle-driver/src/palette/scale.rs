@@ -150,7 +150,8 @@ impl Resize {
         for pool in target.workers.iter_mut().filter(|it| it.id == self.pool) {
             pool.size = self.size;
         }
-        let machines = list_candidate_machines(maas, &target, &resource_pools, &[]).await?;
+        let machines =
+            list_candidate_machines(maas, &target, &resource_pools, &Default::default()).await?;
         // Listing a large region takes long enough for the engine to reject the status as stale.
         let look = poll_status_once(context, &self.stored.name, &self.stored).await?;
         let world = context.build_planning_input(EngineInput {

@@ -121,6 +121,14 @@ pub struct ObservedNode {
     pub addresses: Vec<String>,
 }
 
+/// Returns the pool of each node that has a machine.
+pub(crate) fn pools_by_system_id(nodes: &[ObservedNode]) -> BTreeMap<&str, &str> {
+    nodes
+        .iter()
+        .filter_map(|it| Some((it.system_id.as_deref()?, it.pool.as_str())))
+        .collect()
+}
+
 /// The observed state of a MAAS machine.
 #[data(Default, Eq)]
 pub struct ObservedMachine {

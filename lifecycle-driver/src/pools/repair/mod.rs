@@ -10,39 +10,31 @@ pub(super) mod observation;
 pub(super) mod options;
 pub(super) mod plan;
 mod preview;
+pub(super) mod reconciler;
 pub(super) mod replaced_machines;
 mod running_actions;
 pub(super) mod state;
 
-use std::convert::Infallible;
-
 use lifecycle_core::Severity;
-use lifecycle_core::repair::{Membership, State, Trigger};
-use sdk_transport::{Clock, Error, ErrorKind, Suggestion, Suggestion::Retry, message};
+use lifecycle_core::repair::{Membership, State};
+use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
-use self::execute::execute_repairs;
 use self::options::{RepairOptions, RepairPreview, RepairedMachines};
 use self::plan::MachinePlan;
 use self::preview::{plan_next_repair_steps, to_preview, too_many_unhealthy_warnings};
-use self::state::{Repairs, observe_and_plan};
+use self::reconciler::RepairReconciler;
+use self::state::Repairs;
 use super::context::{Context, ReportOnce};
 use super::continuous::run_continuously;
 use super::desired_state::{DesiredState, PoolsFile};
 use super::error_codes::STUCK;
-use super::observe::{Tick, read_snapshot_with_nodes};
-use super::pause::{is_paused, paused_error};
+use super::observe::read_snapshot_with_nodes;
 use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
-use super::snapshot::Snapshot;
-use super::store::incident::read_incident;
-use super::store::service_annotation::is_restart_or_test_running;
 use super::windows::AwaitedWindow;
-use crate::WatchOptions;
 use crate::calendar::Calendar;
 use crate::problem::problems_to_error;
-use crate::reconcile::{
-    Next, Reconciler, Reporter, Requeue, is_transient, reconcile, without_timeout,
-};
+use crate::reconcile::{Reporter, reconcile, without_timeout};
 
 pub(super) async fn preview_repairs(
     ctx: &Context,
@@ -113,34 +105,6 @@ pub(super) async fn run_repair(
     summarize_repairs_or_fail(desired, &repairs, report)
 }
 
-/// Ends the steps of an operation that has failed, as a pause does, so that no machine stays drained or powered off.
-pub(super) async fn end_own_steps(
-    ctx: &Context,
-    desired: &DesiredState,
-    mut repairs: Repairs,
-    report: &Reporter,
-) {
-    let mut pending = repairs
-        .latest
-        .machines
-        .iter()
-        .filter(|it| it.decision.is_pending);
-    if !pending.any(|it| repairs.holds_step(&it.decision.incident)) {
-        return;
-    }
-    repairs.is_stopping = true;
-    let mut reconciler = RepairReconciler {
-        ctx,
-        desired,
-        repairs,
-        reported: ReportOnce::default(),
-        is_continuous: false,
-    };
-    if let Err(error) = Box::pin(reconcile(&mut reconciler, &ctx.clock, &ctx.watch, report)).await {
-        report.report_poll_failure(&error);
-    }
-}
-
 /// Fails if a machine is still unhealthy after a step of this run, or if too many machines are unhealthy.
 fn summarize_repairs_or_fail(
     desired: &DesiredState,
@@ -193,86 +157,4 @@ fn summarize_repairs_or_fail(
 pub(super) fn resume_hint(desired: &DesiredState) -> String {
     let name = &desired.spec.id;
     format!("machines of \"{name}\" may still be out of service: repeat {Retry} to resume")
-}
-
-/// Repairs without the rollout engine: the workers of a cluster, or machine pools that need no machine deployed.
-struct RepairReconciler<'a> {
-    ctx: &'a Context,
-    desired: &'a DesiredState,
-    repairs: Repairs,
-    reported: ReportOnce,
-    is_continuous: bool,
-}
-
-impl Reconciler for RepairReconciler<'_> {
-    type Observation = Box<Snapshot>;
-    type Step = Infallible;
-
-    async fn observe(&mut self, _: &Reporter) -> Result<Box<Snapshot>, Error> {
-        let (ctx, desired, repairs) = (self.ctx, self.desired, &mut self.repairs);
-        let mut snapshot = Box::new(Box::pin(read_snapshot_with_nodes(ctx, desired)).await?);
-        Box::pin(observe_and_plan(ctx, desired, &mut snapshot, repairs)).await?;
-        Ok(snapshot)
-    }
-
-    /// Repairs run here, because their errors are retried until the timeout and do not count as failed steps.
-    async fn sync(
-        &mut self,
-        snapshot: Box<Snapshot>,
-        report: &Reporter,
-    ) -> Result<Box<Snapshot>, Error> {
-        let tick = Tick::new(self.ctx, self.desired, &snapshot, report);
-        Box::pin(resume_remediation_of_deleted_workers(tick)).await?;
-        Box::pin(execute_repairs(tick, &mut self.repairs, &mut self.reported)).await?;
-        Ok(snapshot)
-    }
-
-    fn plan(&mut self, snapshot: Box<Snapshot>) -> Result<Next<Infallible>, Error> {
-        if self.is_continuous || self.repairs.latest.is_pending() {
-            return Ok(Next::Wait);
-        }
-        match is_paused(self.desired, &snapshot) {
-            true => Err(paused_error(&snapshot)),
-            false => Ok(Next::Done),
-        }
-    }
-
-    async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
-        match step {}
-    }
-
-    /// Continuous repair runs unattended, so it retries after any error.
-    fn is_transient(&self, error: &Error) -> bool {
-        self.is_continuous || is_transient(error)
-    }
-
-    async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
-        self.repairs.sleep(clock, options.poll_interval()).await;
-    }
-
-    fn timeout_error(&self) -> Error {
-        let name = &self.desired.spec.id;
-        let message = format!("timed out waiting for the repair of \"{name}\"");
-        Error::new(ErrorKind::Timeout, message).with_hint(message!["repeat ", Retry, " to resume"])
-    }
-}
-
-/// Lets the cluster release workers that it deleted during a repair step.
-async fn resume_remediation_of_deleted_workers(tick: Tick<'_>) -> Result<(), Error> {
-    let Some(manager) = &tick.desired.manager else {
-        return Ok(());
-    };
-    let workers = &tick.snapshot.cluster.workers;
-    for worker in workers.iter().filter(|it| it.is_stranded) {
-        let machine = tick.ctx.maas.machine(&worker.system_id).get().await?;
-        let attempt = read_incident(&machine).attempt;
-        if attempt.is_some_and(|it| it.trigger != Trigger::Service)
-            || !is_restart_or_test_running(&machine.workload_annotations)
-        {
-            manager
-                .set_remediation_pause(&tick.snapshot.name, &worker.system_id, None)
-                .await?;
-        }
-    }
-    Ok(())
 }
