@@ -242,6 +242,41 @@ async fn cluster_api_driver_enforces_the_saved_plan() {
     );
 }
 
+#[tokio::test(start_paused = true)]
+async fn resumed_cluster_api_plan_keeps_a_worker_that_it_does_not_list() {
+    let management = FakeManagementCluster::start_with_cluster(&edge_cluster()).await;
+    let objects = || management.objects.lock().unwrap();
+    let options = ApplyOptions::new();
+    let mut wanted = edge_cluster();
+    wanted.control_plane.machines.min_cpu += 1;
+    wanted.workers[0].machines.min_cpu += 1;
+    let plan = management
+        .driver
+        .preview(&wanted)
+        .await
+        .unwrap()
+        .agreement
+        .unwrap();
+    let driver = management.driver.clone().plan(&plan);
+    pause_at_event(&mut driver.apply(&wanted, &options), ": replacing").await;
+
+    // Cluster API replaces a deleted worker, so the pool has its size again.
+    let status = driver.status("edge").await.unwrap();
+    let worker = &status.pool("workers").next().unwrap().uid;
+    objects()
+        .all
+        .retain(|_, it| it["metadata"]["uid"] != **worker);
+    for _ in 0..10 {
+        driver.status("edge").await.unwrap();
+    }
+    let before = objects().machines();
+    assert_eq!(before.len(), 3);
+
+    let error = driver.apply(&wanted, &options).await.unwrap_err();
+    assert_eq!(error.code(), PLAN_CHANGED, "{error}");
+    assert_eq!(objects().machines(), before);
+}
+
 /// The parameters of a generated cluster document.
 #[derive(Clone, Copy, Debug)]
 struct DesiredState {
