@@ -136,7 +136,13 @@ pub(super) fn plan_tick(
                 .map(|_| end_of_wait()),
         ),
     }
-    let is_converged = || are_pools_converged(&snapshot, state) && !repairs.is_pending();
+    let claimed_pools = match desired.document.is_none() || desired.is_deletion || is_repair_only {
+        true => BTreeSet::new(),
+        false => pools_with_service_claims(&snapshot),
+    };
+    let is_converged = || {
+        are_pools_converged(&snapshot, state) && !repairs.is_pending() && claimed_pools.is_empty()
+    };
     let is_reached = match &desired.document {
         Some(_) if is_repair_only => {
             count_missing_machines(desired, &snapshot, &state.repairs) == 0 && is_converged()
@@ -155,6 +161,7 @@ pub(super) fn plan_tick(
     let is_busy = || {
         let mut machines = snapshot.member_machines();
         state.has_pending_work(ctx, &repairs, snapshot.at_ms)
+            || !claimed_pools.is_empty()
             || machines.any(|it| is_transitional_status(it.status))
     };
     let has_changed = !status.changes(state.observer.last_status()).is_empty();
@@ -172,7 +179,9 @@ pub(super) fn plan_tick(
     actions.retain(|action| {
         let target = snapshot.machine_for_action(action);
         let is_outdated = target.is_some_and(|it| repairs.is_step_changing(&it.system_id));
-        !is_done && !is_outdated && guard_holds(&world, action).is_ok()
+        let awaits_claim = matches!(action.verb, Verb::Drain { .. })
+            && action.pool().is_some_and(|it| claimed_pools.contains(it));
+        !is_done && !is_outdated && !awaits_claim && guard_holds(&world, action).is_ok()
     });
     drop_releases_of_held_machines(&mut actions, &world, &state.hooks);
     drop_drains_of_rejoining_machines(&mut actions, desired, &world, &snapshot, &state.hooks);
@@ -200,6 +209,17 @@ pub(super) fn plan_tick(
         awaited_window,
     };
     (Box::new(plan), changes)
+}
+
+/// Returns the pools in which no drain may start yet. A plan counts a claimed machine as in service, whereas the engine
+/// would skip it and select another.
+fn pools_with_service_claims(snapshot: &Snapshot) -> BTreeSet<String> {
+    let claimed = snapshot
+        .members()
+        .filter(|(it, _)| it.status == NodeStatus::Deployed && snapshot.has_service_claim(it));
+    claimed
+        .filter_map(|(_, owner)| owner.pool.clone())
+        .collect()
 }
 
 /// Powers on the deployed machines that lost power before they were ready. The engine would wait for their deadline.

@@ -325,7 +325,7 @@ pub(super) fn preview_with_options<'a>(
             observe_pause_tag(ctx, &mut snapshot).await?;
         }
         let before = snapshot.to_status(None);
-        let abandoned = snapshot.assume_abandoned_repairs_end(is_lease_alive);
+        let pending_steps = snapshot.assume_pending_steps_end(is_lease_alive);
         let mut state = ReconcileState::default();
         let target = (&file.document, &spec, &file.document.revisions(&texts));
         let stored = read_deployments(&snapshot);
@@ -382,7 +382,7 @@ pub(super) fn preview_with_options<'a>(
         warnings.extend(AwaitedWindow::new(calendar, opens_ms).map(|it| it.to_warning()));
         warnings.extend(skipped_machine_warnings(&decision));
         warnings.extend(exclusion_warnings(&plan, &world, name));
-        warnings.extend(abandoned.into_iter().map(abandoned_repair_warning));
+        warnings.extend(pending_steps.into_iter().map(pending_step_warning));
         warnings.extend(ambiguity_warnings(&snapshot));
         warnings.extend(test_duration_warning(&file.document, &plan));
         let ignored = check_user_data(file, &texts, &plan, &world).into_iter();
@@ -534,10 +534,15 @@ pub(super) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
     warnings.collect()
 }
 
-fn abandoned_repair_warning(hostname: String) -> Problem {
-    let message = format!(
-        "{hostname} was being repaired or restarted by a process that has stopped, so the run finishes that step first"
-    );
+fn pending_step_warning((hostname, is_abandoned): (String, bool)) -> Problem {
+    let message = match is_abandoned {
+        true => format!(
+            "{hostname} was being repaired or restarted by a process that has stopped, so the run finishes that step first"
+        ),
+        false => format!(
+            "a `service` run has claimed {hostname}, so the run waits until that step begins or the claim expires"
+        ),
+    };
     Problem::warning(LEFT_ALONE, message).arg("machine", hostname)
 }
 

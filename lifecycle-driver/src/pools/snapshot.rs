@@ -142,35 +142,42 @@ impl Snapshot {
         }
     }
 
-    /// Treats machines as in service if the process that was repairing them has stopped. For a preview: the run ends
-    /// those steps first. Returns the hostnames.
-    pub(super) fn assume_abandoned_repairs_end(
+    /// Whether a rolling restart has claimed the machine and has not begun its step. The claim ends without anyone's
+    /// help: its holder continues, or any run drops it when the lease expires.
+    pub(super) fn has_service_claim(&self, machine: &Machine) -> bool {
+        machine.workload_annotations.contains_key(SERVICE)
+            && !machine.locked
+            && !self.tagged_for_maintenance.contains(&machine.system_id)
+            && read_incident(machine)
+                .service_attempt()
+                .is_some_and(|it| it.phase == Phase::Claimed)
+    }
+
+    /// Treats machines as in service if a run first ends their step or waits for it: the repair of a process that has
+    /// stopped, or the claim of a rolling restart. Returns each hostname, and whether that process has stopped.
+    pub(super) fn assume_pending_steps_end(
         &mut self,
         is_lease_alive: fn(&str, Millis, Millis) -> bool,
-    ) -> Vec<String> {
-        let mut hostnames = Vec::new();
-        for machine in &mut self.machines {
-            let incident = read_incident(machine);
-            // Once its step has begun, only a rolling restart resumes the work of another.
-            let is_service_claim = incident
-                .service_attempt()
-                .is_some_and(|it| it.phase == Phase::Claimed);
-            let is_repair = repair_incident(machine).is_out_of_service()
-                && !is_restart_or_test_running(&machine.workload_annotations);
-            let step = incident
-                .attempt
-                .as_ref()
-                .filter(|_| is_service_claim || is_repair);
+    ) -> Vec<(String, bool)> {
+        let mut ended = Vec::new();
+        for index in 0..self.machines.len() {
+            let machine = &self.machines[index];
+            let step = read_incident(machine).attempt;
             let is_abandoned =
                 step.is_some_and(|it| !is_lease_alive(&it.holder, it.renewed_ms, self.at_ms));
-            if is_abandoned && !self.tagged_for_maintenance.contains(&machine.system_id) {
+            // Once its step has begun, only a rolling restart resumes the work of another.
+            let is_repair = repair_incident(machine).is_out_of_service()
+                && !is_restart_or_test_running(&machine.workload_annotations)
+                && !self.tagged_for_maintenance.contains(&machine.system_id);
+            if is_repair && is_abandoned || self.has_service_claim(machine) {
+                let machine = &mut self.machines[index];
                 machine.workload_annotations.remove(REPAIR);
                 machine.workload_annotations.remove(SERVICE);
                 machine.tag_names.retain(|it| *it != self.maintenance_tag);
-                hostnames.push(machine.hostname.clone());
+                ended.push((machine.hostname.clone(), is_abandoned));
             }
         }
-        hostnames
+        ended
     }
 
     /// Replaces equivalent revisions with the current one. `revisions` comes from [`PoolsDocument::revisions`].
