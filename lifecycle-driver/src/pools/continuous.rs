@@ -18,11 +18,12 @@ use super::plan::{TickPlan, plan_tick};
 use super::preflight::{
     check_preconditions, missing_images, resolve_images_and_sizes, undeclared_pools_error,
 };
-use super::preview::{preview_apply, skipped_machine_warnings};
+use super::preview::preview_apply;
 use super::reconcile_state::ReconcileState;
 use super::reconciler::{cancel_vetoed_drains, execute_plan, persist_state, sleep_until_next_poll};
 use super::release_limit::plan_without_repairs;
 use super::repair::state::Repairs;
+use super::skipped_machines::skipped_machine_warnings;
 use super::snapshot::Snapshot;
 use super::user_data::check_user_data_size;
 use super::windows::AwaitedWindow;
