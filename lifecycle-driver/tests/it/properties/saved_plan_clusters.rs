@@ -266,9 +266,7 @@ async fn resumed_cluster_api_plan_keeps_a_worker_that_it_does_not_list() {
     objects()
         .all
         .retain(|_, it| it["metadata"]["uid"] != **worker);
-    for _ in 0..10 {
-        driver.status("edge").await.unwrap();
-    }
+    objects().run_controllers();
     let before = objects().machines();
     assert_eq!(before.len(), 3);
 

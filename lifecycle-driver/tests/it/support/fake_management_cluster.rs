@@ -165,7 +165,7 @@ impl Objects {
     }
 
     /// Creates and removes machines as the controllers would.
-    fn run_controllers(&mut self) {
+    pub(crate) fn run_controllers(&mut self) {
         let owners: Vec<Value> = self.all.values().cloned().collect();
         let mut owned = BTreeSet::new();
         for owner in &owners {
