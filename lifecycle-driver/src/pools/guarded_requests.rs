@@ -27,7 +27,7 @@ pub(super) struct Guard<'a> {
     maas: &'a Client,
     identity: &'a Identity,
     approved: Option<&'a SavedPlan>,
-    /// Absent for the commands that begin and end maintenance, and for the power-on that ends a restart.
+    /// Absent for the commands that begin and end maintenance.
     maintenance_tag: Option<&'a String>,
 }
 

@@ -173,9 +173,7 @@ impl ActionTarget {
             Action::PowerOn => {
                 auto_ips::reserve_unassigned_ips(ctx, machine, report).await?;
                 report.announce_step(format!("{label}: powering on")).await;
-                Guard::ignoring_maintenance(ctx)
-                    .power_on_if_off(machine)
-                    .await?;
+                guard.power_on_if_off(machine).await?;
             }
             Action::ReturnToService { remove_label } => {
                 return Box::pin(self.return_to_service(remove_label)).await;
