@@ -230,7 +230,9 @@ fn to_engine_node(
         overdue.map(unready_reason)
     };
     // A new machine's deadline starts at its deployment, because no controller may have run since its allocation.
-    let since = node.joined_ms.map_or(STARTED, |_| CREATED);
+    // A ready machine has no deadline. It needs its final age, by which a plan selects the machines to remove.
+    let has_deadline = is_new && !(is_running(machine) && unready.is_none());
+    let since = if has_deadline { STARTED } else { CREATED };
     node.created_ms = parse_timestamp(annotations, since).unwrap_or(snapshot.at_ms);
     node.zone = Some(observed.zone);
     let workers = snapshot.workers.as_ref();
