@@ -487,7 +487,16 @@ fn create_before_removing(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>)
     let left_alone = |node: &NodeView<'_>| {
         node.left_alone.is_some() && !node.up_to_date && node.phase.is_live_and_not_draining()
     };
-    let is_done = |node: &NodeView<'_>| node.phase.is_live_and_not_draining() && node.up_to_date;
+    let is_returning = |node: &NodeView<'_>| {
+        node.phase.is_draining()
+            && out
+                .current_cluster_actions()
+                .iter()
+                .any(|it| matches!(&it.verb, Verb::CancelDrain { node: id } if id == node.id))
+    };
+    let is_done = |node: &NodeView<'_>| {
+        node.up_to_date && (node.phase.is_live_and_not_draining() || is_returning(node))
+    };
     let (locked_old, at_target) = (
         count_nodes(&pool.nodes, left_alone),
         count_nodes(&pool.nodes, is_done),
