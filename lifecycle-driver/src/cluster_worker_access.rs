@@ -5,6 +5,7 @@ use std::fmt;
 
 use async_trait::async_trait;
 use cluster_api::drain_rule::DrainRule;
+use lifecycle_core::Millis;
 use palette_client::Kubeconfig;
 use sdk_transport::Error;
 
@@ -60,6 +61,8 @@ pub(crate) struct ManagedWorker {
     pub(crate) is_stranded: bool,
     /// Whether its node has never joined the cluster.
     pub(crate) is_joining: bool,
+    /// When the cluster created the worker. An older Node is left over from an earlier deployment of its machine.
+    pub(crate) created_ms: Option<Millis>,
     /// Whether its node is in Palette's maintenance mode.
     pub(crate) is_cordoned: bool,
     pub(crate) skip_reason: Option<String>,

@@ -69,6 +69,7 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
             pool: pool.to_owned(),
             is_stranded: is_leaving,
             is_joining: machine.str_at("/status/nodeRef/name").is_empty(),
+            created_ms: machine.created_ms(),
             is_cordoned: false,
             skip_reason: is_paused
                 .then(|| format!("its MaasMachine has the annotation `{PAUSED}`")),

@@ -26,6 +26,7 @@ pub(crate) struct Metadata {
     pub(crate) labels: BTreeMap<String, String>,
     pub(crate) annotations: BTreeMap<String, String>,
     pub(crate) owner_references: Vec<OwnerReference>,
+    pub(crate) creation_timestamp: Option<Timestamp>,
     /// The end of the grace period.
     pub(crate) deletion_timestamp: Option<Timestamp>,
     pub(crate) managed_fields: Vec<ManagedFields>,

@@ -218,6 +218,7 @@ impl ClusterManager for Context {
             } else if managed.pools.contains_key(&machine.pool) && !machine.back {
                 managed.workers.push(ManagedWorker {
                     is_joining: !nodes().any(ObservedNode::has_joined),
+                    created_ms: nodes().filter_map(|node| node.created_ms).max(),
                     is_cordoned: nodes().any(|node| node.cordoned),
                     system_id: machine.system_id,
                     pool: machine.pool,

@@ -296,8 +296,12 @@ impl Snapshot {
     pub(super) fn pool_membership_state(&self, machine: &Machine) -> Membership {
         let (id, annotations) = (&machine.system_id, &machine.workload_annotations);
         let has = |key| annotations.contains_key(key);
-        let has_node = self.workers.as_ref().is_some_and(|it| it.has_node(id));
         let worker = self.cluster.find_worker(id);
+        let created_ms = worker.and_then(|it| it.created_ms);
+        let has_node = self
+            .workers
+            .as_ref()
+            .is_some_and(|it| it.has_node_created_since(id, created_ms));
         let is_joining = !has(JOINED) || worker.is_some_and(|it| it.is_joining && !has_node);
         let unready = self.unready.get(id);
         let is_overdue = unready.is_some_and(|it| it.is_overdue(self.at_ms));

@@ -132,6 +132,16 @@ impl Workers {
         self.by_machine.contains_key(system_id)
     }
 
+    /// Whether a member has a Node that is not known to be older than `since_ms`.
+    pub(crate) fn has_node_created_since(&self, system_id: &str, since_ms: Option<Millis>) -> bool {
+        self.by_machine.get(system_id).is_some_and(|it| {
+            let created = it.node.metadata.creation_timestamp;
+            created
+                .zip(since_ms)
+                .is_none_or(|(created, since_ms)| created.as_millisecond() >= since_ms)
+        })
+    }
+
     pub(crate) fn is_node_ready(&self, system_id: &str) -> bool {
         let worker = self.by_machine.get(system_id);
         worker.is_some_and(|it| it.node.is_ready().is_true())
