@@ -35,7 +35,8 @@ impl Checker {
     pub(super) fn names_an_obstacle(&self, error: &Error) -> bool {
         let text = error.to_string();
         let is_named = |host: &Host| text.contains(host.name()) && self.needs_a_person(host);
-        self.hosts.cluster.min_available > 0 && text.contains("disruption budget")
+        self.hosts.cluster.min_available > 0
+            && (text.contains("disruption budget") || text.contains("blocked by pdb"))
             || self.hosts.members().any(is_named)
     }
 
@@ -89,6 +90,7 @@ impl Checker {
                 true
             }
             _ if text.contains("no matching machine is free") && self.may_lack_machines() => true,
+            _ if text.contains("no progress") && self.names_an_obstacle(error) => true,
             _ if text.contains("suspended") => self.failure_ms.is_some(),
             _ => self.names_an_obstacle(error),
         };
