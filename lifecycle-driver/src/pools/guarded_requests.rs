@@ -17,6 +17,7 @@ use super::snapshot::Snapshot;
 use super::store::annotations::{
     CREATED, JOINED, LEAVING, NODE_ANNOTATION, SAVED_PLAN_ID, parse_timestamp,
 };
+use super::store::incident::has_failed_repair_tests;
 use super::store::ownership::{Identity, RELEASE_STATUSES, is_retiring, power_on_obstacle};
 use crate::ResourceKind;
 use crate::plan::saved_plan::{AffectedResource, SavedPlan, plan_changed_error};
@@ -158,7 +159,12 @@ impl<'a> Guard<'a> {
         machine: &Machine,
         options: &ReleaseOptions,
     ) -> Result<Machine, Error> {
-        self.check_may_change(machine).await?.release(options).await
+        let handle = self.check_may_change(machine).await?;
+        // MAAS cannot release a machine in the status Failed testing.
+        if has_failed_repair_tests(machine) {
+            handle.override_failed_testing(None).await?;
+        }
+        handle.release(options).await
     }
 
     pub(super) async fn run_tests(

@@ -1,11 +1,11 @@
 //! Converts a snapshot to the engine's input. Performs no I/O.
 
-use lifecycle_core::MassFailure;
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{
     ClusterSpec, Desired, Drain, DrainBy, DrainState, Exclusion, Millis, Node, Owner, Plan, Policy,
     Tri, Verb, World, cluster_pool_key,
 };
+use lifecycle_core::{MachineStatus, MassFailure};
 use maas_client::{Machine, NodeStatus};
 
 use super::candidate_machines::UnusableMachines;
@@ -20,6 +20,7 @@ use super::store::annotations::{
     COMPLETE, CREATED, EXCLUSION_MS, JOINED, LEAVING, REMOVED, RESUMED, REVISION, STARTED,
     parse_timestamp, removal_reason,
 };
+use super::store::incident::has_failed_repair_tests;
 use super::store::lease::is_lease_alive;
 use super::store::ownership::{RELEASE_STATUSES, is_rejoining, is_running, power_on_obstacle};
 use super::store::service_annotation::{JobProgress, is_restart_or_test_running};
@@ -108,7 +109,14 @@ fn to_world(
     for machine in &snapshot.machines {
         let mut observed = to_engine_machine(machine);
         observed.owner = snapshot.owners.get(&machine.system_id).cloned();
-        if observed.owner.is_some() {
+        if let Some(owner) = &observed.owner {
+            let pool = owner.pool.as_ref().and_then(|it| spec.pool(it));
+            let must_leave = machine.workload_annotations.contains_key(REMOVED)
+                || pool.is_none_or(|it| it.size == 0);
+            // The engine never releases a machine in the status Failed testing.
+            if must_leave && has_failed_repair_tests(machine) {
+                observed.status = MachineStatus::Deployed;
+            }
             observed.excluded = reallocation_exclusion(snapshot, machine);
             // The replacement that excluded this member was blocked, and is no longer needed.
             if observed.excluded.is_none()
@@ -252,6 +260,9 @@ fn to_engine_node(
     node.unready = unready
         .map(|it| it.reason.clone())
         .or_else(|| is_allocated.then(not_started))
+        .or_else(|| {
+            has_failed_repair_tests(machine).then(|| "it has failed its hardware tests".to_owned())
+        })
         .or_else(|| awaits_hook.then(|| AWAITS_HOOK.to_owned()))
         .or_else(|| {
             power_on_obstacle(machine)

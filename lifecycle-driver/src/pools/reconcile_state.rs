@@ -17,6 +17,8 @@ use super::release_limit::ReleaseLimiter;
 use super::repair::plan::RepairPlan;
 use super::repair::state::Repairs;
 use super::snapshot::Snapshot;
+use super::store::annotations::REMOVED;
+use super::store::incident::has_failed_repair_tests;
 use super::store::lease::Lease;
 use super::store::state_recovery::{EngineMemory, Recovery};
 
@@ -76,6 +78,11 @@ impl ReconcileState {
         let waits = self.releases.failure_messages().chain(waits);
         let waits = self.repairs.latest.waiting_reasons().chain(waits);
         let waits = self.drains.waiting_reasons(snapshot).chain(waits);
+        let failed = snapshot.member_machines().filter(|it| {
+            has_failed_repair_tests(it) && !it.workload_annotations.contains_key(REMOVED)
+        });
+        let failed = failed.map(|it| format!("{} has failed its hardware tests: remove it from its pool, or fix it and override the failed tests in MAAS", it.hostname));
+        let waits = failed.chain(waits);
         let unusable = self.candidates.unusable_reasons();
         let mut reasons =
             Vec::from_iter(waits.chain(unusable.map(|it| format!("cannot use {it}"))));

@@ -4,7 +4,7 @@
 //! Earlier releases rely on that division, and can run beside this one.
 
 use lifecycle_core::repair::{Attempt, Ending, Incident, Phase, Shutdown, Step, Trigger};
-use maas_client::Machine;
+use maas_client::{Machine, NodeStatus};
 
 use super::service_annotation::{self as service, JobProgress, JobSpec, SERVICE};
 use crate::status::repairs::{REPAIR, repair_incident};
@@ -111,4 +111,13 @@ pub(crate) fn has_old_format_repair_annotation(machine: &Machine) -> bool {
 pub(crate) fn has_unreadable_service_annotation(machine: &Machine) -> bool {
     let annotations = &machine.workload_annotations;
     annotations.contains_key(SERVICE) && JobProgress::parse(annotations).is_none()
+}
+
+/// Whether the machine is in the status Failed testing after a repair's test step, and no further step is running.
+pub(crate) fn has_failed_repair_tests(machine: &Machine) -> bool {
+    if machine.status != NodeStatus::FailedTesting {
+        return false;
+    }
+    let incident = read_incident(machine);
+    incident.has_failed_tests && incident.attempt.is_none()
 }

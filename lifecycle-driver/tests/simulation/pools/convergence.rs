@@ -59,8 +59,8 @@ fn describe(error: &Error) -> String {
     format!("{}: {error}", error.code())
 }
 
-/// Applies the document. As the manual says, it deletes the stale Nodes that an error names, and finishes a rolling
-/// restart that has stopped.
+/// Applies the document. As the manual says, it deletes the stale Nodes and removes the faulty machines that an error
+/// names, and finishes a rolling restart that has stopped.
 async fn converge(lab: &Lab, users: &mut Users) -> Result<(), Error> {
     let mut result = users.run(Command::Apply).await.unwrap();
     if result.as_ref().is_err_and(|error| {
@@ -68,6 +68,25 @@ async fn converge(lab: &Lab, users: &mut Users) -> Result<(), Error> {
             .hosts
             .delete_stale_nodes_named_in(&error.to_string())
     }) {
+        result = users.run(Command::Apply).await.unwrap();
+    }
+    let text = result
+        .as_ref()
+        .err()
+        .map(Error::to_string)
+        .unwrap_or_default();
+    let members = hosts_that(lab, |it| it.pool().is_some());
+    let has_failed = |index: &usize| {
+        text.contains(&format!(
+            "{} has failed its hardware tests",
+            members[*index].name()
+        ))
+    };
+    let failed = Vec::from_iter((0..members.len()).filter(has_failed));
+    if !failed.is_empty() {
+        for index in failed {
+            users.run(Command::Remove(index)).await;
+        }
         result = users.run(Command::Apply).await.unwrap();
     }
     let unfinished = lab.checker().unfinished_services();

@@ -21,6 +21,7 @@ impl Checker {
         host.machine.locked
             || host.is_in_maintenance()
             || host.has_annotation("service")
+            || host.has_status(&["Failed testing"]) && !host.has_annotation("removed")
             || is_cordoned
             || is_vm_host
             || has_no_hardware
