@@ -11,6 +11,7 @@ use sdk_transport::Error;
 use super::context::Context;
 use super::desired_state::DesiredState;
 use super::execute::release::renew_drain_leases;
+use super::nodes::former_members::keep_nodes_of_protected_machines;
 use super::observe::Tick;
 use super::pause::{is_paused, observe_pause_tag};
 use super::readiness::STALE_SNAPSHOT_MS;
@@ -209,7 +210,11 @@ impl Sync<'_> {
             .drains
             .observe_nodes(tick, &mut self.state.reported)
             .await?;
-        Ok(())
+        Box::pin(keep_nodes_of_protected_machines(
+            self.ctx,
+            &mut self.snapshot,
+        ))
+        .await
     }
 
     /// Reads the Kubernetes Nodes and runs the ready checks. Reads the machines and Nodes again if that took long.

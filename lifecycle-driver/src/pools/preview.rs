@@ -20,6 +20,7 @@ use super::guarded_requests::{
 use super::nodes::ambiguity::{allow_partial_plan, ambiguity_warnings};
 use super::nodes::check_cluster_access;
 use super::nodes::drain_warnings::{drain_permission_warnings, unmanaged_pods_warning};
+use super::nodes::former_members::keep_nodes_of_protected_machines;
 use super::nodes::local_volumes::local_volume_warnings;
 use super::observation::restore_members;
 use super::observe::{add_just_allocated_members, read_snapshot};
@@ -120,6 +121,7 @@ pub(super) fn preview_with_options<'a>(
         let mut snapshot = snapshot.or_other_users_pools();
         snapshot.add_annotated_members(adopted);
         let no_access = check_cluster_access(file, &mut snapshot).await?;
+        keep_nodes_of_protected_machines(ctx, &mut snapshot).await?;
         let foreign = snapshot.other_owner_error();
         let unsupported = unsupported_maas_feature_error(ctx, &file.document).await?;
         if purpose == Purpose::Apply {

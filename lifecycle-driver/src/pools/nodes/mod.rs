@@ -11,6 +11,7 @@ pub(super) mod drain_warnings;
 pub(super) mod events;
 pub(super) mod fence;
 mod fence_marker;
+pub(super) mod former_members;
 pub(super) mod local_volumes;
 mod matching;
 pub(super) mod restart_drain;
