@@ -39,9 +39,9 @@ pub(super) fn pending_step_warning((hostname, is_abandoned): (String, bool)) -> 
     Problem::warning(LEFT_ALONE, message).arg("machine", hostname)
 }
 
-/// Returns a warning for each excluded machine that the plan needs. A run does not wait days for it, as the plan does.
+/// Returns a warning for each excluded machine that the plan needs. A run may time out before the exclusion ends.
 pub(super) fn exclusion_warnings(plan: &Plan, world: &World, name: &str) -> Vec<Problem> {
-    const DAY_MS: Millis = 86_400_000;
+    const LONG_WAIT_MS: Millis = 3_600_000;
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
     let allocated = BTreeSet::from_iter(actions.filter_map(|action| match &action.verb {
         Verb::Allocate { system_id, .. } => Some(system_id),
@@ -59,7 +59,7 @@ pub(super) fn exclusion_warnings(plan: &Plan, world: &World, name: &str) -> Vec<
         let exclusion = machine.excluded.as_ref().map(|it| (it.until_ms, &*it.why));
         let (until_ms, why) = exclusion
             .or_else(remembered)
-            .filter(|(until_ms, _)| until_ms - world.now_ms >= DAY_MS)?;
+            .filter(|(until_ms, _)| until_ms - world.now_ms > LONG_WAIT_MS)?;
         let (hostname, until) = (&*machine.hostname, moment_text(until_ms));
         let message = format!("the plan needs {hostname}, which is excluded until {until}: {why}");
         let readmit = Suggestion::command(["pools", "readmit", name, hostname]);
