@@ -181,9 +181,11 @@ impl Checker {
             .is_some_and(|it| self.palette.published_profiles()[format!("ingress@{it}")].is_null());
         let exists = match error.code() {
             TOO_MANY_LOST => !document["max_lost"].is_null(),
-            "E_CAPACITY" | "E_NO_SPARE" | "E_CONTRACT_WOULD_LOSE_CAPACITY" | "E_AZ_NO_MACHINES" => {
-                is_constrained || is_short
-            }
+            "E_CAPACITY"
+            | "E_NO_SPARE"
+            | "E_NO_SPARE_SINGLE_NODE"
+            | "E_CONTRACT_WOULD_LOSE_CAPACITY"
+            | "E_AZ_NO_MACHINES" => is_constrained || is_short,
             "E_UNSUPPORTED" => is_other_cluster,
             "E_CP_CONTRACT_SINGLE" => {
                 document["control_plane"]["rolling_update"] == "contract_first"
