@@ -336,18 +336,26 @@ impl Reconciler for PoolsReconciler<'_> {
             .iter()
             .filter(|it| !it.ready);
         let waiting = Vec::from_iter(nodes.map(|it| format!("{} ({})", it.name, it.state)));
-        Error::new(ErrorKind::Timeout, message)
-            .with_evidence("not ready", waiting.join(", "))
-            .with_hint(message!["repeat ", Retry, " to resume"])
+        let mut error =
+            Error::new(ErrorKind::Timeout, message).with_evidence("not ready", waiting.join(", "));
+        // While machines are in progress, the other steps only wait for their turn.
+        if let Some(plan) = self.last_plan.as_ref().filter(|it| !it.is_progressing) {
+            error = with_causes(error, plan, &self.state);
+        }
+        error.with_hint(message!["repeat ", Retry, " to resume"])
     }
+}
+
+fn with_causes(error: Error, plan: &TickPlan, state: &ReconcileState) -> Error {
+    let reasons = state.waiting_reasons(&plan.decision, &plan.snapshot);
+    reasons
+        .into_iter()
+        .fold(error, |error, reason| error.with_evidence("cause", reason))
 }
 
 fn stuck_error(name: &str, plan: &TickPlan, state: &ReconcileState) -> Error {
     let message = format!("machine pools \"{name}\" are blocked and need intervention");
-    let mut error = Error::refused(STUCK, message);
-    for reason in state.waiting_reasons(&plan.decision, &plan.snapshot) {
-        error = error.with_evidence("cause", reason);
-    }
+    let error = with_causes(Error::refused(STUCK, message), plan, state);
     if state.drains.has_unreachable_node() {
         let hint = "set `on_drain_deadline: force` for the pool to delete the pods, then repeat ";
         return error

@@ -69,6 +69,9 @@ impl Checker {
             let warning = match error.code() {
                 "E_STUCK" => "W_LEFT_ALONE",
                 "TIMEOUT" if error.to_string().contains("(Disk erasing)") => "W_ERASING",
+                "TIMEOUT" if error.to_string().contains("quarantined after a failure") => {
+                    "which is excluded until"
+                }
                 "E_NOT_SERVICED" => "must wait",
                 code => code,
             };

@@ -1,0 +1,31 @@
+seed: 330895
+start: {document: [{field: pools/0/size, to: 3}, {field: pools/0/min_size, to: 1}, {field: pools/0/ready/replace_after_s, to: 1200}, {field: pools/0/repair/restart_after_s, to: 60}, {field: pools/1/size, to: 1}, {field: pools/0/repair/fence, to: true}, {field: max_lost, to: 0}], kubernetes: with_provider_ids}
+steps:
+  - {do: {allocate_as_other_user: 1}, then: {seconds: 200}}
+  - {do: {update: {field: pools/1/max_size, to: 3}}}
+  - {do: {remove: 5}}
+  - {do: {stale_node: 0}, then: {writes: 4}}
+  - {do: {allocate_as_other_user: 5}}
+  - {do: {block_evictions: false}, then: {seconds: 400}}
+  - {do: {lose_response: 3}}
+  - {do: {scale: 3}, then: {writes: 6}}
+  - {do: {remove: 4}}
+  - {do: interrupt, then: {writes: 5}}
+  - {do: {reuse_address: 1}, then: {seconds: 20}}
+  - {do: {update: {field: pools/1/size, to: 0}}, then: {seconds: 20}}
+  - {do: {lose_bmc: 5}}
+  - {do: watch}
+  - {do: {stale_node: 3}, then: {seconds: 20}}
+  - {do: {repair_machine: 0}}
+  - {do: {lose_response: 4}}
+  - {do: {remove: 0}, then: {writes: 5}}
+  - {do: {block_evictions: true}}
+  - {do: apply, then: {seconds: 400}}
+  - {do: {update: {field: pools/0/ready/port, to: 22}}}
+  - {do: {block_evictions: false}, then: {seconds: 0}}
+  - {do: {fail_deployments: 2}, then: {writes: 3}}
+  - {do: {lose_bmc: 3}, then: {seconds: 400}}
+  - {do: {update: {field: pools/0/image, to: ubuntu/noble}}}
+  - {do: {hang: 3}, then: {writes: 2}}
+  - {do: apply, then: {writes: 7}}
+  - {do: {update: {field: max_lost, to: null}}}
