@@ -73,14 +73,15 @@ impl Checker {
             return Some(("a run waits for its nodes", outcome));
         }
         // Promise 5: Palette does not say in advance whether changed pack values reach the workers.
-        let may_keep_workers = self.palette.rules().repaves_only_for_node_values
-            && plan.changes.iter().all(|change| match change {
-                Change::Profile { from, to, .. } => from == to,
-                Change::Pool { replaces_nodes, .. } | Change::Settings { replaces_nodes, .. } => {
-                    !replaces_nodes
-                }
-                _ => true,
-            });
+        // The change may also revert values of an interrupted run that no worker has received.
+        let may_keep_workers =
+            (self.palette.rules().repaves_only_for_node_values || run.resumes_approval)
+                && plan.changes.iter().all(|change| match change {
+                    Change::Profile { from, to, .. } => from == to,
+                    Change::Pool { replaces_nodes, .. }
+                    | Change::Settings { replaces_nodes, .. } => !replaces_nodes,
+                    _ => true,
+                });
         // Nor does it say whether a pool has missed pack values while it skipped updates.
         let only_catches_up = |name: &str| {
             let mut replacing = plan.changes.iter().filter(|it| it.replaces_nodes());
