@@ -1,6 +1,7 @@
 //! Shell completion.
 
 use std::net::TcpListener;
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 use testbed::Testbed;
@@ -11,6 +12,19 @@ use crate::support::{cli, cli_for, run};
 fn parse_candidates(answer: &str) -> Vec<&str> {
     let lines = answer.lines().map(|line| line.split('\t').next().unwrap());
     lines.collect()
+}
+
+/// Runs a completion. Repeats it if the host was so busy that the CLI may have abandoned its lookup.
+async fn complete(testbed: &Testbed, folder: &Path, words: &[&str]) -> (i32, String, String) {
+    const LOOKUP_TIMEOUT: Duration = Duration::from_millis(1500);
+    for _ in 0..4 {
+        let started = Instant::now();
+        let result = run(cli_for(testbed, folder, words)).await;
+        if !result.1.is_empty() || started.elapsed() < LOOKUP_TIMEOUT {
+            return result;
+        }
+    }
+    run(cli_for(testbed, folder, words)).await
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -66,7 +80,7 @@ async fn commands_options_and_object_names_are_completed() {
             .into_iter()
             .chain(words)
             .collect();
-        let (code, out, err) = run(cli_for(&testbed, folder.path(), &words)).await;
+        let (code, out, err) = complete(&testbed, folder.path(), &words).await;
         assert_eq!((code, &*err), (0, ""), "{line}");
         let offered = parse_candidates(&out);
         let is_offered = |name: &&&str| offered.contains(*name);
