@@ -133,6 +133,8 @@ pub(crate) struct ChangeSet {
     /// The pools that skip updates before and after this update.
     pub(crate) skipping_before: BTreeSet<String>,
     pub(crate) skipping_after: BTreeSet<String>,
+    /// The pools that are replaced before their turn in `update_order`, and again in their turn.
+    pub(crate) replaced_twice: BTreeSet<String>,
 }
 
 /// The state of an earlier profile change that is waiting in Palette for repave approval.
@@ -228,6 +230,15 @@ impl ChangeSet {
     pub(crate) fn certainly_replaces_pool(&self, pool: &str) -> bool {
         self.is_in_pending_repave(pool) && !self.is_repave_for_values
             || self.has_step_replacing_pool(pool, |step| step.is_certain)
+    }
+
+    /// Returns whether a step replaces the pool's nodes even while the pool skips updates.
+    pub(crate) fn replaces_pool_despite_skip_update(&self, pool: &str) -> bool {
+        self.has_step_replacing_pool(pool, |step| match step.replaces {
+            ReplacedNodes::All => true,
+            ReplacedNodes::Pool(_) => step.is_certain,
+            _ => false,
+        })
     }
 
     fn has_step_replacing_pool(&self, pool: &str, counts: impl Fn(&ChangeStep) -> bool) -> bool {

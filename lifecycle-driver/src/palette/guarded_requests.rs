@@ -78,6 +78,9 @@ pub(crate) fn saved_plan_for_update(
     for pool in update.target.pools() {
         let is_replaced = |_: &_| update.changes.may_replace_pool(&pool.id);
         required.add_pool(&pool.id, update.look.pool(&pool.id), is_replaced, pool.size);
+        if update.changes.replaced_twice.contains(&pool.id) {
+            required.add_second_replacement(&pool.id, pool.size);
+        }
     }
     required.sort_and_compute_id()
 }

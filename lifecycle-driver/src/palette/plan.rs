@@ -256,6 +256,7 @@ fn diff_cluster(
         adjust_for_pending_repave(&mut changes, reasons, desired, profile);
     }
     warn_of_replacements_in_removed_pools(&mut changes);
+    record_double_replacements(document, &mut changes);
     let named = document.cluster_profile.as_ref();
     reject_kubernetes_downgrade(&mut changes, &stored, named, profile);
     let outgoing = OutgoingMachines::new(&changes, &stored, &scaled, &look);
@@ -317,6 +318,26 @@ fn warn_of_replacements_in_removed_pools(changes: &mut ChangeSet) {
             );
             let hint = "to avoid these deployments, remove the pool first, and apply the other changes afterwards";
             changes.add_warning("/workers", message, hint);
+        }
+    }
+}
+
+/// A pool waits for its turn by skipping updates, which delays only the changes to the cluster profile.
+fn record_double_replacements(document: &ClusterDocument, changes: &mut ChangeSet) {
+    let stages = split_update_by_order(document, changes);
+    let Some(first_stage) = stages.first() else {
+        return;
+    };
+    for (pool, staged) in document.workers.iter().zip(&first_stage.workers) {
+        let is_delayed = staged.skip_update && !pool.skip_update;
+        if is_delayed && changes.replaces_pool_despite_skip_update(&pool.name) {
+            let message = format!(
+                "Palette may replace the nodes of pool \"{}\" twice, because `update_order` delays only the upgrade",
+                pool.name
+            );
+            let hint = "remove `update_order` to replace each node once, or apply the upgrade alone to keep the order";
+            changes.add_warning("/update_order", message, hint);
+            changes.replaced_twice.insert(pool.name.clone());
         }
     }
 }

@@ -33,11 +33,12 @@ impl PoolSize {
             u32::try_from(approved.lost.iter().filter(is_in_pool).count()).unwrap_or(u32::MAX);
         let count = |counts: &BTreeMap<String, u32>| counts.get(name).copied().unwrap_or(0);
         let (taken, chosen) = (count(&approved.taken), count(&approved.chosen));
+        // A second replacement adds to both counts, and does not allow a larger pool.
         let (removed, allowed) = match self.is_replaced {
-            true => (self.current, named.max(taken)),
+            true => (self.current, named.max(taken.saturating_sub(chosen))),
             false => (
                 self.current.saturating_sub(self.desired),
-                named.saturating_sub(taken) + chosen,
+                named.saturating_add(chosen).saturating_sub(taken),
             ),
         };
         describe_excess_removals(name, removed, allowed)

@@ -81,6 +81,18 @@ async fn pools_are_updated_in_the_configured_update_order() {
     next.kubernetes_version = None;
     let preview = fixture.driver.preview(&next).await.unwrap();
     assert_eq!(preview.replaces.len(), 4, "{preview}");
+    let (mut with_servers, mut with_machines) = (next.clone(), next.clone());
+    with_servers.ntp_servers.push("ntp2.lab.test".into());
+    with_machines.workers[0].machines.min_cpu += 1;
+    for (edited, count) in [(&next, 0), (&with_servers, 1), (&with_machines, 1)] {
+        let text = fixture.driver.preview(edited).await.unwrap().to_string();
+        assert_eq!(
+            text.matches("pool \"workers\" twice").count(),
+            count,
+            "{text}"
+        );
+        assert!(!text.contains("pool \"canary\" twice"), "{text}");
+    }
     let approved = UpdateOptions::new().approve_repave(true);
     let (updated, events) = run_with_events(fixture.driver.update(&next, &approved)).await;
     let updated = updated.unwrap();
