@@ -33,12 +33,14 @@ impl PoolSize {
             u32::try_from(approved.lost.iter().filter(is_in_pool).count()).unwrap_or(u32::MAX);
         let count = |counts: &BTreeMap<String, u32>| counts.get(name).copied().unwrap_or(0);
         let (taken, chosen) = (count(&approved.taken), count(&approved.chosen));
-        // A second replacement adds to both counts, and does not allow a larger pool.
+        // A second replacement of the named nodes adds to both counts, but does not allow a larger pool.
+        let repeated = if named > 0 { chosen.min(taken) } else { 0 };
+        let (taken, chosen) = (taken - repeated, chosen - repeated);
         let (removed, allowed) = match self.is_replaced {
-            true => (self.current, named.max(taken.saturating_sub(chosen))),
+            true => (self.current, named.max(taken)),
             false => (
                 self.current.saturating_sub(self.desired),
-                named.saturating_add(chosen).saturating_sub(taken),
+                named.saturating_sub(taken) + chosen,
             ),
         };
         describe_excess_removals(name, removed, allowed)
