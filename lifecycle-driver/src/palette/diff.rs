@@ -50,11 +50,12 @@ impl ClusterDiff {
         ClusterState::from_status(&self.look) == ClusterState::Creating
     }
 
-    /// Returns the maintenance warning as an error for `apply`, unless Palette has already started the replacement.
+    /// Returns the maintenance warning as an error for `apply`. It covers only changes that Palette has not started, so
+    /// an earlier approval makes no difference.
     pub(crate) fn machine_in_maintenance_error(&self) -> Option<Problem> {
         let mut problem = self.maintenance_warning.clone()?;
         problem.severity = Severity::Error;
-        (!self.resumes_approved_repave()).then_some(problem)
+        Some(problem)
     }
 
     pub(crate) fn pool_sizes(&self) -> Vec<PoolSize> {

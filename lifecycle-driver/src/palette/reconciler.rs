@@ -24,7 +24,7 @@ use super::watch::{ClusterWatch, are_old_machines_released, is_ready_and_staying
 use crate::plan::diff::concurrent_change_error;
 use crate::plan::planned_vs_actual::FiguresRecorder;
 use crate::plan::safety_limits::{ClusterLosses, Permit};
-use crate::problem::{plan_blocking_problems, problems_from_error};
+use crate::problem::{plan_blocking_problems, problems_from_error, problems_to_error};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::{ObservedNode, Status, count};
 use crate::{Change, DocumentRef, Problem};
@@ -301,6 +301,11 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     fn check_plan_and_approval(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
+        if self.approval.stops_for_maintenance()
+            && let Some(problem) = final_diff.machine_in_maintenance_error()
+        {
+            return Err(problems_to_error(&[problem]));
+        }
         let required = saved_plan_for_update(self.context, self.source.document, final_diff);
         let has_started =
             self.is_created || !self.sent.is_empty() || final_diff.resumes_approved_repave();

@@ -28,6 +28,11 @@ pub(crate) struct Approval {
 }
 
 impl Approval {
+    /// Returns whether a machine in maintenance stops the operation. Otherwise it causes only a warning.
+    pub(crate) fn stops_for_maintenance(&self) -> bool {
+        self.requested.unapproved != ApprovalPolicy::Proceed
+    }
+
     /// Returns whether the approval is kept in a cluster annotation. This applies to `apply`, which asks before it
     /// starts.
     pub(crate) fn is_stored_in_annotation(&self) -> bool {
