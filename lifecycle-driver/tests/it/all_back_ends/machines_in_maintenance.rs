@@ -2,7 +2,7 @@
 
 use lifecycle_core::MachineSet;
 use lifecycle_driver::pools::PoolDriver;
-use lifecycle_driver::{ApplyOptions, IN_MAINTENANCE};
+use lifecycle_driver::{ApplyOptions, EventKind, IN_MAINTENANCE};
 use maas_client::{CreateTag, UpdateTagNodes};
 
 use crate::support::fake_management_cluster::FakeManagementCluster;
@@ -120,4 +120,38 @@ async fn cluster_api_driver_refuses_to_release_a_machine_in_maintenance() {
     smaller.workers[0].remove_first = vec![other];
     let preview = driver.preview(&smaller).await.unwrap();
     assert!(preview.feasible, "{preview}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn maintenance_that_begins_during_a_cluster_api_update_stops_it_and_the_resumed_run() {
+    let mut document = edge_cluster();
+    let management = FakeManagementCluster::start_with_cluster(&document).await;
+    let driver = &management.driver;
+    let nodes = async |pool| {
+        let status = driver.status("edge").await.unwrap();
+        Vec::from_iter(status.pool(pool).map(|node| node.name.clone()))
+    };
+    let (control_plane, workers) = (nodes("control-plane").await, nodes("workers").await);
+    let tags = management.maas().tags();
+    tags.create("maintenance", &CreateTag::new()).await.unwrap();
+
+    document.control_plane.machines.min_cpu += 1;
+    document.workers[0].machines.min_cpu += 1;
+    let mut update = driver.apply(&document, &ApplyOptions::new().approve_repave(true));
+    while !matches!(update.next().await.unwrap().kind, EventKind::Node { .. }) {}
+    let tagged = UpdateTagNodes::new().add([workers[0].clone()]);
+    tags.update_nodes("maintenance", &tagged).await.unwrap();
+    let error = update.await.unwrap_err();
+    assert_eq!(error.code(), IN_MAINTENANCE, "{error}");
+    assert_ne!(nodes("control-plane").await, control_plane);
+
+    let resume = || driver.apply(&document, &ApplyOptions::new());
+    let error = resume().await.unwrap_err();
+    assert_eq!(error.code(), IN_MAINTENANCE, "{error}");
+    assert_eq!(nodes("workers").await, workers);
+
+    let untagged = UpdateTagNodes::new().remove([workers[0].clone()]);
+    tags.update_nodes("maintenance", &untagged).await.unwrap();
+    resume().await.unwrap();
+    assert!(!nodes("workers").await.contains(&workers[0]));
 }

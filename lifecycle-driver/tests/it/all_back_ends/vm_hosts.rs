@@ -11,12 +11,13 @@ use testbed::maas::MachineSummary;
 use testbed::{Fault, FaultKind};
 
 use crate::support::event_collection::run_with_events;
+use crate::support::fake_management_cluster::start_one_worker_cluster_with_paused_clock;
 use crate::support::fault_injection::inject_fault;
 use crate::support::palette_fixture::{PaletteFixture, start_palette};
 use crate::support::real_management_cluster::RealManagementCluster;
 use crate::support::request_history::write_summaries;
 use crate::support::running_clock::maas_client;
-use crate::support::sample_documents::small_cluster_api_cluster;
+use crate::support::sample_documents::{edge_cluster, small_cluster_api_cluster};
 
 fn parse_cluster(text: &str) -> ClusterDocument {
     read_cluster(text)
@@ -347,4 +348,44 @@ async fn cluster_api_creates_and_deletes_virtual_machines() {
     driver.delete("guests").await.unwrap();
     driver.delete("hosts").await.unwrap();
     assert!(!region.machines().iter().any(is_virtual));
+}
+
+#[tokio::test]
+async fn cluster_api_keeps_a_worker_that_hosts_a_running_vm() {
+    let (management, _kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
+    let (driver, region) = (&management.driver, management.testbed.region());
+    let system_id = region.machine_named(&worker).unwrap().system_id;
+    region.make_vm_host(&system_id, "worker-host").unwrap();
+    let host = region
+        .vm_hosts()
+        .into_iter()
+        .find(|it| it.name == "worker-host");
+    let guest = region.compose(host.unwrap().id, &[], &[]).unwrap();
+    management
+        .testbed
+        .clock()
+        .advance(Duration::from_secs(3600))
+        .await;
+    region.allocate(&guest.system_id, "admin", "").unwrap();
+    region.deploy(&guest.system_id, "").unwrap();
+
+    let (mut scaled_down, mut without_pool) = (edge_cluster(), edge_cluster());
+    scaled_down.workers[0].size = 0;
+    without_pool.workers.clear();
+    let approved = ApplyOptions::new().approve_repave(true);
+    for document in [&scaled_down, &without_pool] {
+        let preview = driver.preview(document).await.unwrap();
+        assert!(!preview.feasible, "{preview}");
+        let error = driver.apply(document, &approved).await.unwrap_err();
+        assert_eq!(error.code(), lifecycle_driver::VM_HOST_IN_USE, "{error}");
+        assert!(error.to_string().contains(&guest.hostname), "{error}");
+    }
+    assert!(management.objects.lock().unwrap().written.is_empty());
+
+    region.remove(&guest.system_id).unwrap();
+    driver.apply(&scaled_down, &approved).await.unwrap();
+    assert_eq!(
+        driver.status("edge").await.unwrap().pool("workers").count(),
+        0
+    );
 }

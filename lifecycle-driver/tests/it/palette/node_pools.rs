@@ -2,7 +2,7 @@
 
 use lifecycle_core::spec::WorkerPoolDocument;
 use lifecycle_driver::document::read_checked_cluster;
-use lifecycle_driver::{EventKind, UpdateOptions};
+use lifecycle_driver::{ApplyOptions, EventKind, PLAN_CHANGED, UpdateOptions};
 
 use crate::support::event_collection::run_with_events;
 use crate::support::palette_fixture::{create_cluster, start_palette};
@@ -122,6 +122,41 @@ async fn pools_are_updated_in_the_configured_update_order() {
     assert_eq!(fixture.driver.preview(&newest).await.unwrap().changes, []);
     let sent = write_summaries(&fixture.testbed);
     assert!(sent.last().unwrap().ends_with("/canary"), "{sent:?}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn saved_plan_with_a_second_replacement_does_not_cover_an_enlarged_pool() {
+    let fixture = start_palette().await;
+    let (mut document, _) = example_cluster();
+    (document.control_plane.size, document.workers[0].size) = (1, 1);
+    let machines = document.control_plane.machines.clone();
+    document
+        .workers
+        .push(WorkerPoolDocument::new("canary", 1, machines));
+    document.update_order = vec!["canary".into()];
+    create_cluster(&fixture, &document).await;
+
+    let mut next = document.clone();
+    next.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
+    next.kubernetes_version = None;
+    next.workers[0].machines.min_cpu += 1;
+    let plan = fixture
+        .driver
+        .preview(&next)
+        .await
+        .unwrap()
+        .agreement
+        .unwrap();
+    assert_eq!(plan.taken["workers"], 2);
+
+    let options = ApplyOptions::new();
+    document.workers[0].size = 2;
+    fixture.driver.apply(&document, &options).await.unwrap();
+    let sent = write_summaries(&fixture.testbed);
+    let limited = fixture.driver.clone().plan(&plan);
+    let error = limited.apply(&next, &options).await.unwrap_err();
+    assert_eq!(error.code(), PLAN_CHANGED, "{error}");
+    assert_eq!(write_summaries(&fixture.testbed), sent);
 }
 
 #[test]
