@@ -250,20 +250,31 @@ async fn apply_as_update(
         return Err(crate::deletion::cluster_deleting_error(name));
     }
     report.report_step(format!("{name} (cluster): reading current state"));
-    let mut changed = update_cluster(context, source, &found.uid, options, report).await;
-    if matches!(&changed, Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str()) {
-        let diff = build_update_plan(context, source, &found.uid).await?.diff;
-        let mut reconciler = UpdateReconciler::for_resumed_creation(context, source, &diff);
-        reconciler.run(report).await?;
-        changed = update_cluster(context, source, &found.uid, options, report).await;
-    }
-    let changed = changed?;
+    let changed = update_when_created(context, source, &found.uid, options, report).await?;
     Ok(AppliedCluster {
         is_new: false,
         changes: changed.changes,
         warnings: changed.warnings,
         ..build_apply_result(name, changed.uid, changed.look)
     })
+}
+
+/// Updates a cluster. If Palette is still creating it, waits for that first.
+pub(crate) async fn update_when_created(
+    context: &Context,
+    source: DocumentRef<'_>,
+    uid: &str,
+    options: &UpdateOptions,
+    report: &Reporter,
+) -> Result<UpdatedCluster, Error> {
+    match update_cluster(context, source, uid, options, report).await {
+        Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str() => {}
+        result => return result,
+    }
+    let diff = build_update_plan(context, source, uid).await?.diff;
+    let mut reconciler = UpdateReconciler::for_resumed_creation(context, source, &diff);
+    reconciler.run(report).await?;
+    update_cluster(context, source, uid, options, report).await
 }
 
 /// The result of updating a cluster.

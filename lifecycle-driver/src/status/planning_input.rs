@@ -1,6 +1,6 @@
 //! Builds the engine's `World` from the observed state of a cluster and MAAS.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{
     ClusterObs, ClusterSpec, Machine, Millis, Node, Owner, PcgObs, Policy, PoolSpec, Subnet, Tri,
@@ -56,7 +56,12 @@ impl EngineInput<'_> {
         if self.machines.is_none() {
             observed.unread.insert("machines".to_owned());
         }
-        observed.machines = self.machines.unwrap_or_default();
+        if let Some(machines) = self.machines {
+            observed.machines = machines;
+            if let Some(look) = self.look {
+                add_unlisted_node_machines(&mut observed.machines, look);
+            }
+        }
         observed.subnets = self.subnets;
         for gateway in self.gateways {
             let status = PcgObs {
@@ -103,6 +108,22 @@ impl EngineInput<'_> {
         }
         world
     }
+}
+
+/// Only the document's resource pools are listed, but the engine also needs the machines of nodes that are in another
+/// one. These get no resource pool or hardware, so the plan never allocates them again.
+fn add_unlisted_node_machines(machines: &mut Vec<Machine>, look: &Status) {
+    let listed = BTreeSet::from_iter(machines.iter().map(|it| &it.system_id));
+    let unlisted = look
+        .unreleased_machines()
+        .filter(|it| !listed.contains(&it.system_id));
+    let unlisted = Vec::from_iter(unlisted.map(|it| Machine {
+        system_id: it.system_id.clone(),
+        hostname: it.hostname.clone(),
+        status: it.status,
+        ..Machine::default()
+    }));
+    machines.extend(unlisted);
 }
 
 fn to_planner_cluster(look: &Status) -> ClusterObs {

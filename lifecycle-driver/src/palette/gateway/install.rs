@@ -28,8 +28,7 @@ use crate::palette::sections::node_pool_spec::gb_to_gib;
 use crate::palette::sections::packs::published_packs;
 use crate::palette::sections::schedules::to_os_patch_policy;
 use crate::palette::stored_cluster::{build_warning, fetch_cluster, find_gateway};
-use crate::palette::update::update_cluster;
-use crate::palette::watch::ClusterWatch;
+use crate::palette::update::update_when_created;
 use crate::plan::render::append_lines;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, poll_until, without_timeout};
@@ -159,7 +158,8 @@ async fn run_gateway_install(
             }
         }
     }
-    if gateway.spec.spectro_cluster_uid.is_empty() {
+    let creates_cluster = gateway.spec.spectro_cluster_uid.is_empty();
+    if creates_cluster {
         let profile = handle.cluster_profile().await?;
         let problems = check_profile_supports(document, published_packs(&profile));
         if problems.iter().any(Problem::is_error) {
@@ -202,11 +202,7 @@ async fn run_gateway_install(
         .map(|it| it.tags.clone())
         .unwrap_or_default();
     let mut cluster = installed_gateway_to_cluster_document(document, stored.pools.pop());
-    let current_size = cluster.control_plane.size;
-    let pool = vec![cluster.control_plane.name.clone()];
-    let mut watch = ClusterWatch::new(context, &document.name, cluster_uid, pool);
-    let ready = watch.poll_initial_status().await?.nodes.into_iter();
-    if !gateway.is_running() || ready.filter(|node| node.ready).count() < current_size as usize {
+    if creates_cluster {
         // The installation request has no tags. Adding them replaces nodes, which this run's plan has not shown.
         cluster.control_plane.machines.tags = installed_tags;
         wait_for_creation(context, &cluster, cluster_uid, report).await?;
@@ -214,7 +210,7 @@ async fn run_gateway_install(
     cluster.control_plane.size = document.size;
     let scoped = bind_saved_plan_to_cluster(context, &cluster);
     let source = (&cluster, positions).into();
-    let updated = update_cluster(&scoped, source, cluster_uid, options, report).await?;
+    let updated = update_when_created(&scoped, source, cluster_uid, options, report).await?;
     let gateway = wait_until_gateway_running(context, &gateway.metadata.uid, report).await?;
     Ok(InstalledGateway {
         name: gateway.metadata.name,

@@ -22,7 +22,7 @@ use sdk_transport::{Error, Secret, TlsOptions, environment, file};
 use url::Url;
 
 use super::context::Context;
-use super::sections::node_pool_spec::{gb_to_gib, gib_to_gb};
+use super::sections::node_pool_spec::{gb_to_gib, gib_to_gb, pool_from_palette};
 use crate::document::{decode, looks_like_path};
 use crate::problem::{Problem, problems_to_error};
 
@@ -214,9 +214,21 @@ pub(crate) fn installed_gateway_to_cluster_document(
     pool: Option<NodePool>,
 ) -> ClusterDocument {
     let mut cluster = to_cluster_document(gateway);
+    // Palette selects the version and upgrades it.
+    cluster.kubernetes_version = None;
     let Some(pool) = pool else { return cluster };
-    cluster.control_plane.name = pool.name;
-    cluster.control_plane.size = pool.size;
+    // An update sends the whole pool, including the settings that a gateway document cannot express.
+    let installed = pool_from_palette(&pool);
+    cluster.control_plane = ControlPlaneDocument {
+        name: pool.name,
+        size: pool.size,
+        allow_workloads: installed.allow_workloads,
+        on_vm_hosts: installed.document.on_vm_hosts,
+        rolling_update: installed.document.rolling_update,
+        labels: installed.document.labels,
+        taints: installed.document.taints,
+        ..cluster.control_plane
+    };
     let machines = &mut cluster.control_plane.machines;
     if gb_to_gib(machines.min_disk_gb) < MIN_DISK_GIB {
         machines.min_disk_gb = gib_to_gb(pool.instance_type.min_disk_gib.unwrap_or(0));

@@ -243,15 +243,23 @@ fn check_gateway_document(gateway: &GatewayDocument, is_new: bool) -> Check {
         gateway.name,
         counted(gateway.size as usize, "node")
     );
-    let ignored_tags = (is_new && !gateway.machines.tags.is_empty()).then(|| {
- let message = "Palette ignores `tags` when it selects the first machines of a gateway".to_owned();
- let hint = "select the machines by resource pool or zone, or apply the document again to replace them";
- build_warning(Code::Unsupported, "/machines/tags", message, hint)
-});
+    let ignored_tags = (is_new && !gateway.machines.tags.is_empty()).then(ignored_tags_warning);
     Check::new(
         CheckName::Document,
         summary,
         problems.chain(ignored_tags).collect(),
+    )
+}
+
+fn ignored_tags_warning() -> Problem {
+    let message = "Palette ignores `tags` when it selects the first machines of a gateway";
+    let hint =
+        "select the machines by resource pool or zone, or apply the document again to replace them";
+    build_warning(
+        Code::Unsupported,
+        "/machines/tags",
+        message.to_owned(),
+        hint,
     )
 }
 
@@ -347,7 +355,15 @@ pub(crate) async fn preview_gateway(
         let preflight = Box::pin(preflight_gateway(&scoped, gateway, positions)).await;
         let problems = preflight.problems().cloned();
         let (blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
-        preview.blockers = blockers;
+        // The run stops at a failed preflight check, before it reaches the blockers of the update.
+        if !blockers.is_empty() {
+            preview.blockers = blockers;
+        }
+        let is_repeated = |new: &Problem| {
+            let mut known = preview.warnings.iter();
+            !new.path.is_empty() && known.any(|it| (&it.code, &it.path) == (&new.code, &new.path))
+        };
+        let warnings = Vec::from_iter(warnings.into_iter().filter(|it| !is_repeated(it)));
         preview.warnings.extend(warnings);
     }
     // A gateway without a cluster is still to be installed.
@@ -360,7 +376,11 @@ pub(crate) async fn preview_gateway(
     };
     preview.is_new = found.is_none();
     if found.is_some_and(|found| !found.is_running()) {
-        preview.unfinished = Some(Unfinished::Creation);
+        if size == 0 {
+            preview.unfinished = Some(Unfinished::Creation);
+        } else if preview.changes.is_empty() {
+            preview.unfinished.get_or_insert(Unfinished::Change);
+        }
     }
     preview.feasible = preview.blockers.is_empty();
     let required = required.filter(|_| preview.feasible);

@@ -74,6 +74,10 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
             users.start(Command::Apply(Apply::APPROVED)).await;
             lab.save_document(Subject::Cluster, saved);
         }
+        Action::User(UserAction::UpdateGateway(edit)) => {
+            lab.edit(Subject::Gateway, edit);
+            users.start(Command::ApplyGateway(Apply::APPROVED)).await;
+        }
         Action::User(UserAction::UpdateProfile(edit)) => {
             profiles::edit(lab, edit);
             users.start(Command::ApplyProfile).await;

@@ -47,6 +47,8 @@ pub(crate) enum UserAction {
     Update(Edit),
     /// Like `Update`, but the edit is not saved.
     Try(Edit),
+    /// Edits the gateway's document, and applies it with approval.
+    UpdateGateway(Edit),
     /// Edits the profile document, and applies it.
     UpdateProfile(Edit),
     /// Deletes the cluster, and creates it again.
@@ -200,11 +202,15 @@ fn gateway_steps() -> Source<Action> {
         RunSavedPlan,
         DeleteGateway,
     ];
-    let edit = Edit::of(gateway_fields()).prop_map(|it| Action::User(UserAction::EditGateway(it)));
-    (
-        10,
-        prop_oneof![1 => edit, 2 => one_of(1, &commands).1.prop_map(Action::Command)].boxed(),
-    )
+    let edit = |action: fn(Edit) -> UserAction| {
+        Edit::of(gateway_fields()).prop_map(move |it| Action::User(action(it)))
+    };
+    let actions = prop_oneof![
+        1 => edit(UserAction::EditGateway),
+        1 => edit(UserAction::UpdateGateway),
+        2 => one_of(1, &commands).1.prop_map(Action::Command),
+    ];
+    (13, actions.boxed())
 }
 
 fn other_actions() -> Vec<Source<OtherAction>> {

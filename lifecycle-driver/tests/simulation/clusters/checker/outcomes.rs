@@ -60,7 +60,8 @@ impl Checker {
         if let Some(code) = code {
             let has_warned_of_tag = outcome.contains("has the tag")
                 && plan.warnings.iter().any(|it| it.path.ends_with("/tag"));
-            let is_expected = has_warned(code)
+            // Almost every plan warns of an unsupported constraint, which predicts no failure.
+            let is_expected = has_warned(code) && code != "E_UNSUPPORTED"
                 || has_warned_of_tag
                 || code == APPROVAL_NEEDED && run.resumes_approval && run.writes == 0;
             return (!is_expected).then_some(("a feasible plan succeeds", outcome));

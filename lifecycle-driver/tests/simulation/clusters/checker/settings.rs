@@ -10,13 +10,16 @@ use super::{Checker, Finding, Write};
 use crate::clusters::other_people::{OWN_KEY, OWN_PROFILE};
 use crate::clusters::steps::Command;
 
+/// The default architecture and update strategy of a pool.
+const DEFAULTS: [(&str, &str); 2] = [("archType", "amd64"), ("type", "RollingUpdateScaleOut")];
+
 /// Whether Palette treats a value like a missing one.
 fn is_empty(value: &Value) -> bool {
     match value {
         Value::Array(items) => items.is_empty(),
-        Value::Object(fields) => fields
-            .iter()
-            .all(|(name, value)| is_empty(value) || name == "archType" && value == "amd64"),
+        Value::Object(fields) => fields.iter().all(|(name, value)| {
+            is_empty(value) || DEFAULTS.iter().any(|it| name == it.0 && value == it.1)
+        }),
         other => other.is_null() || *other == false || *other == "" || *other == 0,
     }
 }
@@ -41,6 +44,9 @@ fn may_change(run: &Run, path: &str) -> bool {
         | (Command::AcceptUpdates(_), ["profiles", _, "packs", ..]) => true,
         (Command::Scale(_), ["pools", pool, "size"] | ["pools", pool, "config", "size"]) => {
             run.document["workers"][0]["name"] == *pool
+        }
+        (Command::ApplyGateway(_) | Command::InstallGateway, ["pools", _, "config", field, ..]) => {
+            *field == "size"
         }
         (
             Command::Apply(_)
