@@ -32,6 +32,18 @@ test('releases the machines if the callback closes the client', async () => {
   assert.equal(await countAllocated(), 0);
 });
 
+test('fails without a warning if the client is already closed', async (t) => {
+  const emitWarning = t.mock.method(process, 'emitWarning');
+  const closed = new maas.Client({ url: bed.maasUrl, apiKey: bed.maasApiKey, clock: bed.clock });
+  closed.close();
+  await assert.rejects(closed.machines.borrow(2, { machines }), /the client is closed/);
+  assert.equal(emitWarning.mock.callCount(), 0);
+});
+
+test('names `borrow` in the error for an invalid count', async () => {
+  await assert.rejects(client.machines.borrow(-1), { operation: 'machine.borrow' });
+});
+
 test('releases the machines when they are disposed', async () => {
   const borrowed = await client.machines.borrow(2, { machines });
   assert.deepEqual(borrowed.map(({ status }) => status), ['Deployed', 'Deployed']);

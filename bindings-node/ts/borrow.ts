@@ -62,7 +62,9 @@ export abstract class BorrowCalls extends Calls {
       result = await untilAborted(work(machines), signal);
     } catch (error) {
       await release().catch((failure: unknown) => {
-        process.emitWarning(String(failure), 'PaletteMaasWarning');
+        // A closed client fails the deployment and the release with the same error.
+        const isRepeated = error instanceof Error && String(error) === String(failure);
+        if (!isRepeated) process.emitWarning(String(failure), 'PaletteMaasWarning');
       });
       throw error;
     }

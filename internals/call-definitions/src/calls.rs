@@ -613,8 +613,10 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
     let mut examples = Vec::new();
     for mut function in functions {
         let rust_only = document::take_attribute(&mut function.attributes, "rust_only").is_some();
-        let bindings_only =
-            document::take_attribute(&mut function.attributes, "bindings_only").is_some();
+        let public_method: Option<LitStr> =
+            document::take_attribute(&mut function.attributes, "bindings_only")
+                .map(|attribute| attribute.parse_args())
+                .transpose()?;
         let paged_by: Option<Ident> =
             document::take_attribute(&mut function.attributes, "paged_by")
                 .map(|attribute| attribute.parse_args())
@@ -630,7 +632,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
         let name = function.signature.ident.clone();
         let is_public = matches!(function.visibility, Visibility::Public(_));
         let is_listed = request.is_some()
-            || bindings_only
+            || public_method.is_some()
             || paged_by.is_some()
             || is_public && !rust_only && function.signature.asyncness.is_some();
         if !is_listed {
@@ -731,6 +733,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
         let called = request
             .as_ref()
             .and_then(|request| request.called.as_ref())
+            .or(public_method.as_ref())
             .map_or_else(|| name.to_string(), LitStr::value);
         let operation = format!("{}.{called}", noun.value());
         let doc = document::doc_comment(&function.attributes);

@@ -124,7 +124,8 @@ pub fn open_enum(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// Documentation that says nothing of errors gets those of its kind. Functions with a body are left as they are and listed like the others; private ones and those marked `#[rust_only]` are
 /// not.
 ///
-/// `#[bindings_only]` lets the hand-written code of the bindings invoke a private function by name.
+/// `#[bindings_only("borrow")]` lets a hand-written method of the bindings invoke a private function by name. Errors
+/// name that method.
 #[proc_macro_attribute]
 pub fn calls(arguments: TokenStream, item: TokenStream) -> TokenStream {
     calls::expand_calls(arguments.into(), item.into())

@@ -58,7 +58,7 @@ impl Machines {
     }
 
     /// Starts a scope of Python or Node.js. `end_loan` must follow with the same unique `loan_id`.
-    #[bindings_only]
+    #[bindings_only("borrow")]
     async fn begin_loan(
         &self,
         loan_id: &str,
@@ -71,7 +71,7 @@ impl Machines {
     }
 
     /// Ends a scope of Python or Node.js.
-    #[bindings_only]
+    #[bindings_only("borrow")]
     async fn end_loan(&self, loan_id: &str) -> Result<(), Error> {
         let Some(loan) = open_loans().remove(loan_id) else {
             return Ok(());
