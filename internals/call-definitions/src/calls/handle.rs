@@ -1,0 +1,81 @@
+//! Generates the handle or collection type that a block's calls belong to.
+
+use proc_macro2::TokenStream;
+use quote::{ToTokens, quote};
+use syn::{Attribute, Ident};
+
+use super::syntax::CallsArgs;
+use crate::{document, example::Example};
+
+/// Generates the block's struct and the `Client` method that returns it.
+pub(super) fn struct_and_accessor(
+    marks: &CallsArgs,
+    attributes: &[Attribute],
+    class: &Ident,
+    example: Option<&Example>,
+) -> Option<TokenStream> {
+    let accessor = marks.accessor.as_ref()?;
+    let names: Vec<_> = marks.keys.iter().map(|key| &key.name).collect();
+    let kinds: Vec<_> = marks.keys.iter().map(|key| &key.kind).collect();
+    let texts: Vec<_> = names.iter().map(ToString::to_string).collect();
+    let getters = names.iter().zip(&kinds).map(|(name, kind)| {
+        let doc = format!("The {}.", name.to_string().replace('_', " "));
+        if kind.to_token_stream().to_string() == "String" {
+            quote! { #[doc = #doc] pub fn #name(&self) -> &str { &self.#name } }
+        } else if kind.to_token_stream().to_string() == "Key" {
+            quote! { #[doc = #doc] pub fn #name(&self) -> &#kind { &self.#name } }
+        } else {
+            quote! { #[doc = #doc] pub fn #name(&self) -> #kind { self.#name } }
+        }
+    });
+    let client = if names.is_empty() {
+        quote! { self.clone() }
+    } else {
+        quote! { self.for_handle() }
+    };
+    let docs: Vec<_> = attributes
+        .iter()
+        .filter(|attribute| attribute.path().is_ident("doc"))
+        .collect();
+    let has_example = document::doc_comment(attributes).contains("```");
+    let example = example.filter(|_| !has_example).map(|example| {
+        let keys: Vec<_> = names.iter().copied().zip(kinds.iter().copied()).collect();
+        let text = example.render_doctest(accessor, &keys, &marks.noun.value());
+        quote! { #[doc = #text] }
+    });
+    Some(quote! {
+        #(#attributes)*
+        #example
+        #[derive(Clone, Debug)]
+        pub struct #class {
+            pub(crate) client: crate::Client,
+            #(pub(crate) #names: #kinds,)*
+        }
+
+        impl crate::Client {
+            #(#docs)*
+            pub fn #accessor(&self, #(#names: impl Into<#kinds>),*) -> #class {
+                #class { client: #client, #(#names: #names.into()),* }
+            }
+        }
+
+        impl #class {
+            #(#getters)*
+
+            /// Adds the handle's keys to the call arguments.
+            #[allow(dead_code, unused_variables, clippy::unused_self, reason = "a collection has no key")]
+            pub(crate) fn give_keys(&self, given: &mut ::sdk_transport::definition::CallArgs) {
+                #(given.put(#texts, &self.#names);)*
+            }
+
+            /// Creates the handle from the keys in the call arguments.
+            #[allow(dead_code, unused_variables, clippy::unnecessary_wraps, reason = "a collection has no key")]
+            pub(crate) fn of_keys(
+                client: crate::Client,
+                given: &mut ::sdk_transport::definition::CallArgs,
+            ) -> Result<Self, ::sdk_transport::Error> {
+                Ok(Self { client, #(#names: ::sdk_transport::definition::FromArg::take(given, #texts)?),* })
+            }
+        }
+    })
+}

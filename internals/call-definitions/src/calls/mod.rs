@@ -1,0 +1,254 @@
+//! The `#[calls]` attribute, which generates client methods and their metadata from an `impl` block.
+
+mod body;
+mod docs;
+mod handle;
+mod request;
+mod signature;
+mod syntax;
+
+use proc_macro2::{Delimiter, Group, TokenStream};
+use quote::quote;
+use syn::{Ident, LitStr, Visibility};
+
+use self::body::{body_fn_name, request_fn_body};
+use self::docs::{add_errors_section, add_to_summary};
+use self::handle::struct_and_accessor;
+use self::request::{HTTP_METHODS, RequestAttribute};
+use self::signature::{Argument, result_type};
+use self::syntax::{CallFunction, CallsArgs, ImplBlock, PartsAttribute};
+use crate::{document, example::Example};
+
+pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
+    let marks: CallsArgs = syn::parse2(arguments)?;
+    let ImplBlock {
+        attributes,
+        class,
+        functions,
+    } = syn::parse2(item)?;
+    let is_client = class == "Client";
+    let noun = &marks.noun;
+    let constant = if marks.accessor.is_some() {
+        Ident::new("CALLS", class.span())
+    } else {
+        Ident::new(
+            &format!(
+                "{}_CALLS",
+                marks.part.as_ref().unwrap_or(noun).value().to_uppercase()
+            ),
+            class.span(),
+        )
+    };
+    let mut emitted = Vec::new();
+    let mut entries = Vec::new();
+    let mut errors = Vec::new();
+    let mut examples = Vec::new();
+    for mut function in functions {
+        let rust_only = document::take_attribute(&mut function.attributes, "rust_only").is_some();
+        let public_method: Option<LitStr> =
+            document::take_attribute(&mut function.attributes, "bindings_only")
+                .map(|attribute| attribute.parse_args())
+                .transpose()?;
+        let paged_by: Option<Ident> =
+            document::take_attribute(&mut function.attributes, "paged_by")
+                .map(|attribute| attribute.parse_args())
+                .transpose()?;
+        let parts = PartsAttribute::take_from_attributes(&mut function.attributes)?;
+        let request = match RequestAttribute::take_from_attributes(&mut function.attributes) {
+            Ok(request) => request,
+            Err(error) => {
+                errors.push(error);
+                None
+            }
+        };
+        let name = function.signature.ident.clone();
+        let is_public = matches!(function.visibility, Visibility::Public(_));
+        let is_listed = request.is_some()
+            || public_method.is_some()
+            || paged_by.is_some()
+            || is_public && !rust_only && function.signature.asyncness.is_some();
+        if !is_listed {
+            if let Err(at) = function.body {
+                let known = HTTP_METHODS
+                    .map(|method| format!("`#[{method}(\"…\")]`"))
+                    .join(", ");
+                errors.push(syn::Error::new(
+                    name.span(),
+                    format!("`{name}` needs a body or a request attribute, one of {known}"),
+                ));
+                let mut body = Group::new(Delimiter::Brace, quote! { ::std::unimplemented!() });
+                body.set_span(at);
+                function.body = Ok(body);
+            }
+            emitted.push(function);
+            continue;
+        }
+        let mut parsed_arguments = Vec::new();
+        for argument in &mut function.signature.inputs {
+            match Argument::from_fn_arg(argument) {
+                Ok(argument) => parsed_arguments.extend(argument),
+                Err(error) => errors.push(error),
+            }
+        }
+        if let Some(request) = &request {
+            add_to_summary(&mut function.attributes, &request.requirement_docs());
+            add_errors_section(
+                &mut function.attributes,
+                request,
+                &noun.value().replace('_', " "),
+            );
+            let mut known: Vec<_> = parsed_arguments
+                .iter()
+                .map(|argument| argument.name.to_string())
+                .collect();
+            known.extend(marks.keys.iter().map(|key| key.name.to_string()));
+            if marks.accessor.is_some() || is_client {
+                errors.extend(request.check_path_parameters(&known).err());
+            }
+        }
+        let answer = result_type(&function.signature)?;
+        let reads = match &request {
+            Some(request) => request.reads,
+            None => paged_by.is_some() || function.signature.ident == "list",
+        };
+        if reads && is_public {
+            examples.extend(Example::from_signature(&function.signature, &answer));
+        }
+        let is_declared = function.body.is_err();
+        let signature = &function.signature;
+        let is_future = signature.generics.params.is_empty()
+            && signature.asyncness.is_some()
+            && (is_declared || is_public);
+        // The language bindings box their own future, so they bypass the `Call` wrapper.
+        let direct = match is_future {
+            true => body_fn_name(&name),
+            false => name.clone(),
+        };
+        let by_hand = if function.body.is_ok() {
+            let take = parsed_arguments.iter().map(|argument| {
+                let (name, text, owned) =
+                    (&argument.name, argument.name.to_string(), &argument.owned);
+                quote! { let #name = <#owned as ::sdk_transport::definition::FromArg>::take(&mut given, #text)?; }
+            });
+            let passed = parsed_arguments.iter().map(|argument| &argument.passed);
+            let this = if is_client {
+                quote! { client }
+            } else {
+                quote! { Self::of_keys(client, &mut given)? }
+            };
+            let (called, page) = match &paged_by {
+                Some(function) => (function, Some(quote! { given.page.take() })),
+                None => (&direct, None),
+            };
+            let passed = passed.cloned().chain(page);
+            quote! {
+                Some(|client, mut given| Box::pin(async move {
+                    let this = #this;
+                    #(#take)*
+                    ::sdk_transport::definition::Answered::answer(this.#called(#(#passed),*).await?)
+                }))
+            }
+        } else {
+            quote! { None }
+        };
+        if let Err(at) = function.body {
+            function.body = Ok(request_fn_body(
+                at,
+                is_client,
+                &parsed_arguments,
+                &answer,
+                &function.signature,
+                &constant,
+                entries.len(),
+            ));
+        }
+        let called = request
+            .as_ref()
+            .and_then(|request| request.called.as_ref())
+            .or(public_method.as_ref())
+            .map_or_else(|| name.to_string(), LitStr::value);
+        let operation = format!("{}.{called}", noun.value());
+        let doc = document::doc_comment(&function.attributes);
+        let fields = parsed_arguments.iter().map(Argument::field_metadata);
+        let request = request
+            .as_ref()
+            .map_or_else(|| quote! { None }, RequestAttribute::operation_tokens);
+        let name = name.to_string();
+        entries.push(quote! {
+            ::sdk_transport::definition::Entry {
+                definition: ::sdk_transport::definition::Definition {
+                    name: #operation,
+                    function: #name,
+                    doc: #doc,
+                    public: #is_public && !#rust_only,
+                    arguments: &[#(#fields),*],
+                    answer: <#answer as ::sdk_transport::definition::Described>::TYPE,
+                    operation: #request,
+                },
+                by_hand: #by_hand,
+            }
+        });
+        if is_future {
+            if !is_declared {
+                emitted.push(function.extract_body(&parsed_arguments));
+            }
+            // The future owns all its data, so callers can spawn, join or race it.
+            function.signature.asyncness = None;
+            function.signature.output = syn::parse_quote!(-> ::sdk_transport::call::Call<#answer>);
+            function.attributes.extend([
+                syn::parse_quote!(#[inline]),
+                syn::parse_quote!(#[allow(clippy::needless_pass_by_value, reason = "callers pass options by value")]),
+            ]);
+        }
+        if let Some(parts) = parts {
+            parts.wrap_result(&mut function, &answer);
+        }
+        emitted.push(function);
+    }
+    let doc = document::doc_comment(&attributes);
+    let functions = emitted.iter().map(|function| {
+        let CallFunction {
+            attributes,
+            visibility,
+            signature,
+            body,
+        } = function;
+        let body = body.as_ref().ok();
+        quote! { #(#attributes)* #visibility #signature #body }
+    });
+    let accessor = match &marks.accessor {
+        Some(accessor) => quote! { Some(stringify!(#accessor)) },
+        None => quote! { None },
+    };
+    let keys = marks.keys.iter().map(|key| {
+        key.marks
+            .field_metadata(&key.name.to_string(), "", &key.kind)
+    });
+    let class_name = class.to_string();
+    let example = examples
+        .iter()
+        .min_by_key(|example| example.preference_rank());
+    let struct_tokens = struct_and_accessor(&marks, &attributes, &class, example);
+    let errors = errors.iter().map(syn::Error::to_compile_error);
+    Ok(quote! {
+        #struct_tokens
+
+        impl #class {
+            /// The metadata for the calls in this block.
+            pub(crate) const #constant: &'static ::sdk_transport::definition::Block<crate::Client> =
+                &::sdk_transport::definition::Block {
+                    class: #class_name,
+                    accessor: #accessor,
+                    noun: #noun,
+                    module: module_path!(),
+                    doc: #doc,
+                    keys: &[#(#keys),*],
+                    calls: &[#(#entries),*],
+                };
+
+            #(#functions)*
+        }
+
+        #(#errors)*
+    })
+}
