@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use call_definitions::data;
 use lifecycle_core::spec::{ClusterDocument, document_path};
-use lifecycle_core::{ClusterSpec, Code, Machine, Plan, Request, Subnet, World, admit};
+use lifecycle_core::{
+    ClusterSpec, Code, Machine, Plan, Request, Subnet, World, admit, cluster_pool_key,
+};
 use palette_client::{Gateway, RepaveReason};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
@@ -85,13 +87,34 @@ pub(crate) async fn build_update_plan(
     }
 }
 
-fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<UpdatePreview, Error> {
-    let located = |mut problem: Problem| {
-        if is_gateway_cluster(source.document) {
-            map_problem_path_to_gateway(&mut problem);
+/// Points a problem to the document that the user wrote. A gateway document has other fields than its cluster.
+fn locate(mut problem: Problem, source: DocumentRef<'_>) -> Problem {
+    if is_gateway_cluster(source.document) {
+        map_problem_path_to_gateway(&mut problem);
+    }
+    problem.with_position(source.positions)
+}
+
+pub(crate) fn blockers_with_source_positions(source: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
+    let document = source.document;
+    let workers = document.workers.iter().enumerate();
+    let workers = workers.map(|(index, pool)| (&pool.name, format!("/workers/{index}")));
+    let control_plane = (&document.control_plane.name, "/control_plane".to_owned());
+    let pointers = workers.chain([control_plane]);
+    let pointers =
+        pointers.map(|(pool, pointer)| (cluster_pool_key(&document.name, pool), pointer));
+    let pointers: BTreeMap<String, String> = pointers.collect();
+    let blockers = plan_blocking_problems(plan).into_iter().map(|mut problem| {
+        if let Some(pointer) = pointers.get(&problem.path) {
+            problem.path.clone_from(pointer);
         }
-        problem.with_position(source.positions)
-    };
+        locate(problem, source)
+    });
+    blockers.collect()
+}
+
+fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<UpdatePreview, Error> {
+    let located = |problem| locate(problem, source);
     let problems = diff.changes.problems.iter().cloned();
     let (errors, mut warnings): (Vec<_>, Vec<_>) =
         problems.map(located).partition(Problem::is_error);

@@ -7,14 +7,14 @@ use sdk_transport::Error;
 use super::context::Context;
 use super::create::plan_creation;
 use super::guarded_requests::{saved_plan_for_create, saved_plan_for_update};
-use super::plan::build_update_plan;
+use super::plan::{blockers_with_source_positions, build_update_plan};
 use super::project::{find_cluster_and_project, try_scope_to_cluster_project};
 use super::reconciler::UpdateReconciler;
 use super::repave::{Approval, needs_user_approval};
 use super::stored_cluster::ClusterState;
 use super::watch::failed_packs_error;
 use crate::deletion::cluster_deleting_error;
-use crate::plan::blockers_with_source_positions;
+
 use crate::plan::preview::workload_downtime_s;
 use crate::problem::problems_from_error;
 use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};

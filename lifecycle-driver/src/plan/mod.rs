@@ -9,14 +9,9 @@ pub(crate) mod safety_limits;
 pub(crate) mod saved_plan;
 mod shortened;
 
-use std::collections::BTreeMap;
-
-use lifecycle_core::{ClusterSpec, IsCancelled, Plan, World, cluster_pool_key, preview_update};
+use lifecycle_core::{ClusterSpec, IsCancelled, Plan, World, preview_update};
 use sdk_transport::{Error, ErrorKind};
 use tokio::sync::oneshot;
-
-use crate::problem::plan_blocking_problems;
-use crate::{DocumentRef, Problem};
 
 /// Plans the update of a cluster in the order that Palette and Cluster API use.
 pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
@@ -36,24 +31,6 @@ pub async fn run_cancellable<T: Send + 'static>(
     receiver
         .await
         .map_err(|_| Error::new(ErrorKind::Internal, "planning ended without a result"))
-}
-
-pub(crate) fn blockers_with_source_positions(source: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
-    let document = source.document;
-    let workers = document.workers.iter().enumerate();
-    let workers = workers.map(|(index, pool)| (&pool.name, format!("/workers/{index}")));
-    let control_plane = (&document.control_plane.name, "/control_plane".to_owned());
-    let pointers = workers.chain([control_plane]);
-    let pointers =
-        pointers.map(|(pool, pointer)| (cluster_pool_key(&document.name, pool), pointer));
-    let pointers: BTreeMap<String, String> = pointers.collect();
-    let blockers = plan_blocking_problems(plan).into_iter().map(|mut problem| {
-        if let Some(pointer) = pointers.get(&problem.path) {
-            problem.path.clone_from(pointer);
-        }
-        problem.with_position(source.positions)
-    });
-    blockers.collect()
 }
 
 pub(crate) fn join_names_truncated(items: &[String], limit: usize) -> String {

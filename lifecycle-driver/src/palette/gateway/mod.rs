@@ -37,7 +37,9 @@ pub(crate) const fn is_gateway_cluster(cluster: &ClusterDocument) -> bool {
 }
 
 pub(crate) fn map_problem_path_to_gateway(problem: &mut Problem) {
-    if let Some(path) = problem.path.strip_prefix("/control_plane") {
+    if problem.path == "/control_plane" {
+        "/machines".clone_into(&mut problem.path);
+    } else if let Some(path) = problem.path.strip_prefix("/control_plane") {
         problem.path = path.to_owned();
     } else if let Some(path) = problem.path.strip_prefix("/features") {
         problem.path = path.to_owned();

@@ -624,3 +624,28 @@ network: {pod_cidr: 10.245.0.0/16}
     assert_eq!(in_use.kind(), ErrorKind::StateConflict);
     assert!(in_use.to_string().contains("edge-lab"), "{in_use}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn shortage_in_an_update_plan_points_to_the_gateway_document() {
+    let fixture = start_palette().await;
+    let folder = tempfile::tempdir().unwrap();
+    let text = SMALL.replace("NAME", "edge");
+    let (document, positions, _) = read_checked_gateway(&text).unwrap();
+    fixture
+        .driver
+        .install_gateway(&document, &positions, folder.path().join("gateway.yaml"))
+        .await
+        .unwrap();
+
+    let (document, positions, _) =
+        read_checked_gateway(&text.replace("min_cpu: 4", "min_cpu: 999")).unwrap();
+    let plan = fixture
+        .driver
+        .preview_gateway(&document, &positions)
+        .await
+        .unwrap();
+    let blocker = &plan.blockers[0];
+    assert_eq!(blocker.path, "/machines", "{plan}");
+    assert_eq!(blocker.position.unwrap().line, 5);
+    assert!(!plan.to_string().contains("control_plane"), "{plan}");
+}
