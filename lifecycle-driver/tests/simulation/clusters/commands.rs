@@ -114,7 +114,7 @@ impl Session {
         let run = Run::new(
             command,
             name_of(&step),
-            documents[0].clone(),
+            documents.clone(),
             plan.map(|it| it.agreement),
         );
         lab.checker().start_run(process, run);

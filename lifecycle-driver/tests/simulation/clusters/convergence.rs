@@ -5,13 +5,15 @@ use std::time::Duration;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
 
+use super::checker::convergence::control_plane_of;
 use super::commands::Users;
-use super::documents::{Subject, any_machine, first_cluster};
+use super::documents::{Subject, any_machine, first_cluster, first_gateway};
 use super::lab::Lab;
 use super::other_people::{OTHER_USER, TROUBLE_SECONDS, try_action};
 use super::steps::{Apply, Command, OtherAction};
 
 const APPLY: Command = Command::Apply(Apply::APPROVED);
+const APPLY_GATEWAY: Command = Command::ApplyGateway(Apply::APPROVED);
 
 pub(super) async fn check(lab: &Lab, users: &mut Users) {
     lab.trace.log("END of faults");
@@ -26,14 +28,16 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
 
     lab.checker().release_force_deleted_machines();
     tokio::time::sleep(Duration::from_secs(TROUBLE_SECONDS)).await;
-    let has_gateway = lab.document(Subject::Cluster)["cloud_account"]["gateway"]
-        != Subject::Gateway.name()
-        || lab.checker().cluster(Subject::Gateway).is_some();
-    if has_gateway {
-        delete_accounts_of_deleted_gateways(lab).await;
-        accept_updates(lab).await;
-        converge(lab, users).await;
+    let gateway = Subject::Gateway.name();
+    let names = lab.testbed.palette().account_and_gateway_names();
+    if lab.document(Subject::Cluster)["cloud_account"]["gateway"] == gateway
+        || names.iter().any(|it| it == gateway)
+    {
+        converge_gateway(lab, users).await;
     }
+    delete_accounts_of_deleted_gateways(lab).await;
+    accept_updates(lab).await;
+    converge_cluster(lab, users).await;
     let abort_or_delete = match lab.checker().cluster(Subject::Cluster).map(|it| it.state) {
         Some("Pending" | "Provisioning") => Command::Abort,
         _ => Command::Delete,
@@ -122,14 +126,43 @@ async fn accept_updates(lab: &Lab) {
     }
 }
 
-async fn converge(lab: &Lab, users: &mut Users) {
-    if let Err(error) = users.run(APPLY).await.unwrap() {
-        lab.checker()
-            .check_blocker_exists(&error, &lab.document(Subject::Cluster));
-        lab.save_document(Subject::Cluster, relaxed(lab));
-        if let Err(error) = users.run(APPLY).await.unwrap() {
-            return lab.trace.violate("apply converges", describe(&error));
-        }
+/// Applies a document, or a relaxed one if it is blocked. Returns whether either has succeeded.
+async fn apply_or_relax(lab: &Lab, users: &mut Users, subject: Subject) -> bool {
+    let (apply, relaxed): (_, fn(&Lab) -> Value) = match subject {
+        Subject::Cluster => (APPLY, relaxed_cluster),
+        Subject::Gateway => (APPLY_GATEWAY, relaxed_gateway),
+    };
+    let Err(error) = users.run(apply).await.unwrap() else {
+        return true;
+    };
+    lab.checker()
+        .check_blocker_exists(subject, &error, &lab.document(subject));
+    lab.save_document(subject, relaxed(lab));
+    let result = users.run(apply).await.unwrap();
+    result
+        .inspect_err(|error| lab.trace.violate("apply converges", describe(error)))
+        .is_ok()
+}
+
+async fn converge_gateway(lab: &Lab, users: &mut Users) {
+    // Palette's installation request has no machine tags, so a second `apply` adds them.
+    let installs_without_tags = lab.checker().cluster(Subject::Gateway).is_none()
+        && !lab.document(Subject::Gateway)["machines"]["tags"].is_null();
+    if installs_without_tags {
+        apply_or_relax(lab, users, Subject::Gateway).await;
+    }
+    if !apply_or_relax(lab, users, Subject::Gateway).await {
+        return;
+    }
+    lab.checker()
+        .check_gateway_matches(&lab.document(Subject::Gateway));
+    users.run(APPLY_GATEWAY).await;
+    lab.checker().check_last_plan_was_empty();
+}
+
+async fn converge_cluster(lab: &Lab, users: &mut Users) {
+    if !apply_or_relax(lab, users, Subject::Cluster).await {
+        return;
     }
     lab.checker()
         .check_cluster_matches(&lab.document(Subject::Cluster));
@@ -139,17 +172,14 @@ async fn converge(lab: &Lab, users: &mut Users) {
 }
 
 /// Returns a document without limits and constraints, which keeps what the cluster cannot change.
-fn relaxed(lab: &Lab) -> Value {
+fn relaxed_cluster(lab: &Lab) -> Value {
     let gateway = lab.document(Subject::Cluster)["cloud_account"]["gateway"].clone();
     let checker = lab.checker();
     let Some(cluster) = checker.cluster(Subject::Cluster) else {
         return first_cluster(gateway.as_str().unwrap());
     };
-    let mut document = checker.created_with.clone();
-    let mut pools = cluster.settings["pools"].as_object().unwrap().values();
-    let size = &pools
-        .find(|it| it["config"]["isControlPlane"] == true)
-        .unwrap()["size"];
+    let mut document = checker.created_with[&Subject::Cluster].clone();
+    let size = &control_plane_of(&cluster)["size"];
     document["control_plane"] =
         json!({"name": document["control_plane"]["name"], "size": size, "machines": any_machine()});
     document["control_plane"]
@@ -167,5 +197,17 @@ fn relaxed(lab: &Lab) -> Value {
     ] {
         document.as_object_mut().unwrap().remove(field);
     }
+    document
+}
+
+/// Returns a document without constraints, which keeps what the gateway cannot change.
+fn relaxed_gateway(lab: &Lab) -> Value {
+    let checker = lab.checker();
+    let Some(gateway) = checker.cluster(Subject::Gateway) else {
+        return first_gateway();
+    };
+    let mut document = checker.created_with[&Subject::Gateway].clone();
+    document["size"] = control_plane_of(&gateway)["size"].clone();
+    document["machines"] = any_machine();
     document
 }

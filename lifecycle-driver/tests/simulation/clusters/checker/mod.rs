@@ -2,6 +2,7 @@
 //!
 //! Palette replaces nodes itself, so the checker judges a request by what Palette stores before and after it.
 
+pub(super) mod convergence;
 mod limits;
 mod outcomes;
 mod power;
@@ -43,8 +44,8 @@ pub(super) struct Checker {
     region: Region,
     palette: Palette,
     pub(super) saved_plan: Option<ReviewedPlan>,
-    /// The document with which the cluster was created.
-    pub(super) created_with: Value,
+    /// The documents with which the cluster and the gateway were created.
+    pub(super) created_with: BTreeMap<Subject, Value>,
     runs: BTreeMap<usize, Run>,
     last_plan: Option<ClusterPreview>,
     /// When a person or each process last changed something. People count as process 0.
@@ -75,7 +76,7 @@ impl Checker {
             region,
             palette,
             saved_plan: None,
-            created_with: Value::Null,
+            created_with: BTreeMap::new(),
             runs: BTreeMap::new(),
             last_plan: None,
             changed_ms: BTreeMap::new(),
@@ -224,10 +225,14 @@ impl Checker {
                     let finding = self.check_losses(write, before, &after);
                     self.report(finding);
                 }
-                None if after.name == Subject::Cluster.name() => {
-                    self.created_with = self.runs[&write.process].document.clone();
+                None => {
+                    let run = &self.runs[&write.process];
+                    let document = match run.subject() {
+                        Subject::Cluster => &run.document,
+                        Subject::Gateway => &run.gateway_document,
+                    };
+                    self.created_with.insert(run.subject(), document.clone());
                 }
-                None => {}
             }
         }
         self.changed_ms.insert(write.process, self.trace.now_ms());

@@ -39,6 +39,7 @@ pub(crate) struct Run {
     pub(crate) step: String,
     /// The cluster's document.
     pub(crate) document: Value,
+    pub(crate) gateway_document: Value,
     pub(crate) saved_plan: Option<SavedPlan>,
     /// The plan that the command showed directly before it ran.
     pub(crate) plan: Option<ClusterPreview>,
@@ -59,13 +60,14 @@ impl Run {
     pub(crate) fn new(
         command: Command,
         step: String,
-        document: Value,
+        [document, gateway_document]: [Value; 2],
         saved_plan: Option<SavedPlan>,
     ) -> Self {
         Self {
             command,
             step,
             document,
+            gateway_document,
             saved_plan,
             plan: None,
             is_disturbed: false,
