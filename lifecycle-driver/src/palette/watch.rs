@@ -436,7 +436,7 @@ pub(crate) fn are_old_machines_released(look: &Status) -> bool {
 
 /// Whether a node counts towards its pool's size. A node stays ready while Palette drains it for its removal.
 pub(super) fn is_ready_and_staying(node: &ObservedNode) -> bool {
-    node.ready && node.state != MachineState::Deleting.as_str()
+    node.ready && !node.is_deleting()
 }
 
 pub(super) async fn list_pool_nodes(

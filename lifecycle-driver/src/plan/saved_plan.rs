@@ -221,10 +221,11 @@ impl SavedPlan {
         let (lost, remaining): (Vec<_>, Vec<_>) =
             nodes.partition(|node| size == 0 || is_removed(node));
         self.add_removed_nodes(lost);
-        let remaining = count(remaining.iter().filter(|node| !node.name.is_empty()));
+        let remaining = remaining.iter().filter(|node| !node.name.is_empty());
+        let staying = count(remaining.clone().filter(|node| !node.is_deleting()));
         let counts = [
-            (&mut self.chosen, remaining.saturating_sub(size)),
-            (&mut self.taken, size.saturating_sub(remaining)),
+            (&mut self.chosen, count(remaining).saturating_sub(size)),
+            (&mut self.taken, size.saturating_sub(staying)),
         ];
         for (counts, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
             *counts.entry(pool.to_owned()).or_default() += count;

@@ -245,7 +245,7 @@ impl Status {
         }
         // An old node starts to drain because its successor is ready, so report draining nodes last.
         let mut nodes: Vec<&ObservedNode> = self.nodes.iter().collect();
-        nodes.sort_by_key(|node| node.state == "Deleting");
+        nodes.sort_by_key(|node| node.is_deleting());
         for node in nodes {
             let known = old_nodes.get(&node.uid);
             if known.is_none_or(|n| {

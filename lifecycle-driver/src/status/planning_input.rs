@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{
-    ClusterObs, ClusterSpec, Machine, Millis, Node, Owner, PcgObs, Policy, PoolSpec, Subnet, Tri,
-    World,
+    ClusterObs, ClusterSpec, DrainBy, DrainState, Machine, Millis, Node, Owner, PcgObs, Policy,
+    PoolSpec, Subnet, Tri, World,
 };
 use palette_client::Gateway;
 
@@ -162,6 +162,14 @@ fn to_planner_node(spec: &ClusterSpec, look: &Status, observed: &ObservedNode) -
     if observed.ready {
         node.joined_ms = Some(node.created_ms);
         node.ready_since_ms = Some(node.created_ms);
+    }
+    if observed.is_deleting() {
+        // Without `must_go`, the engine would cancel the drain of a node that the pool needs.
+        node.must_go = Some("it is already being removed".to_owned());
+        node.cordoned = true;
+        node.drain.by = DrainBy::Engine;
+        node.drain.state = DrainState::Running;
+        node.drain.started_ms = Some(look.at_ms);
     }
     node
 }

@@ -166,6 +166,11 @@ pub(crate) async fn add_quarantined_workers(
 }
 
 impl ObservedNode {
+    /// Whether Palette or Cluster API has started to remove the node. Neither takes that back if the pool grows again.
+    pub(crate) fn is_deleting(&self) -> bool {
+        self.state == "Deleting"
+    }
+
     /// Whether the node has joined its cluster and is not being deleted.
     pub(crate) fn has_joined(&self) -> bool {
         ["Running", NOT_READY, UNHEALTHY].contains(&&*self.state)

@@ -135,6 +135,20 @@ steps:
 }
 
 #[test]
+fn plan_allocates_a_machine_for_a_node_that_is_being_removed() {
+    let history = include_str!("../histories/clusters/pool-grows-while-a-node-is-drained.yaml");
+    let log = run::<PaletteClusters>(&History::parse(history))
+        .log
+        .join("\n");
+    let (_, saved_run) = log.split_once("starts run_saved_plan").unwrap();
+    let summary = saved_run
+        .lines()
+        .find(|it| it.starts_with("Plan: "))
+        .unwrap();
+    assert!(summary.starts_with("Plan: 1 node to add"), "{log}");
+}
+
+#[test]
 fn creation_reports_a_pool_that_another_client_has_added() {
     let history = include_str!("../histories/clusters/pool-added-while-the-creation-waits.yaml");
     let log = run::<PaletteClusters>(&History::parse(history))
