@@ -49,6 +49,8 @@ struct ApplyReconciler<'a> {
     approved: String,
     place: Endpoints,
     losses: ClusterLosses,
+    /// The pools that no stage of this update has changed. Empty if it resumes an approved one.
+    unchanged_pools: BTreeSet<String>,
     applied: BTreeSet<String>,
     stages: Vec<Vec<Object>>,
     uid: String,
@@ -87,6 +89,7 @@ impl<'a> ApplyReconciler<'a> {
             approved: String::new(),
             place: Endpoints::default(),
             losses: ClusterLosses::default(),
+            unchanged_pools: BTreeSet::new(),
             applied: BTreeSet::new(),
             stages: Vec::new(),
         }
@@ -100,9 +103,10 @@ impl<'a> ApplyReconciler<'a> {
             || replacement.is_approved_by(staged.observed.approval_annotation());
         let sizes = staged.pool_sizes(document);
         self.losses.check(&needed.name, &sizes)?;
-        self.ctx
-            .limits
-            .authorize_request(&needed, has_started.then_some(sizes))
+        let limits = &self.ctx.limits;
+        let permit = limits.authorize_request(&needed, has_started.then_some(sizes))?;
+        limits.check_nodes_by_name(&needed, &self.unchanged_pools)?;
+        Ok(permit)
     }
 
     async fn apply_rollout_stage(
@@ -237,6 +241,11 @@ impl Reconciler for ApplyReconciler<'_> {
         if self.stages.contains(&stage.objects) {
             return Err(concurrent_change_error(name, &staged.changes));
         }
+        for object in &stage.objects {
+            if staged.differing.contains(&object.kind_and_name()) {
+                self.unchanged_pools.remove(pool_name(object));
+            }
+        }
         let pools: BTreeSet<&str> = stage.objects.iter().map(pool_name).collect();
         let leaving = staged.leaving.iter().filter(|it| pools.contains(&*it.pool));
         let leaving = leaving.map(|it| it.machine.clone()).collect();
@@ -335,7 +344,13 @@ async fn apply_document(
     let limit = ctx.limits.effective_max_lost(document.max_lost);
     let planned = needed.machines_lost();
     let losses = ClusterLosses::new(limit, planned, in_use, staged.pool_sizes(document));
+    let pools = staged.pool_sizes(document);
     let mut rollout = ApplyReconciler::new(ctx, source, staged, before);
+    if !has_started {
+        rollout
+            .unchanged_pools
+            .extend(pools.into_iter().map(|it| it.name));
+    }
     rollout.losses = losses;
     rollout.approved = approved;
     rollout.place = place;

@@ -52,6 +52,8 @@ pub(crate) struct UpdateReconciler<'a> {
     source: DocumentRef<'a>,
     pub(crate) approval: Approval,
     losses: ClusterLosses,
+    /// The pools that have received no new nodes from this update. Empty if it resumes an approved one.
+    unchanged_pools: BTreeSet<String>,
     pub(crate) watch: ClusterWatch<'a>,
     pub(crate) recorder: FiguresRecorder,
     goal: UpdateGoal,
@@ -117,6 +119,10 @@ impl<'a> UpdateReconciler<'a> {
         Self {
             approval,
             losses: ClusterLosses::new(limit, planned, in_use, pools),
+            unchanged_pools: match diff.resumes_approved_repave() {
+                true => BTreeSet::new(),
+                false => BTreeSet::from_iter(diff.stored.pool_names()),
+            },
             ..Self::from_parts(context, source, watch, goal, look)
         }
     }
@@ -162,6 +168,7 @@ impl<'a> UpdateReconciler<'a> {
         Self {
             recorder: FiguresRecorder::new(source.name(), look),
             losses: ClusterLosses::default(),
+            unchanged_pools: BTreeSet::new(),
             context,
             source,
             approval: Approval::default(),
@@ -322,7 +329,18 @@ impl<'a> UpdateReconciler<'a> {
                 .check_max_lost(&required, in_use, limit)?;
         }
         let current = has_started.then(|| final_diff.pool_sizes());
-        self.context.limits.authorize_request(&required, current)
+        let limits = &self.context.limits;
+        let permit = limits.authorize_request(&required, current)?;
+        limits.check_nodes_by_name(&required, &self.unchanged_pools)?;
+        Ok(permit)
+    }
+
+    fn record_changed_pools(&mut self, requested: &ClusterDiff) {
+        for pool in requested.pool_sizes() {
+            if pool.is_replaced || pool.desired > pool.current {
+                self.unchanged_pools.remove(&pool.name);
+            }
+        }
     }
 
     async fn send_changes(
@@ -337,6 +355,7 @@ impl<'a> UpdateReconciler<'a> {
             self.approval = approval;
         }
         self.goal.set_expected_changes(current);
+        self.record_changed_pools(current);
         self.watch
             .add_watched_pools(current.target.pools().map(|pool| pool.id.clone()));
         let sender = UpdateSender {
@@ -455,6 +474,8 @@ impl Reconciler for UpdateReconciler<'_> {
             }
             let permit = self.check_plan_and_approval(final_diff)?;
             self.goal.expect_pending_repave(final_diff);
+            self.unchanged_pools
+                .retain(|pool| !final_diff.changes.is_in_pending_repave(pool));
             return Ok(Next::Execute(UpdateStep::HandleRepave(permit)));
         }
         let is_reached = self.goal.is_reached(look);

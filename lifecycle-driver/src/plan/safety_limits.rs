@@ -1,6 +1,6 @@
 //! Enforcement of the saved plan and of `max_lost`, the limit on in-use machines that a change may release or redeploy.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use lifecycle_core::Pct;
@@ -246,20 +246,30 @@ impl OperationLimits {
         pools: &[PoolSize],
         status: &Status,
     ) -> Result<(), Error> {
-        let Some(approved) = &self.agreement else {
-            return Ok(());
-        };
         let is_at_rest = |pool: &&PoolSize| {
             count(status.pool(&pool.name)) == pool.current
                 && status.pool(&pool.name).all(|it| it.ready)
         };
         let pools = pools.iter().filter(|it| it.is_replaced).filter(is_at_rest);
-        let lost = pools.flat_map(|pool| {
-            needed
-                .lost
-                .iter()
-                .filter(|it| it.pool.as_ref() == Some(&pool.name))
-        });
+        self.check_nodes_by_name(needed, &pools.map(|it| it.name.clone()).collect())
+    }
+
+    /// Checks that the saved plan names each node that `needed` removes from `pools`.
+    ///
+    /// This is for pools that no request under the plan has changed. A new node in one of them, such as the replacement
+    /// of a failed node, is one that the user has not reviewed.
+    pub(crate) fn check_nodes_by_name(
+        &self,
+        needed: &SavedPlan,
+        pools: &BTreeSet<String>,
+    ) -> Result<(), Error> {
+        let Some(approved) = &self.agreement else {
+            return Ok(());
+        };
+        let lost = needed
+            .lost
+            .iter()
+            .filter(|it| it.pool.as_ref().is_some_and(|pool| pools.contains(pool)));
         let unplanned = lost.filter(|it| !approved.allows_releasing(it));
         let excess = Vec::from_iter(unplanned.map(AffectedResource::describe_removal));
         match excess.is_empty() {

@@ -1,9 +1,9 @@
 //! Changes that another client makes while `apply` runs.
 
-use lifecycle_driver::ApplyOptions;
+use lifecycle_driver::{ApplyOptions, PLAN_CHANGED};
 use sdk_transport::ErrorKind;
 
-use crate::support::fake_management_cluster::FakeManagementCluster;
+use crate::support::fake_management_cluster::{FakeManagementCluster, Objects};
 use crate::support::sample_documents::edge_cluster;
 
 #[tokio::test(start_paused = true)]
@@ -30,4 +30,48 @@ async fn creation_keeps_a_pool_that_another_client_adds() {
     assert_eq!(error.kind(), ErrorKind::StateConflict, "{error}");
     assert!(error.to_string().contains("extra"), "{error}");
     assert!(added.keys().all(|key| objects().all.contains_key(key)));
+}
+
+fn first_machine_of(objects: &Objects, pool: &str) -> Option<(String, String)> {
+    let mut all = objects.all.iter();
+    let found = all.find(|(key, it)| {
+        key.0 == "Machine" && it["metadata"]["labels"]["palette-maas/pool"] == pool
+    });
+    found.map(|(key, _)| key.clone())
+}
+
+#[tokio::test(start_paused = true)]
+async fn saved_plan_does_not_remove_a_node_that_joined_during_the_run() {
+    let mut document = edge_cluster();
+    let management = FakeManagementCluster::start_with_cluster(&document).await;
+    let objects = || management.objects.lock().unwrap();
+    let removed = std::mem::replace(&mut document.workers[0].name, "batch".to_owned());
+    let preview = management.driver.preview(&document).await.unwrap();
+    let driver = management.driver.clone().plan(&preview.agreement.unwrap());
+
+    let mut apply = driver.apply(&document, &ApplyOptions::new());
+    while first_machine_of(&objects(), "batch").is_none() {
+        apply.next().await.unwrap();
+    }
+    let failed = first_machine_of(&objects(), &removed).unwrap();
+    objects().all.remove(&failed);
+    objects().run_controllers();
+
+    let error = apply.await.unwrap_err();
+    assert_eq!(error.code(), PLAN_CHANGED, "{error}");
+    assert!(first_machine_of(&objects(), &removed).is_some());
+}
+
+#[tokio::test(start_paused = true)]
+async fn plan_allocates_a_machine_for_a_node_that_is_being_removed() {
+    let document = edge_cluster();
+    let management = FakeManagementCluster::start_with_cluster(&document).await;
+    let objects = || management.objects.lock().unwrap();
+    let pool = &document.workers[0].name;
+    let leaving = first_machine_of(&objects(), pool).unwrap();
+    objects().all.get_mut(&leaving).unwrap()["metadata"]["deletionTimestamp"] =
+        "2026-03-02T10:00:00Z".into();
+
+    let preview = management.driver.preview(&document).await.unwrap();
+    assert_eq!(preview.agreement.unwrap().taken.get(pool), Some(&1));
 }

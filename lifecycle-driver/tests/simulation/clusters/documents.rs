@@ -170,7 +170,7 @@ pub(super) fn cluster_fields() -> Vec<Field> {
         ("cluster_profile/version", 12, json!(["1.1.0"])),
         ("control_plane/allow_large_control_plane", 1, json!([true])),
         ("control_plane/allow_workloads", 1, json!([true, false])),
-        ("control_plane/size", 3, json!([3])),
+        ("control_plane/size", 4, json!([3, 3, 3, 1])),
         ("description", 1, json!(["Checkout", null])),
         (
             "features/backup_policy/include_all_disks",

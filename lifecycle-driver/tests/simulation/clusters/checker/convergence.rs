@@ -65,6 +65,9 @@ impl Checker {
             it.settings["profiles"]["maas-infra"]["version"]
                 != document["cluster_profile"]["version"]
         });
+        let size = document.get("control_plane").unwrap_or(document)["size"].as_u64();
+        let shrinks_control_plane =
+            cluster.is_some_and(|it| control_plane_of(&it)["size"].as_u64() > size);
         let addon_version = document["addon_profiles"][0]["version"].as_str();
         let lacks_addon = addon_version
             .is_some_and(|it| self.palette.published_profiles()[format!("ingress@{it}")].is_null());
@@ -75,7 +78,7 @@ impl Checker {
             | "E_NO_SPARE_SINGLE_NODE"
             | "E_CONTRACT_WOULD_LOSE_CAPACITY"
             | "E_AZ_NO_MACHINES" => is_constrained || is_short,
-            "E_UNSUPPORTED" => is_other_cluster,
+            "E_UNSUPPORTED" => is_other_cluster || shrinks_control_plane,
             "E_CP_CONTRACT_SINGLE" => {
                 document["control_plane"]["rolling_update"] == "contract_first"
             }
@@ -85,9 +88,7 @@ impl Checker {
                 custom["max_surge"] == 0 && custom["max_unavailable"] == 0
             }),
             "E_DOWNGRADE" => is_older,
-            "E_PCG_SHRINK" => cluster.is_some_and(|it| {
-                control_plane_of(&it)["size"].as_u64() > document["size"].as_u64()
-            }),
+            "E_PCG_SHRINK" => shrinks_control_plane,
             "NOT_FOUND" | "E_NOT_FOUND" => lacks_addon,
             "E_INVALID" if lacks_addon => true,
             "E_INVALID" => document["update_order"][0]
