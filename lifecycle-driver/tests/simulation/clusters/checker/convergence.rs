@@ -68,6 +68,7 @@ impl Checker {
         let size = document.get("control_plane").unwrap_or(document)["size"].as_u64();
         let shrinks_control_plane =
             cluster.is_some_and(|it| control_plane_of(&it)["size"].as_u64() > size);
+        let has_proxy = !document["proxy"].is_null();
         let addon_version = document["addon_profiles"][0]["version"].as_str();
         let lacks_addon = addon_version
             .is_some_and(|it| self.palette.published_profiles()[format!("ingress@{it}")].is_null());
@@ -78,7 +79,14 @@ impl Checker {
             | "E_NO_SPARE_SINGLE_NODE"
             | "E_CONTRACT_WOULD_LOSE_CAPACITY"
             | "E_AZ_NO_MACHINES" => is_constrained || is_short,
-            "E_UNSUPPORTED" => is_other_cluster || shrinks_control_plane,
+            "E_UNSUPPORTED" => {
+                is_other_cluster
+                    || shrinks_control_plane
+                    || has_proxy && !self.palette.rules().gateways_have_proxy_values
+            }
+            "E_NO_PROXY" => {
+                has_proxy && !list(&document["proxy"]["no_proxy"]).contains(&document["domain"])
+            }
             "E_CP_CONTRACT_SINGLE" => {
                 document["control_plane"]["rolling_update"] == "contract_first"
             }
