@@ -113,14 +113,25 @@ pub(crate) fn blockers_with_source_positions(source: DocumentRef<'_>, plan: &Pla
     blockers.collect()
 }
 
-fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<UpdatePreview, Error> {
-    let located = |problem| locate(problem, source);
-    let problems = diff.changes.problems.iter().cloned();
-    let (errors, mut warnings): (Vec<_>, Vec<_>) =
-        problems.map(located).partition(Problem::is_error);
-    if !errors.is_empty() {
-        return Err(problems_to_error(&errors));
+/// Fails if the document asks for a change that the cluster cannot take. Otherwise returns the warnings.
+pub(super) fn validate_changes(
+    diff: &ClusterDiff,
+    source: DocumentRef<'_>,
+) -> Result<Vec<Problem>, Error> {
+    let problems = diff
+        .changes
+        .problems
+        .iter()
+        .map(|it| locate(it.clone(), source));
+    let (errors, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
+    match errors.is_empty() {
+        true => Ok(warnings),
+        false => Err(problems_to_error(&errors)),
     }
+}
+
+fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<UpdatePreview, Error> {
+    let mut warnings = validate_changes(diff, source)?;
     if diff.is_being_created() && !diff.changes.steps.is_empty() {
         // The engine can update a cluster during creation, but Palette cannot.
         let message = format!(
@@ -136,7 +147,7 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
     let admission = admit(&request, &diff.world).map_err(plan_rejection_to_error)?;
     warnings.extend(admission.warnings.into_iter().map(|mut finding| {
         finding.path = document_path(&finding.path);
-        located(finding.into())
+        locate(finding.into(), source)
     }));
     Ok(UpdatePreview {
         changes: diff.changes.to_changes(),

@@ -10,7 +10,7 @@ use sdk_transport::{Error, message};
 use super::context::Context;
 use super::diff::{ClusterDiff, PendingRepave, UpdateRequest, UpdateSender};
 use super::guarded_requests::saved_plan_for_update;
-use super::plan::{UpdatePlan, build_update_plan};
+use super::plan::{UpdatePlan, build_update_plan, validate_changes};
 use super::repave::{
     Approval, approve_pending_repave_if_allowed, recheck_approval_for_new_targets,
     save_palette_ui_approval,
@@ -308,6 +308,8 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     fn check_plan_and_approval(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
+        // Another client's change can make the update invalid after it has started.
+        validate_changes(final_diff, self.source)?;
         if self.approval.stops_for_maintenance()
             && let Some(problem) = final_diff.machine_in_maintenance_error()
         {

@@ -96,6 +96,7 @@ impl LossLimit {
 /// The number of nodes that a cluster update was expected to remove or replace when it started.
 ///
 /// An update takes several requests. If a pool is enlarged between two of them, a later request would also remove or replace the added nodes.
+/// Another client's change can also make it replace a pool that it was going to keep.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ClusterLosses {
     limit: Option<LossLimit>,
@@ -103,6 +104,8 @@ pub(crate) struct ClusterLosses {
     in_use: u32,
     /// By pool: the larger of its size at the start and its size in the document.
     max_pool_sizes: BTreeMap<String, u32>,
+    /// The pools whose replacement is included in `planned`.
+    replaced_pools: BTreeSet<String>,
 }
 
 impl ClusterLosses {
@@ -112,9 +115,12 @@ impl ClusterLosses {
         in_use: u32,
         pools: Vec<PoolSize>,
     ) -> Self {
+        let replaced = pools.iter().filter(|it| it.is_replaced);
+        let replaced_pools = replaced.map(|it| it.name.clone()).collect();
         let pools = pools.into_iter();
         Self {
             limit,
+            replaced_pools,
             planned,
             in_use,
             max_pool_sizes: pools
@@ -134,7 +140,9 @@ impl ClusterLosses {
             let added = pool.current.saturating_sub(*expected);
             in_use = in_use.saturating_add(added);
             lost = lost.saturating_add(match pool.is_replaced {
-                true => added,
+                true if self.replaced_pools.contains(&pool.name) => added,
+                // `planned` has only the nodes above the desired size.
+                true => added.saturating_add(pool.current.min(pool.desired)),
                 false => added.min(pool.current.saturating_sub(pool.desired)),
             });
         }
@@ -320,3 +328,32 @@ impl OperationLimits {
 /// Proof that a request is within the saved plan. Every call that allocates or releases machines requires one.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Permit(());
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pool_that_needs_replacement_after_the_start_counts_towards_max_lost() {
+        let shrinking = |is_replaced| {
+            vec![PoolSize {
+                name: "workers".to_owned(),
+                current: 3,
+                desired: 2,
+                is_replaced,
+            }]
+        };
+        let losses = |limit| {
+            ClusterLosses::new(
+                Some(LossLimit::Call(Pct::Count(limit))),
+                1,
+                4,
+                shrinking(false),
+            )
+        };
+        losses(1).check("shop", &shrinking(false)).unwrap();
+        losses(3).check("shop", &shrinking(true)).unwrap();
+        let error = losses(2).check("shop", &shrinking(true)).unwrap_err();
+        assert_eq!(error.code(), TOO_MANY_LOST);
+    }
+}

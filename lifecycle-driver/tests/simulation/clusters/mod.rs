@@ -149,6 +149,19 @@ fn plan_allocates_a_machine_for_a_node_that_is_being_removed() {
 }
 
 #[test]
+fn update_does_not_approve_an_upgrade_that_its_document_cannot_revert() {
+    let history =
+        include_str!("../histories/clusters/upgrade-by-another-user-during-an-update.yaml")
+            .replace("max_lost, to: 1", "max_lost, to: 9");
+    let log = run::<PaletteClusters>(&History::parse(&history))
+        .log
+        .join("\n");
+    let (steps, _) = log.split_once("END of faults").unwrap();
+    assert!(steps.contains("#2 fails with E_DOWNGRADE"), "{log}");
+    assert!(!steps.contains("repave/approve"), "{log}");
+}
+
+#[test]
 fn creation_reports_a_pool_that_another_client_has_added() {
     let history = include_str!("../histories/clusters/pool-added-while-the-creation-waits.yaml");
     let log = run::<PaletteClusters>(&History::parse(history))

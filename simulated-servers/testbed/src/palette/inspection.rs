@@ -25,6 +25,8 @@ pub struct ClusterSummary {
     pub settings: Value,
     /// Its nodes, except for those that Palette is removing.
     pub nodes: Vec<NodeSummary>,
+    /// The number of its nodes, including those that Palette is removing.
+    pub node_count: usize,
 }
 
 /// A node of a [`ClusterSummary`].
@@ -106,11 +108,7 @@ fn summarize_cluster(state: &State, cluster: &Cluster) -> ClusterSummary {
     let is_staying = |node: &&Node| {
         node.drain_started_ms.is_none() && node.released_ms.is_none() && node.gone_ms.is_none()
     };
-    let nodes = state
-        .nodes
-        .iter()
-        .filter(|it| it.cluster == cluster.uid)
-        .filter(is_staying);
+    let nodes = state.nodes.iter().filter(|it| it.cluster == cluster.uid);
     ClusterSummary {
         uid: cluster.uid.clone(),
         config_uid: cluster.config_uid.clone(),
@@ -126,7 +124,11 @@ fn summarize_cluster(state: &State, cluster: &Cluster) -> ClusterSummary {
             "pools": Value::from_iter(pools),
             "profiles": Value::from_iter(profiles),
         }),
-        nodes: nodes.map(|it| summarize_node(cluster, it)).collect(),
+        node_count: nodes.clone().filter(|it| it.gone_ms.is_none()).count(),
+        nodes: nodes
+            .filter(is_staying)
+            .map(|it| summarize_node(cluster, it))
+            .collect(),
     }
 }
 

@@ -100,7 +100,7 @@ impl Checker {
         }
         let evidence = self.describe(write);
         let run = self.runs.get_mut(&write.process).unwrap();
-        run.peak_nodes = run.peak_nodes.max(before.nodes.len() as u64);
+        run.peak_nodes = run.peak_nodes.max(before.node_count as u64);
         let replaces_failed_nodes = run.restarts_machines();
         for node in condemned
             .iter()

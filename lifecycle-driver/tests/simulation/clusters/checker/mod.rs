@@ -159,6 +159,7 @@ impl Checker {
             .filter(|it| it.has_joined)
             .map(|it| it.uid.clone())
             .collect();
+        run.peak_nodes = cluster.as_ref().map_or(0, |it| it.node_count as u64);
         run.resumes_approval = cluster.as_ref().is_some_and(|it| {
             it.settings["annotations"]["palette-maas/approved"]
                 .as_str()
