@@ -77,6 +77,7 @@ pub(crate) async fn build_update_plan(
             continue;
         }
         let stages = split_update_by_order(document, &diff.changes).into_iter();
+        let stages = stages.map(|it| delay_growth_of_waiting_pools(it, document, &diff.stored));
         let stages = stages.filter_map(|it| Some(diff_cluster(context, for_stages.clone()?, &it)));
         let stages = stages.collect();
         return Ok(UpdatePlan {
@@ -425,6 +426,24 @@ fn split_update_by_order(document: &ClusterDocument, changes: &ChangeSet) -> Vec
         stage
     });
     stages.collect()
+}
+
+/// A node that joins a pool before its turn would get the old profile, and be replaced although no plan lists it.
+fn delay_growth_of_waiting_pools(
+    mut stage: ClusterDocument,
+    document: &ClusterDocument,
+    stored: &StoredCluster,
+) -> ClusterDocument {
+    for (staged, pool) in stage.workers.iter_mut().zip(&document.workers) {
+        if staged.skip_update
+            && !pool.skip_update
+            && let Some(current) = stored.pool(&pool.name)
+        {
+            staged.size = staged.size.min(current.size);
+            staged.min_size = staged.min_size.map(|it| it.min(current.size.max(1)));
+        }
+    }
+    stage
 }
 
 pub(crate) async fn fetch_planning_input(

@@ -99,9 +99,9 @@ impl Checker {
             "E_PCG_SHRINK" => shrinks_control_plane,
             "NOT_FOUND" | "E_NOT_FOUND" => lacks_addon,
             "E_INVALID" if lacks_addon => true,
-            "E_INVALID" => document["update_order"][0]
-                .as_str()
-                .is_some_and(|name| pools_of(document).all(|it| it["name"] != name)),
+            "E_INVALID" => list(&document["update_order"])
+                .iter()
+                .any(|name| pools_of(document).all(|it| it["name"] != *name)),
             _ => false,
         };
         self.trace.check_applies("a named blocker exists", true);
