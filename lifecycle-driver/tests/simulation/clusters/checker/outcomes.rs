@@ -13,6 +13,9 @@ pub(super) fn is_settled(cluster: &ClusterSummary) -> bool {
     let size: u64 = pools.values().filter_map(|it| it["size"].as_u64()).sum();
     cluster.state == "Running"
         && cluster.nodes.len() as u64 == size
+        && pools.iter().all(|(name, pool)| {
+            pool["size"] == cluster.nodes.iter().filter(|it| it.pool == *name).count()
+        })
         && cluster
             .nodes
             .iter()
