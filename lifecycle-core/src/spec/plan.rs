@@ -89,7 +89,7 @@ fn to_worker_spec(document: &ClusterDocument, pool: &WorkerPoolDocument) -> Pool
         inplace_revision: Some(hash_in_place_settings(&pool.labels, &pool.taints, false)),
         ..with_revision_and_requirements(
             &Template::from_cluster_document(document, &of_nodes, pool.on_vm_hosts),
-            PoolSpec::new(pool.name.clone(), PoolRole::Worker, pool.size),
+            PoolSpec::new(pool.name.clone(), PoolRole::Worker, pool.initial_size()),
             &of_nodes,
         )
     }

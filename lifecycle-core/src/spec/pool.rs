@@ -291,6 +291,14 @@ impl WorkerPoolDocument {
         bounds.filter(|bounds| *bounds != (self.size, self.size))
     }
 
+    /// Returns `size`, or the nearest autoscaling bound if `size` is outside the bounds.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn initial_size(&self) -> u32 {
+        self.bounds()
+            .map_or(self.size, |(min, max)| self.size.max(min).min(max))
+    }
+
     /// Validates `min_size`, `max_size` and `remove_first`, which are not part of the engine's spec.
     pub(super) fn first_field_error(&self, by: ManagedBy, index: usize) -> Option<Finding> {
         let (field, message, hint) = match (self.min_size, self.max_size) {

@@ -42,7 +42,10 @@ pub(crate) fn pools_from_document(document: &ClusterDocument) -> Vec<NodePoolSpe
     let workers = document.workers.iter().map(|pool| NodePoolSpec {
         is_control_plane: false,
         allow_workloads: false,
-        document: pool.clone(),
+        document: WorkerPoolDocument {
+            size: pool.initial_size(),
+            ..pool.clone()
+        },
     });
     std::iter::once(pool_from_control_plane(&document.control_plane))
         .chain(workers)
