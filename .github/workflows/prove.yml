@@ -69,3 +69,8 @@ jobs:
           cargo semver-checks --baseline-rev fb5407d9 --release-type minor
           --package cluster-api --package lifecycle-core --package lifecycle-driver
           --package maas-client --package palette-client --package sdk-transport
+      # This commit has profile documents, fencing and maintenance windows. `make test` checks its record in tests/fixtures/api-795c9fb8.
+      - run: >
+          cargo semver-checks --baseline-rev 795c9fb8 --release-type minor
+          --package cluster-api --package lifecycle-core --package lifecycle-driver
+          --package maas-client --package palette-client --package sdk-transport

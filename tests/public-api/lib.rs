@@ -24,3 +24,11 @@ mod api_fb5407d9;
 #[rustfmt::skip]
 #[path = "../fixtures/api-fb5407d9/literals/mod.rs"]
 mod api_fb5407d9_literals;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-795c9fb8/rust/mod.rs"]
+mod api_795c9fb8;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-795c9fb8/literals/mod.rs"]
+mod api_795c9fb8_literals;
