@@ -9,6 +9,7 @@ mod palette;
 mod pools;
 mod properties;
 mod snapshots;
+mod stored_data;
 mod support;
 
 #[global_allocator]

@@ -1,4 +1,4 @@
-//! Loads the machines in `tests/fixtures/stored-data-fb5407d9` into the simulator.
+//! Loads the machines in `tests/fixtures/stored-data-*` into the simulator.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ use super::simulated_time::{maas_client, maas_client_with_key, testbed_builder, 
 pub(crate) struct StoredPools {
     time: Timestamp,
     /// The last version of the document. It has one pool, `db`, which selects only these machines.
-    document: String,
+    pub(crate) document: String,
     tag_comments: BTreeMap<String, String>,
     pub(crate) machines: Vec<StoredMachine>,
 }
@@ -33,7 +33,7 @@ pub(crate) struct StoredMachine {
     installation_id: Option<i64>,
     description: String,
     tags: Vec<String>,
-    annotations: BTreeMap<String, String>,
+    pub(crate) annotations: BTreeMap<String, String>,
     listed_disks: Vec<StoredDisk>,
 }
 
@@ -44,13 +44,16 @@ struct StoredDisk {
     serial: Option<String>,
 }
 
-/// Reads the file `NAME.json`.
+/// Reads the file `NAME.json` of commit fb5407d9.
 pub(crate) fn read_stored_data<T: DeserializeOwned>(name: &str) -> T {
-    let folder = concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/../tests/fixtures/stored-data-fb5407d9"
-    );
-    let text = std::fs::read_to_string(format!("{folder}/{name}.json")).unwrap();
+    read_data_stored_by("fb5407d9", name)
+}
+
+/// Reads the file `NAME.json` of a commit.
+pub(crate) fn read_data_stored_by<T: DeserializeOwned>(commit: &str, name: &str) -> T {
+    let fixtures = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/fixtures");
+    let path = format!("{fixtures}/stored-data-{commit}/{name}.json");
+    let text = std::fs::read_to_string(path).unwrap();
     serde_json::from_str(&text).unwrap()
 }
 

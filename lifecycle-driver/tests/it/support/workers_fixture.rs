@@ -1,5 +1,6 @@
 //! A pool of Kubernetes workers in a region whose clock advances only while a driver sleeps.
 
+use std::collections::BTreeMap;
 use std::future::Future;
 use std::pin::Pin;
 use std::time::Duration;
@@ -18,6 +19,7 @@ use super::member_origin::create_pools;
 use super::pools_fixture::HOUR;
 use super::request_history::shut_down_hook;
 use super::simulated_time::{maas_client, run_until, testbed_builder, watch_options};
+use super::stored_data::StoredPools;
 
 pub(crate) const RESTART_LABEL: &str = "nke.nvidia.com/reboot";
 
@@ -67,6 +69,27 @@ impl WorkersFixture {
         fixture.names = fixture.kubernetes.state().nodes.keys().cloned().collect();
         fixture.testbed.history().clear();
         fixture
+    }
+
+    /// Loads the machines and Node objects that an earlier build left.
+    pub(crate) async fn load(stored: &StoredPools, nodes: BTreeMap<String, Value>) -> Self {
+        let lab = stored.load().await;
+        let kubernetes = FakeKubernetes::start().await;
+        kubernetes.state().nodes = nodes;
+        kubernetes.sync_with_deployments(&lab.testbed);
+        kubernetes.sync_with_power_state(&lab.testbed);
+
+        let folder = tempfile::tempdir().unwrap();
+        kubernetes.write_kubeconfig(&folder.path().join("workers.kubeconfig"));
+        let path = folder.path().join("pools.yaml");
+        Self {
+            file: PoolsFile::parse(&stored.document, path.to_str().unwrap()).unwrap(),
+            names: stored.hostnames(),
+            testbed: lab.testbed,
+            maas: lab.maas,
+            kubernetes,
+            _folder: folder,
+        }
     }
 
     /// Returns a new driver that can shut down every machine gracefully.
