@@ -99,6 +99,12 @@ pub(crate) fn format_api_key(token: &BTreeMap<String, String>) -> Option<Secret>
     Some(Secret::new(format!("{consumer}:{key}:{secret}")))
 }
 
+/// Whether the text has the format of a token key, alone or within a complete API key.
+pub(crate) fn looks_like_token_key(text: &str) -> bool {
+    let key = text.split(':').nth(1).unwrap_or(text);
+    key.len() == 18 && key.bytes().all(|byte| byte.is_ascii_alphanumeric())
+}
+
 /// One of the current user's API keys, without the token secret.
 #[model(key = "token_key")]
 pub struct StoredApiKey {
@@ -187,7 +193,7 @@ impl ApiKeys {
     /// Renames an API key.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if you have no API key with this token key.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if you have no API key with this name or token key.
     #[post("account/", op = "update_token_name", idempotent)]
     pub async fn rename(
         &self,
@@ -200,7 +206,7 @@ impl ApiKeys {
     /// Deletes an API key. MAAS rejects any further requests that use it.
     ///
     /// # Errors
-    /// [`NotFound`](crate::ErrorKind::NotFound) if you have no API key with this token key.
+    /// [`NotFound`](crate::ErrorKind::NotFound) if you have no API key with this name or token key.
     #[post("account/", op = "delete_authorisation_token", idempotent)]
     pub async fn delete(&self, #[of(StoredApiKey)] token_key: &str) -> Result<(), Error>;
 }

@@ -630,10 +630,13 @@ impl Api for Client {
     }
 
     fn is_key(key: &str, text: &str) -> bool {
-        key != SYSTEM_ID_FIELD || looks_like_system_id(text)
+        match key {
+            SYSTEM_ID_FIELD => node_names::may_be_system_id(text),
+            "token_key" => crate::api_key::looks_like_token_key(text),
+            "discovery_id" => crate::discovery::looks_like_discovery_id(text),
+            _ => true,
+        }
     }
-
-    const PASSES_OVER_UNKNOWN: bool = true;
 
     fn reads_like_name(text: &str) -> bool {
         looks_like_system_id(text)
@@ -648,11 +651,13 @@ impl Api for Client {
             "RegionController",
         ];
         let said = error.message().strip_prefix("No ");
-        said.is_some_and(|said| {
-            kinds
-                .iter()
-                .any(|kind| said.starts_with(&format!("{kind} matches")))
-        })
+        missing_nodes::is_unknown_nodes_error(error)
+            || error.message().starts_with("Unknown machine(s)")
+            || said.is_some_and(|said| {
+                kinds
+                    .iter()
+                    .any(|kind| said.starts_with(&format!("{kind} matches")))
+            })
     }
 
     fn remembered(&self) -> &NameCache {

@@ -1,5 +1,6 @@
 //! Network discovery: hosts that rack controllers have observed.
 
+use base64::{Engine, engine::general_purpose::STANDARD};
 use jiff::Timestamp;
 use sdk_transport::{
     Error, ErrorKind, List,
@@ -150,4 +151,10 @@ impl Discoveries {
     /// [`BadRequest`](crate::ErrorKind::BadRequest) if no network is given and `force` is not set.
     #[post("discovery/", op = "scan", administrator)]
     pub async fn scan(&self, options: &ScanOptions) -> Result<ScanResult, Error>;
+}
+
+/// Whether the text has the format of a discovery ID, which is `IP,MAC` in base64.
+pub(crate) fn looks_like_discovery_id(text: &str) -> bool {
+    let decoded = STANDARD.decode(text).unwrap_or_default();
+    decoded.is_ascii() && decoded.contains(&b',')
 }

@@ -64,23 +64,18 @@ impl MissingNodes {
             return None;
         }
         let message = format!("no node has the system ID {}", self.names().join(", "));
-        let error = Error::new(ErrorKind::NotFound, message);
-        Some(match self.system_id_hint() {
-            Some(advice) => error.with_hint(advice),
-            None => error,
-        })
+        Some(Error::new(ErrorKind::NotFound, message))
     }
 
-    /// Suggests system IDs for nodes that were given by hostname.
-    fn system_id_hint(&self) -> Option<String> {
-        let named = self.names.iter().filter_map(|(name, node)| {
-            let node = node.as_ref()?;
-            Some(format!(
-                "use the system ID {node} instead of the hostname {name}"
-            ))
-        });
-        let named: Vec<_> = named.collect();
-        (!named.is_empty()).then(|| named.join(", "))
+    /// Removes the names that are hostnames, and returns them with their system IDs.
+    pub(crate) fn take_hostnames(&mut self) -> BTreeMap<String, String> {
+        let named = self
+            .names
+            .iter()
+            .filter_map(|(name, node)| Some((name.clone(), node.clone()?)));
+        let named = named.collect();
+        self.names.retain(|_, node| node.is_none());
+        named
     }
 }
 
@@ -119,14 +114,12 @@ pub(crate) async fn add_missing_nodes_hint(
 ) -> Error {
     let names = named.iter().map(String::as_str).collect();
     // If this lookup fails, the error keeps the message from MAAS.
-    let missing = MissingNodes::find_among(client, &names)
+    let mut missing = MissingNodes::find_among(client, &names)
         .await
         .unwrap_or_default();
+    missing.take_hostnames();
     match missing.to_error() {
-        Some(why) => error.with_hint(match why.hint() {
-            Some(advice) => format!("{}: {advice}", why.message()),
-            None => why.message().to_owned(),
-        }),
+        Some(why) => error.with_hint(why.message()),
         None => error,
     }
 }

@@ -47,7 +47,7 @@ pub(crate) fn looks_like_system_id(name: &str) -> bool {
 }
 
 /// Like `looks_like_system_id`, but also accepts `node-UUID`, the ID format of machines added before MAAS 2.0.
-fn may_be_system_id(name: &str) -> bool {
+pub(crate) fn may_be_system_id(name: &str) -> bool {
     looks_like_system_id(name)
         || name
             .strip_prefix("node-")
@@ -74,7 +74,8 @@ pub(crate) async fn look_up_hostnames(
     client: &Client,
     names: &[String],
 ) -> Result<Vec<Named>, Error> {
-    let hosts = Vec::from_iter(names.iter().map(|name| strip_domain(name).to_owned()));
+    let mut hosts = Vec::from_iter(names.iter().map(|name| strip_domain(name).to_owned()));
+    hosts.retain(|host| !host.trim().is_empty() && !host.contains(','));
     let nodes =
         list_matching_nodes(client, &hosts, |hosts| MachineFilter::new().hostname(hosts)).await?;
     let named = nodes.iter().flat_map(|node| {
@@ -87,7 +88,15 @@ pub(crate) async fn look_up_hostnames(
             exact: node.fqdn.clone(),
         })
     });
-    Ok(named.collect())
+    let mut named = Vec::from_iter(named);
+
+    // A node's system ID cannot be taken over by giving it to another node as a hostname.
+    let ids = named.iter().map(|it| it.name.clone());
+    let ids = Vec::from_iter(ids.filter(|name| may_be_system_id(name)));
+    let identified =
+        list_matching_nodes(client, &ids, |ids| MachineFilter::new().system_id(ids)).await?;
+    named.retain(|it| identified.iter().all(|node| node.system_id != it.name));
+    Ok(named)
 }
 
 /// Returns the machine that each name refers to, in the order of the names.

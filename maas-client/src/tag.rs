@@ -114,11 +114,12 @@ impl Tags {
         #[of(Tag)] tag: &str,
         options: &UpdateTagNodes,
     ) -> Result<TagUpdate, Error> {
-        let update = self.change_nodes(tag, options).await?;
+        let mut update = self.change_nodes(tag, options).await?;
         let (add, remove) = (
             unique_system_ids(&options.add),
             unique_system_ids(&options.remove),
         );
+
         let mut missing = MissingNodes::default();
         // MAAS counts only existing nodes, so a lower count means that some may be missing.
         if update.added < add.len() as u64 {
@@ -128,11 +129,29 @@ impl Tags {
             let removed = MissingNodes::find_among(&self.client, &remove).await?;
             missing.extend(removed.without_possibly_deleted());
         }
+
+        // A hostname such as `master` was sent as a system ID.
+        let named = missing.take_hostnames();
+        if !named.is_empty() {
+            let ids_among = |names: &BTreeSet<&str>| {
+                let ids = Vec::from_iter(names.iter().filter_map(|name| named.get(*name).cloned()));
+                (!ids.is_empty()).then_some(ids)
+            };
+            let rest = UpdateTagNodes {
+                add: ids_among(&add),
+                remove: ids_among(&remove),
+                ..options.clone()
+            };
+            let more = self.change_nodes(tag, &rest).await?;
+            update.added += more.added;
+            update.removed += more.removed;
+        }
+
         let Some(error) = missing.to_error() else {
             return Ok(update);
         };
-        let error = match (error.hint(), update.added) {
-            (None, 1..) => error.with_evidence("note", "the other nodes were tagged"),
+        let error = match update.added {
+            1.. => error.with_evidence("note", "the other nodes were tagged"),
             _ => error,
         };
         Err(error

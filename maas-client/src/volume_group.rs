@@ -131,7 +131,10 @@ impl VolumeGroups {
     ) -> Result<BlockDevice, Error> {
         let made = self.add_volume(volume_group, name, options).await?;
         // The response omits most fields of the new device, including its type.
-        let devices = self.client.block_devices(&*self.system_id);
+        let devices = crate::BlockDevices {
+            client: self.client.clone(),
+            system_id: self.system_id.clone(),
+        };
         Ok(devices.get(made.id).await.unwrap_or(BlockDevice {
             kind: BlockDeviceType::Virtual,
             ..made

@@ -58,6 +58,7 @@ pub struct PackUpdateOptions {
     pub name: String,
     /// The UID of the registry that provides the pack.
     #[wire("registryUid")]
+    #[of(crate::Registry)]
     pub registry_uid: Option<String>,
     /// The version tag, such as `1.30.x`. A tag can point to newer versions over time.
     pub tag: Option<String>,
@@ -77,6 +78,7 @@ pub struct ProfileUpdateOptions {
     /// The packs in the profile, ordered from the lowest layer to the highest.
     pub packs: Vec<PackUpdateOptions>,
     /// The UID of the cluster profile.
+    #[of(crate::AttachedProfile, crate::ClusterProfile)]
     pub uid: String,
 }
 

@@ -486,9 +486,6 @@ impl Api for Client {
         key != "uid" || is_uid(text)
     }
 
-    // Palette before 4.9.22 accepts a project that does not exist.
-    const RESOLVED_BEFORE_REQUEST: &'static [&'static str] = &["Project"];
-
     fn remembered(&self) -> &NameCache {
         &self.name_cache
     }

@@ -86,7 +86,7 @@ impl ClusterHandle {
         };
         let found = self
             .client
-            .waiter(wait, format!("logs of cluster {}", self.uid))
+            .waiter(wait, format!("logs of {}", self.uid.describe()))
             .wait(poll)
             .await?;
         self.client.download_logs(&found.metadata.uid).await

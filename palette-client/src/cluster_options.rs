@@ -70,6 +70,7 @@ pub struct ClusterOptions {
     pub enable_lxd_vm: bool,
     /// The UID of a cluster template to use instead of `profiles`. Requires `timezone`.
     #[wire("spec/clusterTemplate/uid")]
+    #[of(crate::ClusterTemplate)]
     pub template_uid: Option<String>,
     /// How Palette manages the cluster. Default: `PureManage`.
     #[wire("spec/clusterType")]

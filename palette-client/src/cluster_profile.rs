@@ -170,6 +170,7 @@ pub struct ProfileOptions {
     /// The UID of the attached profile version that this one replaces. If omitted, an update attaches the profile a
     /// second time.
     #[wire("replaceWithProfile")]
+    #[of(crate::AttachedProfile, crate::ClusterProfile)]
     pub replaces: Option<String>,
     /// The packs whose values override the profile's.
     #[wire("packValues")]
@@ -282,6 +283,7 @@ pub struct ProfilePackOptions {
     pub name: String,
     /// The UID of the registry that provides the pack.
     #[wire("registryUid")]
+    #[of(crate::Registry)]
     pub registry_uid: Option<String>,
     /// The version tag, such as `1.30.x`. A tag can point to newer versions over time.
     pub tag: Option<String>,

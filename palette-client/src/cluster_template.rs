@@ -356,6 +356,7 @@ pub struct ClusterTemplateFilter {
     pub clouds: Option<Vec<Cloud>>,
     /// Only templates that use the policy with this UID.
     #[wire("filter/policyUid/eq")]
+    #[of(crate::MaintenancePolicy)]
     pub policy_uid: Option<String>,
     /// Only templates in the project with this UID.
     #[of(crate::Project)]

@@ -25,10 +25,10 @@ impl ClusterHandle {
         &self,
         options: &WaitOptions,
     ) -> Result<ClusterOverview, Error> {
-        let subject = format!("cluster {} running and healthy", self.uid);
+        let subject = format!("{} running and healthy", self.uid.describe());
         self.client
             .waiter(options, subject)
-            .waiting_for(format!("cluster {} to be running and healthy", self.uid))
+            .waiting_for(format!("{} to be running and healthy", self.uid.describe()))
             .wait(|| self.poll_running())
             .await
     }
@@ -40,16 +40,16 @@ impl ClusterHandle {
     /// [`Timeout`](crate::ErrorKind::Timeout) if the wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if it
     /// is cancelled.
     pub async fn wait_deleted(&self, options: &WaitOptions) -> Result<(), Error> {
-        let subject = format!("cluster {} deleted", self.uid);
+        let subject = format!("{} deleted", self.uid.describe());
         self.client
             .waiter(options, subject)
-            .waiting_for(format!("cluster {} to be deleted", self.uid))
+            .waiting_for(format!("{} to be deleted", self.uid.describe()))
             .wait(|| self.poll_deleted())
             .await
             .map_err(|error| match error.kind() {
                 ErrorKind::Timeout if error.attempts() == 0 => error.with_hint(message![
                     "if the deletion has been stuck for 15 minutes, force it with ",
-                    Suggestion::ClusterCall("force_delete").for_object(&self.uid)
+                    self.uid.suggest(Suggestion::ClusterCall("force_delete"))
                 ]),
                 _ => error,
             })

@@ -355,11 +355,12 @@ impl GatewayHandle {
 
     /// Lists the clusters that depend on the gateway. Covers all projects that your API key can see.
     pub async fn clusters(&self) -> Result<Vec<ClusterSummary>, Error> {
+        let uid = self.uid.resolve(&self.client).await?;
         let all = self.client.tenant().clusters();
         let all = all.list(&ClusterFilter::default()).collect_all().await?;
         let mut found = all.complete()?;
         found.retain(|cluster| {
-            cluster.metadata.gateway_uid() == Some(self.uid.as_str())
+            cluster.metadata.gateway_uid() == Some(&*uid)
                 && cluster.status.state != Some(ClusterState::Deleted)
         });
         Ok(found)
@@ -438,7 +439,7 @@ impl GatewayHandle {
     /// [`Timeout`](ErrorKind::Timeout), with the last observed state, if the wait times out.
     /// [`Cancelled`](ErrorKind::Cancelled) if it is cancelled.
     pub async fn wait_running(&self, options: &WaitOptions) -> Result<Gateway, Error> {
-        let subject = format!("gateway {} running", self.uid);
+        let subject = format!("{} running", self.uid.describe());
         let poll = || async {
             let gateway = self.get().await?;
             Ok(if gateway.is_running() {
@@ -451,7 +452,7 @@ impl GatewayHandle {
         };
         self.client
             .waiter(options, subject)
-            .waiting_for(format!("gateway {} to be running", self.uid))
+            .waiting_for(format!("{} to be running", self.uid.describe()))
             .wait(poll)
             .await
     }

@@ -472,7 +472,11 @@ fn escape_keys(extra: &Map<String, Value>) -> BTreeMap<String, Value> {
 impl CloudConfigHandle {
     /// Returns a handle for the node pool with this name.
     pub fn node_pool(&self, name: impl Into<String>) -> NodePoolHandle {
-        self.client.node_pool(&self.uid, name)
+        NodePoolHandle {
+            client: self.client.clone(),
+            cloud_config_uid: self.uid.clone(),
+            ..self.client.node_pool("", name)
+        }
     }
 }
 
@@ -495,17 +499,20 @@ impl NodePoolHandle {
     /// # Errors
     /// [`NotFound`](ErrorKind::NotFound) if the cluster has no such pool.
     pub async fn get(&self) -> Result<NodePool, Error> {
-        let config = self.client.cloud_config(&self.cloud_config_uid);
+        let name = self.pool.resolve(&self.client).await?;
+        let config = CloudConfigHandle {
+            client: self.client.clone(),
+            uid: self.cloud_config_uid.clone(),
+        };
         let mut pools = config.node_pools().await?;
-        match pools.iter().position(|pool| pool.name == self.pool) {
+        match pools.iter().position(|pool| pool.name == *name) {
             Some(index) => Ok(pools.swap_remove(index)),
             None => {
                 let names: Vec<_> = pools.iter().map(|pool| pool.name.as_str()).collect();
                 Err(Error::new(
                     ErrorKind::NotFound,
                     format!(
-                        "node pool \"{}\" not found; the cluster's node pools are: {}",
-                        self.pool,
+                        "node pool \"{name}\" not found; the cluster's node pools are: {}",
                         names.join(", ")
                     ),
                 )

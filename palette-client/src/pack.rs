@@ -431,6 +431,7 @@ pub struct PackSearch {
     pub clouds: Option<Vec<String>>,
     /// Only packs in the registries with these UIDs.
     #[wire("filter/registryUid")]
+    #[of(crate::Registry)]
     pub registry_uids: Option<Vec<String>>,
     /// Only add-ons in these categories, such as `monitoring`.
     #[wire("filter/addOnType")]

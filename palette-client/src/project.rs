@@ -165,6 +165,7 @@ pub struct ProjectOptions {
 #[options]
 pub struct TeamRolesOptions {
     /// The UIDs of the team's roles in the project.
+    #[of(crate::Role)]
     pub roles: Vec<String>,
     /// The UID of the team.
     #[of(Team)]
@@ -176,6 +177,7 @@ pub struct TeamRolesOptions {
 #[options]
 pub struct UserRolesOptions {
     /// The UIDs of the user's roles in the project.
+    #[of(crate::Role)]
     pub roles: Vec<String>,
     /// The UID of the user.
     #[of(UserAccount)]

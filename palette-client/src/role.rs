@@ -110,6 +110,7 @@ pub struct RolesInProject {
     #[wire("projectUid")]
     pub project_uid: String,
     /// The UIDs of the roles to assign in the project.
+    #[of(Role)]
     pub roles: Vec<String>,
 }
 
@@ -135,12 +136,14 @@ pub struct ResourceRoles {
 pub struct ResourceRolesOptions {
     /// The UIDs of the tag filters that select the resources.
     #[wire("filterRefs")]
+    #[of(crate::TagFilterSummary)]
     pub filter_uids: Vec<String>,
     /// The UIDs of the projects that the roles apply to.
     #[of(crate::Project)]
     #[wire("projectUids")]
     pub project_uids: Vec<String>,
     /// The UIDs of the roles to assign for the matching resources.
+    #[of(Role)]
     pub roles: Vec<String>,
 }
 

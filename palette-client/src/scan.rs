@@ -99,6 +99,7 @@ pub struct ScanOptions {
     pub location_name: Option<String>,
     /// The UID of the backup location that stores the SBOM.
     #[wire("syft/config/location/uid")]
+    #[of(crate::BackupLocation)]
     pub location_uid: Option<String>,
     /// The namespace that the SBOM scan covers.
     #[wire("syft/config/namespace")]

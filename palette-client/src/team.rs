@@ -46,12 +46,14 @@ pub struct TeamOptions {
     pub name: String,
     /// The UIDs of the team's roles.
     #[wire("spec/roles")]
+    #[of(crate::Role)]
     pub roles: Vec<String>,
     /// The sources that the team originates from.
     #[wire("spec/sources")]
     pub sources: Vec<String>,
     /// The UIDs of the team's members.
     #[wire("spec/users")]
+    #[of(crate::UserAccount)]
     pub users: Vec<String>,
 }
 

@@ -141,9 +141,11 @@ pub struct UserOptions {
     pub login_mode: Option<String>,
     /// The UIDs of the user's roles.
     #[wire("spec/roles")]
+    #[of(crate::Role)]
     pub roles: Vec<String>,
     /// The UIDs of the teams to add the user to.
     #[wire("spec/teams")]
+    #[of(crate::Team)]
     pub teams: Vec<String>,
 }
 
@@ -164,6 +166,7 @@ pub struct UpdateUser {
     pub last_name: Option<String>,
     /// The UIDs of the user's roles.
     #[wire("spec/roles")]
+    #[of(crate::Role)]
     pub roles: Vec<String>,
 }
 

@@ -181,6 +181,7 @@ pub struct ClusterVariable {
 pub struct ProfileValuesOptions {
     /// The UID of the cluster profile that defines the variables.
     #[wire("profileUid")]
+    #[of(crate::AttachedProfile, crate::ClusterProfile)]
     pub profile_uid: String,
     /// The variables and the values to set.
     pub variables: Vec<Variable>,

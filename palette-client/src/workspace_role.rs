@@ -47,6 +47,7 @@ pub struct RolesInWorkspace {
     #[of(Workspace)]
     pub uid: String,
     /// The UIDs of the roles to assign in the workspace.
+    #[of(crate::Role)]
     pub roles: Vec<String>,
 }
 

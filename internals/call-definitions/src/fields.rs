@@ -14,7 +14,7 @@ use crate::document;
 /// The parsed attributes of a field or argument.
 pub(crate) struct FieldAttributes {
     wire: Option<LitStr>,
-    of: Vec<Path>,
+    pub(crate) of: Vec<Path>,
     spelt: Option<Path>,
     written: Option<Path>,
     since: Option<LitStr>,

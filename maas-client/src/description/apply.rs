@@ -44,7 +44,7 @@ impl MachineHandle {
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<Difference>, Error> {
-        let snapshot = Snapshot::read(&self.client, &self.system_id, description).await?;
+        let snapshot = Snapshot::read(self, description).await?;
         let differences = snapshot.plan_differences(description);
         differences.map_err(|error| error.with_operation("machine.plan"))
     }
@@ -55,7 +55,7 @@ impl MachineHandle {
         description: &MachineDescription,
         done: &mut Vec<String>,
     ) -> Result<(), Error> {
-        let mut snapshot = Snapshot::read(&self.client, &self.system_id, description).await?;
+        let mut snapshot = Snapshot::read(self, description).await?;
         let before = snapshot.clone();
         let mut seen = ChangeTracker::new(snapshot.machine());
         let (mut rounds, mut replans) = (0, 0);
@@ -111,7 +111,7 @@ impl MachineHandle {
                         .await);
                 }
             }
-            let mut next = Snapshot::read(&self.client, &self.system_id, description).await?;
+            let mut next = Snapshot::read(self, description).await?;
             seen.detect_external_changes(next.machine());
             next.inherit_deletions(snapshot);
             snapshot = next;
@@ -157,7 +157,7 @@ impl MachineHandle {
         step: &Step,
         seen: &mut ChangeTracker,
     ) {
-        if let Ok(now) = Snapshot::read(&self.client, &self.system_id, description).await {
+        if let Ok(now) = Snapshot::read(self, description).await {
             let components = snapshot.affected_components(step).into_iter();
             seen.record_uncertain_write(
                 components.chain(now.affected_components(step)),
@@ -222,7 +222,7 @@ impl MachineHandle {
         let original = before.rollback_description();
         let (mut is_over, mut rounds) = (false, 0);
         loop {
-            let mut now = Snapshot::read(&self.client, &self.system_id, &original).await?;
+            let mut now = Snapshot::read(self, &original).await?;
             seen.detect_external_changes(now.machine());
             let wanted = before.rollback_description_preserving(&now, seen.external_changes());
             if is_over || rounds == MAX_REPLANS {
@@ -309,7 +309,7 @@ impl MachineHandle {
     /// The same errors as [`MachineHandle::get`].
     #[rust_only]
     pub async fn description(&self) -> Result<MachineDescription, Error> {
-        let snapshot = Snapshot::read_full(&self.client, &self.system_id).await?;
+        let snapshot = Snapshot::read_full(self).await?;
         let mut description = snapshot.to_portable_description();
         let tags = description.tags.get_or_insert_default();
         // The tag's name is meaningless, and another region would not have its kernel options.

@@ -12,7 +12,7 @@ use super::{
     step::{Action, Difference, Step, collect_differences},
     storage::{self, Storage},
 };
-use crate::{Client, Machine, NodeStatus, UpdateTagNodes};
+use crate::{Client, Machine, MachineHandle, NodeStatus, UpdateTagNodes};
 
 /// The machine's current configuration. Only the parts that the description covers are read.
 #[derive(Clone, Debug)]
@@ -25,11 +25,10 @@ pub(super) struct Snapshot {
 
 impl Snapshot {
     pub(super) async fn read(
-        client: &Client,
-        system_id: &str,
+        handle: &MachineHandle,
         description: &MachineDescription,
     ) -> Result<Self, Error> {
-        let machine = client.machine(system_id).get().await?;
+        let (client, machine) = (&handle.client, handle.get().await?);
         let region = RegionObjects::read(client, &machine, description).await?;
         let removes = !description.remove.is_empty();
         let storage = if removes || describes_storage(description) {
@@ -51,8 +50,8 @@ impl Snapshot {
     }
 
     /// Reads the full configuration of a machine, including storage and network.
-    pub(super) async fn read_full(client: &Client, system_id: &str) -> Result<Self, Error> {
-        let machine = client.machine(system_id).get().await?;
+    pub(super) async fn read_full(handle: &MachineHandle) -> Result<Self, Error> {
+        let (client, machine) = (&handle.client, handle.get().await?);
         let nothing = MachineDescription::new();
         Ok(Self {
             storage: Some(Storage::read(client, &machine).await?),

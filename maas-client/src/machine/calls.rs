@@ -698,7 +698,7 @@ impl MachineHandle {
     /// # Errors
     /// [`BadRequest`](ErrorKind::BadRequest) if MAAS does not have this operation.
     pub async fn call(&self, operation: &str, fields: &Map<String, Value>) -> Result<Value, Error> {
-        let path = format!("machines/{}/", self.system_id);
+        let path = format!("machines/{}/", self.system_id.resolve(&self.client).await?);
         let op = Fields::new().with("op", operation);
         let fields = Fields::from_values(fields);
         let written = self

@@ -123,9 +123,9 @@ impl MachineHandle {
 impl MachineHandle {
     /// Builds a diagnosis. Omits data that cannot be read, so that diagnosing a failure cannot itself fail.
     pub(crate) async fn collect_diagnosis(&self, machine: &Machine) -> Diagnosis {
-        let latest = EventFilter::new().system_id(&self.system_id).limit(5);
+        let latest = EventFilter::new().system_id(&machine.system_id).limit(5);
         let events = self.client.events();
-        let results = self.client.script_results(&self.system_id);
+        let results = self.client.script_results(&machine.system_id);
         let output = ScriptResultFilter::new().include_output(true);
         let (events, results) = (events.query(&latest).await, results.list(&output).await);
         // Installers and BMCs may echo secrets from their input.

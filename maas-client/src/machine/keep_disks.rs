@@ -20,14 +20,15 @@ impl MachineHandle {
         if options.ephemeral == Some(true) {
             return self.begin_deployment(&options).await;
         }
-        let kept = resolve_kept_disks(&self.get().await?, disks)?;
+        let machine = self.get().await?;
+        let kept = resolve_kept_disks(&machine, disks)?;
         self.forget_disks(&kept).await?;
         // MAAS would also deploy a machine that another process of the same user has since allocated. Only one
         // allocation can succeed.
         if let Err(error) = self
             .client
             .machines()
-            .allocate_unchecked(&self.allocate_options_for(&options))
+            .allocate_unchecked(&Self::allocate_options_for(&machine, &options))
             .await
         {
             return Err(self.list_disks_again(&kept, error).await);
@@ -49,8 +50,8 @@ impl MachineHandle {
     }
 
     /// The deployment options that MAAS uses when it allocates the machine itself.
-    fn allocate_options_for(&self, deployment: &DeployOptions) -> AllocateOptions {
-        let mut options = AllocateOptions::new().system_id(&self.system_id);
+    fn allocate_options_for(machine: &Machine, deployment: &DeployOptions) -> AllocateOptions {
+        let mut options = AllocateOptions::new().system_id(&machine.system_id);
         options.agent_name.clone_from(&deployment.agent_name);
         options.bridge_all = deployment.bridge_all;
         options.bridge_type.clone_from(&deployment.bridge_type);
@@ -68,7 +69,7 @@ impl MachineHandle {
     /// [`Forbidden`](ErrorKind::Forbidden) without admin permissions. [`StateConflict`](ErrorKind::StateConflict) if
     /// the machine is not Ready. On failure, the disks removed so far are restored where possible.
     pub async fn forget_disks(&self, disks: &[BlockDevice]) -> Result<(), Error> {
-        let devices = self.client.block_devices(&self.system_id);
+        let devices = self.block_devices().clone();
         for (index, disk) in disks.iter().enumerate() {
             let Err(error) = devices.delete(disk).await else {
                 continue;
@@ -99,7 +100,7 @@ impl MachineHandle {
             options.model = known(&disk.model);
             options.serial = known(&disk.serial);
             options.id_path = known(&disk.id_path).or_else(|| Some(disk.path.clone()));
-            let devices = self.client.block_devices(&self.system_id);
+            let devices = self.block_devices().clone();
             let made = devices
                 .create(&disk.name, disk.size, disk.block_size, &options)
                 .await;

@@ -43,11 +43,25 @@ impl MachineHandle {
     /// # Errors
     /// The same errors as [`Events::query`](crate::Events::query). Use that call to get older events.
     pub async fn events(&self, limit: Option<u32>) -> Result<List<Event>, Error> {
-        let filter = EventFilter {
-            limit,
-            ..EventFilter::new().system_id(&self.system_id)
+        let list = |system_id: &str| {
+            let filter = EventFilter {
+                limit,
+                ..EventFilter::new().system_id(system_id)
+            };
+            self.client.events().list(&filter)
         };
-        self.client.events().list(&filter).await
+
+        let presumed = self.system_id.presume(&self.client).await?;
+        let events = list(&presumed).await?;
+        if !events.is_empty() {
+            return Ok(events);
+        }
+
+        // MAAS lists no events for an unknown ID, which may be a hostname such as `master`.
+        match self.system_id.resolve(&self.client).await? {
+            resolved if resolved == presumed => Ok(events),
+            resolved => list(&resolved).await,
+        }
     }
 
     /// Adds an existing tag to the machine. Use [`Tags::create`](crate::Tags::create) to create the tag first.
@@ -55,7 +69,8 @@ impl MachineHandle {
     /// # Errors
     /// The same errors as [`Tags::update_nodes`](crate::Tags::update_nodes).
     pub async fn add_tag(&self, #[of(Tag)] tag: &str) -> Result<(), Error> {
-        let add = UpdateTagNodes::new().add(&self.system_id);
+        let system_id = self.system_id.resolve(&self.client).await?;
+        let add = UpdateTagNodes::new().add(&*system_id);
         self.client.tags().update_nodes(tag, &add).await.map(drop)
     }
 
@@ -64,7 +79,8 @@ impl MachineHandle {
     /// # Errors
     /// The same errors as [`Tags::update_nodes`](crate::Tags::update_nodes).
     pub async fn remove_tag(&self, #[of(Tag)] tag: &str) -> Result<(), Error> {
-        let remove = UpdateTagNodes::new().remove(&self.system_id);
+        let system_id = self.system_id.resolve(&self.client).await?;
+        let remove = UpdateTagNodes::new().remove(&*system_id);
         self.client
             .tags()
             .update_nodes(tag, &remove)

@@ -7,7 +7,6 @@ use std::{
 };
 
 use jiff::Timestamp;
-use sdk_transport::definition::Api;
 use sdk_transport::{
     Error, ErrorKind, Observation, Suggestion, WaitOptions, definition::calls, message,
 };
@@ -121,7 +120,7 @@ impl MachineHandle {
         state: PowerState,
         options: &WaitOptions,
     ) -> Result<PowerState, Error> {
-        let subject = format!("machine {} {}", self.system_id, state);
+        let subject = format!("{} {}", self.system_id.describe(), state);
         let poll = || async {
             let now = self.query_power_state().await?;
             if now == PowerState::Unknown && state != now {
@@ -135,7 +134,7 @@ impl MachineHandle {
                 }
             })
         };
-        let goal = format!("machine {} to be powered {state}", self.system_id);
+        let goal = format!("{} to be powered {state}", self.system_id.describe());
         let waiter = self.client.waiter(options, subject).waiting_for(goal);
         with_wait_operation(waiter.wait(poll)).await
     }
@@ -169,7 +168,7 @@ impl MachineHandle {
         options: &WaitOptions,
         verdict_on: impl Fn(NodeStatus) -> Verdict,
     ) -> Result<Machine, Error> {
-        let subject = format!("machine {} {goal}", self.system_id);
+        let subject = format!("{} {goal}", self.system_id.describe());
         // Polls are cheap, so cap the backoff.
         let slowest = options.max_delay.min(Duration::from_secs(8));
         let options = options.clone().delays(options.min_delay, slowest);
@@ -189,7 +188,7 @@ impl MachineHandle {
                 }
             })
         };
-        let goal = format!("machine {} to be {goal}", self.system_id);
+        let goal = format!("{} to be {goal}", self.system_id.describe());
         let waiter = self.client.waiter(&options, subject).waiting_for(goal);
         let ended = with_wait_operation(waiter.wait(poll)).await;
         match (ended, diagnosis.into_inner()) {
@@ -197,7 +196,8 @@ impl MachineHandle {
                 .with_evidence("cause", self.client.redact(&found.to_string()))
                 .with_hint(message![
                     "see the machine's script output and recent events with ",
-                    Suggestion::call_on("machine", "diagnose").for_object(&self.system_id)
+                    self.system_id
+                        .suggest(Suggestion::call_on("machine", "diagnose"))
                 ])
                 .with_details(serde_json::to_value(found).unwrap_or_default())),
             (ended, _) => ended,
@@ -207,28 +207,17 @@ impl MachineHandle {
     /// Returns the machine. It is read again only after a status change event, or when the cached copy is old.
     async fn poll_machine(&self, seen: &Mutex<Option<CachedMachine>>) -> Result<Machine, Error> {
         let mut seen = seen.lock().await;
-        // The handle may hold a hostname, but events use the system ID.
-        let system_id = seen
-            .as_ref()
-            .map_or(&self.system_id, |seen| &seen.machine.system_id);
+        let system_id = self.system_id.presume(&self.client).await?;
         // Some users lack permission to read events.
-        let change = self.client.last_status_event_id(system_id).await.ok();
+        let change = self.client.last_status_event_id(&system_id).await.ok();
         if let (Some(seen), Some(change)) = (&*seen, change)
             && seen.change == change
             && self.client.clock().since(seen.at) < FULL_POLL_INTERVAL
         {
             return Ok(seen.machine.clone());
         }
-        let machine = match &*seen {
-            // Once the machine is deleted, its ID must not be looked up as a hostname.
-            Some(seen) if seen.machine.system_id == self.system_id => {
-                let id = &self.system_id;
-                let handle = self.client.machine(id);
-                Api::remembered(&handle.client).remember("Machine", id, id.as_str().into());
-                handle.get().await?
-            }
-            _ => self.get().await?,
-        };
+
+        let machine = self.get().await?;
         *seen = Some(CachedMachine {
             machine: machine.clone(),
             change: change.unwrap_or_default(),

@@ -17,7 +17,8 @@ impl ClusterHandle {
         if pack.manifests.is_empty() {
             return Ok(Vec::new());
         }
-        let path = format!("/v1/spectroclusters/{}/profiles/packs/manifests", self.uid);
+        let uid = self.uid.resolve(&self.client).await?;
+        let path = format!("/v1/spectroclusters/{uid}/profiles/packs/manifests");
         let response = self.client.call(Method::GET, &path, &[], None).await?;
         let packs =
             array_items(&response["profiles"]).flat_map(|it| array_items(&it["spec"]["packs"]));

@@ -1,6 +1,6 @@
 //! Generates the function body of a call.
 
-use proc_macro2::{Delimiter, Group, Span};
+use proc_macro2::{Delimiter, Group, Span, TokenStream};
 use quote::{ToTokens, quote};
 use syn::{Ident, ReturnType, Signature, Type, Visibility};
 
@@ -14,10 +14,44 @@ pub(super) fn body_fn_name(name: &Ident) -> Ident {
     Ident::new(&format!("{name}_by_hand"), name.span())
 }
 
+/// Generates the statement that replaces the names in a hand-written call's arguments with IDs.
+pub(super) fn resolve_arguments(
+    is_client: bool,
+    arguments: &[Argument],
+    calls: &Ident,
+    index: usize,
+) -> TokenStream {
+    let arguments = Vec::from_iter(arguments.iter().filter(|it| it.may_contain_names()));
+    if arguments.is_empty() {
+        return TokenStream::new();
+    }
+
+    let names = Vec::from_iter(arguments.iter().map(|it| &it.name));
+    let texts = Vec::from_iter(names.iter().map(ToString::to_string));
+    let (client, keys) = match is_client {
+        true => (quote! { this }, None),
+        false => (
+            quote! { this.client },
+            Some(quote! { this.give_keys(given); }),
+        ),
+    };
+    quote! {
+        let resolved = ::sdk_transport::definition::resolve_typed_arguments(
+            &#client,
+            &Self::#calls.calls[#index].definition,
+            &|given| { #keys #(given.put(#texts, &#names);)* },
+        ).await?;
+        let (#(#names,)*) = match resolved {
+            None => (#(#names,)*),
+            Some(mut given) => (#(::sdk_transport::definition::FromArg::take(&mut given, #texts)?,)*),
+        };
+    }
+}
+
 impl CallFunction {
     /// Moves the body to a new private function, and returns that function. The original function becomes a wrapper
-    /// whose future owns all arguments.
-    pub(super) fn extract_body(&mut self, arguments: &[Argument]) -> Self {
+    /// whose future owns all arguments, and runs `resolve` on them first.
+    pub(super) fn extract_body(&mut self, arguments: &[Argument], resolve: &TokenStream) -> Self {
         let name = body_fn_name(&self.signature.ident);
         let own = arguments.iter().map(|argument| {
             let (name, owned, own) = (&argument.name, &argument.owned, &argument.own);
@@ -29,7 +63,7 @@ impl CallFunction {
             quote! {
                 let this = self.clone();
                 #(#own)*
-                ::sdk_transport::call::Call::new(async move { this.#name(#(#passed),*).await })
+                ::sdk_transport::call::Call::new(async move { #resolve this.#name(#(#passed),*).await })
             },
         );
         let mut signature = self.signature.clone();
@@ -54,7 +88,7 @@ impl PartsAttribute {
         add_to_summary(&mut function.attributes, &[calls]);
         let list = function.body.as_ref().ok();
         let body = quote! {
-            ::sdk_transport::call::Parts::new(#list, self.client.#name(self.#key.clone()))
+            ::sdk_transport::call::Parts::new(#list, crate::#class { client: self.client.clone(), #key: self.#key.clone() })
         };
         function.body = Ok(Group::new(Delimiter::Brace, body));
         function.signature.output =

@@ -18,14 +18,18 @@ pub(super) fn struct_and_accessor(
     let names: Vec<_> = marks.keys.iter().map(|key| &key.name).collect();
     let kinds: Vec<_> = marks.keys.iter().map(|key| &key.kind).collect();
     let texts: Vec<_> = names.iter().map(ToString::to_string).collect();
+    let indexes = Vec::from_iter(0..names.len());
     let getters = names.iter().zip(&kinds).map(|(name, kind)| {
-        let doc = format!("The {}.", name.to_string().replace('_', " "));
+        let doc = format!(
+            "The {}, as it was passed.",
+            name.to_string().replace('_', " ")
+        );
         if kind.to_token_stream().to_string() == "String" {
-            quote! { #[doc = #doc] pub fn #name(&self) -> &str { &self.#name } }
+            quote! { #[doc = #doc] pub fn #name(&self) -> &str { self.#name.unresolved() } }
         } else if kind.to_token_stream().to_string() == "Key" {
-            quote! { #[doc = #doc] pub fn #name(&self) -> &#kind { &self.#name } }
+            quote! { #[doc = #doc] pub fn #name(&self) -> &#kind { self.#name.unresolved() } }
         } else {
-            quote! { #[doc = #doc] pub fn #name(&self) -> #kind { self.#name } }
+            quote! { #[doc = #doc] pub fn #name(&self) -> #kind { *self.#name.unresolved() } }
         }
     });
     let client = if names.is_empty() {
@@ -49,13 +53,13 @@ pub(super) fn struct_and_accessor(
         #[derive(Clone, Debug)]
         pub struct #class {
             pub(crate) client: crate::Client,
-            #(pub(crate) #names: #kinds,)*
+            #(pub(crate) #names: ::sdk_transport::definition::Target<#kinds>,)*
         }
 
         impl crate::Client {
             #(#docs)*
             pub fn #accessor(&self, #(#names: impl Into<#kinds>),*) -> #class {
-                #class { client: #client, #(#names: #names.into()),* }
+                #class { client: #client, #(#names: ::sdk_transport::definition::Target::new(#names.into(), #class::CALLS, #indexes)),* }
             }
         }
 
@@ -65,7 +69,7 @@ pub(super) fn struct_and_accessor(
             /// Adds the handle's keys to the call arguments.
             #[allow(dead_code, unused_variables, clippy::unused_self, reason = "a collection has no key")]
             pub(crate) fn give_keys(&self, given: &mut ::sdk_transport::definition::CallArgs) {
-                #(given.put(#texts, &self.#names);)*
+                #(given.put(#texts, self.#names.unresolved());)*
             }
 
             /// Creates the handle from the keys in the call arguments.
@@ -74,7 +78,13 @@ pub(super) fn struct_and_accessor(
                 client: crate::Client,
                 given: &mut ::sdk_transport::definition::CallArgs,
             ) -> Result<Self, ::sdk_transport::Error> {
-                Ok(Self { client, #(#names: ::sdk_transport::definition::FromArg::take(given, #texts)?),* })
+                use ::sdk_transport::definition;
+                // The language bindings pass the client of their own handle, which may have resolved the name already.
+                let client = if definition::Api::remembered(&client).is_enabled() { client } else { client.for_handle() };
+                Ok(Self {
+                    client,
+                    #(#names: definition::Target::new(definition::FromArg::take(given, #texts)?, Self::CALLS, #indexes)),*
+                })
             }
         }
     })

@@ -11,7 +11,7 @@ use proc_macro2::{Delimiter, Group, TokenStream};
 use quote::quote;
 use syn::{Ident, LitStr, Visibility};
 
-use self::body::{body_fn_name, request_fn_body};
+use self::body::{body_fn_name, request_fn_body, resolve_arguments};
 use self::docs::{add_errors_section, add_to_summary};
 use self::handle::struct_and_accessor;
 use self::request::{HTTP_METHODS, RequestAttribute};
@@ -134,7 +134,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
             let this = if is_client {
                 quote! { client }
             } else {
-                quote! { Self::of_keys(client, &mut given)? }
+                quote! { #class::of_keys(client, &mut given)? }
             };
             let (called, page) = match &paged_by {
                 Some(function) => (function, Some(quote! { given.page.take() })),
@@ -190,7 +190,9 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
         });
         if is_future {
             if !is_declared {
-                emitted.push(function.extract_body(&parsed_arguments));
+                let resolve =
+                    resolve_arguments(is_client, &parsed_arguments, &constant, entries.len() - 1);
+                emitted.push(function.extract_body(&parsed_arguments, &resolve));
             }
             // The future owns all its data, so callers can spawn, join or race it.
             function.signature.asyncness = None;
@@ -235,8 +237,9 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
 
         impl #class {
             /// The metadata for the calls in this block.
-            pub(crate) const #constant: &'static ::sdk_transport::definition::Block<crate::Client> =
-                &::sdk_transport::definition::Block {
+            pub(crate) const #constant: &'static ::sdk_transport::definition::Block<crate::Client> = {
+                // A constant would be copied, with all its futures, into every crate that makes a call.
+                static BLOCK: ::sdk_transport::definition::Block<crate::Client> = ::sdk_transport::definition::Block {
                     class: #class_name,
                     accessor: #accessor,
                     noun: #noun,
@@ -245,6 +248,8 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
                     keys: &[#(#keys),*],
                     calls: &[#(#entries),*],
                 };
+                &BLOCK
+            };
 
             #(#functions)*
         }

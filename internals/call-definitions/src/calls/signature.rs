@@ -91,6 +91,22 @@ impl Argument {
         }))
     }
 
+    /// Whether the argument is a key, or has a type that could have keys among its fields.
+    pub(super) fn may_contain_names(&self) -> bool {
+        const PLAIN_TYPES: [&str; 9] = [
+            "String",
+            "Option < String >",
+            "Vec < String >",
+            "Secret",
+            "Bytes",
+            "bool",
+            "u32",
+            "i64",
+            "WaitOptions",
+        ];
+        !self.marks.of.is_empty() || !PLAIN_TYPES.contains(&&*self.owned.to_string())
+    }
+
     pub(super) fn field_metadata(&self) -> TokenStream {
         self.marks
             .field_metadata(&self.name.to_string(), "", &self.owned)

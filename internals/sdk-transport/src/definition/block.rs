@@ -5,7 +5,7 @@ use std::{future::Future, pin::Pin};
 use super::{
     answer::Answer,
     arguments::CallArgs,
-    resolve::{LookUp, NameCache, resolve},
+    resolve::{LookUp, NameCache, resolve_arguments},
     schema::{Field, Record, Type},
 };
 use crate::{Error, ErrorKind};
@@ -177,10 +177,10 @@ pub trait Api: Clone + Send + Sync + 'static {
         true
     }
 
-    /// Whether the server silently ignores unknown keys in a list, although a single unknown key is an error.
+    /// Has no effect, because every name is resolved before the request.
     const PASSES_OVER_UNKNOWN: bool = false;
 
-    /// The models whose names are always resolved before the request, because the server may accept an unknown key.
+    /// Has no effect, because every name is resolved before the request.
     const RESOLVED_BEFORE_REQUEST: &'static [&'static str] = &[];
 
     /// Returns whether text in the format of a key could also be a name, such as the hostname `master`.
@@ -193,7 +193,7 @@ pub trait Api: Clone + Send + Sync + 'static {
         false
     }
 
-    /// Returns whether a not-found error refers to the object itself, rather than to one of its parts.
+    /// Returns whether an error says that the object itself is unknown, rather than one of its parts.
     fn is_about_key(_error: &Error) -> bool {
         false
     }
@@ -263,7 +263,7 @@ pub async fn invoke<A: Api>(client: A, name: &str, mut given: CallArgs) -> Resul
     let definition = &entry.definition;
     match entry.by_hand {
         Some(by_hand) => {
-            resolve(&client, definition, &mut given).await?;
+            resolve_arguments(&client, definition, &mut given).await?;
             definition
                 .validate_arguments(keys.iter(), &given)
                 .and_then(|()| definition.replace_objects_with_keys(&mut given))

@@ -43,6 +43,8 @@ pub use request::{Request, put};
 pub use resolve::{
     LookUp, NameCache, NameResolver, Named, Unknown, ambiguous, name_of, resolve, some_of,
 };
+#[doc(hidden)]
+pub use resolve::{ResolvedId, Target, resolve_typed_arguments};
 pub use schema::{
     Choice, Choices, Described, Field, Finish, Input, Key, Problem, Record, RecordOf, Recorded,
     Type, Written,
