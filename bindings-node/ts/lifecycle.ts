@@ -23,6 +23,7 @@ import type {
   Admission, ClusterDocument, ClusterSpec, Decision, Desired, Eligibility, Erase, OnNoSpare, Finding, ManagedBy, NetworkInput, NetworkPlan, Plan, PoolRole, PoolsDocument,
   PreviewOptions, Rebuild, Request, Role, State, Strategy, World,
 } from './lifecycle-types.js';
+import type { ClusterState } from './palette/cluster.js';
 import { knownOptions } from './plain-data.js';
 import { inWordsToo } from './words.js';
 
@@ -156,7 +157,7 @@ export function runningWorld(document: WorldSource, options?: { spareMachines?: 
 }
 
 /** Returns whether a cluster in this state can be deleted. `action` is `delete`, or `abort` during provisioning. */
-export function canDelete(state: State | Capitalize<State>): Eligibility {
+export function canDelete(state: State | Capitalize<State> | ClusterState | Lowercase<ClusterState>): Eligibility {
   return callEngine('can_delete', 'Eligibility', { state });
 }
 
@@ -165,7 +166,7 @@ export interface ForceDeleteQuery {
   /** Time since the deletion or abort began, in milliseconds. */
   deletingForMs: number;
   /** The cluster's state. Default: `deleting`. */
-  state?: State | Capitalize<State> | undefined;
+  state?: State | Capitalize<State> | ClusterState | Lowercase<ClusterState> | undefined;
   /** The user's Palette role. Default: `project_admin`. */
   role?: Role | undefined;
 }

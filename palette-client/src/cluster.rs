@@ -459,7 +459,15 @@ impl ClusterHandle {
     ///
     /// # Errors
     /// [`StateConflict`](crate::ErrorKind::StateConflict) or [`BadRequest`](crate::ErrorKind::BadRequest) if the
-    /// cluster has not been deleting for long enough.
-    #[delete("/v1/spectroclusters/{uid}?forceDelete=true")]
-    pub async fn force_delete(&self) -> Result<(), Error>;
+    /// cluster has not been deleting for long enough. The error names the rule, `E_FORCE_TOO_EARLY` or
+    /// `E_FORCE_NOT_DELETING`.
+    pub async fn force_delete(&self) -> Result<(), Error> {
+        match self.send_force_delete().await {
+            Err(error) => Err(crate::lifecycle_rules::explain_force_delete(self, error).await),
+            deleted => deleted,
+        }
+    }
+
+    #[delete("/v1/spectroclusters/{uid}?forceDelete=true", called = "force_delete")]
+    async fn send_force_delete(&self) -> Result<(), Error>;
 }

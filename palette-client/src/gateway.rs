@@ -1,11 +1,11 @@
 //! Private Cloud Gateways (PCGs), which connect Palette to a MAAS region. The Palette API calls them overlords.
 
 use sdk_transport::{
-    Error, ErrorKind, List, Observation, Secret, Suggestion, WaitOptions,
+    Error, List, Observation, Secret, WaitOptions,
     definition::{calls, model, options},
-    message,
 };
 
+use crate::lifecycle_rules::{check_gateway_size, check_gateway_unused, explain_gateway_deletion};
 use crate::reading::require_found;
 use crate::{
     ClusterFilter, ClusterProfile, ClusterProfileTemplate, ClusterSettings, ClusterState,
@@ -344,8 +344,22 @@ impl GatewayHandle {
     /// nodes.
     ///
     /// Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
-    #[put("/v1/overlords/maas/{uid}/cloudconfig", tenant)]
-    pub async fn update_config(&self, options: &GatewayConfigOptions) -> Result<(), Error>;
+    ///
+    /// # Errors
+    /// [`Forbidden`](crate::ErrorKind::Forbidden), with the rule `E_PCG_SHRINK`, if a running gateway would lose nodes.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest), with the rule `E_PCG_SIZE`, if the size is neither 1 nor 3.
+    pub async fn update_config(&self, options: &GatewayConfigOptions) -> Result<(), Error> {
+        let checked = check_gateway_size(self, options.size).await;
+        checked.map_err(|error| error.with_operation("gateway.update_config"))?;
+        self.send_config(options).await
+    }
+
+    #[put(
+        "/v1/overlords/maas/{uid}/cloudconfig",
+        tenant,
+        called = "update_config"
+    )]
+    async fn send_config(&self, options: &GatewayConfigOptions) -> Result<(), Error>;
 
     /// Resets the gateway so that it can be set up again. The gateway gives up all of its resources in MAAS.
     ///
@@ -370,28 +384,15 @@ impl GatewayHandle {
     /// MAAS.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict) if clusters depend on the gateway. The error names them.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) if clusters depend on the gateway. The error names them,
+    /// and the rule `E_PCG_IN_USE`.
     pub async fn delete(&self) -> Result<(), Error> {
-        let clusters = self.clusters().await?;
-        if clusters.is_empty() {
-            return self.delete_in_use().await;
-        }
-        let names: Vec<_> = clusters
-            .iter()
-            .map(|cluster| cluster.metadata.name.as_str())
-            .collect();
-        Err(Error::new(
-            ErrorKind::StateConflict,
-            format!(
-                "cannot delete the gateway while clusters use it: {}",
-                names.join(", ")
-            ),
-        )
-        .with_hint(message![
-            "first move the clusters to another gateway with ",
-            Suggestion::call("migrate")
-        ])
-        .with_operation("gateway.delete"))
+        let checked = self
+            .clusters()
+            .await
+            .and_then(|clusters| check_gateway_unused(&clusters));
+        checked.map_err(|error| error.with_operation("gateway.delete"))?;
+        self.delete_in_use().await.map_err(explain_gateway_deletion)
     }
 
     /// Deletes the gateway even if clusters depend on it. Those clusters keep running, but Palette can no longer change
@@ -419,7 +420,7 @@ impl GatewayHandle {
     /// update, and new clusters wait until it is back. It keeps its own pack values, such as its ranges and its proxy.
     ///
     /// # Errors
-    /// [`StateConflict`](ErrorKind::StateConflict), before any change, if one of those values cannot be kept.
+    /// [`StateConflict`](crate::ErrorKind::StateConflict), before any change, if one of those values cannot be kept.
     pub async fn apply_updates(&self) -> Result<u32, Error> {
         match self.get().await?.spec.spectro_cluster_uid.as_str() {
             "" => Ok(0),
@@ -436,8 +437,8 @@ impl GatewayHandle {
     /// Waits until the gateway is running, connected and ready.
     ///
     /// # Errors
-    /// [`Timeout`](ErrorKind::Timeout), with the last observed state, if the wait times out.
-    /// [`Cancelled`](ErrorKind::Cancelled) if it is cancelled.
+    /// [`Timeout`](crate::ErrorKind::Timeout), with the last observed state, if the wait times out.
+    /// [`Cancelled`](crate::ErrorKind::Cancelled) if it is cancelled.
     pub async fn wait_running(&self, options: &WaitOptions) -> Result<Gateway, Error> {
         let subject = format!("{} running", self.uid.describe());
         let poll = || async {

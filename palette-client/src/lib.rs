@@ -93,6 +93,7 @@ mod health;
 mod helm_registry;
 mod ip_pool;
 mod kubeconfig;
+mod lifecycle_rules;
 mod login_banner;
 mod maas_properties;
 mod machine;

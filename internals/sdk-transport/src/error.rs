@@ -279,6 +279,20 @@ impl Error {
         self
     }
 
+    /// Adds the code of the lifecycle rule behind a refusal, as evidence and as `rule` in the details.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_rule(self, code: &str) -> Self {
+        let mut details = self
+            .details()
+            .and_then(Value::as_object)
+            .cloned()
+            .unwrap_or_default();
+        details.insert("rule".to_owned(), code.into());
+        self.with_evidence("rule", code)
+            .with_details(details.into())
+    }
+
     /// Sets the messages in the details that contain suggestions, which JSON cannot hold.
     #[doc(hidden)]
     #[must_use]

@@ -187,6 +187,22 @@ pub enum State {
 }
 
 impl State {
+    /// Returns the state whose deletion rules apply to a cluster that Palette reports as `state`, in any letter case.
+    ///
+    /// `Importing` counts as `Provisioning`. `Error` and `Unknown` count as `Running`, so such a cluster can be deleted.
+    /// Returns `None` if Palette has no such state.
+    #[must_use]
+    pub fn from_palette(state: &str) -> Option<Self> {
+        match state.to_ascii_lowercase().as_str() {
+            "pending" => Some(Self::Pending),
+            "provisioning" | "importing" => Some(Self::Provisioning),
+            "running" | "error" | "unknown" => Some(Self::Running),
+            "deleting" => Some(Self::Deleting),
+            "deleted" => Some(Self::Deleted),
+            _ => None,
+        }
+    }
+
     /// Returns whether the state is `Deleting` or `Aborting`.
     #[must_use]
     pub const fn is_terminating(self) -> bool {

@@ -121,6 +121,8 @@ impl From<Duration> for ForceDeleteQuery {
 
 /// Returns whether a cluster in this state can be deleted. `action` says whether to delete it or to abort it.
 ///
+/// [`State::from_palette`] converts the state that Palette reports.
+///
 /// # Errors
 /// Fails for a state that only gateways have.
 pub fn can_delete(state: State) -> Result<Eligibility, Refusal> {
@@ -140,7 +142,7 @@ pub fn can_delete(state: State) -> Result<Eligibility, Refusal> {
         Ok(admission) if admission.desired == world.desired => {
             "the deletion has already been requested, so repeating it changes nothing"
         }
-        _ => "the cluster is provisioned",
+        _ => "the cluster is not being provisioned",
     };
     Ok(Eligibility {
         action: Some(action),

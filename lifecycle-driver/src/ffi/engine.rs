@@ -132,11 +132,11 @@ impl Arguments {
         let Some((key, value)) = self.find(name) else {
             return Ok(None);
         };
-        // Palette capitalizes the states that `status` returns.
-        let text = if name == "state" {
-            value.to_string().to_lowercase()
-        } else {
-            value.to_string()
+        let text = match (name, value.as_str().and_then(State::from_palette)) {
+            ("state", Some(state)) => to_json(&state)?,
+            // `status` capitalizes the engine's other states too.
+            ("state", None) => value.to_string().to_lowercase(),
+            _ => value.to_string(),
         };
         input::from_json(key, &text, Quoting::Plain)
     }

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_core::{Code, FORCE_DELETE_AFTER_MS, Millis, Request, Role, admit, moment_text};
+use lifecycle_core::{
+    Code, FORCE_DELETE_AFTER_MS, Millis, Request, Role, State, admit, moment_text,
+};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::context::Context;
@@ -328,23 +330,29 @@ fn check_deletion_allowed(
         Some(stored) => stored.to_cluster_spec(),
         None => lifecycle_core::ClusterSpec::new(name).managed_by_palette(),
     };
-    let world = context.build_planning_input(EngineInput {
+    let mut world = context.build_planning_input(EngineInput {
         spec: Some(&spec),
         look: Some(look),
         ..EngineInput::default()
     });
+
+    // In the states Error and Unknown, Palette does not show whether provisioning has finished. It has one request for
+    // deleting and aborting, so both are allowed.
+    let counts_as_running =
+        look.state.as_deref().and_then(State::from_palette) == Some(State::Running);
+    if counts_as_running
+        && !matches!(mode, DeletionMode::Abort)
+        && let Some(cluster) = world.observed.clusters.get_mut(name)
+    {
+        cluster.provisioned_ms.get_or_insert(look.at_ms);
+    }
+
     let id = name.to_owned();
     let request = match mode {
         DeletionMode::Delete => Request::delete(id, role),
         DeletionMode::Abort => Request::abort(id, role),
         DeletionMode::Force { reason } => Request::force_delete(id, role, reason),
     };
-    if matches!(mode, DeletionMode::Force { .. })
-        && ClusterState::from_status(look) == ClusterState::Deleted
-    {
-        let message = format!("cluster \"{name}\" is already deleted");
-        return Err(Error::refused(Code::Deleted.as_str(), message));
-    }
     admit(&request, &world).map_err(plan_rejection_to_error)?;
     Ok(())
 }

@@ -1,6 +1,7 @@
 //! Gateway deletion, including the release of its machines.
 
-use palette_client::Gateway;
+use lifecycle_core::{Limits, can_delete_gateway};
+use palette_client::{ClusterSummary, Gateway};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
 use crate::deletion::DeletedCluster;
@@ -10,8 +11,9 @@ use crate::palette::guarded_requests::authorize_deletion;
 use crate::palette::machine_maintenance::check_not_in_maintenance;
 use crate::palette::stored_cluster::fetch_cluster;
 use crate::palette::watch::{ClusterWatch, poll_status_once};
-use crate::problem::none_if_not_found;
+use crate::problem::{none_if_not_found, plan_rejection_to_error};
 use crate::reconcile::Reporter;
+use crate::status::count;
 use crate::{DeletionPreview, Operation, Problem, Resource, ResourceKind, SavedPlan};
 
 pub(crate) fn start_gateway_deletion(context: &Context, name: &str) -> Operation<DeletedCluster> {
@@ -42,28 +44,39 @@ async fn plan_gateway_deletion(
 ) -> Result<(SavedPlan, Option<Error>), Error> {
     let (name, uid) = (&gateway.metadata.name, &gateway.metadata.uid);
     let mut required = SavedPlan::for_delete(ResourceKind::Gateway, name, uid, context.endpoints());
+    let clusters = context.palette.gateway(uid).clusters().await?;
+    let refusal = check_gateway_unused(name, &clusters).err();
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
-    if cluster_uid.is_empty() || gateway.spec.is_self_hosted {
-        return Ok((required.sort_and_compute_id(), None));
+    let has_machines = !cluster_uid.is_empty() && !gateway.spec.is_self_hosted;
+    if refusal.is_some() || !has_machines {
+        return Ok((required.sort_and_compute_id(), refusal));
     }
-    let clusters = context.palette.gateway(uid).clusters().await?.into_iter();
-    let clusters: Vec<String> = clusters.map(|cluster| cluster.metadata.name).collect();
-    if !clusters.is_empty() {
-        let message = format!("cannot delete gateway \"{name}\" while clusters use it");
-        let error = Error::new(ErrorKind::StateConflict, message)
-            .with_evidence("used by", clusters.join(", "))
-            .with_hint(message![
-                "delete the clusters, or move them to another gateway with ",
-                Suggestion::call_on("gateways", "migrate")
-            ]);
-        return Ok((required.sort_and_compute_id(), Some(error)));
-    }
+
     let stored = fetch_cluster(context, cluster_uid).await?;
     let before = poll_status_once(context, name, &stored).await?;
     required.add_removed_nodes(&before.nodes);
     let consequence = format!("gateway \"{name}\" cannot be deleted");
     let checked = check_not_in_maintenance(context, &before, &consequence).await;
     Ok((required.sort_and_compute_id(), checked.err()))
+}
+
+/// Applies the engine's rule. The error has the same kind as that of the client's own check.
+fn check_gateway_unused(name: &str, clusters: &[ClusterSummary]) -> Result<(), Error> {
+    let users = count(clusters.iter()).min(Limits::default().clusters);
+    let verdict = can_delete_gateway(users).map_err(plan_rejection_to_error)?;
+    let Some(code) = verdict.code else {
+        return Ok(());
+    };
+
+    let names = Vec::from_iter(clusters.iter().map(|it| &*it.metadata.name));
+    let message = format!("cannot delete gateway \"{name}\" while clusters use it");
+    Err(Error::new(ErrorKind::StateConflict, message)
+        .with_evidence("used by", names.join(", "))
+        .with_rule(code.as_str())
+        .with_hint(message![
+            "delete the clusters, or move them to another gateway with ",
+            Suggestion::call_on("gateways", "migrate")
+        ]))
 }
 
 async fn run_gateway_deletion(

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use jiff::fmt::rfc2822;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{GatewayDocument, fingerprint};
-use lifecycle_core::{Code, ManagedBy, duration_text};
+use lifecycle_core::{Code, ManagedBy, can_resize_gateway, duration_text};
 use palette_client::{Client, Gateway};
 use sdk_transport::{Error, ErrorKind, ResponseLog, RetryPolicy};
 use tokio::net::lookup_host;
@@ -266,20 +266,27 @@ fn ignored_tags_warning() -> Problem {
 fn check_gateway_name(gateway: &GatewayDocument, existing: Option<ExistingGateway>) -> Check {
     const NAME: CheckName = CheckName::Name;
     let name = &gateway.name;
-    match existing {
-        None => Check::passed(NAME, format!("{name} is available")),
-        Some(ExistingGateway { size, .. }) if size > gateway.size => {
-            let message = format!(
-                "cannot scale gateway \"{name}\" down from {size} to {}",
-                gateway.size
-            );
-            let problem = Problem::new(Code::PcgShrink, "/size", message).hint(format!(
-                "set `size: {size}`, or install a smaller gateway with a different name"
-            ));
-            Check::failed(NAME, "already exists", problem)
-        }
-        Some(_) => Check::passed(NAME, format!("{name} exists and will be updated")),
+    let Some(ExistingGateway { size, .. }) = existing else {
+        return Check::passed(NAME, format!("{name} is available"));
+    };
+    let shrinks = match can_resize_gateway(size, gateway.size) {
+        // The check of the document reports an unsupported size.
+        Ok(verdict) => verdict.code == Some(Code::PcgShrink),
+        // The gateway has no nodes yet, or another tool gave it a size that the engine cannot represent.
+        Err(_) => size > gateway.size,
+    };
+    if !shrinks {
+        return Check::passed(NAME, format!("{name} exists and will be updated"));
     }
+
+    let message = format!(
+        "cannot scale gateway \"{name}\" down from {size} to {}",
+        gateway.size
+    );
+    let problem = Problem::new(Code::PcgShrink, "/size", message).hint(format!(
+        "set `size: {size}`, or install a smaller gateway with a different name"
+    ));
+    Check::failed(NAME, "already exists", problem)
 }
 
 fn check_clock_skew(
