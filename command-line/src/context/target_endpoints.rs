@@ -92,10 +92,8 @@ impl TargetEndpoints {
     }
 
     fn describe_endpoints(&self) -> String {
-        let project = self
-            .palette_project_if_only_one()
-            .map(|project| format!(" {project}"));
-        let project = project.unwrap_or_default();
+        let projects = self.projects.iter().map(|project| format!(" {project}"));
+        let project = Vec::from_iter(projects).join(" and");
         let palette = self
             .palette
             .iter()

@@ -129,7 +129,13 @@ pub(crate) async fn preview_deletion(
     let has_no_guests = fail_if_hosts_vms(&scoped, &before, &consequence).await;
     let outcomes = [admission, maintenance, has_no_guests];
     let blockers = outcomes.into_iter().filter_map(Result::err);
-    let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
+    // A blocked preview has no saved plan, which would name the scope.
+    let scope = scoped.project.format_project_phrase().unwrap_or_default();
+    let target = format!("{name} {scope}");
+    let blockers = blockers
+        .map(|error| Problem::from_error(&error).with_evidence("cluster", target.trim_end()))
+        .collect();
+
     let required = saved_plan_for_delete(&scoped, name, &found.uid, &before, &accounts);
     Ok(DeletionPreview::new(required, blockers))
 }

@@ -2,6 +2,8 @@
 //!
 //! Without a project, Palette lists the clusters of all projects and creates clusters at tenant scope. The driver
 //! therefore searches the client's scope and the tenant scope, and creates clusters in a project whenever there is one.
+//!
+//! A project's deleted cluster hides a tenant cluster of the same name, so that a repeated command cannot reach it.
 
 use palette_client::{Client, ClusterFilter, ClusterSummary};
 use sdk_transport::{Error, ErrorKind, List};
@@ -22,27 +24,38 @@ pub(crate) async fn find_cluster_and_project(
     context: &Context,
     name: &str,
 ) -> Result<(Context, Option<ClusterMatch>), Error> {
-    locate_cluster(context, name, &mut Vec::new()).await
+    locate_cluster(context, name, &mut OtherScopes::default()).await
 }
 
-/// If the selected project has no such cluster, adds the projects that have one to `other_projects`.
+/// The scopes that have a cluster of the name that the selected project lacks.
+#[derive(Default)]
+struct OtherScopes {
+    projects: Vec<String>,
+    has_hidden_tenant_cluster: bool,
+}
+
 async fn locate_cluster(
     context: &Context,
     name: &str,
-    other_projects: &mut Vec<String>,
+    others: &mut OtherScopes,
 ) -> Result<(Context, Option<ClusterMatch>), Error> {
     if context.palette.project_name_or_uid().is_some() {
         let mut found =
             reject_ambiguous_clusters(list_clusters_by_name(&context.palette, name).await?)?;
         if found.is_none() {
             let mut outside = search_all_projects(context, name).await?;
-            other_projects.extend(
+            others.projects.extend(
                 outside
                     .iter()
                     .filter_map(project_uid_and_name)
                     .map(|(_, name)| name),
             );
             outside.retain(|cluster| project_uid_and_name(cluster).is_none());
+            if !outside.is_empty() && has_deleted_cluster(&context.palette, name).await? {
+                others.has_hidden_tenant_cluster = true;
+                outside.clear();
+            }
+
             found = reject_ambiguous_clusters(outside)?;
             if found.is_some() {
                 return Ok((context.without_project(), found.map(ClusterMatch::from)));
@@ -67,8 +80,8 @@ pub(crate) async fn find_cluster_or_fail(
     context: &Context,
     name: &str,
 ) -> Result<(Context, ClusterMatch), Error> {
-    let mut other_projects = Vec::new();
-    let (scoped, found) = locate_cluster(context, name, &mut other_projects).await?;
+    let mut others = OtherScopes::default();
+    let (scoped, found) = locate_cluster(context, name, &mut others).await?;
     let found = found.ok_or_else(|| {
         let place = scoped.project.format_project_phrase();
         let place = place.map_or_else(String::new, |place| format!(" {place}"));
@@ -76,8 +89,9 @@ pub(crate) async fn find_cluster_or_fail(
             ErrorKind::NotFound,
             format!("cluster \"{name}\" not found{place}"),
         )
-        .with_evidence("projects with such a cluster", other_projects.join(", "))
-        .with_hint(match other_projects.is_empty() {
+        .with_evidence("projects with such a cluster", others.projects.join(", "))
+        .with_hint(match others.projects.is_empty() {
+            _ if others.has_hidden_tenant_cluster => "the project's cluster is deleted; to act on the cluster of this name in the tenant scope, select no project",
             true => "check the cluster name and the Palette project",
             false => SELECT_PROJECT_HINT,
         })
@@ -180,6 +194,26 @@ async fn list_clusters_by_name(palette: &Client, name: &str) -> Result<Vec<Clust
             && cluster.status.state != Some(palette_client::ClusterState::Deleted)
     });
     Ok(found)
+}
+
+async fn has_deleted_cluster(palette: &Client, name: &str) -> Result<bool, Error> {
+    // Palette may report the state Deleted before it marks the record as deleted.
+    for is_marked in [false, true] {
+        let filter = ClusterFilter::new()
+            .name(name)
+            .deleted(is_marked)
+            .nested(false);
+        let found = palette
+            .clusters()
+            .list(&filter)
+            .collect_all()
+            .await?
+            .complete()?;
+        if found.iter().any(|cluster| cluster.metadata.name == name) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 pub(super) fn project_uid_and_name(cluster: &ClusterSummary) -> Option<(String, String)> {
