@@ -41,6 +41,7 @@ mod preflight;
 mod problem;
 pub mod progress;
 mod reconcile;
+mod region;
 #[doc(hidden)]
 pub mod simulated_host;
 mod status;
@@ -77,6 +78,7 @@ pub use reconcile::event::NodeEventState;
 pub use reconcile::event::{Difference, Event, EventKind, Figure};
 pub use reconcile::operation::{Operation, Remainder};
 pub use reconcile::options::WatchOptions;
+pub use region::OTHER_REGION;
 pub use status::created_resources::{Created, Holder, Resource, ResourceKind};
 pub use status::{
     ObservedCondition, ObservedMachine, ObservedNode, RepairStatus, Status, UnreadyPack,

@@ -15,6 +15,7 @@ use crate::kubernetes::ApiServer;
 use crate::plan::safety_limits::{OperationLimits, Permit};
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::reconcile::{Reporter, retry_with_limit};
+use crate::region::LocalClusters;
 use crate::{Endpoints, WatchOptions};
 
 /// Maximum number of poll intervals to wait for an admission webhook that is restarting.
@@ -32,6 +33,7 @@ pub(crate) struct Context {
     pub(super) namespace: String,
     pub(super) clock: Clock,
     pub(super) policy: Policy,
+    pub(super) local_clusters: LocalClusters,
     pub(crate) watch: WatchOptions,
     pub(crate) limits: OperationLimits,
 }

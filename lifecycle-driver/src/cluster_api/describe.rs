@@ -14,14 +14,16 @@ use super::context::Context;
 use super::object::{
     CONFIG_MAP, MAAS_CLUSTER, MACHINE_HEALTH_CHECK, RESOURCE_SET, SECRET, template_refs,
 };
-use super::observe::{observe_existing_cluster, read_cluster_status};
+use super::observe::{
+    observe_existing_cluster, read_cluster_status, read_existing_cluster_without_maas,
+};
 use super::stall_detection::find_rollout_stalls;
 use crate::problem::problems_to_error;
 use crate::status::repairs::add_quarantined_workers;
 use crate::{Problem, Status};
 
 pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<ClusterDocument, Error> {
-    let (observed, cluster) = observe_existing_cluster(ctx, name).await?;
+    let (observed, cluster) = read_existing_cluster_without_maas(ctx, name).await?;
     let infrastructure = (
         cluster.str_at("/spec/infrastructureRef/name"),
         &MAAS_CLUSTER,
@@ -62,7 +64,7 @@ pub(super) async fn read_kubeconfig(ctx: &Context, name: &str) -> Result<Kubecon
         .get_object(&SECRET, &format!("{name}-kubeconfig"))
         .await?;
     let Some(secret) = secret else {
-        observe_existing_cluster(ctx, name).await?;
+        read_existing_cluster_without_maas(ctx, name).await?;
         let message = format!("cluster \"{name}\" has no kubeconfig yet");
         return Err(Error::new(ErrorKind::NotFound, message)
             .with_hint("try again when the cluster has a control plane endpoint"));

@@ -103,6 +103,7 @@ impl ClusterApiDriver {
             namespace: namespace.map_or("default", String::as_str).to_owned(),
             api,
             policy: Policy::default(),
+            local_clusters: crate::region::LocalClusters::default(),
             watch: WatchOptions::default(),
             limits: OperationLimits::default(),
         };

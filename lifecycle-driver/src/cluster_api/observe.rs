@@ -15,6 +15,7 @@ use super::object::{
 use crate::inventory::{
     convert_machine_status, is_being_released, is_free, is_in_use, list_machines_by_filter,
 };
+use crate::region::ReportedCluster;
 use crate::status::repairs::add_cluster_repairs;
 use crate::status::{ObservedCondition, ObservedMachine, ObservedNode, Status};
 
@@ -397,7 +398,27 @@ impl Snapshot {
     }
 }
 
+/// Reads the cluster's objects, and fails if its machines are in another MAAS region.
 pub(super) async fn observe_cluster(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
+    let observed = read_objects(ctx, name).await?;
+    check_region(ctx, &observed).await?;
+    Ok(observed)
+}
+
+async fn check_region(ctx: &Context, observed: &Snapshot) -> Result<(), Error> {
+    let Some(cluster) = &observed.cluster else {
+        return Ok(());
+    };
+    let reported = ReportedCluster {
+        uid: cluster.uid(),
+        name: cluster.name(),
+        api_host: cluster.str_at("/spec/controlPlaneEndpoint/host"),
+        nodes: &observed.nodes_with_maas_machine(),
+    };
+    ctx.local_clusters.check(&ctx.maas, &reported).await
+}
+
+async fn read_objects(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
     let ((cluster, at_ms), control_planes, deployments, machines, maas_machines) = tokio::try_join!(
         ctx.get_with_server_time(&CLUSTER, name),
         ctx.list_cluster_objects(&CONTROL_PLANE, name),
@@ -450,8 +471,18 @@ pub(super) async fn observe_existing_cluster(
     ctx: &Context,
     name: &str,
 ) -> Result<(Snapshot, Object), Error> {
+    let (observed, cluster) = read_existing_cluster_without_maas(ctx, name).await?;
+    check_region(ctx, &observed).await?;
+    Ok((observed, cluster))
+}
+
+/// Skips the check of the region, for operations that never contact MAAS.
+pub(super) async fn read_existing_cluster_without_maas(
+    ctx: &Context,
+    name: &str,
+) -> Result<(Snapshot, Object), Error> {
     ctx.check_cluster_api_crds().await?;
-    let observed = observe_cluster(ctx, name).await?;
+    let observed = read_objects(ctx, name).await?;
     if let Some(cluster) = observed.cluster.clone() {
         return Ok((observed, cluster));
     }

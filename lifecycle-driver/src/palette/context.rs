@@ -9,6 +9,7 @@ use crate::inventory::cache::MachineListCache;
 use crate::plan::preview::format_palette_project_scope;
 use crate::plan::safety_limits::OperationLimits;
 use crate::plan::saved_plan::{Endpoints, normalize_url};
+use crate::region::LocalClusters;
 use crate::status::planning_input::EngineInput;
 
 pub(crate) const SELECT_PROJECT_HINT: &str =
@@ -68,6 +69,7 @@ pub(crate) struct Context {
     pub(crate) watch: WatchOptions,
     pub(crate) limits: OperationLimits,
     pub(crate) machine_cache: MachineListCache,
+    pub(crate) local_clusters: LocalClusters,
     /// The profiles that previews and checks treat as published.
     pub(crate) planned_profiles: Vec<PlannedProfile>,
 }
@@ -84,6 +86,7 @@ impl Context {
             watch: WatchOptions::default(),
             limits: OperationLimits::default(),
             machine_cache: MachineListCache::default(),
+            local_clusters: LocalClusters::default(),
             planned_profiles: Vec::new(),
         }
     }
@@ -182,7 +185,7 @@ impl Context {
     }
 }
 
-fn normalize_maas_endpoint(endpoint: &str) -> String {
+pub(super) fn normalize_maas_endpoint(endpoint: &str) -> String {
     let endpoint = endpoint.trim().trim_end_matches('/');
     let root = endpoint.strip_suffix("/api/2.0").unwrap_or(endpoint);
     root.trim_end_matches('/').to_ascii_lowercase()

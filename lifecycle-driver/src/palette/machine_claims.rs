@@ -4,19 +4,23 @@ use futures_util::future::BoxFuture;
 use palette_client::{Client, ClusterFilter, ClusterState, ClusterSummary};
 use sdk_transport::Error;
 
+use super::context::Context;
 use super::inventory::list_gateways;
 use super::project::project_uid_and_name;
+use super::region::check_region;
 use super::watch::list_pool_nodes;
 use crate::ObservedNode;
 use crate::holders::{ClaimSource, Claims, DeletedClusterRecord, HolderKind, ListedCluster};
+use crate::region::OTHER_REGION;
 
 impl ClaimSource for super::Driver {
     fn add_claims<'a>(&'a self, claims: &'a mut Claims) -> BoxFuture<'a, ()> {
-        Box::pin(add_machine_claims(&self.context.palette, claims))
+        Box::pin(add_machine_claims(&self.context, claims))
     }
 }
 
-async fn add_machine_claims(palette: &Client, claims: &mut Claims) {
+async fn add_machine_claims(context: &Context, claims: &mut Claims) {
+    let palette = &context.palette;
     let tenant = palette.tenant();
     let clusters = match claims.ok_or_warn(
         "the clusters of all Palette projects",
@@ -55,7 +59,7 @@ async fn add_machine_claims(palette: &Client, claims: &mut Claims) {
     for (kind, name, scope, uid) in holders {
         let nodes = claims.ok_or_warn(
             &format!("the nodes of {kind} \"{name}\""),
-            list_nodes(&scope, &uid).await,
+            list_nodes(context, &scope, &uid).await,
         );
         claims
             .clusters
@@ -92,7 +96,12 @@ async fn list_clusters(palette: &Client, deleted: bool) -> Result<Vec<ClusterSum
     Ok(clusters)
 }
 
-async fn list_nodes(palette: &Client, uid: &str) -> Result<Vec<ObservedNode>, Error> {
+/// Returns no nodes for a cluster in another region, whose hostnames may also exist in this region.
+async fn list_nodes(
+    context: &Context,
+    palette: &Client,
+    uid: &str,
+) -> Result<Vec<ObservedNode>, Error> {
     let (cluster, mut nodes) = (palette.cluster(uid).get().await?, Vec::new());
     // A gateway can run in another cloud.
     if let Some(uid) = cluster
@@ -104,5 +113,9 @@ async fn list_nodes(palette: &Client, uid: &str) -> Result<Vec<ObservedNode>, Er
             nodes.extend(list_pool_nodes(config.node_pool(&pool.name), &pool.name).await?);
         }
     }
-    Ok(nodes)
+
+    match Box::pin(check_region(context, palette, &cluster, &nodes)).await {
+        Err(error) if error.code() == OTHER_REGION => Ok(Vec::new()),
+        checked => checked.map(|()| nodes),
+    }
 }

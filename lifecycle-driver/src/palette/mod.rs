@@ -21,6 +21,7 @@ mod profile_document;
 mod profiles;
 mod project;
 mod reconciler;
+mod region;
 mod repave;
 mod scale;
 mod sections;

@@ -12,6 +12,7 @@ use sdk_transport::{Clock, Error, ErrorKind, Suggestion, message};
 
 use super::context::Context;
 use super::project::find_cluster_or_fail;
+use super::region::check_region;
 use super::stored_cluster::{
     ClusterState, StoredCluster, cluster_to_status, fetch_cluster, is_palette_not_found_error,
 };
@@ -88,20 +89,24 @@ impl<'a> ClusterWatch<'a> {
 
     pub(crate) async fn poll(&mut self, report: Option<&Reporter>) -> Result<Status, Error> {
         let at_ms = self.context.now_ms();
-        let mut look = match self.cluster_handle().get().await {
-            Ok(cluster) => {
+        let cluster = match self.cluster_handle().get().await {
+            Err(error) if is_palette_not_found_error(&error) => None,
+            cluster => Some(Box::new(cluster?)),
+        };
+        let mut look = match &cluster {
+            Some(cluster) => {
                 if let Some(uid) = cluster.cloud_config_uid().filter(|uid| !uid.is_empty()) {
                     self.config_uid = Some(uid.to_owned());
                 }
-                cluster_to_status(&cluster, at_ms)
+                cluster_to_status(cluster, at_ms)
             }
-            Err(error) if is_palette_not_found_error(&error) => Status {
+            None => Status {
                 at_ms,
                 state: Some(palette_client::ClusterState::Deleted.as_str().to_owned()),
                 ..Status::default()
             },
-            Err(error) => return Err(error),
         };
+
         let state = ClusterState::from_status(&look);
         let deleted = state == ClusterState::Deleted;
         let (health, nodes, events) = tokio::try_join!(
@@ -115,7 +120,19 @@ impl<'a> ClusterWatch<'a> {
         )?;
         look.health = health;
         look.nodes = nodes;
+
+        // Every operation learns of the cluster's machines here.
+        if let Some(cluster) = &cluster {
+            Box::pin(check_region(
+                self.context,
+                &self.context.palette,
+                cluster,
+                &look.nodes,
+            ))
+            .await?;
+        }
         self.add_machines(&mut look).await?;
+
         let is_deleting = deleted || state == ClusterState::Deleting;
         for machine in look.machines.iter_mut().filter(|_| !is_deleting) {
             // A live cluster may allocate a machine again after releasing it.

@@ -50,7 +50,7 @@ impl MachineIdentity<'_> {
         self.hostname.eq_ignore_ascii_case(&node.name)
     }
 
-    fn has_address_of(self, node: &ObservedNode) -> bool {
+    pub(crate) fn has_address_of(self, node: &ObservedNode) -> bool {
         node.addresses.iter().any(|it| self.addresses.contains(it))
     }
 
