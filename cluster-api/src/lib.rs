@@ -25,6 +25,7 @@
 mod addons;
 mod adopted;
 mod cluster;
+mod collisions;
 mod differences;
 #[doc(hidden)]
 pub mod drain_rule;
@@ -151,11 +152,18 @@ pub fn manifests(document: &ClusterDocument, options: &Options) -> Result<Manife
     if !errors.is_empty() {
         return Err(Refused { findings: errors });
     }
+
     let adopted = adopted::update_adopted_objects(document, options);
     let mut objects = adopted.unwrap_or_else(|| generate_objects(document, options));
     // Keep the Cluster object at the end of the list.
     let index = objects.len().saturating_sub(1);
     objects.splice(index..index, addons);
+
+    let findings = collisions::find_name_collisions(document, &objects);
+    if !findings.is_empty() {
+        return Err(Refused { findings });
+    }
+
     let objects = objects
         .into_iter()
         .map(flux::disable_substitution)

@@ -138,7 +138,7 @@ pub(super) async fn plan_changes(
         let candidates = objects
             .iter()
             .map(|it| first.filter(|_| is_control_plane(it)).unwrap_or(it));
-        let pairs = dry_run_objects(ctx, candidates, &mut staged, report).await?;
+        let pairs = dry_run_objects(ctx, name, candidates, &mut staged, report).await?;
         let known: Vec<Object> = step_objects.iter().flat_map(|(_, it)| it.clone()).collect();
         let templates = fetch_templates(ctx, &pairs, &known).await?;
         staged.changes = list_cluster_changes(&pairs, &staged.surplus, &templates);
@@ -229,9 +229,27 @@ fn check_cluster_name_conflict(
     differs.then(|| problem.hint("use another cluster name or another namespace"))
 }
 
+/// Rejects an object of another cluster. Pool `a-b` of cluster `edge` gets the same names as pool `b` of `edge-a`.
+fn check_object_owner(existing: &Object, cluster: &str) -> Option<Problem> {
+    let owner = existing
+        .label(super::context::CLUSTER_NAME_LABEL)
+        .unwrap_or(existing.str_at("/spec/clusterName"));
+    if owner.is_empty() || owner == cluster {
+        return None;
+    }
+
+    let (kind, name) = (existing.kind(), existing.name());
+    let message = format!("{kind} \"{name}\" already belongs to cluster \"{owner}\"");
+    Some(
+        Problem::new(Code::NameTaken, "/name", message)
+            .hint("rename the pool or the cluster, or use another namespace"),
+    )
+}
+
 /// Returns each object before and after a server-side dry run. Rejected objects become blockers.
 async fn dry_run_objects<'o>(
     ctx: &Context,
+    cluster: &str,
     objects: impl Iterator<Item = &'o Object>,
     staged: &mut StagedChanges,
     report: Option<&Reporter>,
@@ -246,6 +264,14 @@ async fn dry_run_objects<'o>(
     let mut pairs = Vec::new();
     for outcome in join_all(outcomes).await {
         let (object, before, after) = outcome?;
+        if let Some(problem) = before
+            .as_ref()
+            .and_then(|it| check_object_owner(it, cluster))
+        {
+            staged.blockers.push(problem);
+            continue;
+        }
+
         let after = match after {
             Ok(after) => after,
             Err(error) => match error.kind() {
