@@ -220,8 +220,11 @@ impl State {
         }
         let node = &mut self.nodes[at];
         node.network.undo_allocation();
-        let commissioned = node.current_script_set(COMMISSIONING);
-        let is_known = commissioned.is_none_or(|set| combined_status(&set.results) == PASSED);
+        let is_known = match node.current_script_set(COMMISSIONING) {
+            Some(set) => combined_status(&set.results) == PASSED,
+            // A machine that a test has added as Ready has no script results, but counts as commissioned.
+            None => node.own.get("pod").is_none_or(serde_json::Value::is_null),
+        };
         // A machine whose hardware is not known has to be commissioned.
         let next = if is_known { Status::Ready } else { Status::New };
         self.set_status(at, next);

@@ -17,6 +17,8 @@ pub(crate) enum Obstacle {
     VmHost,
     /// MAAS would release the machine to New, where its pool cannot allocate it.
     UnreportedHardware,
+    /// MAAS would delete the VM with its disks, or release it to New. The API does not show which.
+    UncommissionedVm,
     /// The kept disks could not be hidden after the release.
     UnidentifiedDisks(Error),
 }
@@ -29,11 +31,15 @@ impl Obstacle {
         is_vm_host: bool,
         must_return: bool,
     ) -> Option<Self> {
+        let is_redeployed = must_return && protection.stays;
+        let has_kept_disks = !protection.keep_disks.is_empty() && !is_new(machine);
         if is_vm_host {
             Some(Self::VmHost)
-        } else if must_return && protection.stays && has_unreported_hardware(machine) {
+        } else if is_uncommissioned_vm(machine) && (is_redeployed || has_kept_disks) {
+            Some(Self::UncommissionedVm)
+        } else if is_redeployed && has_unreported_hardware(machine) {
             Some(Self::UnreportedHardware)
-        } else if protection.keep_disks.is_empty() || is_new(machine) {
+        } else if !has_kept_disks {
             None
         } else {
             let identified = protection.identify_disks(machine);
@@ -46,6 +52,9 @@ impl Obstacle {
         match self {
             Self::VmHost => "a VM host, which MAAS does not release",
             Self::UnreportedHardware => "not commissioned, so MAAS would release it to New",
+            Self::UncommissionedVm => {
+                "a VM that was never commissioned, so MAAS would delete it or release it to New"
+            }
             Self::UnidentifiedDisks(_) => {
                 "kept, because the disks in `keep_disks` cannot be protected"
             }
@@ -72,6 +81,18 @@ impl Obstacle {
                         "take the machine out of its pool with ",
                         disown,
                         ", then release and commission it"
+                    ])
+            }
+            Self::UncommissionedVm => {
+                let message =
+                    format!("cannot release {name}: it is a VM that MAAS has not commissioned");
+                let cause = "MAAS deletes a VM that it composed for an allocation, with all its disks, and releases any other such VM to New";
+                Error::refused(NOT_RELEASABLE, message)
+                    .with_evidence("cause", cause)
+                    .with_hint(message![
+                        "take the VM out of its pool with ",
+                        disown,
+                        ", then copy its data to a commissioned machine"
                     ])
             }
             Self::UnidentifiedDisks(cause) => {
@@ -102,6 +123,11 @@ pub(crate) fn has_unreported_hardware(machine: &Machine) -> bool {
         ScriptStatus::Unknown => machine.cpu_count == 0,
         _ => true,
     }
+}
+
+/// Whether MAAS composed the machine for an allocation, or with `skip_commissioning`.
+const fn is_uncommissioned_vm(machine: &Machine) -> bool {
+    machine.pod.is_some() && matches!(machine.commissioning_status, ScriptStatus::Unknown)
 }
 
 pub(crate) async fn list_vm_host_ids(ctx: &Context) -> Result<BTreeSet<String>, Error> {
