@@ -138,6 +138,10 @@ pub use client::{Client, ClientBuilder};
 pub use constraint::{DiskConstraint, InterfaceConstraint};
 pub use failure::is_gone;
 #[doc(hidden)]
+pub use machine::hidden_disks::{
+    DiskRecords, HiddenDisks, disks_lost_on_release, region_may_erase,
+};
+#[doc(hidden)]
 pub use node_names::find_machines;
 #[doc(no_inline)]
 pub use option_names::*;

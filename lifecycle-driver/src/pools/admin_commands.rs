@@ -107,6 +107,9 @@ pub(super) async fn end_maintenance(
     });
     try_join_all(fixed).await?;
     for machine in list_machines_in_unfinished_maintenance_setup(ctx, &found).await? {
+        if let Some(disks) = maas_client::disks_lost_on_release(&ctx.maas, &machine).await? {
+            return Err(disks.release_error(&machine));
+        }
         let options = ReleaseOptions::new();
         Guard::ignoring_maintenance(ctx)
             .release(&machine, &options)

@@ -2,11 +2,12 @@
 //!
 //! A pool cannot use a machine that is reserved for another pool, that MAAS would refuse to deploy, or that lacks a
 //! disk in `keep_disks`. Outdated members are checked too, so that none is released that must return and cannot.
+//! A pool that erases disks cannot use a machine on which another pool keeps a disk.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use lifecycle_core::{ClusterSpec, Code, Millis, Rev, Verb, World};
+use lifecycle_core::{ClusterSpec, Code, Erase, Millis, Rev, Verb, World};
 use maas_client::{DeployFacts, DeployOptions, Machine, NodeStatus, reserved_by};
 use sdk_transport::{Error, ErrorKind};
 
@@ -16,7 +17,9 @@ use super::protection::obstacles::has_unreported_hardware;
 use super::protection::state::Protections;
 use super::snapshot::Snapshot;
 use super::store::annotations::{LEAVING, REMOVED, REVISION, pool_tag};
+use super::test_scripts::list_test_scripts;
 use crate::Problem;
+use crate::inventory::to_engine_machine;
 use crate::plan::render::join_names_truncated;
 
 const MAX_LISTED_NAMES: usize = 5;
@@ -37,6 +40,8 @@ pub(super) struct Candidates {
     /// Images and free addresses, with the time when they were read.
     facts: Option<(Millis, DeployFacts)>,
     unusable: UnusableMachines,
+    /// The pools whose `tests` include a script that erases disks.
+    destructively_tested: BTreeSet<String>,
     /// The number of refused deployments, by system ID.
     deploy_errors: BTreeMap<String, u32>,
 }
@@ -97,6 +102,18 @@ impl Candidates {
         let is_short = pools.any(|pool| pool_needs_machine(pool, snapshot, spec));
         let is_stale = |(at_ms, _): &(Millis, _)| snapshot.at_ms - at_ms > FACTS_TTL_MS;
         if is_short && !machines.is_empty() && self.facts.as_ref().is_none_or(is_stale) {
+            for pool in &document.pools {
+                if list_test_scripts(ctx, &pool.tests)
+                    .await?
+                    .iter()
+                    .any(|it| it.destructive)
+                {
+                    self.destructively_tested.insert(pool.name.clone());
+                } else {
+                    self.destructively_tested.remove(&pool.name);
+                }
+            }
+
             let all: Vec<&Machine> = machines.iter().map(|(machine, _)| *machine).collect();
             self.facts = Some((snapshot.at_ms, DeployFacts::gather(&ctx.maas, all).await?));
         }
@@ -138,7 +155,23 @@ impl Candidates {
             (&*machine.system_id, candidate)
         });
         let machines = machines.collect();
-        exclude_unusable_machines(&requirements, machines, world)
+        let mut reasons = exclude_unusable_machines(&requirements, machines, world);
+
+        let erases = |pool: &&MachinePool| {
+            pool.erase != Erase::None
+                || protections.region_erases()
+                || self.destructively_tested.contains(&pool.name)
+        };
+        for pool in document.pools.iter().filter(erases) {
+            exclude_machines_with_kept_disks(
+                &pool.name,
+                snapshot,
+                protections,
+                world,
+                &mut reasons,
+            );
+        }
+        reasons
     }
 }
 
@@ -304,4 +337,47 @@ fn exclude_unusable_machines(
         spec.unusable_machines = unusable.remove(&*spec.id).unwrap_or_default();
     }
     reasons
+}
+
+/// Tells the engine that a pool must not allocate the machines on which other pools keep disks. That includes the
+/// members of the document's other pools, which the same run may release.
+fn exclude_machines_with_kept_disks(
+    pool: &str,
+    snapshot: &Snapshot,
+    protections: &Protections,
+    world: &mut World,
+    reasons: &mut UnusableMachines,
+) {
+    let mut specs = world
+        .desired
+        .clusters
+        .iter_mut()
+        .flat_map(|it| &mut it.workers);
+    let Some(spec) = specs.find(|it| it.id == pool) else {
+        return;
+    };
+
+    for machine in &snapshot.machines {
+        let Some(disks) = protections.kept_by_others(machine, pool, snapshot) else {
+            continue;
+        };
+        let may_become_free = match snapshot.owners.get(&machine.system_id) {
+            Some(owner) => owner.pool.as_deref() != Some(pool),
+            None => matches!(machine.status, NodeStatus::Ready | NodeStatus::Releasing),
+        };
+        if !may_become_free {
+            continue;
+        }
+
+        let reason = disks.skip_reason();
+        if to_engine_machine(machine).fits(spec) {
+            reasons
+                .entry(reason.clone())
+                .or_default()
+                .insert(machine.hostname.clone());
+        }
+        spec.unusable_machines
+            .entry(machine.system_id.clone())
+            .or_insert(reason);
+    }
 }

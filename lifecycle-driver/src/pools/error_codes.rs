@@ -65,7 +65,7 @@ pub const CODES: [(&str, &str); 27] = [
     ),
     (
         NOT_RELEASABLE,
-        "A machine must be released or redeployed, but it is a VM host, or MAAS has not commissioned it.",
+        "A machine must be released or redeployed, but it is a VM host, MAAS has not commissioned it, or the release would erase a disk that another pool keeps.",
     ),
     (
         PROTECTION_REMOVED,

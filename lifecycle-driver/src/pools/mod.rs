@@ -41,6 +41,7 @@ mod skipped_machines;
 mod snapshot;
 mod status_queries;
 mod store;
+mod test_scripts;
 mod user_data;
 pub(crate) mod windows;
 

@@ -16,9 +16,10 @@ use serde::Deserialize;
 use tokio::sync::Mutex;
 
 use super::{
-    AfterFailure, AllocateOptions, DeployAny, DeployCheck, DeployOptions, Diagnosis, Machine,
-    MachineFilter, Machines, NodeStatus, ReleaseOptions,
+    AfterFailure, AllocateOptions, DeployAny, DeployCheck, DeployOptions, DeployProblem, Diagnosis,
+    Machine, MachineFilter, Machines, NodeStatus, ReleaseOptions,
     deployable::{DeployFacts as Facts, check_deployable},
+    hidden_disks::{DiskRecords, region_may_erase},
     no_match::format_names,
     owner_mark::{OPERATION_ANNOTATION, OwnerMark},
     watch::{ChangedMachines, EventCursor, MAX_IDS_PER_REQUEST},
@@ -86,6 +87,8 @@ pub(super) struct Batch<'a> {
     stop: Option<CancellationToken>,
     ready: MachineFilter,
     facts: Option<Facts>,
+    /// Whether the region erases the disks of every released machine.
+    region_erases: bool,
     position: EventCursor,
     /// Free machines, the smallest first.
     candidates: VecDeque<Machine>,
@@ -152,6 +155,7 @@ impl<'a> Batch<'a> {
             stop: None,
             ready,
             facts,
+            region_erases: region_may_erase(client).await?,
             position,
             candidates: VecDeque::new(),
             listed_at,
@@ -166,7 +170,7 @@ impl<'a> Batch<'a> {
             candidates_exhausted: None,
             last_response_at: client.clock().now(),
         };
-        batch.add_candidates(candidates);
+        batch.add_candidates(candidates).await?;
         Ok(batch)
     }
 
@@ -341,15 +345,29 @@ impl<'a> Batch<'a> {
                 .is_none_or(|since| clock.since(since) < longest)
     }
 
-    /// Adds free machines to the candidates. Skips machines that are reserved for a machine pool.
-    fn add_candidates(&mut self, machines: Vec<Machine>) {
+    /// Adds free machines to the candidates. Skips machines that are reserved for a machine pool, or whose release
+    /// would erase a pool's kept disk.
+    async fn add_candidates(&mut self, machines: Vec<Machine>) -> Result<(), Error> {
+        let mut records = None;
+        if self.region_erases && !machines.is_empty() {
+            // After a failure, the next round must list these machines again.
+            let read = DiskRecords::read(&self.machines.client).await;
+            records = Some(read.inspect_err(|_| self.freed = None)?);
+        }
+
         for machine in machines {
-            match self.options.machines.reserving_tag(&machine) {
-                Some(tag) => {
+            let reserved = self
+                .options
+                .machines
+                .reserving_tag(&machine)
+                .map(DeployProblem::for_reservation_tag);
+            let kept = records.as_ref().and_then(|it| it.kept_on(&machine));
+            match reserved.or(kept.as_ref().map(DeployProblem::for_kept_disks)) {
+                Some(problem) => {
                     let (id, name) = (machine.system_id.clone(), machine.hostname.clone());
                     if self.tried.insert(id, name).is_none() {
                         self.skipped
-                            .push(DeployCheck::for_reserved_machine(&machine, tag));
+                            .push(DeployCheck::for_skipped_machine(&machine, problem));
                     }
                 }
                 None => self.candidates.push_back(machine),
@@ -358,6 +376,7 @@ impl<'a> Batch<'a> {
         self.candidates
             .make_contiguous()
             .sort_by_key(|machine| (machine.cpu_count, machine.memory));
+        Ok(())
     }
 
     /// Looks for machines that have become free.
@@ -383,7 +402,7 @@ impl<'a> Batch<'a> {
         if found.is_empty() && self.active.is_empty() && self.candidates_exhausted.is_none() {
             self.candidates_exhausted = Some(!self.has_untried_match().await?);
         }
-        self.add_candidates(found);
+        self.add_candidates(found).await?;
         Ok(())
     }
 
@@ -462,7 +481,7 @@ impl<'a> Batch<'a> {
         }
         self.candidates.clear();
         self.listed_at = now;
-        self.add_candidates(free);
+        self.add_candidates(free).await?;
         Ok(())
     }
 
@@ -606,7 +625,9 @@ impl<'a> Batch<'a> {
                     .any(|it| !self.mark.belongs_to_other_operation(it)) =>
             {
                 let handle = client.machine(&machine.system_id);
-                handle.release(&ReleaseOptions::new()).await.map(drop)
+                handle
+                    .release_unless_disks_are_lost(&machine, &ReleaseOptions::new())
+                    .await
             }
             Ok(_) => Ok(()),
             Err(error) => Err(error),
@@ -775,7 +796,9 @@ impl<'a> Batch<'a> {
             }
             _ => {
                 let options = ReleaseOptions::new().comment(comment);
-                handle.release(&options).await.map(drop)
+                handle
+                    .release_unless_disks_are_lost(&machine, &options)
+                    .await
             }
         };
         match after {

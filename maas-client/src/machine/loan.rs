@@ -144,6 +144,7 @@ impl Allocation {
         let message = format!("cannot release {}: {}", ids.join(", "), first.message());
         Err(Error::new(first.kind(), message)
             .with_operation("machine.borrow")
+            .with_evidence("fix", first.hint_message().cloned().unwrap_or_default())
             .with_hint("fix the cause, then release these borrowed machines yourself")
             .with_details(json!({"not_released": ids})))
     }
@@ -157,7 +158,7 @@ impl Allocation {
                 .mark
                 .owned_machines(std::slice::from_ref(system_id))
                 .await?;
-            if !owned.values().any(needs_release) {
+            let Some(machine) = owned.values().find(|it| needs_release(it)) else {
                 // A release that fails at the BMC also clears the mark, and restores the status without the image.
                 let has_failed = |it: Machine| {
                     it.owner.is_some()
@@ -169,8 +170,11 @@ impl Allocation {
                     Err(error) if has_failed(handle.get().await?) => Err(error),
                     _ => Ok(()),
                 };
-            }
-            result = handle.release(&ReleaseOptions::new()).await.map(drop);
+            };
+
+            result = handle
+                .release_unless_disks_are_lost(machine, &ReleaseOptions::new())
+                .await;
             if !result.as_ref().is_err_and(|it| {
                 is_transient_error(it)
                     || matches!(it.kind(), ErrorKind::OutcomeUnknown | ErrorKind::Decode)

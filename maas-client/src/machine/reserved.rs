@@ -10,6 +10,7 @@ use std::{
 
 use sdk_transport::{Error, ErrorKind};
 
+use super::hidden_disks::HiddenDisks;
 use super::{
     AllocateOptions, DeployCheck, DeployProblem, Machine, MachineFilter, Machines, ReleaseOptions,
 };
@@ -64,18 +65,30 @@ impl MachineFilter {
 }
 
 impl DeployCheck {
-    /// Builds the failed check for a machine that is reserved for a pool.
-    pub(super) fn for_reserved_machine(machine: &Machine, tag: &str) -> Self {
+    /// Builds the failed check for a machine that a pool still needs.
+    pub(super) fn for_skipped_machine(machine: &Machine, problem: DeployProblem) -> Self {
         Self {
             system_id: machine.system_id.clone(),
             hostname: machine.hostname.clone(),
-            problems: vec![DeployProblem::for_reservation_tag(tag)],
+            problems: vec![problem],
             ..Self::default()
         }
     }
 }
 
 impl DeployProblem {
+    pub(super) fn for_kept_disks(disks: &HiddenDisks) -> Self {
+        Self {
+            code: "reserved".to_owned(),
+            message: format!(
+                "MAAS erases every released machine, and {}",
+                disks.skip_reason()
+            ),
+            fatal: true,
+            ..Self::default()
+        }
+    }
+
     pub(super) fn for_reservation_tag(tag: &str) -> Self {
         Self {
             code: "reserved".to_owned(),
@@ -152,8 +165,13 @@ impl Machines {
         let comment = format!("reserved for a pool by its tag {tag}");
         let options = ReleaseOptions::new().comment(comment);
         let handle = self.client.machine(&machine.system_id);
-        let released = handle.release(&options).await;
-        released.map(drop).map_err(|error| {
+        let released = handle
+            .release_unless_disks_are_lost(machine, &options)
+            .await;
+        released.map_err(|error| {
+            if error.kind() == ErrorKind::Refused {
+                return error;
+            }
             error.with_hint(format!(
                 "release {}, which was allocated although the tag \"{tag}\" reserves it for a machine pool",
                 machine.hostname

@@ -3,16 +3,15 @@
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
 use lifecycle_core::{Millis, Plan, Verb};
 use maas_client::{
-    Machine, NodeStatus, ResultType, Script, ScriptFilter, ScriptResultFilter, ScriptSet,
-    ScriptStatus, ScriptType, TestOptions,
+    Machine, NodeStatus, ResultType, ScriptResultFilter, ScriptSet, ScriptStatus, TestOptions,
 };
-use sdk_transport::{Error, ErrorKind, Suggestion, WaitOptions, message};
+use sdk_transport::{Error, ErrorKind, WaitOptions};
 
 use crate::Problem;
 use crate::plan::render::plan_has_action;
 use crate::pools::context::Context;
 use crate::pools::desired_state::Template;
-use crate::pools::error_codes::{NOT_SERVICED, TESTED_FIRST};
+use crate::pools::error_codes::TESTED_FIRST;
 use crate::pools::guarded_requests::Guard;
 use crate::pools::observe::Tick;
 use crate::pools::store::annotations::{STARTED, TESTED, parse_timestamp};
@@ -84,38 +83,6 @@ pub(crate) fn is_test_passed_or_skipped(status: ScriptStatus) -> bool {
         status,
         ScriptStatus::Passed | ScriptStatus::Skipped | ScriptStatus::Degraded
     )
-}
-
-fn has_name_or_tag(script: &Script, test: &str) -> bool {
-    script.name == test || script.tags.iter().any(|tag| tag == test)
-}
-
-pub(crate) fn unknown_test_names<'t>(
-    tests: &'t [String],
-    scripts: &[Script],
-) -> impl Iterator<Item = &'t String> {
-    let is_known = |test: &str| scripts.iter().any(|script| has_name_or_tag(script, test));
-    tests.iter().filter(move |test| !is_known(test))
-}
-
-pub(crate) fn unknown_test_error(test: &str) -> Error {
-    let message = format!("test script or tag \"{test}\" not found in MAAS");
-    let list = Suggestion::call_on("scripts", "list");
-    Error::refused(NOT_SERVICED, message)
-        .with_hint(message!["list the available scripts with ", list])
-}
-
-pub(crate) async fn list_test_scripts(
-    ctx: &Context,
-    tests: &[String],
-) -> Result<Vec<Script>, Error> {
-    if tests.is_empty() {
-        return Ok(Vec::new());
-    }
-    let filter = ScriptFilter::new().kind(ScriptType::Testing);
-    let mut scripts = ctx.maas.scripts().list(&filter).await?.complete()?;
-    scripts.retain(|script| tests.iter().any(|test| has_name_or_tag(script, test)));
-    Ok(scripts)
 }
 
 pub(crate) async fn has_passed_tests_since(

@@ -310,7 +310,9 @@ async fn send_release_request(
     let (name, annotations) = (&desired.spec.id, &machine.workload_annotations);
     let check = prepare_release(ctx, &now, &desired.protection, departure.must_return);
     let protection = Box::pin(check).await?;
-    let (must_preserve, pool) = (protection.forbids_erasing(&now), protection.pool);
+    let must_preserve = protection.forbids_erasing(&now) || protection.kept_by_others.is_some();
+    let pool = protection.pool;
+
     let erase = match must_preserve {
         true => Erase::None,
         false => departure.erase.unwrap_or_else(|| annotated_erase(&now)),

@@ -18,7 +18,7 @@ use crate::pools::store::remove_from_tag;
 /// `must_return` tells whether the pool expects to deploy the machine again.
 ///
 /// # Errors
-/// [`StateConflict`](ErrorKind::StateConflict) for an [`Obstacle`]. [`Refused`](ErrorKind::Refused) if the region
+/// [`StateConflict`](ErrorKind::StateConflict) for an [`Obstacle`]. [`Refused`](ErrorKind::Refused) if the release
 /// would erase kept disks.
 pub(crate) async fn prepare_release(
     ctx: &Context,
@@ -26,7 +26,11 @@ pub(crate) async fn prepare_release(
     settings: &Settings,
     must_return: bool,
 ) -> Result<Protection, Error> {
-    let protection = Protection::read(ctx, machine, &annotated_pool(machine), settings).await?;
+    let protection =
+        Protection::read_for_release(ctx, machine, &annotated_pool(machine), settings).await?;
+    if let Some(disks) = protection.endangered_disks() {
+        return Err(disks.release_error(machine));
+    }
     if !protection.same_machine {
         return Ok(protection);
     }

@@ -18,6 +18,7 @@
 //! | `obstacles` | The reasons why a member must not be released |
 //! | `checks` | The last checks before a release and before a deployment |
 //! | `hiding` | Hides kept disks from the next deployment |
+//! | `erasure` | Keeps a pool that erases disks away from the hidden disks of other pools |
 //! | `state` | The protection in the reconcile loop, and its effect on the engine's input |
 //! | `outlook` | Warnings about what an update does to a machine's data |
 //! | `plan` | The problems that a plan reports |
@@ -26,6 +27,7 @@
 pub(super) mod checks;
 pub(super) mod disk_list;
 pub(super) mod disks;
+mod erasure;
 pub(super) mod hiding;
 pub(super) mod obstacles;
 pub(super) mod outlook;
@@ -37,11 +39,12 @@ pub(super) mod tags;
 
 use std::collections::BTreeSet;
 
-use maas_client::{Machine, NodeStatus};
+use maas_client::{HiddenDisks, Machine, NodeStatus};
 use sdk_transport::Error;
 
 use self::disk_list::{DiskList, DiskLists};
 use self::disks::{DiskSelection, identify_kept_disks};
+use self::erasure::Erasure;
 use self::settings::Settings;
 use super::context::Context;
 use super::store::annotations::{ERASE, JOINED, NEW, NOTHING_KEPT, PROTECTION, REMOVED, pool_tag};
@@ -66,6 +69,10 @@ pub(super) struct Protection {
     may_have_unrecorded_disks: bool,
     /// Whether only a document could tell if that version did.
     needs_document: bool,
+    /// The hidden disks that another pool keeps on this member.
+    pub(super) kept_by_others: Option<HiddenDisks>,
+    /// Whether a release would erase those disks.
+    endangers_others: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -121,6 +128,8 @@ impl Protection {
             may_have_unrecorded_disks: has_no_list
                 || stored.as_ref().is_some_and(DiskList::has_assumed_disks),
             needs_document: has_no_list && written.is_none() && copy.is_none() && !has(ERASE),
+            kept_by_others: None,
+            endangers_others: false,
             stored,
             tag,
         }
@@ -138,6 +147,39 @@ impl Protection {
             lists.read(ctx, &pool_tag(&settings.name, pool)).await?;
         }
         Ok(Self::derive(machine, pool, settings, &lists))
+    }
+
+    /// Like [`Self::read`], including the disks that other pools keep on the member.
+    pub(super) async fn read_for_release(
+        ctx: &Context,
+        machine: &Machine,
+        pool: &str,
+        settings: &Settings,
+    ) -> Result<Self, Error> {
+        let erasure = Erasure::read(ctx, std::slice::from_ref(machine)).await?;
+        let protection = Self::read(ctx, machine, pool, settings).await?;
+        Ok(protection.with_other_pools(machine, settings, &erasure))
+    }
+
+    fn with_other_pools(
+        mut self,
+        machine: &Machine,
+        settings: &Settings,
+        erasure: &Erasure,
+    ) -> Self {
+        self.kept_by_others = erasure.kept_by_others(machine, &self.pool, settings);
+        self.endangers_others =
+            erasure.is_required(machine, &self.pool, settings) && !self.forbids_erasing(machine);
+        self
+    }
+
+    /// Returns the disks of another pool that this member's release would erase.
+    pub(super) const fn endangered_disks(&self) -> Option<&HiddenDisks> {
+        if self.endangers_others {
+            self.kept_by_others.as_ref()
+        } else {
+            None
+        }
     }
 
     /// Whether the machine could have any protection, so that its pool's disk lists must be read.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use maas_client::{Machine, ScriptStatus};
+use maas_client::{HiddenDisks, Machine, ScriptStatus};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::disks::explain_failure;
@@ -21,6 +21,8 @@ pub(crate) enum Obstacle {
     UncommissionedVm,
     /// The kept disks could not be hidden after the release.
     UnidentifiedDisks(Error),
+    /// The release would erase disks that another pool keeps.
+    DisksOfOtherPool(HiddenDisks),
 }
 
 impl Obstacle {
@@ -35,6 +37,8 @@ impl Obstacle {
         let has_kept_disks = !protection.keep_disks.is_empty() && !is_new(machine);
         if is_vm_host {
             Some(Self::VmHost)
+        } else if let Some(disks) = protection.endangered_disks() {
+            Some(Self::DisksOfOtherPool(disks.clone()))
         } else if is_uncommissioned_vm(machine) && (is_redeployed || has_kept_disks) {
             Some(Self::UncommissionedVm)
         } else if is_redeployed && has_unreported_hardware(machine) {
@@ -54,6 +58,9 @@ impl Obstacle {
             Self::UnreportedHardware => "not commissioned, so MAAS would release it to New",
             Self::UncommissionedVm => {
                 "a VM that was never commissioned, so MAAS would delete it or release it to New"
+            }
+            Self::DisksOfOtherPool(_) => {
+                "kept, because its release would erase a disk that another pool keeps"
             }
             Self::UnidentifiedDisks(_) => {
                 "kept, because the disks in `keep_disks` cannot be protected"
@@ -95,6 +102,7 @@ impl Obstacle {
                         ", then copy its data to a commissioned machine"
                     ])
             }
+            Self::DisksOfOtherPool(disks) => disks.release_error(machine),
             Self::UnidentifiedDisks(cause) => {
                 explain_failure(cause.kind(), &format!("cannot release {name}"), cause)
             }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lifecycle_core::Erase;
 use lifecycle_core::spec::PoolsDocument;
 
 #[derive(Clone, Debug, Default)]
@@ -18,6 +19,7 @@ pub(crate) struct Settings {
 #[derive(Clone, Debug)]
 pub(super) struct PoolSettings {
     pub(super) same_machine: bool,
+    pub(super) erases: bool,
     pub(super) keep_disks: BTreeSet<String>,
 }
 
@@ -33,6 +35,7 @@ impl Settings {
         let pools = document.pools.iter().map(|pool| {
             let settings = PoolSettings {
                 same_machine: pool.same_machine,
+                erases: pool.erase != Erase::None,
                 keep_disks: pool.keep_disks.iter().cloned().collect(),
             };
             (pool.name.clone(), settings)

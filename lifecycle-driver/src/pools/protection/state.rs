@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::planner::reserve_own_machines;
 use lifecycle_core::{ClusterSpec, Millis, Node, PoolSpec, Power, World, cluster_pool_key};
-use maas_client::{Machine, NodeStatus};
+use maas_client::{HiddenDisks, Machine, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
 use super::disk_list::DiskLists;
+use super::erasure::Erasure;
 use super::hiding::finish_releases;
 use super::obstacles::{Obstacle, list_vm_host_ids};
 use super::outlook::removal_warnings;
@@ -31,6 +32,7 @@ const POWER_ON_INTERVAL_MS: Millis = 3_600_000;
 pub(crate) struct Protections {
     settings: Settings,
     lists: DiskLists,
+    erasure: Erasure,
     /// The pools whose tag existed at some tick. Their released machines may be missing from a snapshot.
     tagged_pools: BTreeSet<String>,
     /// System IDs of the VM hosts, with the time when they were read.
@@ -64,6 +66,21 @@ impl Protections {
         snapshot: &Snapshot,
     ) -> Result<(), Error> {
         self.read_lists(ctx, settings, spec, snapshot).await?;
+
+        let may_erase = |pool: &PoolSpec| {
+            let members = snapshot.pool_members(&pool.id);
+            let deployed = members
+                .filter(|it| it.status == NodeStatus::Deployed)
+                .count();
+            deployed < pool.size as usize
+                || may_release_member(pool, snapshot)
+                || settings.pools.get(&pool.id).is_some_and(|it| it.erases)
+        };
+        self.erasure = match spec.pools().any(may_erase) {
+            true => Erasure::read(ctx, &snapshot.machines).await?,
+            false => Erasure::default(),
+        };
+
         let is_stale = |(at_ms, _): &(Millis, _)| snapshot.at_ms - at_ms > VM_HOSTS_TTL_MS;
         if spec.pools().any(|pool| may_release_member(pool, snapshot))
             && self.vm_hosts.as_ref().is_none_or(is_stale)
@@ -105,8 +122,15 @@ impl Protections {
         ctx: &Context,
         snapshot: &Snapshot,
     ) -> Result<Vec<String>, Error> {
-        let stored = store_protection(ctx, snapshot, &self.settings, &mut self.lists).await;
-        stored.map_err(|error| match error.kind() {
+        let stored = async {
+            for member in snapshot.member_machines() {
+                self.erasure
+                    .store_changes(ctx, member, &self.settings)
+                    .await?;
+            }
+            store_protection(ctx, snapshot, &self.settings, &mut self.lists).await
+        };
+        stored.await.map_err(|error| match error.kind() {
             ErrorKind::Forbidden => error.with_hint(
                 "use an administrator's API key, which changes to `same_machine` and `keep_disks` require",
             ),
@@ -154,7 +178,34 @@ impl Protections {
 
     /// Returns the protection of a member of `pool`, or of a free machine that `pool` could allocate.
     pub(crate) fn of(&self, machine: &Machine, pool: &str) -> Protection {
-        Protection::derive(machine, pool, &self.settings, &self.lists)
+        Protection::derive(machine, pool, &self.settings, &self.lists).with_other_pools(
+            machine,
+            &self.settings,
+            &self.erasure,
+        )
+    }
+
+    /// Whether MAAS erases every released machine. False if no machine has hidden disks.
+    pub(crate) const fn region_erases(&self) -> bool {
+        self.erasure.region_erases()
+    }
+
+    /// Returns the disks that other pools would keep on a machine by the time that `pool` could allocate it.
+    pub(crate) fn kept_by_others(
+        &self,
+        machine: &Machine,
+        pool: &str,
+        snapshot: &Snapshot,
+    ) -> Option<HiddenDisks> {
+        self.erasure
+            .kept_by_others(machine, pool, &self.settings)
+            .or_else(|| {
+                // MAAS lists the kept disks of an adopted member until its first release.
+                let holder = snapshot.owners.get(&machine.system_id)?.pool.as_deref()?;
+                let kept = &self.settings.pools.get(holder)?.keep_disks;
+                (holder != pool && !kept.is_empty())
+                    .then(|| HiddenDisks::new(pool_tag(&self.settings.name, holder), kept.clone()))
+            })
     }
 
     /// Returns a warning for each pool whose stored protection the document removes, by pool.

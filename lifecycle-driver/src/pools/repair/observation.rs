@@ -229,7 +229,7 @@ impl<'a> MemberObserver<'a> {
         must_return: bool,
     ) -> Result<Option<Blocker>, Error> {
         let protection =
-            Protection::read(self.ctx, machine, pool, &self.desired.protection).await?;
+            Protection::read_for_release(self.ctx, machine, pool, &self.desired.protection).await?;
         if protection.forbids_erasing(machine) && region_erases_disks(self.ctx).await? {
             return Ok(Some(Blocker::RegionErasesDisks));
         }

@@ -15,10 +15,7 @@ use crate::plan::render::{format_count, join_names_truncated};
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED, REPLACED};
-use crate::pools::execute::hardware_tests::{
-    is_test_passed_or_skipped, list_test_scripts, test_results, unknown_test_error,
-    unknown_test_names,
-};
+use crate::pools::execute::hardware_tests::{is_test_passed_or_skipped, test_results};
 use crate::pools::guarded_requests::add_members_to_saved_plan;
 use crate::pools::hooks::Hook;
 use crate::pools::nodes::drain_warnings::{drain_permission_warnings, unmanaged_pods_warning};
@@ -33,6 +30,7 @@ use crate::pools::snapshot::Snapshot;
 use crate::pools::store::service_annotation::{
     JobProgress, JobSpec, Phase, mask_parameters, secret_parameters,
 };
+use crate::pools::test_scripts::{list_test_scripts, unknown_test_error, unknown_test_names};
 use crate::pools::windows::{AwaitedWindow, schedule_of_rounds};
 use crate::problem::problems_to_error;
 use crate::{Problem, Purpose, SavedPlan};
