@@ -5,7 +5,10 @@ use sdk_transport::{
     definition::{Key, calls, model, open_enum, options},
 };
 
-use crate::{Controller, Filesystem, Machine, Partition, filesystem::FormatOptions};
+use crate::{
+    Controller, Filesystem, Machine, Partition, filesystem::FormatOptions,
+    ignored_options::by_state,
+};
 
 /// Whether a block device is physical or virtual.
 #[open_enum]
@@ -130,8 +133,32 @@ impl BlockDevices {
     ) -> Result<BlockDevice, Error>;
 
     /// Updates a block device.
-    #[put("nodes/{system_id}/blockdevices/{device}/", administrator)]
+    /// Requires an administrator.
+    ///
+    /// # Errors
+    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such block device.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if MAAS would ignore a change, such as a new size on a Deployed
+    /// machine.
     pub async fn update(
+        &self,
+        #[of(BlockDevice)] device: impl Into<Key>,
+        options: &UpdateBlockDevice,
+    ) -> Result<BlockDevice, Error> {
+        let device: Key = device.into();
+        let current = self.get(device).await?;
+        let node = self.client.nodes().get(&current.system_id).await?;
+        by_state::check_block_device_update(node.status, &current, options)
+            .map_err(|error| error.with_operation("block_device.update"))?;
+
+        self.update_unchecked(current.id, options).await
+    }
+
+    #[put(
+        "nodes/{system_id}/blockdevices/{device}/",
+        administrator,
+        called = "update"
+    )]
+    async fn update_unchecked(
         &self,
         #[of(BlockDevice)] device: impl Into<Key>,
         options: &UpdateBlockDevice,

@@ -159,6 +159,7 @@ pub struct CreateBootResource {
     /// or `ddraw`.
     pub filetype: Option<String>,
     /// The base image that provides the kernel, such as `ubuntu/jammy`.
+    #[since("3.1")]
     pub base_image: Option<String>,
     /// The SHA-256 checksum of the image, in hexadecimal.
     pub sha256: Option<String>,

@@ -35,6 +35,7 @@ use crate::{
     failure::is_gone,
     feed::StatusChangeFeed,
     form::Fields,
+    ignored_options::by_response,
     machine::{Machine, NoMatchCache, ReservedTagCache, WatchState},
     missing_nodes,
     node_names::{self, SYSTEM_ID_FIELD, looks_like_system_id},
@@ -374,6 +375,8 @@ impl Client {
                 "the call has no HTTP request defined",
             ));
         };
+
+        let unverified = by_response::options_to_verify(definition.name, given.values());
         let (http, call, answer) = match self.execute(definition, given).await {
             Ok(Some(sent)) => sent,
             Ok(None) => return read(b"[]"),
@@ -397,6 +400,10 @@ impl Client {
             }
             (answer, _) => answer?.into_body(),
         };
+
+        if !unverified.is_empty() {
+            Box::pin(by_response::verify(self, &unverified, &body)).await;
+        }
         if matches!(definition.answer, Type::Secrets) {
             // Register the secrets for redaction, because a later error may quote them.
             self.register_response_secrets(&serde_json::from_slice(&body).unwrap_or_default());

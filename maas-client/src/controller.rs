@@ -2,14 +2,14 @@
 
 use bytes::Bytes;
 use sdk_transport::{
-    Error, List, Patch,
+    Error, List, Observation, Patch, WaitOptions,
     definition::{IntoMany, Value, calls, model, options},
 };
 
 use crate::{
     Domain, HardwareInfo, Interface, MachineFilter, PowerOffOptions, PowerOnOptions,
     PowerParameters, PowerState, PowerType, ScriptStatus, Service, TestOptions, Zone,
-    interface::mac_address,
+    interface::mac_address, machine::SLOW_OPERATION_TIMEOUT,
 };
 
 /// A rack or region controller: a node that runs MAAS services.
@@ -200,8 +200,41 @@ impl RackControllers {
     ) -> Result<Option<Controller>, Error>;
 
     /// Starts hardware tests on a rack controller.
-    #[post("rackcontrollers/{system_id}/", op = "test", administrator)]
+    /// Requires an administrator.
+    ///
+    /// # Errors
+    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such rack controller.
+    /// [`FailedState`](crate::ErrorKind::FailedState) if `wait` is set and a test fails.
     pub async fn test(
+        &self,
+        #[of(Controller)] system_id: &str,
+        options: &TestOptions,
+    ) -> Result<Controller, Error> {
+        let begin = TestOptions {
+            wait: None,
+            ..options.clone()
+        };
+        let begun = self.begin_tests(system_id, &begin).await?;
+        if options.wait != Some(true) {
+            return Ok(begun);
+        }
+
+        let poll = || async { self.get(&begun.system_id).await.map(observe_tests) };
+        let wait = WaitOptions::new().timeout(SLOW_OPERATION_TIMEOUT);
+        let waiter = self
+            .client
+            .waiter(&wait, format!("the tests of {}", begun.hostname));
+        let tested = waiter.wait(poll).await;
+        tested.map_err(|error| error.with_operation("rack_controller.test"))
+    }
+
+    #[post(
+        "rackcontrollers/{system_id}/",
+        op = "test",
+        administrator,
+        called = "test"
+    )]
+    async fn begin_tests(
         &self,
         #[of(Controller)] system_id: &str,
         options: &TestOptions,
@@ -347,4 +380,21 @@ impl RegionControllers {
         #[of(Controller)]
         system_ids: impl IntoMany<String>,
     ) -> Result<(), Error>;
+}
+
+/// MAAS reports no node status for a controller, so the status of its tests decides.
+fn observe_tests(controller: Controller) -> Observation<Controller> {
+    let status = controller.testing_status;
+    let state = status.label().to_owned();
+    match status {
+        ScriptStatus::Pending
+        | ScriptStatus::Running
+        | ScriptStatus::Installing
+        | ScriptStatus::ApplyingNetconf => Observation::Pending { state },
+        _ if status.is_failed() || status == ScriptStatus::Aborted => Observation::Failed {
+            state,
+            reason: String::new(),
+        },
+        _ => Observation::Reached(controller),
+    }
 }

@@ -61,6 +61,7 @@ pub struct CreateDhcpSnippet {
     pub subnet: Option<Key>,
     /// The ID of the IP range that the snippet applies to. Also set `subnet` to the range's subnet.
     #[of(IpRange)]
+    #[since("3.0")]
     pub iprange: Option<i64>,
     /// Whether the snippet applies globally instead of to one subnet or node.
     pub global_snippet: Option<bool>,

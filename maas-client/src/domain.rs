@@ -35,6 +35,7 @@ pub struct CreateDomain {
     /// The default TTL of the domain's records, in seconds.
     pub ttl: Option<u32>,
     /// The DNS servers to forward queries to if MAAS is not authoritative for the domain.
+    #[since("3.1")]
     pub forward_dns_servers: Option<CommaList>,
 }
 
@@ -49,6 +50,7 @@ pub struct UpdateDomain {
     pub ttl: Patch<u32>,
     /// DNS servers to add as forwarders, used if MAAS is not authoritative for the domain. MAAS cannot remove
     /// forwarders.
+    #[since("3.1")]
     pub forward_dns_servers: Patch<CommaList>,
 }
 

@@ -9,7 +9,9 @@ use sdk_transport::{
     definition::{Key, calls, model, open_enum, options},
 };
 
-use crate::{Controller, Device, Machine, Subnet, Vlan, form::CommaList};
+use crate::{
+    Controller, Device, Machine, Subnet, Vlan, form::CommaList, ignored_options::by_state,
+};
 
 /// Normalizes a MAC address to the MAAS format. Accepts `52-54-00-12-34-56`, `5254.0012.3456` and uppercase digits.
 pub(crate) fn mac_address(text: &str) -> String {
@@ -407,8 +409,29 @@ impl Interfaces {
     ) -> Result<Interface, Error>;
 
     /// Updates an interface.
-    #[put("nodes/{system_id}/interfaces/{interface}/", owner)]
+    /// Requires the owner or an administrator.
+    ///
+    /// # Errors
+    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such interface.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if MAAS would ignore a change. On a Deployed machine, only the
+    /// name, MAC address, link state and speeds can change. On a controller, only the VLAN, link state and speeds can
+    /// change.
     pub async fn update(
+        &self,
+        #[of(Interface)] interface: impl Into<Key>,
+        options: &UpdateInterface,
+    ) -> Result<Interface, Error> {
+        let interface: Key = interface.into();
+        let current = self.get(interface).await?;
+        let node = self.client.nodes().get(&current.system_id).await?;
+        by_state::check_interface_update(&node, &current, options)
+            .map_err(|error| error.with_operation("interface.update"))?;
+
+        self.update_unchecked(current.id, options).await
+    }
+
+    #[put("nodes/{system_id}/interfaces/{interface}/", owner, called = "update")]
+    pub(crate) async fn update_unchecked(
         &self,
         #[of(Interface)] interface: impl Into<Key>,
         options: &UpdateInterface,

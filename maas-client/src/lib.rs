@@ -71,6 +71,7 @@ mod constraint;
 mod failure;
 mod feed;
 mod form;
+mod ignored_options;
 mod missing_nodes;
 mod option_names;
 mod request;

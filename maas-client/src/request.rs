@@ -11,7 +11,7 @@ use sdk_transport::{
 };
 use url::Url;
 
-use crate::form::Fields;
+use crate::{form::Fields, ignored_options::by_request};
 
 /// Marks a request that is sent without credentials.
 #[derive(Clone, Copy, Debug)]
@@ -22,8 +22,11 @@ pub(crate) fn build_call(
     base: &Url,
     definition: &Definition,
     operation: &Operation,
-    request: Request,
+    mut request: Request,
 ) -> Result<Call, Error> {
+    by_request::correct(definition.name, &mut request)
+        .map_err(|error| error.with_operation(definition.name))?;
+
     let method = Method::from_bytes(operation.method.as_bytes()).unwrap_or_default();
     let op = operation.op.map(|op| ("op".to_owned(), op.to_owned()));
     let query: Fields = op.into_iter().chain(request.query).collect();

@@ -9,7 +9,7 @@ use sdk_transport::{
     definition::{Key, Value, calls, model, open_enum, options},
 };
 
-use crate::{Fabric, Vlan, form::CommaList};
+use crate::{Fabric, Vlan, form::CommaList, ignored_options::ignored_option_error};
 
 /// The reverse DNS mode of a subnet.
 #[open_enum(sends_number)]
@@ -201,6 +201,7 @@ pub struct CreateSubnet {
     /// Whether MAAS may assign any address that is outside the reserved ranges.
     pub managed: Option<bool>,
     /// The boot architectures that cannot network-boot on this subnet.
+    #[since("3.0")]
     pub disabled_boot_architectures: Option<CommaList>,
 }
 
@@ -236,6 +237,7 @@ pub struct UpdateSubnet {
     /// Whether MAAS may assign any address that is outside the reserved ranges.
     pub managed: Option<bool>,
     /// The boot architectures that cannot network-boot on this subnet.
+    #[since("3.0")]
     pub disabled_boot_architectures: Patch<CommaList>,
 }
 
@@ -254,19 +256,94 @@ impl Subnets {
     pub async fn get(&self, #[of(Subnet)] subnet: impl Into<Key>) -> Result<Subnet, Error>;
 
     /// Creates a subnet with a CIDR such as `10.10.0.0/24`.
+    /// Requires an administrator.
     ///
     /// # Errors
     /// [`AlreadyExists`](crate::ErrorKind::AlreadyExists) if a subnet with this CIDR exists.
     /// [`BadRequest`](crate::ErrorKind::BadRequest) if a field is invalid; the error names the field.
-    #[post("subnets/", administrator)]
-    pub async fn create(&self, cidr: &str, options: &CreateSubnet) -> Result<Subnet, Error>;
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if `vid` contradicts `vlan`.
+    pub async fn create(&self, cidr: &str, options: &CreateSubnet) -> Result<Subnet, Error> {
+        if let Some(vlan) = options.vlan
+            && options.vid.is_some()
+        {
+            self.check_vlan_matches(vlan, None, options.vid)
+                .await
+                .map_err(|error| error.with_operation("subnet.create"))?;
+        }
+        self.add(cidr, options).await
+    }
+
+    #[post("subnets/", administrator, called = "create")]
+    async fn add(&self, cidr: &str, options: &CreateSubnet) -> Result<Subnet, Error>;
 
     /// Updates a subnet.
+    /// Requires an administrator.
     ///
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) if the subnet does not exist.
-    #[put("subnets/{+subnet}/", administrator)]
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if `fabric` or `vid` contradicts `vlan`.
     pub async fn update(
+        &self,
+        #[of(Subnet)] subnet: impl Into<Key>,
+        options: &UpdateSubnet,
+    ) -> Result<Subnet, Error> {
+        let subnet: Key = subnet.into();
+        let mut options = options.clone();
+
+        // MAAS reads `fabric` and `vid` only for a new subnet (`forms/subnet.py`).
+        let (fabric, vid) = (options.fabric.take(), options.vid.take());
+        if fabric.is_some() || vid.is_some() {
+            match options.vlan {
+                Some(vlan) => self
+                    .check_vlan_matches(vlan, fabric, vid)
+                    .await
+                    .map_err(|error| error.with_operation("subnet.update"))?,
+                None => options.vlan = Some(self.find_target_vlan(&subnet, fabric, vid).await?),
+            }
+        }
+
+        self.change(subnet, &options).await
+    }
+
+    /// Returns the ID of the VLAN to move a subnet to. Without a VID, a subnet that stays in its fabric keeps its VLAN.
+    async fn find_target_vlan(
+        &self,
+        subnet: &Key,
+        fabric: Option<i64>,
+        vid: Option<u32>,
+    ) -> Result<i64, Error> {
+        let current = self.get(subnet.clone()).await?.vlan.unwrap_or_default();
+        let fabric = fabric.unwrap_or(current.fabric_id);
+        if vid.is_none() && fabric == current.fabric_id {
+            return Ok(current.id);
+        }
+
+        let vid = i64::from(vid.unwrap_or_default());
+        Ok(self.client.vlans(fabric).get(vid).await?.id)
+    }
+
+    /// Rejects a fabric or VID that is not the VLAN's own. MAAS itself reports an unknown VLAN.
+    async fn check_vlan_matches(
+        &self,
+        id: i64,
+        fabric: Option<i64>,
+        vid: Option<u32>,
+    ) -> Result<(), Error> {
+        let fabrics = self.client.fabrics().list().await?;
+        let mut vlans = fabrics.iter().flat_map(|fabric| &fabric.vlans);
+        let option = match vlans.find(|vlan| vlan.id == id) {
+            Some(vlan) if fabric.is_some_and(|fabric| fabric != vlan.fabric_id) => "fabric",
+            Some(vlan) if vid.is_some_and(|vid| i64::from(vid) != vlan.vid) => "vid",
+            _ => return Ok(()),
+        };
+        Err(ignored_option_error(
+            option,
+            &format!("because it does not match the VLAN with ID {id}"),
+        ))
+    }
+
+    #[put("subnets/{+subnet}/", administrator, called = "update")]
+    async fn change(
         &self,
         #[of(Subnet)] subnet: impl Into<Key>,
         options: &UpdateSubnet,

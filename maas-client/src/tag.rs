@@ -62,7 +62,8 @@ pub struct UpdateTagNodes {
     pub remove: Option<Vec<String>>,
     /// Applies the change only if the tag still has this definition.
     pub definition: Option<String>,
-    /// The system ID of the rack controller that evaluated the tag's definition.
+    /// The system ID of the rack controller that evaluated the tag's definition. MAAS 3.4 and older use it only to
+    /// authorize that controller's own API key. It does not affect which nodes are tagged.
     #[of(Controller)]
     pub rack_controller: Option<String>,
 }

@@ -33,7 +33,34 @@ pub struct UploadOptions {
     /// or `ddraw`.
     pub filetype: Option<String>,
     /// The base image that provides the kernel, such as `ubuntu/jammy`.
+    #[since("3.1")]
     pub base_image: Option<String>,
+}
+
+/// MAAS keeps the first base image of a name, and content that it already has is not uploaded again.
+fn warn_of_unapplied_settings(image: &BootResource, options: &UploadOptions) {
+    let settings = [
+        (
+            "title",
+            options.title.as_deref(),
+            Some(image.title.as_str()),
+        ),
+        (
+            "base image",
+            options.base_image.as_deref(),
+            image.base_image.as_deref(),
+        ),
+    ];
+    for (setting, wanted, stored) in settings {
+        if let (Some(wanted), Some(stored)) = (wanted, stored)
+            && !wanted.eq_ignore_ascii_case(stored)
+        {
+            sdk_transport::warning::warn(&format!(
+                "image {} keeps its {setting} \"{stored}\"; to change it, delete the image and upload it again",
+                image.name
+            ));
+        }
+    }
 }
 
 fn read_error(error: &std::io::Error) -> Error {
@@ -198,6 +225,8 @@ impl BootResources {
                 self.create(name, architecture, &wanted).await?
             }
         };
+        warn_of_unapplied_settings(&image, options);
+
         let progress = self.detect_progress_format().await?;
         let mut part = Vec::with_capacity(CHUNK_BYTES);
         let mut image = image;

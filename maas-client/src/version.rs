@@ -53,7 +53,13 @@ pub(crate) fn find_multi_value_filter(
         let values = given.get(**name).and_then(Value::as_array);
         values.is_some_and(|values| values.len() > 1)
     };
-    SINGLE_VALUE_FILTERS.iter().find(is_several).copied()
+    // A list has always accepted several system IDs.
+    let of_allocation = (call.name == "machine.allocate").then_some(&"system_id");
+    SINGLE_VALUE_FILTERS
+        .iter()
+        .chain(of_allocation)
+        .find(is_several)
+        .copied()
 }
 
 /// Rejects several values for a filter if MAAS would use only one.

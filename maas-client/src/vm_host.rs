@@ -5,7 +5,10 @@ use sdk_transport::{
     definition::{calls, model, options},
 };
 
-use crate::{Domain, PowerParameters, Reference, ResourcePool, Zone, form::CommaList};
+use crate::{
+    Domain, PowerParameters, Reference, ResourcePool, Zone, form::CommaList,
+    ignored_options::ignored_option_error,
+};
 
 /// The CPU, memory and storage resources of a VM host.
 #[model]
@@ -100,10 +103,13 @@ pub struct CreateVmHost {
     /// The tags of the VM host.
     pub tags: Option<CommaList>,
     /// The LXD project in which MAAS manages VMs. Default: `default`.
+    #[since("3.0")]
     pub project: Option<String>,
     /// The PEM-encoded client certificate for LXD.
+    #[since("3.1")]
     pub certificate: Option<String>,
     /// The PEM-encoded private key of the client certificate.
+    #[since("3.1")]
     pub key: Option<Secret>,
 }
 
@@ -200,8 +206,38 @@ impl VmHosts {
     ) -> Result<VmHost, Error>;
 
     /// Removes a VM host from MAAS. With `decompose`, also deletes its virtual machines. Returns whether it existed.
-    #[delete("vm-hosts/{vm_host}/", administrator, until = "3.8")]
+    /// Requires an administrator.
+    /// Supported up to version 3.8.
+    ///
+    /// # Errors
+    /// [`NotFound`](crate::ErrorKind::NotFound) if there is no such VM host.
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if `decompose` is false on MAAS 2.9, which always deletes the
+    /// virtual machines that it composed.
     pub async fn delete(
+        &self,
+        #[of(VmHost)] vm_host: i64,
+        decompose: Option<bool>,
+    ) -> Result<bool, Error> {
+        if decompose == Some(false)
+            && self
+                .client
+                .known_version()
+                .await
+                .is_some_and(|version| version < (3, 0))
+        {
+            let error = ignored_option_error(
+                "decompose",
+                "before version 3.0, and deletes the VMs that it composed",
+            );
+            return Err(error
+                .with_hint("upgrade MAAS to keep the VMs")
+                .with_operation("vm_host.delete"));
+        }
+        self.remove(vm_host, decompose).await
+    }
+
+    #[delete("vm-hosts/{vm_host}/", administrator, until = "3.8", called = "delete")]
+    async fn remove(
         &self,
         #[of(VmHost)] vm_host: i64,
         decompose: Option<bool>,
@@ -212,11 +248,43 @@ impl VmHosts {
     pub async fn parameters(&self, #[of(VmHost)] vm_host: i64) -> Result<PowerParameters, Error>;
 
     /// Composes a virtual machine on a VM host. MAAS then commissions it.
+    /// Requires an administrator.
+    /// Supported up to version 3.8.
     ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) if the host does not have enough free resources.
-    #[post("vm-hosts/{vm_host}/", op = "compose", administrator, until = "3.8")]
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if you request pinned cores or huge pages on a virsh host.
     pub async fn compose(
+        &self,
+        #[of(VmHost)] vm_host: i64,
+        options: &ComposeOptions,
+    ) -> Result<Reference, Error> {
+        let is_pinned = options
+            .pinned_cores
+            .as_ref()
+            .is_some_and(|cores| !cores.is_empty());
+        let needs_lxd = is_pinned || options.hugepages_backed == Some(true);
+        if needs_lxd && self.get(vm_host).await?.kind == "virsh" {
+            let option = if is_pinned {
+                "pinned_cores"
+            } else {
+                "hugepages_backed"
+            };
+            let error = ignored_option_error(option, "on a virsh host");
+            return Err(error.with_operation("vm_host.compose"));
+        }
+
+        self.post_compose(vm_host, options).await
+    }
+
+    #[post(
+        "vm-hosts/{vm_host}/",
+        op = "compose",
+        administrator,
+        until = "3.8",
+        called = "compose"
+    )]
+    async fn post_compose(
         &self,
         #[of(VmHost)] vm_host: i64,
         options: &ComposeOptions,

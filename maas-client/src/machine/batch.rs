@@ -16,8 +16,8 @@ use serde::Deserialize;
 use tokio::sync::Mutex;
 
 use super::{
-    AfterFailure, AllocateOptions, DeployAny, DeployCheck, DeployOptions, DeployProblem, Diagnosis,
-    Machine, MachineFilter, Machines, NodeStatus, ReleaseOptions,
+    AfterFailure, DeployAny, DeployCheck, DeployOptions, DeployProblem, Diagnosis, Machine,
+    MachineFilter, Machines, NodeStatus, ReleaseOptions,
     deployable::{DeployFacts as Facts, check_deployable},
     hidden_disks::{DiskRecords, region_may_erase},
     no_match::format_names,
@@ -545,9 +545,7 @@ impl<'a> Batch<'a> {
 
     /// Allocates this machine. Returns `None` if another process allocated it first.
     async fn allocate(&self, system_id: &str) -> Result<Option<Machine>, Error> {
-        let mut wanted = AllocateOptions::new()
-            .system_id(system_id)
-            .agent_name(&self.mark.agent_name);
+        let mut wanted = self.deployment.allocation(system_id);
         if self.options.deployment.agent_name.is_none() {
             // MAAS never returns an agent name. The event lets an adoption tell this one from another tool's.
             wanted = wanted.comment(format!("{OPERATION_ANNOTATION}={}", self.mark.agent_name));

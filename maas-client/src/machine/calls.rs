@@ -6,7 +6,7 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 use http::Method;
 use sdk_transport::{
-    Error, ErrorKind, List, Secret, WaitOptions,
+    Error, ErrorKind, List, Patch, Secret, WaitOptions,
     definition::{IntoMany, ToArg, calls},
 };
 use serde::de::DeserializeOwned;
@@ -14,10 +14,16 @@ use serde_json::{Map, Value};
 
 use super::{
     AddChassisOptions, AllocateOptions, CloneOptions, CommissionOptions, CreateMachine,
-    DeployOptions, Machine, MachineFilter, MachineUpdate, PowerOffOptions, PowerOnOptions,
-    PowerParameters, PowerState, ReleaseOptions, StorageLayout, StorageLayoutOptions, TestOptions,
+    DeployOptions, Machine, MachineFilter, MachineUpdate, NodeStatus, PowerOffOptions,
+    PowerOnOptions, PowerParameters, PowerState, ReleaseOptions, StorageLayout,
+    StorageLayoutOptions, TestOptions, release_singly,
 };
-use crate::{Body, Fields, Zone, api_key::format_api_key, interface::mac_address};
+use crate::{
+    Body, Client, Fields, Zone,
+    api_key::format_api_key,
+    ignored_options::{by_state, ignored_option_error},
+    interface::mac_address,
+};
 
 /// Lists, allocates, enlists and deploys machines.
 ///
@@ -129,8 +135,12 @@ impl Machines {
     #[post("machines/", op = "allocate", called = "allocate")]
     async fn post_allocate(&self, options: &AllocateOptions) -> Result<Machine, Error>;
 
-    /// Releases several machines in one request. Returns the system IDs of the released machines. With `wait`, returns
+    /// Releases several machines together. Returns the system IDs of the released machines. With `wait`, returns
     /// after the release has finished.
+    ///
+    /// The bulk release of MAAS cannot erase disks, run scripts or force a release. With those options, the client
+    /// checks all machines and then releases them one at a time. If a release fails, the error names the machines
+    /// already released.
     ///
     /// Be careful when you select machines by `owner`. Cluster nodes belong to the user whose API key the cluster uses,
     /// and releasing them destroys the cluster. Select by the `agent_name` that you set at allocation or deployment, or
@@ -147,11 +157,15 @@ impl Machines {
         system_ids: impl IntoMany<String>,
         options: &ReleaseOptions,
     ) -> Result<Vec<String>, Error> {
-        let begin = ReleaseOptions {
-            wait: None,
-            ..options.clone()
+        let system_ids: Vec<String> = system_ids.into_many();
+        let released = if release_singly::is_required(options) {
+            let released = release_singly::release(self, &system_ids, options).await;
+            released.map_err(|error| error.with_operation("machine.release_many"))?
+        } else {
+            self.begin_releases(system_ids, options.comment.as_deref())
+                .await?
         };
-        let released = self.begin_releases(system_ids.into_many(), &begin).await?;
+
         if options.wait == Some(true) {
             let waits = released.iter().map(|system_id| {
                 let machine = self.client.machine(system_id);
@@ -168,7 +182,7 @@ impl Machines {
         #[wire("machines")]
         #[of(Machine)]
         system_ids: impl IntoMany<String>,
-        options: &ReleaseOptions,
+        comment: Option<&str>,
     ) -> Result<Vec<String>, Error>;
 
     /// Adds a machine to MAAS. If you are an admin, MAAS commissions it immediately unless `commission` is false. With
@@ -177,15 +191,31 @@ impl Machines {
     /// # Errors
     /// [`AlreadyExists`](ErrorKind::AlreadyExists) if another node has the hostname or one of the MAC addresses.
     /// [`BadRequest`](ErrorKind::BadRequest) if there is no image for the architecture or the power parameters are
-    /// invalid.
+    /// invalid. [`InvalidInput`](ErrorKind::InvalidInput) if an option requires an admin and you are not one.
     pub async fn create(
         &self,
         architecture: &str,
         mac_addresses: impl IntoMany<String>,
         options: &CreateMachine,
     ) -> Result<Machine, Error> {
+        if let Some(option) = options.first_admin_option() {
+            require_admin(&self.client, option)
+                .await
+                .map_err(|error| error.with_operation("machine.create"))?;
+        }
+
         let mac_addresses = Some(mac_addresses.into_many()).filter(|macs| !macs.is_empty());
-        self.add(architecture, mac_addresses, options).await
+        let machine = self.add(architecture, mac_addresses, options).await?;
+
+        // MAAS skips commissioning if a script is unknown. Only a separate request reports the reason.
+        let was_skipped = machine.status == NodeStatus::New && options.commission != Some(false);
+        if !was_skipped || !options.selects_scripts() {
+            return Ok(machine);
+        }
+        let handle = self.client.machine(&machine.system_id);
+        let commissioned = handle.commission(&options.commissioning()).await;
+        let note = format!("{} was added, but not commissioned", machine.hostname);
+        commissioned.map_err(|error| error.with_evidence("note", note))
     }
 
     #[post("machines/", called = "create")]
@@ -288,6 +318,16 @@ impl Machines {
     }
 }
 
+/// Rejects an option that MAAS reads only for admins, if the user is known not to be one.
+async fn require_admin(client: &Client, option: &str) -> Result<(), Error> {
+    match client.whoami().await {
+        Ok(user) if user.is_no_administrator() => {
+            Err(ignored_option_error(option, "unless you are an admin"))
+        }
+        _ => Ok(()),
+    }
+}
+
 /// Operates on one machine, identified by system ID or hostname.
 ///
 /// Use the handle to commission, deploy, power and release the machine, and to wait for those operations to finish.
@@ -315,11 +355,21 @@ impl MachineHandle {
     pub async fn get(&self) -> Result<Machine, Error>;
 
     /// Updates the machine's settings.
+    /// Requires an administrator.
     ///
     /// # Errors
     /// [`BadRequest`](ErrorKind::BadRequest) if a field is invalid. The error names the field.
-    #[put("machines/{system_id}/", administrator)]
-    pub async fn update(&self, options: &MachineUpdate) -> Result<Machine, Error>;
+    /// [`InvalidInput`](ErrorKind::InvalidInput) if you clear a swap size, which MAAS cannot do.
+    pub async fn update(&self, options: &MachineUpdate) -> Result<Machine, Error> {
+        if matches!(options.swap_size, Patch::Clear) && self.get().await?.swap_size.is_some() {
+            let error = ignored_option_error("swap_size", "if you clear it");
+            return Err(error.with_operation("machine.update"));
+        }
+        self.put_settings(options).await
+    }
+
+    #[put("machines/{system_id}/", administrator, called = "update")]
+    async fn put_settings(&self, options: &MachineUpdate) -> Result<Machine, Error>;
 
     /// Deletes the machine from MAAS. Returns whether it existed.
     ///
@@ -411,17 +461,34 @@ impl MachineHandle {
     pub async fn exit_rescue_mode(&self) -> Result<Machine, Error>;
 
     /// Applies a storage layout, replacing the machine's existing storage configuration.
+    /// Requires an administrator.
     ///
     /// # Errors
     /// [`StateConflict`](ErrorKind::StateConflict) if the machine is neither Ready nor Allocated.
     /// [`BadRequest`](ErrorKind::BadRequest) if the layout does not fit its disks.
+    /// [`InvalidInput`](ErrorKind::InvalidInput) if MAAS would not use `cache_device`.
+    pub async fn set_storage_layout(
+        &self,
+        storage_layout: StorageLayout,
+        options: &StorageLayoutOptions,
+    ) -> Result<Machine, Error> {
+        if storage_layout == StorageLayout::Bcache
+            && let Some(cache_device) = options.cache_device
+        {
+            by_state::check_cache_device(&self.get().await?, cache_device)
+                .map_err(|error| error.with_operation("machine.set_storage_layout"))?;
+        }
+        self.post_storage_layout(storage_layout, options).await
+    }
+
     #[post(
         "machines/{system_id}/",
         op = "set_storage_layout",
         administrator,
-        idempotent
+        idempotent,
+        called = "set_storage_layout"
     )]
-    pub async fn set_storage_layout(
+    async fn post_storage_layout(
         &self,
         storage_layout: StorageLayout,
         options: &StorageLayoutOptions,
@@ -548,12 +615,34 @@ impl MachineHandle {
                 _ => Ok(begun),
             };
         }
+
+        let checked = Box::pin(self.check_deploy_options_apply(options)).await;
+        checked.map_err(|error| error.with_operation("machine.deploy"))?;
+
         let begun = match options.keep_disks.as_deref() {
             None | Some([]) => self.begin_deployment(options).await,
             // Box this large, rarely used future so that it does not enlarge every deployment's future.
             Some(disks) => Box::pin(self.deploy_keeping_disks(disks, options)).await,
         };
         begun.map_err(|error| error.with_operation("machine.deploy"))
+    }
+
+    /// Rejects the options that MAAS would ignore for this machine or user.
+    async fn check_deploy_options_apply(&self, options: &DeployOptions) -> Result<(), Error> {
+        // MAAS creates the bridges of a VM host when the deployment starts.
+        let is_vm_host = [options.install_kvm, options.register_vmhost].contains(&Some(true));
+        if options.bridge_all == Some(true) && !is_vm_host {
+            by_state::check_bridge_all(&self.get().await?)?;
+        }
+
+        let is_esxi = options
+            .distro_series
+            .as_deref()
+            .is_some_and(|series| series.starts_with("esxi"));
+        if is_esxi && options.vcenter_registration == Some(true) {
+            require_admin(&self.client, "vcenter_registration").await?;
+        }
+        Ok(())
     }
 
     #[post("machines/{system_id}/", op = "deploy", called = "deploy")]

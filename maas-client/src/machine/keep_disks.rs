@@ -5,7 +5,7 @@
 
 use sdk_transport::{Error, ErrorKind, Suggestion, WaitOptions, message};
 
-use super::{AllocateOptions, DeployOptions, Machine, MachineHandle, NodeStatus, ReleaseOptions};
+use super::{DeployOptions, Machine, MachineHandle, NodeStatus, ReleaseOptions};
 use crate::{BlockDevice, CreateBlockDevice, Filesystem};
 
 impl MachineHandle {
@@ -28,7 +28,7 @@ impl MachineHandle {
         if let Err(error) = self
             .client
             .machines()
-            .allocate_unchecked(&Self::allocate_options_for(&machine, &options))
+            .allocate_unchecked(&options.allocation(&machine.system_id))
             .await
         {
             return Err(self.list_disks_again(&kept, error).await);
@@ -47,17 +47,6 @@ impl MachineHandle {
             Err(_) => error.with_hint("release the machine, which is still allocated"),
         };
         Err(self.list_disks_again(&kept, error).await)
-    }
-
-    /// The deployment options that MAAS uses when it allocates the machine itself.
-    fn allocate_options_for(machine: &Machine, deployment: &DeployOptions) -> AllocateOptions {
-        let mut options = AllocateOptions::new().system_id(&machine.system_id);
-        options.agent_name.clone_from(&deployment.agent_name);
-        options.bridge_all = deployment.bridge_all;
-        options.bridge_type.clone_from(&deployment.bridge_type);
-        options.bridge_stp = deployment.bridge_stp;
-        options.bridge_fd = deployment.bridge_fd;
-        options
     }
 
     /// Removes disks from the machine's record in MAAS so that deployment does not wipe them.

@@ -309,6 +309,21 @@ pub struct DeployOptions {
     pub license_key: Option<Secret>,
 }
 
+impl DeployOptions {
+    /// Returns the allocation that MAAS would make if it deployed this machine from Ready.
+    pub(super) fn allocation(&self, system_id: &str) -> AllocateOptions {
+        let mut options = AllocateOptions::new().system_id(system_id);
+        options.agent_name.clone_from(&self.agent_name);
+        if self.bridge_all == Some(true) {
+            options.bridge_all = self.bridge_all;
+            options.bridge_type.clone_from(&self.bridge_type);
+            options.bridge_stp = self.bridge_stp;
+            options.bridge_fd = self.bridge_fd;
+        }
+        options
+    }
+}
+
 /// Options for releasing a machine.
 ///
 /// If the `enable_disk_erasing_on_release` setting is on, MAAS 3.5 and newer ignore the erase options here. They use
@@ -319,10 +334,10 @@ pub struct ReleaseOptions {
     pub comment: Option<String>,
     /// Whether to erase the disks before the machine is Ready again.
     pub erase: Option<bool>,
-    /// Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS erases disks on every
+    /// Whether to use the disks' secure erase feature where available. Implies `erase`. If MAAS erases disks on every
     /// release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase` settings apply instead.
     pub secure_erase: Option<bool>,
-    /// Whether to erase only the start and end of each disk. Requires `erase`.
+    /// Whether to erase only the start and end of each disk. Implies `erase`.
     pub quick_erase: Option<bool>,
     /// Whether to release the machine even if it is a VM host, together with its VMs.
     pub force: Option<bool>,
@@ -349,7 +364,8 @@ pub struct PowerOnOptions {
 /// Options for powering off a machine.
 #[options]
 pub struct PowerOffOptions {
-    /// How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
+    /// How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down. Only the `ipmi`
+    /// power type supports `soft`. For other power types, MAAS cuts the power.
     pub stop_mode: Option<String>,
     /// A comment for the event log.
     pub comment: Option<String>,
@@ -434,6 +450,53 @@ pub struct CreateMachine {
     pub testing_scripts: Option<CommaList>,
 }
 
+impl CreateMachine {
+    /// Returns an option that is set and that MAAS reads only for admins.
+    pub(super) fn first_admin_option(&self) -> Option<&'static str> {
+        let has_description = !self.description.as_deref().unwrap_or_default().is_empty();
+        let options = [
+            ("description", has_description),
+            ("deployed", self.deployed == Some(true)),
+            ("commission", self.commission == Some(true)),
+            ("enable_ssh", self.enable_ssh == Some(true)),
+            (
+                "commissioning_scripts",
+                names_scripts(self.commissioning_scripts.as_ref()),
+            ),
+            (
+                "testing_scripts",
+                names_scripts(self.testing_scripts.as_ref()),
+            ),
+        ];
+        options
+            .into_iter()
+            .find_map(|(name, is_set)| is_set.then_some(name))
+    }
+
+    pub(super) fn selects_scripts(&self) -> bool {
+        names_scripts(self.commissioning_scripts.as_ref())
+            || names_scripts(self.testing_scripts.as_ref())
+    }
+
+    /// Returns the options for commissioning the new machine.
+    pub(super) fn commissioning(&self) -> CommissionOptions {
+        CommissionOptions {
+            enable_ssh: self.enable_ssh,
+            skip_bmc_config: self.skip_bmc_config,
+            skip_networking: self.skip_networking,
+            skip_storage: self.skip_storage,
+            commissioning_scripts: self.commissioning_scripts.clone(),
+            testing_scripts: self.testing_scripts.clone(),
+            extra: self.extra.clone(),
+            ..CommissionOptions::default()
+        }
+    }
+}
+
+fn names_scripts(scripts: Option<&CommaList>) -> bool {
+    scripts.is_some_and(|names| !matches!(names.to_string().as_str(), "" | "none"))
+}
+
 /// Options for commissioning a machine.
 #[options]
 pub struct CommissionOptions {
@@ -511,8 +574,8 @@ pub struct StorageLayoutOptions {
     pub lv_name: Option<String>,
     /// The logical volume size for the `lvm` layout, in bytes. Default: the remaining space.
     pub lv_size: Option<u64>,
-    /// The ID of the cache disk for the `bcache` layout. MAAS 3.8 and older ignore this and use the smallest disk
-    /// tagged `ssd`.
+    /// The ID of the cache disk for the `bcache` layout. MAAS always uses the smallest disk tagged `ssd` that is not
+    /// the boot disk, so the call fails for any other disk.
     #[of(BlockDevice)]
     pub cache_device: Option<i64>,
     /// The write policy for the `bcache` layout.

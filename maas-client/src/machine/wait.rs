@@ -17,7 +17,7 @@ use crate::failure::is_gone;
 use crate::feed::FULL_POLL_INTERVAL;
 
 /// The timeout for the slowest operations: erasing a large disk, and burn-in tests.
-const SLOW_OPERATION_TIMEOUT: Duration = Duration::from_secs(2 * 24 * 3600);
+pub(crate) const SLOW_OPERATION_TIMEOUT: Duration = Duration::from_secs(2 * 24 * 3600);
 
 /// Whether a status completes, continues or fails a wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -174,11 +174,21 @@ async fn created_logical_volume_is_returned_with_all_fields() {
 #[tokio::test]
 async fn interface_update_sends_parent_as_parents() {
     let (server, maas) = start_mock_server().await;
+    let interface = json!({"id": 85, "system_id": "p77gwg"});
+    for verb in ["GET", "PUT"] {
+        mock_json(
+            &server,
+            verb,
+            "nodes/p77gwg/interfaces/85/",
+            interface.clone(),
+        )
+        .await;
+    }
     mock_json(
         &server,
-        "PUT",
-        "nodes/p77gwg/interfaces/85/",
-        json!({"id": 85}),
+        "GET",
+        "nodes/p77gwg/",
+        json!({"system_id": "p77gwg"}),
     )
     .await;
     let moved = UpdateInterface::new().parent(83);

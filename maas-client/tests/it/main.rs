@@ -15,6 +15,7 @@ mod disk_layouts;
 mod ensure;
 mod hints;
 mod hostile;
+mod ignored_options;
 #[path = "../../../tests/support/in_process_transport.rs"]
 mod in_process_transport;
 mod keep_disks;

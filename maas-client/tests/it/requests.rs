@@ -132,7 +132,8 @@ async fn send_all_calls(maas: &Client, transport: &RecordedTransport) -> Vec<(Er
         maas.whoami(),
         maas.machines().list(&filter),
         maas.machines().allocate(&allocate),
-        maas.machines().release_many(["p77gwg", "fpy8qd"], &release),
+        maas.machines()
+            .release_many(["p77gwg", "fpy8qd"], &ReleaseOptions::new().comment("done")),
         machine.get(),
         machine.update(&update),
         machine.delete(),
@@ -160,7 +161,6 @@ async fn send_all_calls(maas: &Client, transport: &RecordedTransport) -> Vec<(Er
         .description("d")
         .vlan(5001)
         .fabric(1)
-        .vid(10_u32)
         .gateway_ip("10.0.0.1")
         .dns_servers(CommaList::from(["10.0.0.2", "10.0.0.3"]))
         .rdns_mode(RdnsMode::Enabled)

@@ -72,7 +72,8 @@ pub(crate) fn clone_machine_configuration(state: &mut State, call: &Call) -> Han
         // MAAS checks the source twice, so it reports a second error.
         fields.reject("source", "This field is required.");
     }
-    let wanted = call.form.get_all("destinations");
+    // MAAS reads only the last of several fields.
+    let wanted = call.form.get("destinations");
     let ids: Vec<&str> = wanted
         .iter()
         .flat_map(|ids| ids.split(','))

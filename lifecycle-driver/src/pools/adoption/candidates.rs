@@ -179,7 +179,7 @@ fn cluster_node_error(machine: &Machine, claim: Claim) -> Problem {
             "manage it through Palette",
         );
     }
-    let hint = "leave it to Palette or Cluster API; if neither uses it, clear its swap size and remove it from that cluster's DNS record";
+    let hint = "leave it to Palette or Cluster API; if neither uses it, set a swap size other than 0 and remove it from that cluster's DNS record";
     not_adoptable(
         machine,
         "it appears to be a node of a cluster or gateway",

@@ -84,12 +84,12 @@ impl Network {
             Action::Vlan(vlan) => {
                 let mut options = UpdateInterface::new();
                 options.vlan = Patch::Set(*vlan);
-                interfaces.update(interface, &options).await?
+                interfaces.update_unchecked(interface, &options).await?
             }
             Action::Mtu(mtu) => {
                 let mut options = UpdateInterface::new();
                 options.mtu = Patch::Set(*mtu);
-                interfaces.update(interface, &options).await?
+                interfaces.update_unchecked(interface, &options).await?
             }
             Action::Unlink(link) => interfaces.unlink_subnet(interface, *link).await?,
             Action::Link(address) => {

@@ -340,13 +340,11 @@ impl Storage {
         self.mount_root(volume, sequences);
     }
 
-    /// The requested cache disk, or else the smallest SSD that is not the boot disk.
+    /// The smallest SSD that is not the boot disk. MAAS validates the requested disk, but never selects by it.
     fn select_cache_disk(&self, wanted: Option<&str>) -> Option<u64> {
         let others = || self.disks().filter(|disk| !self.is_boot_disk(disk.id));
         if let Some(wanted) = wanted.filter(|wanted| !wanted.is_empty()) {
-            return others()
-                .find(|disk| disk.id.to_string() == wanted)
-                .map(|disk| disk.id);
+            others().find(|disk| disk.id.to_string() == wanted)?;
         }
         let fast = others().filter(|disk| disk.tags.iter().any(|tag| tag == "ssd"));
         fast.min_by_key(|disk| disk.size).map(|disk| disk.id)
