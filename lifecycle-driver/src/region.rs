@@ -118,7 +118,15 @@ async fn read_location(
     machines.extend(list_machines_by_filter(MachineFilter::hostname, &names, maas).await?);
 
     let location = locate(nodes, &machines, record);
-    if location != Location::Elsewhere || names.is_empty() || record != DnsRecord::Found {
+    if location != Location::Elsewhere || record != DnsRecord::Found {
+        return Ok(location);
+    }
+
+    // MAAS hides other users' machines, which leaves the DNS record as the only evidence.
+    if machines.is_empty() && maas.whoami().await?.is_no_administrator() {
+        return Ok(Location::Here);
+    }
+    if names.is_empty() {
         return Ok(location);
     }
 
@@ -148,11 +156,9 @@ fn locate(nodes: &[ObservedNode], machines: &[MachineSummary], record: DnsRecord
 
     let is_providers = |machine: &MachineSummary| machine.swap_size == Some(PROVIDER_SWAP_SIZE);
     let has_known_id = pairs.iter().any(|(node, machine)| {
-        let is_plausible = match record {
-            DnsRecord::Found => true,
-            DnsRecord::Missing => machine.owner.is_some() && is_providers(machine),
-            DnsRecord::Inconclusive => machine.owner.is_some() || is_providers(machine),
-        };
+        // System IDs are random, but a region that was restored from a copy of another has the same ones.
+        let is_plausible =
+            record != DnsRecord::Missing || machine.owner.is_some() && is_providers(machine);
         node.system_id.is_some() && is_plausible
     });
     let addressed = nodes.iter().filter(|it| !it.addresses.is_empty()).count();
@@ -162,7 +168,9 @@ fn locate(nodes: &[ObservedNode], machines: &[MachineSummary], record: DnsRecord
     let has_enough_alike = match record {
         DnsRecord::Found => alike.count() > 0,
         DnsRecord::Missing => false,
-        DnsRecord::Inconclusive => 2 * alike.count() > addressed,
+        DnsRecord::Inconclusive => {
+            2 * alike.filter(|(_, it)| it.owner.is_some()).count() > addressed
+        }
     };
     if has_known_id || has_enough_alike {
         return Location::Here;

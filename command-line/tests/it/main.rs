@@ -5,6 +5,7 @@
 mod api;
 mod commands;
 mod context;
+mod deletion_rules;
 mod documented_commands;
 mod help;
 mod input;

@@ -55,9 +55,15 @@ pub(super) async fn request_shutdown(
     if needs_hard_power_off(&machine) && has_hook {
         return call_hook_if_machine_owned(ctx, desired, system_id, Hook::ShutDown).await;
     }
+
+    let mode = if needs_hard_power_off(&machine) {
+        "hard"
+    } else {
+        "soft"
+    };
+    let options = PowerOffOptions::new().stop_mode(mode);
     // The response is unreliable: only the power state shows whether the shutdown worked.
-    let soft = PowerOffOptions::new().stop_mode("soft");
-    match Guard::new(ctx).power_off(&machine, &soft).await {
+    match Guard::new(ctx).power_off(&machine, &options).await {
         Err(error) if may_power_off_despite_error(&error) => Ok(()),
         result => result.map(drop),
     }

@@ -20,6 +20,7 @@ mod ignored_options;
 mod in_process_transport;
 mod keep_disks;
 mod layouts;
+mod names;
 mod objects;
 mod operations;
 mod parts;

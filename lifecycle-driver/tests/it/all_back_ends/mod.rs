@@ -4,4 +4,5 @@ mod machine_holders;
 mod machines_in_maintenance;
 mod preflight;
 mod region_load;
+mod regions;
 mod vm_hosts;

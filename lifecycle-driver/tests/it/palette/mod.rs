@@ -3,6 +3,7 @@
 mod addon_profiles;
 mod apply;
 mod delete;
+mod deletion_states;
 mod field_updates;
 mod gateway;
 mod hints;

@@ -35,6 +35,33 @@ fn driver_for_project(testbed: &Testbed, project: Option<&str>) -> Driver {
         .watch(WatchOptions::new().interval(std::time::Duration::from_secs(20)))
 }
 
+/// Creates `edge-lab` in the tenant scope, and returns its UID.
+async fn create_tenant_cluster(testbed: &Testbed) -> String {
+    let palette = tenant_client(testbed);
+    let gateways = palette.gateways();
+    let gateway = gateways.find(testbed.palette().gateway_name()).await;
+    let credentials = MaasCredentials::new(testbed.maas_url(), testbed.maas_api_key());
+    let options = CloudAccountOptions::new("maas", gateway.unwrap().metadata.uid, credentials);
+    let account = palette.cloud_accounts().create(&options).await.unwrap();
+    let profile = testbed.palette().profile_name();
+    let profile = palette
+        .cluster_profiles()
+        .find(profile, Some("1.0.0"))
+        .await;
+    let options = ClusterOptions::new("edge-lab", account, "lab.test")
+        .profiles([ProfileOptions::new(profile.unwrap().metadata.uid)])
+        .node_pools([
+            NodePoolOptions::control_plane_pool("control-plane", 1, "default")
+                .min_cpu(1)
+                .min_memory_mib(2048),
+        ]);
+    let uid = palette.clusters().create(&options).await.unwrap();
+    let cluster = palette.cluster(&uid);
+    let wait = WaitOptions::default();
+    cluster.wait_running_and_healthy(&wait).await.unwrap();
+    uid
+}
+
 async fn create_second_project(testbed: &Testbed) {
     let projects = tenant_client(testbed).projects();
     let options = ProjectOptions::default().name("Edge");
@@ -116,28 +143,7 @@ async fn creation_requires_a_project_if_there_are_several() {
 #[tokio::test(start_paused = true)]
 async fn tenant_scoped_cluster_is_found_from_any_project() {
     let PaletteFixture { testbed, .. } = start_palette().await;
-    let palette = tenant_client(&testbed);
-    let gateways = palette.gateways();
-    let gateway = gateways.find(testbed.palette().gateway_name()).await;
-    let credentials = MaasCredentials::new(testbed.maas_url(), testbed.maas_api_key());
-    let options = CloudAccountOptions::new("maas", gateway.unwrap().metadata.uid, credentials);
-    let account = palette.cloud_accounts().create(&options).await.unwrap();
-    let profile = testbed.palette().profile_name();
-    let profile = palette
-        .cluster_profiles()
-        .find(profile, Some("1.0.0"))
-        .await;
-    let options = ClusterOptions::new("edge-lab", account, "lab.test")
-        .profiles([ProfileOptions::new(profile.unwrap().metadata.uid)])
-        .node_pools([
-            NodePoolOptions::control_plane_pool("control-plane", 1, "default")
-                .min_cpu(1)
-                .min_memory_mib(2048),
-        ]);
-    let uid = palette.clusters().create(&options).await.unwrap();
-    let cluster = palette.cluster(&uid);
-    let wait = WaitOptions::default();
-    cluster.wait_running_and_healthy(&wait).await.unwrap();
+    let uid = create_tenant_cluster(&testbed).await;
 
     let (document, positions) = example_cluster();
     for project in [None, Some("Default")] {
@@ -151,6 +157,33 @@ async fn tenant_scoped_cluster_is_found_from_any_project() {
     }
     let named = driver_for_project(&testbed, Some("Default"));
     assert_eq!(named.delete("edge-lab").await.unwrap().uid, Some(uid));
+}
+
+#[tokio::test(start_paused = true)]
+async fn repeated_deletion_in_a_project_spares_the_tenants_cluster() {
+    let PaletteFixture { testbed, driver } = start_palette().await;
+    let (document, _) = example_cluster();
+    driver.apply(&document, &ApplyOptions::new()).await.unwrap();
+    let uid = create_tenant_cluster(&testbed).await;
+    assert_ne!(driver.delete("edge-lab").await.unwrap().uid, Some(uid));
+
+    let sent = write_summaries(&testbed);
+    for error in [
+        driver.delete("edge-lab").await.unwrap_err(),
+        driver.force_delete("edge-lab", "stuck").await.unwrap_err(),
+        driver.scale("edge-lab", None, 3).await.unwrap_err(),
+    ] {
+        assert_eq!(error.kind(), ErrorKind::NotFound, "{error}");
+        assert!(error.hint().unwrap().contains("tenant scope"), "{error}");
+    }
+    assert!(driver.preview(&document).await.unwrap().is_new);
+    assert_eq!(write_summaries(&testbed), sent);
+
+    let preview = driver_for_project(&testbed, None)
+        .preview_delete("edge-lab")
+        .await
+        .unwrap();
+    assert!(preview.to_string().contains("tenant scope"), "{preview}");
 }
 
 /// The user has a role in one project, and none in the tenant.

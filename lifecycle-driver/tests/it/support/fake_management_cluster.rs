@@ -425,6 +425,10 @@ impl FakeManagementCluster {
         self
     }
 
+    pub(crate) fn driver_with(&self, maas: maas_client::Client) -> ClusterApiDriver {
+        driver_for_server(&self.server, maas)
+    }
+
     pub(crate) fn maas(&self) -> maas_client::Client {
         maas_client(&self.testbed)
     }

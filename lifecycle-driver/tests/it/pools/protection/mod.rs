@@ -5,4 +5,6 @@ mod first_update;
 mod fixture;
 mod membership;
 mod missing_os;
+mod other_holders;
 mod updates;
+mod virtual_machines;
