@@ -5,11 +5,12 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use lifecycle_core::{
-    DeleteAction, ForceDeleteQuery, State, can_delete, can_delete_gateway, can_force_delete, can_resize_gateway,
+    DeleteAction, ForceDeleteQuery, State, can_delete, can_delete_gateway, can_force_delete,
+    can_resize_gateway,
 };
 use lifecycle_driver::document::{read_cluster, read_gateway};
 use lifecycle_driver::{ApplyOptions, Driver};
-use palette_client::{GatewayConfigOptions};
+use palette_client::GatewayConfigOptions;
 use sdk_transport::Error;
 use testbed::palette::Trouble;
 use testbed::{Fault, FaultKind, Testbed};
@@ -26,9 +27,17 @@ enum Case {
     Remove(State),
     /// Deletes a cluster that must be aborted, or the reverse. The client and the CLI have one request for both.
     RemoveTheOtherWay(State),
-    ForceDelete { state: State, minutes: u32 },
-    DeleteGateway { clusters: u32 },
-    ResizeGateway { from: u32, to: u32 },
+    ForceDelete {
+        state: State,
+        minutes: u32,
+    },
+    DeleteGateway {
+        clusters: u32,
+    },
+    ResizeGateway {
+        from: u32,
+        to: u32,
+    },
 }
 
 /// Each case, with the code of the rule that forbids it.
@@ -58,12 +67,18 @@ fn ask_engine(case: Case) -> Option<&'static str> {
     let verdict = match case {
         Case::Remove(state) if must_abort(state) => return None,
         Case::RemoveTheOtherWay(state) if !must_abort(state) => {
-            let world = lifecycle_core::running_world(&cluster_document()).build().unwrap();
+            let world = lifecycle_core::running_world(&cluster_document())
+                .build()
+                .unwrap();
             let abort = lifecycle_core::Request::abort(CLUSTER, lifecycle_core::Role::ProjectAdmin);
-            return lifecycle_core::admit(&abort, &world).err().map(|it| it.code.as_str());
+            return lifecycle_core::admit(&abort, &world)
+                .err()
+                .map(|it| it.code.as_str());
         }
         Case::Remove(state) | Case::RemoveTheOtherWay(state) => can_delete(state),
-        Case::ForceDelete { state, minutes } => can_force_delete(ForceDeleteQuery::new(minutes * MINUTE).state(state)),
+        Case::ForceDelete { state, minutes } => {
+            can_force_delete(ForceDeleteQuery::new(minutes * MINUTE).state(state))
+        }
         Case::DeleteGateway { clusters } => can_delete_gateway(clusters),
         Case::ResizeGateway { from, to } => can_resize_gateway(from, to),
     };
@@ -71,12 +86,20 @@ fn ask_engine(case: Case) -> Option<&'static str> {
 }
 
 fn cluster_document() -> lifecycle_core::spec::ClusterDocument {
-    read_cluster(include_str!("../../../examples/cluster.yaml")).unwrap().0
+    read_cluster(include_str!("../../../examples/cluster.yaml"))
+        .unwrap()
+        .0
 }
 
 fn gateway_config(size: u32) -> GatewayConfigOptions {
-    let machines = GatewayConfigOptions::new().resource_pool("default").min_cpu(4).min_memory_mib(8192);
-    machines.zones(["default", "zone-a", "zone-b"]).domain("maas").size(size)
+    let machines = GatewayConfigOptions::new()
+        .resource_pool("default")
+        .min_cpu(4)
+        .min_memory_mib(8192);
+    machines
+        .zones(["default", "zone-a", "zone-b"])
+        .domain("maas")
+        .size(size)
 }
 
 fn gateway_document(size: u32) -> String {
@@ -93,17 +116,33 @@ struct Lab {
 
 impl Lab {
     async fn prepare(case: Case) -> Self {
-        let testbed = Testbed::builder().paused(true).healthy(true).start().await.unwrap();
+        let testbed = Testbed::builder()
+            .paused(true)
+            .healthy(true)
+            .start()
+            .await
+            .unwrap();
         let mut rules = testbed.palette().rules();
         (rules.guards_gateways, rules.gateways_shrink) = (false, true);
         testbed.palette().set_rules(rules);
 
         let variables = BTreeMap::from_iter(testbed.environment().unwrap());
         let variable = |name: &str| variables.get(name).cloned();
-        let maas = maas_client::ClientBuilder::from_vars(variable).unwrap().build().unwrap();
-        let palette = palette_client::ClientBuilder::from_vars(variable).unwrap().project("Default").build().unwrap();
+        let maas = maas_client::ClientBuilder::from_vars(variable)
+            .unwrap()
+            .build()
+            .unwrap();
+        let palette = palette_client::ClientBuilder::from_vars(variable)
+            .unwrap()
+            .project("Default")
+            .build()
+            .unwrap();
         let driver = Driver::new(maas, palette.clone()).maas_api_key(testbed.maas_api_key());
-        let lab = Self { testbed, palette, driver };
+        let lab = Self {
+            testbed,
+            palette,
+            driver,
+        };
 
         match case {
             Case::Remove(state) | Case::RemoveTheOtherWay(state) => lab.add_cluster(state, 0).await,
@@ -111,7 +150,11 @@ impl Lab {
             Case::DeleteGateway { clusters: 0 } | Case::ResizeGateway { from: 1, .. } => {}
             Case::DeleteGateway { .. } => lab.add_cluster(State::Provisioning, 0).await,
             Case::ResizeGateway { from, .. } => {
-                lab.palette.gateway(GATEWAY).update_config(&gateway_config(from)).await.unwrap();
+                lab.palette
+                    .gateway(GATEWAY)
+                    .update_config(&gateway_config(from))
+                    .await
+                    .unwrap();
                 lab.testbed.clock().advance(180 * MINUTE).await;
             }
         }
@@ -122,17 +165,31 @@ impl Lab {
     /// Adds a cluster that has been in this state for some minutes.
     async fn add_cluster(&self, state: State, minutes: u32) {
         let clock = self.testbed.clock();
-        self.driver.submit(&cluster_document(), &Default::default()).await.unwrap();
-        clock.advance(if state == State::Provisioning { 2 } else { 180 } * MINUTE).await;
+        self.driver
+            .submit(&cluster_document(), &Default::default())
+            .await
+            .unwrap();
+        clock
+            .advance(if state == State::Provisioning { 2 } else { 180 } * MINUTE)
+            .await;
 
         let cluster = self.palette.cluster(CLUSTER);
         if state == State::Deleting {
-            let stuck = FaultKind::Trouble { trouble: Trouble::StuckDeletion, seconds: None };
-            self.testbed.faults().add(Fault::new("DELETE", "/v1/spectroclusters/*", stuck)).unwrap();
+            let stuck = FaultKind::Trouble {
+                trouble: Trouble::StuckDeletion,
+                seconds: None,
+            };
+            self.testbed
+                .faults()
+                .add(Fault::new("DELETE", "/v1/spectroclusters/*", stuck))
+                .unwrap();
             cluster.delete().await.unwrap();
         }
         clock.advance(minutes * MINUTE).await;
-        assert_eq!(State::from_palette(cluster.state().await.unwrap().unwrap().as_str()), Some(state));
+        assert_eq!(
+            State::from_palette(cluster.state().await.unwrap().unwrap().as_str()),
+            Some(state)
+        );
     }
 
     fn has_accepted_a_change(&self) -> bool {
@@ -169,7 +226,10 @@ impl Lab {
                 let (mut gateway, positions) = read_gateway(&gateway_document(1)).unwrap();
                 gateway.size = to;
                 let options = ApplyOptions::new().approve_repave(true);
-                return driver.apply_gateway(&gateway, &positions, "unused", &options).await.map(drop);
+                return driver
+                    .apply_gateway(&gateway, &positions, "unused", &options)
+                    .await
+                    .map(drop);
             }
         };
         deletion.await.map(drop)
@@ -189,7 +249,12 @@ impl Lab {
         };
 
         let mut command = cli_for(&self.testbed, folder.path(), arguments);
-        let mut child = command.arg("--yes").stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        let mut child = command
+            .arg("--yes")
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn()
+            .unwrap();
         while child.try_wait().unwrap().is_none() && !self.has_accepted_a_change() {
             tokio::time::sleep(Duration::from_millis(10)).await;
         }
@@ -200,7 +265,10 @@ impl Lab {
 }
 
 fn describe(result: Result<(), Error>) -> String {
-    result.err().map(|error| format!("{} {error}", error.code())).unwrap_or_default()
+    result
+        .err()
+        .map(|error| format!("{} {error}", error.code()))
+        .unwrap_or_default()
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -234,8 +302,15 @@ async fn every_layer_gives_the_verdict_of_the_engine() {
             let output = tokio::time::timeout(2 * MINUTE, attempt).await;
             let output = output.unwrap_or_else(|_| panic!("{layer:?} gave no verdict on {case:?}"));
 
-            assert_eq!(lab.has_accepted_a_change(), rule.is_none(), "{layer:?}, {case:?}: {output}");
-            assert!(rule.is_none_or(|code| output.contains(code)), "{layer:?}, {case:?}: {output}");
+            assert_eq!(
+                lab.has_accepted_a_change(),
+                rule.is_none(),
+                "{layer:?}, {case:?}: {output}"
+            );
+            assert!(
+                rule.is_none_or(|code| output.contains(code)),
+                "{layer:?}, {case:?}: {output}"
+            );
         }
     }
 }

@@ -139,7 +139,8 @@ impl PackUpdate<'_> {
         .replace('+', "%20");
         let path = format!(
             "/v1/spectroclusters/{}/profiles/{}/packs/{pack}/config",
-            self.cluster.uid, self.profile.uid
+            self.cluster.uid.resolve(&self.cluster.client).await?,
+            self.profile.uid
         );
         let response = ignore_permanent_error(
             self.cluster
