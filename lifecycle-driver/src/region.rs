@@ -262,7 +262,7 @@ mod tests {
         ] {
             let found = [Found, Missing, Inconclusive]
                 .map(|record| locate(std::slice::from_ref(node), &machines, record));
-            assert_eq!(found, expected, "{node:?} among {machines:?}");
+            assert_eq!(found, expected, "{node:?}");
         }
     }
 }
