@@ -181,8 +181,7 @@ impl Lab {
             };
             self.testbed
                 .faults()
-                .add(Fault::new("DELETE", "/v1/spectroclusters/*", stuck))
-                .unwrap();
+                .inject(Fault::new("DELETE", "/v1/spectroclusters/*", stuck));
             cluster.delete().await.unwrap();
         }
         clock.advance(minutes * MINUTE).await;

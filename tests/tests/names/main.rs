@@ -24,7 +24,7 @@ const PALETTE_EXCEPTIONS: Exceptions = &[];
 /// Returns the arguments that a call needs in addition to, or in place of, the generated ones. Null omits an argument.
 fn extra_arguments(call: &str) -> Value {
     match call {
-        "X" => json!({}),
+        "X" => json!({"a":1}),
         _ => json!({}),
     }
 }

@@ -59,7 +59,7 @@ async fn no_operation_on_a_palette_cluster_uses_another_region() {
         driver.apply(&document, &options).await.unwrap_err(),
         driver.scale(name, None, 1).await.unwrap_err(),
         driver
-            .service(name, &ServiceOptions::new().reboot(true))
+            .service(name, &ServiceOptions::new())
             .await
             .unwrap_err(),
         driver
@@ -139,7 +139,7 @@ async fn no_operation_on_a_cluster_api_cluster_uses_another_region() {
             .await
             .unwrap_err(),
         driver
-            .service("edge", &ServiceOptions::new().reboot(true))
+            .service("edge", &ServiceOptions::new())
             .await
             .unwrap_err(),
         driver.delete("edge").await.unwrap_err(),
