@@ -72,7 +72,7 @@ impl ClusterHandle {
         })
     }
 
-    async fn poll_deleted(&self) -> Result<Observation<()>, Error> {
+    pub(crate) async fn poll_deleted(&self) -> Result<Observation<()>, Error> {
         match self.get().await {
             Ok(cluster) => Ok(observe_deletion(&cluster)),
             Err(error) if is_palette_not_found(&error) => Ok(Observation::Reached(())),

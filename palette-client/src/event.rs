@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use sdk_transport::list_size::ListSize;
 use sdk_transport::{
-    Error, List, Page, Pager,
+    Error, List, Observation, Page, Pager,
     definition::{calls, model, options},
 };
 use serde::{Deserialize, Serialize};
@@ -81,8 +81,8 @@ impl ClusterHandle {
     #[get("/v1/events/components/spectrocluster/{uid}", called = "list")]
     pub fn events(&self, filter: &EventFilter) -> Pager<Event>;
 
-    /// Streams the cluster's events indefinitely. Yields the existing events, oldest first, and then each new event
-    /// exactly once.
+    /// Streams the cluster's events until the cluster is deleted. Yields the existing events, oldest first, and then
+    /// each new event exactly once.
     ///
     /// # Errors
     /// If a request fails, the stream yields the error and ends.
@@ -158,13 +158,26 @@ impl ClusterHandle {
                 break;
             }
         }
+
+        // Palette keeps the events of a deleted cluster, so no error would end the stream.
+        let is_deleted = new_events.is_empty() && self.is_deleted().await;
+        if is_deleted {
+            new_events = self.events_since(&cursor).await?;
+        }
+
         cursor.mark_reported(&new_events);
         // The counter makes each page token unique, even if there were no new events.
         cursor.polls += 1;
+        let next = serde_json::to_string(&cursor).ok();
         Ok(Page {
-            next: serde_json::to_string(&cursor).ok(),
+            next: if is_deleted { None } else { next },
             items: new_events.into_iter().rev().map(Ok).collect(),
         })
+    }
+
+    /// Returns false if the cluster cannot be read, so that the stream needs access only to the events.
+    async fn is_deleted(&self) -> bool {
+        matches!(self.poll_deleted().await, Ok(Observation::Reached(())))
     }
 
     /// Fetches the events that have not been reported yet, newest first.

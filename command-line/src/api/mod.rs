@@ -95,10 +95,10 @@ impl ApiCall {
             if self.is_maas {
                 let client = servers.maas_client()?.with_change_log(changes.clone());
                 let row_filter = self.resolve_hardware_filters(&client).await?;
-                execute_api_call(invocation, client, changes, self, row_filter).await
+                execute_api_call(invocation, client.for_handle(), changes, self, row_filter).await
             } else {
                 let client = servers.palette_client()?.with_change_log(changes.clone());
-                execute_api_call(invocation, client, changes, self, None).await
+                execute_api_call(invocation, client.for_handle(), changes, self, None).await
             }
         };
         match is_streaming {
@@ -129,6 +129,7 @@ fn concatenate_json_arrays_in_field(
 /// Read-only calls that also accept a serial number or an address. Calls that change a machine require its name or ID.
 const HARDWARE_LOOKUP_CALLS: [&str; 5] = ["get", "find", "diagnose", "describe", "events"];
 
+/// `client` must remember the names that it resolves, as the client of a handle does.
 async fn execute_api_call<A: Api>(
     invocation: &Invocation,
     client: A,
@@ -172,6 +173,12 @@ async fn execute_api_call<A: Api>(
     }
     let machine_names = MachineNames::new(&values, given.values());
     printer.machine_names = machine_names.clone();
+
+    // The client remembers the handle's object for every page. Messages name it as the user did.
+    for (key, typed) in keys.iter().filter_map(|key| values.get_key_value(key.name)) {
+        given.put_field(key, typed);
+    }
+
     let mut failed = Vec::new();
     let parts = VLANS_OF_ALL_FABRICS
         .filter(|_| call.name == "Vlans.list" && !values.contains_key("fabric"));

@@ -41,8 +41,13 @@ impl WatchProcess {
     }
 
     async fn exit_code(mut self) -> Option<i32> {
-        let ended = tokio::task::spawn_blocking(move || self.child.wait().unwrap().code());
-        ended.await.unwrap()
+        for _ in 0..2400 {
+            if let Some(status) = self.child.try_wait().unwrap() {
+                return status.code();
+            }
+            tokio::time::sleep(std::time::Duration::from_millis(50)).await;
+        }
+        panic!("the command is still running")
     }
 
     #[cfg(unix)]

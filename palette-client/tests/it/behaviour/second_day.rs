@@ -99,3 +99,16 @@ async fn follow_events_yields_events_in_order_without_duplicates() {
     assert_eq!(uids.len(), seen.len());
     testbed.stop().await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn follow_events_ends_when_the_cluster_is_deleted() {
+    let (testbed, palette) = start_testbed().await;
+    let cluster = create_running_cluster(&testbed, &palette).await;
+    cluster.delete().await.unwrap();
+    cluster.wait_deleted(&wait_options()).await.unwrap();
+
+    let events = cluster.follow_events().map(Result::unwrap).count();
+    let events = tokio::time::timeout(Duration::from_secs(600), events).await;
+    assert!(events.unwrap() > 0);
+    testbed.stop().await;
+}
