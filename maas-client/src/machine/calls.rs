@@ -7,7 +7,7 @@ use futures_util::future::try_join_all;
 use http::Method;
 use sdk_transport::{
     Error, ErrorKind, List, Patch, Secret, WaitOptions,
-    definition::{IntoMany, ToArg, calls},
+    definition::{Api, IntoMany, ResolvedId, ToArg, calls},
 };
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
@@ -787,9 +787,31 @@ impl MachineHandle {
     /// # Errors
     /// [`BadRequest`](ErrorKind::BadRequest) if MAAS does not have this operation.
     pub async fn call(&self, operation: &str, fields: &Map<String, Value>) -> Result<Value, Error> {
-        let path = format!("machines/{}/", self.system_id.resolve(&self.client).await?);
+        let presumed = self.system_id.presume(&self.client).await?;
+        let response = self.call_by_id(&presumed, operation, fields).await;
+        if !response.as_ref().is_err_and(Client::is_about_key) {
+            return response;
+        }
+
+        // No machine has this ID, which may be a hostname such as `master`.
+        match self.system_id.resolve(&self.client).await? {
+            resolved if resolved == presumed => response,
+            resolved => self.call_by_id(&resolved, operation, fields).await,
+        }
+    }
+}
+
+impl MachineHandle {
+    async fn call_by_id(
+        &self,
+        system_id: &ResolvedId,
+        operation: &str,
+        fields: &Map<String, Value>,
+    ) -> Result<Value, Error> {
+        let path = format!("machines/{system_id}/");
         let op = Fields::new().with("op", operation);
         let fields = Fields::from_values(fields);
+
         let written = self
             .client
             .call(Method::POST, &path, &op, Some(Body::Form(fields.clone())))
@@ -802,6 +824,7 @@ impl MachineHandle {
             }
             other => other?,
         };
+
         let text = String::from_utf8_lossy(answer.body());
         Ok(serde_json::from_str(&text).unwrap_or_else(|_| text.into_owned().into()))
     }

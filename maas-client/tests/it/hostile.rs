@@ -68,7 +68,7 @@ async fn error_names_invalid_argument() {
         ),
         (
             "Interfaces.create_bond",
-            json!({"system_id": "x", "name": "b", "parents": []}),
+            json!({"system_id": "p77gwg", "name": "b", "parents": []}),
             "`parents`",
         ),
     ] {

@@ -3,6 +3,8 @@
 use maas_client::{
     CreateTag, DeployOptions, ErrorKind, MachineUpdate, ReleaseOptions, UpdateTagNodes,
 };
+use sdk_transport::definition::invoke;
+use serde_json::{Value, json};
 use wiremock::{Mock, ResponseTemplate, matchers::any};
 
 use crate::{operations::start_testbed, wire::start_mock_server};
@@ -116,4 +118,29 @@ async fn failed_lookup_sends_no_write() {
     assert_eq!(error.kind(), ErrorKind::Forbidden);
     let requests = server.received_requests().await.unwrap();
     assert!(requests.iter().all(|it| it.method == "GET"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn partition_is_deleted_by_its_name() {
+    let (_testbed, maas) = start_testbed().await;
+    let disk = maas
+        .machine("node09")
+        .get()
+        .await
+        .unwrap()
+        .boot_disk
+        .unwrap();
+    let name = disk.partitions[0].path.rsplit('/').next().unwrap();
+
+    let Value::Object(arguments) =
+        json!({"system_id": "node09", "device": disk.id, "partition": name})
+    else {
+        unreachable!()
+    };
+    invoke(maas.clone(), "Partitions.delete", arguments.into())
+        .await
+        .unwrap();
+
+    let left = maas.partitions("node09", disk.id).list().await.unwrap();
+    assert_eq!(left.len(), disk.partitions.len() - 1);
 }

@@ -356,7 +356,7 @@ async fn sent_and_received_passwords_are_redacted_from_later_errors() {
         ))
         .mount(&server)
         .await;
-    let machine = client.machine("a");
+    let machine = client.machine("p77gwg");
     let read = machine.power_parameters().await.unwrap();
     assert_eq!(read.expose("power_pass"), Some("readPassword1"));
     let sent = PowerParameters::new().with("power_pass", "sentPassword1");
@@ -488,7 +488,7 @@ async fn truncated_allocate_or_release_response_has_unknown_outcome() {
     let url = scripted_tcp_server(vec![TRUNCATED_RESPONSE]).await;
     let client = client_builder(&url).build().unwrap();
     let error = client
-        .machine("a")
+        .machine("p77gwg")
         .release(&ReleaseOptions::new())
         .await
         .unwrap_err();

@@ -10,8 +10,9 @@ use palette_client::{
 use sdk_transport::RecordedTransport;
 use serde_json::{Value, json};
 
-const CLUSTER_PATH: &str = "/v1/spectroclusters/u1";
-const OVERVIEW_PATH: &str = "/v1/dashboard/spectroclusters/u1/overview";
+const UID: &str = "6650d1cb0e5a3e2f4b7f0c01";
+const CLUSTER_PATH: &str = "/v1/spectroclusters/6650d1cb0e5a3e2f4b7f0c01";
+const OVERVIEW_PATH: &str = "/v1/dashboard/spectroclusters/6650d1cb0e5a3e2f4b7f0c01/overview";
 
 fn client_from_vars(vars: &[(&str, &str)]) -> Result<Client, Error> {
     ClientBuilder::from_vars(|name| {
@@ -104,7 +105,7 @@ fn replay_client(transport: RecordedTransport) -> Client {
 async fn inputs_are_checked_before_anything_is_sent() {
     let client = replay_client(RecordedTransport::new());
     let missing = ClusterOptions::new("c1", "", "maas");
-    let nested = ClusterOptions::new("c1", "a", "maas")
+    let nested = ClusterOptions::new("c1", UID, "maas")
         .node_pools([NodePoolOptions::default().name("cp").resource_pool("rp")]);
     for (options, part) in [
         (missing, "`cloud_account_uid`"),
@@ -122,7 +123,7 @@ async fn inputs_are_checked_before_anything_is_sent() {
 }
 
 fn cluster_json(state: &str, extra_status: Value) -> String {
-    let mut body = json!({"metadata": {"uid": "u1"}, "status": {"state": state}});
+    let mut body = json!({"metadata": {"uid": UID}, "status": {"state": state}});
     if let (Some(status), Value::Object(extra_status)) =
         (body["status"].as_object_mut(), extra_status)
     {
@@ -144,7 +145,7 @@ async fn waiting_ends_when_the_cluster_is_running_and_healthy() {
             "GET",
             CLUSTER_PATH,
             200,
-            r#"{"metadata":{"uid":"u1"},"status":null}"#,
+            json!({"metadata": {"uid": UID}, "status": null}).to_string(),
         )
         .on("GET", CLUSTER_PATH, 200, cluster_json("Provisioning", step))
         .on("GET", CLUSTER_PATH, 200, cluster_json("Running", json!({})))
@@ -161,7 +162,7 @@ async fn waiting_ends_when_the_cluster_is_running_and_healthy() {
     let options = WaitOptions::new()
         .on_progress(move |progress| recorded.lock().unwrap().push(progress.state.clone()));
     let overview = replay_client(transport)
-        .cluster("u1")
+        .cluster(UID)
         .wait_running_and_healthy(&options)
         .await
         .unwrap();
@@ -193,7 +194,7 @@ async fn wait_fails_with_reason_on_error_pending_repave_or_deletion() {
             cluster_json(state, extra_status),
         );
         let error = replay_client(transport)
-            .cluster("u1")
+            .cluster(UID)
             .wait_running_and_healthy(&WaitOptions::new())
             .await
             .unwrap_err();
@@ -203,7 +204,7 @@ async fn wait_fails_with_reason_on_error_pending_repave_or_deletion() {
 }
 
 async fn wait_deleted(transport: RecordedTransport) -> Result<(), Error> {
-    let cluster = replay_client(transport).cluster("u1");
+    let cluster = replay_client(transport).cluster(UID);
     cluster.wait_deleted(&WaitOptions::new()).await
 }
 

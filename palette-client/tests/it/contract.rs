@@ -18,17 +18,19 @@ use palette_client::{
     Client, Error, ErrorKind,
     definition::{Answer, Api, Type},
 };
-use sdk_transport::{BodyStream, Transport, TransportError};
-use serde_json::{Value, json};
+use sdk_transport::{BodyStream, Transport, TransportError, definition::resolve};
+use serde_json::{Map, Value, json};
 use spec::{RecordedRequest, RequestContract, spec};
 
 const PROJECT_UID: &str = "6650d1cb0e5a3e2f4b7f0a11";
 const RANDOM_RUNS: u64 = 48;
 
 /// A transport that records requests and returns a fixed response.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 struct RecordingTransport {
     sent: Mutex<Vec<RecordedRequest>>,
+    /// The number of requests at the start that look up names. They find nothing.
+    lookups: usize,
     status: u16,
     answer: Bytes,
 }
@@ -45,20 +47,44 @@ impl Transport for RecordingTransport {
             let value = value.to_str().unwrap_or_default();
             (name.to_string(), value.to_owned())
         });
-        self.sent.lock().unwrap().push(RecordedRequest {
+        let mut sent = self.sent.lock().unwrap();
+        sent.push(RecordedRequest {
             method: request.method().to_string(),
             path: uri.path().to_owned(),
             query: query.into_owned().collect(),
             headers: headers.collect(),
             body: request.body().to_vec(),
         });
-        let answer = self.answer.clone();
+
+        let (status, answer) = match sent.len() <= self.lookups {
+            true => (200, Bytes::from(r#"{"items": []}"#)),
+            false => (self.status, self.answer.clone()),
+        };
         let body: BodyStream = Box::pin(futures_util::stream::iter([Ok(answer)]));
-        Ok(http::Response::builder()
-            .status(self.status)
-            .body(body)
-            .unwrap())
+        Ok(http::Response::builder().status(status).body(body).unwrap())
     }
+}
+
+fn client_for(recorder: Arc<RecordingTransport>) -> Client {
+    Client::builder("http://palette.invalid")
+        .api_key("key-of-the-contract")
+        .project(PROJECT_UID)
+        .no_rate_limits()
+        .shared_transport(recorder)
+        .build()
+        .unwrap()
+}
+
+/// The generated values are not UIDs, so the client first looks for objects with those names.
+async fn count_lookups(exercise: &OperationSample, given: Map<String, Value>) -> usize {
+    let recorder = Arc::new(RecordingTransport {
+        lookups: usize::MAX,
+        ..RecordingTransport::default()
+    });
+    let client = client_for(recorder.clone());
+    // The call itself repeats any error.
+    drop(resolve(&client, exercise.call, &mut given.into()).await);
+    recorder.sent.lock().unwrap().len()
 }
 
 /// Calls one operation. Returns the decoded result, the generated response and the recorded requests.
@@ -79,35 +105,22 @@ async fn run_operation(
         Value::String(text) => Bytes::from(text.clone()),
         answer => Bytes::from(answer.to_string()),
     };
-    let recorder = Arc::new(RecordingTransport {
-        sent: Mutex::default(),
-        status,
-        answer: bytes,
-    });
-    let client = Client::builder("http://palette.invalid")
-        .api_key("key-of-the-contract")
-        .project(PROJECT_UID)
-        .no_rate_limits()
-        .shared_transport(recorder.clone())
-        .build()
-        .unwrap();
     let Value::Object(given) = given else {
         panic!("arguments are an object")
     };
-    let result = client
+
+    let lookups = count_lookups(exercise, given.clone()).await;
+    let recorder = Arc::new(RecordingTransport {
+        sent: Mutex::default(),
+        lookups,
+        status,
+        answer: bytes,
+    });
+    let result = client_for(recorder.clone())
         .send(exercise.call, given.into())
         .await
         .and_then(answer_to_json);
-    let mut sent = recorder.sent.lock().unwrap().clone();
-    // The generated values are not UIDs, so the client first looks for a project with that name.
-    let is_lookup =
-        |it: &RecordedRequest| it.method == "GET" && it.path == "/v1/dashboard/projects/metadata";
-    if sent
-        .first()
-        .is_some_and(|it| is_lookup(it) && it.path != template)
-    {
-        sent.remove(0);
-    }
+    let sent = recorder.sent.lock().unwrap().split_off(lookups);
     (result, answer, sent)
 }
 

@@ -321,25 +321,25 @@ async fn project_name_is_resolved_once_and_omitted_from_tenant_requests() {
         .expect(1)
         .mount(&server)
         .await;
-    Mock::given(path("/v1/spectroclusters/u1"))
+    Mock::given(path("/v1/spectroclusters/6650d1cb0e5a3e2f4b7f0c01"))
         .and(header("ProjectUid", PROJECT_UID))
         .respond_with(ResponseTemplate::new(200).set_body_json(json!({})))
         .expect(2)
         .mount(&server)
         .await;
-    Mock::given(path("/v1/overlords/g1"))
+    Mock::given(path("/v1/overlords/6650d1cb0e5a3e2f4b7f0c01"))
         .respond_with(ResponseTemplate::new(200).set_body_json(json!({})))
         .mount(&server)
         .await;
     let lab = client_for_server(&server).project("lab");
-    lab.cluster("u1").get().await.unwrap();
-    lab.cluster("u1").get().await.unwrap();
-    lab.gateway("g1").get().await.unwrap();
+    lab.cluster("6650d1cb0e5a3e2f4b7f0c01").get().await.unwrap();
+    lab.cluster("6650d1cb0e5a3e2f4b7f0c01").get().await.unwrap();
+    lab.gateway("6650d1cb0e5a3e2f4b7f0c01").get().await.unwrap();
     for request in server.received_requests().await.unwrap() {
         let has_project_header = request.headers.contains_key("projectuid");
         assert_eq!(
             has_project_header,
-            request.url.path() == "/v1/spectroclusters/u1"
+            request.url.path() == "/v1/spectroclusters/6650d1cb0e5a3e2f4b7f0c01"
         );
     }
     server.reset().await;
@@ -349,7 +349,7 @@ async fn project_name_is_resolved_once_and_omitted_from_tenant_requests() {
         .await;
     let error = client_for_server(&server)
         .project("nowhere")
-        .cluster("u1")
+        .cluster("6650d1cb0e5a3e2f4b7f0c01")
         .get()
         .await
         .unwrap_err();

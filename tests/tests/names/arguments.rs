@@ -53,7 +53,9 @@ pub(crate) fn build(
             .split_first()
             .filter(|(first, _)| first.name == field.name)
             .map(|(_, rest)| rest);
-        if rest.is_none() && (field.kind.required().1 || matches!(field.kind, Type::Wait)) {
+        // A node pool's size is optional only in its type.
+        let is_optional = field.kind.required().1 && field.wire != "poolConfig/size";
+        if rest.is_none() && (is_optional || matches!(field.kind, Type::Wait)) {
             continue;
         }
 

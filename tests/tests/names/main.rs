@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use sdk_transport::definition::{Answer, Api, Definition, Field, Type, find, invoke};
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Value};
 
 use crate::arguments::{build, find_ids, id_for};
 use crate::server::{NAME, Received, Server};
@@ -17,17 +17,37 @@ use crate::server::{NAME, Received, Server};
 /// The types that cannot be passed by name, each group with its reason.
 type Exceptions = &'static [(&'static [&'static str], &'static str)];
 
-const MAAS_EXCEPTIONS: Exceptions = &[];
+const MAAS_EXCEPTIONS: Exceptions = &[(
+    &[
+        "BootSourceSelection",
+        "DhcpSnippetRevision",
+        "IpRange",
+        "Link",
+        "Notification",
+        "ScriptRevision",
+        "SshKey",
+        "SslKey",
+        "StaticRoute",
+    ],
+    "MAAS gives these objects no name",
+)];
 
-const PALETTE_EXCEPTIONS: Exceptions = &[];
-
-/// Returns the arguments that a call needs in addition to, or in place of, the generated ones. Null omits an argument.
-fn extra_arguments(call: &str) -> Value {
-    match call {
-        "X" => json!({"a":1}),
-        _ => json!({}),
-    }
-}
+const PALETTE_EXCEPTIONS: Exceptions = &[
+    (&["ResourceRoles"], "Palette gives these objects no name"),
+    (
+        &["CloudConfig", "LogRequest", "Rbac", "SplunkSink"],
+        "no route lists these objects (for `Rbac`, those of a workspace), so a name is rejected",
+    ),
+    (
+        &[
+            "KubeBenchReport",
+            "KubeHunterReport",
+            "SonobuoyReport",
+            "SyftReport",
+        ],
+        "users do not name reports, and get a report's UID from `scan_reports`, so a name is rejected",
+    ),
+];
 
 struct Outcome {
     /// The response as JSON, or the error code.
@@ -77,9 +97,7 @@ fn compare(
         .filter(|it| !it.text.contains("/nodes/?") && !it.text.contains("/version/"));
     let is_plain_read = is_declared && definition.operation.as_ref().is_some_and(|it| it.reads);
 
-    if by_id.requests.is_empty() {
-        Err(format!("needs `extra_arguments`: {}", by_id.error_text))
-    } else if by_id.result != by_name.result {
+    if by_id.result != by_name.result {
         Err(format!("another result by name: {}", by_name.error_text))
     } else if by_id.writes() != by_name.writes() {
         Err(format!("other writes by name: {:?}", by_name.writes()))
@@ -121,16 +139,14 @@ async fn walk<A: Api>(connect: impl Fn(Server) -> A, exceptions: Exceptions) -> 
                 if fields.iter().any(|it| matches!(it.kind, Type::Wait)) {
                     arguments.insert("timeout".to_owned(), 1.into());
                 }
-                let extra = extra_arguments(entry.definition.name)
-                    .as_object()
-                    .unwrap()
-                    .clone();
-                arguments.extend(extra.into_iter().filter(|(name, _)| name != path[0].name));
-                arguments.retain(|_, value| !value.is_null());
                 run(&server, connect(server.clone()), &call, arguments)
             };
             let by_id = run_with(id_for(field).unwrap()).await;
             let by_name = run_with(NAME.into()).await;
+
+            if by_id.requests.is_empty() {
+                failures.push(format!("{call} sent no request: {}", by_id.error_text));
+            }
 
             let kind = field.of[0]().name;
             match compare(&entry.definition, entry.by_hand.is_none(), &by_id, &by_name) {

@@ -85,6 +85,10 @@ fn respond(call: &Definition, operation: &Operation) -> Value {
         return json!([{"name": NAME, "token": format!("consumer:{TOKEN_KEY}:secret")}]);
     }
 
+    if operation.path == "oidc-providers/" && operation.reads {
+        return json!([{"id": NUMBER, "name": NAME}]);
+    }
+
     let value = sample("uid", &call.answer, 0);
     let is_page = operation.path.starts_with("/v1/")
         && matches!(call.answer, Type::Elements(_) | Type::Pages(_));
@@ -109,6 +113,7 @@ pub(crate) fn text_id(field: &str) -> Option<&'static str> {
 fn sample(field: &str, kind: &Type, depth: u32) -> Value {
     match kind.required().0 {
         Type::Text if matches!(field, "name" | "hostname" | "fqdn" | "ip") => NAME.into(),
+        Type::Text if field == "path" => format!("/dev/disk/by-dname/{NAME}").into(),
         Type::Text => text_id(field).into(),
         Type::Integer | Type::Count => NUMBER.into(),
         Type::Map(_) if field == "annotations" => json!({"overlordUid": UID}),

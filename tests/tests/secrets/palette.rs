@@ -207,7 +207,11 @@ async fn secrets_are_masked_in_debug_and_serialized_output() {
         200,
         BodyFormat::Fixed(config.leak()),
     )])));
-    let config = palette.cluster("x").admin_kubeconfig().await.unwrap();
+    let config = palette
+        .cluster("0123456789abcdef01234567")
+        .admin_kubeconfig()
+        .await
+        .unwrap();
     assert!(config.expose().contains(SECRET_MARKER));
     assert_debug_redacted(&config, "a kubeconfig");
     assert_no_secret(&config.to_string(), "a kubeconfig");

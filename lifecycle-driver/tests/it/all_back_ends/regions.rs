@@ -30,9 +30,8 @@ async fn start_similar_region(cluster: &Status) -> Testbed {
 }
 
 fn client_with_other_url(testbed: &Testbed) -> maas_client::Client {
-    let builder = maas_client::Client::builder("http://localhost:5241/MAAS")
-        .shared_transport(direct_transport(testbed));
-    builder
+    maas_client::Client::builder(testbed.maas_url().replace("127.0.0.1", "localhost"))
+        .shared_transport(direct_transport(testbed))
         .api_key(testbed.maas_api_key().parse().unwrap())
         .clock(advancing_clock(testbed))
         .build()

@@ -60,6 +60,9 @@ pub(super) fn object_names(object: &Value) -> impl Iterator<Item = &str> {
     let names = NAME_FIELDS
         .iter()
         .filter_map(|place| object.pointer(place)?.as_str());
+    // MAAS shows a partition's name only in its path.
+    let path = object["path"].as_str().unwrap_or_default();
+    let names = names.chain(path.strip_prefix("/dev/disk/by-dname/"));
     names.filter(|name| !name.is_empty())
 }
 
@@ -97,8 +100,7 @@ pub(super) fn list_objects<'a, A: Api>(
     parent: Parent<'_>,
     pages: PagesToRead,
 ) -> ListFuture<'a> {
-    let list =
-        find_parts_call::<A>(record, parent).or_else(|| find_list_call::<A>(record, parent.keys));
+    let list = ListCall::find::<A>(record, parent);
     Box::pin(async move {
         let mut objects = Vec::new();
         let Some(ListCall { call, keys, part }) = list else {
@@ -138,7 +140,19 @@ struct ListCall {
     part: Option<&'static str>,
 }
 
-/// Finds the call that lists objects of this type. If no parent is specified, tagged objects are read from the list of
+impl ListCall {
+    fn find<A: Api>(record: &'static Record, parent: Parent<'_>) -> Option<Self> {
+        find_parts_call::<A>(record, parent).or_else(|| find_list_call::<A>(record, parent.keys))
+    }
+}
+
+/// Returns whether objects of this type have names that no call lists.
+pub(super) fn has_unlisted_names<A: Api>(record: &'static Record, parent: Parent<'_>) -> bool {
+    let is_named = |field: &Field| matches!(field.name, "name" | "metadata");
+    record.fields.iter().any(is_named) && ListCall::find::<A>(record, parent).is_none()
+}
+
+/// Finds the call that lists objects of this type. If no parent is specified, the objects are read from the list of
 /// their parents.
 fn find_list_call<A: Api>(record: &'static Record, args: &Map<String, Value>) -> Option<ListCall> {
     let (mut others, mut via_parent) = (None, None);
@@ -168,7 +182,7 @@ fn find_list_call<A: Api>(record: &'static Record, args: &Map<String, Value>) ->
             matches!(kind, Type::List(Type::Record(part)) if part().name == record.name)
         };
         let part = element().fields.iter().find(holds);
-        if let (true, None, Some(part)) = (record.tag.is_some(), &via_parent, part) {
+        if let (None, Some(part)) = (&via_parent, part) {
             via_parent = Some(call(Some(part.name)));
         }
     }

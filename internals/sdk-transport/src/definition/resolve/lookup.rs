@@ -10,7 +10,9 @@ use std::{
 
 use serde_json::{Map, Value};
 
-use super::listing::{PagesToRead, Parent, list_objects, object_names, tag_names};
+use super::listing::{
+    PagesToRead, Parent, has_unlisted_names, list_objects, object_names, tag_names,
+};
 use crate::definition::{
     block::Api,
     reference::objects_to_keys,
@@ -151,6 +153,21 @@ impl Unknown {
             .map_or("object", |record| record().name);
         let message = format!("{kind} \"{}\" not found", self.name);
         Error::new(ErrorKind::NotFound, message)
+    }
+
+    /// Returns an error if an object may have the name, although no lookup can find it.
+    pub(super) fn unlisted_error<A: Api>(&self, client: &A) -> Option<Error> {
+        let is_unlisted = |record: &RecordOf| {
+            client.look_up(record(), &[]).is_none()
+                && has_unlisted_names::<A>(record(), self.parent())
+        };
+        let record = self.field.of.first()?();
+        self.field.of.iter().all(is_unlisted).then(|| {
+            let (name, kind) = (&self.name, record.name);
+            let message =
+                format!("\"{name}\" is not an ID, and this call cannot find a {kind} by name");
+            Error::invalid_input(message).with_hint("pass the object's ID")
+        })
     }
 
     pub(super) async fn add_similar_names_hint<A: Api>(&self, client: &A, error: Error) -> Error {

@@ -492,16 +492,21 @@ impl NameResolver {
         }
     }
 
-    /// Adds the existing names, most similar first, to an error about a name that matches no object.
+    /// Adds the existing names, most similar first, to an error about a name that matches no object. If the names
+    /// cannot be listed, the error says so instead of "not found".
     pub async fn explained<A: Api>(&self, client: &A, error: Error) -> Error {
         let fields = error.fields();
         let matches_error = |unknown: &&Unknown| match is_invalid_choice(&error) {
             true => fields.contains_key(unknown.field.wire),
             false => error.kind() == ErrorKind::NotFound,
         };
-        match self.unknown.iter().find(matches_error) {
-            Some(unknown) => unknown.add_similar_names_hint(client, error).await,
-            None => error,
+        let Some(unknown) = self.unknown.iter().find(matches_error) else {
+            return error;
+        };
+
+        match unknown.unlisted_error(client) {
+            Some(unlisted) => unlisted.with_operation(self.definition.name),
+            None => unknown.add_similar_names_hint(client, error).await,
         }
     }
 }

@@ -80,7 +80,7 @@ impl Target<String> {
     }
 
     /// Like [`Self::resolve`], but sends no request for text that has the form of an ID, even if it could be a name.
-    /// Use it only for a read that is repeated if it finds nothing.
+    /// Use it only for a request that is repeated if it finds nothing.
     ///
     /// # Errors
     /// The same errors as [`Self::resolve`].
