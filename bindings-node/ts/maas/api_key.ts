@@ -25,7 +25,7 @@ export class ApiKeys extends Calls {
   /**
    * Renames an API key.
    *
-   * @throws `NOT_FOUND` if you have no API key with this token key.
+   * @throws `NOT_FOUND` if you have no API key with this name or token key.
    */
   async rename(token_key: string | Pick<StoredApiKey, 'token_key'>, name: string, call?: CallOptions): Promise<void> {
     await this._value('ApiKeys.rename', { token_key, name }, {}, call);
@@ -34,7 +34,7 @@ export class ApiKeys extends Calls {
   /**
    * Deletes an API key. MAAS rejects any further requests that use it.
    *
-   * @throws `NOT_FOUND` if you have no API key with this token key.
+   * @throws `NOT_FOUND` if you have no API key with this name or token key.
    */
   async delete(token_key: string | Pick<StoredApiKey, 'token_key'>, call?: CallOptions): Promise<void> {
     await this._value('ApiKeys.delete', { token_key }, {}, call);

@@ -159,7 +159,8 @@ export class BlockDevices extends Calls {
   /**
    * Updates a block device. Requires an administrator.
    *
-   * @throws `NOT_FOUND` if there is no such block device.
+   * @throws `NOT_FOUND` if there is no such block device. `INVALID_INPUT` if MAAS would ignore a change, such as a
+   * new size on a Deployed machine.
    */
   async update(
     device: number | string | Pick<BlockDevice, 'id'>,

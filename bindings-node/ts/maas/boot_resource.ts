@@ -102,7 +102,7 @@ export interface CreateBootResource {
    * or `ddraw`.
    */
   filetype?: string | undefined;
-  /** The base image that provides the kernel, such as `ubuntu/jammy`. */
+  /** The base image that provides the kernel, such as `ubuntu/jammy`. Requires version 3.1 or later. */
   base_image?: string | undefined;
   /** The SHA-256 checksum of the image, in hexadecimal. */
   sha256?: string | undefined;

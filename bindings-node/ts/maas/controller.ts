@@ -212,7 +212,7 @@ export class RackControllers extends Calls {
   /**
    * Starts hardware tests on a rack controller. Requires an administrator.
    *
-   * @throws `NOT_FOUND` if there is no such rack controller.
+   * @throws `NOT_FOUND` if there is no such rack controller. `FAILED_STATE` if `wait` is set and a test fails.
    */
   async test(system_id: string | Pick<Controller, 'system_id'>, options?: TestOptions & CallOptions, call?: CallOptions): Promise<Controller> {
     return this._value('RackControllers.test', { system_id }, options, call);

@@ -15,7 +15,10 @@ export interface CreateDhcpSnippet {
   node?: string | Pick<Machine, 'system_id'> | undefined;
   /** The subnet that the snippet applies to. */
   subnet?: number | string | Pick<Subnet, 'id'> | undefined;
-  /** The ID of the IP range that the snippet applies to. Also set `subnet` to the range's subnet. */
+  /**
+   * The ID of the IP range that the snippet applies to. Also set `subnet` to the range's subnet. Requires version
+   * 3.0 or later.
+   */
   iprange?: number | Pick<IpRange, 'id'> | undefined;
   /** Whether the snippet applies globally instead of to one subnet or node. */
   global_snippet?: boolean | undefined;

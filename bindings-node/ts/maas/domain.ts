@@ -8,7 +8,10 @@ export interface CreateDomain {
   authoritative?: boolean | undefined;
   /** The default TTL of the domain's records, in seconds. */
   ttl?: number | undefined;
-  /** The DNS servers to forward queries to if MAAS is not authoritative for the domain. */
+  /**
+   * The DNS servers to forward queries to if MAAS is not authoritative for the domain. Requires version 3.1 or
+   * later.
+   */
   forward_dns_servers?: Many<string> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -42,7 +45,7 @@ export interface UpdateDomain {
   ttl?: number | null | undefined;
   /**
    * DNS servers to add as forwarders, used if MAAS is not authoritative for the domain. MAAS cannot remove
-   * forwarders.
+   * forwarders. Requires version 3.1 or later.
    */
   forward_dns_servers?: Many<string> | null | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */

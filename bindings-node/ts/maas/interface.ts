@@ -423,7 +423,9 @@ export class Interfaces extends Calls {
   /**
    * Updates an interface. Requires the owner or an administrator.
    *
-   * @throws `NOT_FOUND` if there is no such interface.
+   * @throws `NOT_FOUND` if there is no such interface. `INVALID_INPUT` if MAAS would ignore a change. On a Deployed
+   * machine, only the name, MAC address, link state and speeds can change. On a controller, only the VLAN, link
+   * state and speeds can change.
    */
   async update(
     interface_: number | string | Pick<Interface, 'id'>,

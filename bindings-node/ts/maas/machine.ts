@@ -1089,7 +1089,10 @@ export interface Outcome {
 
 /** Options for powering off a machine. */
 export interface PowerOffOptions {
-  /** How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down. */
+  /**
+   * How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down. Only the `ipmi`
+   * power type supports `soft`. For other power types, MAAS cuts the power.
+   */
   stop_mode?: string | undefined;
   /** A comment for the event log. */
   comment?: string | undefined;
@@ -1121,11 +1124,11 @@ export interface ReleaseOptions {
   /** Whether to erase the disks before the machine is Ready again. */
   erase?: boolean | undefined;
   /**
-   * Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS erases disks on every
+   * Whether to use the disks' secure erase feature where available. Implies `erase`. If MAAS erases disks on every
    * release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase` settings apply instead.
    */
   secure_erase?: boolean | undefined;
-  /** Whether to erase only the start and end of each disk. Requires `erase`. */
+  /** Whether to erase only the start and end of each disk. Implies `erase`. */
   quick_erase?: boolean | undefined;
   /** Whether to release the machine even if it is a VM host, together with its VMs. */
   force?: boolean | undefined;
@@ -1155,8 +1158,8 @@ export interface StorageLayoutOptions {
   /** The logical volume size for the `lvm` layout, in bytes. Default: the remaining space. */
   lv_size?: number | undefined;
   /**
-   * The ID of the cache disk for the `bcache` layout. MAAS 3.8 and older ignore this and use the smallest disk
-   * tagged `ssd`.
+   * The ID of the cache disk for the `bcache` layout. MAAS always uses the smallest disk tagged `ssd` that is not
+   * the boot disk, so the call fails for any other disk.
    */
   cache_device?: number | Pick<BlockDevice, 'id'> | undefined;
   /** The write policy for the `bcache` layout. */
@@ -1213,7 +1216,8 @@ export class MachineHandle extends Calls {
   /**
    * Updates the machine's settings. Requires an administrator.
    *
-   * @throws `BAD_REQUEST` if a field is invalid. The error names the field.
+   * @throws `BAD_REQUEST` if a field is invalid. The error names the field. `INVALID_INPUT` if you clear a swap
+   * size, which MAAS cannot do.
    */
   async update(options?: MachineUpdate & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.update', {}, options, call);
@@ -1280,7 +1284,7 @@ export class MachineHandle extends Calls {
    * Applies a storage layout, replacing the machine's existing storage configuration. Requires an administrator.
    *
    * @throws `STATE_CONFLICT` if the machine is neither Ready nor Allocated. `BAD_REQUEST` if the layout does not fit
-   * its disks.
+   * its disks. `INVALID_INPUT` if MAAS would not use `cache_device`.
    */
   setStorageLayout(
     storage_layout: StorageLayout | ({ storage_layout: StorageLayout } & StorageLayoutOptions & CallOptions),
@@ -1830,8 +1834,12 @@ export class Machines extends BorrowCalls {
   }
 
   /**
-   * Releases several machines in one request. Returns the system IDs of the released machines. With `wait`, returns
-   * after the release has finished.
+   * Releases several machines together. Returns the system IDs of the released machines. With `wait`, returns after
+   * the release has finished.
+   *
+   * The bulk release of MAAS cannot erase disks, run scripts or force a release. With those options, the client
+   * checks all machines and then releases them one at a time. If a release fails, the error names the machines
+   * already released.
    *
    * Be careful when you select machines by `owner`. Cluster nodes belong to the user whose API key the cluster uses,
    * and releasing them destroys the cluster. Select by the `agent_name` that you set at allocation or deployment, or
@@ -1853,7 +1861,8 @@ export class Machines extends BorrowCalls {
    * the `ipmi` power type, MAC addresses are optional because commissioning discovers them.
    *
    * @throws `ALREADY_EXISTS` if another node has the hostname or one of the MAC addresses. `BAD_REQUEST` if there is
-   * no image for the architecture or the power parameters are invalid.
+   * no image for the architecture or the power parameters are invalid. `INVALID_INPUT` if an option requires an
+   * admin and you are not one.
    */
   create(given: ({ architecture: string; mac_addresses: Many<string> } & CreateMachine & CallOptions)): Promise<Machine>;
   create(architecture: string, mac_addresses: Many<string>, options?: CreateMachine & CallOptions, call?: CallOptions): Promise<Machine>;

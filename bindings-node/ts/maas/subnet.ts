@@ -80,7 +80,7 @@ export interface CreateSubnet {
   allow_proxy?: boolean | undefined;
   /** Whether MAAS may assign any address that is outside the reserved ranges. */
   managed?: boolean | undefined;
-  /** The boot architectures that cannot network-boot on this subnet. */
+  /** The boot architectures that cannot network-boot on this subnet. Requires version 3.0 or later. */
   disabled_boot_architectures?: Many<string> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -181,7 +181,7 @@ export interface UpdateSubnet {
   allow_proxy?: boolean | undefined;
   /** Whether MAAS may assign any address that is outside the reserved ranges. */
   managed?: boolean | undefined;
-  /** The boot architectures that cannot network-boot on this subnet. */
+  /** The boot architectures that cannot network-boot on this subnet. Requires version 3.0 or later. */
   disabled_boot_architectures?: Many<string> | null | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -243,7 +243,7 @@ export class Subnets extends Calls {
    * Creates a subnet with a CIDR such as `10.10.0.0/24`. Requires an administrator.
    *
    * @throws `ALREADY_EXISTS` if a subnet with this CIDR exists. `BAD_REQUEST` if a field is invalid; the error names
-   * the field.
+   * the field. `INVALID_INPUT` if `vid` contradicts `vlan`.
    */
   create(
     cidr: string | ({ cidr: string } & CreateSubnet & CallOptions),
@@ -262,7 +262,7 @@ export class Subnets extends Calls {
   /**
    * Updates a subnet. Requires an administrator.
    *
-   * @throws `NOT_FOUND` if the subnet does not exist.
+   * @throws `NOT_FOUND` if the subnet does not exist. `INVALID_INPUT` if `fabric` or `vid` contradicts `vlan`.
    */
   async update(subnet: number | string | Pick<Subnet, 'id'>, options?: UpdateSubnet & CallOptions, call?: CallOptions): Promise<Subnet> {
     return this._value('Subnets.update', { subnet }, options, call);

@@ -67,7 +67,10 @@ export interface UpdateTagNodes {
   remove?: Many<string | Pick<Machine, 'system_id'>> | undefined;
   /** Applies the change only if the tag still has this definition. */
   definition?: string | undefined;
-  /** The system ID of the rack controller that evaluated the tag's definition. */
+  /**
+   * The system ID of the rack controller that evaluated the tag's definition. MAAS 3.4 and older use it only to
+   * authorize that controller's own API key. It does not affect which nodes are tagged.
+   */
   rack_controller?: string | Pick<Controller, 'system_id'> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

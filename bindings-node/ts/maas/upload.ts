@@ -9,7 +9,7 @@ export interface UploadOptions {
    * or `ddraw`.
    */
   filetype?: string | undefined;
-  /** The base image that provides the kernel, such as `ubuntu/jammy`. */
+  /** The base image that provides the kernel, such as `ubuntu/jammy`. Requires version 3.1 or later. */
   base_image?: string | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

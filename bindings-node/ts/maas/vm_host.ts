@@ -50,11 +50,11 @@ export interface CreateVmHost {
   pool?: string | Pick<ResourcePool, 'name'> | undefined;
   /** The tags of the VM host. */
   tags?: Many<string> | undefined;
-  /** The LXD project in which MAAS manages VMs. Default: `default`. */
+  /** The LXD project in which MAAS manages VMs. Default: `default`. Requires version 3.0 or later. */
   project?: string | undefined;
-  /** The PEM-encoded client certificate for LXD. */
+  /** The PEM-encoded client certificate for LXD. Requires version 3.1 or later. */
   certificate?: string | undefined;
-  /** The PEM-encoded private key of the client certificate. */
+  /** The PEM-encoded private key of the client certificate. Requires version 3.1 or later. */
   key?: string | Secret | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
@@ -210,7 +210,8 @@ export class VmHosts extends Calls {
    * Removes a VM host from MAAS. With `decompose`, also deletes its virtual machines. Returns whether it existed.
    * Requires an administrator. Supported up to version 3.8.
    *
-   * @throws `NOT_FOUND` if there is no such vm host.
+   * @throws `NOT_FOUND` if there is no such VM host. `INVALID_INPUT` if `decompose` is false on MAAS 2.9, which
+   * always deletes the virtual machines that it composed.
    */
   async delete(
     vm_host: number | Pick<VmHost, 'id'>,
@@ -234,7 +235,8 @@ export class VmHosts extends Calls {
    * Composes a virtual machine on a VM host. MAAS then commissions it. Requires an administrator. Supported up to
    * version 3.8.
    *
-   * @throws `BAD_REQUEST` if the host does not have enough free resources.
+   * @throws `BAD_REQUEST` if the host does not have enough free resources. `INVALID_INPUT` if you request pinned
+   * cores or huge pages on a virsh host.
    */
   async compose(vm_host: number | Pick<VmHost, 'id'>, options?: ComposeOptions & CallOptions, call?: CallOptions): Promise<Reference> {
     return this._value('VmHosts.compose', { vm_host }, options, call);

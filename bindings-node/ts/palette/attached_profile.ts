@@ -5,6 +5,7 @@ import type { ApplyAction } from './cluster.js';
 import type { ClusterProfile } from './cluster_profile.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { ManifestOptions, Pack, PackLayer, PackOptions, PackType } from './pack.js';
+import type { Registry } from './registry.js';
 
 /** A pack of an attached profile. Mirrors `v1ClusterProfilePacksEntity`. */
 export interface AttachedPack {
@@ -90,7 +91,7 @@ export interface PackUpdateOptions {
   /** The name of the pack. */
   name: string;
   /** The UID of the registry that provides the pack. */
-  registry_uid?: string | undefined;
+  registry_uid?: string | Pick<Registry, 'uid'> | undefined;
   /** The version tag, such as `1.30.x`. A tag can point to newer versions over time. */
   tag?: string | undefined;
   /** The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact. */
@@ -120,7 +121,7 @@ export interface ProfileUpdateOptions {
   /** The packs in the profile, ordered from the lowest layer to the highest. */
   packs?: Many<PackUpdateOptions> | undefined;
   /** The UID of the cluster profile. */
-  uid: string;
+  uid: string | Pick<AttachedProfile, 'metadata'>;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

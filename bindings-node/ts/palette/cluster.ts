@@ -446,7 +446,8 @@ export class ClusterHandle extends Calls {
    *
    * Calls `DELETE /v1/spectroclusters/{uid}`.
    *
-   * @throws `STATE_CONFLICT` or `BAD_REQUEST` if the cluster has not been deleting for long enough.
+   * @throws `STATE_CONFLICT` or `BAD_REQUEST` if the cluster has not been deleting for long enough. The error names
+   * the rule, `E_FORCE_TOO_EARLY` or `E_FORCE_NOT_DELETING`.
    */
   async forceDelete(call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.force_delete', {}, {}, call);

@@ -4,6 +4,7 @@ import type { Many } from '../calls.js';
 import type { CloudAccount } from './cloud_account.js';
 import type { ApplyAction, Cluster, ClusterType } from './cluster.js';
 import type { ProfileOptions } from './cluster_profile.js';
+import type { ClusterTemplate } from './cluster_template.js';
 import type { NodePoolOptions } from './node_pool.js';
 import type { BackupPolicy, OsPatchPolicy, ScanPolicy } from './policy.js';
 
@@ -128,7 +129,7 @@ export interface ClusterOptions {
   /** Whether to set up the nodes as hosts for LXD virtual machines. */
   enable_lxd_vm?: boolean | undefined;
   /** The UID of a cluster template to use instead of `profiles`. Requires `timezone`. */
-  template_uid?: string | undefined;
+  template_uid?: string | Pick<ClusterTemplate, 'metadata'> | undefined;
   /** How Palette manages the cluster. Default: `PureManage`. */
   cluster_type?: ClusterType | undefined;
   /** The schedule and content of backups. */

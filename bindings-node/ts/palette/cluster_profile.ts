@@ -1,11 +1,12 @@
 // Made by `make generate` from the definitions in palette-client.
 
 import { type CallOptions, Calls, type List, type Many, type Pages, definite, named } from '../calls.js';
-import type { AttachedPack, PackUpdateOptions } from './attached_profile.js';
+import type { AttachedPack, AttachedProfile, PackUpdateOptions } from './attached_profile.js';
 import type { ClusterFips } from './cluster_overview.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { Pack, PackOptions, PackType } from './pack.js';
 import type { Project } from './project.js';
+import type { Registry } from './registry.js';
 import type { ProfileVariable, VariableOptions, VariablesOptions } from './variable.js';
 
 /**
@@ -330,7 +331,7 @@ export interface ProfileOptions {
    * The UID of the attached profile version that this one replaces. If omitted, an update attaches the profile a
    * second time.
    */
-  replaces?: string | undefined;
+  replaces?: string | Pick<AttachedProfile, 'metadata'> | undefined;
   /** The packs whose values override the profile's. */
   packs?: Many<PackOptions> | undefined;
   /** The values for the profile's variables. */
@@ -348,7 +349,7 @@ export interface ProfilePackOptions {
   /** The name of the pack, such as `kubernetes`. */
   name: string;
   /** The UID of the registry that provides the pack. */
-  registry_uid?: string | undefined;
+  registry_uid?: string | Pick<Registry, 'uid'> | undefined;
   /** The version tag, such as `1.30.x`. A tag can point to newer versions over time. */
   tag?: string | undefined;
   /** The pack type: a Palette pack, a Helm chart, a manifest or an OCI artifact. */

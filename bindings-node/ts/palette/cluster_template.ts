@@ -83,7 +83,7 @@ export interface ClusterTemplateFilter {
   /** Only cluster templates for these cloud types, such as `maas`. */
   clouds?: Many<Cloud>;
   /** Only templates that use the policy with this UID. */
-  policy_uid?: string;
+  policy_uid?: string | Pick<MaintenancePolicy, 'metadata'>;
   /** Only templates in the project with this UID. */
   project_uid?: string | Pick<Project, 'metadata'>;
   /** Only cluster templates that have one of these tags. */

@@ -246,7 +246,8 @@ export class GatewayHandle extends Calls {
    *
    * Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
    *
-   * @throws `NOT_FOUND` if there is no such gateway.
+   * @throws `FORBIDDEN`, with the rule `E_PCG_SHRINK`, if a running gateway would lose nodes. `BAD_REQUEST`, with
+   * the rule `E_PCG_SIZE`, if the size is neither 1 nor 3.
    */
   async updateConfig(options: GatewayConfigOptions & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('GatewayHandle.update_config', {}, options, call);
@@ -272,7 +273,7 @@ export class GatewayHandle extends Calls {
    * Deletes the gateway if no clusters depend on it. The gateway's own machines are not released, so release them in
    * MAAS.
    *
-   * @throws `STATE_CONFLICT` if clusters depend on the gateway. The error names them.
+   * @throws `STATE_CONFLICT` if clusters depend on the gateway. The error names them, and the rule `E_PCG_IN_USE`.
    */
   async delete(call?: CallOptions): Promise<void> {
     await this._value('GatewayHandle.delete', {}, {}, call);

@@ -331,7 +331,7 @@ export interface PackSearch {
   /** Only packs for these cloud types, such as `maas`. */
   clouds?: Many<string>;
   /** Only packs in the registries with these UIDs. */
-  registry_uids?: Many<string>;
+  registry_uids?: Many<string | Pick<Registry, 'uid'>>;
   /** Only add-ons in these categories, such as `monitoring`. */
   addon_types?: Many<string>;
   /** Only add-ons in these subcategories. */

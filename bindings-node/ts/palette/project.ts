@@ -3,6 +3,7 @@
 import { type CallOptions, Calls, type List, type Many } from '../calls.js';
 import type { AlertOptions } from './alert.js';
 import type { Metadata, Reference } from './metadata.js';
+import type { Role } from './role.js';
 import type { Team } from './team.js';
 import type { ProjectClusterSettings, RemediationOptions } from './tenant.js';
 import type { UserAccount } from './user.js';
@@ -157,7 +158,7 @@ export interface TeamRoles {
 /** The roles of a team in a project. Mirrors `v1TeamRoleMap`. */
 export interface TeamRolesOptions {
   /** The UIDs of the team's roles in the project. */
-  roles?: Many<string> | undefined;
+  roles?: Many<string | Pick<Role, 'metadata'>> | undefined;
   /** The UID of the team. */
   team_uid: string | Pick<Team, 'metadata'>;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
@@ -175,7 +176,7 @@ export interface UserRolesInProject {
 /** The roles of a user in a project. Mirrors `v1UserRoleMap`. */
 export interface UserRolesOptions {
   /** The UIDs of the user's roles in the project. */
-  roles?: Many<string> | undefined;
+  roles?: Many<string | Pick<Role, 'metadata'>> | undefined;
   /** The UID of the user. */
   user_uid: string | Pick<UserAccount, 'metadata'>;
   /** Additional request values that this version has no field for, keyed by their path in the request. */

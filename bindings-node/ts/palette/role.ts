@@ -4,6 +4,7 @@ import { type CallOptions, Calls, type Many, type Pages, definite } from '../cal
 import type { Scope } from './cluster_profile.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { Project } from './project.js';
+import type { TagFilterSummary } from './tag_filter.js';
 
 /**
  * Whether a role is built in or user-defined. Mirrors `v1RoleSpec.type`.
@@ -69,11 +70,11 @@ export interface ResourceRoles {
  */
 export interface ResourceRolesOptions {
   /** The UIDs of the tag filters that select the resources. */
-  filter_uids?: Many<string> | undefined;
+  filter_uids?: Many<string | Pick<TagFilterSummary, 'metadata'>> | undefined;
   /** The UIDs of the projects that the roles apply to. */
   project_uids?: Many<string | Pick<Project, 'metadata'>> | undefined;
   /** The UIDs of the roles to assign for the matching resources. */
-  roles?: Many<string> | undefined;
+  roles?: Many<string | Pick<Role, 'metadata'>> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -145,7 +146,7 @@ export interface RolesInProject {
   /** The UID of the project in which the roles apply. */
   project_uid: string | Pick<Project, 'metadata'>;
   /** The UIDs of the roles to assign in the project. */
-  roles?: Many<string> | undefined;
+  roles?: Many<string | Pick<Role, 'metadata'>> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -1,5 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
+import type { BackupLocation } from './backup_location.js';
 import type { Schedule } from './feature.js';
 import type { Metadata } from './metadata.js';
 
@@ -58,7 +59,7 @@ export interface ScanOptions {
   /** The name of the backup location that stores the SBOM. */
   location_name?: string | undefined;
   /** The UID of the backup location that stores the SBOM. */
-  location_uid?: string | undefined;
+  location_uid?: string | Pick<BackupLocation, 'metadata'> | undefined;
   /** The namespace that the SBOM scan covers. */
   namespace?: string | undefined;
   /** The pod that the SBOM scan covers. Used with the `pod` scope. */

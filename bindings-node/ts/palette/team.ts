@@ -3,6 +3,7 @@
 import { type CallOptions, Calls, type Many, type Pages, definite } from '../calls.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { ProjectRoles, ProjectRolesOptions, ResourceRoles, ResourceRolesOptions, Role } from './role.js';
+import type { UserAccount } from './user.js';
 import type { ProjectWorkspaceRoles, WorkspaceRolesOptions } from './workspace_role.js';
 
 /** A team: a group of users who share roles. Mirrors `v1Team`. */
@@ -38,11 +39,11 @@ export interface TeamOptions {
   /** The name of the team. */
   name: string;
   /** The UIDs of the team's roles. */
-  roles?: Many<string> | undefined;
+  roles?: Many<string | Pick<Role, 'metadata'>> | undefined;
   /** The sources that the team originates from. */
   sources?: Many<string> | undefined;
   /** The UIDs of the team's members. */
-  users?: Many<string> | undefined;
+  users?: Many<string | Pick<UserAccount, 'metadata'>> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

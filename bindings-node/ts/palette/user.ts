@@ -3,6 +3,7 @@
 import { type CallOptions, Calls, type List, type Many, type Pages, definite } from '../calls.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { ProjectRoles, ProjectRolesOptions, ResourceRoles, ResourceRolesOptions, Role } from './role.js';
+import type { Team } from './team.js';
 import type { ProjectWorkspaceRoles, WorkspaceRolesOptions } from './workspace_role.js';
 
 /** The desired configuration of a user. Mirrors `v1UserUpdateEntity`. */
@@ -16,7 +17,7 @@ export interface UpdateUser {
   /** The user's last name. */
   last_name?: string | undefined;
   /** The UIDs of the user's roles. */
-  roles?: Many<string> | undefined;
+  roles?: Many<string | Pick<Role, 'metadata'>> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -94,9 +95,9 @@ export interface UserOptions {
   /** The login method of the user. */
   login_mode?: string | undefined;
   /** The UIDs of the user's roles. */
-  roles?: Many<string> | undefined;
+  roles?: Many<string | Pick<Role, 'metadata'>> | undefined;
   /** The UIDs of the teams to add the user to. */
-  teams?: Many<string> | undefined;
+  teams?: Many<string | Pick<Team, 'metadata'>> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -1,6 +1,7 @@
 // Made by `make generate` from the definitions in palette-client.
 
 import type { Many } from '../calls.js';
+import type { AttachedProfile } from './attached_profile.js';
 import type { Variable } from './cluster_profile.js';
 
 /**
@@ -84,7 +85,7 @@ export interface ClusterVariables {
 /** Values for the variables of one profile on a cluster. Mirrors `v1SpectroClusterVariableUpdateEntity`. */
 export interface ProfileValuesOptions {
   /** The UID of the cluster profile that defines the variables. */
-  profile_uid: string;
+  profile_uid: string | Pick<AttachedProfile, 'metadata'>;
   /** The variables and the values to set. */
   variables?: Many<Variable> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */

@@ -2,6 +2,7 @@
 
 import type { Many } from '../calls.js';
 import type { Reference } from './metadata.js';
+import type { Role } from './role.js';
 import type { Workspace } from './workspace.js';
 
 /** The workspace roles of a user or team in one project. Mirrors `v1ProjectsWorkspaces`. */
@@ -19,7 +20,7 @@ export interface RolesInWorkspace {
   /** The UID of the workspace in which the roles apply. */
   uid: string | Pick<Workspace, 'metadata'>;
   /** The UIDs of the roles to assign in the workspace. */
-  roles?: Many<string> | undefined;
+  roles?: Many<string | Pick<Role, 'metadata'>> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -57,7 +57,7 @@ class ApiKeys(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if you have no API key with this token key.
+            `NotFoundError` if you have no API key with this name or token key.
         """
         self._client.invoke("ApiKeys.rename", {"token_key": token_key, "name": name}, timeout)
 
@@ -69,7 +69,7 @@ class ApiKeys(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if you have no API key with this token key.
+            `NotFoundError` if you have no API key with this name or token key.
         """
         self._client.invoke("ApiKeys.delete", {"token_key": token_key}, timeout)
 
@@ -111,7 +111,7 @@ class AsyncApiKeys(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if you have no API key with this token key.
+            `NotFoundError` if you have no API key with this name or token key.
         """
         await self._client.invoke("ApiKeys.rename", {"token_key": token_key, "name": name}, timeout)
 
@@ -123,6 +123,6 @@ class AsyncApiKeys(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if you have no API key with this token key.
+            `NotFoundError` if you have no API key with this name or token key.
         """
         await self._client.invoke("ApiKeys.delete", {"token_key": token_key}, timeout)

@@ -259,7 +259,8 @@ class BlockDevices(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such block device.
+            `NotFoundError` if there is no such block device. `InvalidInputError` if MAAS would ignore a change, such as
+                a new size on a Deployed machine.
         """
         return self._client.invoke("BlockDevices.update", {
             "system_id": self.system_id,
@@ -534,7 +535,8 @@ class AsyncBlockDevices(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such block device.
+            `NotFoundError` if there is no such block device. `InvalidInputError` if MAAS would ignore a change, such as
+                a new size on a Deployed machine.
         """
         return await self._client.invoke("BlockDevices.update", {
             "system_id": self.system_id,

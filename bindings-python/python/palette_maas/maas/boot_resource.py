@@ -232,7 +232,7 @@ class BootResources(Calls):
             title: The display title of the image.
             filetype: The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`,
                 `ddgz`, `ddxz` or `ddraw`.
-            base_image: The base image that provides the kernel, such as `ubuntu/jammy`.
+            base_image: The base image that provides the kernel, such as `ubuntu/jammy`. Requires version 3.1 or later.
             sha256: The SHA-256 checksum of the image, in hexadecimal.
             size: The size of the image, in bytes.
             content: The image content, up to 10 MiB. Use `upload` to send a larger image in chunks. Supported up to
@@ -340,7 +340,7 @@ class BootResources(Calls):
             title: The display title of the image.
             filetype: The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`,
                 `ddgz`, `ddxz` or `ddraw`.
-            base_image: The base image that provides the kernel, such as `ubuntu/jammy`.
+            base_image: The base image that provides the kernel, such as `ubuntu/jammy`. Requires version 3.1 or later.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -441,7 +441,7 @@ class AsyncBootResources(Calls):
             title: The display title of the image.
             filetype: The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`,
                 `ddgz`, `ddxz` or `ddraw`.
-            base_image: The base image that provides the kernel, such as `ubuntu/jammy`.
+            base_image: The base image that provides the kernel, such as `ubuntu/jammy`. Requires version 3.1 or later.
             sha256: The SHA-256 checksum of the image, in hexadecimal.
             size: The size of the image, in bytes.
             content: The image content, up to 10 MiB. Use `upload` to send a larger image in chunks. Supported up to
@@ -549,7 +549,7 @@ class AsyncBootResources(Calls):
             title: The display title of the image.
             filetype: The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`,
                 `ddgz`, `ddxz` or `ddraw`.
-            base_image: The base image that provides the kernel, such as `ubuntu/jammy`.
+            base_image: The base image that provides the kernel, such as `ubuntu/jammy`. Requires version 3.1 or later.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 

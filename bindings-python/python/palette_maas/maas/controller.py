@@ -561,7 +561,8 @@ class RackControllers(Calls):
         """Powers off a rack controller. Returns `None` if MAAS took no power action. Requires an administrator.
 
         Args:
-            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
+            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down. Only
+                the `ipmi` power type supports `soft`. For other power types, MAAS cuts the power.
             comment: A comment for the event log.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -601,7 +602,7 @@ class RackControllers(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such rack controller.
+            `NotFoundError` if there is no such rack controller. `FailedStateError` if `wait` is set and a test fails.
         """
         return self._client.invoke("RackControllers.test", {
             "system_id": system_id,
@@ -1060,7 +1061,8 @@ class AsyncRackControllers(Calls):
         """Powers off a rack controller. Returns `None` if MAAS took no power action. Requires an administrator.
 
         Args:
-            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
+            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down. Only
+                the `ipmi` power type supports `soft`. For other power types, MAAS cuts the power.
             comment: A comment for the event log.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -1100,7 +1102,7 @@ class AsyncRackControllers(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such rack controller.
+            `NotFoundError` if there is no such rack controller. `FailedStateError` if `wait` is set and a test fails.
         """
         return await self._client.invoke("RackControllers.test", {
             "system_id": system_id,

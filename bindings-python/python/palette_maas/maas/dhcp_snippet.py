@@ -144,6 +144,7 @@ class DhcpSnippets(Calls):
             node: The system ID of the machine that the snippet applies to.
             subnet: The subnet that the snippet applies to.
             iprange: The ID of the IP range that the snippet applies to. Also set `subnet` to the range's subnet.
+                Requires version 3.0 or later.
             global_snippet: Whether the snippet applies globally instead of to one subnet or node.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -288,6 +289,7 @@ class AsyncDhcpSnippets(Calls):
             node: The system ID of the machine that the snippet applies to.
             subnet: The subnet that the snippet applies to.
             iprange: The ID of the IP range that the snippet applies to. Also set `subnet` to the range's subnet.
+                Requires version 3.0 or later.
             global_snippet: Whether the snippet applies globally instead of to one subnet or node.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

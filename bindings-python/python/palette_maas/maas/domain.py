@@ -96,6 +96,7 @@ class Domains(Calls):
             authoritative: Whether MAAS is authoritative for the domain. Default: true.
             ttl: The default TTL of the domain's records, in seconds.
             forward_dns_servers: The DNS servers to forward queries to if MAAS is not authoritative for the domain.
+                Requires version 3.1 or later.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -130,7 +131,7 @@ class Domains(Calls):
             ttl: The default TTL of the domain's records, in seconds. Clear it to use the MAAS default. `None` clears
                 it.
             forward_dns_servers: DNS servers to add as forwarders, used if MAAS is not authoritative for the domain.
-                MAAS cannot remove forwarders. `None` clears it.
+                MAAS cannot remove forwarders. Requires version 3.1 or later. `None` clears it.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -226,6 +227,7 @@ class AsyncDomains(Calls):
             authoritative: Whether MAAS is authoritative for the domain. Default: true.
             ttl: The default TTL of the domain's records, in seconds.
             forward_dns_servers: The DNS servers to forward queries to if MAAS is not authoritative for the domain.
+                Requires version 3.1 or later.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -260,7 +262,7 @@ class AsyncDomains(Calls):
             ttl: The default TTL of the domain's records, in seconds. Clear it to use the MAAS default. `None` clears
                 it.
             forward_dns_servers: DNS servers to add as forwarders, used if MAAS is not authoritative for the domain.
-                MAAS cannot remove forwarders. `None` clears it.
+                MAAS cannot remove forwarders. Requires version 3.1 or later. `None` clears it.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 

@@ -536,7 +536,9 @@ class Interfaces(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such interface.
+            `NotFoundError` if there is no such interface. `InvalidInputError` if MAAS would ignore a change. On a
+                Deployed machine, only the name, MAC address, link state and speeds can change. On a controller, only
+                the VLAN, link state and speeds can change.
         """
         return self._client.invoke("Interfaces.update", {
             "system_id": self.system_id,
@@ -1017,7 +1019,9 @@ class AsyncInterfaces(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such interface.
+            `NotFoundError` if there is no such interface. `InvalidInputError` if MAAS would ignore a change. On a
+                Deployed machine, only the name, MAC address, link state and speeds can change. On a controller, only
+                the VLAN, link state and speeds can change.
         """
         return await self._client.invoke("Interfaces.update", {
             "system_id": self.system_id,

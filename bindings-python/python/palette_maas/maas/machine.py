@@ -1388,7 +1388,8 @@ class MachineHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if a field is invalid. The error names the field.
+            `BadRequestError` if a field is invalid. The error names the field. `InvalidInputError` if you clear a swap
+                size, which MAAS cannot do.
         """
         return self._client.invoke("MachineHandle.update", {
             "system_id": self.system_id,
@@ -1579,8 +1580,8 @@ class MachineHandle(Handle):
             vg_name: The volume group name for the `lvm` layout. Default: `vgroot`.
             lv_name: The logical volume name for the `lvm` layout. Default: `lvroot`.
             lv_size: The logical volume size for the `lvm` layout, in bytes. Default: the remaining space.
-            cache_device: The ID of the cache disk for the `bcache` layout. MAAS 3.8 and older ignore this and use the
-                smallest disk tagged `ssd`.
+            cache_device: The ID of the cache disk for the `bcache` layout. MAAS always uses the smallest disk tagged
+                `ssd` that is not the boot disk, so the call fails for any other disk.
             cache_mode: The write policy for the `bcache` layout.
             cache_size: The cache size for the `bcache` layout, in bytes. Default: the whole disk.
             cache_no_part: Whether the `bcache` layout uses the whole cache disk instead of a partition.
@@ -1589,7 +1590,7 @@ class MachineHandle(Handle):
 
         Raises:
             `StateConflictError` if the machine is neither Ready nor Allocated. `BadRequestError` if the layout does not
-                fit its disks.
+                fit its disks. `InvalidInputError` if MAAS would not use `cache_device`.
         """
         return self._client.invoke("MachineHandle.set_storage_layout", {
             "system_id": self.system_id,
@@ -1862,10 +1863,10 @@ class MachineHandle(Handle):
         Args:
             comment: A comment for the event log.
             erase: Whether to erase the disks before the machine is Ready again.
-            secure_erase: Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS
+            secure_erase: Whether to use the disks' secure erase feature where available. Implies `erase`. If MAAS
                 erases disks on every release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase`
                 settings apply instead.
-            quick_erase: Whether to erase only the start and end of each disk. Requires `erase`.
+            quick_erase: Whether to erase only the start and end of each disk. Implies `erase`.
             force: Whether to release the machine even if it is a VM host, together with its VMs.
             scripts: The release scripts to run before the machine becomes Ready. Requires version 3.5 or later.
             wait: Whether to wait until the release has finished. To set a timeout or get progress updates, call
@@ -1945,7 +1946,8 @@ class MachineHandle(Handle):
         Requires the owner or an administrator.
 
         Args:
-            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
+            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down. Only
+                the `ipmi` power type supports `soft`. For other power types, MAAS cuts the power.
             comment: A comment for the event log.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -2467,7 +2469,8 @@ class MachineHandle(Handle):
         """Power-cycles a Deployed machine. Powers it off, waits until it is off, and powers it on again.
 
         Args:
-            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
+            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down. Only
+                the `ipmi` power type supports `soft`. For other power types, MAAS cuts the power.
             comment: A comment for the event log.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -2735,7 +2738,8 @@ class AsyncMachineHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if a field is invalid. The error names the field.
+            `BadRequestError` if a field is invalid. The error names the field. `InvalidInputError` if you clear a swap
+                size, which MAAS cannot do.
         """
         return await self._client.invoke("MachineHandle.update", {
             "system_id": self.system_id,
@@ -2926,8 +2930,8 @@ class AsyncMachineHandle(Handle):
             vg_name: The volume group name for the `lvm` layout. Default: `vgroot`.
             lv_name: The logical volume name for the `lvm` layout. Default: `lvroot`.
             lv_size: The logical volume size for the `lvm` layout, in bytes. Default: the remaining space.
-            cache_device: The ID of the cache disk for the `bcache` layout. MAAS 3.8 and older ignore this and use the
-                smallest disk tagged `ssd`.
+            cache_device: The ID of the cache disk for the `bcache` layout. MAAS always uses the smallest disk tagged
+                `ssd` that is not the boot disk, so the call fails for any other disk.
             cache_mode: The write policy for the `bcache` layout.
             cache_size: The cache size for the `bcache` layout, in bytes. Default: the whole disk.
             cache_no_part: Whether the `bcache` layout uses the whole cache disk instead of a partition.
@@ -2936,7 +2940,7 @@ class AsyncMachineHandle(Handle):
 
         Raises:
             `StateConflictError` if the machine is neither Ready nor Allocated. `BadRequestError` if the layout does not
-                fit its disks.
+                fit its disks. `InvalidInputError` if MAAS would not use `cache_device`.
         """
         return await self._client.invoke("MachineHandle.set_storage_layout", {
             "system_id": self.system_id,
@@ -3209,10 +3213,10 @@ class AsyncMachineHandle(Handle):
         Args:
             comment: A comment for the event log.
             erase: Whether to erase the disks before the machine is Ready again.
-            secure_erase: Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS
+            secure_erase: Whether to use the disks' secure erase feature where available. Implies `erase`. If MAAS
                 erases disks on every release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase`
                 settings apply instead.
-            quick_erase: Whether to erase only the start and end of each disk. Requires `erase`.
+            quick_erase: Whether to erase only the start and end of each disk. Implies `erase`.
             force: Whether to release the machine even if it is a VM host, together with its VMs.
             scripts: The release scripts to run before the machine becomes Ready. Requires version 3.5 or later.
             wait: Whether to wait until the release has finished. To set a timeout or get progress updates, call
@@ -3295,7 +3299,8 @@ class AsyncMachineHandle(Handle):
         Requires the owner or an administrator.
 
         Args:
-            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
+            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down. Only
+                the `ipmi` power type supports `soft`. For other power types, MAAS cuts the power.
             comment: A comment for the event log.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -3826,7 +3831,8 @@ class AsyncMachineHandle(Handle):
         """Power-cycles a Deployed machine. Powers it off, waits until it is off, and powers it on again.
 
         Args:
-            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down.
+            stop_mode: How to power off: `hard` (the default) cuts the power, and `soft` asks the OS to shut down. Only
+                the `ipmi` power type supports `soft`. For other power types, MAAS cuts the power.
             comment: A comment for the event log.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -4664,8 +4670,12 @@ class Machines(_borrow.Machines):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[str]:
-        """Releases several machines in one request. Returns the system IDs of the released machines. With `wait`,
-        returns after the release has finished.
+        """Releases several machines together. Returns the system IDs of the released machines. With `wait`, returns
+        after the release has finished.
+
+        The bulk release of MAAS cannot erase disks, run scripts or force a release. With those options, the client
+        checks all machines and then releases them one at a time. If a release fails, the error names the machines
+        already released.
 
         Be careful when you select machines by `owner`. Cluster nodes belong to the user whose API key the cluster
         uses, and releasing them destroys the cluster. Select by the `agent_name` that you set at allocation or
@@ -4674,10 +4684,10 @@ class Machines(_borrow.Machines):
         Args:
             comment: A comment for the event log.
             erase: Whether to erase the disks before the machine is Ready again.
-            secure_erase: Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS
+            secure_erase: Whether to use the disks' secure erase feature where available. Implies `erase`. If MAAS
                 erases disks on every release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase`
                 settings apply instead.
-            quick_erase: Whether to erase only the start and end of each disk. Requires `erase`.
+            quick_erase: Whether to erase only the start and end of each disk. Implies `erase`.
             force: Whether to release the machine even if it is a VM host, together with its VMs.
             scripts: The release scripts to run before the machine becomes Ready. Requires version 3.5 or later.
             wait: Whether to wait until the release has finished. To set a timeout or get progress updates, call
@@ -4756,7 +4766,8 @@ class Machines(_borrow.Machines):
 
         Raises:
             `AlreadyExistsError` if another node has the hostname or one of the MAC addresses. `BadRequestError` if
-                there is no image for the architecture or the power parameters are invalid.
+                there is no image for the architecture or the power parameters are invalid. `InvalidInputError` if an
+                option requires an admin and you are not one.
         """
         return self._client.invoke("Machines.create", {
             "architecture": architecture,
@@ -5395,10 +5406,10 @@ class Machines(_borrow.Machines):
         Args:
             comment: A comment for the event log.
             erase: Whether to erase the disks before the machine is Ready again.
-            secure_erase: Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS
+            secure_erase: Whether to use the disks' secure erase feature where available. Implies `erase`. If MAAS
                 erases disks on every release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase`
                 settings apply instead.
-            quick_erase: Whether to erase only the start and end of each disk. Requires `erase`.
+            quick_erase: Whether to erase only the start and end of each disk. Implies `erase`.
             force: Whether to release the machine even if it is a VM host, together with its VMs.
             scripts: The release scripts to run before the machine becomes Ready. Requires version 3.5 or later.
             wait: Whether to wait until the release has finished. To set a timeout or get progress updates, call
@@ -6222,8 +6233,12 @@ class AsyncMachines(_borrow.AsyncMachines):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[str]:
-        """Releases several machines in one request. Returns the system IDs of the released machines. With `wait`,
-        returns after the release has finished.
+        """Releases several machines together. Returns the system IDs of the released machines. With `wait`, returns
+        after the release has finished.
+
+        The bulk release of MAAS cannot erase disks, run scripts or force a release. With those options, the client
+        checks all machines and then releases them one at a time. If a release fails, the error names the machines
+        already released.
 
         Be careful when you select machines by `owner`. Cluster nodes belong to the user whose API key the cluster
         uses, and releasing them destroys the cluster. Select by the `agent_name` that you set at allocation or
@@ -6232,10 +6247,10 @@ class AsyncMachines(_borrow.AsyncMachines):
         Args:
             comment: A comment for the event log.
             erase: Whether to erase the disks before the machine is Ready again.
-            secure_erase: Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS
+            secure_erase: Whether to use the disks' secure erase feature where available. Implies `erase`. If MAAS
                 erases disks on every release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase`
                 settings apply instead.
-            quick_erase: Whether to erase only the start and end of each disk. Requires `erase`.
+            quick_erase: Whether to erase only the start and end of each disk. Implies `erase`.
             force: Whether to release the machine even if it is a VM host, together with its VMs.
             scripts: The release scripts to run before the machine becomes Ready. Requires version 3.5 or later.
             wait: Whether to wait until the release has finished. To set a timeout or get progress updates, call
@@ -6314,7 +6329,8 @@ class AsyncMachines(_borrow.AsyncMachines):
 
         Raises:
             `AlreadyExistsError` if another node has the hostname or one of the MAC addresses. `BadRequestError` if
-                there is no image for the architecture or the power parameters are invalid.
+                there is no image for the architecture or the power parameters are invalid. `InvalidInputError` if an
+                option requires an admin and you are not one.
         """
         return await self._client.invoke("Machines.create", {
             "architecture": architecture,
@@ -6956,10 +6972,10 @@ class AsyncMachines(_borrow.AsyncMachines):
         Args:
             comment: A comment for the event log.
             erase: Whether to erase the disks before the machine is Ready again.
-            secure_erase: Whether to use the disks' secure erase feature where available. Requires `erase`. If MAAS
+            secure_erase: Whether to use the disks' secure erase feature where available. Implies `erase`. If MAAS
                 erases disks on every release, its `disk_erase_with_secure_erase` and `disk_erase_with_quick_erase`
                 settings apply instead.
-            quick_erase: Whether to erase only the start and end of each disk. Requires `erase`.
+            quick_erase: Whether to erase only the start and end of each disk. Implies `erase`.
             force: Whether to release the machine even if it is a VM host, together with its VMs.
             scripts: The release scripts to run before the machine becomes Ready. Requires version 3.5 or later.
             wait: Whether to wait until the release has finished. To set a timeout or get progress updates, call

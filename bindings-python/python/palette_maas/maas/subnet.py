@@ -351,13 +351,14 @@ class Subnets(Calls):
             allow_dns: Whether machines may use MAAS for DNS.
             allow_proxy: Whether machines may use MAAS's proxy.
             managed: Whether MAAS may assign any address that is outside the reserved ranges.
-            disabled_boot_architectures: The boot architectures that cannot network-boot on this subnet.
+            disabled_boot_architectures: The boot architectures that cannot network-boot on this subnet. Requires
+                version 3.0 or later.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `AlreadyExistsError` if a subnet with this CIDR exists. `BadRequestError` if a field is invalid; the error
-                names the field.
+                names the field. `InvalidInputError` if `vid` contradicts `vlan`.
         """
         return self._client.invoke("Subnets.create", {
             "cidr": cidr,
@@ -415,13 +416,13 @@ class Subnets(Calls):
             allow_dns: Whether machines may use MAAS for DNS.
             allow_proxy: Whether machines may use MAAS's proxy.
             managed: Whether MAAS may assign any address that is outside the reserved ranges.
-            disabled_boot_architectures: The boot architectures that cannot network-boot on this subnet. `None` clears
-                it.
+            disabled_boot_architectures: The boot architectures that cannot network-boot on this subnet. Requires
+                version 3.0 or later. `None` clears it.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if the subnet does not exist.
+            `NotFoundError` if the subnet does not exist. `InvalidInputError` if `fabric` or `vid` contradicts `vlan`.
         """
         return self._client.invoke("Subnets.update", {
             "subnet": subnet,
@@ -602,13 +603,14 @@ class AsyncSubnets(Calls):
             allow_dns: Whether machines may use MAAS for DNS.
             allow_proxy: Whether machines may use MAAS's proxy.
             managed: Whether MAAS may assign any address that is outside the reserved ranges.
-            disabled_boot_architectures: The boot architectures that cannot network-boot on this subnet.
+            disabled_boot_architectures: The boot architectures that cannot network-boot on this subnet. Requires
+                version 3.0 or later.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
             `AlreadyExistsError` if a subnet with this CIDR exists. `BadRequestError` if a field is invalid; the error
-                names the field.
+                names the field. `InvalidInputError` if `vid` contradicts `vlan`.
         """
         return await self._client.invoke("Subnets.create", {
             "cidr": cidr,
@@ -666,13 +668,13 @@ class AsyncSubnets(Calls):
             allow_dns: Whether machines may use MAAS for DNS.
             allow_proxy: Whether machines may use MAAS's proxy.
             managed: Whether MAAS may assign any address that is outside the reserved ranges.
-            disabled_boot_architectures: The boot architectures that cannot network-boot on this subnet. `None` clears
-                it.
+            disabled_boot_architectures: The boot architectures that cannot network-boot on this subnet. Requires
+                version 3.0 or later. `None` clears it.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if the subnet does not exist.
+            `NotFoundError` if the subnet does not exist. `InvalidInputError` if `fabric` or `vid` contradicts `vlan`.
         """
         return await self._client.invoke("Subnets.update", {
             "subnet": subnet,

@@ -186,7 +186,8 @@ class Tags(Calls):
             add: The system IDs of the nodes to add the tag to.
             remove: The system IDs of the nodes to remove the tag from.
             definition: Applies the change only if the tag still has this definition.
-            rack_controller: The system ID of the rack controller that evaluated the tag's definition.
+            rack_controller: The system ID of the rack controller that evaluated the tag's definition. MAAS 3.4 and
+                older use it only to authorize that controller's own API key. It does not affect which nodes are tagged.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -401,7 +402,8 @@ class AsyncTags(Calls):
             add: The system IDs of the nodes to add the tag to.
             remove: The system IDs of the nodes to remove the tag from.
             definition: Applies the change only if the tag still has this definition.
-            rack_controller: The system ID of the rack controller that evaluated the tag's definition.
+            rack_controller: The system ID of the rack controller that evaluated the tag's definition. MAAS 3.4 and
+                older use it only to authorize that controller's own API key. It does not affect which nodes are tagged.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 

@@ -240,9 +240,9 @@ class VmHosts(Calls):
             zone: The name of the availability zone.
             pool: The name of the resource pool for the VM host's virtual machines.
             tags: The tags of the VM host.
-            project: The LXD project in which MAAS manages VMs. Default: `default`.
-            certificate: The PEM-encoded client certificate for LXD.
-            key: The PEM-encoded private key of the client certificate.
+            project: The LXD project in which MAAS manages VMs. Default: `default`. Requires version 3.0 or later.
+            certificate: The PEM-encoded client certificate for LXD. Requires version 3.1 or later.
+            key: The PEM-encoded private key of the client certificate. Requires version 3.1 or later.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -331,7 +331,8 @@ class VmHosts(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such vm host.
+            `NotFoundError` if there is no such VM host. `InvalidInputError` if `decompose` is false on MAAS 2.9, which
+                always deletes the virtual machines that it composed.
         """
         return self._client.invoke("VmHosts.delete", {"vm_host": vm_host, "decompose": decompose}, timeout)
 
@@ -388,7 +389,8 @@ class VmHosts(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the host does not have enough free resources.
+            `BadRequestError` if the host does not have enough free resources. `InvalidInputError` if you request pinned
+                cores or huge pages on a virsh host.
         """
         return self._client.invoke("VmHosts.compose", {
             "vm_host": vm_host,
@@ -498,9 +500,9 @@ class AsyncVmHosts(Calls):
             zone: The name of the availability zone.
             pool: The name of the resource pool for the VM host's virtual machines.
             tags: The tags of the VM host.
-            project: The LXD project in which MAAS manages VMs. Default: `default`.
-            certificate: The PEM-encoded client certificate for LXD.
-            key: The PEM-encoded private key of the client certificate.
+            project: The LXD project in which MAAS manages VMs. Default: `default`. Requires version 3.0 or later.
+            certificate: The PEM-encoded client certificate for LXD. Requires version 3.1 or later.
+            key: The PEM-encoded private key of the client certificate. Requires version 3.1 or later.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -589,7 +591,8 @@ class AsyncVmHosts(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such vm host.
+            `NotFoundError` if there is no such VM host. `InvalidInputError` if `decompose` is false on MAAS 2.9, which
+                always deletes the virtual machines that it composed.
         """
         return await self._client.invoke("VmHosts.delete", {"vm_host": vm_host, "decompose": decompose}, timeout)
 
@@ -651,7 +654,8 @@ class AsyncVmHosts(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if the host does not have enough free resources.
+            `BadRequestError` if the host does not have enough free resources. `InvalidInputError` if you request pinned
+                cores or huge pages on a virsh host.
         """
         return await self._client.invoke("VmHosts.compose", {
             "vm_host": vm_host,

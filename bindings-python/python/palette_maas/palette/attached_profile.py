@@ -143,7 +143,7 @@ class PackUpdateOptions(TypedDict):
     """The Kubernetes manifests attached to the pack."""
     name: str
     """The name of the pack."""
-    registry_uid: NotRequired[str]
+    registry_uid: NotRequired[str | palette.BasicOciRegistry | palette.EcrRegistry | palette.HelmRegistry | palette.HelmRegistrySummary | palette.OciRegistry | palette.PackInRegistry | palette.PackRegistry | palette.PackRegistrySummary | palette.Registry]
     """The UID of the registry that provides the pack."""
     tag: NotRequired[str]
     """The version tag, such as `1.30.x`. A tag can point to newer versions over time."""
@@ -162,7 +162,7 @@ class ProfileUpdateOptions(TypedDict):
 
     packs: NotRequired[Sequence[PackUpdateOptions | Mapping[str, Any]]]
     """The packs in the profile, ordered from the lowest layer to the highest."""
-    uid: str
+    uid: str | AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile
     """The UID of the cluster profile."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -857,7 +857,8 @@ class ClusterHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` or `BadRequestError` if the cluster has not been deleting for long enough.
+            `StateConflictError` or `BadRequestError` if the cluster has not been deleting for long enough. The error
+                names the rule, `E_FORCE_TOO_EARLY` or `E_FORCE_NOT_DELETING`.
         """
         self._client.invoke("ClusterHandle.force_delete", {"uid": self.uid}, timeout)
 
@@ -2190,7 +2191,7 @@ class ClusterHandle(Handle):
         format: palette.BillFormat | None = None,
         label_selector: str | None = None,
         location_name: str | None = None,
-        location_uid: str | None = None,
+        location_uid: str | palette.BackupLocation | None = None,
         namespace: str | None = None,
         pod: str | None = None,
         scope: palette.ScanScope | None = None,
@@ -2807,7 +2808,8 @@ class AsyncClusterHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` or `BadRequestError` if the cluster has not been deleting for long enough.
+            `StateConflictError` or `BadRequestError` if the cluster has not been deleting for long enough. The error
+                names the rule, `E_FORCE_TOO_EARLY` or `E_FORCE_NOT_DELETING`.
         """
         await self._client.invoke("ClusterHandle.force_delete", {"uid": self.uid}, timeout)
 
@@ -4166,7 +4168,7 @@ class AsyncClusterHandle(Handle):
         format: palette.BillFormat | None = None,
         label_selector: str | None = None,
         location_name: str | None = None,
-        location_uid: str | None = None,
+        location_uid: str | palette.BackupLocation | None = None,
         namespace: str | None = None,
         pod: str | None = None,
         scope: palette.ScanScope | None = None,
@@ -4534,7 +4536,7 @@ class Clusters(Calls):
         ssh_keys: str | Sequence[str] | None = None,
         static_ip: bool = False,
         enable_lxd_vm: bool = False,
-        template_uid: str | None = None,
+        template_uid: str | palette.ClusterTemplate | palette.ClusterTemplateSummary | TemplateReference | palette.TemplateUse | None = None,
         cluster_type: ClusterType | None = None,
         backup_policy: palette.BackupPolicy | Mapping[str, Any] | None = None,
         scan_policy: palette.ScanPolicy | Mapping[str, Any] | None = None,
@@ -4637,7 +4639,7 @@ class Clusters(Calls):
         ssh_keys: str | Sequence[str] | None = None,
         static_ip: bool = False,
         enable_lxd_vm: bool = False,
-        template_uid: str | None = None,
+        template_uid: str | palette.ClusterTemplate | palette.ClusterTemplateSummary | TemplateReference | palette.TemplateUse | None = None,
         cluster_type: ClusterType | None = None,
         backup_policy: palette.BackupPolicy | Mapping[str, Any] | None = None,
         scan_policy: palette.ScanPolicy | Mapping[str, Any] | None = None,
@@ -5026,7 +5028,7 @@ class AsyncClusters(Calls):
         ssh_keys: str | Sequence[str] | None = None,
         static_ip: bool = False,
         enable_lxd_vm: bool = False,
-        template_uid: str | None = None,
+        template_uid: str | palette.ClusterTemplate | palette.ClusterTemplateSummary | TemplateReference | palette.TemplateUse | None = None,
         cluster_type: ClusterType | None = None,
         backup_policy: palette.BackupPolicy | Mapping[str, Any] | None = None,
         scan_policy: palette.ScanPolicy | Mapping[str, Any] | None = None,
@@ -5129,7 +5131,7 @@ class AsyncClusters(Calls):
         ssh_keys: str | Sequence[str] | None = None,
         static_ip: bool = False,
         enable_lxd_vm: bool = False,
-        template_uid: str | None = None,
+        template_uid: str | palette.ClusterTemplate | palette.ClusterTemplateSummary | TemplateReference | palette.TemplateUse | None = None,
         cluster_type: ClusterType | None = None,
         backup_policy: palette.BackupPolicy | Mapping[str, Any] | None = None,
         scan_policy: palette.ScanPolicy | Mapping[str, Any] | None = None,

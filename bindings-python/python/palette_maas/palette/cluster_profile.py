@@ -473,7 +473,7 @@ class ProfileOptions(TypedDict):
 
     uid: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ProfileName | palette.ProfileSummary | palette.TemplateProfile
     """The UID of the profile."""
-    replaces: NotRequired[str]
+    replaces: NotRequired[str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ProfileName | palette.ProfileSummary | palette.TemplateProfile]
     """The UID of the attached profile version that this one replaces. If omitted, an update attaches the profile a
     second time.
     """
@@ -494,7 +494,7 @@ class ProfilePackOptions(TypedDict):
     """The Kubernetes manifests attached to the pack."""
     name: str
     """The name of the pack, such as `kubernetes`."""
-    registry_uid: NotRequired[str]
+    registry_uid: NotRequired[str | palette.BasicOciRegistry | palette.EcrRegistry | palette.HelmRegistry | palette.HelmRegistrySummary | palette.OciRegistry | palette.PackInRegistry | palette.PackRegistry | palette.PackRegistrySummary | palette.Registry]
     """The UID of the registry that provides the pack."""
     tag: NotRequired[str]
     """The version tag, such as `1.30.x`. A tag can point to newer versions over time."""
@@ -766,7 +766,7 @@ class ClusterProfileHandle(Handle):
         name: str,
         layer: str | None = None,
         manifests: Sequence[NewManifestOptions | Mapping[str, Any]] | None = None,
-        registry_uid: str | None = None,
+        registry_uid: str | palette.BasicOciRegistry | palette.EcrRegistry | palette.HelmRegistry | palette.HelmRegistrySummary | palette.OciRegistry | palette.PackInRegistry | palette.PackRegistry | palette.PackRegistrySummary | palette.Registry | None = None,
         tag: str | None = None,
         kind: palette.PackType | None = None,
         pack_uid: str | None = None,
@@ -1175,7 +1175,7 @@ class AsyncClusterProfileHandle(Handle):
         name: str,
         layer: str | None = None,
         manifests: Sequence[NewManifestOptions | Mapping[str, Any]] | None = None,
-        registry_uid: str | None = None,
+        registry_uid: str | palette.BasicOciRegistry | palette.EcrRegistry | palette.HelmRegistry | palette.HelmRegistrySummary | palette.OciRegistry | palette.PackInRegistry | palette.PackRegistry | palette.PackRegistrySummary | palette.Registry | None = None,
         tag: str | None = None,
         kind: palette.PackType | None = None,
         pack_uid: str | None = None,

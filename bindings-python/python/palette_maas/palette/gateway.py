@@ -442,7 +442,8 @@ class GatewayHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such gateway.
+            `ForbiddenError`, with the rule `E_PCG_SHRINK`, if a running gateway would lose nodes. `BadRequestError`,
+                with the rule `E_PCG_SIZE`, if the size is neither 1 nor 3.
         """
         self._client.invoke("GatewayHandle.update_config", {
             "uid": self.uid,
@@ -497,7 +498,7 @@ class GatewayHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if clusters depend on the gateway. The error names them.
+            `StateConflictError` if clusters depend on the gateway. The error names them, and the rule `E_PCG_IN_USE`.
         """
         self._client.invoke("GatewayHandle.delete", {"uid": self.uid}, timeout)
 
@@ -842,7 +843,8 @@ class AsyncGatewayHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` if there is no such gateway.
+            `ForbiddenError`, with the rule `E_PCG_SHRINK`, if a running gateway would lose nodes. `BadRequestError`,
+                with the rule `E_PCG_SIZE`, if the size is neither 1 nor 3.
         """
         await self._client.invoke("GatewayHandle.update_config", {
             "uid": self.uid,
@@ -897,7 +899,7 @@ class AsyncGatewayHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` if clusters depend on the gateway. The error names them.
+            `StateConflictError` if clusters depend on the gateway. The error names them, and the rule `E_PCG_IN_USE`.
         """
         await self._client.invoke("GatewayHandle.delete", {"uid": self.uid}, timeout)
 

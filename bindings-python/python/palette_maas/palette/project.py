@@ -261,7 +261,7 @@ class TeamRoles(Model):
 class TeamRolesOptions(TypedDict):
     """The roles of a team in a project. Mirrors `v1TeamRoleMap`."""
 
-    roles: NotRequired[str | Sequence[str]]
+    roles: NotRequired[str | palette.Role | Sequence[str | palette.Role]]
     """The UIDs of the team's roles in the project."""
     team_uid: str | palette.Team
     """The UID of the team."""
@@ -288,7 +288,7 @@ class UserRolesInProject(Model):
 class UserRolesOptions(TypedDict):
     """The roles of a user in a project. Mirrors `v1UserRoleMap`."""
 
-    roles: NotRequired[str | Sequence[str]]
+    roles: NotRequired[str | palette.Role | Sequence[str | palette.Role]]
     """The UIDs of the user's roles in the project."""
     user_uid: str | palette.UserAccount | palette.UserSummary
     """The UID of the user."""

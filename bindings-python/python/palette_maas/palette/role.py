@@ -173,7 +173,7 @@ class RolesInProject(TypedDict):
 
     project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles
     """The UID of the project in which the roles apply."""
-    roles: NotRequired[str | Sequence[str]]
+    roles: NotRequired[str | Role | Sequence[str | Role]]
     """The UIDs of the roles to assign in the project."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -295,8 +295,8 @@ class Users(Calls):
         first_name: str | None = None,
         last_name: str | None = None,
         login_mode: str | None = None,
-        roles: str | Sequence[str] | None = None,
-        teams: str | Sequence[str] | None = None,
+        roles: str | palette.Role | Sequence[str | palette.Role] | None = None,
+        teams: str | palette.Team | Sequence[str | palette.Team] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
@@ -335,7 +335,7 @@ class Users(Calls):
         email: str,
         first_name: str | None = None,
         last_name: str | None = None,
-        roles: str | Sequence[str] | None = None,
+        roles: str | palette.Role | Sequence[str | palette.Role] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
@@ -484,9 +484,9 @@ class Users(Calls):
         self,
         uid: str | UserAccount | UserSummary,
         *,
-        filter_uids: str | Sequence[str] | None = None,
+        filter_uids: str | palette.TagFilter | palette.TagFilterSummary | Sequence[str | palette.TagFilter | palette.TagFilterSummary] | None = None,
         project_uids: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles | Sequence[str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles] | None = None,
-        roles: str | Sequence[str] | None = None,
+        roles: str | palette.Role | Sequence[str | palette.Role] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
@@ -672,8 +672,8 @@ class AsyncUsers(Calls):
         first_name: str | None = None,
         last_name: str | None = None,
         login_mode: str | None = None,
-        roles: str | Sequence[str] | None = None,
-        teams: str | Sequence[str] | None = None,
+        roles: str | palette.Role | Sequence[str | palette.Role] | None = None,
+        teams: str | palette.Team | Sequence[str | palette.Team] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
@@ -712,7 +712,7 @@ class AsyncUsers(Calls):
         email: str,
         first_name: str | None = None,
         last_name: str | None = None,
-        roles: str | Sequence[str] | None = None,
+        roles: str | palette.Role | Sequence[str | palette.Role] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
@@ -865,9 +865,9 @@ class AsyncUsers(Calls):
         self,
         uid: str | UserAccount | UserSummary,
         *,
-        filter_uids: str | Sequence[str] | None = None,
+        filter_uids: str | palette.TagFilter | palette.TagFilterSummary | Sequence[str | palette.TagFilter | palette.TagFilterSummary] | None = None,
         project_uids: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles | Sequence[str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles] | None = None,
-        roles: str | Sequence[str] | None = None,
+        roles: str | palette.Role | Sequence[str | palette.Role] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:

@@ -36,7 +36,7 @@ class RolesInWorkspace(TypedDict):
 
     uid: str | palette.Workspace | WorkspaceRoles | palette.WorkspaceSummary
     """The UID of the workspace in which the roles apply."""
-    roles: NotRequired[str | Sequence[str]]
+    roles: NotRequired[str | palette.Role | Sequence[str | palette.Role]]
     """The UIDs of the roles to assign in the workspace."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
