@@ -1,11 +1,14 @@
 //! Reads which machines the clusters of a management cluster hold.
 
+use std::collections::BTreeSet;
+
 use futures_util::future::BoxFuture;
 
 use super::context::{CLUSTER_NAME_LABEL, Context};
 use super::object::{MAAS_MACHINE, Object};
-use super::observe::pool_name;
+use super::observe::{observe_cluster, pool_name};
 use crate::holders::{Claim, ClaimSource, Claims, HolderKind};
+use crate::region::OTHER_REGION;
 use crate::status::node_machines::system_id_in_provider_id;
 
 impl ClaimSource for super::ClusterApiDriver {
@@ -35,8 +38,21 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
             .await
             .unwrap_or_default(),
     };
+
+    let mut elsewhere = BTreeSet::new();
+    let clusters = BTreeSet::from_iter(machines.iter().map(namespace_and_cluster));
+    for (namespace, cluster) in clusters {
+        if is_in_other_region(context, namespace, cluster).await {
+            elsewhere.insert((namespace, cluster));
+        }
+    }
+
     for machine in &machines {
-        let cluster = machine.label(CLUSTER_NAME_LABEL).unwrap_or_default();
+        let (namespace, cluster) = namespace_and_cluster(machine);
+        if elsewhere.contains(&(namespace, cluster)) {
+            continue;
+        }
+
         let claim = Claim::new(
             HolderKind::ClusterApiCluster,
             cluster,
@@ -49,4 +65,19 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
             .by_system_id
             .extend(system_id.map(|id| (id.to_owned(), claim)));
     }
+}
+
+fn namespace_and_cluster(machine: &Object) -> (&str, &str) {
+    let cluster = machine.label(CLUSTER_NAME_LABEL).unwrap_or_default();
+    (machine.str_at("/metadata/namespace"), cluster)
+}
+
+/// A cluster that cannot be read keeps its claims, so that its machines are not reported as orphans.
+async fn is_in_other_region(context: &Context, namespace: &str, cluster: &str) -> bool {
+    let context = Context {
+        namespace: namespace.to_owned(),
+        ..context.clone()
+    };
+    let observed = Box::pin(observe_cluster(&context, cluster)).await;
+    observed.is_err_and(|error| error.code() == OTHER_REGION)
 }

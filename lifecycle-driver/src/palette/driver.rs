@@ -30,6 +30,7 @@ use super::gateway::wizard::{
     GatewayAnswers, GatewayQuestion, GatewayStep, Reply, next_wizard_step, run_wizard,
 };
 use super::gateway::{VendorInstaller, gateway_context_or_error, vendor_installers};
+use super::machine_claims::list_local_nodes;
 use super::plan::{UpdatePreview, fetch_planning_input};
 use super::preflight::preflight_cluster;
 use super::preview::{preflight_document, preview_apply};
@@ -663,5 +664,12 @@ impl Driver {
     pub fn ask<'a>(&'a self, name: &'a str, given: Value) -> BoxFuture<'a, Result<String, Error>> {
         let driver = AnyDriver::Clusters(Box::new(self.clone()));
         Box::pin(async move { driver.ask(name, given).await })
+    }
+
+    /// Returns whether the cluster with this UID has nodes, and they are not in another MAAS region.
+    #[doc(hidden)]
+    pub fn has_nodes_in_region<'a>(&'a self, uid: &'a str) -> BoxFuture<'a, Result<bool, Error>> {
+        let nodes = list_local_nodes(&self.context, &self.context.palette, uid);
+        Box::pin(async { Ok(!nodes.await?.is_empty()) })
     }
 }

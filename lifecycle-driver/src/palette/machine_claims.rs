@@ -59,7 +59,7 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
     for (kind, name, scope, uid) in holders {
         let nodes = claims.ok_or_warn(
             &format!("the nodes of {kind} \"{name}\""),
-            list_nodes(context, &scope, &uid).await,
+            list_local_nodes(context, &scope, &uid).await,
         );
         claims
             .clusters
@@ -97,7 +97,7 @@ async fn list_clusters(palette: &Client, deleted: bool) -> Result<Vec<ClusterSum
 }
 
 /// Returns no nodes for a cluster in another region, whose hostnames may also exist in this region.
-async fn list_nodes(
+pub(super) async fn list_local_nodes(
     context: &Context,
     palette: &Client,
     uid: &str,

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use futures_util::future::{join_all, try_join_all};
+use lifecycle_driver::Driver;
 use maas_client::Machine;
 use palette_client::{ClusterFilter, ClusterState, ClusterSummary, MachineFilter, MachineState};
 use sdk_transport::{Error, ErrorKind};
@@ -58,6 +59,8 @@ impl ClusterMembership {
 
     async fn fetch(servers: &ApiConfig) -> Result<Self, Error> {
         let palette = servers.palette_client()?;
+        let driver = Driver::new(servers.maas_client()?, palette.clone());
+
         let found = palette.clusters().list(&ClusterFilter::default());
         let found = found.collect_all().await?;
         for error in found.unreadable() {
@@ -69,9 +72,10 @@ impl ClusterMembership {
         let pools = join_all(
             on_maas
                 .iter()
-                .map(|cluster| fetch_node_pools(&palette, cluster)),
+                .map(|cluster| fetch_local_node_pools(&driver, &palette, cluster)),
         )
         .await;
+
         let mut clusters = Self::default();
         let mut names = Vec::new();
         for (cluster, pools) in on_maas.into_iter().zip(pools) {
@@ -142,6 +146,21 @@ fn is_maas_cluster(cluster: &ClusterSummary) -> bool {
     let config = cluster.spec.cloud_config.as_ref();
     cluster.status.state != Some(ClusterState::Deleted)
         && config.is_some_and(|config| config.cloud_type.eq_ignore_ascii_case("maas"))
+}
+
+/// Omits the machines of a cluster in another region, whose hostnames and addresses may also exist in this region.
+async fn fetch_local_node_pools(
+    driver: &Driver,
+    palette: &palette_client::Client,
+    cluster: &ClusterSummary,
+) -> Result<Vec<Pool>, Error> {
+    let mut pools = fetch_node_pools(palette, cluster).await?;
+    if !pools.is_empty() && !driver.has_nodes_in_region(&cluster.metadata.uid).await? {
+        for pool in &mut pools {
+            pool.machines.clear();
+        }
+    }
+    Ok(pools)
 }
 
 async fn fetch_node_pools(

@@ -124,6 +124,18 @@ async fn palette_failure_does_not_remove_hosts_from_the_inventory() {
     let (chosen, _) = run_inventory(&testbed, folder, &["--cluster", "edge-lab"]).await;
     assert_eq!(all_hosts(&chosen).len(), nodes.len());
 
+    // Another region has machines with the same hostnames.
+    let other = Testbed::builder().start().await.unwrap();
+    let mut command = cli_for(
+        &testbed,
+        folder,
+        &["inventory", "--cluster", "edge-lab", "--status", "ready"],
+    );
+    command.env("MAAS_URL", other.maas_url());
+    let (code, out, err) = run(command).await;
+    let elsewhere: Value = serde_json::from_str(&out).expect(&err);
+    assert_eq!((code, all_hosts(&elsewhere).len()), (0, 0), "{out}");
+
     for (variable, value) in [("PALETTE_API_KEY", "expired"), ("PALETTE_PROJECT", "gone")] {
         let mut command = cli_for(&testbed, folder, &["inventory"]);
         command.env(variable, value);

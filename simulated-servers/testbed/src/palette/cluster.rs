@@ -170,6 +170,15 @@ impl Cluster {
         if self.is_on_edge {
             return string_field(&self.cloud_config["controlPlaneEndpoint"], "host").to_owned();
         }
+        // A generated name would have a DNS record in MAAS, which the recorded region lacks.
+        if self.is_gateway && self.is_dormant {
+            return format!(
+                "{}.{}",
+                self.name,
+                string_field(&self.cloud_config, "domain")
+            );
+        }
+
         let end = self.uid.len().min(6);
         format!(
             "{}-{}.{}",

@@ -127,6 +127,15 @@ pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
     state.clusters.push(cluster);
 }
 
+/// Sets the swap size of the built-in gateway's machine to 0, as the provider does for every node.
+pub(crate) fn disable_builtin_swap(state: &State, region: &crate::maas::Region) {
+    for node in &state.nodes {
+        if let Err(error) = region.disable_swap(&node.system_id) {
+            tracing::debug!(%error, "a gateway's machine changed unexpectedly");
+        }
+    }
+}
+
 /// Builds the gateway's own cluster from a `v1OverlordMaasCloudConfig`.
 fn build_gateway_cluster(
     state: &mut State,

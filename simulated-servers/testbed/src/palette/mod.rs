@@ -176,6 +176,8 @@ impl Palette {
             &region.machines(),
         );
         state.authority = authority;
+        gateway::disable_builtin_swap(&state, &region);
+
         let changed = Arc::new(Notice::new(clock.clone()));
         let palette = Self {
             inner: Arc::new(Inner {
@@ -370,6 +372,7 @@ impl Palette {
             &inner.region.machines(),
         );
         state.authority = authority;
+        gateway::disable_builtin_swap(&state, &inner.region);
         drop(state);
         inner.changed.give();
     }
