@@ -656,8 +656,8 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Streams the cluster's events indefinitely. Yields the existing events, oldest first, and then each new event
-   * exactly once.
+   * Streams the cluster's events until the cluster is deleted. Yields the existing events, oldest first, and then
+   * each new event exactly once.
    *
    * @throws If a request fails, the stream yields the error and ends.
    */

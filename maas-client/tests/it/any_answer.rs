@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use maas_client::{
     Client, RetryPolicy,
-    definition::{CallArgs, Definition, Type, invoke, operations},
+    definition::{CallArgs, Definition, Field, Type, invoke, operations},
 };
 use sdk_transport::{BodyStream, Transport, TransportError};
 use serde_json::{Map, Value, json};
@@ -27,7 +27,20 @@ impl Transport for FixedResponse {
     }
 }
 
-/// Returns a sample value for a required argument.
+/// Returns a sample value for a required argument. A name in place of an ID would stop the call at its lookup.
+fn sample_argument(field: &Field) -> Value {
+    let id = match field.of.first().and_then(|record| record().key) {
+        Some("system_id") => "p77gwg",
+        Some("token_key") => "AbCdEfGhJkMnPqRsTu",
+        Some("discovery_id") => "MTAuMC4wLjEsYWE=",
+        _ => return sample_value(&field.kind),
+    };
+    match field.kind.required().0 {
+        Type::List(_) => json!([id]),
+        _ => id.into(),
+    }
+}
+
 fn sample_value(kind: &Type) -> Value {
     match kind.required().0 {
         Type::Boolean => true.into(),
@@ -57,7 +70,7 @@ pub(crate) fn sample_invocation(call: &'static Definition) -> (String, Map<Strin
         .filter(|argument| !matches!(argument.kind, Type::Record(_) | Type::Optional(_)));
     let arguments = keys
         .chain(needed)
-        .map(|field| (field.name.to_owned(), sample_value(&field.kind)));
+        .map(|field| (field.name.to_owned(), sample_argument(field)));
     (format!("{class}.{}", call.function), arguments.collect())
 }
 

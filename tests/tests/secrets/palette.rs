@@ -63,7 +63,7 @@ fn wait_options() -> WaitOptions {
     WaitOptions::new().timeout(Duration::from_secs(60))
 }
 
-/// Replaces the secret placeholders in a call's input with a marked key.
+/// Replaces the secret placeholders in a call's input with a marked key, and other text with a UID.
 fn with_secret(mut given: Value) -> Value {
     match &mut given {
         Value::Object(fields) => {
@@ -77,6 +77,8 @@ fn with_secret(mut given: Value) -> Value {
             }
         }
         Value::String(text) if text == "text secret" => *text = account_key(),
+        // A name in place of a UID would stop the call at its lookup.
+        Value::String(text) if text == "text" => PROJECT.clone_into(text),
         _ => {}
     }
     given

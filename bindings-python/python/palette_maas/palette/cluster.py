@@ -1308,8 +1308,8 @@ class ClusterHandle(Handle):
 
     @checked
     def follow_events(self, *, timeout: float | timedelta | None = None) -> Pages[palette.Event]:
-        """Streams the cluster's events indefinitely. Yields the existing events, oldest first, and then each new event
-        exactly once.
+        """Streams the cluster's events until the cluster is deleted. Yields the existing events, oldest first, and then
+        each new event exactly once.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -3264,8 +3264,8 @@ class AsyncClusterHandle(Handle):
 
     @checked
     def follow_events(self, *, timeout: float | timedelta | None = None) -> AsyncPages[palette.Event]:
-        """Streams the cluster's events indefinitely. Yields the existing events, oldest first, and then each new event
-        exactly once.
+        """Streams the cluster's events until the cluster is deleted. Yields the existing events, oldest first, and then
+        each new event exactly once.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
