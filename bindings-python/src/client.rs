@@ -21,7 +21,7 @@ use tokio::sync::watch;
 use crate::{
     call::{PreparedCall, ProgressChannel},
     data::{
-        IntoPython, argument_to_json, extract_duration, extract_string, from_value, kwargs_to_json,
+        IntoPython, argument_to_json, extract_duration, extract_string, kwargs_to_json,
         python_to_json, type_name,
     },
     elsewhere,
@@ -507,7 +507,8 @@ impl Client {
         match server.clone() {
             ApiClient::Maas(client) => {
                 let call = |changes| async move {
-                    let content: AnyCall = from_value("", content.into(), Quoting::Never)?;
+                    let content: AnyCall =
+                        sdk_transport::input::from_value("", &content.into(), Quoting::Never)?;
                     let (query, body) = content.into_parts()?;
                     let log = sdk_transport::ResponseLog::default();
                     let client = client
@@ -521,7 +522,8 @@ impl Client {
             }
             ApiClient::Palette(client) => {
                 let call = |changes| async move {
-                    let content: JsonCall = from_value("", content.into(), Quoting::Never)?;
+                    let content: JsonCall =
+                        sdk_transport::input::from_value("", &content.into(), Quoting::Never)?;
                     let query = content.query.pairs();
                     let query: Vec<_> = query
                         .iter()

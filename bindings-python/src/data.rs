@@ -216,19 +216,8 @@ pub(crate) fn from_python<T: DeserializeOwned>(
     value: &Bound<'_, PyAny>,
     quoting: Quoting,
 ) -> PyResult<T> {
-    from_value(root, python_to_json(value, root)?, quoting).map_err(|error| to_py_err(&error))
-}
-
-/// Like `from_python`, for a value that is already JSON.
-pub(crate) fn from_value<T: DeserializeOwned>(
-    root: &str,
-    value: Value,
-    quoting: Quoting,
-) -> Result<T, Error> {
-    serde_path_to_error::deserialize(value).map_err(|error| {
-        let path = error.path().to_string();
-        input::refused(root, &path, &error.inner().to_string(), quoting, &[])
-    })
+    input::from_value(root, &python_to_json(value, root)?, quoting)
+        .map_err(|error| to_py_err(&error))
 }
 
 /// Extracts a string argument.

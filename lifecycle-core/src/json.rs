@@ -2,7 +2,6 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use serde_path_to_error::Segment;
 
 use crate::model::sanitize_for_display;
 use crate::prelude::*;
@@ -99,25 +98,15 @@ fn locate_error_in_field<T: DeserializeOwned>(
     Some((format!("/{name}{path}"), message))
 }
 
-/// Tracking the path slows deserialization down, so it is done only after a first attempt has failed.
 fn first_error_with_path<T: DeserializeOwned>(text: &str) -> Option<(String, String)> {
-    let mut deserializer = serde_json::Deserializer::from_str(text);
-    let error = serde_path_to_error::deserialize::<_, T>(&mut deserializer).err()?;
-    let pointer = error.path().iter().filter_map(|segment| match segment {
-        Segment::Seq { index } => Some(format!("/{index}")),
-        Segment::Map { key } | Segment::Enum { variant: key } => {
-            Some(format!("/{}", escape_pointer_token(key)))
-        }
-        Segment::Unknown => None,
-    });
-    Some((pointer.collect(), message_without_position(error.inner())))
+    let error = serde_json::from_str::<T>(text).err()?;
+    let path = json_input::error_path::<T>(text, &error);
+    Some((path.to_pointer(), message_without_position(&error)))
 }
 
 /// The message of an error in valid JSON, without the line and column.
 fn message_without_position(error: &serde_json::Error) -> String {
-    let message = error.to_string();
-    let position = format!(" at line {} column {}", error.line(), error.column());
-    match message.strip_suffix(&position).unwrap_or(&message) {
+    match json_input::message_without_position(error).as_str() {
         // serde_json reports a number or a list in place of an enum as a syntax error.
         "expected value" => "invalid type: expected a string".to_owned(),
         reason => reason.to_owned(),

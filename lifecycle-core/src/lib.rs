@@ -80,6 +80,7 @@ mod prelude;
 mod preview;
 pub mod repair;
 mod scenario;
+mod sorting;
 pub mod spec;
 mod validate;
 

@@ -11,6 +11,8 @@ pub(crate) use alloc::{
 };
 pub(crate) use call_definitions::data;
 
+pub(crate) use crate::sorting::StableSort;
+
 /// Converts a number to `u32`, returning `u32::MAX` if it is out of range.
 pub(crate) fn to_u32(n: impl TryInto<u32>) -> u32 {
     n.try_into().unwrap_or(u32::MAX)

@@ -15,15 +15,24 @@ use cargo_metadata::{DependencyKind, Metadata, MetadataCommand};
 /// `docs/development/architecture.md`.
 const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("call-definitions", &[]),
+    ("json-input", &[]),
     ("untrusted-text", &[]),
     ("user-data-checks", &[]),
     ("pack-values", &[]),
     (
         "lifecycle-core",
-        &["call-definitions", "untrusted-text", "user-data-checks"],
+        &[
+            "call-definitions",
+            "json-input",
+            "untrusted-text",
+            "user-data-checks",
+        ],
     ),
     ("cluster-api", &["lifecycle-core"]),
-    ("sdk-transport", &["call-definitions", "untrusted-text"]),
+    (
+        "sdk-transport",
+        &["call-definitions", "json-input", "untrusted-text"],
+    ),
     ("maas-client", &["sdk-transport", "user-data-checks"]),
     ("palette-client", &["pack-values", "sdk-transport"]),
     (
@@ -31,6 +40,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
         &[
             "call-definitions",
             "cluster-api",
+            "json-input",
             "lifecycle-core",
             "maas-client",
             "pack-values",
@@ -115,11 +125,11 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
 /// Allowed dependencies of the engine. `call-definitions` is used only at compile time.
 const ENGINE_DEPENDENCIES: &[&str] = &[
     "call-definitions",
+    "json-input",
     "untrusted-text",
     "user-data-checks",
     "serde",
     "serde_json",
-    "serde_path_to_error",
     "thiserror",
     "ipnet",
     "saphyr-parser",

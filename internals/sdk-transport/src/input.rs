@@ -2,9 +2,8 @@
 //!
 //! Errors never include an option's value, because any option could contain a secret by mistake.
 
-use std::marker::PhantomData;
-
 use serde::de::{DeserializeOwned, IgnoredAny};
+use serde_json::Value;
 
 use crate::{Error, Suggestion, json_error, message, text::without_value};
 
@@ -27,15 +26,32 @@ pub fn from_json<T: DeserializeOwned>(
     quoting: Quoting,
 ) -> Result<T, Error> {
     serde_json::from_str(text).map_err(|error| {
-        let path = json_error::find_error_path(text.as_bytes(), PhantomData::<T>);
-        let mut reason = json_error::error_reason(&error);
-        // serde_json reports a number or a list in place of an enum as a syntax error.
-        if reason.starts_with("expected value") && serde_json::from_str::<IgnoredAny>(text).is_ok()
-        {
-            "expected text".clone_into(&mut reason);
-        }
-        refused(root, &path, &reason, quoting, &[])
+        let path = json_input::error_path::<T>(text, &error).to_string();
+        refused(root, &path, &reason_for(text, &error), quoting, &[])
     })
+}
+
+fn reason_for(text: &str, error: &serde_json::Error) -> String {
+    let reason = json_error::error_reason(error);
+    // serde_json reports a number or a list in place of an enum as a syntax error.
+    if reason.starts_with("expected value") && serde_json::from_str::<IgnoredAny>(text).is_ok() {
+        return "expected text".to_owned();
+    }
+    reason
+}
+
+/// Like [`from_json`], for a value that is already parsed.
+///
+/// # Errors
+/// [`InvalidInput`](crate::ErrorKind::InvalidInput), built by [`refused`].
+#[doc(hidden)]
+pub fn from_value<T: DeserializeOwned>(
+    root: &str,
+    value: &Value,
+    quoting: Quoting,
+) -> Result<T, Error> {
+    json_input::from_value(value)
+        .map_err(|error| refused(root, &error.path.to_string(), &error.message, quoting, &[]))
 }
 
 /// Builds the error for a value at `path` under `root` that serde rejected with `message`.

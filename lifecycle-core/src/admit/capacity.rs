@@ -174,7 +174,7 @@ impl<'a> FreeMachineSupply<'a> {
         let pools = stand.flat_map(|c| c.pools.iter().map(move |p| (c, p)));
         let mut kept: Vec<(&Cluster<'_>, &Pool<'_>)> = pools.collect();
         // The sort is stable, so equal pools stay in request order.
-        kept.sort_by_key(|(c, p)| (!p.is_cp, c.is_pcg, c.spec.priority));
+        kept.stable_sort_by_key(|(c, p)| (!p.is_cp, c.is_pcg, c.spec.priority));
         for (_, pool) in &kept {
             let missing = pool.size.saturating_sub(pool.live);
             supply.take_machines(pool.spec, missing, node_counts_by_zone(pool));
@@ -219,7 +219,9 @@ impl<'a> FreeMachineSupply<'a> {
         let known = fleet.find_cluster(&cluster.id);
         let known = |pool: &PoolSpec| known.and_then(|c| c.pool(&pool.id));
         let mut order: Vec<(usize, &PoolSpec)> = cluster.pools().enumerate().collect();
-        order.sort_by_key(|(_, pool)| (pool.role != PoolRole::ControlPlane, pool.id.as_str()));
+        order.stable_sort_by_key(|(_, pool)| {
+            (pool.role != PoolRole::ControlPlane, pool.id.as_str())
+        });
         let serve = |(place, pool): (usize, &PoolSpec)| {
             let (live, load) =
                 known(pool).map_or((0, BTreeMap::new()), |p| (p.live, node_counts_by_zone(p)));
@@ -227,7 +229,7 @@ impl<'a> FreeMachineSupply<'a> {
             (place, self.assign_to_pool(fleet, pool, missing, load))
         };
         let mut pools: Vec<(usize, PoolCapacity)> = order.into_iter().map(serve).collect();
-        pools.sort_by_key(|(place, _)| *place);
+        pools.stable_sort_by_key(|(place, _)| *place);
         let mut pools: Vec<PoolCapacity> = pools.into_iter().map(|(_, p)| p).collect();
         for (found, pool) in pools.iter_mut().zip(cluster.pools()) {
             found.spare = self.count_matching_machines(pool);
@@ -303,7 +305,7 @@ impl<'a> FreeMachineSupply<'a> {
         };
         for machines in zones.values_mut() {
             // Sort the best machine last, so that it can be popped.
-            machines.sort_by(|a, b| {
+            machines.stable_sort_by(|a, b| {
                 let key = |m: &Machine| (m.cpu, m.mem_mib, m.boot_disk_gb(), failures(m));
                 (key(b), &b.system_id).cmp(&(key(a), &a.system_id))
             });

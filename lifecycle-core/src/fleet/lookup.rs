@@ -13,7 +13,7 @@ pub(crate) fn sort_deterministically<T: Serialize>(
     if list.is_sorted_by(|a, b| by(a, b).is_lt()) {
         return;
     }
-    list.sort_by(|a, b| by(a, b));
+    list.stable_sort_by(|a, b| by(a, b));
     for run in list.chunk_by_mut(|a, b| by(a, b).is_eq()) {
         if run.len() > 1 {
             run.sort_by_cached_key(|x| serde_json::to_string(x).unwrap_or_default());

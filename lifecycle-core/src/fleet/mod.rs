@@ -55,7 +55,7 @@ impl SyntheticSpecs {
     pub(crate) fn new(world: &World) -> Self {
         let gateways = world.desired.pcgs.iter().map(gateway_as_cluster).collect();
         let mut clusters: Vec<&ClusterSpec> = world.desired.clusters.iter().collect();
-        clusters.sort_by(|a, b| a.id.cmp(&b.id));
+        clusters.stable_sort_by(|a, b| a.id.cmp(&b.id));
         let named: Vec<&[&ClusterSpec]> = clusters.chunk_by(|a, b| a.id == b.id).collect();
         let ids = SortedIdIndex::new(named.iter().map(|alike| alike[0].id.as_str()));
         let mut near = 0;
@@ -201,7 +201,7 @@ impl<'a> Fleet<'a> {
             };
             clusters.push(parts.build_cluster(&mut diagnostics));
         }
-        strangers.sort_by_key(|m| (owning_cluster_id(m), &m.system_id));
+        strangers.stable_sort_by_key(|m| (owning_cluster_id(m), &m.system_id));
         for m in strangers.into_iter().filter(|m| is_owned_and_unreleased(m)) {
             let args = facts! {"cluster": owning_cluster_id(m), "system_id": m.system_id.as_str()};
             diagnostics.push(Diagnostic::new(DiagnosticCode::Unmanaged, args));
@@ -223,7 +223,7 @@ impl<'a> Fleet<'a> {
         is_meant: impl Fn(&Cluster<'a>) -> bool,
     ) -> Vec<&Cluster<'a>> {
         let mut list: Vec<_> = self.clusters.iter().filter(|c| is_meant(c)).collect();
-        list.sort_by_key(|c| (c.spec.requested_ms, c.id));
+        list.stable_sort_by_key(|c| (c.spec.requested_ms, c.id));
         list
     }
 
@@ -259,7 +259,7 @@ fn sorted_unique_specs<'a>(
     let clusters = world.desired.clusters.iter().map(|c| (c, false));
     let gateways = synthetic.gateways.iter().map(|g| (g, true));
     let mut specs: Vec<(&ClusterSpec, bool)> = clusters.chain(gateways).collect();
-    specs.sort_by(|(a, a_pcg), (b, b_pcg)| {
+    specs.stable_sort_by(|(a, a_pcg), (b, b_pcg)| {
         (&a.id, a.requested_ms, a_pcg).cmp(&(&b.id, b.requested_ms, b_pcg))
     });
     for run in specs.chunk_by_mut(|a, b| a.0.id == b.0.id) {

@@ -354,7 +354,7 @@ impl<'a> Pool<'a> {
             ((class, core::cmp::Reverse(fullness)), node)
         });
         let mut list: Vec<_> = list.collect();
-        list.sort_by_key(|(class, _)| *class);
+        list.stable_sort_by_key(|(class, _)| *class);
         list.into_iter().map(|(_, node)| node).collect()
     }
 }

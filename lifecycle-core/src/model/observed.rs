@@ -43,9 +43,10 @@ pub struct Observed {
 impl Observed {
     /// Sorts the machines and nodes, which speeds up lookups.
     pub(crate) fn sort(&mut self) {
-        self.machines.sort_by(|a, b| a.system_id.cmp(&b.system_id));
+        self.machines
+            .stable_sort_by(|a, b| a.system_id.cmp(&b.system_id));
         self.nodes
-            .sort_by(|a, b| (&a.cluster, &a.id).cmp(&(&b.cluster, &b.id)));
+            .stable_sort_by(|a, b| (&a.cluster, &a.id).cmp(&(&b.cluster, &b.id)));
     }
 
     /// Returns the machine's index. The lookup is faster if the list is sorted by system ID, as it is in a simulation.

@@ -77,7 +77,7 @@ pub(super) struct IntervalIndex<T> {
 impl<T> IntervalIndex<T> {
     pub(super) fn new(items: impl IntoIterator<Item = (Interval, T)>) -> Self {
         let mut sorted: Vec<(Interval, T)> = items.into_iter().collect();
-        sorted.sort_by_key(|(interval, _)| *interval);
+        sorted.stable_sort_by_key(|(interval, _)| *interval);
         let mut reach: Vec<usize> = Vec::with_capacity(sorted.len());
         for (here, (interval, _)) in sorted.iter().enumerate() {
             let best = match reach.last() {

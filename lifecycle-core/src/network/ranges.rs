@@ -449,6 +449,6 @@ fn report_pod_cidr_overlaps(owners: &[AddressConsumer<'_>], findings: &mut Vec<F
             routable = further(routable);
         }
     }
-    found.sort_by_key(|(told, _)| *told);
+    found.stable_sort_by_key(|(told, _)| *told);
     findings.extend(found.into_iter().map(|(_, finding)| finding));
 }

@@ -109,7 +109,7 @@ pub(crate) fn plan_address_usage(
     in_use: &AddressesInUse,
 ) -> NetworkPlan {
     let mut owners = AddressConsumer::all_from_desired(desired);
-    owners.sort_by(|a, b| (a.requested_ms, a.id).cmp(&(b.requested_ms, b.id)));
+    owners.stable_sort_by(|a, b| (a.requested_ms, a.id).cmp(&(b.requested_ms, b.id)));
 
     let mut plan = NetworkPlan::default();
     // If two subnets have the same ID, the first is used.

@@ -66,7 +66,7 @@ pub(crate) fn allocate_in_request_order(
             demands.extend(Demand::repeat_capped(&fleet.index, at.pool.size, demand));
         }
     }
-    demands.sort_by_key(|d| (d.requested_ms, d.cluster_and_pool_index()));
+    demands.stable_sort_by_key(|d| (d.requested_ms, d.cluster_and_pool_index()));
     serve_demands_in_order(fleet, &demands, out);
 }
 
@@ -227,7 +227,7 @@ fn plan_machine_deployment(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>
     for ((r, set), target) in old.iter().zip(&deployment.old).zip(&targets.old) {
         let mut victims =
             pool.removal_candidates(|node| node.outdated && revision_or_empty(node) == *r);
-        victims.sort_by_key(|node| node.avail);
+        victims.stable_sort_by_key(|node| node.avail);
         for node in take_first(victims, set.wanted.saturating_sub(*target)) {
             at.start_drain(node, Reason::Outdated, out);
         }
@@ -252,7 +252,7 @@ fn old_revisions<'a>(pool: &Pool<'a>) -> Vec<&'a str> {
         *first = node.created_ms.min(*first);
     }
     let mut sorted: Vec<(&str, i64)> = since.into_iter().collect();
-    sorted.sort_by_key(|(r, t)| (*t, *r));
+    sorted.stable_sort_by_key(|(r, t)| (*t, *r));
     sorted.into_iter().map(|(r, _)| r).collect()
 }
 

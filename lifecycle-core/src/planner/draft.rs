@@ -213,7 +213,7 @@ impl<'a> DecisionDraft<'a> {
     /// Sorts the actions and keeps at most one per node. `CancelDrain`, `PowerOn` and `Record` come first, then
     /// removals, creations and drains.
     pub(crate) fn sort_and_dedup_actions(&mut self) {
-        self.actions.sort_by_key(|a| verb_sort_rank(&a.verb));
+        self.actions.stable_sort_by_key(|a| verb_sort_rank(&a.verb));
         let mut seen: BTreeSet<String> = BTreeSet::new();
         self.actions.retain(|a| {
             if matches!(a.verb, Verb::Notify { .. }) {

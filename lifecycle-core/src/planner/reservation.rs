@@ -114,7 +114,7 @@ fn choose_surplus(world: &World, pool: &str, own: &[&Machine], count: usize) -> 
         return Vec::new();
     };
     let mut unfinished = filter_nodes(&pool.nodes, |node| node.phase.is_creating());
-    unfinished.sort_by_key(|node| core::cmp::Reverse((node.created_ms, node.id)));
+    unfinished.stable_sort_by_key(|node| core::cmp::Reverse((node.created_ms, node.id)));
     let ids = |nodes: Vec<&NodeView<'_>>| -> Vec<String> {
         let ids = nodes.into_iter().filter_map(NodeView::system_id);
         ids.map(str::to_owned).collect()

@@ -96,7 +96,7 @@ fn infer_etcd_members(w: &mut World, c: &ClusterSpec) {
         ..EtcdMember::default()
     });
     let mut members: Vec<EtcdMember> = members.collect();
-    members.sort_by(|a, b| a.member_id.cmp(&b.member_id));
+    members.stable_sort_by(|a, b| a.member_id.cmp(&b.member_id));
     if let Some(leader) = members.iter_mut().rev().find(|m| m.healthy.is_true()) {
         leader.leader = true;
     }

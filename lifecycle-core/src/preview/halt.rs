@@ -19,7 +19,7 @@ pub(super) fn collect_blockers(decision: &Decision, subject: Option<&str>) -> Ve
         why = said(Verdict::Waiting);
     }
     // Clusters first, then pools, then nodes, because pools and nodes repeat the explanation of their parent.
-    why.sort_by_key(|e| e.subject.matches('/').count());
+    why.stable_sort_by_key(|e| e.subject.matches('/').count());
     let mut told: Vec<&Explain> = Vec::new();
     for e in why {
         let repeats = |known: &&Explain| {

@@ -60,7 +60,7 @@ pub fn decide(pool: &Pool) -> Decision {
     let mut limits = Limits::new(pool);
     // Requests get a free slot first, then the machine that has been unhealthy for the longest time.
     let mut order: Vec<(usize, &Machine)> = pool.machines.iter().enumerate().collect();
-    order.sort_by_key(|(_, machine)| {
+    order.stable_sort_by_key(|(_, machine)| {
         let is_labelled = matches!(machine.label, Label::Restart | Label::Replace);
         let is_requested = is_labelled || machine.requested_ms.is_some();
         let since_ms = machine.incident.since_ms.unwrap_or(pool.now_ms);

@@ -190,7 +190,7 @@ impl ClusterDocument {
                     .flatten(),
             );
         }
-        findings.sort_by_key(|finding| finding.severity != Severity::Error);
+        findings.stable_sort_by_key(|finding| finding.severity != Severity::Error);
         findings
     }
 
@@ -265,7 +265,7 @@ pub(super) fn read_document_root<T: Read>(root: &Node) -> Result<T, Vec<Located<
         Some(document) if reader.findings.is_empty() => Ok(document),
         _ => {
             let mut findings = reader.findings;
-            findings.sort_by_key(|f| f.position);
+            findings.stable_sort_by_key(|f| f.position);
             Err(findings)
         }
     }
@@ -288,7 +288,7 @@ pub(super) fn validate_document_state(desired: Desired, network: &NetworkDocumen
     for finding in &mut findings {
         finding.path = document_path(&finding.path);
     }
-    findings.sort_by_key(|f| f.severity != Severity::Error);
+    findings.stable_sort_by_key(|f| f.severity != Severity::Error);
     findings
 }
 

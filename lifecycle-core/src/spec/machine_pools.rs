@@ -288,7 +288,7 @@ impl PoolsDocument {
                 findings.push(finding.hint("add `kubernetes.kubeconfig`, or remove `fence`"));
             }
         }
-        findings.sort_by_key(|finding| finding.severity != Severity::Error);
+        findings.stable_sort_by_key(|finding| finding.severity != Severity::Error);
         findings
     }
 
@@ -342,7 +342,7 @@ impl PoolsDocument {
         let mut wanted = self.clone();
         (wanted.kubernetes, wanted.max_lost) = (None, None);
         wanted.maintenance_windows = None;
-        wanted.pools.sort_by(|a, b| a.name.cmp(&b.name));
+        wanted.pools.stable_sort_by(|a, b| a.name.cmp(&b.name));
         for pool in &mut wanted.pools {
             (pool.user_data, pool.repair) = (None, None);
             // Scaling a pool within its bounds does not count as a change to the document.

@@ -101,7 +101,7 @@ fn normalize_profile(profile: &ClusterProfile) -> ClusterProfile {
     for pack in &mut profile.packs {
         pack.values = pack_values_for_revision(&pack.values);
     }
-    profile.packs.sort_by(|a, b| a.name.cmp(&b.name));
+    profile.packs.stable_sort_by(|a, b| a.name.cmp(&b.name));
     profile
 }
 
@@ -134,7 +134,7 @@ pub(super) fn hash_in_place_settings(
     allow_workloads: bool,
 ) -> Rev {
     let mut taints: Vec<&Taint> = taints.iter().collect();
-    taints.sort_by_key(|t| (&t.key, &t.effect, &t.value));
+    taints.stable_sort_by_key(|t| (&t.key, &t.effect, &t.value));
     revision(&InPlace {
         labels,
         taints,

@@ -33,7 +33,7 @@ fn assert_finishes_in_time(world: &[u8], request: &[u8]) {
 }
 
 /// Returns a world with two updating clusters, a deleting cluster, a queued cluster, a gateway and a subnet.
-fn valid_world() -> World {
+pub(crate) fn valid_world() -> World {
     let mut w = worlds::updating_fleet(3);
     w.desired.clusters[2].delete_requested_ms = Some(w.now_ms);
     w.desired
@@ -51,7 +51,7 @@ fn valid_world() -> World {
     w
 }
 
-fn sample_requests() -> Vec<Value> {
+pub(crate) fn sample_requests() -> Vec<Value> {
     let w = valid_world();
     let cluster = serde_json::to_value(&w.desired.clusters[0]).unwrap();
     let request = |kind: &str, mut fields: Value| {
@@ -103,9 +103,9 @@ fn extreme_values() -> impl Strategy<Value = Value> {
 }
 
 /// A document mutation: its position, its kind and the new value.
-type Mutation = (Index, u8, Value);
+pub(crate) type Mutation = (Index, u8, Value);
 
-fn corrupt(document: &mut Value, (at, what, value): &Mutation) {
+pub(crate) fn corrupt(document: &mut Value, (at, what, value): &Mutation) {
     let mut places = Vec::new();
     collect_json_pointers(document, &mut String::new(), &mut places);
     let place = &places[at.index(places.len())];
@@ -150,7 +150,7 @@ fn collect_json_pointers(v: &Value, path: &mut String, places: &mut Vec<String>)
     }
 }
 
-fn arbitrary_mutations() -> impl Strategy<Value = Vec<Mutation>> {
+pub(crate) fn arbitrary_mutations() -> impl Strategy<Value = Vec<Mutation>> {
     proptest::collection::vec((any::<Index>(), any::<u8>(), extreme_values()), 1..6)
 }
 

@@ -2,6 +2,8 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
+extern crate alloc;
+
 mod admit;
 mod cluster_api;
 #[path = "../common/mod.rs"]
@@ -9,6 +11,7 @@ mod common;
 mod display;
 mod documents;
 mod documents_in_code;
+mod error_paths;
 mod fields;
 mod fleets;
 mod golden;
@@ -29,6 +32,7 @@ mod schemas;
 mod search;
 mod short_calls;
 mod situations;
+mod sorting;
 mod specified;
 mod stored_revisions;
 mod update_order;

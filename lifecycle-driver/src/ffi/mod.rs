@@ -110,10 +110,10 @@ macro_rules! displayable_types {
         pub fn format_value(kind: &str, value: Value) -> Result<Option<String>, Error> {
             let kind = if kind == "RepairedServers" { "RepairedMachines" } else { kind };
             let text = match kind {
-                $(stringify!($kind) => serde_json::from_value::<$kind>(value).map(|value| value.to_string()),)*
+                $(stringify!($kind) => json_input::from_value::<$kind>(&value).map(|value| value.to_string()),)*
                 _ => return Ok(None),
             };
-            text.map(Some).map_err(|error| Error::invalid_input(format!("invalid {kind}: {error}")))
+            text.map(Some).map_err(|error| Error::invalid_input(format!("invalid {kind}: {}", error.message)))
         }
     };
 }

@@ -20,7 +20,7 @@ pub(crate) fn allocate_machines(
     out: &mut DecisionDraft<'_>,
 ) {
     let mut demands = core::mem::take(&mut out.demands);
-    demands.sort_by_key(|d| {
+    demands.stable_sort_by_key(|d| {
         let pool = fleet.clusters[d.cluster_at].pools[d.pool_at]
             .spec
             .id

@@ -446,7 +446,7 @@ fn drain_unhealthy_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -
         node.unhealthy && node.phase.is_live_and_not_draining() && node.left_alone.is_none()
     };
     let mut bad = filter_nodes(&at.pool.nodes, is_bad);
-    bad.sort_by_key(|node| (node.is_healthy_voter(), node.created_ms, node.id));
+    bad.stable_sort_by_key(|node| (node.is_healthy_voter(), node.created_ms, node.id));
     for node in bad {
         if at.cluster.etcd.kind == Etcd::Opaque {
             at.explain_etcd_not_observable(node, out);

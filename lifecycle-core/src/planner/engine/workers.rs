@@ -222,7 +222,7 @@ fn finish_drains_and_scale_down(at: &RuleContext<'_, '_>, out: &mut DecisionDraf
         let is_begun = node.phase.is_creating() && node.phase != Phase::Planned;
         is_begun && !node.pending && node.left_alone.is_none()
     });
-    unborn.sort_by_key(|node| core::cmp::Reverse((node.created_ms, node.id)));
+    unborn.stable_sort_by_key(|node| core::cmp::Reverse((node.created_ms, node.id)));
     let unborn = unborn
         .into_iter()
         .map(|node| (RemovalPriority::default(), node));
@@ -451,7 +451,7 @@ fn pools_allowed_to_update(
             .filter(|it| !it.pool.is_cp && it.pool.outdated > 0),
     );
     // A pool that waits for a window must not delay a repair in another pool.
-    outdated.sort_by_key(|it| {
+    outdated.stable_sort_by_key(|it| {
         (
             it.update_waits_for_window(),
             cluster.spec.update_order_index(&it.pool.spec.id),

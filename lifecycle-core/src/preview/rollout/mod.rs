@@ -684,7 +684,7 @@ impl Rollout {
             |m: &&Machine| m.status == MachineStatus::Ready && m.owner.is_none() && !m.locked;
         let free = world.observed.machines.iter().filter(is_free);
         let mut free: Vec<Machine> = free.cloned().collect();
-        free.sort_by_key(|m| (m.cpu, m.mem_mib));
+        free.stable_sort_by_key(|m| (m.cpu, m.mem_mib));
         Self {
             clusters: specs
                 .map(|spec| Cluster::new(world, spec, before, times))
