@@ -1,12 +1,12 @@
 # The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo cluster-api kubernetes generate test lint lint-scripts rust rust-quick rust-long python node docs manual site live prove bench packages image licences clean
+.PHONY: help demo cluster-api kubernetes generate test lint lint-scripts lint-benchmarks rust rust-quick rust-long python node docs manual site live prove bench packages image licences clean
 
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
 # A separate `cargo clippy` would check every dependency and crate a second time.
-lint rust-quick rust-long python node docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
-lint rust-quick rust-long python node docs: export CLIPPY_ARGS = -Dwarnings
+lint lint-benchmarks rust-quick rust-long python node docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
+lint lint-benchmarks rust-quick rust-long python node docs: export CLIPPY_ARGS = -Dwarnings
 # Huge pages make the compiler about 10% faster.
 ifneq ($(wildcard /sys/kernel/mm/transparent_hugepage),)
 export MALLOC_CONF ?= thp:always,metadata_thp:always
@@ -34,6 +34,9 @@ lint: ## Check formatting and run Clippy.
 
 lint-scripts: ## Run Ruff, ESLint and ShellCheck. Needs no Rust build.
 	bash tools/lint/run.sh
+
+lint-benchmarks: ## Build the benchmarks with Clippy. `make test` omits them.
+	cargo --config tests/optimised.toml build --locked --workspace --bench '*'
 
 cargo_test = cargo --config tests/optimised.toml test --locked --quiet --no-fail-fast --workspace
 # These tests are CPU-bound and take minutes, so they run at a lower priority beside the others.

@@ -3,5 +3,5 @@
 # Given the name of a native library, prints its path.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-cargo --config tests/optimised.toml build --locked --workspace --all-targets --message-format=json-render-diagnostics |
+cargo --config tests/optimised.toml build --locked --workspace --lib --bins --tests --examples --message-format=json-render-diagnostics |
     sed -nE "s/.*\"kind\":\[\"cdylib\"\].*\"name\":\"${1:-}\".*\"filenames\":\[\"([^\"]+)\".*/\1/p"

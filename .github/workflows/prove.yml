@@ -1,5 +1,5 @@
 # Weekly checks that take too long for every change: the engine's searches, the tests against real Kubernetes and Cluster
-# API controllers, and the compatibility of the Rust API with the last release.
+# API controllers, the build of the benchmarks, and the compatibility of the Rust API with the last release.
 name: prove
 on:
   schedule:
@@ -18,6 +18,15 @@ jobs:
           persist-credentials: false
       - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
       - run: make prove
+
+  benchmarks:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
+      - run: make lint-benchmarks
 
   cluster-api:
     runs-on: ubuntu-24.04
