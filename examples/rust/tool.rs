@@ -90,19 +90,16 @@ async fn main() -> ExitCode {
 
 #[cfg(test)]
 mod tests {
-    use palette_maas::{simulated_clock, testbed::Testbed};
+    use palette_maas::{connect_in_process, testbed::Testbed};
 
     use super::*;
 
-    #[tokio::test]
+    #[tokio::test(start_paused = true)]
     async fn list_deploy_and_release_commands_succeed() -> Result<(), Box<dyn std::error::Error>> {
-        let servers = Testbed::builder()
-            .speed(1000.0)
-            .healthy(true)
-            .start()
-            .await?;
+        let servers = Testbed::builder().healthy(true).start().await?;
+        let _connection = connect_in_process(&servers);
         let maas = Client::builder(servers.maas_url()).api_key(servers.maas_api_key().parse()?);
-        let maas = maas.clock(simulated_clock(&servers)).build()?;
+        let maas = maas.build()?;
         for line in [
             "tool list --pool default",
             "tool deploy node01",

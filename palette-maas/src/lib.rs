@@ -58,6 +58,9 @@ pub use maas_client as maas;
 #[cfg(feature = "palette-api")]
 pub use palette_client as palette;
 #[doc(inline)]
+#[cfg(feature = "testbed")]
+pub use sdk_transport::in_process::InProcessConnection;
+#[doc(inline)]
 pub use sdk_transport::{
     CancellationToken, Clock, Error, ErrorKind, List, Message, Patch, RetryPolicy, Secret,
     Suggestion, TlsOptions, WaitOptions, WaitProgress, call::Call,
@@ -77,5 +80,26 @@ pub fn simulated_clock(testbed: &testbed::Testbed) -> Clock {
             let clock = sleep.clone();
             async move { clock.sleep(duration).await }
         },
+    )
+}
+
+/// Connects the clients that this thread builds to the simulator without a socket, and gives them its clock.
+///
+/// In a Tokio runtime with `start_paused = true`, your code then runs in *virtual time*: the clock jumps ahead whenever
+/// every task is waiting, and otherwise stands still. A busy computer cannot cause a timeout. Tokio needs its
+/// `test-util` feature for that. A real socket or child process does not hold the clock back, so tests that use them
+/// need [`simulated_clock`] and a fast simulator instead.
+///
+/// Clients of other URLs, and clients that have their own transport, are not affected.
+#[cfg(feature = "testbed")]
+pub fn connect_in_process(testbed: &testbed::Testbed) -> InProcessConnection {
+    let server = testbed.in_process_server();
+    sdk_transport::in_process::connect(
+        testbed.palette_url(),
+        simulated_clock(testbed),
+        Box::new(move |request| {
+            let server = server.clone();
+            Box::pin(async move { server.respond(request).await })
+        }),
     )
 }

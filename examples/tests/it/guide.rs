@@ -19,11 +19,10 @@ fn file(name: &str) -> &'static str {
 /// The test of one page. It runs in `examples/`, so the examples can read `cluster.yaml`.
 macro_rules! page {
     ($name:ident, $examples:block) => {
-        #[tokio::test]
+        #[tokio::test(start_paused = true)]
         async fn $name() -> Result<(), Box<dyn Error>> {
-            // The `machines` page has 40-minute timeouts, which last about two seconds at this speed.
-            let speed = if stringify!($name) == "machines" { 1000.0 } else { 2000.0 };
-            let servers = Testbed::builder().speed(speed).healthy(true).start().await?;
+            let servers = Testbed::builder().healthy(true).start().await?;
+            let _connection = palette_maas::connect_in_process(&servers);
             let variables = servers.environment()?.into_iter();
             let variables = variables.map(|(name, value)| (name.to_owned(), value));
             let examples = Box::pin(async {

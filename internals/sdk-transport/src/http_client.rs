@@ -63,8 +63,10 @@ impl HttpClient {
         service: Arc<dyn Service>,
         base: &Url,
         redactor: Redactor,
-        options: ClientOptions,
+        mut options: ClientOptions,
     ) -> Result<Self, Error> {
+        crate::in_process::apply(base, &mut options);
+
         let mut user_agent = format!(
             "palette-maas/{} ({})",
             env!("CARGO_PKG_VERSION"),

@@ -37,6 +37,9 @@ pub mod file;
 #[cfg(feature = "client")]
 pub mod http_client;
 #[cfg(feature = "client")]
+#[doc(hidden)]
+pub mod in_process;
+#[cfg(feature = "client")]
 pub mod input;
 #[cfg(feature = "client")]
 mod json_error;
