@@ -118,7 +118,7 @@ pub async fn find_machines(
     for ids in ids.chunks(MAX_NODES_PER_REQUEST) {
         machines.extend(list(MachineFilter::new().system_id(ids.to_vec())).await?);
     }
-    machines.sort_by(|a, b| a.system_id.cmp(&b.system_id));
+    machines.sort_unstable_by(|a, b| a.system_id.cmp(&b.system_id));
     machines.dedup_by(|a, b| a.system_id == b.system_id);
     names
         .iter()

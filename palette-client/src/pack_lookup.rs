@@ -178,7 +178,7 @@ fn missing_pack_error(name: &str, tag: &str, mut known_tags: Vec<String>) -> Err
             .take_while(|(a, b)| a == b)
             .count()
     };
-    known_tags.sort_by_key(|it| (std::cmp::Reverse(shared_prefix(it)), it.clone()));
+    known_tags.sort_unstable_by_key(|it| (std::cmp::Reverse(shared_prefix(it)), it.clone()));
     known_tags.dedup();
     known_tags.truncate(MAX_LISTED_VERSIONS);
     Error::new(

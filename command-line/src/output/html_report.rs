@@ -204,7 +204,7 @@ impl Timeline {
         let phases = self.nodes.iter().flat_map(|node| &node.phases);
         let mut timestamps: Vec<f64> = phases.map(|(since, _)| *since).collect();
         timestamps.push(0.0);
-        timestamps.sort_by(f64::total_cmp);
+        timestamps.sort_unstable_by(f64::total_cmp);
         timestamps.dedup();
         // The events of one poll are moments apart. Count only after the last one, or the graph would have spikes.
         let next = timestamps.iter().skip(1).chain([&f64::INFINITY]);

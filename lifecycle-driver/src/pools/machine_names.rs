@@ -29,7 +29,7 @@ pub(super) async fn find_machines(ctx: &Context, names: &[String]) -> Result<Vec
             .with_hint("pass the hostname or system ID of each machine"));
     }
     let mut machines = Vec::from_iter(found.into_iter().flatten());
-    machines.sort_by(|a, b| (&a.hostname, &a.system_id).cmp(&(&b.hostname, &b.system_id)));
+    machines.sort_unstable_by(|a, b| (&a.hostname, &a.system_id).cmp(&(&b.hostname, &b.system_id)));
     machines.dedup_by(|a, b| a.system_id == b.system_id);
     Ok(machines)
 }

@@ -80,7 +80,7 @@ fn is_on_bcache(machine: &Machine, device: &BlockDevice) -> Option<bool> {
 /// Whether a disk has the partitions of an image of VMware ESXi.
 fn has_esxi_partitions(disk: &BlockDevice) -> bool {
     let mut partitions: Vec<_> = disk.partitions.iter().collect();
-    partitions.sort_by_key(|partition| partition.id);
+    partitions.sort_unstable_by_key(|partition| partition.id);
     disk.partition_table_type.as_deref() == Some("GPT")
         && ESXI_LAYOUTS.iter().any(|layout| {
             let mut pairs = partitions.iter().zip(*layout).enumerate();

@@ -73,7 +73,7 @@ impl TestSelection {
             }
             this.scripts.extend(found);
         }
-        this.scripts.sort_by_key(|script| script.id);
+        this.scripts.sort_unstable_by_key(|script| script.id);
         this.scripts.dedup_by_key(|script| script.id);
         for script in &this.scripts {
             let field = format!("{}_storage", script.name);

@@ -170,7 +170,7 @@ impl<'c> ResultFilter<'c> {
     fn matching_results<'s>(&self, set: &'s ScriptSet) -> Vec<&'s ScriptResult> {
         let results = set.results.iter();
         let mut results: Vec<_> = results.filter(|result| self.includes(result)).collect();
-        results.sort_by_key(|result| (&result.script.name, result.id));
+        results.sort_unstable_by_key(|result| (&result.script.name, result.id));
         results
     }
 }
@@ -254,7 +254,7 @@ pub(crate) fn list(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let mut sets: Vec<_> = sets
         .filter(|set| wanted.is_none_or(|kind| set.kind == kind))
         .collect();
-    sets.sort_by_key(|set| (set.kind, set.id));
+    sets.sort_unstable_by_key(|set| (set.kind, set.id));
     let sets = sets
         .into_iter()
         .map(|set| script_set_json(node, set, &choice));

@@ -157,7 +157,7 @@ async fn fetch_template_values(
     subnets.sort_by_key(rank_subnet_as_template_default);
     let mut images: Vec<String> = images.iter().map(BootResource::deployed_as).collect();
     // Ubuntu release names are alphabetical, so reversing the order puts the newest first.
-    images.sort_by_key(|image| (image.starts_with("ubuntu/"), image.clone()));
+    images.sort_unstable_by_key(|image| (image.starts_with("ubuntu/"), image.clone()));
     images.reverse();
     images.dedup();
     let mut values = TemplateValues::from([

@@ -20,7 +20,7 @@ pub(crate) struct Ambiguity {
 impl Ambiguity {
     pub(super) fn new(machine: &Machine, candidates: &[&Node]) -> Self {
         let mut candidates = Vec::from_iter(candidates.iter().copied().cloned());
-        candidates.sort_by(|a, b| a.metadata.name.cmp(&b.metadata.name));
+        candidates.sort_unstable_by(|a, b| a.metadata.name.cmp(&b.metadata.name));
         Self {
             hostname: machine.hostname.clone(),
             system_id: machine.system_id.clone(),

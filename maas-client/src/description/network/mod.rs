@@ -36,7 +36,7 @@ pub(super) struct Network {
 /// The interfaces of a machine, oldest first, so that a selector with several matches is deterministic.
 fn sorted_by_id(machine: &Machine) -> Vec<Interface> {
     let mut interfaces = machine.interface_set.clone();
-    interfaces.sort_by_key(|interface| interface.id);
+    interfaces.sort_unstable_by_key(|interface| interface.id);
     interfaces
 }
 

@@ -83,7 +83,7 @@ fn reserved_bytes(machine: &Machine) -> u64 {
 /// Sorts block devices and their partitions, which MAAS returns in no particular order.
 fn sorted_by_id(devices: &[BlockDevice]) -> Vec<BlockDevice> {
     let mut devices = devices.to_vec();
-    devices.sort_by_key(|device| device.id);
+    devices.sort_unstable_by_key(|device| device.id);
     for device in &mut devices {
         let place = |partition: &Partition| (partition.number().unwrap_or(u32::MAX), partition.id);
         device.partitions.sort_by_key(place);

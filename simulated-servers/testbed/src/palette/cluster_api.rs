@@ -397,7 +397,7 @@ impl<'s> Controllers<'s> {
             .iter()
             .filter(|node| is_selected(node) && !node.is_being_removed());
         let mut nodes: Vec<&&Node> = nodes.collect();
-        nodes.sort_by_key(|node| (node.is_ready(), &node.uid));
+        nodes.sort_unstable_by_key(|node| (node.is_ready(), &node.uid));
         for node in nodes
             .into_iter()
             .take(usize::try_from(count).unwrap_or(usize::MAX))

@@ -220,7 +220,7 @@ impl<'a> Index<'a> {
         let addresses = node_addresses(node);
         let holders = addresses.iter().filter_map(|it| self.by_address.get(it));
         let mut holders: Vec<&Machine> = holders.flatten().copied().collect();
-        holders.sort_by_key(|it| &it.system_id);
+        holders.sort_unstable_by_key(|it| &it.system_id);
         holders.dedup_by_key(|it| &it.system_id);
         holders.retain(|machine| {
             may_run_kubelet(machine)
