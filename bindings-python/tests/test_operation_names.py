@@ -22,7 +22,7 @@ DIFFERENCES = {
         ("rust", "workers", "the other languages pass hooks to `service` and `repair`"),
         (
             "rust",
-            "submit scale preview_scale follow follow_gateway gateway_status describe_for_cluster_api profile_options place_of describe_plan",
+            "submit scale preview_scale follow follow_gateway gateway_status describe_for_cluster_api profile_options place_of describe_plan has_nodes_in_region",
             "building blocks of CLI commands",
         ),
     ],

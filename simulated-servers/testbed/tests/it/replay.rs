@@ -87,6 +87,8 @@ async fn replay_folder((folder, reached): (&str, usize)) {
         .redirect(reqwest::redirect::Policy::none())
         .build()
         .expect("client");
+    // The recorded region had no gateway, which changes its machine's swap size.
+    testbed.region().reset();
     prepare_region(folder, &testbed.region());
     let mut ids = IdMap::new(&recordings);
     if let Some((_, port)) = testbed.palette_url().rsplit_once(':') {
