@@ -291,6 +291,8 @@ impl Session {
         driver.status(CLUSTER).await?;
         driver.nodes(CLUSTER).await?;
         driver.place_of(CLUSTER).await?;
+        let found = self.palette.clusters().find(CLUSTER).await?;
+        driver.has_nodes_in_region(&found.metadata.uid).await?;
         driver.describe_for_cluster_api(CLUSTER).await.ok();
         driver.kubeconfig(CLUSTER).await.ok();
         driver
