@@ -69,6 +69,6 @@ else
     cp "$CARGO_TARGET_DIR"/package/*.crate "$out"
 fi
 for package in "$out"/*; do
-    case $package in *.exe | */palette-maas-*[0-9] | *.sha256) ;; *) check "$package" 13 ;; esac
+    case $package in *.exe | */palette-maas-*[0-9] | *.sha256) ;; *) check "$package" 14 ;; esac
 done
 exit $status
