@@ -4,6 +4,7 @@
 //! does not apply to the request, or if only the response shows that it was ignored. An option that matches what MAAS
 //! does anyway is accepted. The paths in comments are relative to `src/maasserver` in MAAS 3.7.3.
 
+pub(crate) mod by_lookup;
 pub(crate) mod by_request;
 pub(crate) mod by_response;
 pub(crate) mod by_state;

@@ -21,7 +21,7 @@ use super::{
 use crate::{
     Body, Client, Fields, Zone,
     api_key::format_api_key,
-    ignored_options::{by_state, ignored_option_error},
+    ignored_options::{by_lookup, by_state, ignored_option_error},
     interface::mac_address,
 };
 
@@ -199,7 +199,7 @@ impl Machines {
         options: &CreateMachine,
     ) -> Result<Machine, Error> {
         if let Some(option) = options.first_admin_option() {
-            require_admin(&self.client, option)
+            by_lookup::require_admin(&self.client, option)
                 .await
                 .map_err(|error| error.with_operation("machine.create"))?;
         }
@@ -315,16 +315,6 @@ impl Machines {
         options: &AllocateOptions,
     ) -> Result<Machine, Error> {
         self.post_allocate(options).await
-    }
-}
-
-/// Rejects an option that MAAS reads only for admins, if the user is known not to be one.
-async fn require_admin(client: &Client, option: &str) -> Result<(), Error> {
-    match client.whoami().await {
-        Ok(user) if user.is_no_administrator() => {
-            Err(ignored_option_error(option, "unless you are an admin"))
-        }
-        _ => Ok(()),
     }
 }
 
@@ -616,7 +606,7 @@ impl MachineHandle {
             };
         }
 
-        let checked = Box::pin(self.check_deploy_options_apply(options)).await;
+        let checked = Box::pin(by_lookup::check_deploy_options(self, options)).await;
         checked.map_err(|error| error.with_operation("machine.deploy"))?;
 
         let begun = match options.keep_disks.as_deref() {
@@ -625,24 +615,6 @@ impl MachineHandle {
             Some(disks) => Box::pin(self.deploy_keeping_disks(disks, options)).await,
         };
         begun.map_err(|error| error.with_operation("machine.deploy"))
-    }
-
-    /// Rejects the options that MAAS would ignore for this machine or user.
-    async fn check_deploy_options_apply(&self, options: &DeployOptions) -> Result<(), Error> {
-        // MAAS creates the bridges of a VM host when the deployment starts.
-        let is_vm_host = [options.install_kvm, options.register_vmhost].contains(&Some(true));
-        if options.bridge_all == Some(true) && !is_vm_host {
-            by_state::check_bridge_all(&self.get().await?)?;
-        }
-
-        let is_esxi = options
-            .distro_series
-            .as_deref()
-            .is_some_and(|series| series.starts_with("esxi"));
-        if is_esxi && options.vcenter_registration == Some(true) {
-            require_admin(&self.client, "vcenter_registration").await?;
-        }
-        Ok(())
     }
 
     #[post("machines/{system_id}/", op = "deploy", called = "deploy")]
