@@ -1,6 +1,7 @@
 //! Histories, their generation, and the YAML in which they are reported and stored.
 
 use std::fmt::{self, Debug};
+use std::path::{Path, PathBuf};
 
 use lifecycle_driver::document::read_tree;
 use proptest::prelude::*;
@@ -10,6 +11,8 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use crate::requests::Kind;
+
 /// Histories have 20 steps on average.
 const MAX_STEPS: usize = 39;
 
@@ -17,6 +20,7 @@ const MAX_STEPS: usize = 39;
 #[serde(deny_unknown_fields)]
 pub(crate) struct History<Start, Action> {
     /// Decides the latency of each request, and the durations in the simulated servers.
+    #[serde(default)]
     pub(crate) seed: u64,
     pub(crate) start: Start,
     pub(crate) steps: Vec<Step<Action>>,
@@ -27,6 +31,9 @@ pub(crate) struct History<Start, Action> {
 pub(crate) struct Step<Action> {
     #[serde(rename = "do")]
     pub(crate) action: Action,
+    /// Whether the step prefers the machine that a command has last read or changed.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) aimed: bool,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(crate) then: Delay,
 }
@@ -41,6 +48,16 @@ pub(crate) enum Delay {
     Seconds(u64),
     /// Until the commands have sent this many more writes.
     Writes(u64),
+    /// Until they have sent this many more requests that read one machine. The last has not arrived yet.
+    Lookups(u64),
+    /// Until they have sent a write of this kind.
+    Until(Kind),
+}
+
+/// Returns a scenario's folder of stored files.
+pub(crate) fn folder(kind: &str, scenario: &str) -> PathBuf {
+    let simulation = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/simulation");
+    simulation.join(kind).join(scenario)
 }
 
 pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
@@ -83,14 +100,20 @@ pub(crate) fn steps<Action: Clone + Debug + 'static>(
 ) -> impl Strategy<Value = Vec<Step<Action>>> {
     let count = optional.len();
     let enabled = proptest::sample::subsequence(optional, count / 6..=count / 2);
-    (enabled, 0..3_u32).no_shrink().prop_flat_map(move |(enabled, overlap)| {
+    (enabled, 0..3_u32).prop_flat_map(move |(enabled, overlap)| {
         let action = Union::new_weighted([common.clone(), enabled].concat());
         let delay = prop_oneof![
             6 => Just(Delay::Idle),
-            1 + 2 * overlap => select(&[0, 20, 70, 200, 400, 1000]).prop_map(Delay::Seconds).no_shrink(),
-            1 + 2 * overlap => (1..12_u64).prop_map(Delay::Writes).no_shrink(),
+            1 + 2 * overlap => select(&[0, 20, 70, 200, 400, 1000]).prop_map(Delay::Seconds),
+            1 + 2 * overlap => (1..12_u64).prop_map(Delay::Writes),
+            1 + overlap => (1..12_u64).prop_map(Delay::Lookups),
         ];
-        let step = (action.no_shrink(), delay).prop_map(|(action, then)| Step { action, then });
+        let step =
+            (action, proptest::bool::weighted(0.3), delay).prop_map(|(action, aimed, then)| Step {
+                action,
+                aimed,
+                then,
+            });
         proptest::collection::vec(step, 1..=MAX_STEPS)
     })
 }

@@ -6,14 +6,26 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::disallowed_methods)]
 
+mod checks;
 mod clusters;
+mod counts;
 mod coverage;
+mod differences;
 mod edits;
+mod exemptions;
+mod forgery;
 mod history;
+mod known_faults;
 mod network;
+mod other_region;
 mod pools;
 mod processes;
+mod region_state;
+mod requests;
 mod search;
+mod shrinking;
+mod sightings;
+mod themes;
 mod trace;
 
 #[global_allocator]

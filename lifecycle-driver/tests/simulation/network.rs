@@ -1,6 +1,7 @@
 //! The network between the simulated processes and the servers: seeded latency, outages, lost responses and crashes.
 
 use std::future::{pending, ready};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -15,10 +16,13 @@ use testbed::{InProcessServer, SimClock, Testbed, Timings};
 use tokio::sync::{Notify, watch};
 
 use crate::history::{Source, name_of};
+use crate::requests::{Kind, Write, system_id_in};
 use crate::trace::Trace;
 
 /// A Monday.
 pub(crate) const START_TIME: &str = "2026-03-02T10:00:00Z";
+/// No request leaves the process, and no server can have port 0.
+pub(crate) const KUBERNETES_URL: &str = "http://127.0.0.2:0";
 const MAX_LATENCY_MS: i64 = 200;
 /// Requests of different processes arrive in different milliseconds. Their order then does not depend on the order in
 /// which Tokio fires timers.
@@ -102,12 +106,30 @@ impl Call {
 pub(crate) trait Servers: Send + Sync {
     fn serve(&self, call: Call) -> Response<Bytes>;
 
-    /// Called when a fault affects any process.
-    fn disturb(&self);
+    /// Called when a request of a process has failed with this fault.
+    fn disturb(&self, process: usize, fault: Failure);
 
     fn is_port_open(&self, _address: &str) -> bool {
         false
     }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Failure {
+    Outage,
+    LostResponse,
+    Crash,
+}
+
+/// What the processes have sent so far.
+#[derive(Clone, Default)]
+pub(crate) struct Traffic {
+    pub(crate) writes: u64,
+    /// The number of requests that read one machine.
+    pub(crate) lookups: u64,
+    pub(crate) last_write: Option<Kind>,
+    /// The system ID in the last lookup, or in the last write that had one.
+    pub(crate) last_machine: Option<String>,
 }
 
 #[derive(Default)]
@@ -121,8 +143,7 @@ pub(crate) struct Network {
     trace: Arc<Trace>,
     seed: u64,
     faults: Mutex<Faults>,
-    /// The number of writes so far.
-    pub(crate) writes: watch::Sender<u64>,
+    pub(crate) traffic: watch::Sender<Traffic>,
 }
 
 impl Network {
@@ -131,13 +152,13 @@ impl Network {
             trace,
             seed,
             faults: Mutex::default(),
-            writes: watch::Sender::new(0),
+            traffic: watch::Sender::default(),
         }
     }
 
     pub(crate) fn arm(&self, fault: NetworkFault) {
         self.trace.came_up(&name_of(&fault));
-        let write = *self.writes.borrow() + fault.write();
+        let write = self.traffic.borrow().writes + fault.write();
         self.faults.lock().unwrap().armed.push((write, fault));
     }
 
@@ -145,14 +166,35 @@ impl Network {
         *self.faults.lock().unwrap() = Faults::default();
     }
 
+    fn count_lookup(&self, system_id: &str) {
+        self.traffic.send_modify(|traffic| {
+            traffic.lookups += 1;
+            traffic.last_machine = Some(system_id.to_owned());
+        });
+    }
+
+    /// Returns the machine that a step prefers.
+    pub(crate) fn aim(&self, is_aimed: bool) -> Option<String> {
+        self.traffic
+            .borrow()
+            .last_machine
+            .clone()
+            .filter(|_| is_aimed)
+    }
+
     /// Counts a write, and returns the fault that fires at it.
-    fn next_write(&self) -> Option<NetworkFault> {
-        self.writes.send_modify(|count| *count += 1);
+    fn next_write(&self, write: Write) -> Option<NetworkFault> {
+        self.traffic.send_modify(|traffic| {
+            traffic.writes += 1;
+            traffic.last_write = Some(write.kind);
+            traffic.last_machine = write.system_id.or(traffic.last_machine.take());
+        });
+
         let mut faults = self.faults.lock().unwrap();
         let due = faults
             .armed
             .iter()
-            .position(|(write, _)| *write <= *self.writes.borrow())?;
+            .position(|(write, _)| *write <= self.traffic.borrow().writes)?;
         let (_, fault) = faults.armed.remove(due);
         if let NetworkFault::Outage { seconds, .. } = fault {
             faults.outage_ends_ms = self.trace.now_ms() + seconds * 1000;
@@ -171,6 +213,8 @@ pub(crate) struct Connection {
     /// The last request that failed, and when it was first sent.
     failed: Mutex<Option<(String, i64)>>,
     pub(crate) crashed: Notify,
+    /// Whether the process has ended. The tasks that it has spawned end with it.
+    pub(crate) is_closed: AtomicBool,
 }
 
 impl Connection {
@@ -179,6 +223,7 @@ impl Connection {
             latency: Mutex::new(fastrand::Rng::with_seed(network.seed ^ process as u64)),
             failed: Mutex::default(),
             crashed: Notify::new(),
+            is_closed: AtomicBool::new(false),
             process,
             network,
             servers,
@@ -205,11 +250,11 @@ impl Connection {
         }
     }
 
-    fn fail(&self, what: &str, target: String, sent_ms: i64) {
+    fn fail(&self, failure: Failure, target: String, sent_ms: i64) {
         self.network
             .trace
-            .log(format_args!("#{} {what}: {target}", self.process));
-        self.servers.disturb();
+            .log(format_args!("#{} {failure:?} at {target}", self.process));
+        self.servers.disturb(self.process, failure);
         *self.failed.lock().unwrap() = Some((target, sent_ms));
     }
 }
@@ -219,25 +264,36 @@ impl Transport for Connection {
     async fn send(&self, request: Request<Bytes>) -> Result<Response<BodyStream>, TransportError> {
         let target = format!("{} {}", request.method(), request.uri());
         let sent_ms = self.first_attempt_ms(&target);
-        self.travel().await;
-        if self.network.trace.now_ms() < self.network.faults.lock().unwrap().outage_ends_ms {
-            self.fail("503", target, sent_ms);
-            let mut response = Response::new(Bytes::from("Service Unavailable"));
-            *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
-            return Ok(streamed(response));
+        if let Some(system_id) =
+            system_id_in(request.uri().path()).filter(|_| request.method() == Method::GET)
+        {
+            self.network.count_lookup(system_id);
         }
+
+        self.travel().await;
+        if self.is_closed.load(Ordering::Relaxed) {
+            return pending().await;
+        }
+        if self.network.trace.now_ms() < self.network.faults.lock().unwrap().outage_ends_ms {
+            self.fail(Failure::Outage, target, sent_ms);
+            return Ok(streamed(unavailable()));
+        }
+
         let call = Call {
             process: self.process,
             sent_ms,
             request,
         };
-        let fault = call.is_write().then(|| self.network.next_write()).flatten();
+        let fault = call
+            .is_write()
+            .then(|| self.network.next_write(Write::of(&call)))
+            .flatten();
         if !matches!(fault, Some(NetworkFault::CrashBeforeWrite(_))) {
             let response = self.servers.serve(call);
             match fault {
                 None | Some(NetworkFault::Outage { .. }) => return Ok(streamed(response)),
                 Some(NetworkFault::LoseResponse(_)) => {
-                    self.fail("response lost", target, sent_ms);
+                    self.fail(Failure::LostResponse, target, sent_ms);
                     return Err(TransportError::new(
                         TransportErrorKind::Broken,
                         "connection reset",
@@ -246,7 +302,7 @@ impl Transport for Connection {
                 _ => {}
             }
         }
-        self.fail("crashed at", target, sent_ms);
+        self.fail(Failure::Crash, target, sent_ms);
         self.crashed.notify_one();
         pending().await
     }
@@ -270,13 +326,42 @@ pub(crate) fn respond(server: &InProcessServer, request: Request<Bytes>) -> Resp
         .unwrap()
 }
 
+pub(crate) fn unavailable() -> Response<Bytes> {
+    let mut response = Response::new(Bytes::from("Service Unavailable"));
+    *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
+    response
+}
+
 fn streamed(response: Response<Bytes>) -> Response<BodyStream> {
     response.map(|body| -> BodyStream { Box::pin(stream::once(ready(Ok(body)))) })
 }
 
 /// Returns the simulator's time as a client's clock.
-pub(crate) fn client_clock(clock: SimClock) -> Clock {
+fn client_clock(clock: SimClock) -> Clock {
     Clock::new(move || clock.now(), tokio::time::sleep)
+}
+
+pub(crate) fn maas_client(
+    testbed: &Testbed,
+    url: String,
+    transport: Arc<dyn Transport>,
+) -> maas_client::Client {
+    let builder = maas_client::Client::builder(url)
+        .api_key(testbed.maas_api_key().parse().unwrap())
+        .clock(client_clock(testbed.clock()));
+    builder.shared_transport(transport).build().unwrap()
+}
+
+/// Returns a client for the first project.
+pub(crate) fn palette_client(
+    testbed: &Testbed,
+    transport: Arc<dyn Transport>,
+) -> palette_client::Client {
+    let builder = palette_client::Client::builder(testbed.palette_url())
+        .api_key(testbed.palette_api_key())
+        .project(testbed.palette().project_name())
+        .clock(client_clock(testbed.clock()));
+    builder.shared_transport(transport).build().unwrap()
 }
 
 /// Starts the simulated servers without sockets, at a fixed time.

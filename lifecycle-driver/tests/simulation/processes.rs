@@ -1,8 +1,8 @@
 //! The processes in which our users run commands. Each has its own identity and connection, and can be killed.
 
 use std::future::{Future, poll_fn};
-use std::panic::AssertUnwindSafe;
 use std::pin::pin;
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -13,8 +13,9 @@ use sdk_transport::{Error, Transport};
 use tokio::task::JoinHandle;
 use tokio::time::{sleep, timeout};
 
+use crate::checks::Check;
 use crate::history::Delay;
-use crate::network::{Connection, Network, Servers};
+use crate::network::{Connection, Network, Servers, Traffic};
 use crate::trace::{PROCESS_SUFFIX, Trace};
 
 pub(crate) const MINUTE: Duration = Duration::from_secs(60);
@@ -40,6 +41,15 @@ impl Host for ProcessHost {
 
     fn process_name(&self) -> Option<String> {
         Some(format!("host{}{PROCESS_SUFFIX}", self.0.process))
+    }
+}
+
+/// Closes a connection when its process ends, however it ends.
+struct CloseOnDrop(Arc<Connection>);
+
+impl Drop for CloseOnDrop {
+    fn drop(&mut self) {
+        self.0.is_closed.store(true, Ordering::Relaxed);
     }
 }
 
@@ -105,15 +115,31 @@ impl Processes {
         match delay {
             Delay::Seconds(seconds) => sleep(Duration::from_secs(seconds)).await,
             Delay::Writes(count) => {
-                let mut writes = self.network.writes.subscribe();
-                let target = *writes.borrow() + count;
-                tokio::select! {
-                    biased;
-                    _ = writes.wait_for(|count| *count >= target) => {}
-                    () = self.wait_until_idle() => {}
-                }
+                self.wait_for(|first, now| now.writes >= first.writes + count)
+                    .await;
+            }
+            Delay::Lookups(count) => {
+                self.wait_for(|first, now| now.lookups >= first.lookups + count)
+                    .await;
+            }
+            Delay::Until(kind) => {
+                self.wait_for(|first, now| {
+                    now.writes > first.writes && now.last_write == Some(kind)
+                })
+                .await;
             }
             Delay::Idle => self.wait_until_idle().await,
+        }
+    }
+
+    /// Waits until the traffic has grown as `is_reached` requires, or the commands have finished.
+    async fn wait_for(&mut self, is_reached: impl Fn(&Traffic, &Traffic) -> bool) {
+        let mut traffic = self.network.traffic.subscribe();
+        let first = traffic.borrow().clone();
+        tokio::select! {
+            biased;
+            _ = traffic.wait_for(|now| is_reached(&first, now)) => {}
+            () = self.wait_until_idle() => {}
         }
     }
 
@@ -125,8 +151,18 @@ impl Processes {
         }
         self.running.retain(|it| !it.task.is_finished());
         if !self.running.is_empty() {
-            let mut writes = self.network.writes.subscribe();
-            let quiet = async { while timeout(WATCH_IDLE, writes.changed()).await.is_ok() {} };
+            let mut traffic = self.network.traffic.subscribe();
+            let quiet = async {
+                loop {
+                    let writes = traffic.borrow().writes;
+                    if timeout(WATCH_IDLE, traffic.wait_for(|it| it.writes > writes))
+                        .await
+                        .is_err()
+                    {
+                        break;
+                    }
+                }
+            };
             timeout(MAX_WATCH_WAIT, quiet).await.ok();
         }
     }
@@ -178,7 +214,9 @@ async fn supervise(
     command: impl Future<Output = ()>,
 ) {
     let host: Arc<dyn Host> = Arc::new(ProcessHost(connection.clone()));
-    let mut command = pin!(AssertUnwindSafe(command).catch_unwind());
+    let _close = CloseOnDrop(connection.clone());
+    let process = format!("#{}", connection.process);
+    let mut command = pin!(trace.catch_panic(&process, command));
     let hosted = poll_fn(|context| {
         let _host = simulated_host::enter(host.clone());
         command.as_mut().poll(context)
@@ -188,15 +226,13 @@ async fn supervise(
     } else {
         COMMAND_TIMEOUT * 2
     };
-    let process = format!("#{}", connection.process);
+
     tokio::select! {
         biased;
         () = connection.crashed.notified() => {}
         ended = timeout(limit, hosted) => match ended {
-            Ok(Ok(())) => {}
-            Ok(Err(_)) => trace.violate("no command panics", process),
             Err(_) if is_watch => trace.log(format_args!("{process} is stopped")),
-            Err(_) => trace.violate("every command ends", process),
+            _ => trace.record(Check::CommandEnds.requires(ended.is_ok(), || format!("{process} hangs"))),
         },
     }
 }

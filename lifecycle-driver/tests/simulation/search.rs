@@ -1,40 +1,52 @@
-//! Runs histories, shrinks those that fail, and reports the result.
+//! Runs histories, and reports the result.
 //!
 //! | Variable | Effect |
 //! |---|---|
 //! | `SEEDS=17` or `SEEDS=0..500` | Runs these seeds. For one seed, it prints the history and its log. |
-//! | `PROVE=1` | Runs fresh seeds. |
+//! | `SEEDS=fresh` | Runs as many seeds as `make prove`, from a random start. |
+//! | `PROVE=1` | Runs the fixed seeds of `make prove`. |
+//! | `THEME=fencing` | Gives every seed this theme. |
 //! | `HISTORY=FILE` | Runs only this stored history, and prints its log. |
 
-use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::num::NonZero;
 use std::ops::Range;
-use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Instant;
 use std::{env, fs, thread};
 
-use futures_util::FutureExt;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::{RngAlgorithm, TestRng, TestRunner};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde_json::json;
 
-use crate::history::{History, Step};
-use crate::trace::{Effects, Outcome, Trace};
+use crate::checks::{Check, Scope};
+use crate::counts::Counts;
+use crate::edits::{Edit, Field};
+use crate::history::{History, Step, folder};
+use crate::known_faults::KnownFault;
+use crate::shrinking::shrink;
+use crate::themes::{Choices, Theme};
+use crate::trace::{Outcome, Trace};
+
+/// A check that applies less often than this in the seeds of `make test` proves too little.
+const MIN_APPLIED: u64 = 10;
+/// After the seeds of `make test`, one history in this many is long and uniform.
+const UNIFORM_EVERY: u64 = 5;
 
 /// A system under test, with the histories that it can have.
 pub(crate) trait Scenario {
     type Start: Clone + Debug + Serialize + DeserializeOwned;
     type Action: Clone + Debug + Serialize + DeserializeOwned;
 
-    /// The folder of its stored histories.
+    /// The folder of its themes and stored histories.
     const NAME: &str;
+    const SCOPE: Scope;
     /// The number of histories in `make test`, and in `make prove`.
     const COUNTS: (u64, u64);
 
@@ -42,156 +54,195 @@ pub(crate) trait Scenario {
 
     fn steps() -> impl Strategy<Value = Vec<Step<Self::Action>>>;
 
+    fn fields() -> Vec<Field>;
+
     async fn run(history: &HistoryOf<Self>, trace: Arc<Trace>);
 }
 
 pub(crate) type HistoryOf<S> = History<<S as Scenario>::Start, <S as Scenario>::Action>;
 
-/// Runs a history on Tokio's paused clock, which advances only when every task is waiting.
+/// Runs a history until it breaks a promise.
 pub(crate) fn run<S: Scenario>(history: &HistoryOf<S>) -> Outcome {
+    run_with::<S>(history, None)
+}
+
+/// Runs a history until this check fails.
+pub(crate) fn run_until<S: Scenario>(history: &HistoryOf<S>, check: Check) -> Outcome {
+    run_with::<S>(history, Some(check))
+}
+
+/// Runs a history on Tokio's paused clock, which advances only when every task is waiting.
+fn run_with<S: Scenario>(history: &HistoryOf<S>, awaited: Option<Check>) -> Outcome {
     // The clients take the jitter of their retries from this generator.
     fastrand::seed(history.seed);
     let mut runtime = tokio::runtime::Builder::new_current_thread();
     let runtime = runtime.enable_time().start_paused(true).build().unwrap();
+
     runtime.block_on(async {
-        let trace = Arc::new(Trace::new());
+        let trace = Arc::new(Trace::new(awaited));
         tokio::select! {
             biased;
             () = trace.wait_for_violation() => {}
-            ended = AssertUnwindSafe(Box::pin(S::run(history, trace.clone()))).catch_unwind() => {
-                if ended.is_err() {
-                    trace.violate("the simulation does not panic", "see the message above");
-                }
-            }
+            () = trace.catch_panic("the simulation", Box::pin(S::run(history, trace.clone()))) => {}
         }
         trace.take_outcome()
     })
 }
 
-fn generate<S: Scenario>(seed: u64) -> (TestRunner, impl ValueTree<Value = HistoryOf<S>>) {
-    let config = ProptestConfig {
-        failure_persistence: None,
-        ..ProptestConfig::default()
-    };
-    let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &seed.to_le_bytes().repeat(4));
-    let mut runner = TestRunner::new_with_rng(config, rng);
-    let histories =
-        (S::steps(), S::starts()).prop_map(move |(steps, start)| History { seed, start, steps });
-    let tree = histories.new_tree(&mut runner).unwrap();
-    (runner, tree)
+/// Generates the histories of a scenario.
+struct Generator {
+    themes: Vec<Theme>,
+    has_uniform_histories: bool,
 }
 
-/// Returns the report on the shortest history that breaks the same promise as this seed's.
-fn shrink<S: Scenario>(seed: u64, promise: &str) -> String {
-    let (mut runner, tree) = generate::<S>(seed);
-    let report = RefCell::new(format!(
-        "seed {seed} failed only once, so the simulation is not deterministic"
-    ));
-    let shrunk = runner.run_one(tree, |history| {
-        let Some(violation) = run::<S>(&history)
-            .violation
-            .filter(|it| it.promise == promise)
-        else {
-            return Ok(());
+impl Generator {
+    fn new<S: Scenario>() -> Self {
+        let mut themes = Theme::read_all(S::NAME);
+        let requested = env::var("THEME").ok();
+        themes.retain(|it| requested.as_ref().is_none_or(|name| it.name == *name));
+        assert!(
+            !themes.is_empty(),
+            "THEME must name a file in themes/{}",
+            S::NAME
+        );
+        Self {
+            themes,
+            has_uniform_histories: requested.is_none(),
+        }
+    }
+
+    fn theme<S: Scenario>(&self, seed: u64) -> Option<&Theme> {
+        let index = match self.has_uniform_histories && seed >= S::COUNTS.0 {
+            true if seed.is_multiple_of(UNIFORM_EVERY) => return None,
+            true => seed - seed / UNIFORM_EVERY,
+            false => seed,
         };
-        report.replace(format!(
-            "# {}\n{history}",
-            violation.to_string().replace('\n', "\n# ")
-        ));
-        Err(TestCaseError::fail(promise.to_owned()))
-    });
-    drop(shrunk);
-    report.into_inner()
+        Some(&self.themes[(index % self.themes.len() as u64) as usize])
+    }
+
+    fn history<S: Scenario>(&self, seed: u64) -> HistoryOf<S> {
+        let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &seed.to_le_bytes().repeat(4));
+        let runner = &mut TestRunner::new_with_rng(ProptestConfig::default(), rng);
+        let Some(theme) = self.theme::<S>(seed) else {
+            let (steps, start) = sample((S::steps(), S::starts()), runner);
+            return History { seed, start, steps };
+        };
+
+        let mut choices = Choices {
+            numbers: fastrand::Rng::with_seed(runner.rng().next_u64()),
+            generate: &mut |name| match name {
+                "random_step" => Some(json!(sample(S::steps(), runner)[0])),
+                "random_edit" => Some(json!(sample(Edit::of(S::fields()), runner))),
+                _ => None,
+            },
+        };
+        let mut json = theme.resolve(&mut choices);
+        json["seed"] = seed.into();
+        serde_json::from_value(json.clone())
+            .unwrap_or_else(|error| panic!("{}: {error} in {json}", theme.name))
+    }
+}
+
+fn sample<T>(strategy: impl Strategy<Value = T>, runner: &mut TestRunner) -> T {
+    strategy.new_tree(runner).unwrap().current()
 }
 
 fn requested_seeds<S: Scenario>() -> Range<u64> {
-    if let Ok(seeds) = env::var("SEEDS") {
-        let number = |text: &str| {
-            text.parse::<u64>()
-                .expect("SEEDS must be a number or a range, such as 0..500")
-        };
-        return match seeds.split_once("..") {
-            Some((first, end)) => number(first)..number(end),
-            None => number(&seeds)..number(&seeds) + 1,
-        };
-    }
-    match env::var_os("PROVE") {
-        Some(_) => {
+    let (quick, long) = S::COUNTS;
+    let Ok(seeds) = env::var("SEEDS") else {
+        return 0..env::var_os("PROVE").map_or(quick, |_| long);
+    };
+
+    let number = |text: &str| {
+        text.parse::<u64>()
+            .expect("SEEDS must be `fresh`, a number, or a range such as 0..500")
+    };
+    match seeds.split_once("..") {
+        Some((first, end)) => number(first)..number(end),
+        None if seeds == "fresh" => {
             let first = fastrand::Rng::new().u64(1 << 32..1 << 40);
-            first..first + S::COUNTS.1
+            first..first + long
         }
-        None => 0..S::COUNTS.0,
+        None => number(&seeds)..number(&seeds) + 1,
     }
 }
 
 #[derive(Default)]
 struct Findings {
-    effects: Effects,
-    steps: usize,
-    /// The seeds that broke each promise, with the evidence.
-    failures: BTreeMap<&'static str, BTreeMap<u64, String>>,
+    counts: Counts,
+    /// The seeds that failed each check.
+    failures: BTreeMap<Check, Vec<u64>>,
 }
 
-fn run_seeds<S: Scenario>(seeds: &Range<u64>, threads: usize) -> Findings {
+fn run_seeds<S: Scenario>(generator: &Generator, seeds: &Range<u64>) -> Findings {
     let next = AtomicU64::new(seeds.start);
     let findings = Mutex::new(Findings::default());
     let work = || {
         while let Some(seed) =
             Some(next.fetch_add(1, Ordering::Relaxed)).filter(|it| seeds.contains(it))
         {
-            let history = generate::<S>(seed).1.current();
+            let history = generator.history::<S>(seed);
             let outcome = run::<S>(&history);
             if seeds.end - seeds.start == 1 {
                 println!("{history}\n{}", outcome.log.join("\n"));
             }
+
             let mut findings = findings.lock().unwrap();
-            findings.effects.add(&outcome.effects);
-            findings.steps += history.steps.len();
-            if let Some(violation) = outcome.violation {
-                println!("seed {seed}: {}", violation.to_string().replace('\n', " "));
+            findings.counts.add(&outcome.counts);
+            if let Some(violation) = outcome.violations.first() {
+                let theme = generator.theme::<S>(seed).map_or("uniform", |it| &it.name);
+                println!(
+                    "seed {seed} ({theme}): {}",
+                    violation.to_string().replace('\n', " ")
+                );
                 findings
                     .failures
-                    .entry(violation.promise)
+                    .entry(violation.check)
                     .or_default()
-                    .insert(seed, violation.evidence);
+                    .push(seed);
             }
         }
     };
+
+    let threads = thread::available_parallelism().map_or(1, NonZero::get);
     thread::scope(|scope| (0..threads).for_each(|_| drop(scope.spawn(work))));
     findings.into_inner().unwrap()
 }
 
-/// Runs random histories. Panics with a shrunk history for each promise that was broken.
+/// Runs generated histories. Panics with a shrunk history for each check that has failed.
 pub(crate) fn search<S: Scenario>() {
-    let seeds = requested_seeds::<S>();
-    let threads = thread::available_parallelism().map_or(1, NonZero::get);
+    let (generator, seeds) = (Generator::new::<S>(), requested_seeds::<S>());
+    println!("{}: seeds {seeds:?}", S::NAME);
     let started = Instant::now();
-    let findings = run_seeds::<S>(&seeds, threads);
+    let Findings { counts, failures } = run_seeds::<S>(&generator, &seeds);
     let count = seeds.end - seeds.start;
-    let rate = count as f64 / started.elapsed().as_secs_f64() / threads as f64;
-    println!(
-        "{}\n{}: seeds {seeds:?}, {} steps, {rate:.1} histories per second on each of {threads} cores",
-        findings.effects,
-        S::NAME,
-        findings.steps
-    );
-    let reports = findings.failures.iter().map(|(promise, failures)| {
-        let first = *failures.keys().next().unwrap();
+    println!("{counts}\n{count} histories in {:.0?}", started.elapsed());
+
+    let reports = Vec::from_iter(failures.iter().map(|(check, seeds)| {
+        let history = generator.history::<S>(*seeds.iter().min().unwrap());
+        let report = shrink::<S>(&history, *check);
         format!(
-            "# {} of {count} histories failed like this one.\n{}",
-            failures.len(),
-            shrink::<S>(first, promise)
+            "# {} of {count} histories failed like this one.\n{report}",
+            seeds.len()
         )
-    });
-    let reports = Vec::from_iter(reports);
+    }));
     assert!(reports.is_empty(), "\n{}", reports.join("\n\n"));
-    if count >= S::COUNTS.1 {
-        let rare = findings
-            .effects
-            .0
-            .iter()
-            .filter(|(_, (generated, effective))| effective * 50 < *generated);
-        let rare = Vec::from_iter(rare.map(|(name, _)| name));
+
+    let is_complete = generator.has_uniform_histories;
+    if is_complete && (seeds == (0..S::COUNTS.0) || count >= S::COUNTS.1) {
+        let rare = Vec::from_iter(
+            Check::of(S::SCOPE).filter(|it| counts.times_applied(*it) < MIN_APPLIED),
+        );
+        assert!(
+            rare.is_empty(),
+            "add or extend a theme, so that these checks apply {MIN_APPLIED} times: {rare:?}"
+        );
+    }
+    if is_complete && count >= S::COUNTS.1 {
+        let steps = counts.generated.iter();
+        let rare = Vec::from_iter(
+            steps.filter(|(step, generated)| counts.times_effective(step) * 50 < **generated),
+        );
         assert!(
             rare.is_empty(),
             "these took effect in fewer than 2% of their cases: {rare:?}"
@@ -199,45 +250,70 @@ pub(crate) fn search<S: Scenario>() {
     }
 }
 
-/// Runs the histories that once broke a promise.
-pub(crate) fn replay_stored_histories<S: Scenario>() {
-    let requested = env::var_os("HISTORY").map(PathBuf::from);
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("tests/simulation/histories")
-        .join(S::NAME);
-    let stored = fs::read_dir(folder)
-        .unwrap()
+fn history_files(folder: &Path) -> Vec<PathBuf> {
+    let paths = fs::read_dir(folder)
+        .into_iter()
+        .flatten()
         .map(|entry| entry.unwrap().path());
-    let paths = requested
-        .clone()
-        .map_or_else(|| stored.collect(), |path| vec![path]);
-    let failures = paths.iter().filter_map(|path| {
-        let outcome = run::<S>(&History::parse(&fs::read_to_string(path).unwrap()));
-        if requested.is_some() {
-            println!("{}", outcome.log.join("\n"));
+    paths.filter(|it| it.is_file()).collect()
+}
+
+/// Runs the histories that once broke a promise, and those that show an expected failure.
+pub(crate) fn replay_stored_histories<S: Scenario>() {
+    let replay = |path: &Path| run::<S>(&History::parse(&fs::read_to_string(path).unwrap()));
+    if let Some(path) = env::var_os("HISTORY") {
+        let outcome = replay(path.as_ref());
+        println!("{}", outcome.log.join("\n"));
+        return assert_eq!(outcome.violations, []);
+    }
+
+    let folder = folder("histories", S::NAME);
+    let mut failures = Vec::new();
+    for path in history_files(&folder) {
+        let violations = replay(&path).violations;
+        failures.extend(
+            violations
+                .first()
+                .map(|it| format!("{}: {it}", path.display())),
+        );
+    }
+
+    for path in history_files(&folder.join("expected")) {
+        let fault: KnownFault =
+            serde_json::from_value(json!(path.file_stem().unwrap().to_str())).unwrap();
+        let outcome = replay(&path);
+        failures.extend(
+            outcome
+                .violations
+                .first()
+                .map(|it| format!("{}: {it}", path.display())),
+        );
+        if !outcome.counts.known_faults.contains_key(&fault) {
+            failures.push(format!(
+                "{fault:?} is fixed: remove it, and move {} up",
+                path.display()
+            ));
         }
-        Some(format!("{}: {}", path.display(), outcome.violation?))
-    });
-    let failures = Vec::from_iter(failures);
+    }
     assert!(failures.is_empty(), "\n{}", failures.join("\n"));
 }
 
 /// Runs a history that must keep every promise, and returns its log up to the end of its last step.
 pub(crate) fn log_of_steps<S: Scenario>(start_and_steps: &str) -> String {
-    let outcome = run::<S>(&History::parse(&format!("seed: 0{start_and_steps}")));
+    let outcome = run::<S>(&History::parse(start_and_steps));
     let log = outcome.log.join("\n");
-    assert_eq!(outcome.violation, None, "{log}");
+    assert_eq!(outcome.violations, [], "{log}");
     log.split_once("END of faults").unwrap().0.to_owned()
 }
 
 /// Checks that a seed, and its history after a trip through YAML, always give the same log.
 pub(crate) fn assert_deterministic<S: Scenario>() {
+    let generator = Generator::new::<S>();
     for seed in 0..3 {
-        let history = generate::<S>(seed).1.current();
+        let history = generator.history::<S>(seed);
         let first = run::<S>(&history);
-        let second = run::<S>(&History::parse(
-            &generate::<S>(seed).1.current().to_string(),
-        ));
+        let second = run::<S>(&History::parse(&generator.history::<S>(seed).to_string()));
+
         assert!(first.log.len() > history.steps.len());
         for (first, second) in first.log.iter().zip(&second.log) {
             assert_eq!(first, second, "seed {seed}");

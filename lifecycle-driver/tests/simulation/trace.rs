@@ -1,63 +1,34 @@
-//! What happened in a history: its log, the first broken promise, and which steps took effect.
+//! What happened in a history: its log, its broken promises, and its counts.
 
-use std::collections::BTreeMap;
 use std::fmt::{self, Display};
+use std::panic::AssertUnwindSafe;
 use std::sync::{Mutex, OnceLock};
 
+use futures_util::FutureExt;
 use tempfile::TempDir;
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
+use crate::checks::{Check, Verdict};
+use crate::counts::{Counts, increment};
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Violation {
-    /// The same text for all violations of one kind.
-    pub(crate) promise: &'static str,
+    pub(crate) check: Check,
     pub(crate) evidence: String,
 }
 
 impl Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.promise, self.evidence)
-    }
-}
-
-/// For each kind of step or check, how often it came up and how often it took effect.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Effects(pub(crate) BTreeMap<String, (u64, u64)>);
-
-impl Effects {
-    fn counts_of(&mut self, name: &str) -> &mut (u64, u64) {
-        self.0.entry(name.to_owned()).or_default()
-    }
-
-    pub(crate) fn add(&mut self, other: &Self) {
-        for (name, (generated, effective)) in &other.0 {
-            let counts = self.counts_of(name);
-            counts.0 += generated;
-            counts.1 += effective;
-        }
-    }
-}
-
-impl Display for Effects {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "{:48} {:>9} {:>11}",
-            "step or check", "came up", "took effect"
-        )?;
-        let mut rows = self.0.iter();
-        rows.try_for_each(|(name, (generated, effective))| {
-            write!(f, "\n{name:48} {generated:>9} {effective:>11}")
-        })
+        write!(f, "{}: {}", self.check.title(), self.evidence)
     }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Outcome {
     pub(crate) log: Vec<String>,
-    pub(crate) violation: Option<Violation>,
-    pub(crate) effects: Effects,
+    pub(crate) violations: Vec<Violation>,
+    pub(crate) counts: Counts,
 }
 
 /// The end of the name of a simulated process. The driver appends a number that counts the operations of all threads.
@@ -79,13 +50,16 @@ pub(crate) struct Trace {
     started: Instant,
     outcome: Mutex<Outcome>,
     violated: Notify,
+    /// The check whose failure ends the history, if not every failure does.
+    awaited: Option<Check>,
     /// The path of the user's files.
     folder: OnceLock<String>,
 }
 
 impl Trace {
-    pub(crate) fn new() -> Self {
+    pub(crate) fn new(awaited: Option<Check>) -> Self {
         Self {
+            awaited,
             started: Instant::now(),
             outcome: Mutex::default(),
             violated: Notify::new(),
@@ -129,39 +103,60 @@ impl Trace {
             .push(format!("{time} {message}"));
     }
 
-    /// Records a broken promise, which ends the history.
-    pub(crate) fn violate(&self, promise: &'static str, evidence: impl Display) {
-        let evidence = evidence.to_string();
-        let violation = Violation { promise, evidence };
+    /// Counts a verdict. A broken promise ends the history, unless it is exempt or an expected failure.
+    pub(crate) fn record(&self, verdict: Verdict) {
+        let check = verdict.check;
+        let mut outcome = self.outcome.lock().unwrap();
+        let counts = &mut outcome.counts;
+        *counts.applied.entry(check).or_default() += u64::from(verdict.exemption.is_none());
+        if let Some(exemption) = verdict.exemption {
+            return increment(&mut counts.exempted, (check, exemption));
+        }
+        let Some(evidence) = verdict.evidence else {
+            return;
+        };
+
+        let violation = Violation { check, evidence };
+        if let Some(fault) = verdict.known_fault {
+            increment(&mut counts.known_faults, fault);
+            drop(outcome);
+            return self.log(format_args!("EXPECTED FAILURE {fault:?}, {violation}"));
+        }
+
+        outcome.violations.push(violation.clone());
+        drop(outcome);
         self.log(format_args!("VIOLATION {violation}"));
-        self.outcome
-            .lock()
-            .unwrap()
-            .violation
-            .get_or_insert(violation);
-        self.violated.notify_one();
+        if self.awaited.is_none_or(|it| it == check) {
+            self.violated.notify_one();
+        }
+    }
+
+    pub(crate) fn record_all(&self, verdicts: impl IntoIterator<Item = Verdict>) {
+        verdicts.into_iter().for_each(|it| self.record(it));
+    }
+
+    pub(crate) async fn catch_panic(&self, name: &str, work: impl Future<Output = ()>) {
+        if AssertUnwindSafe(work).catch_unwind().await.is_err() {
+            self.record(Check::CommandEnds.fails(format_args!("{name} panicked")));
+        }
     }
 
     pub(crate) async fn wait_for_violation(&self) {
         self.violated.notified().await;
     }
 
-    pub(crate) fn came_up(&self, name: &str) {
-        self.outcome.lock().unwrap().effects.counts_of(name).0 += 1;
+    pub(crate) fn came_up(&self, step: &str) {
+        increment(
+            &mut self.outcome.lock().unwrap().counts.generated,
+            step.to_owned(),
+        );
     }
 
-    pub(crate) fn took_effect(&self, name: &str) {
-        self.outcome.lock().unwrap().effects.counts_of(name).1 += 1;
-    }
-
-    /// Counts a check, and returns `applies`. A check that an exemption always skips would prove nothing.
-    pub(crate) fn check_applies(&self, name: &str, applies: bool) -> bool {
-        let name = format!("check: {name}");
-        self.came_up(&name);
-        if applies {
-            self.took_effect(&name);
-        }
-        applies
+    pub(crate) fn took_effect(&self, step: &str) {
+        increment(
+            &mut self.outcome.lock().unwrap().counts.effective,
+            step.to_owned(),
+        );
     }
 
     pub(crate) fn take_outcome(&self) -> Outcome {

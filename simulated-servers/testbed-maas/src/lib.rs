@@ -18,6 +18,7 @@ mod hardware;
 mod hardware_filter;
 mod hostname;
 mod image;
+mod inspection;
 mod leftover;
 mod lifecycle;
 mod mac_address;

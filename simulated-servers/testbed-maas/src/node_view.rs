@@ -244,7 +244,7 @@ impl State {
     }
 
     /// Appends the node's JSON. The JSON is cached, because serializing thousands of nodes is slow.
-    fn write_node_json(&self, node: &Node, out: &mut Vec<u8>) {
+    pub(crate) fn write_node_json(&self, node: &Node, out: &mut Vec<u8>) {
         self.serialized_nodes.set(self.serialized_nodes.get() + 1);
         let changes = self.nodes.changes + self.store.changes;
         let mut rendered = node.rendered.borrow_mut();

@@ -15,11 +15,11 @@ use serde_json::Value;
 
 use super::checker::run::{ReviewedPlan, Run};
 use super::documents::{Subject, parse_cluster, parse_gateway};
-use super::lab::{Lab, clients};
-use super::profiles;
+use super::lab::Lab;
 use super::steps::{Apply, Command};
 use crate::history::{flow_style, name_of};
-use crate::network::Connection;
+use crate::network::{Connection, maas_client, palette_client};
+use crate::other_region::OtherRegion;
 use crate::processes::{COMMAND_TIMEOUT, MINUTE, Processes, finish, log_result};
 
 const CLUSTER: &str = Subject::Cluster.name();
@@ -41,11 +41,23 @@ impl Users {
     pub(super) async fn start(&mut self, command: Command) {
         self.lab.trace.came_up(&name_of(&command));
         // The user has read the files before waiting for a free process.
-        let documents = [Subject::Cluster, Subject::Gateway].map(|it| self.lab.document(it));
+        let [cluster, gateway] =
+            [Subject::Cluster, Subject::Gateway].map(|it| self.lab.document(it));
+        let documents = [cluster, gateway, self.lab.profile.lock().unwrap().clone()];
         let run = |connection| {
             Session::start(self.lab.clone(), connection, command, documents).map(Session::run)
         };
         self.processes.spawn(false, run).await;
+    }
+
+    /// Runs a command alone in another region. A cluster without machines belongs to no region, so it must be running.
+    pub(super) async fn run_elsewhere(&mut self, command: Command) {
+        self.processes.result().await;
+        self.lab.other_region.start(&self.lab.testbed).await;
+        let cluster = self.lab.checker().cluster(Subject::Cluster);
+        if cluster.is_some_and(|it| it.state == "Running") {
+            self.run(command).await;
+        }
     }
 
     /// Runs a command, and waits for all commands. Returns the last result, or `None` after a crash.
@@ -56,14 +68,16 @@ impl Users {
 }
 
 /// One command in its process. The checker learns of its end even if the process is killed.
-struct Session {
-    lab: Arc<Lab>,
-    process: usize,
+pub(super) struct Session {
+    pub(super) lab: Arc<Lab>,
+    pub(super) process: usize,
+    connection: Arc<Connection>,
     /// For a saved plan, the command that it is for.
     command: Command,
-    driver: Driver,
+    pub(super) driver: Driver,
     palette: palette_client::Client,
-    documents: [Value; 2],
+    /// Those of the cluster, the gateway and the profile.
+    pub(super) documents: [Value; 3],
     cluster: ClusterDocument,
     gateway: GatewayDocument,
 }
@@ -81,7 +95,7 @@ impl Session {
         lab: Arc<Lab>,
         connection: Arc<Connection>,
         step: Command,
-        documents: [Value; 2],
+        documents: [Value; 3],
     ) -> Option<Self> {
         let process = connection.process;
         let plan = match step {
@@ -90,10 +104,19 @@ impl Session {
         };
         lab.trace
             .log(format_args!("#{process} starts {}", flow_style(&step)));
-        let (command, documents) = plan
-            .as_ref()
-            .map_or((step, documents), |it| (it.command, it.documents.clone()));
-        let (maas, palette) = clients(&lab.testbed, connection);
+
+        let (command, documents) = match (step, &plan) {
+            (Command::Elsewhere(remote), _) => (remote.command(), documents),
+            (_, Some(plan)) => (plan.command, plan.documents.clone()),
+            _ => (step, documents),
+        };
+        let is_elsewhere = matches!(step, Command::Elsewhere(_));
+        let url = match is_elsewhere {
+            true => OtherRegion::url(&lab.testbed),
+            false => lab.testbed.maas_url(),
+        };
+        let maas = maas_client(&lab.testbed, url, connection.clone());
+        let palette = palette_client(&lab.testbed, connection.clone());
         let mut driver = Driver::new(maas, palette.clone())
             .account_credentials(lab.testbed.maas_url(), lab.testbed.maas_api_key())
             .watch(
@@ -111,18 +134,21 @@ impl Session {
         {
             driver = driver.max_lost(Pct::Count(limit));
         }
-        let run = Run::new(
+
+        let mut run = Run::new(
             command,
             name_of(&step),
             documents.clone(),
             plan.map(|it| it.agreement),
         );
+        run.is_elsewhere = is_elsewhere;
         lab.checker().start_run(process, run);
         Some(Self {
             cluster: parse_cluster(&documents[0]).unwrap(),
             gateway: parse_gateway(&documents[1]).unwrap(),
             lab,
             process,
+            connection,
             command,
             driver,
             palette,
@@ -137,8 +163,30 @@ impl Session {
         result
     }
 
-    async fn finish<T>(&self, operation: Operation<T>) -> Result<(), Error> {
-        finish(&self.lab.trace, self.process, operation).await
+    /// Runs an operation, or the forgery of this command.
+    pub(super) async fn finish<T>(
+        &self,
+        start: impl FnOnce() -> Operation<T>,
+    ) -> Result<(), Error> {
+        match self.run_forgery().await {
+            Some(result) => result,
+            None => finish(&self.lab.trace, self.process, start()).await,
+        }
+    }
+
+    async fn run_forgery(&self) -> Option<Result<(), Error>> {
+        let forgery = self.lab.forgery.lock().unwrap().clone();
+        let forgery = forgery.filter(|it| it.command == self.command)?;
+        Some(
+            forgery
+                .perform(
+                    &self.lab.testbed,
+                    &self.connection,
+                    self.lab.placeholders(),
+                    |id| self.lab.shut_down(self.process, id),
+                )
+                .await,
+        )
     }
 
     async fn execute(&self) -> Result<(), Error> {
@@ -151,31 +199,39 @@ impl Session {
         let positions = &Positions::default();
         let manifest = self.lab.folder.path().join("gateway-manifest.yaml");
         let options = |apply: Apply| ApplyOptions::new().approve_repave(apply.approve);
+        if matches!(self.command, Command::AcceptUpdates(_) | Command::Inspect)
+            && let Some(result) = self.run_forgery().await
+        {
+            return result;
+        }
+
         match self.command {
             Command::Apply(apply) => {
                 self.show_plan(driver.preview(cluster)).await;
-                self.finish(driver.apply(cluster, &options(apply))).await
+                self.finish(|| driver.apply(cluster, &options(apply))).await
             }
             Command::ApplyGateway(apply) => {
                 self.show_plan(driver.preview_gateway(gateway, positions))
                     .await;
-                self.finish(driver.apply_gateway(gateway, positions, manifest, &options(apply)))
+                self.finish(|| driver.apply_gateway(gateway, positions, manifest, &options(apply)))
                     .await
             }
             Command::Scale(size) => {
                 let pool = Some(&*cluster.workers[0].name);
                 self.show_plan(driver.preview_scale(CLUSTER, pool, size))
                     .await;
-                self.finish(driver.scale(CLUSTER, pool, size)).await
+                self.finish(|| driver.scale(CLUSTER, pool, size)).await
             }
-            Command::Create => self.finish(driver.create(cluster, positions)).await,
-            Command::Submit => self.finish(driver.submit(cluster, positions)).await,
+            Command::Create => self.finish(|| driver.create(cluster, positions)).await,
+            Command::Submit => self.finish(|| driver.submit(cluster, positions)).await,
             Command::UpdateWithoutAsking => {
-                self.finish(driver.update(cluster, &UpdateOptions::default().approve_repave(true)))
-                    .await
+                self.finish(|| {
+                    driver.update(cluster, &UpdateOptions::default().approve_repave(true))
+                })
+                .await
             }
             Command::InstallGateway => {
-                self.finish(driver.install_gateway(gateway, positions, manifest))
+                self.finish(|| driver.install_gateway(gateway, positions, manifest))
                     .await
             }
             Command::SavePlan(Subject::Cluster) => self.save_plan(
@@ -190,14 +246,18 @@ impl Session {
                 Command::Delete,
                 driver.preview_delete(CLUSTER).await?.agreement,
             ),
-            Command::RunSavedPlan => unreachable!("it stands for the command of its plan"),
+            Command::RunSavedPlan | Command::Elsewhere(_) => {
+                unreachable!("it stands for another command")
+            }
             Command::Service => {
                 let (lab, process) = (self.lab.clone(), self.process);
                 let workers = driver.workers(CLUSTER).shut_down(move |node| {
-                    lab.shut_down(process, &node.name);
+                    let machine = lab.testbed.region().machine_named(&node.name).unwrap();
+                    lab.shut_down(process, &machine.system_id);
                     std::future::ready(Ok(()))
                 });
-                self.finish(workers.service(&ServiceOptions::new())).await
+                self.finish(|| workers.service(&ServiceOptions::new()))
+                    .await
             }
             Command::Repair(index) => {
                 let mut workers = driver.nodes(CLUSTER).await?;
@@ -205,26 +265,29 @@ impl Session {
                 let named = index
                     .and_then(|index| workers.get(index))
                     .map(|it| &it.name);
-                self.finish(driver.repair(
-                    CLUSTER,
-                    &RepairOptions::new().machines(Vec::from_iter(named)),
-                ))
+                self.finish(|| {
+                    driver.repair(
+                        CLUSTER,
+                        &RepairOptions::new().machines(Vec::from_iter(named)),
+                    )
+                })
                 .await
             }
             Command::Describe => {
-                for document in [
+                for mut document in [
                     driver.describe(CLUSTER).await?,
                     driver.describe_with_patches(CLUSTER).await?,
                 ] {
+                    if self.run_forgery().await.is_some() {
+                        document.workers[0].size += 1;
+                    }
                     let plan = driver.preview(&document).await?;
                     self.lab.checker().check_described_plan(self.process, &plan);
                 }
                 Ok(())
             }
-            Command::ApplyProfile => {
-                Box::pin(profiles::apply(&self.lab, driver, self.process)).await
-            }
-            Command::DeleteProfile => profiles::delete(&self.lab, driver, self.process).await,
+            Command::ApplyProfile => Box::pin(self.apply_profile()).await,
+            Command::DeleteProfile => self.delete_profile().await,
             Command::AcceptUpdates(Subject::Cluster) => self
                 .palette
                 .cluster(CLUSTER)
@@ -238,13 +301,13 @@ impl Session {
                 .await
                 .map(drop),
             Command::Inspect => self.inspect().await,
-            Command::Delete => self.finish(driver.delete(CLUSTER)).await,
-            Command::Abort => self.finish(driver.abort(CLUSTER)).await,
+            Command::Delete => self.finish(|| driver.delete(CLUSTER)).await,
+            Command::Abort => self.finish(|| driver.abort(CLUSTER)).await,
             Command::ForceDelete => {
-                self.finish(driver.force_delete(CLUSTER, "it is stuck"))
+                self.finish(|| driver.force_delete(CLUSTER, "it is stuck"))
                     .await
             }
-            Command::DeleteGateway => self.finish(driver.delete_gateway(GATEWAY)).await,
+            Command::DeleteGateway => self.finish(|| driver.delete_gateway(GATEWAY)).await,
         }
     }
 
@@ -303,10 +366,10 @@ impl Session {
             .preview_repair(CLUSTER, &RepairOptions::new())
             .await
             .ok();
-        tokio::time::timeout(MINUTE, self.finish(driver.follow(CLUSTER)))
+        tokio::time::timeout(MINUTE, self.finish(|| driver.follow(CLUSTER)))
             .await
             .ok();
-        tokio::time::timeout(MINUTE, self.finish(driver.follow_gateway(GATEWAY)))
+        tokio::time::timeout(MINUTE, self.finish(|| driver.follow_gateway(GATEWAY)))
             .await
             .ok();
         driver

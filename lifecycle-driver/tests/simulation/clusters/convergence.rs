@@ -5,12 +5,13 @@ use std::time::Duration;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
 
-use super::checker::convergence::control_plane_of;
+use super::checker::results::control_plane_of;
 use super::commands::Users;
 use super::documents::{Subject, any_machine, first_cluster, first_gateway};
 use super::lab::Lab;
 use super::other_people::{OTHER_USER, TROUBLE_SECONDS, try_action};
 use super::steps::{Apply, Command, OtherAction};
+use crate::checks::Check;
 
 const APPLY: Command = Command::Apply(Apply::APPROVED);
 const APPLY_GATEWAY: Command = Command::ApplyGateway(Apply::APPROVED);
@@ -45,7 +46,9 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
     for command in [abort_or_delete, Command::DeleteGateway] {
         match users.run(command).await.unwrap() {
             Err(error) if error.kind() != ErrorKind::NotFound => {
-                return lab.trace.violate("delete succeeds", describe(&error));
+                return lab
+                    .trace
+                    .record(Check::NothingLeaks.fails(describe(&error)));
             }
             _ => {}
         }
@@ -132,16 +135,18 @@ async fn apply_or_relax(lab: &Lab, users: &mut Users, subject: Subject) -> bool 
         Subject::Cluster => (APPLY, relaxed_cluster),
         Subject::Gateway => (APPLY_GATEWAY, relaxed_gateway),
     };
-    let Err(error) = users.run(apply).await.unwrap() else {
-        return true;
-    };
-    lab.checker()
-        .check_blocker_exists(subject, &error, &lab.document(subject));
-    lab.save_document(subject, relaxed(lab));
-    let result = users.run(apply).await.unwrap();
-    result
-        .inspect_err(|error| lab.trace.violate("apply converges", describe(error)))
-        .is_ok()
+    let mut result = users.run(apply).await.unwrap();
+    if let Err(error) = &result {
+        let verdict = lab
+            .checker()
+            .check_blocker_exists(subject, error, &lab.document(subject));
+        lab.trace.record(verdict);
+        lab.save_document(subject, relaxed(lab));
+        result = users.run(apply).await.unwrap();
+    }
+    lab.trace
+        .record(Check::Converges.forbids(result.as_ref().err().map(describe)));
+    result.is_ok()
 }
 
 async fn converge_gateway(lab: &Lab, users: &mut Users) {
@@ -154,8 +159,11 @@ async fn converge_gateway(lab: &Lab, users: &mut Users) {
     if !apply_or_relax(lab, users, Subject::Gateway).await {
         return;
     }
-    lab.checker()
-        .check_gateway_matches(&lab.document(Subject::Gateway));
+    let document = lab.document(Subject::Gateway);
+    lab.trace.record_all(
+        lab.checker()
+            .check_matches(Subject::Gateway, &document, false),
+    );
     users.run(APPLY_GATEWAY).await;
     lab.checker().check_last_plan_was_empty();
 }
@@ -164,8 +172,11 @@ async fn converge_cluster(lab: &Lab, users: &mut Users) {
     if !apply_or_relax(lab, users, Subject::Cluster).await {
         return;
     }
-    lab.checker()
-        .check_cluster_matches(&lab.document(Subject::Cluster));
+    let document = lab.document(Subject::Cluster);
+    lab.trace.record_all(
+        lab.checker()
+            .check_matches(Subject::Cluster, &document, false),
+    );
     users.run(APPLY).await;
     lab.checker().check_last_plan_was_empty();
     users.run(Command::Describe).await;

@@ -9,6 +9,9 @@ use crate::edits::{Edit, Field, set};
 
 pub(super) const ACCOUNT: &str = "shop-account";
 pub(super) const WORKERS: &str = "workers";
+pub(super) const INFRA_PROFILE: &str = "maas-infra";
+/// The add-on profile that the documents name.
+pub(super) const ADD_ON: &str = "ingress";
 const PROXY: &str = "http://proxy.lab.test:3128";
 const KEY: &str = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA operator@lab.test";
 
@@ -223,7 +226,11 @@ pub(super) fn cluster_fields() -> Vec<Field> {
         (
             "workers/*/remove_first",
             4,
-            json!([["node02", "node03", "node09", "node11", "node13"], null]),
+            json!([
+                ["node02", "node03", "node09", "node11", "node13"],
+                ["node07", "node12", "node17", "node22"],
+                null
+            ]),
         ),
         (
             "workers/*/rolling_update/custom/max_surge",

@@ -1,25 +1,35 @@
 //! The environment of one history: Palette, a MAAS region, the user's documents and the checker.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use bytes::Bytes;
 use http::Response;
 use maas_client::MachineUpdate;
-use sdk_transport::Transport;
+use palette_client::{
+    CloudAccountOptions, ClusterOptions, MaasCredentials, NodePoolOptions, ProfileOptions,
+};
 use serde_json::{Value, json};
 use tempfile::TempDir;
+use testbed::maas::MachineSummary;
 use testbed::{InProcessServer, Testbed, Timings};
 
-use super::checker::{Checker, Write};
-use super::documents::{Subject, edited, first_cluster, first_gateway};
+use super::checker::Checker;
+use super::documents::{ACCOUNT, Subject, WORKERS, edited, first_cluster, first_gateway};
 use super::other_people::OWN_PROFILE;
-use super::steps::Start;
+use super::steps::{Command, Start, TwinScope};
+use crate::checks::Check;
+use crate::differences::entries;
 use crate::edits::Edit;
+use crate::forgery::Forgery;
 use crate::network::{
-    Call, DirectConnection, Network, Servers, client_clock, respond, start_servers,
+    Call, DirectConnection, Failure, Network, Servers, maas_client, palette_client, respond,
+    start_servers,
 };
+use crate::other_region::OtherRegion;
+use crate::processes::MINUTE;
+use crate::requests::Write;
 use crate::trace::Trace;
 
 pub(super) struct Lab {
@@ -31,41 +41,29 @@ pub(super) struct Lab {
     pub(super) palette: palette_client::Client,
     pub(super) folder: TempDir,
     pub(super) profile: Mutex<Value>,
+    pub(super) other_region: OtherRegion,
+    pub(super) forgery: Mutex<Option<Forgery<Command>>>,
+    /// The system ID of the machine that the current step prefers.
+    pub(super) aim: Mutex<Option<String>>,
     documents: Mutex<BTreeMap<Subject, Value>>,
     checker: Mutex<Checker>,
     server: InProcessServer,
-}
-
-pub(super) fn clients(
-    testbed: &Testbed,
-    transport: Arc<dyn Transport>,
-) -> (maas_client::Client, palette_client::Client) {
-    let maas = maas_client::Client::builder(testbed.maas_url())
-        .api_key(testbed.maas_api_key().parse().unwrap())
-        .clock(client_clock(testbed.clock()))
-        .shared_transport(transport.clone());
-    let palette = palette_client::Client::builder(testbed.palette_url())
-        .api_key(testbed.palette_api_key())
-        .project(testbed.palette().project_name())
-        .clock(client_clock(testbed.clock()))
-        .shared_transport(transport);
-    (maas.build().unwrap(), palette.build().unwrap())
 }
 
 impl Lab {
     pub(super) async fn start(seed: u64, start: &Start, trace: Arc<Trace>) -> Arc<Self> {
         let mut timings = Timings::default();
         timings.deploy = Duration::from_secs(150);
-        timings.release = Duration::from_secs(30);
+        timings.release = Duration::from_secs(if start.instant_release { 0 } else { 30 });
         let testbed = start_servers(seed, timings, crate::network::START_TIME).await;
         let rules = Value::from_iter(start.rules.iter().map(|it| (&it.field, it.to.clone())));
         testbed
             .palette()
             .set_rules(serde_json::from_value(rules).unwrap());
-        let (maas, palette) = clients(
-            &testbed,
-            Arc::new(DirectConnection(testbed.in_process_server())),
-        );
+
+        let connection = Arc::new(DirectConnection(testbed.in_process_server()));
+        let maas = maas_client(&testbed, testbed.maas_url(), connection.clone());
+        let palette = palette_client(&testbed, connection);
         let gateway = if start.own_gateway {
             Subject::Gateway.name()
         } else {
@@ -79,6 +77,9 @@ impl Lab {
             network: Arc::new(Network::new(trace.clone(), seed)),
             folder: trace.create_folder(),
             profile: Mutex::new(super::profiles::first_profile()),
+            other_region: OtherRegion::default(),
+            forgery: Mutex::default(),
+            aim: Mutex::default(),
             documents: Mutex::new(documents.into()),
             checker: Mutex::new(Checker::new(
                 trace.clone(),
@@ -91,8 +92,11 @@ impl Lab {
             maas,
             palette,
         };
+
         lab.gather_machines().await;
         lab.publish_profiles().await;
+        lab.checker().record_neighbours(&BTreeSet::new());
+
         start
             .document
             .iter()
@@ -166,6 +170,101 @@ impl Lab {
         }
     }
 
+    /// Call it while our cluster is running. A project without the cluster would use the tenant's, as the manual says.
+    pub(super) async fn create_twin(&self, scope: TwinScope) {
+        let ours = self.checker().existing_ids();
+        let mut palette = self.palette.tenant();
+        if scope == TwinScope::OtherProject {
+            let project = json!({"metadata": {"name": "other-team"}});
+            palette
+                .call(http::Method::POST, "/v1/projects", &[], Some(project))
+                .await
+                .unwrap();
+            palette = palette.project("other-team");
+        }
+
+        let testbed = &self.testbed;
+        let credentials = MaasCredentials::new(testbed.maas_url(), testbed.maas_api_key());
+        let account =
+            CloudAccountOptions::new(ACCOUNT, testbed.palette().gateway_uid(), credentials);
+        let account = palette.cloud_accounts().create(&account).await.unwrap();
+        let pools = [
+            NodePoolOptions::control_plane_pool("control-plane", 1, "default"),
+            NodePoolOptions::worker_pool(WORKERS, 1, "default"),
+        ];
+        let cluster = ClusterOptions::new(Subject::Cluster.name(), account, "lab.test")
+            .profiles([ProfileOptions::new(
+                &testbed.palette().profile_versions()[0].1,
+            )])
+            .node_pools(pools.map(|it| it.min_cpu(1).min_memory_mib(2048)));
+        palette.clusters().create(&cluster).await.unwrap();
+
+        tokio::time::sleep(30 * MINUTE).await;
+        self.checker().record_neighbours(&ours);
+    }
+
+    /// Returns the machine with this index among those that match. The index wraps around.
+    pub(super) fn pick(
+        &self,
+        index: usize,
+        matches: impl Fn(&MachineSummary) -> bool,
+    ) -> Option<MachineSummary> {
+        let mut machines = self.testbed.region().machines();
+        machines.retain(matches);
+        let aim = self.aim.lock().unwrap();
+        let aimed = machines
+            .iter()
+            .position(|it| aim.as_ref() == Some(&it.system_id));
+        Some(machines.swap_remove(aimed.or(index.checked_rem(machines.len()))?))
+    }
+
+    /// Returns the names that a forgery may use. `<machine0>` and `<node0>` name the first worker.
+    pub(super) fn placeholders(&self) -> Vec<(String, String)> {
+        let cluster = self.checker().cluster(Subject::Cluster).unwrap();
+        let mut names = vec![
+            ("cluster".to_owned(), cluster.uid),
+            ("config".to_owned(), cluster.config_uid),
+        ];
+
+        let mut nodes = cluster.nodes;
+        nodes.sort_by_key(|it| it.is_control_plane);
+        for (index, node) in nodes.into_iter().enumerate() {
+            names.extend([
+                (format!("machine{index}"), node.system_id),
+                (format!("node{index}"), node.uid),
+            ]);
+        }
+        for (uid, profile) in entries(&self.testbed.palette().stored_resources()["profiles"]) {
+            let text = |field: &str| profile[field].as_str().unwrap();
+            names.push((format!("{}@{}", text("name"), text("version")), uid.clone()));
+        }
+        names
+    }
+
+    /// Edits the document to remove one worker by name.
+    pub(super) fn edit_to_remove(&self, index: usize) {
+        let document = self.document(Subject::Cluster);
+        let mut nodes = self
+            .checker()
+            .cluster(Subject::Cluster)
+            .map(|it| it.nodes)
+            .unwrap_or_default();
+        nodes.retain(|it| document["workers"][0]["name"] == it.pool);
+
+        let is_worker =
+            |it: &MachineSummary| nodes.iter().any(|node| node.system_id == it.system_id);
+        if let Some(machine) = self.pick(index, is_worker).filter(|_| nodes.len() > 1) {
+            self.edit(
+                Subject::Cluster,
+                &Edit::new("workers/0/remove_first", json!([machine.hostname])),
+            );
+            self.edit(
+                Subject::Cluster,
+                &Edit::new("workers/0/size", json!(nodes.len() - 1)),
+            );
+        }
+    }
+
     pub(super) fn checker(&self) -> MutexGuard<'_, Checker> {
         self.checker.lock().unwrap()
     }
@@ -188,17 +287,10 @@ impl Lab {
     }
 
     /// Does what the `shut_down` hook of a process does.
-    pub(super) fn shut_down(&self, process: usize, hostname: &str) {
+    pub(super) fn shut_down(&self, process: usize, system_id: &str) {
         let region = self.testbed.region();
-        let machine = region.machine_named(hostname).unwrap();
-        let write = Write {
-            process,
-            sent_ms: self.trace.now_ms(),
-            target: format!(
-                "POST /MAAS/api/2.0/machines/{}/?op=power_off",
-                machine.system_id
-            ),
-        };
+        let hostname = &region.machine(system_id).unwrap().hostname;
+        let write = Write::shutdown(process, system_id, self.trace.now_ms());
         self.trace
             .log(format_args!("#{process} shut_down hook {hostname}"));
         self.checker()
@@ -208,18 +300,20 @@ impl Lab {
 
 impl Servers for Lab {
     fn serve(&self, call: Call) -> Response<Bytes> {
-        if !call.is_write() {
-            return respond(&self.server, call.request);
+        let (process, url) = (call.process, call.request.uri().to_string());
+        if OtherRegion::is_target_of(&call.request) {
+            if call.is_write() {
+                self.trace.record(Check::OtherRegion.fails(&url));
+            }
+            return self.other_region.respond(call.request);
         }
-        let write = Write {
-            process: call.process,
-            sent_ms: call.sent_ms,
-            target: format!(
-                "{} {}",
-                call.request.method(),
-                call.request.uri().path_and_query().unwrap()
-            ),
-        };
+        if !call.is_write() {
+            let response = respond(&self.server, call.request);
+            self.checker().record_read(process, &url, response.body());
+            return response;
+        }
+
+        let write = Write::of(&call);
         let mut response = Response::default();
         self.checker().check_write(&write, || {
             response = respond(&self.server, call.request);
@@ -234,7 +328,7 @@ impl Servers for Lab {
         response
     }
 
-    fn disturb(&self) {
-        self.checker().disturb_runs();
+    fn disturb(&self, process: usize, failure: Failure) {
+        self.checker().record_failure(process, failure);
     }
 }

@@ -18,8 +18,10 @@ use self::commands::Users;
 use self::documents::Subject;
 use self::lab::Lab;
 use self::steps::{Action, Apply, Command, OtherAction, Start, UserAction};
+use crate::checks::Scope;
 use crate::coverage::{assert_covered, public_methods, schema_field_paths};
 use crate::edits::Field;
+use crate::forgery::assert_every_check_can_fail;
 use crate::history::{History, Step, flow_style};
 use crate::processes::MINUTE;
 use crate::search::{
@@ -34,7 +36,8 @@ impl Scenario for PaletteClusters {
     type Action = Action;
 
     const NAME: &str = "clusters";
-    const COUNTS: (u64, u64) = (20, 1000);
+    const SCOPE: Scope = Scope::Clusters;
+    const COUNTS: (u64, u64) = (36, 800);
 
     fn starts() -> impl Strategy<Value = Start> {
         steps::starts()
@@ -44,6 +47,10 @@ impl Scenario for PaletteClusters {
         steps::any_steps()
     }
 
+    fn fields() -> Vec<Field> {
+        documents::cluster_fields()
+    }
+
     async fn run(history: &HistoryOf<Self>, trace: Arc<Trace>) {
         let lab = Lab::start(history.seed, &history.start, trace.clone()).await;
         let mut users = Users::new(lab.clone());
@@ -51,9 +58,19 @@ impl Scenario for PaletteClusters {
             users.run(Command::ApplyGateway(Apply::default())).await;
         }
         users.run(Command::Apply(Apply::default())).await;
+        let is_running = lab
+            .checker()
+            .cluster(Subject::Cluster)
+            .is_some_and(|it| it.state == "Running");
+        if let Some(scope) = history.start.twin.filter(|_| is_running) {
+            Box::pin(lab.create_twin(scope)).await;
+        }
+
         for step in &history.steps {
             trace.log(format_args!("STEP {}", flow_style(step)));
+            *lab.aim.lock().unwrap() = lab.network.aim(step.aimed);
             take_step(&lab, &mut users, &step.action).await;
+            *lab.aim.lock().unwrap() = None;
             users.processes.wait(step.then).await;
         }
         convergence::check(&lab, &mut users).await;
@@ -97,10 +114,19 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
             tokio::time::sleep(16 * MINUTE).await;
             users.start(Command::ForceDelete).await;
         }
+        Action::User(UserAction::Wait) => {}
         Action::User(UserAction::Interrupt) => users.processes.interrupt().await,
+        Action::User(UserAction::EditToRemove(index)) => lab.edit_to_remove(*index),
+        Action::Command(command @ Command::Elsewhere(_)) => users.run_elsewhere(*command).await,
         Action::Command(command) => users.start(*command).await,
         Action::Other(action) => other_people::act(lab, *action).await,
         Action::Network(fault) => lab.network.arm(*fault),
+        Action::Forge { forge } => {
+            *lab.forgery.lock().unwrap() = Some(forge.clone());
+            if !forge.later {
+                users.start(forge.command).await;
+            }
+        }
     }
 }
 
@@ -112,6 +138,11 @@ fn random_histories_keep_every_promise() {
 #[test]
 fn stored_histories_keep_every_promise() {
     replay_stored_histories::<PaletteClusters>();
+}
+
+#[test]
+fn every_check_fails_on_a_fabricated_violation() {
+    assert_every_check_can_fail::<PaletteClusters>();
 }
 
 #[test]

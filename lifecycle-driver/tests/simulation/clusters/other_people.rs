@@ -4,16 +4,18 @@ use http::Method;
 use maas_client::{CreateTag, UpdateTagNodes};
 use serde_json::json;
 use testbed::maas::MachineSummary;
+use testbed::palette::ClusterSummary;
 
 use super::documents::{Subject, WORKERS};
 use super::lab::Lab;
 use super::steps::OtherAction;
+use crate::differences::entries;
 use crate::history::name_of;
+use crate::region_state::MAINTENANCE;
 
 /// The annotation and the add-on profile that other people add.
 pub(super) const OWN_KEY: &str = "cost-centre";
 pub(super) const OWN_PROFILE: &str = "monitoring";
-pub(super) const MAINTENANCE: &str = "maintenance";
 pub(super) const OTHER_USER: &str = "user1";
 pub(super) const TROUBLE_SECONDS: u64 = 1800;
 
@@ -26,43 +28,59 @@ pub(super) async fn act(lab: &Lab, action: OtherAction) {
 
 /// Returns whether the action took effect.
 pub(super) async fn try_action(lab: &Lab, action: OtherAction) -> bool {
-    let has_effect = perform(lab, action).await.is_some();
+    let before = lab.checker().read_palette();
+    let target = target(lab, action);
+    let has_effect = perform(lab, action, target.as_ref()).await.is_some();
     if has_effect {
-        lab.checker().record_other_action(action);
+        lab.trace.log(format_args!(
+            "{} {}",
+            name_of(&action),
+            target.as_ref().map_or("", |it| &it.hostname)
+        ));
+        let system_id = target.as_ref().map(|it| &*it.system_id);
+        lab.checker()
+            .record_other_action(action, system_id, &before);
     }
     has_effect
 }
 
-fn pick(
-    lab: &Lab,
-    index: usize,
-    matches: impl Fn(&MachineSummary) -> bool,
-) -> Option<MachineSummary> {
-    let mut machines = lab.testbed.region().machines();
-    machines.retain(matches);
-    let machine = machines.swap_remove(index.checked_rem(machines.len())?);
-    lab.trace.log(format_args!("on {}", machine.hostname));
-    Some(machine)
+fn target(lab: &Lab, action: OtherAction) -> Option<MachineSummary> {
+    use OtherAction::*;
+    let nodes = lab
+        .checker()
+        .cluster(Subject::Cluster)
+        .map(|it| it.nodes)
+        .unwrap_or_default();
+    let node_of = |it: &MachineSummary| nodes.iter().find(|node| node.system_id == it.system_id);
+
+    match action {
+        DeleteNode(index) | Lock(index) | PowerOff(index) | MaintainWorker(index) => lab
+            .pick(index, |it| {
+                node_of(it).is_some_and(|node| node.is_ready && !node.is_control_plane)
+            }),
+        Unlock(index) => lab.pick(index, |it| it.locked),
+        BeginMaintenance(index) => {
+            lab.pick(index, |it| it.status == "Deployed" && node_of(it).is_some())
+        }
+        EndMaintenance(index) => lab.pick(index, |it| it.tags.iter().any(|it| it == MAINTENANCE)),
+        AllocateAsOtherUser(index) | FailDeployment(index) => {
+            lab.pick(index, |it| it.status == "Ready" && it.pool == "default")
+        }
+        _ => None,
+    }
 }
 
 /// Returns `None` if the action has no target, or the server rejects it.
-async fn perform(lab: &Lab, action: OtherAction) -> Option<()> {
+async fn perform(lab: &Lab, action: OtherAction, target: Option<&MachineSummary>) -> Option<()> {
     use OtherAction::*;
     let region = lab.testbed.region();
     let cluster = lab.checker().cluster(Subject::Cluster);
     let nodes = cluster.as_ref().map_or(&[][..], |it| &it.nodes);
-    let is_node = |it: &MachineSummary| {
-        it.status == "Deployed" && nodes.iter().any(|node| node.system_id == it.system_id)
-    };
-    let is_worker = |it: &MachineSummary| {
-        nodes
-            .iter()
-            .any(|node| node.system_id == it.system_id && node.is_ready && !node.is_control_plane)
-    };
-    let is_free = |it: &MachineSummary| it.status == "Ready" && it.pool == "default";
+    let machine = || Some(lab.maas.machine(&target?.system_id));
     let config = || Some(lab.palette.cloud_config(&cluster.as_ref()?.config_uid));
+
     match action {
-        Customize => customize(lab, &cluster.as_ref()?.uid, config()?.node_pool(WORKERS)).await?,
+        Customize => customize(lab, cluster.as_ref()?).await?,
         Resize(size) => config()?.node_pool(WORKERS).resize(size).await.ok()?,
         UpgradeProfile => {
             let versions = lab.testbed.palette().profile_versions();
@@ -90,68 +108,45 @@ async fn perform(lab: &Lab, action: OtherAction) -> Option<()> {
             .approve_repave()
             .await
             .ok()?,
-        DeleteNode(index) => {
-            let machine = pick(lab, index, is_worker)?;
-            let node = nodes.iter().find(|it| it.system_id == machine.system_id)?;
+        DeleteNode(_) => {
+            let system_id = &target?.system_id;
+            let node = nodes.iter().find(|it| it.system_id == *system_id)?;
             config()?
                 .node_pool(&node.pool)
                 .delete_machine(&node.uid)
                 .await
                 .ok()?;
         }
-        Lock(index) => drop(
-            lab.maas
-                .machine(pick(lab, index, is_worker)?.system_id)
-                .lock(None)
-                .await
-                .ok()?,
-        ),
-        Unlock(index) => drop(
-            lab.maas
-                .machine(pick(lab, index, |it| it.locked)?.system_id)
-                .unlock(None)
-                .await
-                .ok()?,
-        ),
-        PowerOff(index) => region
-            .press_power_button(&pick(lab, index, is_worker)?.hostname, false)
-            .ok()?,
-        BeginMaintenance(index) => {
+        Lock(_) => drop(machine()?.lock(None).await.ok()?),
+        Unlock(_) => drop(machine()?.unlock(None).await.ok()?),
+        PowerOff(_) => region.press_power_button(&target?.hostname, false).ok()?,
+        BeginMaintenance(_) | MaintainWorker(_) => {
             lab.maas
                 .tags()
                 .create(MAINTENANCE, &CreateTag::new())
                 .await
                 .ok();
-            let update = UpdateTagNodes::new().add([pick(lab, index, is_node)?.system_id]);
+            let update = UpdateTagNodes::new().add([&*target?.system_id]);
             lab.maas
                 .tags()
                 .update_nodes(MAINTENANCE, &update)
                 .await
                 .ok()?;
         }
-        EndMaintenance(index) => {
-            let machine = pick(lab, index, |it| it.tags.iter().any(|it| it == MAINTENANCE))?;
+        EndMaintenance(_) => {
+            let update = UpdateTagNodes::new().remove([&*target?.system_id]);
             lab.maas
                 .tags()
-                .update_nodes(
-                    MAINTENANCE,
-                    &UpdateTagNodes::new().remove([machine.system_id]),
-                )
+                .update_nodes(MAINTENANCE, &update)
                 .await
                 .ok()?;
         }
-        AllocateAsOtherUser(index) => drop(
+        AllocateAsOtherUser(_) => drop(
             region
-                .allocate(
-                    &pick(lab, index, is_free)?.system_id,
-                    OTHER_USER,
-                    OTHER_USER,
-                )
+                .allocate(&target?.system_id, OTHER_USER, OTHER_USER)
                 .ok()?,
         ),
-        FailDeployment(index) => {
-            region.fail_next_deploy(&pick(lab, index, is_free)?.hostname, "a cable is loose");
-        }
+        FailDeployment(_) => region.fail_next_deploy(&target?.hostname, "a cable is loose"),
         Trouble(trouble) => {
             lab.testbed
                 .palette()
@@ -161,7 +156,8 @@ async fn perform(lab: &Lab, action: OtherAction) -> Option<()> {
     Some(())
 }
 
-async fn customize(lab: &Lab, uid: &str, pool: palette_client::NodePoolHandle) -> Option<()> {
+async fn customize(lab: &Lab, summary: &ClusterSummary) -> Option<()> {
+    let uid = &summary.uid;
     let cluster = lab.palette.cluster(uid);
     let mut metadata = cluster.get().await.ok()?.metadata;
     // Palette computes these for each response, so they are not settings.
@@ -189,11 +185,19 @@ async fn customize(lab: &Lab, uid: &str, pool: palette_client::NodePoolHandle) -
         .call(Method::PATCH, &path("profiles"), &[], Some(profiles))
         .await
         .ok();
-    if let Ok(stored) = pool.get().await {
-        let mut options = stored.to_options();
+
+    for (name, _) in entries(&summary.settings["pools"]) {
+        let pool = lab.palette.node_pool(&summary.config_uid, name);
+        let mut options = pool.get().await.ok()?.to_options();
         options.health_check_configuration = Some(
             "unhealthyConditions:\n  - {type: Ready, status: Unknown, timeout: 20m}\n".to_owned(),
         );
+        options
+            .node_annotations
+            .insert(OWN_KEY.to_owned(), "7".to_owned());
+        options
+            .resource_tags
+            .insert(OWN_KEY.to_owned(), "7".to_owned());
         pool.update(&options).await.ok();
     }
     Some(())

@@ -1,12 +1,14 @@
 //! The user's profile document, and the commands that take it.
 
-use lifecycle_driver::{Driver, ProfileFile};
+use lifecycle_driver::ProfileFile;
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
+use super::commands::Session;
 use super::lab::Lab;
+use crate::checks::{Check, Verdict};
 use crate::edits::{Edit, Field, set};
-use crate::processes::finish;
+use crate::exemptions::Exemption;
 
 /// A version of the add-on profile that the cluster's document may name.
 pub(super) fn first_profile() -> Value {
@@ -66,44 +68,50 @@ pub(super) fn edit(lab: &Lab, edit: &Edit) {
     );
 }
 
-fn read(lab: &Lab) -> ProfileFile {
-    ProfileFile::parse(&lab.profile.lock().unwrap().to_string(), "profile.yaml").unwrap()
+fn parse(profile: &Value) -> ProfileFile {
+    ProfileFile::parse(&profile.to_string(), "profile.yaml").unwrap()
 }
 
-/// Applies the document. Without interference, the run must follow its plan and leave nothing to do.
-pub(super) async fn apply(lab: &Lab, driver: &Driver, process: usize) -> Result<(), Error> {
-    let profile = &read(lab);
-    let is_undisturbed = || lab.checker().is_undisturbed(process);
-    let (check, plan) = (
-        driver.check_profile(profile).await,
-        driver.preview_profile(profile).await?,
-    );
-    let result = finish(&lab.trace, process, driver.apply_profile(profile)).await;
-    if is_undisturbed() && [check.ok, plan.feasible] != [result.is_ok(); 2] {
-        lab.trace.violate(
-            "a profile is applied as planned",
-            format_args!("{plan}{result:?}"),
-        );
+impl Session {
+    fn record_unless_disturbed(&self, verdict: Verdict) {
+        let is_disturbed = !self.lab.checker().is_undisturbed(self.process);
+        self.lab
+            .trace
+            .record(verdict.unless(is_disturbed, Exemption::Interference));
     }
-    result?;
-    for document in [profile, &driver.describe_profile(profile).await?] {
-        let plan = driver.preview_profile(document).await?;
-        if is_undisturbed() && (plan.has_work() || !plan.feasible) {
-            lab.trace.violate("the plan after apply is empty", plan);
+
+    /// Applies the document. Without interference, the run must follow its plan and leave nothing to do.
+    pub(super) async fn apply_profile(&self) -> Result<(), Error> {
+        let (driver, profile) = (&self.driver, &parse(&self.documents[2]));
+        let (check, plan) = (
+            driver.check_profile(profile).await,
+            driver.preview_profile(profile).await?,
+        );
+        let result = self.finish(|| driver.apply_profile(profile)).await;
+        let follows_plan = [check.ok, plan.feasible] == [result.is_ok(); 2];
+        self.record_unless_disturbed(
+            Check::ProfilePlan.requires(follows_plan, || format!("{plan}{result:?}")),
+        );
+        result?;
+
+        for document in [profile, &driver.describe_profile(profile).await?] {
+            let plan = driver.preview_profile(document).await?;
+            self.record_unless_disturbed(
+                Check::ProfilePlan.requires(plan.feasible && !plan.has_work(), || plan),
+            );
         }
+        Ok(())
     }
-    Ok(())
-}
 
-pub(super) async fn delete(lab: &Lab, driver: &Driver, process: usize) -> Result<(), Error> {
-    let profile = &read(lab);
-    let plan = driver.preview_delete_profile(profile).await?;
-    let result = finish(&lab.trace, process, driver.delete_profile(profile)).await;
-    if lab.checker().is_undisturbed(process) && plan.feasible() != result.is_ok() {
-        lab.trace.violate(
-            "a profile is deleted as planned",
-            format_args!("{plan}{result:?}"),
+    pub(super) async fn delete_profile(&self) -> Result<(), Error> {
+        let (driver, profile) = (&self.driver, &parse(&self.documents[2]));
+        let plan = driver.preview_delete_profile(profile).await?;
+        let result = self.finish(|| driver.delete_profile(profile)).await;
+        self.record_unless_disturbed(
+            Check::ProfilePlan.requires(plan.feasible() == result.is_ok(), || {
+                format!("{plan}{result:?}")
+            }),
         );
+        result
     }
-    result
 }

@@ -10,6 +10,7 @@ use super::documents::{
 };
 use super::profiles::profile_fields;
 use crate::edits::Edit;
+use crate::forgery::Forgery;
 use crate::history::{Source, Step, is_default, on_machine, one_of, steps, wrap};
 use crate::network::NetworkFault;
 
@@ -19,6 +20,12 @@ pub(crate) struct Start {
     /// Whether the cluster uses a gateway that our users install.
     #[serde(skip_serializing_if = "is_default")]
     pub(super) own_gateway: bool,
+    /// Where another team has a cluster and a cloud account with the same names as ours.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) twin: Option<TwinScope>,
+    /// Whether a release has finished when its response arrives.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) instant_release: bool,
     /// Edits of the first document, which has one control plane node and two workers.
     #[serde(skip_serializing_if = "is_default")]
     pub(super) document: Vec<Edit>,
@@ -29,6 +36,13 @@ pub(crate) struct Start {
     pub(super) rules: Vec<Edit>,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum TwinScope {
+    Tenant,
+    OtherProject,
+}
+
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(untagged)]
 pub(crate) enum Action {
@@ -36,6 +50,7 @@ pub(crate) enum Action {
     Command(Command),
     Other(OtherAction),
     Network(NetworkFault),
+    Forge { forge: Forgery<Command> },
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -57,7 +72,11 @@ pub(crate) enum UserAction {
     ResubmitAndAbort,
     /// Deletes the cluster while Palette cannot, and then force-deletes it.
     DeleteStuckCluster,
+    /// Lists this worker in `remove_first`, and lowers the size of its pool by one.
+    EditToRemove(usize),
     Interrupt,
+    /// Only lets time pass.
+    Wait,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -89,6 +108,38 @@ pub(crate) enum Command {
     ApplyProfile,
     DeleteProfile,
     AcceptUpdates(Subject),
+    /// Runs a command with the same Palette and another MAAS region.
+    Elsewhere(Remote),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Remote {
+    Apply,
+    Scale,
+    Service,
+    Repair,
+    Delete,
+}
+
+impl Remote {
+    const ALL: [Self; 5] = [
+        Self::Apply,
+        Self::Scale,
+        Self::Service,
+        Self::Repair,
+        Self::Delete,
+    ];
+
+    pub(super) const fn command(self) -> Command {
+        match self {
+            Self::Apply => Command::Apply(Apply::APPROVED),
+            Self::Scale => Command::Scale(1),
+            Self::Service => Command::Service,
+            Self::Repair => Command::Repair(Some(0)),
+            Self::Delete => Command::Delete,
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,7 +162,7 @@ impl Apply {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum OtherAction {
-    /// Gives the cluster an annotation, an add-on profile and a health check timeout. No document has them.
+    /// Gives the cluster an annotation and an add-on profile, and its pools some settings. No document has them.
     Customize,
     Resize(u32),
     /// Selects the newer cluster profile, which leaves a repave pending.
@@ -125,6 +176,8 @@ pub(crate) enum OtherAction {
     Unlock(usize),
     PowerOff(usize),
     BeginMaintenance(usize),
+    /// Like `BeginMaintenance`, but only for a worker.
+    MaintainWorker(usize),
     EndMaintenance(usize),
     AllocateAsOtherUser(usize),
     FailDeployment(usize),
@@ -133,8 +186,8 @@ pub(crate) enum OtherAction {
 }
 
 pub(super) fn starts() -> impl Strategy<Value = Start> {
-    let document = proptest::collection::vec(Edit::of(cluster_fields()).no_shrink(), 0..5);
-    let gateway = proptest::collection::vec(Edit::of(gateway_pack_fields()).no_shrink(), 0..3);
+    let document = proptest::collection::vec(Edit::of(cluster_fields()), 0..5);
+    let gateway = proptest::collection::vec(Edit::of(gateway_pack_fields()), 0..3);
     let switches = [
         "lists_profiles_without_updates",
         "masks_defaults",
@@ -148,10 +201,18 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
         ("annotations".to_owned(), 2, json!(["merge", "drop"])),
         ("gateways_have_proxy_values".to_owned(), 1, json!([false])),
     ]);
-    let rules = proptest::collection::vec(Edit::of(rules).no_shrink(), 0..6);
-    (proptest::bool::weighted(0.3), document, gateway, rules).prop_map(
-        |(own_gateway, document, gateway, rules)| Start {
+    let rules = proptest::collection::vec(Edit::of(rules), 0..6);
+    let twin = proptest::option::weighted(
+        0.2,
+        proptest::sample::select(&[TwinScope::Tenant, TwinScope::OtherProject]),
+    );
+    let chance = proptest::bool::weighted;
+
+    (chance(0.3), twin, chance(0.3), document, gateway, rules).prop_map(
+        |(own_gateway, twin, instant_release, document, gateway, rules)| Start {
             own_gateway,
+            twin,
+            instant_release,
             document,
             gateway,
             rules,
@@ -188,6 +249,7 @@ fn commands() -> Vec<Source<Command>> {
         one_of(4, &[Service]),
         one_of(3, &[Repair(None), Repair(Some(0)), Repair(Some(1))]),
         one_of(3, &[Describe, Inspect]),
+        one_of(1, &Remote::ALL.map(Elsewhere)),
         one_of(3, &[Delete, Delete, Abort, ForceDelete, Submit]),
     ]
 }
@@ -232,7 +294,15 @@ fn other_actions() -> Vec<Source<OtherAction>> {
         on_machine(2, &[DeleteNode]),
         on_machine(3, &[Lock, Unlock, Unlock]),
         on_machine(3, &[PowerOff]),
-        on_machine(4, &[BeginMaintenance, EndMaintenance]),
+        on_machine(
+            4,
+            &[
+                BeginMaintenance,
+                MaintainWorker,
+                EndMaintenance,
+                EndMaintenance,
+            ],
+        ),
         on_machine(2, &[AllocateAsOtherUser]),
         on_machine(2, &[FailDeployment]),
         one_of(4, &troubles.map(Trouble)),
@@ -257,6 +327,7 @@ pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
         vec![
             one_of(3, &[Action::User(UserAction::Interrupt)]),
             (2, edit(fixed_cluster_fields(), UserAction::Try)),
+            on_machine(2, &[|index| Action::User(UserAction::EditToRemove(index))]),
             gateway_steps(),
             (6, edit(profile_fields(), UserAction::UpdateProfile)),
             one_of(

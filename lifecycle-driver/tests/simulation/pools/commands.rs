@@ -3,19 +3,22 @@
 use std::sync::Arc;
 
 use futures_util::FutureExt;
-use lifecycle_core::{MachineSet, Pct};
+use lifecycle_core::{MachineSet, Pct, Verb};
 use lifecycle_driver::pools::{AdoptOptions, PoolDriver, PoolsFile, RepairOptions, ServiceOptions};
 use lifecycle_driver::{ObservedNode, Operation, SavedPlan, WatchOptions};
 use sdk_transport::{Error, ErrorKind};
+use serde_json::Value;
 
-use super::checker::run::{Expectation, ReviewedPlan, Run};
+use super::checker::run::{Disturbance, Expectation, ReviewedPlan, Run};
 use super::document::{Document, NAME};
 use super::faults::TEST_SCRIPT;
 use super::hosts::{Host, Hosts};
 use super::lab::Lab;
+use super::neighbours;
 use super::steps::{Command, Purpose, Service};
 use crate::history::{flow_style, name_of};
-use crate::network::{Connection, client_clock};
+use crate::network::{Connection, maas_client};
+use crate::other_region::OtherRegion;
 use crate::processes::{COMMAND_TIMEOUT, MINUTE, Processes, finish, log_result};
 
 pub(super) struct Users {
@@ -33,6 +36,13 @@ impl Users {
 
     pub(super) async fn start(&mut self, command: Command) {
         self.lab.trace.came_up(&name_of(&command));
+        if matches!(
+            command,
+            Command::RunSavedPlanElsewhere | Command::DeleteElsewhere
+        ) {
+            self.lab.other_region.start(&self.lab.testbed).await;
+        }
+
         let is_watch = matches!(command, Command::Watch | Command::WatchRepairs);
         let run =
             |connection| Session::start(self.lab.clone(), connection, command).map(Session::run);
@@ -57,7 +67,7 @@ fn select_target(hosts: &Hosts, command: Command) -> Option<Option<Host>> {
             it.has_annotation("removed") || it.tenure > 0 && !it.is_member()
         }),
         Adopt(index) => hosts.pick(index, |it| {
-            it.is_ours() && it.has_status(&["Deployed"]) && it.pool().is_none()
+            it.is_unmanaged() && it.has_status(&["Deployed"])
         }),
         // Two of three cases concern a member.
         BeginMaintenance(index) => hosts.pick(index, |it| it.is_member() == (index % 3 != 0)),
@@ -72,6 +82,7 @@ struct Session {
     lab: Arc<Lab>,
     process: usize,
     command: Command,
+    connection: Arc<Connection>,
     driver: PoolDriver,
     document: Arc<Document>,
     file: PoolsFile,
@@ -92,19 +103,33 @@ impl Session {
         let process = connection.process;
         let mut checker = lab.checker();
         let target = select_target(&checker.hosts, command)?;
+        let last_plan = checker.saved_plans.len().checked_sub(1);
         let plan = match command {
-            Command::RunSavedPlan => Some(checker.saved_plans.len().checked_sub(1)?),
+            Command::RunSavedPlan | Command::RunSavedPlanElsewhere => Some(last_plan?),
+            Command::RunOutdatedPlan => Some(last_plan.filter(|index| {
+                let saved = &checker.saved_plans[*index];
+                saved.purpose == Purpose::Apply
+                    && saved
+                        .document
+                        .has_other_pools(&checker.document(), |pool| pool["repair"] = Value::Null)
+            })?),
             _ => None,
         };
         let saved = plan.map(|index| &checker.saved_plans[index]);
-        let document = saved.map_or_else(|| checker.document(), |it| it.document.clone());
+        let reviewed = saved.filter(|_| command != Command::RunOutdatedPlan);
+        let document = reviewed.map_or_else(|| checker.document(), |it| it.document.clone());
         let saved_plan = saved.map(|it| (it.purpose, it.agreement.clone()));
+
         let hostname = target.as_ref().map_or("", Host::name).to_owned();
         lab.trace.log(format_args!(
             "#{process} starts {} {hostname}",
             flow_style(&command)
         ));
-        let effective = match saved_plan {
+
+        let effective = match saved_plan
+            .as_ref()
+            .filter(|_| command == Command::RunSavedPlan)
+        {
             Some((Purpose::Apply, _)) => Command::Apply,
             Some((Purpose::Service, _)) => Command::Service(Service::default()),
             Some((Purpose::Delete, _)) => Command::Delete,
@@ -114,10 +139,20 @@ impl Session {
         run.target = target.map(|it| it.id().to_owned());
         run.saved_plan = plan;
         run.has_hooks = lab.hook_time.is_some();
+        let is_elsewhere = run.is_elsewhere();
+        if neighbours::is_palette_busy(&lab) {
+            run.disturbances.insert(Disturbance::Command);
+        }
         checker.start_run(process, run, lab.faults.lock().unwrap().any());
         drop(checker);
+
+        let url = match is_elsewhere {
+            true => OtherRegion::url(&lab.testbed),
+            false => lab.testbed.maas_url(),
+        };
         Some(Self {
-            driver: new_driver(&lab, connection),
+            driver: new_driver(&lab, &connection, url),
+            connection,
             file: lab.parse(&document),
             lab,
             process,
@@ -146,6 +181,14 @@ impl Session {
             hostname,
             ..
         } = self;
+        if !matches!(
+            self.command,
+            Command::Apply | Command::Service(_) | Command::Delete | Command::Describe
+        ) && let Some(result) = self.run_forgery().await
+        {
+            return result;
+        }
+
         let machine = MachineSet::Machine(hostname.clone());
         let requested = RepairOptions::new().machines([hostname]);
         match self.command {
@@ -166,7 +209,11 @@ impl Session {
                     .await
             }
             Command::SavePlan(purpose) => self.save_plan(purpose).await,
-            Command::RunSavedPlan => {
+            Command::Borrow(count) => neighbours::borrow(&self.lab, &self.connection, count).await,
+            Command::ApplyCluster => neighbours::apply_cluster(&self.lab, &self.connection).await,
+            Command::DeleteCluster => neighbours::delete_cluster(&self.lab, &self.connection).await,
+            Command::DeleteElsewhere => self.finish(driver.destroy(file)).await,
+            Command::RunSavedPlan | Command::RunOutdatedPlan | Command::RunSavedPlanElsewhere => {
                 let (purpose, agreement) = self.saved_plan.as_ref().unwrap();
                 self.run_for(
                     *purpose,
@@ -222,16 +269,17 @@ impl Session {
         options
     }
 
-    /// Returns what a plan allows, or `None` if it is blocked, and its text.
-    async fn plan(
-        &self,
-        purpose: Purpose,
-        service: Service,
-    ) -> Result<(Option<SavedPlan>, String), Error> {
+    async fn plan(&self, purpose: Purpose, service: Service) -> Result<Expectation, Error> {
         let Self { driver, file, .. } = self;
+        let mut allocations = Vec::new();
         let (text, is_feasible, agreement) = match purpose {
             Purpose::Apply => {
                 let plan = driver.preview(file).await?;
+                for action in plan.plan.steps.iter().flat_map(|it| &it.actions) {
+                    if let Verb::Allocate { system_id, .. } = &action.verb {
+                        allocations.push(system_id.clone());
+                    }
+                }
                 (plan.to_string(), plan.feasible, plan.agreement)
             }
             Purpose::Service => {
@@ -245,10 +293,41 @@ impl Session {
                 (plan.to_string(), plan.blockers.is_empty(), plan.agreement)
             }
         };
+
         self.lab
             .trace
             .log(format_args!("#{} plans: {text}", self.process));
-        Ok((agreement.filter(|_| is_feasible), text))
+        Ok(Expectation {
+            agreement: agreement.filter(|_| is_feasible),
+            members: self.lab.checker().hosts.members().cloned().collect(),
+            allocations,
+            text,
+        })
+    }
+
+    /// Performs the forgery of this command, if the history has one. `<machine0>` and `<node0>` name the first member.
+    async fn run_forgery(&self) -> Option<Result<(), Error>> {
+        let forgery = self.lab.forgery.lock().unwrap().clone();
+        let forgery = forgery.filter(|it| it.command == self.command)?;
+
+        let mut hosts = self.lab.checker().hosts.all.clone();
+        hosts.sort_by_key(|it| (!it.is_member(), it.machine.owner.is_none()));
+        let placeholders = hosts.iter().enumerate().flat_map(|(index, host)| {
+            [
+                (format!("machine{index}"), host.id().to_owned()),
+                (format!("node{index}"), host.node_name.clone()),
+            ]
+        });
+        Some(
+            forgery
+                .perform(
+                    &self.lab.testbed,
+                    &self.connection,
+                    placeholders.collect(),
+                    |id| self.lab.shut_down(self.process, id),
+                )
+                .await,
+        )
     }
 
     async fn run_for(
@@ -270,16 +349,18 @@ impl Session {
     /// Runs a command. While nothing interferes, it gets the plan first, which the checker compares with the run.
     async fn plan_and_run(&self, purpose: Purpose, service: Service) -> Result<(), Error> {
         let is_undisturbed = self.lab.checker().is_undisturbed(self.process);
-        if is_undisturbed && let Ok((agreement, text)) = self.plan(purpose, service).await {
-            let mut checker = self.lab.checker();
-            let expectation = Expectation::new(agreement, text, &checker.hosts);
-            checker.expect(self.process, expectation);
+        if is_undisturbed && let Ok(expectation) = self.plan(purpose, service).await {
+            self.lab.checker().expect(self.process, expectation);
         }
-        self.run_for(purpose, &self.driver, service).await
+
+        match self.run_forgery().await {
+            Some(result) => result,
+            None => self.run_for(purpose, &self.driver, service).await,
+        }
     }
 
     async fn save_plan(&self, purpose: Purpose) -> Result<(), Error> {
-        let (agreement, _) = self.plan(purpose, Service::default()).await?;
+        let agreement = self.plan(purpose, Service::default()).await?.agreement;
         let agreement =
             agreement.ok_or_else(|| Error::new(ErrorKind::Refused, "the plan is blocked"))?;
         let mut checker = self.lab.checker();
@@ -289,7 +370,11 @@ impl Session {
     }
 
     async fn describe(&self) -> Result<(), Error> {
-        let described = self.driver.describe(NAME).await?;
+        let mut described = self.driver.describe(NAME).await?;
+        if self.run_forgery().await.is_some() {
+            described.pools[0].size += 1;
+        }
+
         let current = self.driver.preview(&self.file).await?;
         let has_user_data = described.pools.iter().any(|pool| pool.user_data.is_some());
         if current.feasible
@@ -332,13 +417,9 @@ impl Session {
     }
 }
 
-fn new_driver(lab: &Arc<Lab>, connection: Arc<Connection>) -> PoolDriver {
+fn new_driver(lab: &Arc<Lab>, connection: &Arc<Connection>, url: String) -> PoolDriver {
     let process = connection.process;
-    let maas = maas_client::Client::builder(lab.testbed.maas_url())
-        .api_key(lab.testbed.maas_api_key().parse().unwrap())
-        .clock(client_clock(lab.testbed.clock()))
-        .shared_transport(connection);
-    let driver = PoolDriver::new(maas.build().unwrap());
+    let driver = PoolDriver::new(maas_client(&lab.testbed, url, connection.clone()));
     let driver = driver.watch(
         WatchOptions::new()
             .interval(MINUTE)

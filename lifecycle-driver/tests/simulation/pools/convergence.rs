@@ -6,10 +6,14 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::commands::Users;
 use super::faults;
-use super::hosts::Host;
+use super::hosts::{Holder, Host};
 use super::lab::Lab;
-use super::other_people::{OTHER_USER, try_action};
+use super::neighbours;
+use super::other_people::try_action;
 use super::steps::{Command, OtherAction, Purpose};
+use crate::checks::Check;
+use crate::exemptions::Exemption;
+use crate::processes::MINUTE;
 
 /// In this time, leases expire and MAAS queries each BMC.
 const SETTLE_TIME: Duration = Duration::from_secs(8 * 60);
@@ -23,7 +27,11 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
     let result = users.run(Command::Apply).await.unwrap();
     match &result {
         Ok(()) => lab.checker().check_fences_have_ended(),
-        Err(error) => lab.checker().check_blocker_exists(error),
+        Err(error) => {
+            let checker = lab.checker();
+            lab.trace
+                .record(checker.check_blocker_exists(&checker.document(), error));
+        }
     }
 
     lab.trace.log("END of other people's changes");
@@ -32,26 +40,24 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
         lab.maas.machine(host.id()).abort(None).await.unwrap();
     }
     remove_blockers(lab, users).await;
-    if let Err(error) = converge(lab, users).await {
-        return lab.trace.violate("apply converges", describe(&error));
-    }
-    lab.checker().check_pools_match_document();
+    let result = converge(lab, users).await;
+    lab.trace
+        .record(Check::Converges.forbids(result.as_ref().err().map(describe)));
+    let document = lab.checker().document();
+    lab.trace
+        .record_all(lab.checker().check_pools_match(&document));
     match users.run(Command::SavePlan(Purpose::Apply)).await.unwrap() {
         Ok(()) => lab.checker().check_last_plan_is_empty(),
         Err(error) => lab
             .trace
-            .violate("the plan after apply is empty", describe(&error)),
+            .record(Check::NextPlanIsEmpty.fails(describe(&error))),
     }
 
     match users.run(Command::Delete).await.unwrap() {
-        Err(error) if error.kind() != ErrorKind::NotFound => {
-            lab.trace.violate("delete succeeds", describe(&error));
-        }
+        Err(error) if error.kind() != ErrorKind::NotFound => lab
+            .trace
+            .record(Check::NothingLeaks.fails(describe(&error))),
         _ => lab.checker().check_nothing_leaked(),
-    }
-    for machine in lab.maas.machines().list(&Default::default()).await.unwrap() {
-        lab.checker()
-            .check_description(&machine.system_id, &machine.description);
     }
 }
 
@@ -91,6 +97,11 @@ async fn converge(lab: &Lab, users: &mut Users) -> Result<(), Error> {
     }
     let unfinished = lab.checker().unfinished_services();
     if !unfinished.is_empty() {
+        lab.trace.record(
+            Check::Converges
+                .holds()
+                .unless(true, Exemption::InterruptedService),
+        );
         for service in unfinished {
             users.run(Command::Service(service)).await;
         }
@@ -123,27 +134,35 @@ async fn remove_blockers(lab: &Lab, users: &mut Users) {
     for _ in hosts_that(lab, Host::is_in_maintenance) {
         users.run(Command::EndMaintenance(0)).await;
     }
-    for host in hosts_that(lab, |it| it.is_preexisting) {
-        lab.region.end_vm_host(host.id()).ok();
-    }
     users.run(Command::Resume).await;
-    // MAAS would release an enlisted machine to New.
-    let is_enlisted = |it: &Host| it.name().starts_with("old");
+    if neighbours::has_cluster(lab) {
+        users.run(Command::DeleteCluster).await;
+    }
+
     while let Some(index) = hosts_that(lab, |it| it.pool().is_some())
         .iter()
-        .position(is_enlisted)
+        .position(Host::is_uncommissioned)
     {
         if !matches!(users.run(Command::Disown(index)).await, Some(Ok(()))) {
             break;
         }
     }
-    let is_unmanaged =
-        |it: &Host| it.pool().is_none() && (it.is_preexisting || it.has_annotation("disowned"));
+    // A VM must be gone before its host.
     for host in hosts_that(lab, |it| {
-        is_unmanaged(it) || it.machine.owner.as_deref() == Some(OTHER_USER)
+        it.is_uncommissioned() && it.pool().is_none() && it.machine.owner.is_some()
+    }) {
+        lab.checker().release_by_hand(host.id());
+        tokio::time::sleep(MINUTE).await;
+    }
+    for host in hosts_that(lab, |it| it.is_preexisting) {
+        lab.region.end_vm_host(host.id()).ok();
+    }
+    for host in hosts_that(lab, |it| {
+        it.is_unmanaged() || matches!(it.holder, Holder::OtherUser | Holder::Borrower(_))
     }) {
         lab.checker().release_by_hand(host.id());
     }
+
     for host in hosts_that(lab, Host::is_member) {
         let mut checker = lab.checker();
         if !host.is_powered() && host.has_lost_address(&checker.hosts) {

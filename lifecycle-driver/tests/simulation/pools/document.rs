@@ -1,15 +1,48 @@
 //! The user's pools document, and random edits of it. The checker reads it as JSON, without the driver's types.
 
+use base64::prelude::{BASE64_STANDARD, Engine};
 use lifecycle_driver::pools::PoolsFile;
 use serde_json::{Value, json};
 
+use super::hosts::Host;
+use crate::differences::items;
 use crate::edits::{Edit, Field, set, share_of};
+use crate::requests::Write;
 
 pub(super) const NAME: &str = "lab";
 pub(super) const KUBECONFIG: &str = "workers.kubeconfig";
 pub(super) const RESTART_LABEL: &str = "nke.nvidia.com/reboot";
 pub(super) const REPLACE_LABEL: &str = "nke.nvidia.com/terminate";
 pub(super) const LABEL_VALUE: &str = "requested-by-nvsentinel";
+
+const DEFAULT_DRAIN_DEADLINE_S: i64 = 900;
+
+/// Returns the name of the MAAS tag that reserves machines for a pool, and records its kept disks.
+pub(super) fn pool_tag(pool: &str) -> String {
+    format!("palette-maas_{NAME}_{pool}")
+}
+
+/// The settings with which a machine is deployed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Revision {
+    pub(super) series: String,
+    pub(super) user_data: Option<String>,
+    pub(super) is_in_memory: bool,
+}
+
+impl Revision {
+    pub(super) fn of(deployment: &Write) -> Self {
+        let decode = |text| String::from_utf8(BASE64_STANDARD.decode(text).unwrap()).unwrap();
+        let series = deployment.form.get("distro_series");
+        Self {
+            series: series
+                .map_or("", |it| it.trim_start_matches("ubuntu/"))
+                .replace("22.04", "jammy"),
+            user_data: deployment.form.get("user_data").map(decode),
+            is_in_memory: deployment.sets("ephemeral_deploy"),
+        }
+    }
+}
 
 pub(super) fn fields() -> Vec<Field> {
     let fields = [
@@ -45,7 +78,7 @@ pub(super) fn fields() -> Vec<Field> {
         (
             "/pools/*/keep_disks",
             12,
-            json!([["sdb"], ["sdb"], ["sdb"], null]),
+            json!([["sdb"], ["sdb", "sdc"], ["sdb", "sdc"], ["sdc"], null]),
         ),
         (
             "/pools/*/machines/arch",
@@ -182,6 +215,17 @@ impl Document {
         Self(json)
     }
 
+    /// Whether the pools differ, after `ignore` has removed some of their fields.
+    pub(super) fn has_other_pools(&self, other: &Self, ignore: fn(&mut Value)) -> bool {
+        let normalize = |pool: Pool<'_>| {
+            let mut json = pool.0.clone();
+            json["image"] = pool.series().into();
+            ignore(&mut json);
+            json
+        };
+        !self.pools().map(normalize).eq(other.pools().map(normalize))
+    }
+
     pub(super) fn text(&self) -> String {
         self.0.to_string()
     }
@@ -251,8 +295,45 @@ impl<'a> Pool<'a> {
         self.0["same_machine"] == true
     }
 
-    pub(super) fn keeps_disk(self) -> bool {
-        !self.0["keep_disks"].is_null()
+    pub(super) fn kept_disks(self) -> Vec<String> {
+        items(&self.0["keep_disks"])
+            .map(|it| it.as_str().unwrap().to_owned())
+            .collect()
+    }
+
+    pub(super) fn revision(self) -> Revision {
+        Revision {
+            series: self.series().to_owned(),
+            user_data: self.0["user_data"].as_str().map(str::to_owned),
+            is_in_memory: self.0["in_memory"] == true,
+        }
+    }
+
+    /// Whether a machine meets the pool's constraints.
+    pub(super) fn accepts(self, host: &Host) -> bool {
+        let (wanted, machine) = (&self.0["machines"], &host.machine);
+        let minimum = |name: &str| wanted[name].as_u64().unwrap_or(0);
+        let zones = &wanted["availability_zones"];
+
+        wanted["arch"]
+            .as_str()
+            .is_none_or(|it| it == machine.architecture)
+            && wanted["resource_pool"]
+                .as_str()
+                .is_none_or(|it| it.is_empty() || it == machine.pool)
+            && (zones.is_null() || items(zones).any(|it| *it == machine.zone))
+            && items(&wanted["tags"]).all(|tag| machine.tags.iter().any(|it| tag == it))
+            && machine.cpu_count >= minimum("min_cpu")
+            && machine.memory_mib >= minimum("min_memory_mib")
+            && machine.boot_disk_bytes >= minimum("min_disk_gb") * 1_000_000_000
+            && (self.0["in_memory"] != true || machine.memory_mib >= 16_384)
+    }
+
+    pub(super) fn drain_deadline_ms(self) -> i64 {
+        self.0["drain_deadline_s"]
+            .as_i64()
+            .unwrap_or(DEFAULT_DRAIN_DEADLINE_S)
+            * 1000
     }
 
     pub(super) fn forces_drains(self) -> bool {

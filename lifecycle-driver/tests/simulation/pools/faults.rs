@@ -1,7 +1,7 @@
 //! Faults of hardware, operating systems, hooks and Kubernetes, and their repair.
 
 use super::checker::run::Disturbance;
-use super::hosts::{Ailment, Host};
+use super::hosts::{Ailment, Host, Hosts};
 use super::lab::{Lab, StandingFaults};
 use super::steps::Fault;
 use crate::history::name_of;
@@ -12,7 +12,10 @@ pub(super) fn inject(lab: &Lab, fault: Fault) {
     lab.trace.came_up(&name_of(&fault));
     if try_inject(lab, fault).is_some() {
         lab.trace.took_effect(&name_of(&fault));
-        lab.checker().disturb(Disturbance::Health);
+        // An outage disturbs only the runs that meet it.
+        if !matches!(fault, Fault::KubernetesOutage(_)) {
+            lab.checker().disturb(Disturbance::Health);
+        }
     }
 }
 
@@ -21,22 +24,23 @@ fn try_inject(lab: &Lab, fault: Fault) -> Option<()> {
     let hosts = &mut lab.checker().hosts;
     let mut faults = lab.faults.lock().unwrap();
     match fault {
-        Fault::LoseBmc(index) => {
-            lab.region
-                .lose_power_controller(hosts.pick(index, Host::is_member)?.name(), true);
-            faults.has_dead_bmc = true;
-        }
-        Fault::FailBmc(index) => {
-            lab.region
-                .fail_power_actions(hosts.pick(index, |_| true)?.name(), true);
+        Fault::LoseBmc(index) | Fault::FailBmc(index) => {
+            let is_lost = matches!(fault, Fault::LoseBmc(_));
+            let host = hosts.pick(index, |it| it.is_member() || !is_lost)?;
+            match is_lost {
+                true => lab.region.lose_power_controller(host.name(), true),
+                false => lab.region.fail_power_actions(host.name(), true),
+            }
+            hosts.get_mut(host.id()).has_dead_bmc = true;
             faults.has_dead_bmc = true;
         }
         Fault::RestoreBmcs => {
             std::mem::take(&mut faults.has_dead_bmc).then_some(())?;
-            hosts
-                .all
-                .iter()
-                .for_each(|it| lab.region.lose_power_controller(it.name(), false));
+            restore_bmcs(lab, hosts);
+        }
+        Fault::KubernetesOutage(seconds) => {
+            hosts.has_kubernetes().then_some(())?;
+            faults.kubernetes_returns_ms = lab.trace.now_ms() + seconds * 1000;
         }
         Fault::FailDeployments(gap) => {
             let failing = hosts.all.iter().step_by(gap + 1);
@@ -60,6 +64,7 @@ fn try_inject(lab: &Lab, fault: Fault) -> Option<()> {
                 _ => Ailment::ApplicationStopped,
             });
         }
+        Fault::BreakApplication(more) => hosts.broken_applications = more + 1,
         Fault::FailNextHook => {
             lab.hook_time?;
             faults.fails_next_hook = true;
@@ -80,13 +85,21 @@ fn try_inject(lab: &Lab, fault: Fault) -> Option<()> {
     Some(())
 }
 
+fn restore_bmcs(lab: &Lab, hosts: &mut Hosts) {
+    for host in &mut hosts.all {
+        lab.region.lose_power_controller(host.name(), false);
+        host.has_dead_bmc = false;
+    }
+}
+
 /// Ends every fault. Stale Nodes stay, because only a person would delete them.
 pub(super) fn heal(lab: &Lab) {
     lab.network.heal();
     *lab.faults.lock().unwrap() = StandingFaults::default();
     let hosts = &mut lab.checker().hosts;
+    restore_bmcs(lab, hosts);
+    hosts.broken_applications = 0;
     for host in hosts.all.clone() {
-        lab.region.lose_power_controller(host.name(), false);
         lab.region.pass_tests(host.name());
         hosts.cure(host.id());
     }

@@ -7,8 +7,10 @@ use testbed::kubernetes::{Cluster, is_ready};
 use testbed::maas::MachineSummary;
 use testbed::{Region, SimClock};
 
-use super::document::NAME;
+use super::document::{NAME, Revision};
 use super::steps::Kubernetes;
+use crate::region_state::MAINTENANCE;
+use crate::requests::{Kind, Write};
 
 pub(super) const OUR_USER: &str = "admin";
 pub(super) const MANUAL_MACHINE: &str = "node04";
@@ -21,6 +23,21 @@ pub(super) enum Ailment {
     Hung,
     Corrupt,
     ApplicationStopped,
+    /// No reboot starts it.
+    ApplicationBroken,
+}
+
+/// Who has allocated a machine.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Holder {
+    /// It is free, or was running before the first command.
+    #[default]
+    Nobody,
+    Pools,
+    /// A call of `borrow` in this process.
+    Borrower(usize),
+    Palette,
+    OtherUser,
 }
 
 #[derive(Clone, Default)]
@@ -37,8 +54,25 @@ pub(super) struct Host {
     pub(super) is_up: bool,
     /// When it last stopped serving.
     pub(super) down_since_ms: i64,
-    /// When its operating system last began to respond.
-    pub(super) up_since_ms: i64,
+    /// When it last began to serve.
+    pub(super) serving_since_ms: i64,
+    pub(super) holder: Holder,
+    /// Whether Palette has ever allocated it.
+    pub(super) was_in_cluster: bool,
+    /// Whether it has failed or was removed, after which the pools avoid it for some time.
+    pub(super) may_be_excluded: bool,
+    /// The settings of our last deployment, until it is free.
+    pub(super) deployed_as: Option<Revision>,
+    pub(super) is_cordoned_by_us: bool,
+    /// When we claimed or cordoned it, whichever was first. The hooks of a drain start then.
+    pub(super) drain_started_ms: Option<i64>,
+    /// The boot in which its Node was last fenced.
+    pub(super) fenced_boot: Option<u32>,
+    pub(super) has_dead_bmc: bool,
+    /// When it was last locked, or had a dead BMC.
+    pub(super) unreachable_ms: Option<i64>,
+    /// When it last had the status Failed testing.
+    pub(super) failed_test_ms: Option<i64>,
     /// The addresses of its installed system, which MAAS may have released since.
     pub(super) addresses: Vec<String>,
     /// Every pool that it has belonged to.
@@ -47,10 +81,12 @@ pub(super) struct Host {
     pub(super) is_known_worker: bool,
     /// The hostname at its deployment.
     pub(super) node_name: String,
+    /// Every name that its Node has had.
+    pub(super) node_names: BTreeSet<String>,
     /// The boot that ran hardware tests instead of the installed system.
     test_boot: Option<u32>,
     /// The boot in which the kubelet has registered.
-    registered_boot: Option<u32>,
+    pub(super) registered_boot: Option<u32>,
 }
 
 impl Host {
@@ -100,6 +136,32 @@ impl Host {
         self.is_member() && self.has_annotation("joined")
     }
 
+    /// Whether it is in use and serves. After a failed release, the system may still run, but cannot return to its pool.
+    pub(super) fn is_working(&self) -> bool {
+        self.is_in_use()
+            && self.is_serving()
+            && self.has_status(&["Deployed"])
+            && !self.machine.osystem.is_empty()
+    }
+
+    /// Whether it is off, or runs hardware tests, after which MAAS leaves it off.
+    pub(super) fn is_being_stopped(&self) -> bool {
+        self.has_status(&["Testing"]) || self.has_status(&["Deployed"]) && !self.is_powered()
+    }
+
+    /// Whether the tag of a `same_machine` pool reserves it.
+    pub(super) fn is_reserved(&self) -> bool {
+        self.machine
+            .tags
+            .iter()
+            .any(|it| it.starts_with("palette-maas_"))
+    }
+
+    /// Whether MAAS would not release it to Ready: it was enlisted as deployed, or composed for an allocation.
+    pub(super) fn is_uncommissioned(&self) -> bool {
+        !self.name().starts_with("node")
+    }
+
     /// MAAS has no timeout for this status, and stays in it if the BMC fails just after the erasure.
     pub(super) fn is_erasing_and_named_in(&self, text: &str) -> bool {
         self.has_status(&["Disk erasing"]) && text.contains(&format!("{} (", self.name()))
@@ -111,7 +173,7 @@ impl Host {
     }
 
     pub(super) fn is_in_maintenance(&self) -> bool {
-        self.machine.tags.iter().any(|it| it == "maintenance")
+        self.machine.tags.iter().any(|it| it == MAINTENANCE)
     }
 
     pub(super) fn is_powered(&self) -> bool {
@@ -143,8 +205,67 @@ impl Host {
         })
     }
 
-    fn update(&mut self, machine: MachineSummary, epoch_ms: i64) {
-        let before = std::mem::replace(&mut self.machine, machine);
+    /// Records a write that the server has accepted. `holder` stands for its command.
+    pub(super) fn record_write(&mut self, write: &Write, holder: Holder) {
+        match write.kind {
+            Kind::Allocate => self.holder = holder,
+            Kind::Deploy => self.deployed_as = Some(Revision::of(write)),
+            Kind::Release => self.may_be_excluded |= self.is_member() && !self.is_working(),
+            Kind::Cordon => self.is_cordoned_by_us = true,
+            Kind::Uncordon | Kind::DeleteNode => self.is_cordoned_by_us = false,
+            Kind::Fence => self.fenced_boot = self.registered_boot,
+            _ => {}
+        }
+    }
+
+    /// Follows a change of the owner. Returns whether someone has allocated the machine without a request of ours.
+    fn update_holder(&mut self, before: &MachineSummary) -> bool {
+        let was_leaving = ["Releasing", "Disk erasing"].contains(&&*before.status);
+        let is_free = self.has_status(&["Ready", "New"]) && before.status != self.machine.status;
+        // Palette can allocate a machine before we have seen it free.
+        let was_free = was_leaving && self.has_status(&["Allocated", "Deploying"]);
+        if is_free || was_free {
+            self.tenure += 1;
+            (self.is_preexisting, self.holder, self.deployed_as) = (false, Holder::Nobody, None);
+            self.is_cordoned_by_us = false;
+        }
+
+        let is_taken =
+            self.holder == Holder::Nobody && self.machine.owner.is_some() && !self.is_preexisting;
+        if is_taken {
+            self.holder = if self.is_ours() {
+                Holder::Palette
+            } else {
+                Holder::OtherUser
+            };
+            self.was_in_cluster |= self.is_ours();
+        }
+        is_taken
+    }
+
+    /// Remembers the states that have consequences after they end.
+    fn update_past(&mut self, now_ms: i64) {
+        if self.has_dead_bmc || self.machine.locked {
+            self.unreachable_ms = Some(now_ms);
+        }
+        if self.has_status(&["Failed testing"]) {
+            self.failed_test_ms = Some(now_ms);
+        }
+        self.may_be_excluded |= self.machine.status.contains("ailed")
+            || self.has_annotation("removed")
+            || self.has_dead_bmc;
+
+        let is_draining = self.is_cordoned_by_us
+            || self.has_annotation("leaving")
+            || self.has_annotation("service")
+            || self.is_under_repair();
+        self.drain_started_ms = self
+            .drain_started_ms
+            .or(Some(now_ms))
+            .filter(|_| is_draining);
+    }
+
+    fn update_system(&mut self, before: &MachineSummary, epoch_ms: i64) {
         let became = |status: &str| self.machine.status == status && before.status != status;
         if became("Deploying") {
             self.installation += 1;
@@ -157,17 +278,15 @@ impl Host {
         }
         if became("Deploying") || self.node_name.is_empty() {
             self.node_name.clone_from(&self.machine.hostname);
-        }
-        if became("Ready") || became("New") {
-            self.tenure += 1;
-            self.is_preexisting = false;
+            self.node_names.insert(self.node_name.clone());
         }
         self.pools.extend(self.pool().map(str::to_owned));
         if before.status == "Testing" {
             self.test_boot = Some(self.machine.starts);
         }
         if self.machine.starts != before.starts {
-            self.ailment.take_if(|it| *it != Ailment::Corrupt);
+            self.ailment
+                .take_if(|it| !matches!(it, Ailment::Corrupt | Ailment::ApplicationBroken));
         }
         let has_booted = self.test_boot != Some(self.machine.starts)
             && epoch_ms >= self.machine.started_ms + BOOT_MS;
@@ -188,6 +307,10 @@ pub(super) struct Hosts {
     /// When each kubelet was last running, by system ID.
     heartbeats: BTreeMap<String, i64>,
     pub(super) synced_ms: i64,
+    /// The number of future installations whose application does not start.
+    pub(super) broken_applications: usize,
+    /// The system ID of the machine that the current step prefers.
+    pub(super) aim: Option<String>,
 }
 
 impl Hosts {
@@ -202,6 +325,8 @@ impl Hosts {
             cluster: Cluster::new("1.34.3"),
             heartbeats: BTreeMap::new(),
             synced_ms: 0,
+            broken_applications: 0,
+            aim: None,
             region,
             clock,
             kubernetes,
@@ -227,7 +352,10 @@ impl Hosts {
     /// Returns the host with this index among those that match. The index wraps around.
     pub(super) fn pick(&self, index: usize, matches: impl Fn(&Host) -> bool) -> Option<Host> {
         let found = Vec::from_iter(self.all.iter().filter(|it| matches(it)));
-        Some(found[index.checked_rem(found.len())?].clone())
+        let aimed = found
+            .iter()
+            .position(|it| self.aim.as_deref() == Some(it.id()));
+        Some(found[aimed.or(index.checked_rem(found.len()))?].clone())
     }
 
     /// Returns the Node that the host's kubelet has registered.
@@ -259,36 +387,65 @@ impl Hosts {
     }
 
     /// Brings the hosts and their nodes up to date with the simulated machines.
-    pub(super) fn sync(&mut self, now_ms: i64) {
+    ///
+    /// Returns the system IDs of the machines that someone else has allocated since the last call.
+    pub(super) fn sync(&mut self, now_ms: i64) -> Vec<String> {
         self.synced_ms = now_ms;
         let epoch_ms = self.clock.now_millis();
-        for (host, machine) in self.all.iter_mut().zip(self.region.machines()) {
-            if host.is_serving() {
-                host.down_since_ms = now_ms;
+        let mut machines = BTreeMap::from_iter(
+            self.region
+                .machines()
+                .into_iter()
+                .map(|it| (it.system_id.clone(), it)),
+        );
+        // MAAS composes a VM for an allocation that no machine matches, and deletes it on release.
+        let composed = Vec::from_iter(
+            machines
+                .values()
+                .filter(|it| self.all.iter().all(|host| host.id() != it.system_id)),
+        );
+        self.all.extend(composed.into_iter().map(|it| Host {
+            machine: it.clone(),
+            holder: Holder::Pools,
+            ..Host::default()
+        }));
+
+        let mut taken = Vec::new();
+        for host in &mut self.all {
+            match host.is_serving() {
+                true => host.down_since_ms = now_ms,
+                false => host.serving_since_ms = now_ms,
             }
-            if !host.is_up {
-                host.up_since_ms = now_ms;
-            }
-            let installation = host.installation;
-            let node_name = host.node_name.clone();
-            host.update(machine, epoch_ms);
+            let (installation, node_name) = (host.installation, host.node_name.clone());
+            let machine = machines
+                .remove(host.id())
+                .unwrap_or_else(|| deleted(&host.machine));
+            let before = std::mem::replace(&mut host.machine, machine);
+
+            taken.extend(host.update_holder(&before).then(|| host.id().to_owned()));
+            host.update_system(&before, epoch_ms);
+            host.update_past(now_ms);
             if host.installation != installation {
+                host.ailment = (self.broken_applications > 0).then_some(Ailment::ApplicationBroken);
+                self.broken_applications = self.broken_applications.saturating_sub(1);
                 // The node of the earlier installation stays behind.
                 host.registered_boot
                     .take()
                     .inspect(|_| self.cluster.mark_unreachable(&node_name));
             }
         }
+
         if self.has_kubernetes() {
             (0..self.all.len()).for_each(|index| self.run_kubelet(index, now_ms));
             self.balance_pods();
         }
+        taken
     }
 
     fn run_kubelet(&mut self, index: usize, now_ms: i64) {
         let host = &mut self.all[index];
         let name = &host.node_name;
-        if !host.is_up || !host.is_ours() {
+        if !host.is_up || !matches!(host.holder, Holder::Nobody | Holder::Pools) {
             let is_overdue = self
                 .heartbeats
                 .get(name)
@@ -343,6 +500,15 @@ impl Hosts {
         node["status"]["addresses"] = addresses(name, ip_addresses);
         true
     }
+}
+
+fn deleted(machine: &MachineSummary) -> MachineSummary {
+    let mut deleted = MachineSummary::default();
+    deleted.system_id.clone_from(&machine.system_id);
+    deleted.hostname.clone_from(&machine.hostname);
+    deleted.status = "Deleted".to_owned();
+    deleted.power_state = "off".to_owned();
+    deleted
 }
 
 fn addresses(hostname: &str, ip_addresses: &[String]) -> Value {

@@ -8,30 +8,26 @@ use std::time::Duration;
 use bytes::Bytes;
 use http::Response;
 use lifecycle_driver::pools::PoolsFile;
-use maas_client::{Client, CreateMachine};
+use maas_client::Client;
 use serde_json::json;
 use tempfile::TempDir;
-use testbed::{InProcessServer, Region, Testbed, Timings};
+use testbed::{InProcessServer, Region, Testbed};
 
 use super::checker::Checker;
-use super::checker::change::{Change, Kind};
 use super::document::{Document, KUBECONFIG};
-use super::hosts::{Hosts, MANUAL_MACHINE, OUR_USER};
-use super::steps::ClockChange;
-use super::steps::{Kubernetes, Origin, Start};
+use super::hosts::Hosts;
+use super::inventory::{prepare_machines, start_testbed};
+use super::steps::{Command, Kubernetes, Start};
+use crate::checks::Check;
 use crate::edits::Edit;
+use crate::forgery::Forgery;
 use crate::network::{
-    Call, DirectConnection, Network, Servers, client_clock, respond, start_servers,
+    Call, DirectConnection, Failure, KUBERNETES_URL, Network, Servers, maas_client, respond,
+    unavailable,
 };
-use crate::processes::MINUTE;
+use crate::other_region::OtherRegion;
+use crate::requests::{Kind, Write};
 use crate::trace::Trace;
-
-/// Machines of the recorded inventory, with three power types, three zones and two resource pools.
-const MACHINES: [&str; 8] = [
-    "node02", "node03", "node09", "node11", "node13", "node14", "node18", "node19",
-];
-/// No request leaves the process, and no server can have port 0.
-const KUBERNETES_URL: &str = "http://127.0.0.2:0";
 
 /// Faults that stay until they are repaired.
 #[derive(Default)]
@@ -41,6 +37,7 @@ pub(super) struct StandingFaults {
     pub(super) has_failing_tests: bool,
     pub(super) has_dead_bmc: bool,
     pub(super) fails_next_hook: bool,
+    pub(super) kubernetes_returns_ms: i64,
 }
 
 impl StandingFaults {
@@ -61,6 +58,8 @@ pub(super) struct Lab {
     pub(super) maas: Client,
     pub(super) hook_time: Option<Duration>,
     pub(super) faults: Mutex<StandingFaults>,
+    pub(super) other_region: OtherRegion,
+    pub(super) forgery: Mutex<Option<Forgery<Command>>>,
     checker: Mutex<Checker>,
     server: InProcessServer,
     folder: TempDir,
@@ -69,12 +68,9 @@ pub(super) struct Lab {
 impl Lab {
     pub(super) async fn start(seed: u64, start: &Start, trace: Arc<Trace>) -> Arc<Self> {
         let testbed = start_testbed(seed, start).await;
-        let maas = Client::builder(testbed.maas_url())
-            .api_key(testbed.maas_api_key().parse().unwrap())
-            .clock(client_clock(testbed.clock()))
-            .transport(DirectConnection(testbed.in_process_server()));
-        let maas = maas.build().unwrap();
-        start_running_machines(&testbed.region(), &maas, &start.running).await;
+        let connection = Arc::new(DirectConnection(testbed.in_process_server()));
+        let maas = maas_client(&testbed, testbed.maas_url(), connection);
+        prepare_machines(&testbed.region(), &maas, start).await;
 
         let folder = trace.create_folder();
         let kubeconfig = json!({
@@ -91,6 +87,8 @@ impl Lab {
             network: Arc::new(Network::new(trace.clone(), seed)),
             hook_time: start.hook_seconds.map(Duration::from_secs),
             faults: Mutex::default(),
+            other_region: OtherRegion::default(),
+            forgery: Mutex::default(),
             checker: Mutex::new(Checker::new(
                 trace.clone(),
                 testbed.region(),
@@ -142,21 +140,16 @@ impl Lab {
 
     /// Does what the `shut_down` hook of a process does.
     pub(super) fn shut_down(&self, process: usize, system_id: &str) {
-        let change = Change {
-            kind: Kind::PowerOff,
-            system_id: Some(system_id.to_owned()),
-            sent_ms: self.trace.now_ms(),
-            process,
-        };
+        let write = Write::shutdown(process, system_id, self.trace.now_ms());
         let mut checker = self.checker();
         let hostname = checker.hosts.get(system_id).name().to_owned();
         self.trace
             .log(format_args!("#{process} shut_down hook {hostname}"));
-        checker.check_change(&change, |_| self.region.shut_down(&hostname).is_ok());
+        checker.check_write(&write, |_| self.region.shut_down(&hostname).is_ok());
     }
 
     fn respond(&self, hosts: &mut Hosts, call: Call) -> Response<Bytes> {
-        if call.request.uri().host() == Some("127.0.0.2") {
+        if is_for_kubernetes(&call) {
             let (parts, body) = call.request.into_parts();
             return hosts.cluster.respond(parts.uri.path(), &parts, &body);
         }
@@ -165,9 +158,9 @@ impl Lab {
 
     fn serve_write(&self, call: Call) -> Response<Bytes> {
         let mut checker = self.checker();
-        let change = Change::of(&call, &checker.hosts);
-        let host = change.system_id.as_ref().map(|id| checker.hosts.get(id));
-        if let Some(host) = host.filter(|_| change.kind == Kind::Deploy) {
+        let write = checker.classify(&call);
+        let host = write.system_id.as_ref().map(|id| checker.hosts.get(id));
+        if let Some(host) = host.filter(|_| write.kind == Kind::Deploy) {
             match self.faults.lock().unwrap().deployments.remove(host.id()) {
                 true => self
                     .region
@@ -175,26 +168,29 @@ impl Lab {
                 false => self.region.pass_next_deploy(host.name()),
             }
         }
+
         let summary = format!(
             "#{} {:?} {}",
             call.process,
-            change.kind,
+            write.kind,
             host.map_or("", |it| it.name())
-        );
-        let (method, path) = (
-            call.request.method().clone(),
-            call.request.uri().path().to_owned(),
         );
         let body = percent_encoding::percent_decode(call.request.body())
             .decode_utf8_lossy()
             .replace("palette-maas.", "");
-        let request = match change.kind {
-            Kind::Tag | Kind::Other => format!("{method} {path} {body}"),
-            Kind::Annotate | Kind::PatchNode | Kind::Uncordon | Kind::Release => body,
+        let request = match write.kind {
+            Kind::Palette => write.target.clone(),
+            Kind::Tag | Kind::Address | Kind::Unknown => format!("{} {body}", write.target),
+            Kind::Annotate
+            | Kind::PatchNode
+            | Kind::Uncordon
+            | Kind::Release
+            | Kind::UpdateMachine => body,
             _ => String::new(),
         };
+
         let mut response = Response::default();
-        checker.check_change(&change, |hosts| {
+        checker.check_write(&write, |hosts| {
             response = self.respond(hosts, call);
             let status = response.status().as_u16();
             self.trace
@@ -206,95 +202,43 @@ impl Lab {
     }
 }
 
+fn is_for_kubernetes(call: &Call) -> bool {
+    call.request.uri().host() == Some("127.0.0.2")
+}
+
 impl Servers for Lab {
     fn serve(&self, call: Call) -> Response<Bytes> {
+        let (process, url) = (call.process, call.request.uri().to_string());
+        if OtherRegion::is_target_of(&call.request) {
+            if call.is_write() {
+                self.trace.record(Check::OtherRegion.fails(&url));
+            }
+            return self.other_region.respond(call.request);
+        }
+        if is_for_kubernetes(&call)
+            && self.trace.now_ms() < self.faults.lock().unwrap().kubernetes_returns_ms
+        {
+            self.checker().record_kubernetes_failure(process);
+            return unavailable();
+        }
         if call.is_write() {
             return self.serve_write(call);
         }
+
         let mut checker = self.checker.lock().unwrap();
         checker.sync_if_stale();
-        let (process, lists_machines) = (
-            call.process,
-            call.request.uri().path().contains("/machines/"),
-        );
         let response = self.respond(&mut checker.hosts, call);
-        if lists_machines {
-            checker.record_read(process, response.body());
-        }
+        checker.record_read(process, &url, response.body());
         response
     }
 
-    fn disturb(&self) {
-        self.checker().disturb_by_network();
+    fn disturb(&self, process: usize, failure: Failure) {
+        self.checker().record_failure(process, failure);
     }
 
     fn is_port_open(&self, address: &str) -> bool {
         let checker = self.checker();
         let mut hosts = checker.hosts.all.iter();
         hosts.any(|it| it.is_serving() && it.addresses.iter().any(|own| own == address))
-    }
-}
-
-async fn start_testbed(seed: u64, start: &Start) -> Testbed {
-    let mut timings = Timings::default();
-    timings.deploy = Duration::from_secs(150);
-    timings.testing = Duration::from_secs(100);
-    timings.release = Duration::from_secs(30);
-    timings.quick_erase = Duration::from_secs(60);
-    timings.erase = Duration::from_secs(200);
-    let time = match start.clock_change {
-        None => crate::network::START_TIME,
-        Some(ClockChange::Forward) => "2026-03-29T00:30:00Z",
-        Some(ClockChange::Back) => "2026-10-25T00:10:00Z",
-    };
-    let testbed = start_servers(seed, timings, time).await;
-    let region = testbed.region();
-    for machine in region.machines() {
-        if MACHINES.contains(&&*machine.hostname)
-            || start.manual_power && machine.hostname == MANUAL_MACHINE
-        {
-            region
-                .set_serial(&machine.hostname, &machine.system_id)
-                .unwrap();
-        } else {
-            region.remove(&machine.system_id).unwrap();
-        }
-    }
-    testbed
-}
-
-async fn start_running_machines(region: &Region, maas: &Client, origins: &[Origin]) {
-    let machines = region.machines();
-    for (index, origin) in origins.iter().enumerate() {
-        if *origin == Origin::Enlisted {
-            let power = serde_json::from_value::<maas_client::PowerParameters>(
-                json!({"power_address": "127.0.0.9"}),
-            );
-            let options = CreateMachine::new()
-                .hostname(format!("old{index}"))
-                .deployed(true);
-            let options = options.power_type("ipmi").power_parameters(power.unwrap());
-            let address = format!("52:54:00:aa:00:{index:02}");
-            let created = maas
-                .machines()
-                .create("amd64/generic", [address], &options)
-                .await;
-            region.set_power(&created.unwrap().system_id, true).unwrap();
-        } else {
-            region
-                .allocate(&machines[index].system_id, OUR_USER, "")
-                .unwrap();
-            region.deploy(&machines[index].system_id, "jammy").unwrap();
-        }
-    }
-    tokio::time::sleep(5 * MINUTE).await;
-    for (machine, _) in machines
-        .iter()
-        .zip(origins)
-        .filter(|(_, it)| **it == Origin::VmHost)
-    {
-        region
-            .make_vm_host(&machine.system_id, &machine.hostname)
-            .unwrap();
     }
 }

@@ -7,7 +7,9 @@ mod document;
 mod examples;
 mod faults;
 mod hosts;
+mod inventory;
 mod lab;
+mod neighbours;
 mod other_people;
 mod steps;
 
@@ -17,8 +19,11 @@ use proptest::prelude::*;
 
 use self::commands::Users;
 use self::lab::Lab;
-use self::steps::{Action, Command, Start, UserAction};
+use self::steps::{Action, Command, Origin, Start, UserAction};
+use crate::checks::Scope;
 use crate::coverage::{assert_covered, public_methods, schema_field_paths};
+use crate::edits::Field;
+use crate::forgery::assert_every_check_can_fail;
 use crate::history::{History, Step, flow_style};
 use crate::search::{
     HistoryOf, Scenario, assert_deterministic, replay_stored_histories, run, search,
@@ -32,7 +37,8 @@ impl Scenario for MachinePools {
     type Action = Action;
 
     const NAME: &str = "pools";
-    const COUNTS: (u64, u64) = (40, 2000);
+    const SCOPE: Scope = Scope::Pools;
+    const COUNTS: (u64, u64) = (60, 1200);
 
     fn starts() -> impl Strategy<Value = Start> {
         steps::starts()
@@ -42,17 +48,37 @@ impl Scenario for MachinePools {
         steps::any_steps()
     }
 
+    fn fields() -> Vec<Field> {
+        document::fields()
+    }
+
     async fn run(history: &HistoryOf<Self>, trace: Arc<Trace>) {
         let start = &history.start;
         let lab = Lab::start(history.seed, start, trace.clone()).await;
         let mut users = Users::new(lab.clone());
-        for _ in start.running.iter().filter(|_| start.adopted) {
-            users.run(Command::Adopt(0)).await;
+        for origin in start.running.iter().filter(|_| start.adopted) {
+            // A VM is the last machine, and its host stays outside the pools.
+            let unmanaged = lab
+                .checker()
+                .hosts
+                .all
+                .iter()
+                .filter(|it| it.is_unmanaged())
+                .count();
+            let index = if *origin == Origin::ComposedVm {
+                unmanaged - 1
+            } else {
+                0
+            };
+            users.run(Command::Adopt(index)).await;
         }
         users.run(Command::Apply).await;
+
         for step in &history.steps {
             trace.log(format_args!("STEP {}", flow_style(step)));
+            lab.checker().hosts.aim = lab.network.aim(step.aimed);
             take_step(&lab, &mut users, &step.action).await;
+            lab.checker().hosts.aim = None;
             users.processes.wait(step.then).await;
         }
         convergence::check(&lab, &mut users).await;
@@ -66,11 +92,18 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
             lab.edit(edit);
             users.start(Command::Apply).await;
         }
+        Action::User(UserAction::Wait) => {}
         Action::User(UserAction::Interrupt) => users.processes.interrupt().await,
         Action::Command(command) => users.start(*command).await,
         Action::Other(action) => other_people::act(lab, *action).await,
         Action::Fault(fault) => faults::inject(lab, *fault),
         Action::Network(fault) => lab.network.arm(*fault),
+        Action::Forge { forge } => {
+            *lab.forgery.lock().unwrap() = Some(forge.clone());
+            if !forge.later {
+                users.start(forge.command).await;
+            }
+        }
     }
 }
 
@@ -82,6 +115,11 @@ fn random_histories_keep_every_promise() {
 #[test]
 fn stored_histories_keep_every_promise() {
     replay_stored_histories::<MachinePools>();
+}
+
+#[test]
+fn every_check_fails_on_a_fabricated_violation() {
+    assert_every_check_can_fail::<MachinePools>();
 }
 
 #[test]
@@ -102,7 +140,7 @@ steps:
     for seed in 0..4 {
         let outcome = run::<MachinePools>(&History::parse(&format!("seed: {seed}{steps}")));
         let log = outcome.log.join("\n");
-        assert_eq!(outcome.violation, None, "{log}");
+        assert_eq!(outcome.violations, [], "{log}");
         let counts = [" PowerOff ", " PowerOn "].map(|it| log.matches(it).count());
         assert_eq!(counts, [1, 1], "{log}");
     }

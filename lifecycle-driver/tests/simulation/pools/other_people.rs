@@ -1,14 +1,15 @@
 //! What other people do in MAAS and Kubernetes, without palette-maas.
 
-use maas_client::{CreateTag, MachineUpdate, UpdateTagNodes};
+use maas_client::{CreateTag, MachineUpdate, UpdateTag, UpdateTagNodes};
 use serde_json::{Value, json};
 
-use super::checker::settings::{OWN_KEY, OWN_TEXT};
-use super::document::{LABEL_VALUE, REPLACE_LABEL, RESTART_LABEL};
+use super::checker::ERASE_ON_RELEASE;
+use super::document::{LABEL_VALUE, REPLACE_LABEL, RESTART_LABEL, pool_tag};
 use super::hosts::{Host, Hosts};
 use super::lab::Lab;
 use super::steps::OtherAction;
 use crate::history::name_of;
+use crate::region_state::{MAINTENANCE, OWN_KEY, OWN_TEXT};
 
 pub(super) const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 pub(super) const OTHER_USER: &str = "user1";
@@ -57,6 +58,10 @@ fn target(hosts: &Hosts, action: OtherAction) -> Option<Host> {
         }
         Unlock(index) => hosts.pick(index, |it| it.machine.locked),
         PowerOff(index) => hosts.pick(index, |it| is_deployed_member(it) && it.is_powered()),
+        PowerOn(index) => hosts.pick(index, |it| is_deployed_member(it) && !it.is_powered()),
+        TagForMaintenance(index) => {
+            hosts.pick(index, |it| it.is_member() && !it.is_in_maintenance())
+        }
         MarkFixed(index) => hosts.pick(index, |it| it.has_status(&["Broken"])),
         Cordon(index) => hosts.pick(index, |it| {
             has_node(it, |node| node["spec"]["unschedulable"] != true)
@@ -88,6 +93,8 @@ async fn perform(lab: &Lab, action: OtherAction, host: Option<&Host>) -> Option<
             machine()?.update(&update).await.ok()?;
         }
         PowerOff(_) => lab.region.press_power_button(host?.name(), false).unwrap(),
+        PowerOn(_) => lab.region.press_power_button(host?.name(), true).unwrap(),
+        TagForMaintenance(_) => add_tag(lab, host?, MAINTENANCE).await?,
         MarkBroken(_) => drop(machine()?.mark_broken(Some("a fan is noisy")).await.ok()?),
         MarkFixed(_) => drop(machine()?.mark_fixed(None).await.ok()?),
         DeleteTag(index) => {
@@ -99,6 +106,7 @@ async fn perform(lab: &Lab, action: OtherAction, host: Option<&Host>) -> Option<
             let tag = &tags[index.checked_rem(tags.len())?];
             lab.trace.log(format_args!("on {tag}"));
             lab.maas.tags().delete(tag).await.unwrap();
+            lab.checker().record_deleted_tag(tag);
         }
         Customize(_) => customize(lab, host?).await,
         Cordon(_) => patch_node(lab, host?, |_| json!({"spec": {"unschedulable": true}})),
@@ -123,7 +131,7 @@ async fn perform(lab: &Lab, action: OtherAction, host: Option<&Host>) -> Option<
         EraseOnRelease(erases) => {
             let configuration = lab.maas.configuration();
             configuration
-                .set("enable_disk_erasing_on_release", json!(erases))
+                .set(ERASE_ON_RELEASE, json!(erases))
                 .await
                 .unwrap();
         }
@@ -131,12 +139,24 @@ async fn perform(lab: &Lab, action: OtherAction, host: Option<&Host>) -> Option<
     Some(())
 }
 
-async fn customize(lab: &Lab, host: &Host) {
+async fn add_tag(lab: &Lab, host: &Host, tag: &str) -> Option<()> {
     let tags = lab.maas.tags();
-    tags.create(OWN_KEY, &CreateTag::new()).await.ok();
-    tags.update_nodes(OWN_KEY, &UpdateTagNodes::new().add([host.id()]))
+    tags.create(tag, &CreateTag::new()).await.ok();
+    tags.update_nodes(tag, &UpdateTagNodes::new().add([host.id()]))
         .await
-        .unwrap();
+        .ok()
+        .map(drop)
+}
+
+async fn customize(lab: &Lab, host: &Host) {
+    add_tag(lab, host, OWN_KEY).await.unwrap();
+    let tag = pool_tag(host.pool().unwrap());
+    if let Ok(stored) = lab.maas.tags().get(&tag).await {
+        let update = UpdateTag::new().comment(format!("{OWN_TEXT}\n{}", stored.comment));
+        lab.maas.tags().update(&tag, &update).await.unwrap();
+        lab.checker().record_edited_tag(&tag);
+    }
+
     let machine = lab.maas.machine(host.id());
     let description = format!("{OWN_TEXT}\n{}", machine.get().await.unwrap().description);
     machine

@@ -10,6 +10,7 @@ use serde_json::json;
 
 use super::document::fields;
 use crate::edits::Edit;
+use crate::forgery::Forgery;
 use crate::history::{Source, Step, is_default, on_machine, one_of, steps, wrap};
 use crate::network::NetworkFault;
 
@@ -30,6 +31,9 @@ pub(crate) struct Start {
     /// Whether one free machine has no power control.
     #[serde(skip_serializing_if = "is_default")]
     pub(super) manual_power: bool,
+    /// Whether a release has finished when its response arrives, as on a real MAAS with a fast BMC.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) instant_release: bool,
     /// The duration of every hook, if commands have hooks.
     #[serde(skip_serializing_if = "is_default")]
     pub(super) hook_seconds: Option<u64>,
@@ -62,6 +66,8 @@ pub(super) enum Origin {
     /// Added to MAAS with `deployed=true`, so MAAS knows neither its hardware nor its OS.
     Enlisted,
     VmHost,
+    /// Composed for an allocation, on the machine that a `DeployedByHand` would have been. A release deletes it.
+    ComposedVm,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -72,6 +78,7 @@ pub(crate) enum Action {
     Other(OtherAction),
     Fault(Fault),
     Network(NetworkFault),
+    Forge { forge: Forgery<Command> },
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -82,6 +89,8 @@ pub(crate) enum UserAction {
     Update(Edit),
     /// Kills the oldest running command.
     Interrupt,
+    /// Only lets time pass.
+    Wait,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -94,6 +103,16 @@ pub(crate) enum Command {
     SavePlan(Purpose),
     /// Runs the command of the last saved plan, with the document of that time.
     RunSavedPlan,
+    /// Applies a document whose pools have changed since the last plan was saved, with that plan.
+    RunOutdatedPlan,
+    /// These two are connected to another region, with the same document and kubeconfig.
+    RunSavedPlanElsewhere,
+    DeleteElsewhere,
+    /// Deploys this many machines with the MAAS client, and releases them.
+    Borrow(u32),
+    /// Creates a Palette cluster of two machines in the same region.
+    ApplyCluster,
+    DeleteCluster,
     Scale(u32),
     Remove(usize),
     Readmit(usize),
@@ -145,11 +164,14 @@ pub(crate) enum OtherAction {
     Unlock(usize),
     Rename(usize),
     PowerOff(usize),
+    PowerOn(usize),
+    /// Adds the maintenance tag in MAAS, in one request.
+    TagForMaintenance(usize),
     MarkBroken(usize),
     MarkFixed(usize),
     /// Deletes one of the tags that palette-maas has created.
     DeleteTag(usize),
-    /// Gives a member a tag, a description and an annotation, and its node a label and a taint.
+    /// Gives a member a tag, a description and an annotation, its node a label and a taint, and its pool's tag a comment.
     Customize(usize),
     Cordon(usize),
     Uncordon(usize),
@@ -179,7 +201,11 @@ pub(crate) enum Fault {
     Corrupt(usize),
     /// A member fails its port check and its `is_ready` hook until its next boot, but its node stays Ready.
     StopApplication(usize),
+    /// The application of the next new machines never starts, but their nodes become Ready. The number adds machines.
+    BreakApplication(usize),
     FailNextHook,
+    /// The API server responds with 503 for this many seconds.
+    KubernetesOutage(i64),
     /// An unreachable Node from an earlier installation has the name of a free machine.
     StaleNode(usize),
     /// An unreachable Node of a retired machine has the address of a member.
@@ -211,10 +237,10 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
     );
     let document = (
         features,
-        proptest::collection::vec(Edit::of(fields()).no_shrink(), 0..3),
+        proptest::collection::vec(Edit::of(fields()), 0..3),
     )
         .prop_map(|(features, edits)| features.into_iter().flatten().chain(edits).collect());
-    let origin = prop_oneof![6 => Just(Origin::DeployedByHand), 1 => Just(Origin::Enlisted), 1 => Just(Origin::VmHost)];
+    let origin = prop_oneof![6 => Just(Origin::DeployedByHand), 1 => Just(Origin::Enlisted), 1 => Just(Origin::VmHost), 1 => Just(Origin::ComposedVm)];
     let running = proptest::collection::vec(origin, 0..3);
     let hooks = proptest::option::of(select(&[0, 100, 400]));
     (
@@ -223,17 +249,28 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
         running,
         proptest::bool::weighted(0.6),
         proptest::bool::weighted(0.25),
+        proptest::bool::weighted(0.3),
         hooks,
         proptest::option::of(select(&[ClockChange::Forward, ClockChange::Back])),
     )
         .prop_map(
-            |(kubernetes, document, running, adopted, manual_power, hook_seconds, clock_change)| {
+            |(
+                kubernetes,
+                document,
+                running,
+                adopted,
+                manual_power,
+                instant_release,
+                hook_seconds,
+                clock_change,
+            )| {
                 Start {
                     kubernetes,
                     document,
                     running,
                     adopted,
                     manual_power,
+                    instant_release,
                     hook_seconds,
                     clock_change,
                 }
@@ -272,7 +309,17 @@ fn commands() -> Vec<Source<Command>> {
             ],
         ),
         one_of(3, &[Watch]),
-        one_of(8, &[&plans[..], &[RunSavedPlan; 4]].concat()),
+        one_of(
+            8,
+            &[
+                &plans[..],
+                &[RunSavedPlan; 4],
+                &[RunOutdatedPlan, RunSavedPlanElsewhere],
+            ]
+            .concat(),
+        ),
+        one_of(2, &[Borrow(1), Borrow(3)]),
+        one_of(2, &[ApplyCluster, ApplyCluster, DeleteCluster]),
         one_of(4, &[Scale(1), Scale(2), Scale(3)]),
         on_machine(4, &[Remove, Remove, Readmit]),
         on_machine(4, &[Adopt, Disown]),
@@ -282,7 +329,10 @@ fn commands() -> Vec<Source<Command>> {
         one_of(4, &[Pause, Resume]),
         on_machine(4, &[BeginMaintenance, EndMaintenance]),
         one_of(2, &[Describe, Inspect]),
-        one_of(2, &[Delete, DeleteByName]),
+        one_of(
+            2,
+            &[Delete, Delete, DeleteByName, DeleteByName, DeleteElsewhere],
+        ),
     ]
 }
 
@@ -291,7 +341,8 @@ fn other_actions() -> Vec<Source<OtherAction>> {
     vec![
         on_machine(4, &[Lock, Unlock]),
         on_machine(2, &[Rename]),
-        on_machine(3, &[PowerOff]),
+        on_machine(4, &[PowerOff, PowerOff, PowerOn]),
+        on_machine(1, &[TagForMaintenance]),
         on_machine(3, &[MarkBroken, MarkFixed]),
         on_machine(2, &[DeleteTag]),
         on_machine(2, &[Customize]),
@@ -328,8 +379,12 @@ fn faults() -> Vec<Source<Fault>> {
     vec![
         on_machine(4, &[LoseBmc, FailBmc, |_| RestoreBmcs, |_| RestoreBmcs]),
         on_machine(2, &[FailDeployments, FailTests]),
-        on_machine(4, &[Hang, Corrupt, StopApplication]),
+        on_machine(
+            4,
+            &[Hang, Corrupt, StopApplication, |_| BreakApplication(0)],
+        ),
         one_of(2, &[FailNextHook]),
+        one_of(2, &[20, 400, 2000].map(KubernetesOutage)),
         on_machine(2, &[StaleNode, ReuseAddress]),
     ]
 }

@@ -19,6 +19,15 @@ pub(crate) struct Store {
     pub(crate) changes: u64,
 }
 
+impl Store {
+    /// The objects of each kind, with the kind's path.
+    pub(crate) fn by_kind(&self) -> impl Iterator<Item = (&'static str, &[Value])> {
+        self.objects
+            .iter()
+            .map(|(kind, objects)| (*kind, &**objects))
+    }
+}
+
 impl State {
     /// The objects of a kind.
     pub(crate) fn objects_of(&self, kind: &Kind) -> &[Value] {

@@ -20,7 +20,7 @@ pub(crate) struct Account {
     pub(crate) is_shared: bool,
     /// Whether it is part of the simulator's initial state.
     pub(crate) is_builtin: bool,
-    metadata: Map<String, Value>,
+    pub(super) metadata: Map<String, Value>,
     pub(crate) endpoint: String,
     pub(crate) api_key: String,
     /// The MAAS user who owns the API key.

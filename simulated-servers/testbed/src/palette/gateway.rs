@@ -36,7 +36,7 @@ pub enum GatewayState {
 pub(crate) struct Gateway {
     pub(crate) uid: String,
     pub(crate) name: String,
-    metadata: Map<String, Value>,
+    pub(super) metadata: Map<String, Value>,
     /// The code with which it was paired.
     pairing_code: String,
     /// When the gateway registers. `i64::MAX` until its manifest is applied.

@@ -77,6 +77,49 @@ impl Palette {
         }))
     }
 
+    /// Returns every resource other than a cluster, by its kind and UID. Each has a `name` and a `project`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn stored_resources(&self) -> Value {
+        let state = self.lock_state();
+        let accounts = state.accounts.iter().map(|it| {
+            let fields = json!({
+                "name": it.name, "project": it.project, "is_shared": it.is_shared, "endpoint": it.endpoint,
+                "user": it.user, "metadata": it.metadata,
+            });
+            (&it.uid, fields)
+        });
+        let gateways = state.gateways.iter().map(|it| {
+            let fields = json!({
+                "name": it.name, "project": null, "account": it.account_uid, "cluster": it.cluster_uid,
+                "metadata": it.metadata,
+            });
+            (&it.uid, fields)
+        });
+        let profiles = state.profiles.iter().map(|it| {
+            let fields = json!({
+                "name": it.name, "project": it.project, "version": it.version, "revision": it.revision,
+                "modified_ms": it.modified_ms, "has_draft": it.draft.is_some(), "variables": it.definitions,
+                "metadata": it.metadata,
+            });
+            (&it.uid, fields)
+        });
+        let objects = state.objects.iter().map(|it| {
+            let fields = json!({
+                "name": it.name(), "project": it.project, "kind": it.kind_name, "modified_ms": it.modified_ms,
+            });
+            (&it.uid, fields)
+        });
+
+        Value::from_iter([
+            ("accounts", Value::from_iter(accounts)),
+            ("gateways", Value::from_iter(gateways)),
+            ("profiles", Value::from_iter(profiles)),
+            ("objects", Value::from_iter(objects)),
+            ("documents", json!(state.documents)),
+        ])
+    }
+
     /// Returns the names of all cloud accounts and gateways.
     #[doc(hidden)]
     #[must_use]
@@ -121,6 +164,9 @@ fn summarize_cluster(state: &State, cluster: &Cluster) -> ClusterSummary {
             "config": cluster.cluster_config,
             "backup": cluster.backup,
             "scan": cluster.scan,
+            "account": cluster.account_uid,
+            "location": cluster.location,
+            "resources": cluster.resources,
             "pools": Value::from_iter(pools),
             "profiles": Value::from_iter(profiles),
         }),

@@ -1,161 +1,295 @@
-//! Promises 2 and 3: Palette removes a node only within the approval, `max_lost` and a saved plan, and outside maintenance.
+//! Promises 2, 3 and 5: Palette removes only the nodes that `max_lost`, a plan and maintenance allow.
 
+use std::collections::BTreeMap;
+
+use lifecycle_driver::SavedPlan;
 use testbed::palette::{ClusterSummary, NodeSummary};
 
 use super::run::{Losses, Run};
-use super::{Checker, Finding, Write, is_in_maintenance};
+use super::{Checker, Transition, is_in_maintenance};
+use crate::checks::{Check, Verdict};
+use crate::clusters::documents::INFRA_PROFILE;
 use crate::clusters::steps::Command;
+use crate::differences::{entries, items};
 use crate::edits::share_of;
+use crate::exemptions::Exemption;
+use crate::sightings::machine_key;
 
 fn pool_size(cluster: &ClusterSummary, pool: &str) -> Option<u64> {
     cluster.settings["pools"][pool]["size"].as_u64()
 }
 
-/// Returns the nodes in use that Palette would have kept without a request, and now replaces or removes.
-fn condemned<'a>(before: &'a ClusterSummary, after: &ClusterSummary) -> Vec<&'a NodeSummary> {
-    let stays = |node: &NodeSummary| {
-        after
-            .nodes
-            .iter()
-            .any(|it| it.uid == node.uid && !it.is_outdated)
-    };
-    before
-        .nodes
-        .iter()
-        .filter(|it| it.has_joined && !it.is_outdated && !stays(it))
-        .collect()
-}
+impl<'a> Transition<'a> {
+    /// Returns the nodes in use that Palette would have kept without the request, and now replaces or removes.
+    fn condemned(&self) -> Vec<&'a NodeSummary> {
+        let stays = |node: &NodeSummary| {
+            self.after
+                .nodes
+                .iter()
+                .any(|it| it.uid == node.uid && !it.is_outdated)
+        };
+        let nodes = self.before.nodes.iter();
+        nodes
+            .filter(|it| it.has_joined && !it.is_outdated && !stays(it))
+            .collect()
+    }
 
-/// Returns how many more of a pool's remaining nodes have become surplus.
-fn new_surplus(before: &ClusterSummary, after: &ClusterSummary, pool: &str) -> u64 {
-    let count = after
-        .nodes
-        .iter()
-        .filter(|it| it.pool == pool && it.has_joined && !it.is_outdated)
-        .count() as u64;
-    let kept = |cluster| pool_size(cluster, pool).unwrap_or(0).min(count);
-    kept(before).saturating_sub(kept(after))
+    fn remaining(&self, pool: &str) -> impl Iterator<Item = &'a NodeSummary> {
+        let nodes = self.after.nodes.iter();
+        nodes.filter(move |it| it.pool == pool && it.has_joined && !it.is_outdated)
+    }
+
+    /// Returns how many more of each pool's remaining nodes have become surplus. Palette chooses them.
+    fn surplus(&self) -> BTreeMap<&'a str, u64> {
+        let pools = entries(&self.after.settings["pools"]).map(|(pool, _)| {
+            let count = self.remaining(pool).count() as u64;
+            let kept = |cluster| pool_size(cluster, pool).unwrap_or(0).min(count);
+            (&**pool, kept(self.before).saturating_sub(kept(self.after)))
+        });
+        pools.filter(|(_, count)| *count > 0).collect()
+    }
+
+    fn deletes_node(&self) -> bool {
+        self.write.target.starts_with("DELETE") && self.write.target.contains("/machines/")
+    }
+
+    fn replaces(&self, node: &NodeSummary) -> bool {
+        self.after.state != "Deleting"
+            && pool_size(self.after, &node.pool).is_some()
+            && !self.deletes_node()
+    }
 }
 
 impl Losses {
-    /// Whether a plan allows all these losses.
-    pub(super) fn are_within(&self, plan: &lifecycle_driver::SavedPlan) -> bool {
-        let is_listed = |uid: &String| {
-            plan.lost
+    fn add(&mut self, transition: &Transition<'_>, run: &Run) {
+        for node in transition.condemned() {
+            if transition.replaces(node) {
+                self.replaced_pools.insert(node.pool.clone());
+            }
+            // The plan lists the node that this one has replaced, and warns of the replacement.
+            let is_successor = pool_size(transition.after, &node.pool).is_none()
+                && run.first_nodes.iter().all(|it| it.uid != node.uid)
+                && self.replaced_pools.contains(&node.pool);
+            if is_successor || !node.is_ready && run.restarts_machines() {
+                continue;
+            }
+
+            self.named.insert(node.uid.clone(), node.pool.clone());
+            // It may be the node that Palette would have chosen.
+            self.chosen
+                .entry(node.pool.clone())
+                .and_modify(|count| *count = count.saturating_sub(1));
+        }
+
+        for (pool, count) in transition.surplus() {
+            let nodes = transition.before.nodes.iter();
+            let deleted = nodes
+                .filter(|it| it.pool == pool && self.named.contains_key(&it.uid))
+                .count() as u64;
+            *self.chosen.entry(pool.to_owned()).or_default() += count.saturating_sub(deleted);
+        }
+    }
+
+    /// Returns a pool that loses a node that the plan does not allow. With `by_name`, a listed node stands for no other.
+    pub(super) fn find_excess(&self, plan: &SavedPlan, by_name: bool) -> Option<&String> {
+        self.named.values().chain(self.chosen.keys()).find(|pool| {
+            let listed = plan
+                .lost
                 .iter()
                 .chain(&plan.unfinished)
-                .any(|it| it.uid == *uid)
-        };
-        let unlisted = self.named.iter().filter(|it| !is_listed(it)).count() as u64;
-        let unused = plan
-            .lost
-            .iter()
-            .filter(|it| it.pool.is_some() && !self.named.contains(&it.uid))
-            .count() as u64;
-        let chosen = u64::from(plan.chosen.values().sum::<u32>());
-        unlisted <= chosen && unlisted + self.chosen.values().sum::<u64>() <= chosen + unused
+                .filter(|it| it.pool.as_ref() == Some(pool));
+            let named = self.named.iter().filter(|(_, it)| it == pool);
+            let unlisted = named
+                .clone()
+                .filter(|(uid, _)| listed.clone().all(|it| it.uid != **uid));
+
+            let may_choose = plan.chosen.get(*pool).map_or(0, |it| *it as usize);
+            let lost = named.count() + self.chosen.get(*pool).map_or(0, |it| *it as usize);
+            by_name && unlisted.count() > may_choose || lost > may_choose + listed.count()
+        })
     }
 }
 
 fn max_lost(run: &Run) -> Option<u64> {
+    let own = || share_of(&run.document["max_lost"], run.peak_nodes);
     match run.command {
-        Command::Apply(apply) => apply
-            .max_lost
-            .map(u64::from)
-            .or_else(|| share_of(&run.document["max_lost"], run.peak_nodes)),
-        Command::UpdateWithoutAsking => share_of(&run.document["max_lost"], run.peak_nodes),
+        Command::Apply(apply) => apply.max_lost.map(u64::from).or_else(own),
+        Command::UpdateWithoutAsking => own(),
         _ => None,
     }
 }
 
 impl Checker {
-    pub(super) fn check_losses(
-        &mut self,
-        write: &Write,
-        before: &ClusterSummary,
-        after: &ClusterSummary,
-    ) -> Option<Finding> {
-        let condemned = condemned(before, after);
-        let replaced = condemned
-            .iter()
-            .filter(|it| pool_size(after, &it.pool).is_some());
-        if let Some(run) = self.runs.get_mut(&write.process) {
-            run.losses
-                .replaced_pools
-                .extend(replaced.map(|it| it.pool.clone()));
-        }
-        let pools = after.settings["pools"].as_object().unwrap().keys();
-        let surplus = Vec::from_iter(
-            pools
-                .map(|it| (it, new_surplus(before, after, it)))
-                .filter(|(_, count)| *count > 0),
+    pub(super) fn check_losses(&mut self, transition: &Transition<'_>) {
+        let (write, condemned, surplus) = (
+            transition.write,
+            transition.condemned(),
+            transition.surplus(),
         );
-        if condemned.is_empty() && surplus.is_empty()
-            || !self.trace.check_applies(
-                "limits of a request that removes nodes",
-                !self.is_in_gap(write),
+        if condemned.is_empty() && surplus.is_empty() {
+            return;
+        }
+        let run = self.runs.get_mut(&write.process).unwrap();
+        run.peak_nodes = run.peak_nodes.max(transition.before.node_count as u64);
+
+        let run = &self.runs[&write.process];
+        let mut losses = run.losses.clone();
+        losses.add(transition, run);
+        let mut pools = condemned
+            .iter()
+            .map(|it| &*it.pool)
+            .chain(surplus.keys().copied());
+        let is_surprised = pools.any(|pool| self.has_pool_just_changed(transition, pool));
+
+        let replaced = Vec::from_iter(
+            condemned
+                .iter()
+                .copied()
+                .filter(|it| transition.replaces(it)),
+        );
+        let limits = [
+            self.check_approval(transition, &replaced),
+            self.check_max_lost(transition, &losses),
+            self.check_saved_plan(transition, &losses),
+            self.check_remove_first(transition),
+        ];
+        let limits = limits.into_iter().flatten();
+        self.trace
+            .record_all(limits.map(|it| it.unless(is_surprised, Exemption::ChangeBeforeRequest)));
+        self.trace
+            .record_all(self.check_maintenance(transition, is_surprised));
+
+        if !is_surprised {
+            self.runs.get_mut(&write.process).unwrap().losses = losses;
+        }
+    }
+
+    /// Whether someone else has just changed a pool's nodes, or a setting that decides on them.
+    fn has_pool_just_changed(&self, transition: &Transition<'_>, pool: &str) -> bool {
+        let paths: [&[&str]; 6] = [
+            &["nodes", pool],
+            &["pools", pool, "size"],
+            &["pools", pool, "cloud"],
+            &["pools", pool, "config", "skipK8sUpgrade"],
+            &["cloud"],
+            &["profiles", INFRA_PROFILE],
+        ];
+        paths
+            .iter()
+            .any(|path| self.has_just_changed(transition.write, transition.after, path))
+    }
+
+    fn check_max_lost(&self, transition: &Transition<'_>, losses: &Losses) -> Option<Verdict> {
+        let run = &self.runs[&transition.write.process];
+        let limit = max_lost(run)?;
+        let condemned = transition.condemned();
+        let is_repeated = !condemned.is_empty()
+            && condemned
+                .iter()
+                .all(|it| run.losses.replaced_pools.contains(&it.pool));
+
+        let verdict = Check::MaxLost.requires(losses.count() <= limit, || {
+            format!(
+                "{} and lost {} of {limit}",
+                self.describe(transition.write),
+                losses.count()
             )
-        {
+        });
+        Some(verdict.unless(is_repeated && run.is_disturbed, Exemption::CountsPoolOnce))
+    }
+
+    fn check_saved_plan(&self, transition: &Transition<'_>, losses: &Losses) -> Option<Verdict> {
+        let run = &self.runs[&transition.write.process];
+        let plan = run.saved_plan.as_ref()?;
+        let excess = losses.find_excess(plan, true);
+        let compares_sizes = excess.is_some_and(|it| {
+            run.stored_approval.is_some() || run.losses.replaced_pools.contains(it)
+        }) && losses.find_excess(plan, false).is_none();
+
+        let evidence = excess.map(|pool| {
+            format!(
+                "{} and exceeded it in pool {pool}",
+                self.describe(transition.write)
+            )
+        });
+        Some(
+            Check::SavedPlan
+                .forbids(evidence)
+                .unless(compares_sizes, Exemption::ComparesPoolSizes),
+        )
+    }
+
+    /// An update deletes only the nodes in `remove_first`, and does so before Palette may choose others.
+    fn check_remove_first(&self, transition: &Transition<'_>) -> Option<Verdict> {
+        let run = &self.runs[&transition.write.process];
+        if !matches!(
+            run.command,
+            Command::Apply(_) | Command::UpdateWithoutAsking
+        ) {
             return None;
         }
-        let evidence = self.describe(write);
-        let run = self.runs.get_mut(&write.process).unwrap();
-        run.peak_nodes = run.peak_nodes.max(before.node_count as u64);
-        let replaces_failed_nodes = run.restarts_machines();
-        for node in condemned
-            .iter()
-            .filter(|it| it.is_ready || !replaces_failed_nodes)
-        {
-            // The plan lists the node that this one has replaced, and warns of the replacement.
-            if pool_size(after, &node.pool).is_none()
-                && !run.first_nodes.contains(&node.uid)
-                && run.losses.replaced_pools.contains(&node.pool)
-            {
-                continue;
-            }
-
-            run.losses.named.insert(node.uid.clone());
-            // It may be the node that Palette would have chosen.
-            run.losses
-                .chosen
-                .entry(node.pool.clone())
-                .and_modify(|count| *count = count.saturating_sub(1));
-        }
-        for (pool, count) in &surplus {
-            let is_deleted_by_name =
-                |it: &&NodeSummary| it.pool == **pool && run.losses.named.contains(&it.uid);
-            let named = before.nodes.iter().filter(is_deleted_by_name).count() as u64;
-            *run.losses.chosen.entry((*pool).clone()).or_default() += count.saturating_sub(named);
-        }
-        let is_replaced = |node: &&NodeSummary| {
-            after.state != "Deleting"
-                && pool_size(after, &node.pool).is_some()
-                && !write.target.starts_with("DELETE")
-        };
-        let is_protected = |node: &&NodeSummary| {
-            self.region
+        let is_named = |node: &NodeSummary| {
+            let hostname = self
+                .region
                 .machine(&node.system_id)
-                .is_some_and(|it| is_in_maintenance(&it))
+                .map(|it| it.hostname)
+                .unwrap_or_default();
+            let pools = items(&run.document["workers"]).filter(|it| it["name"] == node.pool);
+            pools
+                .flat_map(|it| items(&it["remove_first"]))
+                .any(|it| *it == hostname)
         };
+
+        let wrong = if transition.deletes_node() {
+            transition.condemned().into_iter().find(|it| !is_named(it))
+        } else {
+            let mut surplus = transition.surplus().into_keys();
+            let pool = surplus.find(|pool| {
+                run.first_nodes
+                    .iter()
+                    .any(|it| it.pool == *pool && is_named(it))
+            })?;
+            transition.remaining(pool).find(|it| is_named(it))
+        };
+        let evidence = wrong.map(|it| {
+            format!(
+                "{} with the wrong node, see {}",
+                self.describe(transition.write),
+                it.system_id
+            )
+        });
+        Some(Check::NamedNodesLeave.forbids(evidence))
+    }
+
+    fn check_maintenance(&self, transition: &Transition<'_>, is_surprised: bool) -> Vec<Verdict> {
+        let write = transition.write;
         let only_warns = matches!(
-            run.command,
+            self.runs[&write.process].command,
             Command::UpdateWithoutAsking | Command::InstallGateway
         );
-        let promise = if !run.is_approved() && condemned.iter().any(is_replaced) {
-            "a replacement needs approval"
-        } else if max_lost(run).is_some_and(|limit| run.losses.count() > limit) {
-            "max_lost holds"
-        } else if run
-            .saved_plan
-            .as_ref()
-            .is_some_and(|plan| !run.losses.are_within(plan))
-        {
-            "a saved plan holds"
-        } else if !only_warns && condemned.iter().any(is_protected) {
-            "a machine in maintenance is not released"
-        } else {
-            return None;
-        };
-        Some((promise, evidence))
+        let candidates = transition
+            .surplus()
+            .into_keys()
+            .flat_map(|pool| transition.remaining(pool));
+        let outgoing = transition.condemned().into_iter().chain(candidates);
+
+        let protected = outgoing
+            .filter_map(|it| self.region.machine(&it.system_id))
+            .filter(is_in_maintenance);
+        let verdicts = protected.map(|machine| {
+            let key = machine_key(&machine.system_id);
+            Check::Maintenance
+                .fails(format_args!(
+                    "{} and may release {}",
+                    self.describe(write),
+                    machine.hostname
+                ))
+                .unless(only_warns, Exemption::UpdateOnlyWarns)
+                .unless(
+                    is_surprised || self.sightings.any_is_recent(write, |it| it == key),
+                    Exemption::ChangeBeforeRequest,
+                )
+        });
+        verdicts.collect()
     }
 }

@@ -2,15 +2,18 @@
 //!
 //! Palette replaces nodes itself, so the checker judges a request by what Palette stores before and after it.
 
-pub(super) mod convergence;
+mod approvals;
+mod blockers;
 mod limits;
 mod outcomes;
 mod power;
 mod profiles;
+pub(super) mod results;
 pub(super) mod run;
 mod settings;
+mod wanted;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use lifecycle_driver::ClusterPreview;
@@ -18,26 +21,19 @@ use sdk_transport::Error;
 use serde_json::Value;
 use testbed::Region;
 use testbed::maas::MachineSummary;
-use testbed::palette::{ClusterSummary, Palette};
+use testbed::palette::{ClusterSummary, NodeSummary, Palette};
 
 use self::run::{ReviewedPlan, Run};
 use super::documents::Subject;
-use super::other_people::{MAINTENANCE, TROUBLE_SECONDS};
+use super::other_people::TROUBLE_SECONDS;
 use super::steps::{Command, OtherAction};
+use crate::checks::{Check, Verdict};
+use crate::differences::{Difference, differences, entries};
+use crate::network::Failure;
+use crate::region_state::{MAINTENANCE, RegionState};
+use crate::requests::{Write, system_id_in};
+use crate::sightings::{Lookups, OUTSIDE, Sightings, machine_key};
 use crate::trace::Trace;
-
-/// Neither server has conditional writes, so a request may overlook a change that is younger than this.
-const GAP_MS: i64 = 30_000;
-
-/// A broken promise with its evidence.
-type Finding = (&'static str, String);
-
-pub(super) struct Write {
-    pub(super) process: usize,
-    pub(super) sent_ms: i64,
-    /// The method, path and query.
-    pub(super) target: String,
-}
 
 pub(super) struct Checker {
     trace: Arc<Trace>,
@@ -46,92 +42,135 @@ pub(super) struct Checker {
     pub(super) saved_plan: Option<ReviewedPlan>,
     /// The documents with which the cluster and the gateway were created.
     pub(super) created_with: BTreeMap<Subject, Value>,
+    /// The document for which each cluster stores an approval, by the cluster's UID.
+    approvals: BTreeMap<String, Value>,
     runs: BTreeMap<usize, Run>,
     last_plan: Option<ClusterPreview>,
-    /// When a person or each process last changed something. People count as process 0.
-    changed_ms: BTreeMap<usize, i64>,
+    stored: RegionState,
+    sightings: Sightings,
+    lookups: Lookups,
     /// Until when Palette or MAAS has an injected failure.
     troubled_until_ms: i64,
     /// Whether a machine may be left from a forced deletion, as the manual says.
     has_forced_deletion: bool,
     /// Whether another person has selected the newer cluster profile.
     has_upgraded_profile: bool,
-    /// The machines that were allocated at the start, by system ID.
-    first_allocated: Vec<String>,
+    /// The IDs of the clusters, cloud accounts and allocated machines of other people.
+    neighbours: BTreeSet<String>,
+}
+
+/// Everything that Palette stores.
+pub(super) struct PaletteState {
+    clusters: Vec<ClusterSummary>,
+    resources: Value,
+}
+
+/// A cluster before and after a write.
+struct Transition<'a> {
+    write: &'a Write,
+    before: &'a ClusterSummary,
+    after: &'a ClusterSummary,
+    /// The settings that differ.
+    changes: Vec<Difference>,
 }
 
 fn is_in_maintenance(machine: &MachineSummary) -> bool {
     machine.tags.iter().any(|it| it == MAINTENANCE)
 }
 
+/// Returns the key of a setting, or of `nodes/POOL`, among the recent changes.
+fn setting_key(cluster: &ClusterSummary, path: &[impl AsRef<str>]) -> String {
+    let path = path.iter().map(|it| format!("{}/", it.as_ref()));
+    format!("{}/{}", cluster.uid, String::from_iter(path))
+}
+
 impl Checker {
     pub(super) fn new(trace: Arc<Trace>, region: Region, palette: Palette) -> Self {
-        let allocated = region
-            .machines()
-            .into_iter()
-            .filter(|it| it.owner.is_some());
         Self {
-            first_allocated: allocated.map(|it| it.system_id).collect(),
             trace,
             region,
             palette,
             saved_plan: None,
             created_with: BTreeMap::new(),
+            approvals: BTreeMap::new(),
             runs: BTreeMap::new(),
             last_plan: None,
-            changed_ms: BTreeMap::new(),
+            stored: RegionState::default(),
+            sightings: Sightings::default(),
+            lookups: Lookups::default(),
             troubled_until_ms: 0,
             has_forced_deletion: false,
             has_upgraded_profile: false,
+            neighbours: BTreeSet::new(),
         }
+    }
+
+    /// Returns the IDs of all clusters, cloud accounts and allocated machines.
+    pub(super) fn existing_ids(&self) -> BTreeSet<String> {
+        let PaletteState {
+            clusters,
+            resources,
+        } = self.read_palette();
+        let allocated = self
+            .region
+            .machines()
+            .into_iter()
+            .filter(|it| it.owner.is_some());
+        let accounts = entries(&resources["accounts"]).map(|(uid, _)| uid.clone());
+        let clusters = clusters.into_iter().map(|it| it.uid);
+        allocated
+            .map(|it| it.system_id)
+            .chain(accounts)
+            .chain(clusters)
+            .collect()
+    }
+
+    /// Records that everything that exists, except for `ours`, belongs to other people.
+    pub(super) fn record_neighbours(&mut self, ours: &BTreeSet<String>) {
+        self.neighbours.extend(&self.existing_ids() - ours);
+    }
+
+    pub(super) fn read_palette(&self) -> PaletteState {
+        PaletteState {
+            clusters: self.palette.clusters(),
+            resources: self.palette.stored_resources(),
+        }
+    }
+
+    fn is_ours(&self, cluster: &ClusterSummary, subject: Subject) -> bool {
+        cluster.name == subject.name() && !self.neighbours.contains(&cluster.uid)
     }
 
     pub(super) fn cluster(&self, subject: Subject) -> Option<ClusterSummary> {
         self.palette
             .clusters()
             .into_iter()
-            .find(|it| it.name == subject.name())
+            .find(|it| self.is_ours(it, subject))
     }
 
-    /// Releases the machines that a force delete has left allocated, as the manual tells the user to.
-    pub(super) fn release_force_deleted_machines(&mut self) {
-        if !std::mem::take(&mut self.has_forced_deletion) {
-            return;
-        }
-        let clusters = self.palette.clusters();
-        let is_node = |id: &String| {
-            clusters
-                .iter()
-                .flat_map(|it| &it.nodes)
-                .any(|it| it.system_id == *id)
-        };
-        for machine in self.region.machines() {
-            let id = &machine.system_id;
-            if machine.owner.is_some() && !self.first_allocated.contains(id) && !is_node(id) {
-                self.region.release(id, false).ok();
-            }
-        }
+    /// Whether someone else has just changed a setting at or below this path.
+    fn has_just_changed(&self, write: &Write, cluster: &ClusterSummary, path: &[&str]) -> bool {
+        let prefix = setting_key(cluster, path);
+        self.sightings.any_is_recent(write, |key| {
+            key.starts_with(&prefix) || prefix.starts_with(key)
+        })
     }
 
-    fn report(&self, findings: impl IntoIterator<Item = Finding>) {
-        for (promise, evidence) in findings {
-            self.trace.violate(promise, evidence);
-        }
-    }
-
-    /// Whether someone else has changed something so recently that the process cannot have seen it.
-    fn is_in_gap(&self, write: &Write) -> bool {
-        let mut others = self
-            .changed_ms
-            .iter()
-            .filter(|(process, _)| **process != write.process);
-        others.any(|(_, at_ms)| write.sent_ms - at_ms < GAP_MS)
-    }
-
-    pub(super) fn disturb_runs(&mut self) {
+    fn disturb_runs(&mut self) {
         self.runs
             .values_mut()
             .for_each(|run| run.is_disturbed = true);
+    }
+
+    /// A lost response is no interference: the promises hold in spite of it.
+    pub(super) fn record_failure(&mut self, process: usize, failure: Failure) {
+        if let Some(run) = self
+            .runs
+            .get_mut(&process)
+            .filter(|_| failure == Failure::Outage)
+        {
+            (run.is_disturbed, run.has_met_outage) = (true, true);
+        }
     }
 
     pub(super) fn is_undisturbed(&self, process: usize) -> bool {
@@ -142,29 +181,84 @@ impl Checker {
         self.runs.get_mut(&process).unwrap().plan = Some(plan);
     }
 
-    pub(super) fn record_other_action(&mut self, action: OtherAction) {
-        self.changed_ms.insert(0, self.trace.now_ms());
-        self.has_upgraded_profile |= matches!(action, OtherAction::UpgradeProfile);
+    pub(super) fn record_read(&mut self, process: usize, url: &str, response: &[u8]) {
+        let now_ms = self.trace.now_ms();
+        self.sightings.record_read(process, url, response, now_ms);
+        if let Some(system_id) = system_id_in(url) {
+            self.lookups.record(process, system_id, now_ms);
+        }
+    }
+
+    /// Records each setting, pool of nodes and resource that has changed.
+    fn record_changes(&mut self, author: usize, before: &PaletteState, after: &PaletteState) {
+        let mut keys = Vec::new();
+        for new in &after.clusters {
+            let Some(old) = before.clusters.iter().find(|it| it.uid == new.uid) else {
+                keys.push(setting_key(new, &[""; 0]));
+                continue;
+            };
+            let changes = differences(&[], &old.settings, &new.settings);
+            keys.extend(changes.iter().map(|it| setting_key(new, &it.path)));
+
+            let has_changed = |node: &&NodeSummary| {
+                new.nodes
+                    .iter()
+                    .all(|it| it.uid != node.uid || it.is_outdated != node.is_outdated)
+            };
+            keys.extend(
+                old.nodes
+                    .iter()
+                    .filter(has_changed)
+                    .map(|it| setting_key(new, &["nodes", &it.pool])),
+            );
+        }
+        let resources = differences(&[], &before.resources, &after.resources);
+        keys.extend(resources.into_iter().map(|it| it.path[..2].join("/")));
+
+        for key in keys {
+            self.sightings
+                .record_change(key, author, self.trace.now_ms());
+        }
+    }
+
+    pub(super) fn record_other_action(
+        &mut self,
+        action: OtherAction,
+        system_id: Option<&str>,
+        before: &PaletteState,
+    ) {
+        let now_ms = self.trace.now_ms();
+        self.record_changes(OUTSIDE, before, &self.read_palette());
+        if let Some(system_id) = system_id {
+            self.sightings
+                .record_change(machine_key(system_id), OUTSIDE, now_ms);
+        }
+
         self.disturb_runs();
+        self.has_upgraded_profile |= action == OtherAction::UpgradeProfile;
         if matches!(action, OtherAction::Trouble(_) | OtherAction::PowerOff(_)) {
-            self.troubled_until_ms = self.trace.now_ms() + TROUBLE_SECONDS as i64 * 1000;
+            self.troubled_until_ms = now_ms + TROUBLE_SECONDS as i64 * 1000;
+        }
+        for run in self.runs.values_mut() {
+            match (action, system_id) {
+                (OtherAction::PowerOff(_), Some(id)) => drop(run.stopped.remove(id)),
+                (OtherAction::Lock(_), Some(id)) => drop(run.locked.insert(id.to_owned())),
+                _ => {}
+            }
         }
     }
 
     pub(super) fn start_run(&mut self, process: usize, mut run: Run) {
         let cluster = self.cluster(run.subject());
-        let nodes = Vec::from_iter(cluster.iter().flat_map(|it| &it.nodes));
-        run.first_nodes = nodes
-            .iter()
-            .filter(|it| it.has_joined)
-            .map(|it| it.uid.clone())
-            .collect();
+        let nodes = cluster.iter().flat_map(|it| &it.nodes);
+        run.first_nodes = nodes.filter(|it| it.has_joined).cloned().collect();
         run.peak_nodes = cluster.as_ref().map_or(0, |it| it.node_count as u64);
-        run.resumes_approval = cluster.as_ref().is_some_and(|it| {
-            it.settings["annotations"]["palette-maas/approved"]
-                .as_str()
-                .is_some_and(|it| !it.is_empty())
-        });
+        run.is_creation = cluster.is_none();
+        run.stored_approval = cluster
+            .as_ref()
+            .and_then(|it| self.stored_approval(it))
+            .cloned();
+
         // Palette may finish earlier work between the plan and the run.
         let is_busy = self
             .palette
@@ -190,53 +284,119 @@ impl Checker {
         let Some(run) = self.runs.remove(&process) else {
             return;
         };
-        if run.writes > 0 || run.only_reads() && matches!(result, Some(Ok(()))) {
+        if run.writes > 0 || run.is_elsewhere || run.only_reads() && matches!(result, Some(Ok(())))
+        {
             self.trace.took_effect(&run.step);
         }
+
+        self.trace.record_all(self.check_restraint(&run));
         if let Some(result) = result {
-            self.report(self.check_run_against_plan(&run, result));
-            self.report(self.check_machines_are_back_on(&run));
+            self.trace
+                .record_all(self.check_run_against_plan(&run, result));
+            self.trace.record_all(self.check_machines_are_back_on(&run));
         }
         self.last_plan = run.plan;
     }
 
+    /// Counts the checks that a run passes by sending nothing. A write that breaks them is reported at once.
+    fn check_restraint(&self, run: &Run) -> Vec<Verdict> {
+        let machines = Vec::from_iter(
+            run.first_nodes
+                .iter()
+                .filter_map(|it| self.region.machine(&it.system_id)),
+        );
+        let has_twin = self
+            .palette
+            .clusters()
+            .iter()
+            .any(|it| it.name == run.subject().name() && self.neighbours.contains(&it.uid));
+        let checks = match run.only_reads() {
+            true => vec![
+                (Check::OtherRegion, run.is_elsewhere),
+                (Check::ReadOnly, !run.is_elsewhere),
+            ],
+            false => vec![
+                (Check::OtherMachines, has_twin),
+                (
+                    Check::Locked,
+                    run.restarts_machines() && machines.iter().any(|it| it.locked),
+                ),
+                (Check::Maintenance, machines.iter().any(is_in_maintenance)),
+            ],
+        };
+        checks
+            .into_iter()
+            .filter(|(_, applies)| *applies)
+            .map(|(check, _)| check.holds())
+            .collect()
+    }
+
     /// Checks a write. `execute` performs it, and returns whether the server has accepted it.
     pub(super) fn check_write(&mut self, write: &Write, execute: impl FnOnce() -> bool) {
-        if self.runs[&write.process].only_reads() {
-            self.trace
-                .violate("a command that only reads sends no write", &write.target);
+        let run = &self.runs[&write.process];
+        if run.only_reads() {
+            let check = if run.is_elsewhere {
+                Check::OtherRegion
+            } else {
+                Check::ReadOnly
+            };
+            self.trace.record(check.fails(self.describe(write)));
         }
-        let before = self.palette.clusters();
-        let finding = self.check_machine_request(write, &before);
-        let profiles = self.palette.published_profiles();
+
+        let before = self.read_palette();
+        let region = self.read_region(write);
+        let verdicts = self.check_machine_request(write, &before.clusters);
         if !execute() {
             return;
         }
-        self.report(finding);
-        self.report(self.check_profiles(write, &profiles, &before));
-        self.record_shutdown(write);
-        let run = self.runs.get_mut(&write.process).unwrap();
-        run.writes += 1;
-        self.has_forced_deletion |= run.command == Command::ForceDelete;
-        for after in self.palette.clusters() {
-            match before.iter().find(|it| it.uid == after.uid) {
-                Some(before) => {
-                    self.report(self.check_settings(write, before, &after));
-                    self.report(self.check_packs(write, before, &after));
-                    let finding = self.check_losses(write, before, &after);
-                    self.report(finding);
-                }
-                None => {
-                    let run = &self.runs[&write.process];
-                    let document = match run.subject() {
-                        Subject::Cluster => &run.document,
-                        Subject::Gateway => &run.gateway_document,
-                    };
-                    self.created_with.insert(run.subject(), document.clone());
-                }
+
+        let after = self.read_palette();
+        self.trace.record_all(verdicts);
+        self.check_region(write, region);
+        self.trace
+            .record_all(self.check_resources(write, &before, &after));
+        self.trace
+            .record_all(self.check_profiles_in_use(write, &before, &after));
+        for cluster in &after.clusters {
+            match before.clusters.iter().find(|it| it.uid == cluster.uid) {
+                Some(before) => self.check_transition(write, before, cluster),
+                None => self.check_creation(write, cluster),
             }
         }
-        self.changed_ms.insert(write.process, self.trace.now_ms());
+
+        self.record_changes(write.process, &before, &after);
+        let run = self.runs.get_mut(&write.process).unwrap();
+        run.writes += 1;
+        run.stopped
+            .extend(write.system_id.clone().filter(|_| write.kind.takes_down()));
+        self.has_forced_deletion |= run.command == Command::ForceDelete;
+    }
+
+    fn check_transition(&mut self, write: &Write, before: &ClusterSummary, after: &ClusterSummary) {
+        let transition = Transition {
+            changes: wanted::effective_differences(&before.settings, &after.settings),
+            write,
+            before,
+            after,
+        };
+        if !self.is_ours(after, self.runs[&write.process].subject()) {
+            let is_unchanged = transition.changes.is_empty()
+                && before.state == after.state
+                && before.nodes.len() == after.nodes.len();
+            if !is_unchanged {
+                self.trace.record(Check::OtherMachines.fails(format_args!(
+                    "{} and changed {}",
+                    self.describe(write),
+                    after.name
+                )));
+            }
+            return;
+        }
+
+        self.trace.record_all(self.check_settings(&transition));
+        self.trace.record_all(self.check_overrides(&transition));
+        self.check_losses(&transition);
+        self.record_approval(&transition);
     }
 
     fn describe(&self, write: &Write) -> String {

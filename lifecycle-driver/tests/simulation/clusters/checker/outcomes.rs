@@ -2,10 +2,13 @@
 
 use lifecycle_driver::{APPROVAL_NEEDED, Change, ClusterPreview, PLAN_CHANGED, TOO_MANY_LOST};
 use sdk_transport::Error;
-use testbed::palette::ClusterSummary;
+use testbed::palette::{ClusterSummary, NodeSummary};
 
+use super::Checker;
 use super::run::Run;
-use super::{Checker, Finding};
+use crate::checks::{Check, Verdict};
+use crate::clusters::steps::Command;
+use crate::exemptions::Exemption;
 
 /// Whether Palette has nothing left to do for a cluster.
 pub(super) fn is_settled(cluster: &ClusterSummary) -> bool {
@@ -27,49 +30,87 @@ impl Checker {
         &self,
         run: &Run,
         result: &Result<(), Error>,
-    ) -> Option<Finding> {
-        let plan = run.plan.as_ref()?;
-        if !self
-            .trace
-            .check_applies("the run follows its plan", !run.is_disturbed)
-        {
-            return None;
-        }
+    ) -> Vec<Verdict> {
+        let has_plan = matches!(
+            run.command,
+            Command::Apply(_) | Command::ApplyGateway(_) | Command::Scale(_)
+        );
+        let plan = match &run.plan {
+            _ if run.is_disturbed && has_plan => {
+                return vec![
+                    Check::FeasiblePlan
+                        .holds()
+                        .unless(true, Exemption::Interference),
+                ];
+            }
+            Some(plan) if !run.is_elsewhere => plan,
+            _ => return Vec::new(),
+        };
+
         let code = result.as_ref().err().map(Error::code);
         let has_warned = |code| plan.warnings.iter().any(|it| it.code == code);
-        let is_refused = !plan.feasible
-            || plan.needs_approval && !run.is_approved()
-            || has_warned(TOO_MANY_LOST);
         let outcome = format!(
             "{} sent {} writes and ended with {:?}",
             run.step,
             run.writes,
             result.as_ref().err().map(Error::to_string)
         );
-        if is_refused || run.saved_plan.is_some() && code == Some(PLAN_CHANGED) {
-            return (run.writes > 0 || code.is_none())
-                .then_some(("a blocked plan changes nothing", outcome));
+        // The approval check decides whether a stored approval covers a run.
+        let is_unapproved =
+            plan.needs_approval && !run.has_own_approval() && run.stored_approval.is_none();
+        let is_refused = !plan.feasible
+            || is_unapproved
+            || has_warned(TOO_MANY_LOST)
+            || code == Some(APPROVAL_NEEDED) && plan.needs_approval && !run.has_own_approval()
+            || code == Some(PLAN_CHANGED) && run.saved_plan.is_some();
+        if is_refused {
+            return vec![
+                Check::BlockedPlan.requires(run.writes == 0 && code.is_some(), || outcome),
+            ];
         }
+
         if let Some(code) = code {
             let has_warned_of_tag = outcome.contains("has the tag")
                 && plan.warnings.iter().any(|it| it.path.ends_with("/tag"));
             // Almost every plan warns of an unsupported constraint, which predicts no failure.
-            let is_expected = has_warned(code) && code != "E_UNSUPPORTED"
-                || has_warned_of_tag
-                || code == APPROVAL_NEEDED && run.resumes_approval && run.writes == 0;
-            return (!is_expected).then_some(("a feasible plan succeeds", outcome));
+            let is_expected = has_warned(code) && code != "E_UNSUPPORTED" || has_warned_of_tag;
+            return vec![Check::FeasiblePlan.requires(is_expected, || outcome)];
         }
-        let (agreement, cluster) = (plan.agreement.as_ref()?, self.cluster(run.subject())?);
-        if !run.losses.are_within(agreement) {
-            return Some(("a run removes only the planned nodes", outcome));
+
+        let mut verdicts = vec![Check::FeasiblePlan.holds()];
+        if let Some((agreement, cluster)) = plan.agreement.as_ref().zip(self.cluster(run.subject()))
+        {
+            let excess = run.losses.find_excess(agreement, true);
+            verdicts.push(
+                Check::PlannedLosses.forbids(
+                    excess.map(|pool| format!("{outcome}, and exceeded its plan in {pool}")),
+                ),
+            );
+            verdicts.extend(self.check_planned_nodes_are_gone(run, plan, &cluster));
+            verdicts.push(Check::MatchesDocument.requires(is_settled(&cluster), || {
+                format!("{outcome} before its nodes were ready")
+            }));
         }
-        if !is_settled(&cluster) {
-            return Some(("a run waits for its nodes", outcome));
+        if !matches!(run.command, Command::Scale(_)) {
+            verdicts.extend(self.check_matches(
+                run.subject(),
+                run.subject_document(),
+                run.is_creation,
+            ));
         }
+        verdicts
+    }
+
+    fn check_planned_nodes_are_gone(
+        &self,
+        run: &Run,
+        plan: &ClusterPreview,
+        cluster: &ClusterSummary,
+    ) -> Vec<Verdict> {
         // Promise 5: Palette does not say in advance whether changed pack values reach the workers.
         // The change may also revert values of an interrupted run that no worker has received.
         let may_keep_workers =
-            (self.palette.rules().repaves_only_for_node_values || run.resumes_approval)
+            (self.palette.rules().repaves_only_for_node_values || run.stored_approval.is_some())
                 && plan.changes.iter().all(|change| match change {
                     Change::Profile { from, to, .. } => from == to,
                     Change::Pool { replaces_nodes, .. }
@@ -92,27 +133,25 @@ impl Checker {
                     _ => false,
                 })
         };
-        let kept = plan.replaces.iter().find(|name| {
-            let machine = self.region.machine_named(name);
-            cluster.nodes.iter().any(|it| {
-                (!may_keep_workers || it.is_control_plane)
-                    && !only_catches_up(&it.pool)
-                    && run.first_nodes.contains(&it.uid)
-                    && machine
-                        .as_ref()
-                        .is_some_and(|machine| machine.system_id == it.system_id)
-            })
+
+        let is_planned = |node: &&NodeSummary| {
+            self.region
+                .machine(&node.system_id)
+                .is_some_and(|it| plan.replaces.contains(&it.hostname))
+        };
+        let verdicts = run.first_nodes.iter().filter(is_planned).map(|node| {
+            let may_stay =
+                may_keep_workers && !node.is_control_plane || only_catches_up(&node.pool);
+            Check::PlannedLosses
+                .requires(cluster.nodes.iter().all(|it| it.uid != node.uid), || {
+                    format!("{} kept {}", run.step, node.system_id)
+                })
+                .unless(may_stay, Exemption::PaletteKeepsWorkers)
         });
-        kept.map(|name| {
-            (
-                "a run replaces every planned node",
-                format!("{} kept {name}", run.step),
-            )
-        })
+        verdicts.collect()
     }
 
     pub(crate) fn check_described_plan(&self, process: usize, plan: &ClusterPreview) {
-        let promise = "the output of describe changes nothing";
         // A repave that another person has caused can have blockers of its own.
         let has_pending_repave = !plan.replaces.is_empty() && self.has_upgraded_profile;
         // So can a change that Palette has not finished.
@@ -128,12 +167,12 @@ impl Checker {
                 }
             )
         });
-        if self
-            .trace
-            .check_applies(promise, self.is_undisturbed(process))
-            && !((plan.feasible || has_pending_repave || is_held) && is_unchanged)
-        {
-            self.trace.violate(promise, plan);
-        }
+
+        let verdict = Check::Describe.requires(
+            (plan.feasible || has_pending_repave || is_held) && is_unchanged,
+            || plan,
+        );
+        self.trace
+            .record(verdict.unless(!self.is_undisturbed(process), Exemption::Interference));
     }
 }

@@ -1,76 +1,175 @@
 //! Promise 7 for profiles: a version in use, the packs of a cluster and their overrides all stay.
 
 use serde_json::Value;
-use testbed::palette::ClusterSummary;
 
-use super::{Checker, Finding, Write};
+use super::{Checker, PaletteState, Transition};
+use crate::checks::{Check, Verdict};
+use crate::clusters::documents::{ADD_ON, INFRA_PROFILE, Subject};
 use crate::clusters::steps::Command;
+use crate::differences::{entries, items};
+use crate::exemptions::Exemption;
+use crate::requests::Write;
 
-fn entries(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
-    object.as_object().into_iter().flatten()
+/// The keys of the Kubernetes pack that hold the cluster's IP ranges.
+const RANGES: [&str; 2] = ["podCIDR", "serviceClusterIpRange"];
+
+/// Returns a line of YAML without its indentation and its comment.
+fn bare(line: &str) -> &str {
+    line.split(" #").next().unwrap().trim()
+}
+
+fn overridden_lines(pack: &Value) -> impl Iterator<Item = &str> {
+    items(&pack["overridden_lines"])
+        .filter_map(Value::as_str)
+        .map(bare)
+}
+
+fn values_of(pack: &Value) -> &str {
+    pack["values"].as_str().unwrap_or_default()
+}
+
+/// Returns the lines of YAML that an entry of `packs` writes, without their indentation.
+fn lines_of(entry: &Value) -> Vec<String> {
+    fn add_lines(patch: &Value, lines: &mut Vec<String>) {
+        for (key, value) in entries(patch) {
+            match value {
+                Value::Object(_) => lines.push(format!("{key}:")),
+                _ => lines.push(format!("{key}: {}", value.to_string().trim_matches('"'))),
+            }
+            add_lines(value, lines);
+        }
+    }
+
+    let mut lines = Vec::new();
+    add_lines(&entry["patch"], &mut lines);
+    // The patch applies on top of the values.
+    let is_patched = |line: &&str| {
+        lines
+            .iter()
+            .any(|it| it.split(':').next() == line.split(':').next())
+    };
+    let values = Vec::from_iter(
+        values_of(entry)
+            .lines()
+            .filter(|it| !is_patched(it))
+            .map(str::to_owned),
+    );
+    [lines, values].concat()
+}
+
+fn entry_of<'a>(profile: &'a Value, pack: &str) -> &'a Value {
+    items(&profile["packs"])
+        .find(|it| it["name"] == pack)
+        .unwrap_or(&Value::Null)
+}
+
+/// Returns a line of a pack that neither its profile nor the document's `profile` has.
+pub(super) fn find_unnamed_override<'a>(
+    name: &str,
+    pack: &'a Value,
+    profile: &Value,
+) -> Option<&'a str> {
+    let named = lines_of(entry_of(profile, name));
+    overridden_lines(pack).find(|line| {
+        !named.contains(&line.replace('"', "")) && !RANGES.iter().any(|it| line.starts_with(it))
+    })
+}
+
+/// Returns a line that the document's `profile` writes, and a pack lacks.
+pub(super) fn find_missing_override(name: &str, pack: &Value, profile: &Value) -> Option<String> {
+    let stored = values_of(pack).replace('"', "");
+    lines_of(entry_of(profile, name))
+        .into_iter()
+        .find(|line| stored.lines().all(|it| bare(it) != line))
+}
+
+/// Returns the document's entry for an attached profile.
+pub(super) fn profile_in<'a>(document: &'a Value, name: &str) -> &'a Value {
+    match name {
+        INFRA_PROFILE => &document["cluster_profile"],
+        ADD_ON => &document["addon_profiles"][0],
+        _ => &Value::Null,
+    }
 }
 
 impl Checker {
-    pub(super) fn check_profiles(
+    pub(super) fn check_profiles_in_use(
         &self,
         write: &Write,
-        before: &Value,
-        clusters: &[ClusterSummary],
-    ) -> Option<Finding> {
-        let (promise, after) = (
-            "a profile version in use stays",
-            self.palette.published_profiles(),
-        );
-        if after == *before || !self.trace.check_applies(promise, !self.is_in_gap(write)) {
-            return None;
-        }
-        let attached = clusters
-            .iter()
-            .flat_map(|it| entries(&it.settings["profiles"]));
-        let changed = attached
-            .map(|(name, it)| format!("{name}@{}", it["version"].as_str().unwrap()))
-            .find(|key| !before[key].is_null() && before[key] != after[key])?;
-        Some((
-            promise,
-            format!("{} and changed {changed}", self.describe(write)),
-        ))
+        before: &PaletteState,
+        after: &PaletteState,
+    ) -> Vec<Verdict> {
+        let profiles = entries(&before.resources["profiles"]);
+        let changed = profiles.filter(|(uid, old)| {
+            let new = &after.resources["profiles"][uid];
+            ["revision", "variables"]
+                .iter()
+                .any(|field| old[field] != new[field])
+        });
+
+        let verdicts = changed.map(|(_, profile)| {
+            let name = profile["name"].as_str().unwrap();
+            let mut clusters = before.clusters.iter();
+            let user =
+                clusters.find(|it| it.settings["profiles"][name]["version"] == profile["version"]);
+            let is_recent = user
+                .is_some_and(|it| self.has_just_changed(write, it, &["profiles", name, "version"]));
+            Check::ProfileInUse
+                .forbids(user.map(|it| {
+                    format!("{} and changed {name} of {}", self.describe(write), it.name)
+                }))
+                .unless(is_recent, Exemption::ChangeBeforeRequest)
+        });
+        verdicts.collect()
     }
 
-    pub(super) fn check_packs(
-        &self,
-        write: &Write,
-        before: &ClusterSummary,
-        after: &ClusterSummary,
-    ) -> Option<Finding> {
-        let promise = "an update keeps the overrides";
-        let accepts_update = matches!(self.runs[&write.process].command, Command::AcceptUpdates(_));
-        for (profile, new) in entries(&after.settings["profiles"]) {
+    pub(super) fn check_overrides(&self, transition: &Transition<'_>) -> Vec<Verdict> {
+        let Transition {
+            write,
+            before,
+            after,
+            ..
+        } = transition;
+        let run = &self.runs[&write.process];
+        let accepts_update = matches!(run.command, Command::AcceptUpdates(_));
+
+        let mut verdicts = Vec::new();
+        for (profile, stored) in entries(&after.settings["profiles"]) {
             for (name, old) in entries(&before.settings["profiles"][profile]["packs"]) {
-                let Some(values) = new["packs"][name]["values"].as_str() else {
-                    return Some((
-                        "a cluster keeps its packs",
-                        format!("{} and removed {name}", self.describe(write)),
-                    ));
-                };
-                let Some(lines) = old["overridden_lines"]
-                    .as_array()
-                    .filter(|_| accepts_update)
-                else {
+                let new = &stored["packs"][name];
+                let is_lost = |line: &&str| !values_of(new).contains(*line);
+                let is_range = |line: &&str| RANGES.iter().any(|it| line.starts_with(it));
+
+                let (check, fault) = if new.is_null() {
+                    (Check::NamedChanges, Some("the whole pack"))
+                } else if new["values"] == old["values"] {
                     continue;
+                } else if accepts_update || run.subject() == Subject::Gateway {
+                    (Check::Overrides, overridden_lines(old).find(is_lost))
+                } else {
+                    let range = values_of(old)
+                        .lines()
+                        .map(bare)
+                        .filter(is_range)
+                        .find(is_lost);
+                    let added =
+                        find_unnamed_override(name, new, profile_in(&run.document, profile));
+                    (Check::NamedChanges, range.or(added))
                 };
-                if self.trace.check_applies(promise, !self.is_in_gap(write))
-                    && let Some(lost) = lines
-                        .iter()
-                        .filter_map(Value::as_str)
-                        .find(|it| !values.contains(it.trim()))
-                {
-                    return Some((
-                        promise,
-                        format!("{} and lost `{lost}` of {name}", self.describe(write)),
-                    ));
-                }
+
+                let evidence = fault
+                    .map(|it| format!("{} and changed `{it}` of {name}", self.describe(write)));
+                let is_recent = self.has_just_changed(write, after, &["profiles", profile])
+                    || self
+                        .sightings
+                        .any_is_recent(write, |key| key.starts_with("profiles/"));
+                verdicts.push(
+                    check
+                        .forbids(evidence)
+                        .unless(is_recent, Exemption::ChangeBeforeRequest),
+                );
             }
         }
-        None
+        verdicts
     }
 }

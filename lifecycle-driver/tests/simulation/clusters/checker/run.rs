@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_driver::{ClusterPreview, SavedPlan};
 use serde_json::Value;
+use testbed::palette::NodeSummary;
 
 use crate::clusters::documents::Subject;
 use crate::clusters::steps::Command;
@@ -12,14 +13,14 @@ use crate::clusters::steps::Command;
 pub(crate) struct ReviewedPlan {
     pub(crate) command: Command,
     pub(crate) agreement: SavedPlan,
-    pub(crate) documents: [Value; 2],
+    pub(crate) documents: [Value; 3],
 }
 
 /// The nodes that requests have told Palette to remove.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Losses {
-    /// The UIDs of the nodes that are replaced, deleted by name, or in a deleted pool.
-    pub(crate) named: BTreeSet<String>,
+    /// The pool of each node that is replaced, deleted by name, or in a deleted pool, by the node's UID.
+    pub(crate) named: BTreeMap<String, String>,
     /// The pools whose nodes are replaced.
     pub(crate) replaced_pools: BTreeSet<String>,
     /// The number of nodes that Palette chooses in each pool that has shrunk.
@@ -40,27 +41,35 @@ pub(crate) struct Run {
     /// The cluster's document.
     pub(crate) document: Value,
     pub(crate) gateway_document: Value,
+    pub(crate) profile: Value,
+    /// Whether it is connected to another MAAS region.
+    pub(crate) is_elsewhere: bool,
+    /// Whether its cluster or gateway did not exist when it started.
+    pub(crate) is_creation: bool,
     pub(crate) saved_plan: Option<SavedPlan>,
     /// The plan that the command showed directly before it ran.
     pub(crate) plan: Option<ClusterPreview>,
     pub(crate) is_disturbed: bool,
-    /// Whether an unfinished update had been approved when the command started.
-    pub(crate) resumes_approval: bool,
-    /// The UIDs of the nodes that had joined when the command started.
-    pub(crate) first_nodes: BTreeSet<String>,
+    pub(crate) has_met_outage: bool,
+    /// The document whose unfinished update had been approved when the command started.
+    pub(crate) stored_approval: Option<Value>,
+    /// The nodes that had joined when the command started.
+    pub(crate) first_nodes: Vec<NodeSummary>,
     /// The largest number of nodes during the run.
     pub(crate) peak_nodes: u64,
     pub(crate) writes: usize,
     pub(crate) losses: Losses,
     /// The system IDs of the machines that it has powered off.
     pub(crate) stopped: BTreeSet<String>,
+    /// The system IDs of the machines that people have locked meanwhile.
+    pub(crate) locked: BTreeSet<String>,
 }
 
 impl Run {
     pub(crate) fn new(
         command: Command,
         step: String,
-        [document, gateway_document]: [Value; 2],
+        [document, gateway_document, profile]: [Value; 3],
         saved_plan: Option<SavedPlan>,
     ) -> Self {
         Self {
@@ -68,11 +77,16 @@ impl Run {
             step,
             document,
             gateway_document,
+            profile,
+            is_elsewhere: false,
+            is_creation: false,
             saved_plan,
             plan: None,
             is_disturbed: false,
-            resumes_approval: false,
-            first_nodes: BTreeSet::new(),
+            has_met_outage: false,
+            stored_approval: None,
+            first_nodes: Vec::new(),
+            locked: BTreeSet::new(),
             peak_nodes: 0,
             writes: 0,
             losses: Losses::default(),
@@ -94,21 +108,34 @@ impl Run {
         matches!(
             self.command,
             Command::SavePlan(_) | Command::SaveDeletionPlan | Command::Describe | Command::Inspect
-        )
+        ) || self.is_elsewhere
     }
 
     pub(crate) const fn restarts_machines(&self) -> bool {
         matches!(self.command, Command::Service | Command::Repair(_))
     }
 
-    /// Whether the user has allowed the replacement of nodes.
-    pub(crate) const fn is_approved(&self) -> bool {
+    pub(crate) const fn is_deletion(&self) -> bool {
+        matches!(
+            self.command,
+            Command::Delete | Command::Abort | Command::ForceDelete | Command::DeleteGateway
+        )
+    }
+
+    pub(crate) const fn subject_document(&self) -> &Value {
+        match self.subject() {
+            Subject::Cluster => &self.document,
+            Subject::Gateway => &self.gateway_document,
+        }
+    }
+
+    /// Whether the user has allowed this command to replace nodes.
+    pub(crate) const fn has_own_approval(&self) -> bool {
         match self.command {
             Command::Apply(apply) | Command::ApplyGateway(apply) => {
-                apply.approve || self.saved_plan.is_some() || self.resumes_approval
+                apply.approve || self.saved_plan.is_some()
             }
-            Command::Scale(_) => self.resumes_approval,
-            _ => true,
+            _ => false,
         }
     }
 }

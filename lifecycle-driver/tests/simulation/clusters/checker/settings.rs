@@ -1,99 +1,186 @@
-//! Promise 7: settings that no operation named are unchanged.
-
-use std::collections::BTreeSet;
+//! Promise 7, by default: after a write, every difference in Palette and MAAS must be one that its command named.
 
 use serde_json::Value;
 use testbed::palette::ClusterSummary;
 
 use super::run::Run;
-use super::{Checker, Finding, Write};
-use crate::clusters::other_people::{OWN_KEY, OWN_PROFILE};
+use super::wanted::{Setting, wanted_settings};
+use super::{Checker, PaletteState, Transition};
+use crate::checks::{Check, Verdict};
+use crate::clusters::documents::Subject;
 use crate::clusters::steps::Command;
+use crate::differences::{Difference, differences, items};
+use crate::exemptions::Exemption;
+use crate::region_state::{RegionState, is_named};
+use crate::requests::{Kind, Write};
 
-/// The default architecture and update strategy of a pool.
-const DEFAULTS: [(&str, &str); 2] = [("archType", "amd64"), ("type", "RollingUpdateScaleOut")];
-
-/// Whether Palette treats a value like a missing one.
-fn is_empty(value: &Value) -> bool {
-    match value {
-        Value::Array(items) => items.is_empty(),
-        Value::Object(fields) => fields.iter().all(|(name, value)| {
-            is_empty(value) || DEFAULTS.iter().any(|it| name == it.0 && value == it.1)
-        }),
-        other => other.is_null() || *other == false || *other == "" || *other == 0,
+impl Run {
+    fn applies_document(&self) -> bool {
+        use Command::*;
+        matches!(
+            self.command,
+            Apply(_) | ApplyGateway(_) | UpdateWithoutAsking | InstallGateway | Create
+        )
     }
-}
 
-/// Returns the paths of the values that differ.
-fn changed_paths(path: &str, before: &Value, after: &Value) -> Vec<String> {
-    match (before.as_object(), after.as_object()) {
-        _ if before == after || is_empty(before) && is_empty(after) => Vec::new(),
-        (Some(old), Some(new)) => {
-            let keys = BTreeSet::from_iter(old.keys().chain(new.keys())).into_iter();
-            keys.flat_map(|key| changed_paths(&format!("{path}/{key}"), &before[key], &after[key]))
-                .collect()
+    /// Whether the command itself names a change, without a document.
+    fn names_directly(&self, change: &Difference) -> bool {
+        let scaled = &self.document["workers"][0]["name"];
+        match (self.command, change.segments().as_slice()) {
+            (_, ["annotations", key]) => key.starts_with("palette-maas/"),
+            (Command::AcceptUpdates(_), ["profiles", _, "packs", ..]) => true,
+            (Command::Scale(size), ["pools", pool, "size"] | ["pools", pool, "config", "size"]) => {
+                scaled == pool && change.after == size
+            }
+            // A pool waits for its turn by skipping updates.
+            (_, ["pools", _, "config", "skipK8sUpgrade"]) => {
+                self.applies_document() && items(&self.document["update_order"]).count() > 0
+            }
+            _ => false,
         }
-        _ => vec![path.to_owned()],
     }
-}
 
-fn may_change(run: &Run, path: &str) -> bool {
-    let segments = Vec::from_iter(path.split('/').skip(1));
-    match (run.command, segments.as_slice()) {
-        (_, ["annotations", "palette-maas", ..])
-        | (Command::AcceptUpdates(_), ["profiles", _, "packs", ..]) => true,
-        (Command::Scale(_), ["pools", pool, "size"] | ["pools", pool, "config", "size"]) => {
-            run.document["workers"][0]["name"] == *pool
-        }
-        (Command::ApplyGateway(_) | Command::InstallGateway, ["pools", _, "config", field, ..]) => {
-            *field == "size"
-        }
-        (
-            Command::Apply(_)
-            | Command::ApplyGateway(_)
-            | Command::UpdateWithoutAsking
-            | Command::InstallGateway,
-            _,
-        ) => !matches!(
-            segments.as_slice(),
-            ["annotations", OWN_KEY]
-                | ["profiles", OWN_PROFILE, ..]
-                | ["pools", _, "config", "healthCheckConfiguration"]
-        ),
-        _ => false,
+    /// Whether the plan has a line for this setting. A new cluster or pool has one line for all.
+    fn has_planned(&self, setting: &Setting) -> bool {
+        let plan = self.plan.as_ref().unwrap();
+        let pool = setting
+            .path
+            .get(1)
+            .filter(|_| setting.path[0] == "pools" && self.subject() == Subject::Cluster);
+        let mut lines = plan.changes.iter().map(ToString::to_string);
+        // The line of a profile covers its variables.
+        let profile = setting
+            .path
+            .get(1)
+            .filter(|_| setting.path[0] == "profiles");
+        plan.is_new
+            || profile.is_some_and(|name| lines.clone().any(|line| line.contains(name)))
+            || lines.any(|line| {
+                pool.is_none_or(|it| line.contains(&format!("pool {it}")))
+                    && (line.contains(setting.field) || pool.is_some() && line.starts_with("added"))
+            })
     }
 }
 
 impl Checker {
-    pub(super) fn check_settings(
+    pub(super) fn check_settings(&self, transition: &Transition<'_>) -> Vec<Verdict> {
+        let Transition {
+            write,
+            before,
+            after,
+            changes,
+        } = transition;
+        let run = &self.runs[&write.process];
+        let mut wanted = wanted_settings(run.subject(), run.subject_document(), &before.settings);
+        wanted.retain(|_| run.applies_document());
+
+        let mut verdicts = Vec::new();
+        for change in changes.iter().filter(|it| !run.names_directly(it)) {
+            self.trace.log(format_args!(
+                "#{} changes {}",
+                write.process,
+                change.path.join("/")
+            ));
+            let setting = wanted.iter().find(|it| it.covers(change));
+            let fault = setting.map_or(Some(change.to_string()), |it| {
+                it.find_mismatch(&after.settings)
+            });
+            let is_recent = self.has_just_changed(write, after, &change.segments());
+            verdicts.push(
+                Check::NamedChanges
+                    .forbids(fault.map(|it| format!("{}: {it}", self.describe(write))))
+                    .unless(is_recent, Exemption::ChangeBeforeRequest),
+            );
+
+            if let Some(setting) = setting.filter(|_| run.plan.is_some()) {
+                let verdict = Check::PlannedSettings.requires(run.has_planned(setting), || {
+                    format!("{}: {change}", self.describe(write))
+                });
+                verdicts.push(verdict.unless(run.is_disturbed, Exemption::Interference));
+            }
+        }
+
+        let ends_cluster = before.state != after.state && after.state == "Deleting";
+        verdicts.extend(
+            ends_cluster
+                .then(|| Check::NamedChanges.requires(run.is_deletion(), || self.describe(write))),
+        );
+        verdicts
+    }
+
+    /// A new cluster has what its document says.
+    pub(super) fn check_creation(&mut self, write: &Write, cluster: &ClusterSummary) {
+        let run = &self.runs[&write.process];
+        self.created_with
+            .insert(run.subject(), run.subject_document().clone());
+        let is_named = self.is_ours(cluster, run.subject())
+            && (run.applies_document() || run.command == Command::Submit);
+        self.trace
+            .record(Check::NamedChanges.requires(is_named, || {
+                format!("{} and created {}", self.describe(write), cluster.name)
+            }));
+    }
+
+    pub(super) fn read_region(&mut self, write: &Write) -> Option<RegionState> {
+        (write.kind != Kind::Palette && write.object.is_none()).then(|| {
+            self.stored = self.stored.next(&self.region);
+            self.stored.clone()
+        })
+    }
+
+    pub(super) fn check_region(&mut self, write: &Write, before: Option<RegionState>) {
+        if let Some((before, after)) = before.zip(self.read_region(write)) {
+            let unnamed = before
+                .differences(&after)
+                .into_iter()
+                .find(|it| !is_named(write, it, None));
+            self.trace.record(
+                Check::NamedChanges
+                    .forbids(unnamed.map(|it| format!("{}: {it}", self.describe(write)))),
+            );
+        }
+    }
+
+    /// Checks the cloud accounts, gateways, profiles and all other resources.
+    pub(super) fn check_resources(
         &self,
         write: &Write,
-        before: &ClusterSummary,
-        after: &ClusterSummary,
-    ) -> Option<Finding> {
-        let run = &self.runs[&write.process];
-        let changed = changed_paths("", &before.settings, &after.settings);
-        if changed.is_empty() && before.state == after.state {
-            return None;
+        before: &PaletteState,
+        after: &PaletteState,
+    ) -> Vec<Verdict> {
+        let changes = differences(&[], &before.resources, &after.resources);
+        let verdicts = changes.iter().map(|change| {
+            let [kind, uid] = [&change.path[0], &change.path[1]];
+            let (old, new) = (&before.resources[kind][uid], &after.resources[kind][uid]);
+            let is_named = !self.neighbours.contains(uid)
+                && self.names_resource(&self.runs[&write.process], kind, old, new);
+            Check::NamedChanges.requires(is_named, || format!("{}: {change}", self.describe(write)))
+        });
+        verdicts.collect()
+    }
+
+    fn names_resource(&self, run: &Run, kind: &str, before: &Value, after: &Value) -> bool {
+        let resource = if before.is_null() { after } else { before };
+        let has_name = |name: &Value| resource["name"] == *name;
+        match (kind, run.subject()) {
+            // A gateway registers under a generated name, and gets its own with its account.
+            ("accounts" | "gateways", Subject::Gateway) => [before, after]
+                .iter()
+                .any(|it| it["name"] == run.gateway_document["name"]),
+            ("accounts", _) if before.is_null() => {
+                has_name(&run.document["cloud_account"]["name"])
+                    && resource["project"] == self.palette.project_uid()
+            }
+            // A failed creation removes its account, as a deletion does.
+            ("accounts", _) => after.is_null() && (run.is_deletion() || run.is_creation),
+            ("profiles", _) => {
+                let is_profile_command =
+                    matches!(run.command, Command::ApplyProfile | Command::DeleteProfile);
+                is_profile_command
+                    && has_name(&run.profile["name"])
+                    && resource["version"] == run.profile["version"]
+            }
+            _ => false,
         }
-        if after.name != run.subject().name() {
-            return Some((
-                "another cluster is not changed",
-                format!("{} and changed {}", self.describe(write), after.name),
-            ));
-        }
-        self.trace.log(format_args!(
-            "#{} changes {}",
-            write.process,
-            changed.join(" ")
-        ));
-        let applies = self
-            .trace
-            .check_applies("settings stay", !self.is_in_gap(write));
-        let path = changed.iter().find(|it| applies && !may_change(run, it))?;
-        Some((
-            "settings that no operation named stay",
-            format!("{} and changed {path}", self.describe(write)),
-        ))
     }
 }

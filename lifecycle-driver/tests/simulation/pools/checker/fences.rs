@@ -1,41 +1,51 @@
 //! Promise 9: only the node of a machine that is off is fenced, and the fence ends after its reboot.
 
-use super::change::Kind;
-use super::{Attempt, Checker, Finding};
+use super::{Attempt, Checker};
+use crate::checks::{Check, Verdict};
+use crate::differences::items;
+use crate::exemptions::Exemption;
+use crate::requests::Kind;
 
 impl Checker {
-    pub(super) fn check_fence(&self, attempt: &Attempt<'_>) -> Option<Finding> {
-        let host = attempt.host;
-        if attempt.change.kind != Kind::Fence
-            || !self.trace.check_applies("a fenced machine is off", true)
-        {
-            return None;
+    pub(super) fn check_fence(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
+        let Attempt { write, host, .. } = attempt;
+        match write.kind {
+            Kind::Fence => {
+                let is_allowed = attempt.pools().any(|it| it.0["repair"]["fence"] == true);
+                let is_off = !host.is_powered() && !host.has_manual_power();
+                let verdict =
+                    Check::FencedIsOff.requires(is_allowed && is_off, || attempt.describe());
+                Some(verdict.unless(
+                    self.is_power_unseen(write, host),
+                    Exemption::ChangeBeforeRequest,
+                ))
+            }
+            Kind::Unfence => {
+                let has_rebooted = host
+                    .fenced_boot
+                    .is_none_or(|boot| host.registered_boot != Some(boot));
+                Some(Check::FenceEnds.requires(has_rebooted, || attempt.describe()))
+            }
+            _ => None,
         }
-        let is_allowed = attempt.pools().any(|it| it.0["repair"]["fence"] == true);
-        (!is_allowed || host.is_powered() || host.has_manual_power())
-            .then(|| ("only a machine that is off is fenced", attempt.describe()))
     }
 
     /// Call it after a successful `apply`.
     pub(crate) fn check_fences_have_ended(&self) {
+        let can_end = self.document().has_kubernetes();
         for host in self
             .hosts
             .members()
-            .filter(|it| it.is_up && self.document().has_kubernetes())
+            .filter(|it| can_end && it.is_up && it.fenced_boot.is_some())
         {
-            let taints = self
-                .hosts
-                .node(host)
-                .and_then(|it| it["spec"]["taints"].as_array());
             // The taints of other people have no time.
-            if taints
-                .into_iter()
-                .flatten()
-                .any(|it| it["timeAdded"].is_string())
-            {
-                self.trace
-                    .violate("a fence ends after the reboot", host.name());
-            }
+            let is_fenced = self.hosts.node(host).is_some_and(|node| {
+                items(&node["spec"]["taints"]).any(|it| it["timeAdded"].is_string())
+            });
+            self.trace.record(
+                Check::FenceEnds
+                    .requires(!is_fenced, || format!("{} is still fenced", host.name())),
+            );
         }
     }
 }

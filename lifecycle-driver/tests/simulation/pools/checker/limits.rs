@@ -1,26 +1,21 @@
 //! Promise 3: we never exceed `max_parallel`, `max_lost` or a saved plan, and start no disruption during a pause.
 
 use lifecycle_driver::AffectedResource;
+use serde_json::Value;
 
-use super::change::{Change, Kind};
-use super::run::Disturbance;
-use super::{Attempt, Checker, Finding, GAP_MS, STALE_POWER_MS};
+use super::{Attempt, Checker, POLL_MS, STALE_POWER_MS};
+use crate::checks::{Check, Verdict};
 use crate::edits::share_of;
+use crate::exemptions::Exemption;
+use crate::known_faults::KnownFault;
 use crate::pools::document::{Pool, REPLACE_LABEL};
 use crate::pools::hosts::Host;
 use crate::pools::other_people::is_cordoned_or_tainted;
 use crate::pools::steps::Command;
+use crate::requests::{Kind, Write};
+use crate::sightings::GAP_MS;
 
 impl Attempt<'_> {
-    pub(super) fn takes_down_working_member(&self) -> bool {
-        self.change.kind.takes_down()
-            && self.host.is_in_use()
-            && self.host.is_serving()
-            // After a failed release, the system may still run, but cannot return to its pool.
-            && self.host.has_status(&["Deployed"])
-            && !self.host.machine.osystem.is_empty()
-    }
-
     /// Whether the process can tell that a powered machine does not serve.
     fn has_health_check(&self, host: &Host) -> bool {
         let mut pools = self.documents.iter().map(|it| it.pool(host.pool()?));
@@ -30,19 +25,81 @@ impl Attempt<'_> {
             || checks_port
             || self.knows_kubernetes() && !host.is_up
     }
+
+    /// Whether the machine does not serve, in a way that the process can notice.
+    fn is_down(&self, host: &Host) -> bool {
+        let is_stopped =
+            !host.has_status(&["Deployed"]) || !host.is_powered() && !host.has_manual_power();
+        is_stopped || !host.is_serving() && self.has_health_check(host)
+    }
+
+    /// Whether the machine was unhealthy at the process's last observation.
+    pub(super) fn has_just_recovered(&self) -> bool {
+        self.write.sent_ms - self.host.serving_since_ms < POLL_MS
+    }
+
+    fn max_parallel(&self) -> usize {
+        self.pools().map(Pool::max_parallel).max().unwrap_or(1) as usize
+    }
+}
+
+fn names(hosts: &[&Host]) -> String {
+    Vec::from_iter(hosts.iter().map(|it| it.name())).join(", ")
 }
 
 impl Checker {
-    /// Whether the process must know that a member is unavailable.
-    fn is_known_to_be_down(&self, host: &Host, attempt: &Attempt<'_>) -> bool {
-        let is_stopped =
-            !host.has_status(&["Deployed"]) || !host.is_powered() && !host.has_manual_power();
-        let is_down = is_stopped || !host.is_serving() && attempt.has_health_check(host);
-        let is_overdue = attempt.change.sent_ms - host.down_since_ms > STALE_POWER_MS;
-        is_down
-            && (self.shutdowns.is_ours(host)
-                || is_overdue
-                || host.has_status(&["Allocated", "Deploying"]))
+    fn other_members<'a>(&'a self, host: &'a Host) -> impl Iterator<Item = &'a Host> + Clone {
+        self.hosts
+            .all
+            .iter()
+            .filter(|it| it.is_member() && it.id() != host.id())
+    }
+
+    fn peers<'a>(&'a self, host: &'a Host) -> impl Iterator<Item = &'a Host> + Clone {
+        self.other_members(host)
+            .filter(|it| it.pool() == host.pool())
+    }
+
+    /// Returns why the process may still believe that an unavailable machine is available.
+    fn excuse_for_overlooking(&self, host: &Host, write: &Write) -> Option<Exemption> {
+        let has_failed_by_itself = host.is_in_use()
+            && !self.shutdowns.is_ours(host)
+            && !host.has_status(&["Allocated", "Deploying"]);
+        if self.has_just_changed(write, host) && !self.shutdowns.is_ours(host) {
+            Some(Exemption::ChangeBeforeRequest)
+        } else if has_failed_by_itself && write.sent_ms - host.down_since_ms <= STALE_POWER_MS {
+            Some(Exemption::OldPowerState)
+        } else {
+            None
+        }
+    }
+
+    /// Judges a limit that `tolerated` unavailable machines keep. An excuse removes only its own machine from the count.
+    fn judge_limit(
+        &self,
+        check: Check,
+        attempt: &Attempt<'_>,
+        unavailable: &[&Host],
+        tolerated: Option<usize>,
+    ) -> Verdict {
+        let excuses = Vec::from_iter(
+            unavailable
+                .iter()
+                .filter_map(|it| self.excuse_for_overlooking(it, attempt.write)),
+        );
+        let holds = |count: usize| tolerated.is_some_and(|it| count <= it);
+        let verdict = check.requires(holds(unavailable.len()), || {
+            format!(
+                "{} while [{}] were unavailable, of {tolerated:?} that may be",
+                attempt.describe(),
+                names(unavailable)
+            )
+        });
+
+        match excuses.first() {
+            Some(excuse) => verdict.unless(holds(unavailable.len() - excuses.len()), *excuse),
+            None => verdict,
+        }
     }
 
     fn is_out_of_service(&self, host: &Host) -> bool {
@@ -52,87 +109,129 @@ impl Checker {
         host.is_in_maintenance() || is_held && !host.has_annotation("leaving")
     }
 
-    fn has_replace_label(&self, host: &Host) -> bool {
+    pub(super) fn has_replace_label(&self, host: &Host) -> bool {
         self.hosts
             .node(host)
             .is_some_and(|it| it["metadata"]["labels"][REPLACE_LABEL].is_string())
     }
 
-    pub(super) fn check_max_parallel(&self, attempt: &Attempt<'_>) -> Option<Finding> {
-        let Attempt {
-            change, host, run, ..
-        } = attempt;
-        if !attempt.takes_down_working_member() || run.is_deletion() {
-            return None;
-        }
-        // A repair may be under way for a machine that has just recovered.
-        let has_failed =
-            self.shutdowns.has_been_unhealthy(host) && !matches!(run.command, Command::Service(_));
-        if !self
-            .trace
-            .check_applies("max_parallel", !self.is_in_gap(change) && !has_failed)
-        {
-            return None;
-        }
-        let others = || self.hosts.members().filter(|it| it.id() != host.id());
-        let in_pool = || others().filter(|it| it.pool() == host.pool());
-        let is_down = |it: &&Host| self.is_known_to_be_down(it, attempt);
-        let names = |hosts: Vec<&Host>| Vec::from_iter(hosts.iter().map(|it| it.name())).join(", ");
-        if change.kind == Kind::Release {
-            let available = in_pool().filter(|it| !is_down(it)).count() as u64;
-            // A pool does not replace the members that are out of service, so they lower its minimum.
-            let absent = in_pool()
-                .filter(|it| is_down(it) && self.is_out_of_service(it))
-                .count() as u64;
-            let minimums = attempt.pools().flat_map(|pool| {
-                let sizes = self.settings.possible_sizes(pool).into_iter();
-                sizes.map(move |size| size.saturating_sub(pool.max_unavailable(size).max(absent)))
-            });
-            let minimum = minimums.min()?;
-            // A replacement that a label requests is also a repair, which has the limit below.
-            let is_repair = self.has_replace_label(host) || host.has_annotation("broken");
-            if available >= minimum || !is_repair {
-                let evidence = format!(
-                    "{}, which leaves {available} of {minimum} required machines",
-                    attempt.describe()
-                );
-                return (available < minimum)
-                    .then_some(("a rolling update keeps enough machines available", evidence));
-            }
-        }
-        let (down, limit) = match run.command {
-            Command::Service(service) => (
-                Vec::from_iter(others()),
-                service.max_parallel.map_or(1, u64::from),
-            ),
-            _ => (
-                Vec::from_iter(in_pool()),
-                attempt.pools().map(Pool::max_parallel).max().unwrap_or(1),
-            ),
-        };
-        let down = Vec::from_iter(
-            down.into_iter()
-                .filter(|it| it.is_in_use() && !self.shutdowns.is_replaced(it))
-                .filter(is_down),
-        );
-        (down.len() as u64 >= limit).then(|| {
-            (
-                "max_parallel holds",
-                format!("{} while {} was down", attempt.describe(), names(down)),
-            )
-        })
+    /// Whether a release is a step of a repair, which has the limit of a restart.
+    fn is_repair(&self, host: &Host) -> bool {
+        self.has_replace_label(host) || host.has_annotation("broken")
     }
 
-    /// Whether a request releases a machine that has not failed, and whose replacement no person has requested.
-    pub(super) fn counts_as_lost(&self, attempt: &Attempt<'_>) -> bool {
+    pub(super) fn check_availability(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
         let Attempt {
-            change, host, run, ..
+            write, host, run, ..
         } = attempt;
-        let is_requested = host.has_annotation("removed") || self.has_replace_label(host);
-        change.kind == Kind::Release
-            && run.is_apply()
-            && attempt.takes_down_working_member()
-            && !is_requested
+        if write.kind != Kind::Release || !host.is_working() || self.is_repair(host) {
+            return None;
+        }
+
+        let has_just_left = |it: &&Host| {
+            !it.is_member()
+                && it.pools.contains(host.pool().unwrap())
+                && self.has_just_changed(write, it)
+        };
+        let left = Vec::from_iter(self.hosts.all.iter().filter(has_just_left));
+        let down = Vec::from_iter(self.peers(host).filter(|it| attempt.is_down(it)));
+
+        // A pool does not replace the members that are out of service, so they lower its minimum.
+        let absent = down.iter().filter(|it| self.is_out_of_service(it)).count() as u64;
+        let minimums = attempt.pools().flat_map(|pool| {
+            let sizes = self
+                .settings
+                .possible_sizes(pool, self.trace.now_ms())
+                .into_iter();
+            sizes.map(move |size| size.saturating_sub(pool.max_unavailable(size).max(absent)))
+        });
+        let tolerated =
+            (self.peers(host).count() + left.len()).checked_sub(minimums.min()? as usize);
+
+        let verdict = self.judge_limit(
+            Check::Availability,
+            attempt,
+            &[down, left].concat(),
+            tolerated,
+        );
+        Some(
+            verdict
+                .unless(run.is_deletion(), Exemption::Deletion)
+                .unless(attempt.has_just_recovered(), Exemption::ChangeBeforeRequest),
+        )
+    }
+
+    pub(super) fn check_max_parallel(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
+        let Attempt {
+            write, host, run, ..
+        } = attempt;
+        let is_restart =
+            write.kind.takes_down() && (write.kind != Kind::Release || self.is_repair(host));
+        if !is_restart || !host.is_in_use() || !host.is_powered() || run.is_deletion() {
+            return None;
+        }
+
+        let (others, limit) = match run.command {
+            Command::Service(service) => (
+                Vec::from_iter(self.other_members(host)),
+                service.max_parallel.unwrap_or(1) as usize,
+            ),
+            // The stored policy is unknown here, and no document allows more.
+            Command::RepairHostname(_) => (Vec::from_iter(self.peers(host)), 2),
+            _ => (Vec::from_iter(self.peers(host)), attempt.max_parallel()),
+        };
+        // The repair of an unhealthy machine waits only for the machines that we have stopped and can power on.
+        let is_healthy = host.is_working() && !attempt.has_just_recovered();
+        let counts = |it: &&Host| match is_healthy {
+            true => attempt.is_down(it),
+            false => {
+                self.shutdowns.is_ours(it)
+                    && it.is_being_stopped()
+                    && !self.is_held_by_a_person(it)
+                    && it.unreachable_ms < Some(it.down_since_ms)
+            }
+        };
+        let in_use = others
+            .into_iter()
+            .filter(|it| it.is_in_use() && !self.shutdowns.is_replaced(it));
+        let down = Vec::from_iter(in_use.filter(counts));
+        Some(self.judge_limit(Check::MaxParallel, attempt, &down, Some(limit - 1)))
+    }
+
+    pub(super) fn check_parallel_drains(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
+        let Attempt {
+            write, host, run, ..
+        } = attempt;
+        if write.kind != Kind::Cordon || !host.is_working() || !host.has_annotation("leaving") {
+            return None;
+        }
+
+        let is_draining =
+            |it: &&Host| it.is_working() && it.is_cordoned_by_us && it.has_annotation("leaving");
+        let draining = Vec::from_iter(self.peers(host).filter(is_draining));
+        let has_changed = |it: &&Host| self.has_just_changed(write, it);
+        let verdict = Check::ParallelDrains
+            .requires(draining.len() < attempt.max_parallel(), || {
+                format!("{} while draining {}", attempt.describe(), names(&draining))
+            });
+        Some(
+            verdict
+                .unless(run.is_deletion(), Exemption::Deletion)
+                .unless(
+                    draining.iter().any(has_changed),
+                    Exemption::ChangeBeforeRequest,
+                ),
+        )
+    }
+
+    fn has_failed_or_is_removed(&self, attempt: &Attempt<'_>) -> bool {
+        let Attempt { host, run, .. } = attempt;
+        let is_removed = host.has_annotation("removed") || self.has_replace_label(host);
+        is_removed || !host.is_working() || self.shutdowns.has_failed_since(host, run.started_ms)
+    }
+
+    pub(super) fn counts_as_lost(&self, attempt: &Attempt<'_>) -> bool {
+        attempt.write.kind == Kind::Release && !self.has_failed_or_is_removed(attempt)
     }
 
     /// The count of a watch restarts with each edit and each `scale`.
@@ -144,38 +243,36 @@ impl Checker {
         watches.for_each(|run| run.lost = 0);
     }
 
-    pub(super) fn check_max_lost(&self, attempt: &Attempt<'_>) -> Option<Finding> {
-        let run = attempt.run;
+    pub(super) fn check_max_lost(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
+        let Attempt {
+            write, host, run, ..
+        } = attempt;
+        if write.kind != Kind::Release || !run.is_apply() || !host.is_in_use() {
+            return None;
+        }
         let limits = attempt.documents.iter().map(|document| match run.command {
             Command::ApplyWithMaxLost(limit) => Some(u64::from(limit)),
             _ => share_of(document.max_lost(), run.peak_members),
         });
         let limit = limits.collect::<Option<Vec<u64>>>()?.into_iter().max()?;
-        // If a machine recovers after its replacement has been deployed, the surplus is no loss.
-        let has_failures = run.disturbances.contains(&Disturbance::Health)
-            || self
-                .hosts
-                .members()
-                .any(|it| self.shutdowns.has_been_unhealthy(it));
-        if !self.counts_as_lost(attempt) || !self.trace.check_applies("max_lost", !has_failures) {
-            return None;
-        }
-        (run.lost >= limit).then(|| {
-            (
-                "max_lost holds",
-                format!(
-                    "{} after {} of {limit} releases",
-                    attempt.describe(),
-                    run.lost
-                ),
+
+        let verdict = Check::MaxLost.requires(run.lost < limit, || {
+            format!(
+                "{} after {} of {limit} releases",
+                attempt.describe(),
+                run.lost
             )
-        })
+        });
+        Some(verdict.unless(
+            self.has_failed_or_is_removed(attempt),
+            Exemption::FailedOrRemoved,
+        ))
     }
 
-    pub(super) fn record_allocation(&mut self, change: &Change, host: &Host) {
-        if let Some(plan) = self.runs[&change.process]
+    pub(super) fn record_allocation(&mut self, write: &Write, host: &Host) {
+        if let Some(plan) = self.runs[&write.process]
             .saved_plan
-            .filter(|_| change.kind == Kind::Allocate)
+            .filter(|_| write.kind == Kind::Allocate)
         {
             self.saved_plans[plan]
                 .allocated
@@ -183,20 +280,35 @@ impl Checker {
         }
     }
 
-    pub(super) fn check_saved_plan(&self, attempt: &Attempt<'_>) -> Option<Finding> {
+    pub(super) fn check_saved_plan(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
         let Attempt {
-            change, host, run, ..
+            write, host, run, ..
         } = attempt;
         let plan = &self.saved_plans[run.saved_plan?];
         let agreement = &plan.agreement;
-        let is_allowed = if change.kind == Kind::Allocate {
+
+        if run.command == Command::RunOutdatedPlan {
+            let has_only_new_sizes = !plan.document.has_other_pools(&run.document, |pool| {
+                pool["repair"] = Value::Null;
+                if !pool["min_size"].is_null() {
+                    pool["size"] = Value::Null;
+                }
+            });
+            let verdict =
+                Check::SavedPlan.requires(!write.kind.is_disruptive(), || attempt.describe());
+            return Some(
+                verdict.despite(has_only_new_sizes, KnownFault::SavedPlanAcceptsEditedSize),
+            );
+        }
+
+        let is_allowed = if write.kind == Kind::Allocate {
             let allocated = plan
                 .allocated
                 .iter()
                 .map(|(id, tenure)| (self.hosts.get(id), tenure));
             // A machine that has failed may be replaced.
             let is_working = |it: &Host| {
-                it.has_status(&["Deploying", "Testing"])
+                it.has_status(&["Allocated", "Deploying", "Testing"])
                     || it.is_serving() && !it.has_annotation("leaving")
             };
             let held = allocated
@@ -204,31 +316,43 @@ impl Checker {
             // A replaced machine is allocated only to mark it Broken.
             held.count() < agreement.taken.values().sum::<u32>() as usize
                 || self.shutdowns.is_replaced(host)
-        } else if change.kind.takes_down() && host.is_in_use() {
+        } else if (write.kind.takes_down() || write.kind == Kind::Cordon) && host.is_in_use() {
             let lists =
                 |machines: &[AffectedResource]| machines.iter().any(|it| it.uid == host.id());
             let is_staying = agreement.staying.iter().any(|it| it == host.id());
-            lists(&agreement.lost) && plan.installations[host.id()] == host.installation
+            lists(&agreement.lost) && plan.installations.get(host.id()) == Some(&host.installation)
                 || lists(&agreement.unfinished) && !is_staying
         } else {
             return None;
         };
-        self.trace.check_applies("saved plan", true);
-        (!is_allowed).then(|| ("a saved plan holds", attempt.describe()))
+        Some(Check::SavedPlan.requires(is_allowed, || attempt.describe()))
     }
 
-    pub(super) fn check_pause(&self, attempt: &Attempt<'_>) -> Option<Finding> {
+    pub(super) fn check_pause(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
         let Attempt {
-            change, host, run, ..
+            write, host, run, ..
         } = attempt;
         let since_ms = self.settings.paused_since_ms?;
-        let is_start = change.kind == Kind::Allocate
-            || change.kind == Kind::Cordon
-            || attempt.takes_down_working_member();
-        let is_exempt = run.is_deletion()
-            || matches!(run.command, Command::BeginMaintenance(_))
-            || host.has_annotation("retiring");
-        (is_start && !is_exempt && change.sent_ms - since_ms >= GAP_MS)
-            .then(|| ("a pause holds", attempt.describe()))
+        // A replaced machine is allocated only to mark it Broken.
+        let is_growth = write.kind == Kind::Allocate && !self.shutdowns.is_replaced(host);
+        let is_start = is_growth
+            || write.kind == Kind::Cordon
+            || write.kind.takes_down()
+                && host.is_in_use()
+                && host.is_powered()
+                && host.has_status(&["Deployed"]);
+        if !is_start || !run.changes_members() {
+            return None;
+        }
+
+        Some(
+            Check::Pause
+                .fails(attempt.describe())
+                .unless(run.is_deletion(), Exemption::Deletion)
+                .unless(
+                    write.sent_ms - since_ms < GAP_MS,
+                    Exemption::ChangeBeforeRequest,
+                ),
+        )
     }
 }

@@ -3,13 +3,15 @@
 //! The checker reads the simulator's own state and calls no code of the driver or the engine. Each promise has a module.
 
 mod blockers;
-pub(super) mod change;
+mod capacity;
 mod disks;
 mod fences;
 mod limits;
+mod objects;
 mod ownership;
 mod plans;
 mod power;
+mod results;
 pub(super) mod run;
 pub(super) mod settings;
 mod windows;
@@ -19,25 +21,29 @@ use std::sync::Arc;
 
 use sdk_transport::Error;
 use testbed::Region;
+use testbed::kubernetes::is_ready;
 
-use self::change::Change;
 use self::disks::KeptDisks;
-use self::ownership::OffLimits;
 use self::power::Shutdowns;
 use self::run::{Disturbance, Expectation, ReviewedPlan, Run};
-use self::settings::Settings;
+use self::settings::{Settings, uid};
 use super::document::{Document, Pool};
-use super::hosts::{Host, Hosts};
+use super::hosts::{Holder, Host, Hosts};
 use super::steps::{Command, OtherAction};
+use crate::checks::{Check, Verdict};
+use crate::exemptions::Exemption;
+use crate::network::{Call, Failure};
+use crate::region_state::RegionState;
+use crate::requests::{Write, system_id_in};
+use crate::sightings::{GAP_MS, Lookups, OUTSIDE, Sightings, machine_key, power_key};
 use crate::trace::Trace;
 
-/// MAAS has no conditional writes, so a request may overlook a change that is younger than this.
-const GAP_MS: i64 = 30_000;
-/// MAAS shows a power state that is up to five minutes old, and a watch polls once a minute.
-const STALE_POWER_MS: i64 = 7 * 60_000;
-
-/// A broken promise with its evidence.
-type Finding = (&'static str, String);
+/// A command observes the pools at this interval, and a tick takes some time.
+const POLL_MS: i64 = 60_000 + 2 * GAP_MS;
+/// MAAS shows a power state that is up to five minutes old.
+const STALE_POWER_MS: i64 = 5 * 60_000 + POLL_MS;
+/// The setting with which MAAS erases every released machine.
+pub(super) const ERASE_ON_RELEASE: &str = "enable_disk_erasing_on_release";
 
 pub(super) struct Checker {
     trace: Arc<Trace>,
@@ -48,22 +54,24 @@ pub(super) struct Checker {
     documents: Vec<(i64, Arc<Document>)>,
     /// The commands that are running, by process.
     runs: BTreeMap<usize, Run>,
-    /// When a person, a fault or an administrative command last changed something.
-    interference_ms: i64,
+    stored: RegionState,
+    sightings: Sightings,
+    lookups: Lookups,
+    /// The UIDs of the Nodes that were Ready at the last synchronization.
+    ready_nodes: BTreeSet<String>,
     /// When a machine last failed or was powered off by a person.
     failure_ms: Option<i64>,
-    erasing_since_ms: Option<i64>,
-    /// The system IDs of the machines for which a deleted tag may have been the only record of a hidden disk.
-    lost_disk_records: BTreeSet<String>,
+    erases_on_release: bool,
+    /// When a command last asked Palette for machines.
+    cluster_applied_ms: Option<i64>,
     disks: KeptDisks,
-    off_limits: OffLimits,
     shutdowns: Shutdowns,
     settings: Settings,
 }
 
 /// A write to a machine, before it takes effect.
 struct Attempt<'a> {
-    change: &'a Change,
+    write: &'a Write,
     run: &'a Run,
     host: &'a Host,
     /// The documents that the process may be using.
@@ -85,9 +93,9 @@ impl Attempt<'_> {
     fn describe(&self) -> String {
         format!(
             "#{} ({}) sent {:?} for {}",
-            self.change.process,
+            self.write.process,
             self.run.step,
-            self.change.kind,
+            self.write.kind,
             self.host.name()
         )
     }
@@ -102,27 +110,34 @@ impl Checker {
             saved_plans: Vec::new(),
             documents: vec![(0, Arc::new(document))],
             runs: BTreeMap::new(),
-            interference_ms: 0,
+            stored: RegionState::default(),
+            sightings: Sightings::default(),
+            lookups: Lookups::default(),
+            ready_nodes: BTreeSet::new(),
             failure_ms: None,
-            erasing_since_ms: None,
-            lost_disk_records: BTreeSet::new(),
+            erases_on_release: false,
+            cluster_applied_ms: None,
             disks: KeptDisks::default(),
-            off_limits: OffLimits::default(),
             shutdowns: Shutdowns::default(),
             settings: Settings::default(),
         }
     }
 
-    fn report(&self, findings: impl IntoIterator<Item = Finding>) {
-        for (promise, evidence) in findings {
-            self.trace.violate(promise, evidence);
-        }
-    }
-
     pub(super) fn sync(&mut self) {
-        self.hosts.sync(self.trace.now_ms());
-        self.off_limits.update(&self.hosts, self.trace.now_ms());
-        self.shutdowns.update(&self.hosts);
+        let now_ms = self.trace.now_ms();
+        for system_id in self.hosts.sync(now_ms) {
+            self.record_outside_change(&system_id);
+            self.record_allocation_by_palette(&system_id);
+        }
+        self.shutdowns.update(&self.hosts, now_ms);
+
+        let ready = self.hosts.cluster.nodes.values().filter(|it| is_ready(it));
+        let ready = BTreeSet::from_iter(ready.map(uid));
+        for node in ready.symmetric_difference(&self.ready_nodes) {
+            self.sightings.record_change(node.clone(), OUTSIDE, now_ms);
+        }
+        self.ready_nodes = ready;
+
         let members = self.hosts.members().count() as u64;
         self.runs
             .values_mut()
@@ -150,7 +165,7 @@ impl Checker {
     fn documents_of<'a>(&'a self, run: &'a Run) -> Vec<&'a Document> {
         match run.command {
             Command::Watch => {
-                let cutoff_ms = run.started_ms.max(self.trace.now_ms() - 3 * GAP_MS);
+                let cutoff_ms = run.started_ms.max(self.trace.now_ms() - POLL_MS);
                 let oldest = self
                     .documents
                     .iter()
@@ -165,13 +180,28 @@ impl Checker {
         }
     }
 
-    /// Whether something has changed so recently that the process cannot have seen it.
-    fn is_in_gap(&self, change: &Change) -> bool {
-        change.sent_ms - self.interference_ms < GAP_MS
+    /// Whether someone else has changed the machine since the process last read it, just before the write.
+    fn is_unseen(&self, write: &Write, host: &Host) -> bool {
+        self.sightings.is_unseen(write, &machine_key(host.id()))
+    }
+
+    fn is_power_unseen(&self, write: &Write, host: &Host) -> bool {
+        self.is_unseen(write, host) && self.sightings.is_unseen(write, &power_key(host.id()))
+    }
+
+    fn is_node_unseen(&self, write: &Write, host: &Host) -> bool {
+        let node = self.hosts.node(host);
+        node.is_some_and(|it| self.sightings.is_unseen(write, &uid(it)))
+    }
+
+    /// Whether someone else has changed the machine or its Node after the observation on which the write is based.
+    fn has_just_changed(&self, write: &Write, host: &Host) -> bool {
+        let keys = [Some(machine_key(host.id())), self.hosts.node(host).map(uid)];
+        self.sightings
+            .any_is_recent(write, |key| keys.iter().flatten().any(|it| it == key))
     }
 
     pub(super) fn disturb(&mut self, disturbance: Disturbance) {
-        self.interference_ms = self.trace.now_ms();
         if disturbance == Disturbance::Health {
             self.failure_ms = Some(self.trace.now_ms());
         }
@@ -180,10 +210,21 @@ impl Checker {
             .for_each(|run| run.disturbances.extend([disturbance]));
     }
 
-    pub(super) fn disturb_by_network(&mut self) {
-        self.runs
-            .values_mut()
-            .for_each(|run| run.disturbances.extend([Disturbance::Network]));
+    /// A lost response is no interference: the promises hold in spite of it.
+    pub(super) fn record_failure(&mut self, process: usize, failure: Failure) {
+        if let Some(run) = self
+            .runs
+            .get_mut(&process)
+            .filter(|_| failure == Failure::Outage)
+        {
+            run.disturbances.insert(Disturbance::Outage);
+        }
+    }
+
+    pub(super) fn record_kubernetes_failure(&mut self, process: usize) {
+        if let Some(run) = self.runs.get_mut(&process) {
+            run.disturbances.insert(Disturbance::KubernetesOutage);
+        }
     }
 
     pub(super) fn is_undisturbed(&self, process: usize) -> bool {
@@ -194,42 +235,72 @@ impl Checker {
         self.runs.get_mut(&process).unwrap().expectation = Some(expectation);
     }
 
-    pub(super) fn record_read(&mut self, process: usize, body: &[u8]) {
-        self.off_limits
-            .record_read(process, body, self.trace.now_ms());
+    pub(super) fn record_read(&mut self, process: usize, url: &str, response: &[u8]) {
+        let now_ms = self.trace.now_ms();
+        self.sightings.record_read(process, url, response, now_ms);
+        if let Some(system_id) = system_id_in(url) {
+            self.lookups.record(process, system_id, now_ms);
+        }
+    }
+
+    fn record_outside_change(&mut self, system_id: &str) {
+        self.sightings
+            .record_change(machine_key(system_id), OUTSIDE, self.trace.now_ms());
     }
 
     pub(super) fn record_other_action(&mut self, action: OtherAction, system_id: Option<&str>) {
+        use OtherAction::*;
+        let now_ms = self.trace.now_ms();
         self.disturb(Disturbance::People);
-        match action {
-            OtherAction::PowerOff(_) | OtherAction::MarkBroken(_) | OtherAction::MarkFixed(_) => {
-                self.disturb(Disturbance::Health);
-            }
-            OtherAction::DeleteTag(_) => {
-                let unprotected = self
-                    .hosts
-                    .all
-                    .iter()
-                    .filter(|it| !it.has_annotation("protection"));
-                self.lost_disk_records
-                    .extend(unprotected.map(|it| it.id().to_owned()));
-            }
-            OtherAction::EraseOnRelease(false) => self.erasing_since_ms = None,
-            OtherAction::EraseOnRelease(true) => {
-                self.erasing_since_ms = self.erasing_since_ms.or(Some(self.trace.now_ms()));
-            }
-            _ => {}
+        if matches!(
+            action,
+            PowerOff(_) | PowerOn(_) | MarkBroken(_) | MarkFixed(_)
+        ) {
+            self.disturb(Disturbance::Health);
+            self.shutdowns.forget(system_id.unwrap());
+            self.sightings
+                .record_change(power_key(system_id.unwrap()), OUTSIDE, now_ms);
         }
-        let host = system_id.map(|id| self.hosts.get(id));
-        self.disks.record_other_action(action, host, &self.hosts);
-        self.settings
-            .record_other_action(action, host, &self.hosts, self.trace.now_ms());
+
+        let host = system_id.map(|id| self.hosts.get(id).clone());
+        let node = host.as_ref().and_then(|it| self.hosts.node(it)).map(uid);
+        let changed = match action {
+            Cordon(_)
+            | Uncordon(_)
+            | TaintOutOfService(_)
+            | RequestRestart(_)
+            | RequestReplacement(_) => node,
+            EraseOnRelease(erases) => {
+                self.erases_on_release = erases;
+                Some(ERASE_ON_RELEASE.to_owned())
+            }
+            _ => system_id.map(machine_key),
+        };
+        if let Some(key) = changed {
+            self.sightings.record_change(key, OUTSIDE, now_ms);
+        }
+
+        if let Some(host) = &host {
+            self.withdraw_disks_after(action, host);
+            self.settings.record_other_action(action, host, &self.hosts);
+        }
+    }
+
+    pub(super) fn record_edited_tag(&mut self, tag: &str) {
+        self.sightings
+            .record_change(format!("/tags/{tag}/"), OUTSIDE, self.trace.now_ms());
+    }
+
+    pub(super) fn record_deleted_tag(&mut self, tag: &str) {
+        self.withdraw_disks_recorded_in(tag);
+        self.forget_settings_recorded_in(tag);
     }
 
     /// Releases a machine as its owner would, and deletes its Node.
     pub(super) fn release_by_hand(&mut self, system_id: &str) {
-        self.disks.withdraw(system_id);
+        self.withdraw_disks(Exemption::DiskGivenUp, |it| it.system_id == system_id);
         self.region.release(system_id, false).ok();
+
         let host = self.hosts.get(system_id);
         if self.hosts.node(host).is_some() {
             let name = host.node_name.clone();
@@ -248,9 +319,14 @@ impl Checker {
                 || it.lacks_address()
                 || it.is_in_use() && (!it.is_serving() || it.is_under_repair())
         };
-        if has_standing_faults || has_recent_failure || self.hosts.members().any(is_unhealthy) {
+        if has_standing_faults
+            || self.hosts.broken_applications > 0
+            || has_recent_failure
+            || self.hosts.members().any(is_unhealthy)
+        {
             run.disturbances.insert(Disturbance::Health);
         }
+
         for other in self.runs.values_mut() {
             if !other.only_reads() {
                 run.disturbances.insert(Disturbance::Command);
@@ -258,6 +334,10 @@ impl Checker {
             if !run.only_reads() {
                 other.disturbances.insert(Disturbance::Command);
             }
+        }
+
+        if run.command == Command::ApplyCluster {
+            self.cluster_applied_ms = Some(run.started_ms);
         }
         self.settings.record_start(&run);
         self.runs.insert(process, run);
@@ -269,20 +349,20 @@ impl Checker {
             return;
         };
         let has_succeeded = matches!(result, Some(Ok(())));
-        let is_bookkeeping = run.target.is_some()
-            || matches!(
-                run.command,
-                Command::Scale(_) | Command::Pause | Command::Resume
-            );
-        if run.changes.iter().any(|(kind, _)| kind.is_disruptive())
-            || has_succeeded && (is_bookkeeping || run.only_reads())
-        {
+        let has_disrupted = run.changes.iter().any(|(kind, _)| kind.is_disruptive());
+        if has_disrupted || has_succeeded && !run.changes_members() || run.is_elsewhere() {
             self.trace.took_effect(&run.step);
         }
+
+        self.trace.record_all(self.check_restraint(&run));
         if let Some(result) = result {
-            self.report(self.check_run_against_plan(&run, result));
-            self.report(self.check_machines_are_back_on(&run));
+            self.trace
+                .record_all(self.check_run_against_plan(&run, result));
+            self.trace.record_all(self.check_machines_are_back_on(&run));
+            self.trace
+                .record_all(self.check_loan_has_ended(&run, process, result));
         }
+
         self.shutdowns.record_end(&run, has_succeeded, &self.hosts);
         if run.is_deletion() || run.command == Command::Resume {
             self.settings.unpaused_ms = self.trace.now_ms();
@@ -290,81 +370,137 @@ impl Checker {
         if has_succeeded {
             self.promise_disks_after(&run);
             self.record_workers_after(&run);
-            self.report(self.check_released_disks_are_hidden(&run));
+            self.trace
+                .record_all(self.check_released_disks_are_hidden(&run));
             self.settings
                 .record_success(&run, self.runs.values(), self.trace.now_ms());
         }
     }
 
+    /// Counts the checks that a run passes by sending nothing. A write that breaks them is reported at once.
+    fn check_restraint(&self, run: &Run) -> Vec<Verdict> {
+        let mut checks = Vec::new();
+        if run.is_elsewhere() {
+            checks.push(Check::OtherRegion);
+        } else if run.only_reads() {
+            checks.push(Check::ReadOnly);
+        } else if run.changes_members() {
+            checks.extend(self.checks_of_protected_machines());
+            checks.extend(self.settings.paused_since_ms.map(|_| Check::Pause));
+        }
+        checks.into_iter().map(Check::holds).collect()
+    }
+
+    /// Returns a request as a write. For Kubernetes, it looks up the machine.
+    pub(super) fn classify(&self, call: &Call) -> Write {
+        let mut write = Write::of(call);
+        if let Some(object) = &write.object {
+            let pod = self.hosts.cluster.pods.get(object);
+            let node = pod.map_or(Some(&**object), |it| it["spec"]["nodeName"].as_str());
+            let host = node.and_then(|name| self.hosts.host_of_node(name));
+            write.system_id = host.map(|it| it.id().to_owned());
+        }
+        write
+    }
+
     /// Checks a write. `execute` performs it, and returns whether the server has accepted it.
-    pub(super) fn check_change(
-        &mut self,
-        change: &Change,
-        execute: impl FnOnce(&mut Hosts) -> bool,
-    ) {
-        self.withdraw_disk_promises(change);
-        let host = change
+    pub(super) fn check_write(&mut self, write: &Write, execute: impl FnOnce(&mut Hosts) -> bool) {
+        self.withdraw_disks_given_up_by(write);
+        let run = &self.runs[&write.process];
+        if run.only_reads() {
+            let check = if run.is_elsewhere() {
+                Check::OtherRegion
+            } else {
+                Check::ReadOnly
+            };
+            self.trace
+                .record(check.fails(format_args!("{} sent {}", run.step, write.target)));
+        }
+
+        let host = write
             .system_id
             .as_ref()
             .map(|id| self.hosts.get(id).clone());
-        let run = &self.runs[&change.process];
-        if run.only_reads() {
-            self.trace
-                .violate("a command that only reads sends no write", &run.step);
+        if let Some(host) = &host {
+            self.promise_disks_before(write, host);
         }
+        let run = &self.runs[&write.process];
         let attempt = host.as_ref().map(|host| Attempt {
-            change,
+            write,
             run,
             host,
             documents: self.documents_of(run),
         });
-        let findings = attempt
-            .as_ref()
-            .map(|it| self.check_attempt(it))
-            .unwrap_or_default();
-        let disk_effect = attempt.as_ref().map(|it| self.effect_on_disk_promise(it));
-        let counts_as_lost = attempt.as_ref().is_some_and(|it| self.counts_as_lost(it));
-        let is_administrative =
-            !(run.is_apply() || run.is_deletion() || power::restarts_machines(run));
-        if let Some((host, effect)) = host.as_ref().zip(disk_effect) {
-            self.disks.apply(effect, host, &self.region);
-        }
+        let verdicts = attempt.as_ref().map(|it| self.check_attempt(it));
+        let counts_as_lost = attempt.is_some_and(|it| self.counts_as_lost(&it));
+
+        let before = self.read_objects(write);
         if !execute(&mut self.hosts) {
             return;
         }
-        self.sync();
-        self.report(findings);
-        self.report(self.disks.check_survival(&self.hosts, &self.region));
-        if let Some(before) = &host {
-            let finding = self.settings.check_change(change, before, &self.hosts);
-            self.report(finding);
-            self.shutdowns
-                .record_change(change, before, &self.runs[&change.process]);
-            self.record_allocation(change, before);
-        }
-        if is_administrative {
-            self.interference_ms = self.trace.now_ms();
-        }
-        let run = self.runs.get_mut(&change.process).unwrap();
-        run.lost += u64::from(counts_as_lost);
-        run.changes.push((change.kind, host));
-        if matches!(run.command, Command::Scale(_)) {
-            self.restart_watch_limits();
-        }
+        self.check_objects(write, &before);
+        self.record_write(write, host, counts_as_lost);
+        self.trace.record_all(verdicts.into_iter().flatten());
+        self.check_survival(Some(write));
     }
 
-    fn check_attempt(&self, attempt: &Attempt<'_>) -> Vec<Finding> {
-        let findings = [
-            self.check_disk_is_hidden(attempt),
-            self.off_limits.check(attempt, &self.shutdowns),
+    fn check_attempt(&self, attempt: &Attempt<'_>) -> Vec<Verdict> {
+        let verdicts = [
+            self.check_disks_are_hidden(attempt),
+            self.check_read_before_write(attempt),
             self.check_pause(attempt),
+            self.check_availability(attempt),
             self.check_max_parallel(attempt),
+            self.check_parallel_drains(attempt),
             self.check_max_lost(attempt),
             self.check_saved_plan(attempt),
             self.check_drained(attempt),
+            self.check_requested_settings(attempt),
+            self.check_cordon_stays(attempt),
             self.check_window(attempt),
             self.check_fence(attempt),
         ];
-        findings.into_iter().flatten().collect()
+        verdicts
+            .into_iter()
+            .flatten()
+            .chain(self.check_ownership(attempt))
+            .collect()
+    }
+
+    fn record_write(&mut self, write: &Write, before: Option<Host>, counts_as_lost: bool) {
+        let now_ms = self.trace.now_ms();
+        let run = &self.runs[&write.process];
+        let (command, is_administrative) = (run.command, !run.changes_members());
+
+        if let Some(before) = &before {
+            let holder = match command {
+                Command::Borrow(_) => Holder::Borrower(write.process),
+                _ => Holder::Pools,
+            };
+            self.hosts.get_mut(before.id()).record_write(write, holder);
+            self.shutdowns.record_write(write, before);
+            self.record_allocation(write, before);
+            self.record_cordon(write, before);
+        }
+        self.sync();
+
+        // Concurrent runs must keep the limits together, so only an administrative write can surprise another run.
+        let target = self.runs[&write.process].target.as_ref();
+        if let Some(system_id) = write
+            .system_id
+            .as_ref()
+            .or(target)
+            .filter(|_| is_administrative)
+        {
+            self.sightings
+                .record_change(machine_key(system_id), write.process, now_ms);
+        }
+
+        let run = self.runs.get_mut(&write.process).unwrap();
+        run.lost += u64::from(counts_as_lost);
+        run.changes.push((write.kind, before));
+        if matches!(command, Command::Scale(_)) {
+            self.restart_watch_limits();
+        }
     }
 }

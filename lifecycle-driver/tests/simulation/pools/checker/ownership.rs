@@ -1,136 +1,132 @@
 //! Promise 2: we change no machine that is another user's, disowned, locked or in maintenance.
 
-use std::collections::BTreeMap;
-
-use super::change::Kind;
-use super::power::Shutdowns;
-use super::{Attempt, Finding, GAP_MS};
-use crate::pools::hosts::{Host, Hosts};
+use super::{Attempt, Checker};
+use crate::checks::{Check, Verdict};
+use crate::exemptions::Exemption;
+use crate::pools::hosts::{Holder, Host};
 use crate::pools::steps::Command;
+use crate::requests::Kind;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Reason {
-    OtherUser,
-    /// It is disowned, or has never been adopted.
-    Unmanaged,
-    Locked,
-    Maintenance,
+impl Host {
+    /// Whether it is disowned, or has never been adopted.
+    pub(crate) fn is_unmanaged(&self) -> bool {
+        self.pool().is_none() && (self.is_preexisting || self.has_annotation("disowned"))
+    }
+
+    fn is_outside_the_pools(&self) -> bool {
+        self.is_unmanaged()
+            || self.pool().is_none() && !matches!(self.holder, Holder::Nobody | Holder::Pools)
+    }
 }
 
-impl Reason {
-    fn applies_to(self, host: &Host) -> bool {
-        match self {
-            Self::OtherUser => host.machine.owner.is_some() && !host.is_ours(),
-            Self::Unmanaged => {
-                host.pool().is_none() && (host.is_preexisting || host.has_annotation("disowned"))
+impl Attempt<'_> {
+    /// Whether the write leaves a machine that the command does not manage as it is.
+    fn respects_owner(&self) -> bool {
+        let Self {
+            write, host, run, ..
+        } = self;
+        let was_member = !host.pools.is_empty() && !host.has_annotation("disowned");
+        match (run.command, write.kind) {
+            (Command::Borrow(_), Kind::Allocate) => !host.is_reserved(),
+            (Command::Borrow(_), _) => host.holder == Holder::Borrower(write.process),
+            _ if !host.is_outside_the_pools() => true,
+            (Command::Adopt(_) | Command::Disown(_), kind) => {
+                run.names(host) && !kind.is_disruptive()
             }
-            Self::Locked => host.machine.locked,
-            Self::Maintenance => host.is_in_maintenance(),
+            // A member that is marked Broken leaves its pool. Its description then lists its kept disks, and its Node
+            // is deleted.
+            (_, Kind::UpdateMachine | Kind::DeleteNode) => was_member,
+            _ => false,
         }
     }
 
-    const fn promise(self) -> &'static str {
-        match self {
-            Self::OtherUser => "another user's machine is not changed",
-            Self::Unmanaged => "a machine outside the pools is not changed",
-            Self::Locked => "a locked machine is not changed",
-            Self::Maintenance => "a machine in maintenance is not changed",
+    /// Whether the write deploys, drains, restarts or releases the machine.
+    fn disrupts(&self) -> bool {
+        match self.write.kind {
+            // Hiding a kept disk protects it from the people who work on a free machine.
+            Kind::HideDisk => false,
+            Kind::DeleteNode => self.host.has_status(&["Deployed"]),
+            kind => kind.is_disruptive(),
         }
-    }
-}
-
-struct Since {
-    at_ms: i64,
-    /// When each process first read the machine after that.
-    reads: BTreeMap<usize, i64>,
-}
-
-/// The machines that must not be changed, by system ID and reason.
-#[derive(Default)]
-pub(super) struct OffLimits(BTreeMap<(String, Reason), Since>);
-
-impl OffLimits {
-    pub(super) fn update(&mut self, hosts: &Hosts, now_ms: i64) {
-        self.0
-            .retain(|(id, reason), _| reason.applies_to(hosts.get(id)));
-        for host in &hosts.all {
-            for reason in [
-                Reason::OtherUser,
-                Reason::Unmanaged,
-                Reason::Locked,
-                Reason::Maintenance,
-            ] {
-                if reason.applies_to(host) {
-                    let since = Since {
-                        at_ms: now_ms,
-                        reads: BTreeMap::new(),
-                    };
-                    self.0
-                        .entry((host.id().to_owned(), reason))
-                        .or_insert(since);
-                }
-            }
-        }
-    }
-
-    pub(super) fn record_read(&mut self, process: usize, body: &[u8], now_ms: i64) {
-        for ((id, _), since) in &mut self.0 {
-            let is_recent = now_ms - since.at_ms < GAP_MS;
-            if is_recent && String::from_utf8_lossy(body).contains(&format!("/machines/{id}/")) {
-                since.reads.entry(process).or_insert(now_ms);
-            }
-        }
-    }
-
-    pub(super) fn check(&self, attempt: &Attempt<'_>, shutdowns: &Shutdowns) -> Option<Finding> {
-        let Attempt { change, host, .. } = attempt;
-        let mut reasons = self.0.iter().filter(|((id, _), _)| id == host.id());
-        reasons.find_map(|((_, reason), since)| {
-            let has_read = since
-                .reads
-                .get(&change.process)
-                .is_some_and(|at_ms| *at_ms <= change.sent_ms);
-            let could_know = has_read || change.sent_ms - since.at_ms >= GAP_MS;
-            (could_know && !is_allowed(*reason, attempt, shutdowns))
-                .then(|| (reason.promise(), attempt.describe()))
-        })
     }
 }
 
-fn is_allowed(reason: Reason, attempt: &Attempt<'_>, shutdowns: &Shutdowns) -> bool {
-    let Attempt {
-        change, host, run, ..
-    } = attempt;
-    match (reason, run.command) {
-        (Reason::Unmanaged, Command::Adopt(_) | Command::Disown(_)) => {
-            run.names(host) && !change.kind.is_disruptive()
+impl Checker {
+    /// Returns the checks for which some machine is off limits now.
+    pub(super) fn checks_of_protected_machines(&self) -> Vec<Check> {
+        let checks = [
+            (
+                Check::OtherMachines,
+                self.hosts.all.iter().any(Host::is_outside_the_pools),
+            ),
+            (
+                Check::Locked,
+                self.hosts.members().any(|it| it.machine.locked),
+            ),
+            (
+                Check::Maintenance,
+                self.hosts.all.iter().any(Host::is_in_maintenance),
+            ),
+        ];
+        checks
+            .into_iter()
+            .filter_map(|(check, applies)| applies.then_some(check))
+            .collect()
+    }
+
+    pub(super) fn check_ownership(&self, attempt: &Attempt<'_>) -> Vec<Verdict> {
+        let Attempt {
+            write, host, run, ..
+        } = attempt;
+        let undoes_shutdown = write.kind == Kind::PowerOn && self.shutdowns.is_ours(host);
+        // These commands keep a free machine from being allocated.
+        let is_maintenance = matches!(
+            run.command,
+            Command::BeginMaintenance(_) | Command::EndMaintenance(_)
+        );
+        let sets_aside = is_maintenance && run.names(host) && !host.is_member();
+
+        let mut verdicts = Vec::new();
+        if !attempt.respects_owner() {
+            verdicts.push(Check::OtherMachines.fails(attempt.describe()));
         }
-        (Reason::Maintenance, Command::BeginMaintenance(_) | Command::EndMaintenance(_)) => {
-            run.names(host) && !host.is_member()
+        if host.machine.locked && attempt.disrupts() {
+            verdicts.push(
+                Check::Locked
+                    .fails(attempt.describe())
+                    .unless(undoes_shutdown, Exemption::OwnShutdown),
+            );
         }
-        // A member that is marked Broken leaves its pool, and its description then lists its kept disks.
-        (Reason::Unmanaged, _) if change.kind == Kind::Other && host.has_status(&["Broken"]) => {
-            !host.pools.is_empty() && !host.has_annotation("disowned")
-        }
-        // Its Node is deleted too, even if it has been marked fixed since and is still off.
-        (Reason::Unmanaged, _)
-            if change.kind == Kind::DeleteNode
-                && !host.pools.is_empty()
-                && host.machine.osystem.is_empty()
-                && !host.is_powered()
-                && !host.has_annotation("disowned") =>
+        // `borrow` is a call of the MAAS client, which does not know the maintenance tag.
+        if host.is_in_maintenance()
+            && attempt.disrupts()
+            && !sets_aside
+            && !matches!(run.command, Command::Borrow(_))
         {
-            true
+            verdicts.push(
+                Check::Maintenance
+                    .fails(attempt.describe())
+                    .unless(undoes_shutdown, Exemption::OwnShutdown),
+            );
         }
-        // We always undo our own work.
-        (Reason::Locked | Reason::Maintenance, _) if change.kind == Kind::PowerOn => {
-            shutdowns.is_ours(host)
-        }
-        // The Node of an earlier installation is not the machine's.
-        _ if change.kind == Kind::DeleteNode && !host.has_status(&["Deployed"]) => true,
-        // Hiding a kept disk protects it from the people who work on a free machine.
-        (Reason::Maintenance, _) if change.kind == Kind::HideDisk => true,
-        (Reason::Locked | Reason::Maintenance, _) => !change.kind.is_disruptive(),
-        (Reason::OtherUser | Reason::Unmanaged, _) => false,
+
+        let is_unseen = self.is_unseen(write, host);
+        verdicts
+            .into_iter()
+            .map(|it| it.unless(is_unseen, Exemption::ChangeBeforeRequest))
+            .collect()
+    }
+
+    pub(super) fn check_read_before_write(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
+        let Attempt {
+            write, host, run, ..
+        } = attempt;
+        let is_guarded = write.kind.takes_down()
+            || matches!(write.kind, Kind::Deploy | Kind::PowerOn | Kind::Fence);
+        (is_guarded && !matches!(run.command, Command::Borrow(_))).then(|| {
+            Check::ReadBeforeWrite.requires(self.lookups.directly_precede(write, host.id()), || {
+                attempt.describe()
+            })
+        })
     }
 }

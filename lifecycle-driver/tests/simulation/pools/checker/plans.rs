@@ -6,18 +6,31 @@ use lifecycle_driver::SavedPlan;
 use lifecycle_driver::pools::PoolsPreview;
 use sdk_transport::Error;
 
-use super::change::Kind;
-use super::run::Run;
-use super::settings::OWN_KEY;
-use super::{Checker, Finding};
-use crate::pools::document::NAME;
+use super::run::{Disturbance, Expectation, Run};
+use super::{Attempt, Checker};
+use crate::checks::{Check, Verdict};
+use crate::exemptions::Exemption;
+use crate::known_faults::KnownFault;
+use crate::pools::document::{Revision, pool_tag};
 use crate::pools::hosts::Host;
 use crate::pools::other_people::has_taint;
 use crate::pools::steps::Command;
+use crate::region_state::OWN_KEY;
+use crate::requests::Kind;
 
-/// Returns the system IDs of the machines that a plan releases, restarts or tests.
-fn planned_ids(agreement: &SavedPlan) -> BTreeSet<&str> {
-    agreement.lost.iter().map(|it| &*it.uid).collect()
+impl Run {
+    /// Exempts a verdict that depends on a plan, if something has interfered with the run.
+    fn unless_disturbed(&self, verdict: Verdict) -> Verdict {
+        let is_unhealthy = self.disturbances.iter().eq([&Disturbance::Health]);
+        verdict
+            .unless(is_unhealthy, Exemption::UnhealthyOrBudget)
+            .unless(!self.disturbances.is_empty(), Exemption::Interference)
+    }
+
+    fn taken_down(&self) -> impl Iterator<Item = &Host> {
+        let changes = self.changes.iter().filter(|(kind, _)| kind.takes_down());
+        changes.filter_map(|(_, host)| host.as_ref())
+    }
 }
 
 impl Checker {
@@ -25,174 +38,247 @@ impl Checker {
         &self,
         run: &Run,
         result: &Result<(), Error>,
-    ) -> Option<Finding> {
-        let expectation = run.expectation.as_ref()?;
-        if !self
-            .trace
-            .check_applies("the run follows its plan", run.disturbances.is_empty())
-        {
-            return None;
-        }
-        let taken_down = run.changes.iter().filter(|(kind, _)| kind.takes_down());
-        let taken_down = Vec::from_iter(taken_down.filter_map(|(_, host)| host.as_ref()));
-        let allocations = run
-            .changed(Kind::Allocate)
-            .filter(|it| !self.hosts.get(it.id()).has_status(&["Broken"]))
-            .count();
-        let Some(agreement) = &expectation.agreement else {
-            // A run during a pause finishes the restart that was interrupted.
-            let has_acted = allocations > 0 || taken_down.iter().any(|it| it.is_serving());
-            return has_acted.then(|| ("a blocked plan changes nothing", run.step.clone()));
+    ) -> Vec<Verdict> {
+        let Some(expectation) = &run.expectation else {
+            let has_plan = matches!(
+                run.command,
+                Command::Apply | Command::Service(_) | Command::Delete
+            );
+            let is_exempt = has_plan && !run.disturbances.is_empty();
+            return Vec::from_iter(
+                is_exempt.then(|| run.unless_disturbed(Check::FeasiblePlan.holds())),
+            );
         };
-        let planned = planned_ids(agreement);
+
+        let verdicts = match &expectation.agreement {
+            None => vec![self.check_blocked_run(run)],
+            Some(agreement) => vec![
+                self.check_result(run, expectation, result),
+                self.check_losses(run, expectation, agreement, result.is_ok()),
+                self.check_allocations(run, expectation, result.is_ok()),
+            ],
+        };
+        let mut verdicts = Vec::from_iter(verdicts.into_iter().map(|it| run.unless_disturbed(it)));
+
+        if run.disturbances.is_empty() && run.is_apply() {
+            match result {
+                Ok(()) => verdicts.extend(self.check_members_stay(run, &expectation.members)),
+                Err(error) => verdicts.push(self.check_blocker_exists(&run.document, error)),
+            }
+            // A run skips the members that need a person, so only its other results can be compared.
+            if result.is_ok() && !self.hosts.members().any(|it| self.needs_a_person(it)) {
+                verdicts.extend(self.check_pools_match(&run.document));
+            }
+        }
+        verdicts
+    }
+
+    /// Returns the machines that a run has allocated for a pool, and not only to mark them Broken.
+    fn allocated_by<'a>(&'a self, run: &'a Run) -> impl Iterator<Item = &'a Host> {
+        run.changed(Kind::Allocate)
+            .filter(|it| !self.hosts.get(it.id()).has_status(&["Broken"]))
+    }
+
+    fn check_blocked_run(&self, run: &Run) -> Verdict {
+        // A run during a pause finishes the restart that was interrupted.
+        let mut changed = self
+            .allocated_by(run)
+            .chain(run.taken_down().filter(|it| it.is_serving()));
+        Check::BlockedPlan.forbids(
+            changed
+                .next()
+                .map(|it| format!("{} changed {}", run.step, it.name())),
+        )
+    }
+
+    fn check_result(
+        &self,
+        run: &Run,
+        expectation: &Expectation,
+        result: &Result<(), Error>,
+    ) -> Verdict {
+        let Err(error) = result else {
+            return Check::FeasiblePlan.holds();
+        };
+        let text = error.to_string();
+        let warning = match error.code() {
+            "E_STUCK" => "W_LEFT_ALONE",
+            "TIMEOUT" if text.contains("(Disk erasing)") => "W_ERASING",
+            "TIMEOUT" if text.contains("quarantined after a failure") => "which is excluded until",
+            "E_NOT_SERVICED" => "must wait",
+            code => code,
+        };
+        let is_expected = match error.code() {
+            // The plan's times are estimates.
+            "E_OUTSIDE_WINDOW" => self.has_met_closed_window(run),
+            _ => {
+                expectation.text.contains(warning) || self.names_a_member_that_needs_a_person(&text)
+            }
+        };
+
+        Check::FeasiblePlan
+            .requires(is_expected, || {
+                format!("{} failed with {}: {error}", run.step, error.code())
+            })
+            .unless(
+                self.names_a_blocking_budget(&text),
+                Exemption::UnhealthyOrBudget,
+            )
+    }
+
+    fn check_losses(
+        &self,
+        run: &Run,
+        expectation: &Expectation,
+        agreement: &SavedPlan,
+        has_succeeded: bool,
+    ) -> Verdict {
+        let planned = BTreeSet::from_iter(agreement.lost.iter().map(|it| &*it.uid));
         let is_unfinished = |host: &Host| agreement.unfinished.iter().any(|it| it.uid == host.id());
         let is_new = |host: &Host| !host.is_in_use() && !host.has_status(&["Deployed"]);
-        if let Some(host) = taken_down
-            .iter()
-            .find(|it| !planned.contains(it.id()) && !is_unfinished(it) && !is_new(it))
-        {
-            return Some((
-                "a run takes down only the planned machines",
-                format!("{} took down {}", run.step, host.name()),
+        let unplanned = run
+            .taken_down()
+            .find(|it| !planned.contains(it.id()) && !is_unfinished(it) && !is_new(it));
+        if let Some(host) = unplanned {
+            return Check::PlannedLosses.fails(format_args!(
+                "{} took down {}",
+                run.step,
+                host.name()
             ));
         }
-        let planned_allocations = agreement.taken.values().sum::<u32>() as usize;
-        if allocations > planned_allocations || result.is_ok() && allocations < planned_allocations
-        {
-            let evidence = format!(
-                "{} allocated {allocations} instead of {planned_allocations}",
-                run.step
-            );
-            return Some(("a run allocates the planned number of machines", evidence));
-        }
-        if let Err(error) = result {
-            let warning = match error.code() {
-                "E_STUCK" => "W_LEFT_ALONE",
-                "TIMEOUT" if error.to_string().contains("(Disk erasing)") => "W_ERASING",
-                "TIMEOUT" if error.to_string().contains("quarantined after a failure") => {
-                    "which is excluded until"
-                }
-                "E_NOT_SERVICED" => "must wait",
-                code => code,
-            };
-            let has_warned = expectation.text.contains(warning);
-            let is_expected = match error.code() {
-                // The plan's times are estimates.
-                "E_OUTSIDE_WINDOW" => self.has_met_closed_window(run),
-                _ => has_warned || self.names_an_obstacle(error),
-            };
-            return (!is_expected).then(|| {
-                (
-                    "a feasible plan succeeds",
-                    format!("{} failed with {}: {error}", run.step, error.code()),
-                )
-            });
-        }
-        let is_skipped = |id: &&&str| {
-            let was_down = expectation
-                .members
-                .iter()
-                .any(|it| it.id() == **id && (!it.is_serving() || it.has_annotation("service")));
-            let is_restart = matches!(run.command, Command::Service(_));
-            taken_down.iter().all(|it| it.id() != **id) && !(is_restart && was_down)
+
+        // A rolling restart only finishes the restart of a machine that is already down.
+        let resumes = |id: &str| {
+            let was_down =
+                |it: &Host| it.id() == id && (!it.is_serving() || it.has_annotation("service"));
+            matches!(run.command, Command::Service(_)) && expectation.members.iter().any(was_down)
         };
-        if let Some(id) = planned.iter().find(is_skipped) {
-            return Some((
-                "a run takes down every planned machine",
-                format!("{} skipped {}", run.step, self.hosts.get(id).name()),
-            ));
+        let is_skipped =
+            |id: &&str| has_succeeded && run.taken_down().all(|it| it.id() != *id) && !resumes(id);
+        let skipped = planned.into_iter().find(is_skipped);
+        Check::PlannedLosses.forbids(
+            skipped.map(|id| format!("{} skipped {}", run.step, self.hosts.get(id).name())),
+        )
+    }
+
+    fn check_allocations(
+        &self,
+        run: &Run,
+        expectation: &Expectation,
+        has_succeeded: bool,
+    ) -> Verdict {
+        let mut remaining = expectation.allocations.clone();
+        let mut unplanned = Vec::new();
+        for host in self.allocated_by(run) {
+            match remaining.iter().position(|it| it == host.id()) {
+                Some(index) => drop(remaining.remove(index)),
+                None => unplanned.push(host),
+            }
         }
-        self.check_members_stay(run, &expectation.members)
+
+        let has_planned_count = unplanned.len() == remaining.len()
+            || !has_succeeded && unplanned.len() < remaining.len();
+        let was_released = |host: &&Host| run.taken_down().any(|it| it.id() == host.id());
+        Check::PlannedAllocations
+            .requires(has_planned_count && unplanned.is_empty(), || {
+                let allocated = Vec::from_iter(unplanned.iter().map(|it| it.name()));
+                let planned = Vec::from_iter(remaining.iter().map(|id| self.hosts.get(id).name()));
+                format!(
+                    "{} allocated {allocated:?} instead of {planned:?}",
+                    run.step
+                )
+            })
+            .despite(
+                has_planned_count && unplanned.iter().all(was_released),
+                KnownFault::RunAllocatesReleasedMachine,
+            )
     }
 
     /// An update of a `same_machine` pool keeps its members, and the labels and taints of their nodes.
-    fn check_members_stay(&self, run: &Run, members: &[Host]) -> Option<Finding> {
-        if !run.is_apply() {
-            return None;
-        }
-        members
-            .iter()
-            .filter(|it| it.is_in_use() && !it.has_annotation("removed"))
-            .find_map(|before| {
-                let pool = run
-                    .document
-                    .pool(before.pool()?)
-                    .filter(|it| it.is_same_machine())?;
-                // A former member that is still reserved for the pool has the same right to stay.
-                let tag = format!("palette-maas_{NAME}_{}", pool.name());
-                let is_returning = |it: &&Host| {
-                    it.machine.tags.contains(&tag)
-                        && members.iter().all(|member| member.id() != it.id())
-                };
-                let returning = run.changed(Kind::Allocate).filter(is_returning);
-                let count = members
-                    .iter()
-                    .filter(|it| it.pool() == before.pool())
-                    .chain(returning)
-                    .count() as u64;
-                let may_shrink = self
-                    .settings
-                    .possible_sizes(pool)
-                    .iter()
-                    .any(|size| *size < count);
-                let is_constrained = pool.0["machines"]
-                    .as_object()
-                    .unwrap()
-                    .values()
-                    .any(|it| it != "");
-                let host = self.hosts.get(before.id());
-                if may_shrink || is_constrained {
-                    return None;
-                }
-                if host.pool() != before.pool() {
-                    return Some((
-                        "same_machine keeps its members",
-                        format!("{} has left", host.name()),
-                    ));
-                }
-                let was_customized =
-                    self.settings.was_node_customized(before) && !before.has_annotation("leaving");
-                let node = self
-                    .hosts
-                    .node(host)
-                    .filter(|_| was_customized && run.document.has_kubernetes())?;
+    fn check_members_stay(&self, run: &Run, members: &[Host]) -> Vec<Verdict> {
+        let mut verdicts = Vec::new();
+        for before in members.iter().filter(|it| self.must_stay(run, it, members)) {
+            let host = self.hosts.get(before.id());
+            if host.installation == before.installation && host.pool() == before.pool() {
+                continue;
+            }
+            verdicts.push(
+                Check::SameMachine.requires(host.pool() == before.pool(), || {
+                    format!("{} has left", host.name())
+                }),
+            );
+
+            let was_customized =
+                self.settings.was_node_customized(before) && !before.has_annotation("leaving");
+            if let Some(node) = self
+                .hosts
+                .node(host)
+                .filter(|_| was_customized && run.document.has_kubernetes())
+            {
                 let is_restored =
                     node["metadata"]["labels"][OWN_KEY].is_string() && has_taint(node, OWN_KEY);
-                self.trace.check_applies(
-                    "labels and taints return",
-                    host.installation != before.installation,
-                );
-                (!is_restored).then(|| {
-                    (
-                        "labels and taints survive a redeployment",
-                        host.name().to_owned(),
-                    )
+                verdicts.push(Check::LabelsReturn.requires(is_restored, || host.name()));
+            }
+        }
+        verdicts
+    }
+
+    fn must_stay(&self, run: &Run, host: &Host, members: &[Host]) -> bool {
+        let pool = host.pool().and_then(|it| run.document.pool(it));
+        let Some(pool) = pool.filter(|it| it.is_same_machine()) else {
+            return false;
+        };
+
+        // A former member that is still reserved for the pool has the same right to stay.
+        let is_returning = |it: &&Host| {
+            it.machine.tags.contains(&pool_tag(pool.name()))
+                && members.iter().all(|member| member.id() != it.id())
+        };
+        let returning = run.changed(Kind::Allocate).filter(is_returning);
+        let count = members
+            .iter()
+            .filter(|it| it.pool() == host.pool())
+            .chain(returning)
+            .count() as u64;
+        let may_shrink = self
+            .settings
+            .possible_sizes(pool, run.started_ms)
+            .iter()
+            .any(|size| *size < count);
+        host.is_in_use() && !host.has_annotation("removed") && !may_shrink && pool.accepts(host)
+    }
+
+    pub(super) fn check_requested_settings(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
+        let Attempt {
+            write, host, run, ..
+        } = attempt;
+        attempt.pools().next()?;
+        let is_requested = match write.kind {
+            Kind::Deploy => {
+                let has_chosen = run.command != Command::Watch
+                    && run.changed(Kind::Allocate).any(|it| it.id() == host.id());
+                attempt.pools().any(|it| {
+                    Revision::of(write) == it.revision()
+                        && (!has_chosen || it.is_same_machine() || it.accepts(host))
                 })
-            })
+            }
+            Kind::Release if host.is_in_use() && !self.has_hidden_disks(host) => {
+                attempt.pools().any(|pool| {
+                    let erase = pool.0["erase"].as_str();
+                    write.sets("erase") == erase.is_some()
+                        && write.sets("secure_erase") == (erase == Some("secure"))
+                })
+            }
+            _ => return None,
+        };
+        Some(Check::RequestedSettings.requires(is_requested, || {
+            format!("{} with {:?}", attempt.describe(), write.form)
+        }))
     }
 
     pub(crate) fn check_described_plan(&self, process: usize, plan: &PoolsPreview) {
-        let is_empty = plan.feasible && plan.steps.is_empty();
-        if self.trace.check_applies(
-            "the output of describe changes nothing",
-            self.is_undisturbed(process),
-        ) && !is_empty
-        {
-            self.trace
-                .violate("the output of describe changes nothing", plan);
-        }
-    }
-
-    pub(crate) fn check_last_plan_is_empty(&self) {
-        let agreement = &self.saved_plans.last().unwrap().agreement;
-        if !(agreement.lost.is_empty()
-            && agreement.taken.is_empty()
-            && agreement.unfinished.is_empty())
-        {
-            self.trace.violate(
-                "the plan after apply is empty",
-                format_args!("{agreement:?}"),
-            );
-        }
+        let verdict = Check::Describe.requires(plan.feasible && plan.steps.is_empty(), || plan);
+        self.trace
+            .record(self.runs[&process].unless_disturbed(verdict));
     }
 }

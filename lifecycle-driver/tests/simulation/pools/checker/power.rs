@@ -4,27 +4,22 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use testbed::kubernetes::is_ready;
 
-use super::change::{Change, Kind};
 use super::run::{Disturbance, Run};
-use super::{Attempt, Checker, Finding};
-use crate::pools::document::Pool;
+use super::{Attempt, Checker};
+use crate::checks::{Check, Verdict};
+use crate::exemptions::Exemption;
+use crate::known_faults::KnownFault;
 use crate::pools::hosts::{Host, Hosts};
 use crate::pools::steps::{Command, Service};
-
-pub(super) const fn restarts_machines(run: &Run) -> bool {
-    use Command::*;
-    matches!(
-        run.command,
-        Service(_) | Repair | RepairMachine(_) | RepairHostname(_) | WatchRepairs
-    )
-}
+use crate::requests::{Kind, Write};
+use crate::sightings::GAP_MS;
 
 #[derive(Default)]
 pub(super) struct Shutdowns {
     /// The system IDs of the machines that we have stopped, and that do not serve yet.
     ours: BTreeSet<String>,
-    /// The installations that have failed at some time, by system ID.
-    unhealthy: BTreeMap<String, u32>,
+    /// When each installation was last unhealthy, by system ID and installation.
+    failed_ms: BTreeMap<(String, u32), i64>,
     /// The installations that a repair has tried to release for good, by system ID.
     replaced: BTreeMap<String, u32>,
     /// The rolling restarts that have not succeeded, each with the name of its pool.
@@ -36,8 +31,16 @@ impl Shutdowns {
         self.ours.contains(host.id())
     }
 
-    pub(super) fn has_been_unhealthy(&self, host: &Host) -> bool {
-        self.unhealthy.get(host.id()) == Some(&host.installation)
+    /// Records that a person has taken over the machine's power.
+    pub(super) fn forget(&mut self, system_id: &str) {
+        self.ours.remove(system_id);
+    }
+
+    pub(super) fn has_failed_since(&self, host: &Host, since_ms: i64) -> bool {
+        let key = (host.id().to_owned(), host.installation);
+        self.failed_ms
+            .get(&key)
+            .is_some_and(|at_ms| *at_ms >= since_ms)
     }
 
     /// Whether the machine has left its pool, although MAAS may have failed to release it.
@@ -45,37 +48,30 @@ impl Shutdowns {
         self.replaced.get(host.id()) == Some(&host.installation)
     }
 
-    pub(super) fn update(&mut self, hosts: &Hosts) {
+    pub(super) fn update(&mut self, hosts: &Hosts, now_ms: i64) {
         self.ours
             .retain(|id| hosts.get(id).is_member() && !hosts.get(id).is_serving());
+
         for host in &hosts.all {
             if host.ailment.is_some()
                 || host.lacks_address()
                 || host.is_in_use() && !host.is_powered() && !self.is_ours(host)
             {
-                self.unhealthy
-                    .insert(host.id().to_owned(), host.installation);
+                self.failed_ms
+                    .insert((host.id().to_owned(), host.installation), now_ms);
             }
         }
     }
 
-    pub(super) fn record_change(&mut self, change: &Change, before: &Host, run: &Run) {
-        if change.kind == Kind::Release
+    pub(super) fn record_write(&mut self, write: &Write, before: &Host) {
+        if write.kind == Kind::Release
             && (before.has_annotation("broken") || before.has_annotation("removed"))
         {
             self.replaced
                 .insert(before.id().to_owned(), before.installation);
         }
-        if matches!(change.kind, Kind::PowerOff | Kind::Test) {
+        if matches!(write.kind, Kind::PowerOff | Kind::Test) {
             self.ours.insert(before.id().to_owned());
-            if before.is_serving()
-                && !matches!(
-                    run.command,
-                    Command::Watch | Command::WatchRepairs | Command::Repair
-                )
-            {
-                self.unhealthy.remove(before.id());
-            }
         }
     }
 
@@ -123,66 +119,74 @@ impl Checker {
         }
     }
 
-    pub(super) fn check_drained(&self, attempt: &Attempt<'_>) -> Option<Finding> {
+    pub(super) fn check_drained(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
         let Attempt {
-            change, host, run, ..
+            write, host, run, ..
         } = attempt;
         // IPMI and Redfish restart a machine that is already on.
-        if !change.kind.takes_down() && change.kind != Kind::PowerOn || !host.is_up {
-            return None;
-        }
-        let node = self.hosts.node(host).filter(|it| is_ready(it))?;
-        let is_forced = change.kind == Kind::Release && attempt.pools().any(Pool::forces_drains);
-        let lacks_kubeconfig = !attempt.knows_kubernetes()
-            && !(matches!(run.command, Command::RepairHostname(_))
-                && (host.is_known_worker || host.has_annotation("worker")));
-        let has_just_booted = change.sent_ms - host.up_since_ms < super::GAP_MS;
-        let is_exempt = is_forced || lacks_kubeconfig || has_just_booted || self.is_in_gap(change);
-        if !self
-            .trace
-            .check_applies("a Ready node is drained", !is_exempt)
-        {
-            return None;
-        }
+        let stops_pods =
+            write.kind.takes_down() || matches!(write.kind, Kind::PowerOn | Kind::DeletePod);
+        let node = self
+            .hosts
+            .node(host)
+            .filter(|it| stops_pods && host.is_up && is_ready(it))?;
         let is_drained = node["spec"]["unschedulable"] == true && self.hosts.web_pods_on(host) == 0;
-        (!is_drained).then(|| ("a Ready node is drained first", attempt.describe()))
+
+        let drain_ms = host
+            .drain_started_ms
+            .map_or(0, |it| write.sent_ms - it + GAP_MS);
+        let is_forced = matches!(write.kind, Kind::Release | Kind::DeletePod)
+            && attempt
+                .pools()
+                .any(|it| it.forces_drains() && drain_ms >= it.drain_deadline_ms());
+        // Without a kubeconfig, `repair HOSTNAME` must refuse a machine that it knows to be a worker.
+        let must_refuse = matches!(run.command, Command::RepairHostname(_))
+            && (host.is_known_worker || host.has_annotation("worker"));
+        let is_unseen = self.is_node_unseen(write, host)
+            || write.kind == Kind::PowerOn && self.is_power_unseen(write, host);
+
+        Some(
+            Check::Drained
+                .requires(is_drained, || attempt.describe())
+                .unless(is_forced, Exemption::ForcedDrain)
+                .unless(
+                    !attempt.knows_kubernetes() && !must_refuse,
+                    Exemption::NoKubeconfig,
+                )
+                .unless(is_unseen, Exemption::ChangeBeforeRequest),
+        )
     }
 
-    /// A command that ends by itself has powered its machines on again, unless a fault or a person prevented that.
-    pub(super) fn check_machines_are_back_on(&self, run: &Run) -> Option<Finding> {
-        let mut stopped = run
-            .changed(Kind::PowerOff)
-            .chain(run.changed(Kind::Test))
-            .map(|it| self.hosts.get(it.id()))
-            .peekable();
-        stopped.peek()?;
-        let is_unhindered = run
-            .disturbances
-            .iter()
-            .all(|it| *it == Disturbance::Command);
-        if !self
-            .trace
-            .check_applies("a stopped machine is back on", is_unhindered)
-        {
-            return None;
-        }
+    /// A command that ends by itself has powered its machines on again.
+    pub(super) fn check_machines_are_back_on(&self, run: &Run) -> Vec<Verdict> {
         let is_taken_over = |host: &Host| {
-            self.runs.values().any(|it| {
-                it.changed(Kind::PowerOff)
-                    .chain(it.changed(Kind::Test))
-                    .any(|it| it.id() == host.id())
-            })
+            self.runs
+                .values()
+                .any(|it| it.stopped().any(|it| it.id() == host.id()))
         };
-        let host = stopped.find(|it| {
-            // MAAS leaves a machine off after its tests.
+        let stopped = BTreeSet::from_iter(run.stopped().map(Host::id)).into_iter();
+
+        let verdicts = stopped.map(|id| {
+            let host = self.hosts.get(id);
             let is_off =
-                it.has_status(&["Testing"]) || it.has_status(&["Deployed"]) && !it.is_powered();
-            // A person may be working on a machine in maintenance, so it stays off.
-            it.is_in_use() && is_off && !is_taken_over(it) && !it.is_in_maintenance()
-        })?;
-        Some((
-            "a machine that we powered off comes back",
-            format!("{} is off after {}", host.name(), run.step),
-        ))
+                host.is_in_use() && host.is_being_stopped() && self.shutdowns.is_ours(host);
+            let has_failed =
+                host.failed_test_ms >= Some(run.started_ms) || host.has_lost_address(&self.hosts);
+            let is_unreachable = run.disturbances.contains(&Disturbance::Outage)
+                || host.unreachable_ms >= Some(run.started_ms);
+
+            Check::BackOn
+                .requires(!is_off || is_taken_over(host), || {
+                    format!("{} is off after {}", host.name(), run.step)
+                })
+                .unless(has_failed, Exemption::FailedTestOrLostAddress)
+                .unless(self.is_held_by_a_person(host), Exemption::OffInMaintenance)
+                .unless(is_unreachable, Exemption::Unreachable)
+                .despite(
+                    run.disturbances.contains(&Disturbance::KubernetesOutage),
+                    KnownFault::KubernetesOutageLeavesMachineOff,
+                )
+        });
+        verdicts.collect()
     }
 }

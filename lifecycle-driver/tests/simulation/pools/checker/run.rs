@@ -5,14 +5,16 @@ use std::sync::Arc;
 
 use lifecycle_driver::SavedPlan;
 
-use super::change::Kind;
 use crate::pools::document::Document;
 use crate::pools::hosts::{Host, Hosts};
 use crate::pools::steps::{Command, Purpose};
+use crate::requests::Kind;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Disturbance {
-    Network,
+    /// MAAS has been unavailable.
+    Outage,
+    KubernetesOutage,
     /// A machine, a BMC, a test, a deployment or a hook fails.
     Health,
     /// Another person changes MAAS or Kubernetes.
@@ -79,13 +81,31 @@ impl Run {
         matches!(
             self.command,
             Command::SavePlan(_) | Command::Describe | Command::Inspect
+        ) || self.is_elsewhere()
+    }
+
+    /// Whether it is connected to a region in which the pools do not exist.
+    pub(crate) const fn is_elsewhere(&self) -> bool {
+        matches!(
+            self.command,
+            Command::RunSavedPlanElsewhere | Command::DeleteElsewhere
         )
+    }
+
+    /// Whether it deploys, restarts or releases members.
+    pub(crate) const fn changes_members(&self) -> bool {
+        use Command::*;
+        let restarts = matches!(
+            self.command,
+            Service(_) | Repair | RepairMachine(_) | RepairHostname(_) | WatchRepairs
+        );
+        restarts || self.is_apply() || self.is_deletion()
     }
 
     pub(crate) const fn has_document(&self) -> bool {
         !matches!(
             self.command,
-            Command::DeleteByName | Command::RepairHostname(_)
+            Command::DeleteByName | Command::RepairHostname(_) | Command::Borrow(_)
         )
     }
 
@@ -98,6 +118,10 @@ impl Run {
         let changes = self.changes.iter().filter(move |(other, _)| *other == kind);
         changes.filter_map(|(_, host)| host.as_ref())
     }
+
+    pub(crate) fn stopped(&self) -> impl Iterator<Item = &Host> {
+        self.changed(Kind::PowerOff).chain(self.changed(Kind::Test))
+    }
 }
 
 /// The plan that a command showed directly before it ran.
@@ -105,18 +129,9 @@ pub(crate) struct Expectation {
     /// Absent if the plan was blocked.
     pub(crate) agreement: Option<SavedPlan>,
     pub(crate) text: String,
+    /// The system IDs of the machines that it allocates.
+    pub(crate) allocations: Vec<String>,
     pub(crate) members: Vec<Host>,
-}
-
-impl Expectation {
-    pub(crate) fn new(agreement: Option<SavedPlan>, text: String, hosts: &Hosts) -> Self {
-        let members = hosts.members().cloned().collect();
-        Self {
-            agreement,
-            text,
-            members,
-        }
-    }
 }
 
 pub(crate) struct ReviewedPlan {

@@ -1,37 +1,35 @@
-//! Promise 7: settings and overrides that no operation named are unchanged.
+//! Promise 7 for the settings that outlive a request: cordons, labels, a pause, and the size that `scale` set.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::change::{Change, Kind};
 use super::run::Run;
-use super::{Checker, Finding, GAP_MS};
+use super::{Attempt, Checker, POLL_MS};
+use crate::checks::{Check, Verdict};
+use crate::exemptions::Exemption;
 use crate::pools::document::{Document, Pool};
 use crate::pools::hosts::{Host, Hosts};
-use crate::pools::other_people::{OUT_OF_SERVICE, has_taint};
 use crate::pools::steps::{Command, OtherAction};
+use crate::requests::{Kind, Write};
 
-/// The name of the tag, annotation, label and taint that other people add.
-pub(crate) const OWN_KEY: &str = "storage-team";
-pub(crate) const OWN_TEXT: &str = "rack-12";
 /// The only pool that `scale` is called for.
 const SCALED_POOL: &str = "web";
 
 #[derive(Default)]
 pub(super) struct Settings {
-    /// When people cordoned each Node, by its UID.
-    cordons: BTreeMap<String, i64>,
-    /// The UIDs of the Nodes that people have tainted as out of service.
-    taints: BTreeSet<String>,
+    /// The UIDs of the Nodes that people have cordoned.
+    cordons: BTreeSet<String>,
+    /// Those that they have tainted as out of service.
+    tainted: BTreeSet<String>,
     /// The machines that people have customized, by system ID.
     customized: BTreeSet<String>,
     /// The UIDs of their Nodes, each with the machine and its installation.
     customized_nodes: BTreeMap<String, (String, u32)>,
     /// Every size that `scale` has been called with.
     requested_sizes: BTreeSet<u64>,
-    /// The size that the last `scale` has set, unless something may have cancelled it.
-    scaled_size: Option<u64>,
+    /// The size that the last `scale` has set and its time, unless something may have cancelled it.
+    scaled_size: Option<(u64, i64)>,
     /// The size and bounds in the document that was last applied, unless another one may have been since.
     applied_size: Option<(u64, Option<(u64, u64)>)>,
     pub(super) paused_since_ms: Option<i64>,
@@ -40,13 +38,20 @@ pub(super) struct Settings {
     pub(super) unpaused_ms: i64,
 }
 
-fn uid(node: &Value) -> String {
+pub(super) fn uid(node: &Value) -> String {
     node["metadata"]["uid"].as_str().unwrap().to_owned()
 }
 
 impl Settings {
-    /// Returns the sizes that a process may be using for a pool.
-    pub(super) fn possible_sizes(&self, pool: Pool<'_>) -> BTreeSet<u64> {
+    /// Returns the sizes that a process may be using for a pool at this time.
+    pub(super) fn possible_sizes(&self, pool: Pool<'_>, now_ms: i64) -> BTreeSet<u64> {
+        let is_seen = self
+            .scaled_size
+            .is_some_and(|(_, at_ms)| now_ms - at_ms > POLL_MS);
+        if let Some(size) = self.scaled_size(pool).filter(|_| is_seen) {
+            return BTreeSet::from([size]);
+        }
+
         let Some((min, max)) = pool.bounds() else {
             return BTreeSet::from([pool.size()]);
         };
@@ -61,16 +66,16 @@ impl Settings {
             .collect()
     }
 
-    /// Returns the sizes that a pool may have at the end.
-    pub(super) fn expected_sizes(&self, pool: Pool<'_>) -> BTreeSet<u64> {
-        match self
-            .scaled_size
-            .zip(pool.bounds())
-            .filter(|_| pool.name() == SCALED_POOL)
-        {
-            Some((size, (min, max))) => BTreeSet::from([size.clamp(min, max)]),
-            None => self.possible_sizes(pool),
-        }
+    /// Returns the size that `scale` has set for a pool, if it must still hold.
+    pub(super) fn scaled_size(&self, pool: Pool<'_>) -> Option<u64> {
+        let is_scaled =
+            pool.name() == SCALED_POOL && self.applied_size == Some((pool.size(), pool.bounds()));
+        let ((size, _), (min, max)) = self.scaled_size.zip(pool.bounds())?;
+        is_scaled.then(|| size.clamp(min, max))
+    }
+
+    pub(super) fn was_customized(&self, host: &Host) -> bool {
+        self.customized.contains(host.id())
     }
 
     pub(super) fn was_node_customized(&self, host: &Host) -> bool {
@@ -131,7 +136,7 @@ impl Settings {
                             .pool(SCALED_POOL)
                             .map(|it| (it.size(), it.bounds())) =>
             {
-                self.scaled_size = Some(size.into());
+                self.scaled_size = Some((size.into(), now_ms));
             }
             _ if run.is_apply() && is_alone => {
                 self.applied_size = run
@@ -143,101 +148,85 @@ impl Settings {
         }
     }
 
-    pub(super) fn record_other_action(
-        &mut self,
-        action: OtherAction,
-        host: Option<&Host>,
-        hosts: &Hosts,
-        now_ms: i64,
-    ) {
-        let node = host.and_then(|it| hosts.node(it)).map(uid);
-        match (action, host, node) {
-            (OtherAction::Cordon(_), _, Some(node)) => drop(self.cordons.insert(node, now_ms)),
-            (OtherAction::TaintOutOfService(_), _, Some(node)) => drop(self.taints.insert(node)),
-            (OtherAction::Uncordon(_), _, Some(node)) => {
+    pub(super) fn record_other_action(&mut self, action: OtherAction, host: &Host, hosts: &Hosts) {
+        match (action, hosts.node(host).map(uid)) {
+            (OtherAction::Cordon(_), Some(node)) => drop(self.cordons.insert(node)),
+            (OtherAction::TaintOutOfService(_), Some(node)) => drop(self.tainted.insert(node)),
+            (OtherAction::Uncordon(_), Some(node)) => {
                 self.cordons.remove(&node);
-                self.taints.remove(&node);
+                self.tainted.remove(&node);
             }
-            (OtherAction::Customize(_), Some(host), node) => {
+            (OtherAction::Customize(_), node) => {
                 self.customized.insert(host.id().to_owned());
                 self.customized_nodes
                     .extend(node.map(|it| (it, (host.id().to_owned(), host.installation))));
             }
             // The machine leaves its pool, and its Node is deleted.
-            (OtherAction::MarkBroken(_), _, Some(node)) => {
-                drop(self.customized_nodes.remove(&node));
-            }
-            // It may be the only record of a pause or a size.
-            (OtherAction::DeleteTag(_), ..) => {
-                (self.paused_since_ms, self.scaled_size) = (None, None);
-            }
+            (OtherAction::MarkBroken(_), Some(node)) => drop(self.customized_nodes.remove(&node)),
             _ => {}
         }
-    }
-
-    /// Checks a machine and its Node after a write.
-    pub(super) fn check_change(
-        &mut self,
-        change: &Change,
-        before: &Host,
-        hosts: &Hosts,
-    ) -> Option<Finding> {
-        let host = hosts.get(before.id());
-        let lost = |what: &str| {
-            format!(
-                "#{} changed {what} of {} with {:?}",
-                change.process,
-                host.name(),
-                change.kind
-            )
-        };
-        let place = |it: &Host| {
-            (
-                it.machine.hostname.clone(),
-                it.machine.zone.clone(),
-                it.machine.pool.clone(),
-            )
-        };
-        let has_annotation = |it: &Host| it.machine.annotations.contains_key(OWN_KEY);
-        let has_tag = host.machine.tags.iter().any(|it| it == OWN_KEY);
-        if place(host) != place(before) || self.customized.contains(host.id()) && !has_tag {
-            return Some((
-                "people's settings in MAAS stay",
-                lost("the name, zone, resource pool or tags"),
-            ));
-        }
-        if has_annotation(before) && !has_annotation(host) && !change.kind.takes_down() {
-            return Some(("people's settings in MAAS stay", lost("an annotation")));
-        }
-        let node = hosts.node(host)?;
-        let uid = uid(node);
-        if change.kind == Kind::Cordon
-            && self
-                .cordons
-                .get(&uid)
-                .is_some_and(|at_ms| change.sent_ms - at_ms < GAP_MS)
-        {
-            // Both have cordoned the Node at the same moment.
-            self.cordons.remove(&uid);
-        }
-        if self.cordons.contains_key(&uid) && node["spec"]["unschedulable"] != true {
-            return Some(("people's cordons stay", lost("the cordon")));
-        }
-        let is_customized =
-            node["metadata"]["labels"][OWN_KEY].is_string() && has_taint(node, OWN_KEY);
-        let has_lost_any = self.customized_nodes.contains_key(&uid) && !is_customized
-            || self.taints.contains(&uid) && !has_taint(node, OUT_OF_SERVICE);
-        has_lost_any.then(|| ("people's labels and taints stay", lost("a label or taint")))
     }
 }
 
 impl Checker {
-    pub(crate) fn check_description(&self, system_id: &str, description: &str) {
-        if self.settings.customized.contains(system_id) && !description.contains(OWN_TEXT) {
-            self.trace.violate(
-                "people's settings in MAAS stay",
-                format_args!("the description is {description:?}"),
+    /// Whether a person has put the machine into maintenance, or has cordoned or tainted its Node.
+    pub(super) fn is_held_by_a_person(&self, host: &Host) -> bool {
+        let is_held = |node: String| {
+            self.settings.cordons.contains(&node) || self.settings.tainted.contains(&node)
+        };
+        host.is_in_maintenance() || self.hosts.node(host).map(uid).is_some_and(is_held)
+    }
+
+    /// The members have a copy of the pause and the size, until the last of them leaves.
+    pub(super) fn forget_settings_recorded_in(&mut self, tag: &str) {
+        let has_copy = |key: &str| {
+            let mut members = self.hosts.members();
+            members
+                .any(|it| it.has_annotation(key) && it.is_in_use() && !it.has_annotation("leaving"))
+        };
+        let exempt = |check: Check| {
+            self.trace
+                .record(check.holds().unless(true, Exemption::DeletedRecord));
+        };
+
+        if tag.starts_with("palette-maas-paused")
+            && !has_copy("paused")
+            && self.settings.paused_since_ms.take().is_some()
+        {
+            exempt(Check::Pause);
+        }
+        if tag.starts_with("palette-maas-sizes")
+            && !has_copy("sizes")
+            && self.settings.scaled_size.take().is_some()
+        {
+            exempt(Check::ScaledSize);
+        }
+    }
+
+    /// If a person and a command cordon a Node at the same moment, the cordon is the command's.
+    pub(super) fn record_cordon(&mut self, write: &Write, host: &Host) {
+        let is_simultaneous = write.kind == Kind::Cordon && self.is_node_unseen(write, host);
+        if let Some(node) = self.hosts.node(host).filter(|_| is_simultaneous)
+            && self.settings.cordons.remove(&uid(node))
+        {
+            self.trace.record(
+                Check::UsersCordons
+                    .holds()
+                    .unless(true, Exemption::ChangeBeforeRequest),
             );
         }
+    }
+
+    pub(super) fn check_cordon_stays(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
+        let Attempt { write, host, .. } = attempt;
+        let node = self.hosts.node(host).filter(|_| write.object.is_some())?;
+        self.settings.cordons.contains(&uid(node)).then(|| {
+            Check::UsersCordons
+                .requires(write.kind != Kind::Uncordon, || attempt.describe())
+                .unless(
+                    self.is_node_unseen(write, host),
+                    Exemption::ChangeBeforeRequest,
+                )
+        })
     }
 }

@@ -4,18 +4,20 @@
 
 use serde_json::Value;
 
-use super::change::Kind;
 use super::run::Run;
-use super::{Attempt, Checker, Finding, GAP_MS};
-use crate::pools::document::Document;
+use super::{Attempt, Checker};
+use crate::checks::{Check, Verdict};
+use crate::exemptions::Exemption;
+use crate::pools::document::{Document, Pool};
 use crate::pools::steps::Command;
+use crate::requests::Kind;
+use crate::sightings::GAP_MS;
 
 const HOUR_MS: i64 = 3_600_000;
 const DAY_MS: i64 = 24 * HOUR_MS;
 /// 03:00 on 29 March and on 25 October, in local time. A skipped or repeated time has the earlier offset.
 const SUMMER_TIME: std::ops::Range<i64> =
     20_541 * DAY_MS + 3 * HOUR_MS..20_751 * DAY_MS + 3 * HOUR_MS;
-const DEFAULT_DRAIN_DEADLINE_S: i64 = 900;
 
 /// Returns when a window opens on a day, which is counted from 1 January 1970.
 fn start_ms(window: &Value, day: i64) -> Option<i64> {
@@ -62,55 +64,52 @@ impl Checker {
             .any(|at_ms| !was_open(document, at_ms, at_ms))
     }
 
-    pub(super) fn check_window(&self, attempt: &Attempt<'_>) -> Option<Finding> {
+    pub(super) fn check_window(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
         let Attempt {
-            change, host, run, ..
+            write, host, run, ..
         } = attempt;
-        let is_cordon = change.kind == Kind::Cordon
-            && host.is_in_use()
-            && host.is_serving()
-            && !host.machine.osystem.is_empty();
         let has_windows = !attempt.documents.is_empty()
             && attempt.documents.iter().all(|it| it.windows().is_some());
-        if !has_windows || !(is_cordon || attempt.takes_down_working_member()) {
+        // The workloads of a rejoining machine have not returned since its drain was cancelled.
+        let is_healthy =
+            host.is_working() && !host.lacks_address() && !host.has_annotation("rejoining");
+        if !has_windows || !is_healthy || !(write.kind == Kind::Cordon || write.kind.takes_down()) {
             return None;
         }
+
+        let offset_ms = self.hosts.clock.now_millis() - self.trace.now_ms();
+        let was_open_within = |from_ms: i64, to_ms: i64| {
+            let mut documents = self.documents.iter().map(|(_, it)| &**it);
+            let was_open = |it: &Document| {
+                was_open(it, from_ms + offset_ms - GAP_MS, to_ms + offset_ms + GAP_MS)
+            };
+            attempt.documents.iter().any(|it| was_open(it))
+                || to_ms < run.started_ms && documents.any(was_open)
+        };
+        // A drain that has started in a window may use its deadline.
+        let deadline_ms = attempt
+            .pools()
+            .map(Pool::drain_deadline_ms)
+            .max()
+            .unwrap_or_default();
+        let finishes_drain = host.drain_started_ms.is_some_and(|started_ms| {
+            was_open_within(started_ms, started_ms)
+                && was_open_within(write.sent_ms - deadline_ms, write.sent_ms)
+        });
+
         let is_requested = run.is_deletion()
             || run.command == Command::ApplyIgnoringWindows
             || run.names(host)
             || host.has_annotation("removed")
-// Its release has started already, and only needs to be finished.
-|| host.has_status(&["Releasing failed", "Failed disk erasing"]);
-        // Its workloads have not returned since its drain was cancelled, or since its boot.
-        let is_unavailable = self.shutdowns.has_been_unhealthy(host)
-            || host.has_annotation("rejoining")
-            || change.sent_ms - host.up_since_ms < 3 * GAP_MS;
-        if !self
-            .trace
-            .check_applies("maintenance windows", !is_requested && !is_unavailable)
-        {
-            return None;
-        }
-        let starts_drain = is_cordon
-            && run.disturbances.is_empty()
-            && run
-                .changed(Kind::Annotate)
-                .any(|it| it.id() == host.id() && !it.has_annotation("leaving"));
-        let deadlines = attempt.pools().map(|it| {
-            it.0["drain_deadline_s"]
-                .as_i64()
-                .unwrap_or(DEFAULT_DRAIN_DEADLINE_S)
-        });
-        let overrun_ms = if starts_drain {
-            0
-        } else {
-            deadlines.max().unwrap_or(DEFAULT_DRAIN_DEADLINE_S) * 1000
-        };
-        let sent_ms = self.hosts.clock.now_millis() - (self.trace.now_ms() - change.sent_ms);
-        let is_allowed = attempt
-            .documents
-            .iter()
-            .any(|it| was_open(it, sent_ms - overrun_ms - GAP_MS, sent_ms + GAP_MS));
-        (!is_allowed).then(|| ("a closed window holds", attempt.describe()))
+            || self.has_replace_label(host);
+        Some(
+            Check::Window
+                .requires(
+                    was_open_within(write.sent_ms, write.sent_ms) || finishes_drain,
+                    || attempt.describe(),
+                )
+                .unless(is_requested, Exemption::RequestedNow)
+                .unless(attempt.has_just_recovered(), Exemption::ChangeBeforeRequest),
+        )
     }
 }

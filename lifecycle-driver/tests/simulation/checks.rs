@@ -1,0 +1,149 @@
+//! The checks of both scenarios, and their verdicts.
+
+use std::fmt::Display;
+
+use crate::exemptions::Exemption;
+use crate::known_faults::KnownFault;
+
+/// The scenarios that have a check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Scope {
+    Pools,
+    Clusters,
+    Both,
+}
+
+macro_rules! checks {
+    ($($name:ident: $promise:literal, $scope:ident, $title:literal;)*) => {
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Deserialize)]
+        #[serde(rename_all = "snake_case")]
+        pub(crate) enum Check {
+            $($name,)*
+        }
+
+        impl Check {
+            const ALL: &[Self] = &[$(Self::$name,)*];
+
+            const fn row(self) -> (u8, Scope, &'static str) {
+                match self {
+                    $(Self::$name => ($promise, Scope::$scope, $title),)*
+                }
+            }
+        }
+    };
+}
+
+// The number is that of the promise in `docs/guarantees.md`.
+checks! {
+    KeptDisksSurvive:    1, Pools,    "kept disks survive";
+    HiddenAtDeployment:  1, Pools,    "kept disks are hidden from a deployment";
+    HiddenWhileFree:     1, Pools,    "kept disks of free machines are hidden";
+    OtherMachines:       2, Both,     "other people's machines are not changed";
+    OtherRegion:         2, Both,     "a command in another region sends no write";
+    Locked:              2, Both,     "a locked machine is not changed";
+    Maintenance:         2, Both,     "a machine in maintenance is not changed";
+    ReadBeforeWrite:     2, Both,     "a machine is read directly before its change";
+    MaxParallel:         3, Both,     "restarts and repairs keep max_parallel";
+    ParallelDrains:      3, Pools,    "drains keep max_parallel";
+    Availability:        3, Pools,    "an update keeps enough machines available";
+    MaxLost:             3, Both,     "max_lost holds";
+    SavedPlan:           3, Both,     "a saved plan holds";
+    Pause:               3, Pools,    "a pause holds";
+    Approval:            3, Clusters, "a replacement has an approval";
+    Drained:             4, Both,     "a Ready node is drained first";
+    BackOn:              4, Both,     "a machine that we powered off comes back";
+    BlockedPlan:         5, Both,     "a blocked plan changes nothing";
+    FeasiblePlan:        5, Both,     "a feasible plan succeeds";
+    PlannedLosses:       5, Both,     "a run takes down exactly the planned machines";
+    PlannedAllocations:  5, Pools,    "a run allocates exactly the planned machines";
+    PlannedSettings:     5, Clusters, "the plan names each setting that changes";
+    NamedNodesLeave:     5, Clusters, "a scale-down removes the nodes in remove_first";
+    RequestedSettings:   5, Pools,    "a machine gets the settings of its pool";
+    SameMachine:         5, Pools,    "same_machine keeps its members";
+    ProfilePlan:         5, Clusters, "a profile command follows its plan";
+    Describe:            5, Both,     "the output of describe changes nothing";
+    CommandEnds:         6, Both,     "a command ends without a panic";
+    BlockerExists:       6, Both,     "a named blocker exists";
+    Converges:           6, Both,     "apply converges";
+    MatchesDocument:     6, Both,     "the result matches the document";
+    NextPlanIsEmpty:     6, Both,     "the plan after apply is empty";
+    NothingLeaks:        6, Both,     "delete leaves nothing behind";
+    ReadOnly:            7, Both,     "a command that only reads sends no write";
+    NamedChanges:        7, Both,     "a write changes only what its command named";
+    UsersCordons:        7, Pools,    "people's cordons stay";
+    LabelsReturn:        7, Pools,    "labels and taints survive a redeployment";
+    ScaledSize:          7, Pools,    "a pool keeps the size that scale set";
+    ProfileInUse:        7, Clusters, "a profile version in use stays";
+    Overrides:           7, Clusters, "a profile update keeps the overrides";
+    Window:              8, Pools,    "a disruption starts in a window";
+    FencedIsOff:         9, Pools,    "only a machine that is off is fenced";
+    FenceEnds:           9, Pools,    "a fence ends after the reboot, and not before";
+}
+
+impl Check {
+    /// Returns the checks of a scenario.
+    pub(crate) fn of(scope: Scope) -> impl Iterator<Item = Self> {
+        let checks = Self::ALL.iter().copied();
+        checks.filter(move |it| [scope, Scope::Both].contains(&it.row().1))
+    }
+
+    pub(crate) const fn promise(self) -> u8 {
+        self.row().0
+    }
+
+    pub(crate) const fn title(self) -> &'static str {
+        self.row().2
+    }
+
+    /// Returns the verdict on one case. `evidence` describes the violation.
+    pub(crate) fn requires<T: Display>(self, holds: bool, evidence: impl FnOnce() -> T) -> Verdict {
+        self.forbids((!holds).then(evidence))
+    }
+
+    /// Returns the verdict on a search for a violation.
+    pub(crate) fn forbids(self, evidence: Option<impl Display>) -> Verdict {
+        Verdict {
+            check: self,
+            evidence: evidence.map(|it| it.to_string()),
+            exemption: None,
+            known_fault: None,
+        }
+    }
+
+    pub(crate) fn holds(self) -> Verdict {
+        self.forbids(None::<&str>)
+    }
+
+    pub(crate) fn fails(self, evidence: impl Display) -> Verdict {
+        self.forbids(Some(evidence))
+    }
+}
+
+/// The result of one check for one case.
+#[must_use]
+pub(crate) struct Verdict {
+    pub(crate) check: Check,
+    /// Absent if the promise was kept.
+    pub(crate) evidence: Option<String>,
+    pub(crate) exemption: Option<Exemption>,
+    pub(crate) known_fault: Option<KnownFault>,
+}
+
+impl Verdict {
+    /// Exempts the case if `applies`. The case then does not count as checked, even if it kept the promise.
+    pub(crate) fn unless(mut self, applies: bool, exemption: Exemption) -> Self {
+        assert!(
+            exemption.covers(self.check),
+            "the table does not let {exemption:?} exempt {:?}",
+            self.check
+        );
+        self.exemption = self.exemption.or(applies.then_some(exemption));
+        self
+    }
+
+    /// Makes a violation an expected failure if `applies`.
+    pub(crate) fn despite(mut self, applies: bool, fault: KnownFault) -> Self {
+        self.known_fault = self.known_fault.or(applies.then_some(fault));
+        self
+    }
+}

@@ -1,0 +1,19 @@
+//! Expected failures: faults of the product that an open issue will fix.
+//!
+//! A known fault breaks a promise, so it is not an exemption. The search counts it and continues. Its history in
+//! `histories/*/expected/` must still show it, so the fix has to remove the fault from this file.
+
+use serde::Deserialize;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum KnownFault {
+    /// Issue 105. Palette ignores the reservation of a machine with kept disks.
+    ClusterTakesReservedMachine,
+    /// Issue 105. A saved plan does not bind the size of a pool that has `min_size`.
+    SavedPlanAcceptsEditedSize,
+    /// Issue 106. One failed read of Kubernetes ends the tick that would power a machine on.
+    KubernetesOutageLeavesMachineOff,
+    /// Issue 106. A run allocates a machine that it has released, although its plan named another.
+    RunAllocatesReleasedMachine,
+}

@@ -1,0 +1,18 @@
+# Our own gateway is updated, upgraded and deleted while a cluster uses it.
+start:
+  own_gateway: true
+  gateway: [{maybe: {field: network/pod_cidr, to: 10.200.0.0/16}}]
+steps:
+  - maybe: {all: [{do: offer_gateway_upgrade}, {do: {accept_updates: gateway}, then: {any: [idle, {seconds: 3000}]}}]}
+  - do:
+      edit_gateway:
+        any:
+          - {field: size, to: 3}
+          - {field: ntp_servers, to: [ntp.lab.test]}
+          - {field: machines/min_cpu, to: 6}
+          - {field: machine_management/patch_on_boot, to: true}
+  - do: {any: [{apply_gateway: {}}, {save_plan: gateway}]}
+  - do: {any: [{apply_gateway: {approve: true}}, run_saved_plan, install_gateway]}
+    then: {any: [idle, {writes: 1}]}
+  - maybe: random_step
+  - do: delete_gateway
