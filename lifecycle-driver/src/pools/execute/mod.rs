@@ -28,7 +28,8 @@ use super::readiness::run_hook_if_due;
 use super::reconcile_state::ReconcileState;
 use super::store::annotations::{
     BROKEN, BY, COMPLETE, CREATED, DeployComment, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION,
-    NOTHING_KEPT, REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name, erase_annotation,
+    NOTHING_KEPT, RENEWED, REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name,
+    erase_annotation,
 };
 use super::store::lease::must_wait_for_lease;
 use super::store::ownership::node_name;
@@ -334,6 +335,11 @@ impl<'a> Executor<'a> {
                 if let Some(machine) = node.and_then(|node| snapshot.machine_for_node(node)) {
                     let mut updates = vec![(JOINED, at_ms.to_string())];
                     updates.extend(auto_ips::auto_addresses_annotation(machine));
+                    // The engine knows only the drains of members that have joined. It would take this one for its own,
+                    // outside `max_parallel` and the plan.
+                    if machine.workload_annotations.contains_key(LEAVING) {
+                        updates.extend([LEAVING, RENEWED].map(|key| (key, String::new())));
+                    }
                     if self.tick.desired.kubernetes.is_some() {
                         updates.push((WORKER, "yes".to_owned()));
                     }
