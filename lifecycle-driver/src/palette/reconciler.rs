@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::iter::once;
 
 use lifecycle_core::{ClusterSpec, MachineStatus, Millis, Timings};
-use sdk_transport::{Error, message};
+use sdk_transport::{Error, ErrorKind, message};
 
 use super::context::Context;
 use super::diff::{ClusterDiff, PendingRepave, UpdateRequest, UpdateSender};
@@ -59,6 +59,8 @@ pub(crate) struct UpdateReconciler<'a> {
     goal: UpdateGoal,
     /// The fingerprints of the requests that were sent.
     sent: BTreeSet<String>,
+    /// The fingerprints of the requests whose response was lost. Each is sent again if the next diff still needs it.
+    unconfirmed: BTreeSet<String>,
     /// Whether this operation created the cluster, which sent the whole document.
     is_created: bool,
     ends_when_created: bool,
@@ -175,6 +177,7 @@ impl<'a> UpdateReconciler<'a> {
             watch,
             goal,
             sent: BTreeSet::new(),
+            unconfirmed: BTreeSet::new(),
             is_created: false,
             ends_when_created: false,
             drift_count: 0,
@@ -316,8 +319,8 @@ impl<'a> UpdateReconciler<'a> {
             return Err(problems_to_error(&[problem]));
         }
         let required = saved_plan_for_update(self.context, self.source.document, final_diff);
-        let has_started =
-            self.is_created || !self.sent.is_empty() || final_diff.resumes_approved_repave();
+        let has_sent = !self.sent.is_empty() || !self.unconfirmed.is_empty();
+        let has_started = self.is_created || has_sent || final_diff.resumes_approved_repave();
         self.losses
             .check(&required.name, &final_diff.pool_sizes())?;
         if !has_started {
@@ -373,9 +376,14 @@ impl<'a> UpdateReconciler<'a> {
             {
                 continue;
             }
-            send_update_request(&sender, &step.request).await?;
-            self.sent
-                .insert(request_fingerprint(&step.request, current));
+
+            let fingerprint = request_fingerprint(&step.request, current);
+            if let Err(error) = send_update_request(&sender, &step.request).await {
+                let is_first_loss = error.kind() == ErrorKind::OutcomeUnknown
+                    && self.unconfirmed.insert(fingerprint);
+                return if is_first_loss { Ok(()) } else { Err(error) };
+            }
+            self.sent.insert(fingerprint);
             if step.request.changes_profile() {
                 // Palette may now ask for repave approval.
                 break;
