@@ -187,7 +187,9 @@ fn relaxed_cluster(lab: &Lab) -> Value {
     let gateway = lab.document(Subject::Cluster)["cloud_account"]["gateway"].clone();
     let checker = lab.checker();
     let Some(cluster) = checker.cluster(Subject::Cluster) else {
-        return first_cluster(gateway.as_str().unwrap());
+        let mut document = first_cluster(gateway.as_str().unwrap());
+        document["cloud_account"]["name"] = "unused-name".into();
+        return document;
     };
     let mut document = checker.created_with[&Subject::Cluster].clone();
     let size = &control_plane_of(&cluster)["size"];

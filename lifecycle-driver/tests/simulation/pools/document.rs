@@ -207,9 +207,11 @@ impl Document {
         }
         for pool in listed {
             pool["machines"] = json!({"resource_pool": ""});
+            pool["size"] = Pool(pool).size().min(3).into();
             set(pool, &["in_memory"], &Value::Null);
             if lacks_disks(Pool(pool).name()) {
                 set(pool, &["keep_disks"], &Value::Null);
+                set(pool, &["erase"], &Value::Null);
             }
         }
         Self(json)

@@ -9,7 +9,7 @@ use super::results::control_plane_of;
 use super::{Checker, is_in_maintenance};
 use crate::checks::{Check, Verdict};
 use crate::clusters::documents::Subject;
-use crate::differences::items;
+use crate::differences::{entries, items};
 
 /// Returns the node pools of a document. A gateway document has the fields of its only pool at the top level.
 fn pools_of(document: &Value) -> impl Iterator<Item = &Value> {
@@ -119,6 +119,14 @@ impl Checker {
                 let custom = &pool["rolling_update"]["custom"];
                 custom["max_surge"] == 0 && custom["max_unavailable"] == 0
             }),
+            // The tenant shares its cloud accounts with every project.
+            "E_NAME_TAKEN" => {
+                entries(&self.palette.stored_resources()["accounts"]).any(|(uid, it)| {
+                    self.neighbours.contains(uid)
+                        && it["project"].is_null()
+                        && it["name"] == document["cloud_account"]["name"]
+                })
+            }
             "E_DOWNGRADE" => is_older,
             "E_PCG_SHRINK" => shrinks_control_plane,
             "NOT_FOUND" | "E_NOT_FOUND" => lacks_addon,

@@ -11,7 +11,6 @@ use crate::checks::{Check, Verdict};
 use crate::clusters::documents::INFRA_PROFILE;
 use crate::clusters::steps::Command;
 use crate::differences::{entries, items};
-use crate::edits::share_of;
 use crate::exemptions::Exemption;
 use crate::sightings::machine_key;
 
@@ -110,15 +109,6 @@ impl Losses {
     }
 }
 
-fn max_lost(run: &Run) -> Option<u64> {
-    let own = || share_of(&run.document["max_lost"], run.peak_nodes);
-    match run.command {
-        Command::Apply(apply) => apply.max_lost.map(u64::from).or_else(own),
-        Command::UpdateWithoutAsking => own(),
-        _ => None,
-    }
-}
-
 impl Checker {
     pub(super) fn check_losses(&mut self, transition: &Transition<'_>) {
         let (write, condemned, surplus) = (
@@ -181,7 +171,7 @@ impl Checker {
 
     fn check_max_lost(&self, transition: &Transition<'_>, losses: &Losses) -> Option<Verdict> {
         let run = &self.runs[&transition.write.process];
-        let limit = max_lost(run)?;
+        let limit = run.max_lost()?;
         let condemned = transition.condemned();
         let is_repeated = !condemned.is_empty()
             && condemned

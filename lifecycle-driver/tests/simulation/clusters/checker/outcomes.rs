@@ -64,9 +64,13 @@ impl Checker {
             || code == Some(APPROVAL_NEEDED) && plan.needs_approval && !run.has_own_approval()
             || code == Some(PLAN_CHANGED) && run.saved_plan.is_some();
         if is_refused {
-            return vec![
-                Check::BlockedPlan.requires(run.writes == 0 && code.is_some(), || outcome),
-            ];
+            let blocker = result
+                .as_ref()
+                .err()
+                .and_then(|it| self.check_shortage_or_limit(run, plan, it));
+            let verdicts =
+                [Check::BlockedPlan.requires(run.writes == 0 && code.is_some(), || outcome)];
+            return verdicts.into_iter().chain(blocker).collect();
         }
 
         if let Some(code) = code {
@@ -99,6 +103,26 @@ impl Checker {
             ));
         }
         verdicts
+    }
+
+    /// Checks the blockers that depend on a count.
+    fn check_shortage_or_limit(
+        &self,
+        run: &Run,
+        plan: &ClusterPreview,
+        error: &Error,
+    ) -> Option<Verdict> {
+        match error.code() {
+            TOO_MANY_LOST => {
+                let lost = plan.agreement.as_ref()?.machines_lost();
+                let is_exceeded = run.max_lost().is_some_and(|limit| u64::from(lost) > limit);
+                Some(Check::BlockerExists.requires(is_exceeded, || error))
+            }
+            "E_CAPACITY" | "E_NO_SPARE" if !matches!(run.command, Command::Scale(_)) => {
+                Some(self.check_blocker_exists(run.subject(), error, run.subject_document()))
+            }
+            _ => None,
+        }
     }
 
     fn check_planned_nodes_are_gone(

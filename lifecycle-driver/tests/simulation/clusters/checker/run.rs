@@ -8,6 +8,7 @@ use testbed::palette::NodeSummary;
 
 use crate::clusters::documents::Subject;
 use crate::clusters::steps::Command;
+use crate::edits::share_of;
 
 #[derive(Clone)]
 pub(crate) struct ReviewedPlan {
@@ -126,6 +127,15 @@ impl Run {
         match self.subject() {
             Subject::Cluster => &self.document,
             Subject::Gateway => &self.gateway_document,
+        }
+    }
+
+    pub(crate) fn max_lost(&self) -> Option<u64> {
+        let own = || share_of(&self.document["max_lost"], self.peak_nodes);
+        match self.command {
+            Command::Apply(apply) => apply.max_lost.map(u64::from).or_else(own),
+            Command::UpdateWithoutAsking => own(),
+            _ => None,
         }
     }
 

@@ -34,7 +34,7 @@ use crate::checks::{Check, Verdict};
 use crate::exemptions::Exemption;
 use crate::network::{Call, Failure};
 use crate::region_state::RegionState;
-use crate::requests::{Write, system_id_in};
+use crate::requests::{Kind, Write, system_id_in};
 use crate::sightings::{GAP_MS, Lookups, OUTSIDE, Sightings, machine_key, power_key};
 use crate::trace::Trace;
 
@@ -130,6 +130,7 @@ impl Checker {
             self.record_allocation_by_palette(&system_id);
         }
         self.shutdowns.update(&self.hosts, now_ms);
+        self.forget_unrecorded_settings();
 
         let ready = self.hosts.cluster.nodes.values().filter(|it| is_ready(it));
         let ready = BTreeSet::from_iter(ready.map(uid));
@@ -293,7 +294,7 @@ impl Checker {
 
     pub(super) fn record_deleted_tag(&mut self, tag: &str) {
         self.withdraw_disks_recorded_in(tag);
-        self.forget_settings_recorded_in(tag);
+        self.settings.deleted_tags.insert(tag.to_owned());
     }
 
     /// Releases a machine as its owner would, and deletes its Node.
@@ -472,6 +473,9 @@ impl Checker {
         let run = &self.runs[&write.process];
         let (command, is_administrative) = (run.command, !run.changes_members());
 
+        if let Some(tag) = write.form.get("name").filter(|_| write.kind == Kind::Tag) {
+            self.settings.deleted_tags.remove(tag);
+        }
         if let Some(before) = &before {
             let holder = match command {
                 Command::Borrow(_) => Holder::Borrower(write.process),

@@ -62,7 +62,7 @@ impl Checker {
                 let found = before
                     .differences(after)
                     .into_iter()
-                    .find(|it| !is_named(write, it, maintained));
+                    .find(|it| !is_named(write, it, maintained) && !self.deletes_vm(write, it));
                 let overwrites_text = matches!(write.kind, Kind::UpdateMachine | Kind::Tag);
                 let is_unseen = found.as_ref().is_some_and(|it| {
                     overwrites_text
@@ -114,6 +114,21 @@ impl Checker {
                 .forbids(evidence)
                 .unless(is_unseen, Exemption::ChangeBeforeRequest),
         );
+    }
+
+    /// Whether MAAS has deleted a composed VM on its release. Its host gets the resources back.
+    fn deletes_vm(&self, write: &Write, difference: &Difference) -> bool {
+        let is_deleted =
+            |id: &&String| write.kind == Kind::Release && self.region.machine(id).is_none();
+        write
+            .system_id
+            .as_ref()
+            .filter(is_deleted)
+            .is_some_and(|deleted| match difference.segments().as_slice() {
+                ["machines", id, ..] => id == deleted,
+                [kind, ..] => ["pods", "virtual-machines"].contains(kind),
+                [] => false,
+            })
     }
 
     /// Only the Node of an installation that has ended may be deleted.

@@ -9,6 +9,7 @@ use sdk_transport::Error;
 use super::run::{Disturbance, Expectation, Run};
 use super::{Attempt, Checker};
 use crate::checks::{Check, Verdict};
+use crate::edits::share_of;
 use crate::exemptions::Exemption;
 use crate::known_faults::KnownFault;
 use crate::pools::document::{Revision, pool_tag};
@@ -111,6 +112,19 @@ impl Checker {
         let is_expected = match error.code() {
             // The plan's times are estimates.
             "E_OUTSIDE_WINDOW" => self.has_met_closed_window(run),
+            "TOO_MANY_LOST" => {
+                let in_use = expectation
+                    .members
+                    .iter()
+                    .filter(|it| it.is_in_use())
+                    .count() as u64;
+                let lost = expectation
+                    .agreement
+                    .as_ref()
+                    .map_or(0, |it| it.lost.len() as u64);
+                expectation.text.contains(warning)
+                    && share_of(run.document.max_lost(), in_use).is_some_and(|limit| lost > limit)
+            }
             _ => {
                 expectation.text.contains(warning) || self.names_a_member_that_needs_a_person(&text)
             }

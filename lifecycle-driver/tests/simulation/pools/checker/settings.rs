@@ -34,6 +34,8 @@ pub(super) struct Settings {
     applied_size: Option<(u64, Option<(u64, u64)>)>,
     pub(super) paused_since_ms: Option<i64>,
     pub(super) may_be_paused: bool,
+    /// The tags that people have deleted, and no command has created again.
+    pub(super) deleted_tags: BTreeSet<String>,
     /// When the last command that removes a pause ended.
     pub(super) unpaused_ms: i64,
 }
@@ -178,7 +180,21 @@ impl Checker {
     }
 
     /// The members have a copy of the pause and the size, until the last of them leaves.
-    pub(super) fn forget_settings_recorded_in(&mut self, tag: &str) {
+    pub(super) fn forget_unrecorded_settings(&mut self) {
+        // A run carries them over a redeployment.
+        if self.runs.values().any(Run::is_apply) {
+            return;
+        }
+        let is_deleted = |prefix: &str| {
+            self.settings
+                .deleted_tags
+                .iter()
+                .any(|it| it.starts_with(prefix))
+        };
+        let (lacks_pause_tag, lacks_size_tag) = (
+            is_deleted("palette-maas-paused"),
+            is_deleted("palette-maas-sizes"),
+        );
         let has_copy = |key: &str| {
             let mut members = self.hosts.members();
             members
@@ -189,16 +205,11 @@ impl Checker {
                 .record(check.holds().unless(true, Exemption::DeletedRecord));
         };
 
-        if tag.starts_with("palette-maas-paused")
-            && !has_copy("paused")
-            && self.settings.paused_since_ms.take().is_some()
+        if lacks_pause_tag && !has_copy("paused") && self.settings.paused_since_ms.take().is_some()
         {
             exempt(Check::Pause);
         }
-        if tag.starts_with("palette-maas-sizes")
-            && !has_copy("sizes")
-            && self.settings.scaled_size.take().is_some()
-        {
+        if lacks_size_tag && !has_copy("sizes") && self.settings.scaled_size.take().is_some() {
             exempt(Check::ScaledSize);
         }
     }

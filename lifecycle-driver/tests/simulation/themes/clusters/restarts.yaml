@@ -2,7 +2,8 @@
 start:
   document: [{field: workers/0/size, to: 3}]
 steps:
-  - {do: service, then: {any: [idle, {lookups: {between: [1, 12]}}, {until: power_off}]}}
+  - do: service
+  - {do: {any: [service, {repair: 0}]}, then: {any: [idle, {lookups: {between: [1, 12]}}, {until: power_off}]}}
   - maybe: {do: {any: [{maintain_worker: 0}, service, {repair: 1}, {power_off: 0}, interrupt]}, aimed: true}
   - do: {lock: {between: [0, 2]}}
   - times: 3

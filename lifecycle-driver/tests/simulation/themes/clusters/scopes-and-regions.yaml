@@ -2,7 +2,7 @@
 start:
   twin: {any: [tenant, other_project]}
 steps:
-  - times: 3
+  - times: 4
     of: {do: {elsewhere: {any: [apply, scale, service, repair, delete]}}}
   - maybe: {do: {any: [{lose_response: 1}, {crash_after_write: 1}]}}
   - do: {any: [delete, delete, {update: {field: workers/0/size, to: 1}}]}

@@ -2,19 +2,20 @@
 start:
   kubernetes: {any: [with_provider_ids, with_addresses]}
   document:
-    - {field: pools/0/size, to: 3}
+    - {field: pools/0/size, to: 4}
     - {field: pools/0/repair/fence, to: true}
     - {field: pools/0/repair/max_unhealthy, to: "100%"}
     - maybe: {field: pools/0/ready/replace_after_s, to: 2400}
 steps:
   - times: 3
-    of: {maybe: {do: {customize: {between: [0, 2]}}}}
-  - times: 3
+    of: {do: {customize: {between: [0, 3]}}}
+  - times: 4
     of:
       all:
-        - {do: {any: [{hang: {between: [0, 2]}}, {hang: 0}, {hang: 1}, {corrupt: 0}, {power_off: 0}]}, then: {seconds: 70}}
+        - {do: {any: [{hang: {between: [0, 3]}}, {hang: {between: [0, 3]}}, {hang: {between: [0, 3]}}, {power_off: 0}]}, then: {seconds: 70}}
         - maybe: {do: {hang: 0}, then: {seconds: 70}}
         - any:
+            - {do: watch_repairs, then: {until: unfence}}
             - {do: watch_repairs, then: {until: unfence}}
             - all:
                 - {do: watch_repairs, then: {until: power_off}}

@@ -15,4 +15,4 @@ steps:
     then: {any: [idle, {writes: {between: [1, 9]}}]}
   - maybe: {any: [{do: {any: [{unlock: 0}, {readmit: 0}]}}, random_step]}
   - do: {edit: {field: pools/0/user_data, to: "#cloud-config\nlocale: C\n"}}
-  - do: {any: [apply, {apply_with_max_lost: {between: [2, 4]}}]}
+  - do: {any: [apply, {apply_with_max_lost: {between: [2, 4]}}, {apply_with_max_lost: 4}]}

@@ -15,6 +15,7 @@ steps:
           - {field: pools/1/size, to: 2}
   - do: {save_plan: {any: [apply, apply, apply, service, delete]}}
   - do: run_saved_plan_elsewhere
+  - maybe: {do: delete_elsewhere}
   - maybe: &drift
       any:
         - {do: {any: [apply, {remove: {between: [0, 2]}}, {mark_broken: 0}, {lock: 0}]}}
@@ -26,3 +27,7 @@ steps:
   - {do: run_saved_plan, then: {any: [idle, {writes: {between: [1, 12]}}]}}
   - maybe: *drift
   - do: run_saved_plan
+  - do: {edit: {field: pools/0/user_data, to: "#cloud-config\ntimezone: UTC\n"}}
+  - do: {save_plan: apply}
+  - {do: run_saved_plan, then: {any: [idle, {until: deploy}]}}
+  - maybe: *drift
