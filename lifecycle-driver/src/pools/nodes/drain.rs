@@ -264,6 +264,20 @@ impl Drains {
             else {
                 continue;
             };
+
+            // If the machine has become off limits since the snapshot, the next tick cancels the drain.
+            let is_held =
+                |it: &Machine| it.locked || it.tag_names.contains(&tick.ctx.policy.maintenance_tag);
+            let has_work = worker.cordon.is_none() || !worker.pods.is_empty();
+            if has_work
+                && reload_if_owned(tick.ctx, snapshot, machine)
+                    .await?
+                    .is_none_or(|it| is_held(&it))
+            {
+                is_progressing = true;
+                continue;
+            }
+
             let label = snapshot.label(machine);
             if worker.cordon.is_none() {
                 report.announce_step(format!("{label}: draining")).await;
