@@ -17,9 +17,13 @@ struct Sighting {
     reads: BTreeMap<usize, i64>,
 }
 
-/// The last change of each object by each author.
 #[derive(Default)]
-pub(crate) struct Sightings(BTreeMap<(String, usize), Sighting>);
+pub(crate) struct Sightings {
+    /// The last change of each object by each author.
+    changes: BTreeMap<(String, usize), Sighting>,
+    /// When each process started. It has no excuse for overlooking an earlier change.
+    started_ms: BTreeMap<usize, i64>,
+}
 
 /// Returns the text that identifies a machine in a URL or a response.
 pub(crate) fn machine_key(system_id: &str) -> String {
@@ -32,14 +36,19 @@ pub(crate) fn power_key(system_id: &str) -> String {
 }
 
 impl Sightings {
+    pub(crate) fn record_start(&mut self, process: usize, now_ms: i64) {
+        self.started_ms.insert(process, now_ms);
+    }
+
     pub(crate) fn record_change(&mut self, key: String, author: usize, at_ms: i64) {
         let reads = BTreeMap::new();
-        self.0.insert((key, author), Sighting { at_ms, reads });
+        self.changes
+            .insert((key, author), Sighting { at_ms, reads });
     }
 
     /// Records a read of the objects whose key ends the URL or occurs in the response.
     pub(crate) fn record_read(&mut self, process: usize, url: &str, response: &[u8], now_ms: i64) {
-        for ((key, _), sighting) in &mut self.0 {
+        for ((key, _), sighting) in &mut self.changes {
             let is_recent = now_ms - sighting.at_ms < GAP_MS && now_ms > sighting.at_ms;
             if is_recent && (url.ends_with(key) || String::from_utf8_lossy(response).contains(key))
             {
@@ -49,8 +58,10 @@ impl Sightings {
     }
 
     fn recent<'a>(&'a self, write: &'a Write) -> impl Iterator<Item = (&'a str, &'a Sighting)> {
-        let changes = self.0.iter().filter(|((_, author), sighting)| {
-            *author != write.process && write.sent_ms - sighting.at_ms < GAP_MS
+        let changes = self.changes.iter().filter(|((_, author), sighting)| {
+            *author != write.process
+                && sighting.at_ms > self.started_ms[&write.process]
+                && write.sent_ms - sighting.at_ms < GAP_MS
         });
         changes.map(|((key, _), sighting)| (&**key, sighting))
     }

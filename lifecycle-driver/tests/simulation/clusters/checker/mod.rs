@@ -276,6 +276,7 @@ impl Checker {
         if !run.only_reads() {
             self.disturb_runs();
         }
+        self.sightings.record_start(process, self.trace.now_ms());
         self.runs.insert(process, run);
     }
 

@@ -1,6 +1,6 @@
 //! Promise 6: an applied cluster or gateway matches its document, and nothing is leaked.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use testbed::palette::ClusterSummary;
 
 use super::Checker;
@@ -8,7 +8,7 @@ use super::outcomes::is_settled;
 use super::profiles::{find_missing_override, find_unnamed_override, profile_in};
 use super::wanted::wanted_settings;
 use crate::checks::{Check, Verdict};
-use crate::clusters::documents::{INFRA_PROFILE, Subject};
+use crate::clusters::documents::{ADD_ON, INFRA_PROFILE, Subject};
 use crate::differences::entries;
 use crate::exemptions::Exemption;
 
@@ -60,7 +60,10 @@ impl Checker {
                 Check::MatchesDocument.fails(format_args!("{} does not exist", subject.name())),
             ];
         };
-        let wanted = wanted_settings(subject, document, &cluster.settings);
+        let mut wanted = wanted_settings(subject, document, &cluster.settings);
+        // Without its annotation, an add-on is one that no document has attached, so the document does not name it.
+        let drops_annotations = json!(self.palette.rules())["annotations"] == "drop";
+        wanted.retain(|it| !drops_annotations || it.path != ["profiles", ADD_ON]);
         let (tags, others): (Vec<_>, Vec<_>) = wanted
             .iter()
             .partition(|it| subject == Subject::Gateway && it.field == "tags");

@@ -350,7 +350,7 @@ impl Checker {
                 .fails(attempt.describe())
                 .unless(run.is_deletion(), Exemption::Deletion)
                 .unless(
-                    write.sent_ms - since_ms < GAP_MS,
+                    since_ms > run.started_ms && write.sent_ms - since_ms < GAP_MS,
                     Exemption::ChangeBeforeRequest,
                 ),
         )

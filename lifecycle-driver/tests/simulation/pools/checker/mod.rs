@@ -341,6 +341,7 @@ impl Checker {
             self.cluster_applied_ms = Some(run.started_ms);
         }
         self.settings.record_start(&run);
+        self.sightings.record_start(process, self.trace.now_ms());
         self.runs.insert(process, run);
     }
 
