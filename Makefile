@@ -1,7 +1,7 @@
 # The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo cluster-api kubernetes generate test lint lint-scripts lint-benchmarks rust rust-quick rust-long python node docs manual site live prove bench packages image licences clean
+.PHONY: help demo cluster-api kubernetes generate test lint lint-scripts lint-benchmarks rust rust-quick rust-long python node docs manual site live prove explore bench packages image licences clean
 
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
 # A separate `cargo clippy` would check every dependency and crate a second time.
@@ -80,8 +80,11 @@ live: ## Test against your own MAAS and Palette. To allow changes, set ARGS="--m
 	$(if $(palette),cargo run --quiet --locked -p examples --bin palette-live -- $(PALETTE_ARGS) || failed=1;) \
 	exit $$failed
 
-prove: export PROVE = 1
-prove: ## Run the long tests: exhaustive searches, soak tests, fault injection, python-libmaas compatibility and a browser check.
+simulation = cargo test --locked --release -p lifecycle-driver --test simulation -- --nocapture --test-threads 1
+
+prove explore: export PROVE = 1
+prove: export PROPTEST_RNG_SEED ?= 372
+prove: ## Run the long tests with fixed seeds: exhaustive searches, soak tests, fault injection, python-libmaas compatibility and a browser check.
 	cargo test --locked --release -p lifecycle-core --test it -- --nocapture search:: fleets:: hostile_json:: golden:: large_pools::
 	cargo test --locked --release -p lifecycle-core --test repair -- --nocapture --test-threads 2
 	cargo test --locked --release -p lifecycle-core --test growth -- --ignored --nocapture
@@ -89,7 +92,11 @@ prove: ## Run the long tests: exhaustive searches, soak tests, fault injection, 
 	cargo test --locked --release -p lifecycle-driver --test it -- unrelated_settings:: document_edits:: concurrent_controllers:: repair_soak adoption::
 	bash tests/libmaas.sh
 	bash tests/page.sh
-	cargo test --locked --release -p lifecycle-driver --test simulation -- --nocapture --test-threads 1
+	$(simulation)
+
+explore: ## Run the random fleets and the whole-system simulation with fresh seeds.
+	cargo test --locked --release -p lifecycle-core --test it -- fleets:: large_pools::
+	SEEDS=fresh $(simulation) random_histories
 
 cluster-api: ## Test against Cluster API's real controllers. Needs Go 1.25 or later; the first build takes 11 minutes of CPU time.
 	tests/management-cluster/management-cluster build

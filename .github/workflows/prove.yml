@@ -18,6 +18,7 @@ jobs:
           persist-credentials: false
       - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
       - run: make prove
+      - run: make explore
 
   benchmarks:
     runs-on: ubuntu-24.04

@@ -1,6 +1,6 @@
 //! Random fleets with random requests and faults. The invariants must hold at every step, and the fleet must converge
-//! in time once the faults stop. `make test` runs fixed cases. `PROVE=1` runs many more from a new seed, which is
-//! printed on failure.
+//! in time once the faults stop. `make test` runs fixed cases. `PROVE=1` runs many more, from the seed in
+//! `PROPTEST_RNG_SEED` or else from a new one.
 #![allow(clippy::unwrap_used, unreachable_pub)]
 
 mod event;
@@ -424,7 +424,7 @@ fn proptest_settings(cases: u32, proving: u32) -> ProptestConfig {
     ProptestConfig {
         cases: if proves { proving } else { cases },
         rng_seed: if proves {
-            RngSeed::Random
+            ProptestConfig::default().rng_seed
         } else {
             RngSeed::Fixed(20_260_601)
         },
