@@ -235,11 +235,13 @@ impl ActionTarget {
             return Ok(Outcome::Done);
         }
         let snapshot = read_snapshot_with_nodes(&self.ctx, &self.desired).await?;
-        // The decision did not see a lock or a maintenance tag that has been added since.
-        let restrictions = |it: &Machine| (it.locked, snapshot.is_in_maintenance(it));
-        if snapshot.machine(&self.machine.system_id).map(restrictions)
-            != Some(restrictions(&self.machine))
-        {
+        // The decision did not see a lock or a maintenance tag that has been added since. A snapshot gives every machine
+        // in a step that tag, so the machine's own tags do not show it.
+        let id = &self.machine.system_id;
+        let has_same_lock = snapshot
+            .machine(id)
+            .is_some_and(|it| it.locked == self.machine.locked);
+        if !has_same_lock || snapshot.tagged_for_maintenance.contains(id) {
             return Ok(Outcome::Incomplete);
         }
         let phase_ms = self.attempt.as_ref().map(|attempt| attempt.phase_ms);
