@@ -16,4 +16,6 @@ pub(crate) enum KnownFault {
     KubernetesOutageLeavesMachineOff,
     /// Issue 106. A run allocates a machine that it has released, although its plan named another.
     RunAllocatesReleasedMachine,
+    /// Issue 106. The engine does not know that a release deletes a composed VM, and plans to allocate it again.
+    PlanRedeploysComposedVm,
 }

@@ -101,6 +101,8 @@ const TEST_RESULTS: &[&str] = &[
     "testing_status",
     "testing_status_name",
     "memory_test_status",
+    "storage_test_status",
+    "storage_test_status_name",
     "memory_test_status_name",
 ];
 

@@ -138,6 +138,9 @@ impl Generator {
         };
         let mut json = theme.resolve(&mut choices);
         json["seed"] = seed.into();
+        if seed >= S::COUNTS.0 {
+            choices.vary(&mut json);
+        }
         serde_json::from_value(json.clone())
             .unwrap_or_else(|error| panic!("{}: {error} in {json}", theme.name))
     }

@@ -15,7 +15,7 @@
 use std::fs;
 
 use lifecycle_driver::document::read_tree;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::differences::{entries, items};
 use crate::history::folder;
@@ -56,6 +56,22 @@ impl Theme {
 }
 
 impl Choices<'_> {
+    /// Adds random edits and steps to every other history, so that a theme meets the features that it does not name.
+    pub(crate) fn vary(&mut self, history: &mut Value) {
+        if self.numbers.bool() {
+            return;
+        }
+
+        let mut edits = self.resolve(&json!({"times": {"between": [0, 2]}, "of": "random_edit"}));
+        edits.extend(items(&history["start"]["document"]).cloned());
+        history["start"]["document"] = edits.into();
+
+        let steps = history["steps"].as_array_mut().unwrap();
+        for step in self.resolve(&json!({"times": {"between": [1, 3]}, "of": "random_step"})) {
+            steps.insert(self.numbers.u64(..=steps.len() as u64) as usize, step);
+        }
+    }
+
     /// Returns the values that a template stands for. Only an item of a list may stand for none or several.
     fn resolve(&mut self, template: &Value) -> Vec<Value> {
         let value = match template {

@@ -6,12 +6,12 @@ use serde_json::json;
 use testbed::maas::MachineSummary;
 use testbed::palette::ClusterSummary;
 
-use super::documents::{Subject, WORKERS};
+use super::documents::{ADD_ON, Subject, WORKERS};
 use super::lab::Lab;
 use super::steps::OtherAction;
 use crate::differences::entries;
 use crate::history::name_of;
-use crate::region_state::MAINTENANCE;
+use crate::region_state::{MAINTENANCE, OWN_TEXT};
 
 /// The annotation and the add-on profile that other people add.
 pub(super) const OWN_KEY: &str = "cost-centre";
@@ -58,6 +58,14 @@ fn target(lab: &Lab, action: OtherAction) -> Option<MachineSummary> {
             .pick(index, |it| {
                 node_of(it).is_some_and(|node| node.is_ready && !node.is_control_plane)
             }),
+        MaintainGateway(index) => {
+            let nodes = lab.checker().cluster(Subject::Gateway)?.nodes;
+            lab.pick(index, |it| {
+                nodes
+                    .iter()
+                    .any(|node| node.system_id == it.system_id && node.is_ready)
+            })
+        }
         Unlock(index) => lab.pick(index, |it| it.locked),
         BeginMaintenance(index) => {
             lab.pick(index, |it| it.status == "Deployed" && node_of(it).is_some())
@@ -81,6 +89,7 @@ async fn perform(lab: &Lab, action: OtherAction, target: Option<&MachineSummary>
 
     match action {
         Customize => customize(lab, cluster.as_ref()?).await?,
+        CustomizeAddOn => customize_add_on(lab, cluster.as_ref()?).await?,
         Resize(size) => config()?.node_pool(WORKERS).resize(size).await.ok()?,
         UpgradeProfile => {
             let versions = lab.testbed.palette().profile_versions();
@@ -120,7 +129,7 @@ async fn perform(lab: &Lab, action: OtherAction, target: Option<&MachineSummary>
         Lock(_) => drop(machine()?.lock(None).await.ok()?),
         Unlock(_) => drop(machine()?.unlock(None).await.ok()?),
         PowerOff(_) => region.press_power_button(&target?.hostname, false).ok()?,
-        BeginMaintenance(_) | MaintainWorker(_) => {
+        BeginMaintenance(_) | MaintainWorker(_) | MaintainGateway(_) => {
             lab.maas
                 .tags()
                 .create(MAINTENANCE, &CreateTag::new())
@@ -201,4 +210,36 @@ async fn customize(lab: &Lab, summary: &ClusterSummary) -> Option<()> {
         pool.update(&options).await.ok();
     }
     Some(())
+}
+
+async fn customize_add_on(lab: &Lab, cluster: &ClusterSummary) -> Option<()> {
+    let stored = &cluster.settings["profiles"][ADD_ON];
+    let profiles = lab.palette.tenant().cluster_profiles();
+    let uid = profiles
+        .find(ADD_ON, Some(stored["version"].as_str()?))
+        .await
+        .ok()?
+        .metadata
+        .uid;
+
+    let pack = &stored["packs"]["nginx"];
+    let values = pack["values"]
+        .as_str()
+        .filter(|it| !it.contains(OWN_TEXT))?;
+    let pack = json!({
+        "name": "nginx", "tag": pack["tag"], "values": format!("{}\nowner: {OWN_TEXT}\n", values.trim_end()),
+        "manifests": [{"name": OWN_KEY, "content": "kind: ResourceQuota"}],
+    });
+    let profile = json!({"uid": uid, "packValues": [pack], "variables": [{"name": "region", "value": OWN_TEXT}]});
+    let path = format!("/v1/spectroclusters/{}/profiles", cluster.uid);
+    lab.palette
+        .call(
+            Method::PATCH,
+            &path,
+            &[],
+            Some(json!({"profiles": [profile]})),
+        )
+        .await
+        .ok()
+        .map(drop)
 }

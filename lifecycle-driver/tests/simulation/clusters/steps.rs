@@ -164,6 +164,8 @@ impl Apply {
 pub(crate) enum OtherAction {
     /// Gives the cluster an annotation and an add-on profile, and its pools some settings. No document has them.
     Customize,
+    /// Overrides a value and a variable of the add-on that the document lists, and attaches a manifest to its pack.
+    CustomizeAddOn,
     Resize(u32),
     /// Selects the newer cluster profile, which leaves a repave pending.
     UpgradeProfile,
@@ -178,6 +180,7 @@ pub(crate) enum OtherAction {
     BeginMaintenance(usize),
     /// Like `BeginMaintenance`, but only for a worker.
     MaintainWorker(usize),
+    MaintainGateway(usize),
     EndMaintenance(usize),
     AllocateAsOtherUser(usize),
     FailDeployment(usize),
@@ -288,7 +291,7 @@ fn other_actions() -> Vec<Source<OtherAction>> {
         GatewayRestarting,
     ];
     vec![
-        one_of(3, &[Customize]),
+        one_of(4, &[Customize, CustomizeAddOn]),
         one_of(3, &[Resize(1), Resize(3)]),
         one_of(4, &[UpgradeProfile, ApproveRepave]),
         on_machine(2, &[DeleteNode]),
@@ -299,6 +302,7 @@ fn other_actions() -> Vec<Source<OtherAction>> {
             &[
                 BeginMaintenance,
                 MaintainWorker,
+                MaintainGateway,
                 EndMaintenance,
                 EndMaintenance,
             ],

@@ -100,7 +100,7 @@ pub(super) fn fields() -> Vec<Field> {
         ),
         ("/pools/*/machines/tags", 1, json!([["gpu"], null])),
         ("/pools/*/max_parallel", 4, json!([2, null])),
-        ("/pools/*/max_size", 3, json!([3, null])),
+        ("/pools/*/max_size", 3, json!([3, 4, null])),
         ("/pools/*/min_size", 3, json!([1, 1, 2, null])),
         ("/pools/*/name", 1, json!(["cache"])),
         ("/pools/*/on_drain_deadline", 2, json!(["force", null])),
@@ -136,7 +136,7 @@ pub(super) fn fields() -> Vec<Field> {
         ),
         ("/pools/*/same_machine", 5, json!([true, true, null])),
         ("/pools/*/size", 18, json!([0, 1, 1, 2, 2, 3, 3])),
-        ("/pools/*/tests", 2, json!([["memtester"], null])),
+        ("/pools/*/tests", 2, json!([["memtester"], ["fio"], null])),
         (
             "/pools/*/user_data",
             8,
@@ -208,6 +208,9 @@ impl Document {
         for pool in listed {
             pool["machines"] = json!({"resource_pool": ""});
             pool["size"] = Pool(pool).size().min(3).into();
+            if Pool(pool).has_destructive_test() {
+                set(pool, &["tests"], &Value::Null);
+            }
             set(pool, &["in_memory"], &Value::Null);
             if lacks_disks(Pool(pool).name()) {
                 set(pool, &["keep_disks"], &Value::Null);
@@ -338,6 +341,10 @@ impl<'a> Pool<'a> {
             * 1000
     }
 
+    pub(super) fn has_destructive_test(self) -> bool {
+        items(&self.0["tests"]).any(|it| it == "fio")
+    }
+
     pub(super) fn forces_drains(self) -> bool {
         self.0["on_drain_deadline"] == "force"
     }
@@ -351,6 +358,7 @@ impl<'a> Pool<'a> {
 fn edit_pool(pool: &mut Value, path: &[&str], value: &Value) {
     let mut required: Vec<(&[&str], Value)> = Vec::new();
     let or_null = |other: Value| if value.is_null() { Value::Null } else { other };
+    let or_default = |name: &str, default: u64| json!(pool[name].as_u64().unwrap_or(default));
     match path {
         ["keep_disks" | "same_machine"] if !value.is_null() => {
             required.push((&["same_machine"], json!(true)));
@@ -360,8 +368,8 @@ fn edit_pool(pool: &mut Value, path: &[&str], value: &Value) {
             required.push((&["rolling_update"], Value::Null));
         }
         ["same_machine"] => required.push((&["keep_disks"], Value::Null)),
-        ["min_size"] => required.push((&["max_size"], or_null(json!(3)))),
-        ["max_size"] => required.push((&["min_size"], or_null(json!(1)))),
+        ["min_size"] => required.push((&["max_size"], or_null(or_default("max_size", 3)))),
+        ["max_size"] => required.push((&["min_size"], or_null(or_default("min_size", 1)))),
         ["repair", "fence"] if !value.is_null() => {
             required.push((&["repair", "restart_after_s"], json!(60)));
         }

@@ -55,11 +55,15 @@ fn try_inject(lab: &Lab, fault: Fault) -> Option<()> {
             }
             faults.has_failing_tests = true;
         }
-        Fault::Hang(index) | Fault::Corrupt(index) | Fault::StopApplication(index) => {
+        Fault::BreakKubelet(index)
+        | Fault::Hang(index)
+        | Fault::Corrupt(index)
+        | Fault::StopApplication(index) => {
             let host = hosts.pick(index, |it| it.is_member() && it.is_serving())?;
             lab.trace.log(format_args!("on {}", host.name()));
             hosts.get_mut(host.id()).ailment = Some(match fault {
                 Fault::Hang(_) => Ailment::Hung,
+                Fault::BreakKubelet(_) => Ailment::KubeletFailing,
                 Fault::Corrupt(_) => Ailment::Corrupt,
                 _ => Ailment::ApplicationStopped,
             });

@@ -25,6 +25,9 @@ pub(super) enum Ailment {
     ApplicationStopped,
     /// No reboot starts it.
     ApplicationBroken,
+    /// It is hung, and becomes `KubeletBroken` at its next boot.
+    KubeletFailing,
+    KubeletBroken,
 }
 
 /// Who has allocated a machine.
@@ -87,6 +90,7 @@ pub(super) struct Host {
     test_boot: Option<u32>,
     /// The boot in which the kubelet has registered.
     pub(super) registered_boot: Option<u32>,
+    pub(super) registered_ms: i64,
 }
 
 impl Host {
@@ -285,12 +289,18 @@ impl Host {
             self.test_boot = Some(self.machine.starts);
         }
         if self.machine.starts != before.starts {
-            self.ailment
-                .take_if(|it| !matches!(it, Ailment::Corrupt | Ailment::ApplicationBroken));
+            self.ailment = match self.ailment {
+                Some(Ailment::Hung | Ailment::ApplicationStopped) => None,
+                Some(Ailment::KubeletFailing) => Some(Ailment::KubeletBroken),
+                lasting => lasting,
+            };
         }
         let has_booted = self.test_boot != Some(self.machine.starts)
             && epoch_ms >= self.machine.started_ms + BOOT_MS;
-        let responds = !matches!(self.ailment, Some(Ailment::Hung | Ailment::Corrupt));
+        let responds = !matches!(
+            self.ailment,
+            Some(Ailment::Hung | Ailment::Corrupt | Ailment::KubeletFailing)
+        );
         // A failed release leaves the system running.
         let is_installed =
             self.has_status(&["Deployed", "Releasing failed", "Failed disk erasing"]);
@@ -462,6 +472,10 @@ impl Hosts {
         self.cluster.register_node(name, &host.machine.system_id);
         let node = self.cluster.nodes.get_mut(name).unwrap();
         node["status"]["addresses"] = addresses(name, &host.addresses);
+        if host.ailment == Some(Ailment::KubeletBroken) {
+            node["status"]["conditions"][0] = json!({"type": "Ready", "status": "False", "reason": "KubeletNotReady", "message": "the network plugin is not ready"});
+        }
+        host.registered_ms = now_ms;
         if self.kubernetes == Kubernetes::WithAddresses {
             node["spec"].as_object_mut().unwrap().remove("providerID");
         }

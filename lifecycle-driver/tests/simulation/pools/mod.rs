@@ -38,7 +38,7 @@ impl Scenario for MachinePools {
 
     const NAME: &str = "pools";
     const SCOPE: Scope = Scope::Pools;
-    const COUNTS: (u64, u64) = (60, 1200);
+    const COUNTS: (u64, u64) = (64, 1200);
 
     fn starts() -> impl Strategy<Value = Start> {
         steps::starts()

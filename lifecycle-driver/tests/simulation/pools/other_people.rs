@@ -12,6 +12,7 @@ use crate::history::name_of;
 use crate::region_state::{MAINTENANCE, OWN_KEY, OWN_TEXT};
 
 pub(super) const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
+pub(super) const AUTOSCALER: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
 pub(super) const OTHER_USER: &str = "user1";
 
 pub(super) async fn act(lab: &Lab, action: OtherAction) {
@@ -59,9 +60,14 @@ fn target(hosts: &Hosts, action: OtherAction) -> Option<Host> {
         Unlock(index) => hosts.pick(index, |it| it.machine.locked),
         PowerOff(index) => hosts.pick(index, |it| is_deployed_member(it) && it.is_powered()),
         PowerOn(index) => hosts.pick(index, |it| is_deployed_member(it) && !it.is_powered()),
-        TagForMaintenance(index) => {
-            hosts.pick(index, |it| it.is_member() && !it.is_in_maintenance())
-        }
+        TagForMaintenance(index) => hosts.pick(index, |it| {
+            let is_wanted = if index > 2 {
+                it.has_status(&["Ready"])
+            } else {
+                it.is_member()
+            };
+            is_wanted && !it.is_in_maintenance()
+        }),
         MarkFixed(index) => hosts.pick(index, |it| it.has_status(&["Broken"])),
         Cordon(index) => hosts.pick(index, |it| {
             has_node(it, |node| node["spec"]["unschedulable"] != true)
@@ -72,7 +78,12 @@ fn target(hosts: &Hosts, action: OtherAction) -> Option<Host> {
         TaintOutOfService(index) | RequestRestart(index) | RequestReplacement(index) => {
             hosts.pick(index, |it| has_node(it, |_| true))
         }
-        AllocateAsOtherUser(index) => hosts.pick(index, |it| it.has_status(&["Ready"])),
+        ReleaseMember(index) => {
+            hosts.pick(index, |it| is_deployed_member(it) && !it.machine.locked)
+        }
+        AllocateAsOtherUser(index) | Impersonate(index) => {
+            hosts.pick(index, |it| it.has_status(&["Ready"]))
+        }
         ReleaseAsOtherUser(index) => {
             hosts.pick(index, |it| it.machine.owner.as_deref() == Some(OTHER_USER))
         }
@@ -127,7 +138,21 @@ async fn perform(lab: &Lab, action: OtherAction, host: Option<&Host>) -> Option<
             lab.region.allocate(host?.id(), OTHER_USER, "").ok()?;
             lab.region.deploy(host?.id(), "noble").ok();
         }
-        ReleaseAsOtherUser(_) => drop(lab.region.release(host?.id(), false).ok()?),
+        Impersonate(_) => {
+            let member = lab.checker().hosts.members().next()?.machine.clone();
+            lab.region
+                .allocate(host?.id(), OTHER_USER, &member.agent_name)
+                .ok()?;
+            let annotations = member
+                .annotations
+                .iter()
+                .map(|(key, value)| (&**key, &**value));
+            lab.region.annotate(host?.id(), annotations).unwrap();
+            lab.region.deploy(host?.id(), "noble").ok();
+        }
+        ReleaseAsOtherUser(_) | ReleaseMember(_) => {
+            drop(lab.region.release(host?.id(), false).ok()?)
+        }
         EraseOnRelease(erases) => {
             let configuration = lab.maas.configuration();
             configuration
@@ -169,6 +194,10 @@ async fn customize(lab: &Lab, host: &Host) {
     patch_node(lab, host, |node| {
         let mut patch = add_taint(node, OWN_KEY);
         patch["metadata"] = json!({"labels": {OWN_KEY: OWN_TEXT}});
+        // A restart overwrites this annotation for some time, so people leave it as they find it.
+        if node["metadata"]["annotations"][AUTOSCALER].is_null() {
+            patch["metadata"]["annotations"] = json!({AUTOSCALER: "false"});
+        }
         patch
     });
 }

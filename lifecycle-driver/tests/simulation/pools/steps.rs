@@ -165,7 +165,7 @@ pub(crate) enum OtherAction {
     Rename(usize),
     PowerOff(usize),
     PowerOn(usize),
-    /// Adds the maintenance tag in MAAS, in one request.
+    /// Adds the maintenance tag in MAAS, in one request. A number above 2 selects a free machine.
     TagForMaintenance(usize),
     MarkBroken(usize),
     MarkFixed(usize),
@@ -180,6 +180,10 @@ pub(crate) enum OtherAction {
     RequestReplacement(usize),
     BlockEvictions(bool),
     AllocateAsOtherUser(usize),
+    /// Like `AllocateAsOtherUser`, with the agent name and the annotations of a member.
+    Impersonate(usize),
+    /// Releases a member in MAAS.
+    ReleaseMember(usize),
     ReleaseAsOtherUser(usize),
     EraseOnRelease(bool),
 }
@@ -203,6 +207,8 @@ pub(crate) enum Fault {
     StopApplication(usize),
     /// The application of the next new machines never starts, but their nodes become Ready. The number adds machines.
     BreakApplication(usize),
+    /// A member stops responding. After each boot its node reports the boot, and is not Ready.
+    BreakKubelet(usize),
     FailNextHook,
     /// The API server responds with 503 for this many seconds.
     KubernetesOutage(i64),
@@ -341,6 +347,7 @@ fn other_actions() -> Vec<Source<OtherAction>> {
     vec![
         on_machine(4, &[Lock, Unlock]),
         on_machine(2, &[Rename]),
+        on_machine(2, &[Impersonate, ReleaseMember]),
         on_machine(4, &[PowerOff, PowerOff, PowerOn]),
         on_machine(1, &[TagForMaintenance]),
         on_machine(3, &[MarkBroken, MarkFixed]),
@@ -381,7 +388,9 @@ fn faults() -> Vec<Source<Fault>> {
         on_machine(2, &[FailDeployments, FailTests]),
         on_machine(
             4,
-            &[Hang, Corrupt, StopApplication, |_| BreakApplication(0)],
+            &[Hang, Corrupt, StopApplication, BreakKubelet, |_| {
+                BreakApplication(0)
+            }],
         ),
         one_of(2, &[FailNextHook]),
         one_of(2, &[20, 400, 2000].map(KubernetesOutage)),

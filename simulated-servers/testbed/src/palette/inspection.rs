@@ -191,9 +191,10 @@ fn profile_settings(profile: &Profile) -> Value {
                     .filter(|line| inherited.values.lines().all(|it| it != *line)),
             )
         });
+        let manifests = Value::from_iter(pack.manifests.iter().map(|it| (&it.name, true)));
         (
             &pack.name,
-            json!({"tag": pack.tag, "values": pack.values, "overridden_lines": own}),
+            json!({"tag": pack.tag, "values": pack.values, "overridden_lines": own, "manifests": manifests}),
         )
     });
     let variables = profile

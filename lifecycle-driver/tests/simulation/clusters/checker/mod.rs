@@ -44,6 +44,8 @@ pub(super) struct Checker {
     pub(super) created_with: BTreeMap<Subject, Value>,
     /// The document for which each cluster stores an approval, by the cluster's UID.
     approvals: BTreeMap<String, Value>,
+    /// The fields of the add-on's entry that a document has ever had. A later document resets what it omits of them.
+    add_on_fields: BTreeSet<String>,
     runs: BTreeMap<usize, Run>,
     last_plan: Option<ClusterPreview>,
     stored: RegionState,
@@ -93,6 +95,7 @@ impl Checker {
             saved_plan: None,
             created_with: BTreeMap::new(),
             approvals: BTreeMap::new(),
+            add_on_fields: BTreeSet::new(),
             runs: BTreeMap::new(),
             last_plan: None,
             stored: RegionState::default(),
@@ -254,6 +257,8 @@ impl Checker {
         run.first_nodes = nodes.filter(|it| it.has_joined).cloned().collect();
         run.peak_nodes = cluster.as_ref().map_or(0, |it| it.node_count as u64);
         run.is_creation = cluster.is_none();
+        self.add_on_fields
+            .extend(entries(&run.document["addon_profiles"][0]).map(|(field, _)| field.clone()));
         run.stored_approval = cluster
             .as_ref()
             .and_then(|it| self.stored_approval(it))
@@ -396,6 +401,8 @@ impl Checker {
 
         self.trace.record_all(self.check_settings(&transition));
         self.trace.record_all(self.check_overrides(&transition));
+        self.trace
+            .record_all(self.check_add_on_keeps_its_settings(&transition));
         self.check_losses(&transition);
         self.record_approval(&transition);
     }

@@ -5,9 +5,11 @@ use serde_json::Value;
 use super::{Checker, PaletteState, Transition};
 use crate::checks::{Check, Verdict};
 use crate::clusters::documents::{ADD_ON, INFRA_PROFILE, Subject};
+use crate::clusters::other_people::OWN_KEY;
 use crate::clusters::steps::Command;
 use crate::differences::{entries, items};
 use crate::exemptions::Exemption;
+use crate::region_state::OWN_TEXT;
 use crate::requests::Write;
 
 /// The keys of the Kubernetes pack that hold the cluster's IP ranges.
@@ -123,6 +125,41 @@ impl Checker {
         verdicts.collect()
     }
 
+    /// An add-on keeps the manifests that people have attached, and the values that no document has ever named.
+    pub(super) fn check_add_on_keeps_its_settings(
+        &self,
+        transition: &Transition<'_>,
+    ) -> Vec<Verdict> {
+        let [before, after] =
+            [transition.before, transition.after].map(|it| &it.settings["profiles"][ADD_ON]);
+        if before == after || after.is_null() {
+            return Vec::new();
+        }
+
+        let settings = [
+            ("/packs/nginx/manifests", OWN_KEY, "manifests"),
+            ("/packs/nginx/values", OWN_TEXT, "packs"),
+            ("/variables/region", OWN_TEXT, "variables"),
+        ];
+        let is_recent =
+            self.has_just_changed(transition.write, transition.after, &["profiles", ADD_ON]);
+        let verdicts = settings.into_iter().filter_map(|(path, text, field)| {
+            let has_text = |profile: &Value| {
+                profile
+                    .pointer(path)
+                    .is_some_and(|it| it.to_string().contains(text))
+            };
+            (has_text(before) && !self.add_on_fields.contains(field)).then(|| {
+                Check::Overrides
+                    .requires(has_text(after), || {
+                        format!("{} and changed {path}", self.describe(transition.write))
+                    })
+                    .unless(is_recent, Exemption::ChangeBeforeRequest)
+            })
+        });
+        verdicts.collect()
+    }
+
     pub(super) fn check_overrides(&self, transition: &Transition<'_>) -> Vec<Verdict> {
         let Transition {
             write,
@@ -153,7 +190,10 @@ impl Checker {
                         .filter(is_range)
                         .find(is_lost);
                     let added =
-                        find_unnamed_override(name, new, profile_in(&run.document, profile));
+                        find_unnamed_override(name, new, profile_in(&run.document, profile))
+                            .filter(|line| {
+                                profile == INFRA_PROFILE || !values_of(old).contains(line)
+                            });
                     (Check::NamedChanges, range.or(added))
                 };
 

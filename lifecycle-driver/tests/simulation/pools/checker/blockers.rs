@@ -5,7 +5,7 @@ use sdk_transport::Error;
 use super::Checker;
 use crate::checks::{Check, Verdict};
 use crate::pools::document::Document;
-use crate::pools::hosts::Host;
+use crate::pools::hosts::{Holder, Host};
 use crate::pools::other_people::is_cordoned_or_tainted;
 
 impl Checker {
@@ -64,6 +64,15 @@ impl Checker {
             "E_CAPACITY" | "E_NO_SPARE" => self.may_lack_machines(document),
             "TOO_MANY_LOST" => !document.max_lost().is_null(),
             "TIMEOUT" if is_erasing => true,
+            "E_NOT_SERVICED" if text.contains("would erase the disks in `keep_disks`") => document
+                .pools()
+                .any(|it| it.has_destructive_test() && !it.kept_disks().is_empty()),
+            // While our pools have no machine, their name is taken by the other user's.
+            _ if text.contains("belong to another MAAS user") => {
+                let has_copies =
+                    |it: &Host| it.holder == Holder::OtherUser && it.has_annotation("node");
+                self.hosts.all.iter().any(has_copies) && self.hosts.members().next().is_none()
+            }
             _ if text.contains("no matching machine is free")
                 && self.may_lack_machines(document) =>
             {

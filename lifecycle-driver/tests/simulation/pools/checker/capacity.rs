@@ -47,7 +47,8 @@ impl Checker {
 
         let is_for_another_pool =
             host.is_reserved() && !host.machine.tags.contains(&pool_tag(pool.name()));
-        let may_erase = !pool.0["erase"].is_null() || self.erases_on_release;
+        let may_erase =
+            !pool.0["erase"].is_null() || pool.has_destructive_test() || self.erases_on_release;
         let has_unusable_disks = match pool.kept_disks().is_empty() {
             true => may_erase && self.has_hidden_disks(host),
             false => self.is_disk_hidden_from(host, pool.name()),

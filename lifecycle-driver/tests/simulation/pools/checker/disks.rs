@@ -180,8 +180,12 @@ impl Checker {
         let (exemption, is_erased) = match action {
             // MAAS releases a machine that is marked Broken.
             OtherAction::MarkBroken(_) => (Exemption::DiskGivenUp, false),
-            OtherAction::ReleaseAsOtherUser(_) => (Exemption::DiskGivenUp, self.erases_on_release),
-            OtherAction::AllocateAsOtherUser(_) => (Exemption::FreeForAMoment, false),
+            OtherAction::ReleaseAsOtherUser(_) | OtherAction::ReleaseMember(_) => {
+                (Exemption::DiskGivenUp, self.erases_on_release)
+            }
+            OtherAction::AllocateAsOtherUser(_) | OtherAction::Impersonate(_) => {
+                (Exemption::FreeForAMoment, false)
+            }
             _ => return,
         };
         let lost = self.promised_disks_that(|it| {

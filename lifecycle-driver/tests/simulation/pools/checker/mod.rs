@@ -255,7 +255,7 @@ impl Checker {
         self.disturb(Disturbance::People);
         if matches!(
             action,
-            PowerOff(_) | PowerOn(_) | MarkBroken(_) | MarkFixed(_)
+            PowerOff(_) | PowerOn(_) | MarkBroken(_) | MarkFixed(_) | ReleaseMember(_)
         ) {
             self.disturb(Disturbance::Health);
             self.shutdowns.forget(system_id.unwrap());
@@ -357,6 +357,7 @@ impl Checker {
         }
 
         self.trace.record_all(self.check_restraint(&run));
+        self.trace.record_all(self.check_fences_end_during(&run));
         if let Some(result) = result {
             self.trace
                 .record_all(self.check_run_against_plan(&run, result));

@@ -8,12 +8,12 @@ use crate::checks::Check;
 use crate::differences::{Difference, differences, items};
 use crate::exemptions::Exemption;
 use crate::pools::document::RESTART_LABEL;
+use crate::pools::other_people::AUTOSCALER;
 use crate::pools::steps::Command;
 use crate::region_state::{OWN_KEY, RegionState, is_named};
 use crate::requests::{Kind, Write};
 
 const FENCE: &str = "node.kubernetes.io/out-of-service:NoExecute";
-const AUTOSCALER: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
 
 /// The state of the server that a write goes to.
 pub(super) enum Objects {
@@ -156,11 +156,14 @@ impl Checker {
             return false;
         }
 
+        let node = &self.hosts.cluster.nodes[segments[0]];
         match &segments[1..] {
             ["metadata", "resourceVersion" | "managedFields"] => true,
-            ["metadata", "annotations", key] => {
-                key.starts_with("palette-maas.") || *key == AUTOSCALER
+            // A restart sets it, and then restores the earlier value.
+            ["metadata", "annotations", AUTOSCALER] => {
+                *after == "true" || *after == self.settings.autoscaler_annotation(node)
             }
+            ["metadata", "annotations", key] => key.starts_with("palette-maas."),
             ["metadata", "labels", RESTART_LABEL] => after.is_null(),
             ["metadata", "labels", OWN_KEY] => is_restored,
             ["spec", "unschedulable"] => matches!(write.kind, Kind::Cordon | Kind::Uncordon),

@@ -206,6 +206,13 @@ impl Checker {
                 has_planned_count && unplanned.iter().all(was_released),
                 KnownFault::RunAllocatesReleasedMachine,
             )
+            .despite(
+                has_planned_count
+                    && remaining
+                        .iter()
+                        .any(|id| self.hosts.get(id).is_uncommissioned()),
+                KnownFault::PlanRedeploysComposedVm,
+            )
     }
 
     /// An update of a `same_machine` pool keeps its members, and the labels and taints of their nodes.

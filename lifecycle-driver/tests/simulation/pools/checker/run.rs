@@ -109,6 +109,12 @@ impl Run {
         )
     }
 
+    pub(crate) fn has_met_outage(&self) -> bool {
+        [Disturbance::Outage, Disturbance::KubernetesOutage]
+            .iter()
+            .any(|it| self.disturbances.contains(it))
+    }
+
     pub(crate) fn names(&self, host: &Host) -> bool {
         self.target.as_deref() == Some(host.id())
     }

@@ -10,6 +10,7 @@ use crate::checks::{Check, Verdict};
 use crate::exemptions::Exemption;
 use crate::pools::document::{Document, Pool};
 use crate::pools::hosts::{Host, Hosts};
+use crate::pools::other_people::AUTOSCALER;
 use crate::pools::steps::{Command, OtherAction};
 use crate::requests::{Kind, Write};
 
@@ -22,6 +23,8 @@ pub(super) struct Settings {
     cordons: BTreeSet<String>,
     /// Those that they have tainted as out of service.
     tainted: BTreeSet<String>,
+    /// Those that have their annotation for the autoscaler.
+    annotated: BTreeSet<String>,
     /// The machines that people have customized, by system ID.
     customized: BTreeSet<String>,
     /// The UIDs of their Nodes, each with the machine and its installation.
@@ -76,6 +79,13 @@ impl Settings {
         is_scaled.then(|| size.clamp(min, max))
     }
 
+    pub(super) fn autoscaler_annotation(&self, node: &Value) -> Value {
+        self.annotated
+            .contains(&uid(node))
+            .then_some("false")
+            .into()
+    }
+
     pub(super) fn was_customized(&self, host: &Host) -> bool {
         self.customized.contains(host.id())
     }
@@ -86,15 +96,22 @@ impl Settings {
             .any(|(id, installation)| id == host.id() && *installation == host.installation)
     }
 
+    /// An edit of `size` overrides the scaled size. An edit of the bounds does so only if they exclude it.
     pub(super) fn record_edit(&mut self, before: &Document, after: &Document) {
-        let sizes = |document: &Document| {
-            document
-                .pool(SCALED_POOL)
-                .map(|it| (it.size(), it.bounds()))
-        };
-        if sizes(before) != sizes(after) {
-            (self.scaled_size, self.applied_size) = (None, None);
+        let [before, after] =
+            [before, after].map(|it| it.pool(SCALED_POOL).map(|it| (it.size(), it.bounds())));
+        if before == after {
+            return;
         }
+
+        let survives = |(scaled, _): &(u64, i64)| match (before, after) {
+            (Some((old, _)), Some((new, Some((min, max))))) => {
+                old == new && (min..=max).contains(scaled)
+            }
+            _ => false,
+        };
+        self.scaled_size = self.scaled_size.filter(survives);
+        self.applied_size = self.scaled_size.and(after);
     }
 
     pub(super) fn record_start(&mut self, run: &Run) {
@@ -160,11 +177,17 @@ impl Settings {
             }
             (OtherAction::Customize(_), node) => {
                 self.customized.insert(host.id().to_owned());
+                let annotated = hosts
+                    .node(host)
+                    .filter(|it| it["metadata"]["annotations"][AUTOSCALER] == "false");
+                self.annotated.extend(annotated.map(uid));
                 self.customized_nodes
                     .extend(node.map(|it| (it, (host.id().to_owned(), host.installation))));
             }
             // The machine leaves its pool, and its Node is deleted.
-            (OtherAction::MarkBroken(_), Some(node)) => drop(self.customized_nodes.remove(&node)),
+            (OtherAction::MarkBroken(_) | OtherAction::ReleaseMember(_), Some(node)) => {
+                drop(self.customized_nodes.remove(&node))
+            }
             _ => {}
         }
     }

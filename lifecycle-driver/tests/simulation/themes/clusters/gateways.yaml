@@ -11,8 +11,11 @@ steps:
           - {field: ntp_servers, to: [ntp.lab.test]}
           - {field: machines/min_cpu, to: 6}
           - {field: machine_management/patch_on_boot, to: true}
+  - maybe: {do: {maintain_gateway: 0}}
   - do: {any: [{apply_gateway: {}}, {save_plan: gateway}]}
   - do: {any: [{apply_gateway: {approve: true}}, run_saved_plan, install_gateway]}
     then: {any: [idle, {writes: 1}]}
   - maybe: random_step
+  - maybe: {do: delete}
+  - maybe: {do: {maintain_gateway: 0}}
   - do: delete_gateway

@@ -16,6 +16,7 @@ steps:
         - {update: {field: pools/0/size, to: 1}}
         - {update: {field: pools/0/image, to: ubuntu/noble}}
         - {any: [delete, delete_by_name]}
+        - {remove: {between: [0, 2]}}
     then: {any: [idle, idle, {until: release}, {writes: {between: [1, 8]}}]}
   - maybe:
       any:
@@ -23,7 +24,7 @@ steps:
         - {do: interrupt, then: {seconds: 70}}
         - {do: {erase_on_release: true}}
   - do: apply
-  - maybe: {do: {edit: {field: pools/1/erase, to: quick}}}
+  - maybe: {do: {any: [{edit: {field: pools/1/erase, to: quick}}, {edit: {field: pools/1/tests, to: [fio]}}, {erase_on_release: true}]}}
   - any:
       - {do: {update: {field: pools/1/size, to: {any: [3, 6]}}}}
       - {do: {update: {field: pools/0/image, to: ubuntu/noble}}}

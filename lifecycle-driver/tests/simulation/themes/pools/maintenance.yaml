@@ -8,6 +8,7 @@ start:
     - maybe: {field: pools/0/rolling_update, to: contract_first}
 steps:
   - do: {begin_maintenance: {between: [0, 5]}}
+  - maybe: {all: [{times: 3, of: {do: {tag_for_maintenance: 3}}}, {do: {update: {field: pools/1/size, to: 1}}}]}
   - do: {lock: {between: [0, 2]}}
   - maybe: {do: {any: [{cordon: {between: [0, 2]}}, {power_off: {between: [0, 2]}}]}, then: {seconds: 400}}
   - times: 3

@@ -14,6 +14,7 @@ steps:
   - maybe: {do: {rename: 0}}
   - do: {update: {field: pools/0/image, to: ubuntu/noble}}
   - do: describe
+  - do: {customize: 0}
   - do: {cordon: 0}
   - maybe: {do: {any: [{taint_out_of_service: 0}, {request_restart: 0}]}}
   - do: {any: [{service: {max_parallel: 2}}, {repair_machine: 0}]}
