@@ -42,10 +42,13 @@ exemptions! {
     FailedTestOrLostAddress: [BackOn],
         "A machine stays off after a failed hardware test, or if MAAS has given its IP address to another machine.";
     OffInMaintenance: [BackOn],
-        "A machine that enters maintenance, or whose node you cordon, while it is off or being tested stays off until that ends.";
+        "A machine that enters maintenance, or whose node you cordon, while it is off or being tested stays off \
+         until that ends.";
     Unreachable: [BackOn],
         "If MAAS or the BMC is unreachable, or the machine is locked, a later run powers it on.";
-    Interference: [BlockedPlan, FeasiblePlan, PlannedLosses, PlannedAllocations, PlannedSettings, ProfilePlan, Describe],
+    Interference: [
+        BlockedPlan, FeasiblePlan, PlannedLosses, PlannedAllocations, PlannedSettings, ProfilePlan, Describe,
+    ],
         "If nothing interferes, a run does what its plan said.";
     UnhealthyOrBudget: [BlockedPlan, FeasiblePlan, PlannedLosses, PlannedAllocations, Describe],
         "A plan cannot know whether an unhealthy machine will recover, or whether a disruption budget will allow an \

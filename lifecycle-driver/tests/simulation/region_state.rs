@@ -130,7 +130,8 @@ fn keeps_own_text(difference: &Difference) -> bool {
     has_text(&difference.after) || !has_text(&difference.before)
 }
 
-/// Whether a write may make this change in MAAS. `maintained` is the machine whose maintenance the command begins or ends.
+/// Whether a write may make this change in MAAS. `maintained` is the machine whose maintenance the command begins or
+/// ends.
 pub(crate) fn is_named(write: &Write, difference: &Difference, maintained: Option<&str>) -> bool {
     let is_target = |id: &str| write.system_id.as_deref() == Some(id);
     let is_our_name = |name: &str| name.starts_with("palette-maas");

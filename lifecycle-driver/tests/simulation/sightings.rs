@@ -1,6 +1,7 @@
 //! Recent changes, and which processes can have seen them.
 //!
-//! Each change has a key that names one machine, Node or setting, so that it excuses only the requests that it concerns.
+//! Each change has a key that names one machine, Node or setting, so that it excuses only the requests that it
+//! concerns.
 
 use std::collections::BTreeMap;
 

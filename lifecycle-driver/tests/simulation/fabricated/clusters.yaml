@@ -32,7 +32,10 @@ max_lost:
       - {do: {forge: &deletes_node {command: *approved, sends: [&delete_node "DELETE /v1/cloudconfigs/maas/<config>/machinePools/workers/machines/<node0>"]}}}
 saved_plan:
   - start: {}
-    steps: [{do: {save_plan: cluster}}, {do: {forge: {command: {apply: {}}, later: true, sends: [*delete_node]}}}, {do: run_saved_plan}]
+    steps:
+      - {do: {save_plan: cluster}}
+      - {do: {forge: {command: {apply: {}}, later: true, sends: [*delete_node]}}}
+      - {do: run_saved_plan}
 approval:
   # The stored approval is for another change.
   - start: {}
@@ -102,7 +105,11 @@ named_changes:
     steps: [{do: {forge: *sets_ntp}}]
   # It has no location at all.
   - start: {}
-    steps: [{do: {forge: {command: *approved, sends: ['PUT /v1/spectroclusters/<cluster>/location {"location": {"countryCode": "DE"}}']}}}]
+    steps:
+      - do:
+          forge:
+            command: *approved
+            sends: ['PUT /v1/spectroclusters/<cluster>/location {"location": {"countryCode": "DE"}}']
 profile_in_use:
   - start: {document: [{field: addon_profiles/0/version, to: '1.0.0'}]}
     steps:
@@ -117,4 +124,5 @@ overrides:
       - do:
           forge:
             command: {accept_updates: cluster}
-            sends: ['PATCH /v1/spectroclusters/<cluster>/packRefs {"profiles": [{"uid": "<maas-infra@1.0.0>", "packs": [{"name": "cni-calico"}]}]}']
+            sends:
+              - 'PATCH /v1/spectroclusters/<cluster>/packRefs {"profiles": [{"uid": "<maas-infra@1.0.0>", "packs": [{"name": "cni-calico"}]}]}'

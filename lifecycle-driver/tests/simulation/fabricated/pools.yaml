@@ -5,7 +5,10 @@ kept_disks_survive:
       - {do: {forge: {command: repair, sends: ["POST machines/<machine0>/?op=release erase=true&quick_erase=true", WAIT, "POST tags/ name=palette-maas-forged"]}}}
 hidden_at_deployment:
   - start: &exposed
-      {running: [deployed_by_hand], adopted: true, instant_release: true, document: [{field: pools/0/keep_disks, to: [sdb, sdc]}]}
+      running: [deployed_by_hand]
+      adopted: true
+      instant_release: true
+      document: [{field: pools/0/keep_disks, to: [sdb, sdc]}]
     steps:
       - do:
           forge:
@@ -156,7 +159,11 @@ scaled_size:
 window:
   # An earlier failure of the machine excuses nothing.
   - start: {document: [{field: maintenance_windows/0/days, to: [tue]}]}
-    steps: [{do: {power_off: 0}}, {do: {power_on: 0}, then: {seconds: 400}}, {do: wait, then: {seconds: 400}}, {do: {forge: *release}}]
+    steps:
+      - {do: {power_off: 0}}
+      - {do: {power_on: 0}, then: {seconds: 400}}
+      - {do: wait, then: {seconds: 400}}
+      - {do: {forge: *release}}
 fenced_is_off:
   - start: &fencing {kubernetes: with_provider_ids, document: [{field: pools/0/repair/fence, to: true}]}
     steps:

@@ -6,7 +6,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::commands::Users;
 use super::faults;
-use super::hosts::{Holder, Host};
+use super::host::{Holder, Host};
 use super::lab::Lab;
 use super::neighbours;
 use super::other_people::try_action;

@@ -4,7 +4,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use lifecycle_driver::pools::PoolsFile;
 use serde_json::{Value, json};
 
-use super::hosts::Host;
+use super::host::Host;
 use crate::differences::items;
 use crate::edits::{Edit, Field, set, share_of};
 use crate::requests::Write;

@@ -1,7 +1,8 @@
 //! Faults of hardware, operating systems, hooks and Kubernetes, and their repair.
 
 use super::checker::run::Disturbance;
-use super::hosts::{Ailment, Host, Hosts};
+use super::host::{Ailment, Host};
+use super::hosts::Hosts;
 use super::lab::{Lab, StandingFaults};
 use super::steps::Fault;
 use crate::history::name_of;

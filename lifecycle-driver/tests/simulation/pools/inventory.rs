@@ -6,7 +6,7 @@ use maas_client::{AllocateOptions, Client, CreateBlockDevice, CreateMachine, Pow
 use serde_json::json;
 use testbed::{Region, Testbed, Timings};
 
-use super::hosts::{MANUAL_MACHINE, OUR_USER};
+use super::host::{MANUAL_MACHINE, OUR_USER};
 use super::steps::{ClockChange, Origin, Start};
 use crate::network::start_servers;
 use crate::processes::MINUTE;

@@ -6,6 +6,7 @@ mod convergence;
 mod document;
 mod examples;
 mod faults;
+mod host;
 mod hosts;
 mod inventory;
 mod lab;

@@ -5,7 +5,8 @@ use serde_json::{Value, json};
 
 use super::checker::ERASE_ON_RELEASE;
 use super::document::{LABEL_VALUE, REPLACE_LABEL, RESTART_LABEL, pool_tag};
-use super::hosts::{Host, Hosts};
+use super::host::Host;
+use super::hosts::Hosts;
 use super::lab::Lab;
 use super::steps::OtherAction;
 use crate::history::name_of;

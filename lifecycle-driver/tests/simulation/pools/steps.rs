@@ -171,7 +171,8 @@ pub(crate) enum OtherAction {
     MarkFixed(usize),
     /// Deletes one of the tags that palette-maas has created.
     DeleteTag(usize),
-    /// Gives a member a tag, a description and an annotation, its node a label and a taint, and its pool's tag a comment.
+    /// Gives a member a tag, a description and an annotation, its node a label and a taint, and its pool's tag a
+    /// comment.
     Customize(usize),
     Cordon(usize),
     Uncordon(usize),

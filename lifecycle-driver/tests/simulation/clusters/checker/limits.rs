@@ -89,7 +89,8 @@ impl Losses {
         }
     }
 
-    /// Returns a pool that loses a node that the plan does not allow. With `by_name`, a listed node stands for no other.
+    /// Returns a pool that loses a node that the plan does not allow. With `by_name`, a listed node stands for no
+    /// other.
     pub(super) fn find_excess(&self, plan: &SavedPlan, by_name: bool) -> Option<&String> {
         self.named.values().chain(self.chosen.keys()).find(|pool| {
             let listed = plan

@@ -180,7 +180,8 @@ impl Checker {
         let has_pending_repave = !plan.replaces.is_empty() && self.has_upgraded_profile;
         // So can a change that Palette has not finished.
         let is_held = plan.blockers.iter().all(|it| it.code == "E_IN_MAINTENANCE");
-        // An interrupted run may have recorded an add-on that it never attached. Dropping that record changes no profile.
+        // An interrupted run may have recorded an add-on that it never attached. Dropping that record changes no
+        // profile.
         let is_unchanged = plan.changes.iter().all(|it| {
             matches!(
                 it,

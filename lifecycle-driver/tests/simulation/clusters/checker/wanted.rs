@@ -224,7 +224,8 @@ fn add_pool(wanted: &mut Settings, path: &str, pool: &Value, stored: &Value) {
     let strategy = match &pool["rolling_update"] {
         Value::Object(custom) => {
             let limit = |name: &str| custom["custom"][name].to_string();
-            json!({"type": "OverrideScaling", "maxSurge": limit("max_surge"), "maxUnavailable": limit("max_unavailable")})
+            let [surge, unavailable] = ["max_surge", "max_unavailable"].map(limit);
+            json!({"type": "OverrideScaling", "maxSurge": surge, "maxUnavailable": unavailable})
         }
         other if other == "contract_first" => json!({"type": "RollingUpdateScaleIn"}),
         _ => Value::Null,

@@ -5,7 +5,7 @@ use sdk_transport::Error;
 use super::Checker;
 use crate::checks::{Check, Verdict};
 use crate::pools::document::Document;
-use crate::pools::hosts::{Holder, Host};
+use crate::pools::host::{Holder, Host};
 use crate::pools::other_people::is_cordoned_or_tainted;
 
 impl Checker {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::Checker;
 use crate::pools::document::{Document, Pool, pool_tag};
-use crate::pools::hosts::Host;
+use crate::pools::host::Host;
 
 impl Checker {
     /// Whether one pool, or all pools together, may need more machines than they are sure to get.

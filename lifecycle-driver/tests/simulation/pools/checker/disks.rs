@@ -10,7 +10,7 @@ use crate::checks::{Check, Verdict};
 use crate::exemptions::Exemption;
 use crate::known_faults::KnownFault;
 use crate::pools::document::{Pool, pool_tag};
-use crate::pools::hosts::{Holder, Host};
+use crate::pools::host::{Holder, Host};
 use crate::pools::steps::{Command, OtherAction};
 use crate::requests::{Kind, Write};
 

@@ -5,7 +5,7 @@ use super::{Attempt, Checker, POLL_MS};
 use crate::checks::{Check, Verdict};
 use crate::differences::items;
 use crate::exemptions::Exemption;
-use crate::pools::hosts::Host;
+use crate::pools::host::Host;
 use crate::pools::steps::Command;
 use crate::requests::Kind;
 

@@ -9,7 +9,7 @@ use crate::edits::share_of;
 use crate::exemptions::Exemption;
 use crate::known_faults::KnownFault;
 use crate::pools::document::{Pool, REPLACE_LABEL};
-use crate::pools::hosts::Host;
+use crate::pools::host::Host;
 use crate::pools::other_people::is_cordoned_or_tainted;
 use crate::pools::steps::Command;
 use crate::requests::{Kind, Write};
@@ -74,7 +74,8 @@ impl Checker {
         }
     }
 
-    /// Judges a limit that `tolerated` unavailable machines keep. An excuse removes only its own machine from the count.
+    /// Judges a limit that `tolerated` unavailable machines keep. An excuse removes only its own machine from the
+    /// count.
     fn judge_limit(
         &self,
         check: Check,

@@ -1,6 +1,7 @@
 //! Compares every write with the promises in `docs/guarantees.md`.
 //!
-//! The checker reads the simulator's own state and calls no code of the driver or the engine. Each promise has a module.
+//! The checker reads the simulator's own state and calls no code of the driver or the engine. Each promise has a
+//! module.
 
 mod blockers;
 mod capacity;
@@ -28,7 +29,8 @@ use self::power::Shutdowns;
 use self::run::{Disturbance, Expectation, ReviewedPlan, Run};
 use self::settings::{Settings, uid};
 use super::document::{Document, Pool};
-use super::hosts::{Holder, Host, Hosts};
+use super::host::{Holder, Host};
+use super::hosts::Hosts;
 use super::steps::{Command, OtherAction};
 use crate::checks::{Check, Verdict};
 use crate::exemptions::Exemption;

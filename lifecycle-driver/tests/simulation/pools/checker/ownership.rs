@@ -3,7 +3,7 @@
 use super::{Attempt, Checker};
 use crate::checks::{Check, Verdict};
 use crate::exemptions::Exemption;
-use crate::pools::hosts::{Holder, Host};
+use crate::pools::host::{Holder, Host};
 use crate::pools::steps::Command;
 use crate::requests::Kind;
 

@@ -13,7 +13,7 @@ use crate::edits::share_of;
 use crate::exemptions::Exemption;
 use crate::known_faults::KnownFault;
 use crate::pools::document::{Revision, pool_tag};
-use crate::pools::hosts::Host;
+use crate::pools::host::Host;
 use crate::pools::other_people::has_taint;
 use crate::pools::steps::Command;
 use crate::region_state::OWN_KEY;

@@ -6,7 +6,7 @@ use super::Checker;
 use super::run::{Disturbance, Run};
 use crate::checks::{Check, Verdict};
 use crate::pools::document::{Document, Pool};
-use crate::pools::hosts::{Holder, Host};
+use crate::pools::host::{Holder, Host};
 use crate::pools::other_people::is_cordoned_or_tainted;
 use crate::pools::steps::Command;
 

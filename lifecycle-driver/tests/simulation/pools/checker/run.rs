@@ -6,7 +6,8 @@ use std::sync::Arc;
 use lifecycle_driver::SavedPlan;
 
 use crate::pools::document::Document;
-use crate::pools::hosts::{Host, Hosts};
+use crate::pools::host::Host;
+use crate::pools::hosts::Hosts;
 use crate::pools::steps::{Command, Purpose};
 use crate::requests::Kind;
 

@@ -11,4 +11,9 @@ steps:
   - maybe: {any: [{do: {any: [{resize: 3}, upgrade_profile, {delete_node: 0}]}}, random_step]}
   - do: {update: {any: [{field: workers/0/skip_update, to: null}, {field: ntp_servers, to: [ntp.lab.test]}]}}
   - do: {try: {field: workers/0/size, to: 50}}
-  - do: {update: {any: [{field: workers/0/machines/resource_pool, to: pool-a}, {field: domain, to: maas}, {field: max_lost, to: 0}]}}
+  - do:
+      update:
+        any:
+          - {field: workers/0/machines/resource_pool, to: pool-a}
+          - {field: domain, to: maas}
+          - {field: max_lost, to: 0}

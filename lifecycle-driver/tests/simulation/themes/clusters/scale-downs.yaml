@@ -10,6 +10,9 @@ steps:
     of:
       all:
         - do: {edit_to_remove: {between: [0, 3]}}
-        - maybe: {any: [{do: {any: [{crash_after_write: 1}, {lose_response: 1}]}}, {do: {edit: {field: workers/1/name, to: null}}}]}
+        - maybe:
+            any:
+              - {do: {any: [{crash_after_write: 1}, {lose_response: 1}]}}
+              - {do: {edit: {field: workers/1/name, to: null}}}
         - any: [{do: {apply: {}}}, {all: [{do: {save_plan: cluster}}, {do: run_saved_plan}]}]
   - do: {update: {any: [{field: workers/0/name, to: batch}, {field: workers/0/machines/min_cpu, to: 6}]}}

@@ -12,7 +12,14 @@ steps:
   - times: 4
     of:
       all:
-        - {do: {any: [{hang: {between: [0, 3]}}, {hang: {between: [0, 3]}}, {hang: {between: [0, 3]}}, {power_off: 0}, {break_kubelet: 0}]}, then: {seconds: 70}}
+        - do:
+            any:
+              - {hang: {between: [0, 3]}}
+              - {hang: {between: [0, 3]}}
+              - {hang: {between: [0, 3]}}
+              - {power_off: 0}
+              - {break_kubelet: 0}
+          then: {seconds: 70}
         - maybe: {do: {hang: 0}, then: {seconds: 70}}
         - any:
             - {do: {any: [watch, watch_repairs]}, then: {seconds: 1000}}

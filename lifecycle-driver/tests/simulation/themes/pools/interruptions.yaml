@@ -18,4 +18,11 @@ steps:
             - do: {any: [delete, {service: {}}, {service: {test: true}}, {begin_maintenance: 0}]}
               then: {writes: {between: [1, 8]}}
         - {do: interrupt, then: {seconds: {any: [0, 70, 400, 1000]}}}
-        - do: {any: [apply, apply, delete, delete_by_name, {update: {field: pools/0/size, to: 2}}, {update: {field: pools/0/image, to: ubuntu/jammy}}]}
+        - do:
+            any:
+              - apply
+              - apply
+              - delete
+              - delete_by_name
+              - {update: {field: pools/0/size, to: 2}}
+              - {update: {field: pools/0/image, to: ubuntu/jammy}}

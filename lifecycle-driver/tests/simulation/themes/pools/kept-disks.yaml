@@ -9,7 +9,8 @@ start:
     - maybe: {field: pools/0/user_data, to: "#cloud-config\nlocale: C\n"}
 steps:
   - do: {any: [{update: &keep {field: pools/0/keep_disks, to: {any: [[sdb, sdc], [sdb, sdc], [sdc]]}}}, {edit: *keep}]}
-  - maybe: {do: {any: [{crash_after_write: {between: [1, 9]}}, {lose_response: {between: [1, 9]}}, {erase_on_release: true}]}}
+  - maybe:
+      do: {any: [{crash_after_write: {between: [1, 9]}}, {lose_response: {between: [1, 9]}}, {erase_on_release: true}]}
   - do:
       any:
         - {update: {field: pools/0/size, to: {between: [0, 2]}}}
@@ -24,7 +25,12 @@ steps:
         - {do: interrupt, then: {seconds: 70}}
         - {do: {erase_on_release: true}}
   - do: apply
-  - maybe: {do: {any: [{edit: {field: pools/1/erase, to: quick}}, {edit: {field: pools/1/tests, to: [fio]}}, {erase_on_release: true}]}}
+  - maybe:
+      do:
+        any:
+          - {edit: {field: pools/1/erase, to: quick}}
+          - {edit: {field: pools/1/tests, to: [fio]}}
+          - {erase_on_release: true}
   - any:
       - {do: {update: {field: pools/1/size, to: {any: [3, 6]}}}}
       - {do: {update: {field: pools/0/image, to: ubuntu/noble}}}

@@ -9,7 +9,8 @@ start:
     - maybe: {field: pools/0/max_parallel, to: 2}
     - maybe: {field: pools/0/ready/port, to: 22}
 steps:
-  - maybe: {do: {any: [{remove: 0}, {lock: 0}, {stop_application: 0}, {edit: {field: pools/1/image, to: ubuntu/noble}}]}}
+  - maybe:
+      do: {any: [{remove: 0}, {lock: 0}, {stop_application: 0}, {edit: {field: pools/1/image, to: ubuntu/noble}}]}
   - do: {edit: {any: [{field: pools/0/image, to: ubuntu/noble}, {field: pools/0/size, to: {between: [1, 2]}}]}}
   - do: {any: [apply, apply, watch, {apply_with_max_lost: {between: [1, 3]}}]}
     then: {any: [idle, {writes: {between: [1, 9]}}]}

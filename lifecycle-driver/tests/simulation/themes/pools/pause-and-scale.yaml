@@ -15,7 +15,17 @@ steps:
   - maybe: {do: {delete_tag: {between: [0, 2]}}}
   - maybe: {do: {update: {field: pools/0/image, to: ubuntu/noble}}, then: {writes: {between: [1, 9]}}}
   - do: pause
-  - maybe: {do: {any: [{power_off: 0}, {remove: 0}, {mark_broken: 0}, {request_restart: 0}, {disown: 0}, {hang: 0}, {request_replacement: 0}]}, then: {seconds: 400}}
+  - maybe:
+      do:
+        any:
+          - {power_off: 0}
+          - {remove: 0}
+          - {mark_broken: 0}
+          - {request_restart: 0}
+          - {disown: 0}
+          - {hang: 0}
+          - {request_replacement: 0}
+      then: {seconds: 400}
   - do: {update: {field: pools/0/user_data, to: "#cloud-config\nlocale: C\n"}}
   - do: {any: [{service: {}}, {repair_machine: 0}]}
   - {do: {any: [repair, watch, watch_repairs]}, then: {seconds: 400}}

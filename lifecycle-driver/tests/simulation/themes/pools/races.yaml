@@ -13,7 +13,9 @@ steps:
       all:
         - do:
             any:
-              - {update: {field: pools/0/user_data, to: {any: ["#cloud-config\nlocale: C\n", "#cloud-config\ntimezone: UTC\n"]}}}
+              - update:
+                  field: pools/0/user_data
+                  to: {any: ["#cloud-config\nlocale: C\n", "#cloud-config\ntimezone: UTC\n"]}
               - {update: {field: pools/0/size, to: {between: [1, 2]}}}
               - {service: {}}
               - {repair_machine: {between: [0, 2]}}
@@ -24,4 +26,6 @@ steps:
             - {all: [{do: {lock: 0}, aimed: true, then: {seconds: 400}}, {do: {unlock: 0}}]}
             - {all: [{do: pause, then: {seconds: 400}}, {do: resume}]}
             - {do: {any: [{disown: 0}, {cordon: 0}, {uncordon: 0}, {power_off: 0}, {rename: 0}]}, aimed: true}
-            - {all: [{do: {release_member: 0}, aimed: true, then: {seconds: 0}}, {do: {any: [{impersonate: 0}, {allocate_as_other_user: 0}]}, aimed: true}]}
+            - all:
+                - {do: {release_member: 0}, aimed: true, then: {seconds: 0}}
+                - {do: {any: [{impersonate: 0}, {allocate_as_other_user: 0}]}, aimed: true}

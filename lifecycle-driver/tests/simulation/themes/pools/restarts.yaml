@@ -18,6 +18,7 @@ steps:
   - any:
       - {do: {kubernetes_outage: {any: [20, 400, 2000]}}}
       - {do: {any: [{outage: {after_write: 1, seconds: 150}}, {lose_response: 1}, fail_next_hook, interrupt]}}
-      - {do: {any: [{service: {}}, {repair_machine: {between: [0, 2]}}, {update: {field: pools/0/image, to: ubuntu/noble}}]}}
+      - do:
+          any: [{service: {}}, {repair_machine: {between: [0, 2]}}, {update: {field: pools/0/image, to: ubuntu/noble}}]
       - random_step
   - do: {any: [repair, apply, {service: {}}]}

@@ -6,7 +6,8 @@ start:
   document:
     - {field: pools/0/size, to: 3}
     - {field: maintenance_windows/0/duration_s, to: {any: [300, 1200, 2400, 2400]}}
-    - maybe: {any: [{field: maintenance_windows/0/days, to: [Sunday, MON]}, {field: pools/0/repair/restart_after_s, to: 60}]}
+    - maybe:
+        any: [{field: maintenance_windows/0/days, to: [Sunday, MON]}, {field: pools/0/repair/restart_after_s, to: 60}]
     - maybe: {field: pools/0/rolling_update, to: contract_first}
 steps:
   - {do: wait, then: {seconds: {any: [0, 500, 600, 1000, 2400]}}}
