@@ -14,8 +14,8 @@ pub(crate) enum KnownFault {
     SavedPlanAcceptsEditedSize,
     /// Issue 106. One failed read of Kubernetes ends the tick that would power a machine on.
     KubernetesOutageLeavesMachineOff,
-    /// Issue 106. A run allocates a machine that it has released, although its plan named another.
-    RunAllocatesReleasedMachine,
+    /// Issue 106. A run allocates a machine that has become available since its plan, which named another.
+    RunAllocatesUnplannedMachine,
     /// Issue 106. The engine does not know that a release deletes a composed VM, and plans to allocate it again.
     PlanRedeploysComposedVm,
 }

@@ -133,6 +133,12 @@ impl Generator {
             generate: &mut |name| match name {
                 "random_step" => Some(json!(sample(S::steps(), runner)[0])),
                 "random_edit" => Some(json!(sample(Edit::of(S::fields()), runner))),
+                "any_edit" => {
+                    let fields = S::fields()
+                        .into_iter()
+                        .map(|(path, _, values)| (path, 1, values));
+                    Some(json!(sample(Edit::of(fields.collect()), runner)))
+                }
                 _ => None,
             },
         };

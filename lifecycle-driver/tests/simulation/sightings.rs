@@ -36,6 +36,11 @@ pub(crate) fn power_key(system_id: &str) -> String {
     machine_key(system_id) + "?op=query_power_state"
 }
 
+/// Returns the key of a machine's last release by a command.
+pub(crate) fn release_key(system_id: &str) -> String {
+    machine_key(system_id) + "?op=release"
+}
+
 impl Sightings {
     pub(crate) fn record_start(&mut self, process: usize, now_ms: i64) {
         self.started_ms.insert(process, now_ms);

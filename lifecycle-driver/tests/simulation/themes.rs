@@ -9,8 +9,9 @@
 //! | `{maybe: A}` in a list | The item in half of the histories |
 //! | `{all: [A, B]}` in a list | These items |
 //! | `{times: 3, of: A}` in a list | Three items, each resolved on its own |
-//! | `random_step` in a list | A step of a uniform history |
-//! | `random_edit` in a list | An edit of any field |
+//! | `random_step` | A step of a uniform history |
+//! | `random_edit` | An edit, with the weights of a uniform history |
+//! | `any_edit` | An edit of any field, with equal weights |
 
 use std::fs;
 
@@ -28,7 +29,7 @@ pub(crate) struct Theme {
 /// The random choices for one history.
 pub(crate) struct Choices<'a> {
     pub(crate) numbers: fastrand::Rng,
-    /// Generates the value of `random_step` or `random_edit`.
+    /// Generates the value of `random_step`, `random_edit` or `any_edit`.
     pub(crate) generate: &'a mut dyn FnMut(&str) -> Option<Value>,
 }
 
@@ -62,7 +63,7 @@ impl Choices<'_> {
             return;
         }
 
-        let mut edits = self.resolve(&json!({"times": {"between": [0, 2]}, "of": "random_edit"}));
+        let mut edits = self.resolve(&json!({"times": {"between": [0, 2]}, "of": "any_edit"}));
         edits.extend(items(&history["start"]["document"]).cloned());
         history["start"]["document"] = edits.into();
 

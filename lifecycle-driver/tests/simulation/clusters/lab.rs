@@ -277,6 +277,11 @@ impl Lab {
         self.documents.lock().unwrap().insert(subject, document);
     }
 
+    pub(super) fn revert(&self) {
+        let gateway = self.document(Subject::Cluster)["cloud_account"]["gateway"].take();
+        self.save_document(Subject::Cluster, first_cluster(gateway.as_str().unwrap()));
+    }
+
     pub(super) fn edit(&self, subject: Subject, edit: &Edit) {
         self.trace.came_up("edit");
         let document = self.document(subject);

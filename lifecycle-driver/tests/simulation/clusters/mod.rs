@@ -37,7 +37,7 @@ impl Scenario for PaletteClusters {
 
     const NAME: &str = "clusters";
     const SCOPE: Scope = Scope::Clusters;
-    const COUNTS: (u64, u64) = (36, 800);
+    const COUNTS: (u64, u64) = (39, 800);
 
     fn starts() -> impl Strategy<Value = Start> {
         steps::starts()
@@ -114,6 +114,7 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
             tokio::time::sleep(16 * MINUTE).await;
             users.start(Command::ForceDelete).await;
         }
+        Action::User(UserAction::Revert) => lab.revert(),
         Action::User(UserAction::Wait) => {}
         Action::User(UserAction::Interrupt) => users.processes.interrupt().await,
         Action::User(UserAction::EditToRemove(index)) => lab.edit_to_remove(*index),

@@ -75,6 +75,8 @@ pub(crate) enum UserAction {
     /// Lists this worker in `remove_first`, and lowers the size of its pool by one.
     EditToRemove(usize),
     Interrupt,
+    /// Undoes every edit of the document, including those of the start state.
+    Revert,
     /// Only lets time pass.
     Wait,
 }

@@ -298,9 +298,11 @@ impl Session {
         self.lab
             .trace
             .log(format_args!("#{} plans: {text}", self.process));
+        let hosts = &self.lab.checker().hosts;
         Ok(Expectation {
+            nodes: hosts.cluster.nodes.clone(),
             agreement: agreement.filter(|_| is_feasible),
-            members: self.lab.checker().hosts.members().cloned().collect(),
+            members: hosts.members().cloned().collect(),
             allocations,
             text,
         })

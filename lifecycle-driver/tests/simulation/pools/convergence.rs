@@ -134,7 +134,6 @@ async fn remove_blockers(lab: &Lab, users: &mut Users) {
     for _ in hosts_that(lab, Host::is_in_maintenance) {
         users.run(Command::EndMaintenance(0)).await;
     }
-    users.run(Command::Resume).await;
     if neighbours::has_cluster(lab) {
         users.run(Command::DeleteCluster).await;
     }
@@ -154,7 +153,7 @@ async fn remove_blockers(lab: &Lab, users: &mut Users) {
         lab.checker().release_by_hand(host.id());
         tokio::time::sleep(MINUTE).await;
     }
-    for host in hosts_that(lab, |it| it.is_preexisting) {
+    for host in hosts_that(lab, |_| true) {
         lab.region.end_vm_host(host.id()).ok();
     }
     for host in hosts_that(lab, |it| {
@@ -175,6 +174,8 @@ async fn remove_blockers(lab: &Lab, users: &mut Users) {
         lab.region.press_power_button(host.name(), true).unwrap();
     }
     tokio::time::sleep(SETTLE_TIME).await;
+
+    users.run(Command::Resume).await;
     let excluded = hosts_that(lab, |it| {
         it.has_annotation("removed") || it.tenure > 0 && !it.is_member()
     });

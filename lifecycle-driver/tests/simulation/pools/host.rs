@@ -209,7 +209,13 @@ impl Host {
     pub(super) fn record_write(&mut self, write: &Write, holder: Holder) {
         match write.kind {
             Kind::Allocate => self.holder = holder,
-            Kind::Deploy => self.deployed_as = Some(Revision::of(write)),
+            Kind::Deploy => {
+                self.deployed_as = Some(Revision::of(write));
+                // MAAS allocates a Ready machine for its deployment.
+                if self.has_status(&["Ready"]) {
+                    self.holder = holder;
+                }
+            }
             Kind::Release => self.may_be_excluded |= self.is_member() && !self.is_working(),
             Kind::Cordon => self.is_cordoned_by_us = true,
             Kind::Uncordon | Kind::DeleteNode => self.is_cordoned_by_us = false,

@@ -2,13 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use bytes::Bytes;
+use http::{Request, Response};
 use serde_json::{Value, json};
 use testbed::kubernetes::{Cluster, is_ready};
 use testbed::maas::MachineSummary;
 use testbed::{Region, SimClock};
 
 use super::host::{Ailment, Holder, Host};
-use super::steps::Kubernetes;
+use super::steps::{Kubernetes, Start};
 
 /// Kubernetes notices after this time that a kubelet has stopped.
 const NODE_GRACE_MS: i64 = 40_000;
@@ -22,6 +24,9 @@ pub(super) struct Hosts {
     /// When each kubelet was last running, by system ID.
     heartbeats: BTreeMap<String, i64>,
     pub(super) synced_ms: i64,
+    termination_ms: i64,
+    /// When each evicted pod is gone, by its namespace and name.
+    terminating: BTreeMap<String, i64>,
     /// The number of future installations whose application does not start.
     pub(super) broken_applications: usize,
     /// The system ID of the machine that the current step prefers.
@@ -29,7 +34,7 @@ pub(super) struct Hosts {
 }
 
 impl Hosts {
-    pub(super) fn new(region: Region, clock: SimClock, kubernetes: Kubernetes) -> Self {
+    pub(super) fn new(region: Region, clock: SimClock, start: &Start) -> Self {
         let hosts = region.machines().into_iter().map(|machine| Host {
             is_preexisting: machine.owner.is_some(),
             machine,
@@ -40,11 +45,13 @@ impl Hosts {
             cluster: Cluster::new("1.34.3"),
             heartbeats: BTreeMap::new(),
             synced_ms: 0,
+            termination_ms: start.termination_seconds * 1000,
+            terminating: BTreeMap::new(),
             broken_applications: 0,
             aim: None,
             region,
             clock,
-            kubernetes,
+            kubernetes: start.kubernetes,
         }
     }
 
@@ -91,6 +98,35 @@ impl Hosts {
         let pods = self.cluster.web_pods();
         pods.filter(|pod| pod["spec"]["nodeName"] == *host.node_name)
             .count()
+    }
+
+    /// Serves a request to Kubernetes. An evicted pod stays on its node while it terminates.
+    pub(super) fn respond(&mut self, request: Request<Bytes>) -> Response<Bytes> {
+        let (parts, body) = request.into_parts();
+        let path = parts.uri.path();
+        let evicted = path
+            .strip_suffix("/eviction")
+            .and_then(|it| it.strip_prefix("/api/v1/namespaces/"));
+        let key = evicted
+            .map(|it| it.replace("/pods/", "/"))
+            .filter(|_| self.termination_ms > 0);
+        let pod = key
+            .as_ref()
+            .and_then(|it| self.cluster.pods.get(it))
+            .cloned();
+
+        let response = self.cluster.respond(path, &parts, &body);
+        if let Some((key, mut pod)) = key.zip(pod).filter(|_| response.status().is_success()) {
+            // This is the end of its grace period.
+            let deadline =
+                self.clock.now() + jiff::SignedDuration::from_millis(self.termination_ms);
+            pod["metadata"]["deletionTimestamp"] = deadline.to_string().into();
+            self.terminating
+                .entry(key.clone())
+                .or_insert(self.synced_ms + self.termination_ms);
+            self.cluster.pods.insert(key, pod);
+        }
+        response
     }
 
     /// Cures a host. Its kubelet starts again.
@@ -150,6 +186,12 @@ impl Hosts {
             }
         }
 
+        for (key, _) in self
+            .terminating
+            .extract_if(.., |_, gone_ms| *gone_ms <= now_ms)
+        {
+            self.cluster.pods.remove(&key);
+        }
         if self.has_kubernetes() {
             (0..self.all.len()).for_each(|index| self.run_kubelet(index, now_ms));
             self.balance_pods();

@@ -81,7 +81,7 @@ impl Lab {
         });
         std::fs::write(folder.path().join(KUBECONFIG), kubeconfig.to_string()).unwrap();
         let document = Document::new(start.kubernetes != Kubernetes::None);
-        let hosts = Hosts::new(testbed.region(), testbed.clock(), start.kubernetes);
+        let hosts = Hosts::new(testbed.region(), testbed.clock(), start);
         let lab = Self {
             region: testbed.region(),
             network: Arc::new(Network::new(trace.clone(), seed)),
@@ -126,6 +126,11 @@ impl Lab {
         self.checker().set_document(document);
     }
 
+    pub(super) fn revert(&self) {
+        let has_kubernetes = self.checker().hosts.has_kubernetes();
+        self.save_document(Document::new(has_kubernetes));
+    }
+
     pub(super) fn edit(&self, edit: &Edit) {
         self.trace.came_up("edit");
         let checker = self.checker();
@@ -150,8 +155,7 @@ impl Lab {
 
     fn respond(&self, hosts: &mut Hosts, call: Call) -> Response<Bytes> {
         if is_for_kubernetes(&call) {
-            let (parts, body) = call.request.into_parts();
-            return hosts.cluster.respond(parts.uri.path(), &parts, &body);
+            return hosts.respond(call.request);
         }
         respond(&self.server, call.request)
     }

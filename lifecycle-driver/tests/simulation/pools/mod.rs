@@ -39,7 +39,7 @@ impl Scenario for MachinePools {
 
     const NAME: &str = "pools";
     const SCOPE: Scope = Scope::Pools;
-    const COUNTS: (u64, u64) = (64, 1200);
+    const COUNTS: (u64, u64) = (76, 1200);
 
     fn starts() -> impl Strategy<Value = Start> {
         steps::starts()
@@ -93,6 +93,7 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
             lab.edit(edit);
             users.start(Command::Apply).await;
         }
+        Action::User(UserAction::Revert) => lab.revert(),
         Action::User(UserAction::Wait) => {}
         Action::User(UserAction::Interrupt) => users.processes.interrupt().await,
         Action::Command(command) => users.start(*command).await,

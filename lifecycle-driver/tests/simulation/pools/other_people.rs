@@ -44,6 +44,14 @@ pub(super) fn has_taint(node: &Value, key: &str) -> bool {
     taints.any(|it| it["key"] == key)
 }
 
+/// Returns whether a Node has the label, and whether it has the taint, that other people add.
+pub(super) fn own_settings(node: &Value) -> [bool; 2] {
+    [
+        node["metadata"]["labels"][OWN_KEY].is_string(),
+        has_taint(node, OWN_KEY),
+    ]
+}
+
 pub(super) fn is_cordoned_or_tainted(node: &Value) -> bool {
     node["spec"]["unschedulable"] == true || has_taint(node, OUT_OF_SERVICE)
 }
@@ -76,9 +84,11 @@ fn target(hosts: &Hosts, action: OtherAction) -> Option<Host> {
         Uncordon(index) => hosts.pick(index, |it| {
             hosts.node(it).is_some_and(is_cordoned_or_tainted)
         }),
-        TaintOutOfService(index) | RequestRestart(index) | RequestReplacement(index) => {
-            hosts.pick(index, |it| has_node(it, |_| true))
-        }
+        Label(index)
+        | Taint(index)
+        | TaintOutOfService(index)
+        | RequestRestart(index)
+        | RequestReplacement(index) => hosts.pick(index, |it| has_node(it, |_| true)),
         ReleaseMember(index) => {
             hosts.pick(index, |it| is_deployed_member(it) && !it.machine.locked)
         }
@@ -128,6 +138,12 @@ async fn perform(lab: &Lab, action: OtherAction, host: Option<&Host>) -> Option<
             |node| json!({"spec": {"unschedulable": null, "taints": taints_without(node, OUT_OF_SERVICE)}}),
         ),
         TaintOutOfService(_) => patch_node(lab, host?, |node| add_taint(node, OUT_OF_SERVICE)),
+        Label(_) => patch_node(
+            lab,
+            host?,
+            |_| json!({"metadata": {"labels": {OWN_KEY: OWN_TEXT}}}),
+        ),
+        Taint(_) => patch_node(lab, host?, |node| add_taint(node, OWN_KEY)),
         RequestRestart(_) => patch_node(lab, host?, |_| label(RESTART_LABEL)),
         RequestReplacement(_) => patch_node(lab, host?, |_| label(REPLACE_LABEL)),
         BlockEvictions(is_blocked) => {

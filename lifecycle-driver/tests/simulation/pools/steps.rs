@@ -34,6 +34,9 @@ pub(crate) struct Start {
     /// Whether a release has finished when its response arrives, as on a real MAAS with a fast BMC.
     #[serde(skip_serializing_if = "is_default")]
     pub(super) instant_release: bool,
+    /// The time that an evicted pod takes to terminate.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) termination_seconds: i64,
     /// The duration of every hook, if commands have hooks.
     #[serde(skip_serializing_if = "is_default")]
     pub(super) hook_seconds: Option<u64>,
@@ -89,6 +92,8 @@ pub(crate) enum UserAction {
     Update(Edit),
     /// Kills the oldest running command.
     Interrupt,
+    /// Undoes every edit of the document, including those of the start state.
+    Revert,
     /// Only lets time pass.
     Wait,
 }
@@ -174,6 +179,9 @@ pub(crate) enum OtherAction {
     /// Gives a member a tag, a description and an annotation, its node a label and a taint, and its pool's tag a
     /// comment.
     Customize(usize),
+    /// Gives a node only the label, or only the taint.
+    Label(usize),
+    Taint(usize),
     Cordon(usize),
     Uncordon(usize),
     TaintOutOfService(usize),
@@ -257,6 +265,7 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
         proptest::bool::weighted(0.6),
         proptest::bool::weighted(0.25),
         proptest::bool::weighted(0.3),
+        select(&[0, 0, 30, 100]),
         hooks,
         proptest::option::of(select(&[ClockChange::Forward, ClockChange::Back])),
     )
@@ -268,6 +277,7 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
                 adopted,
                 manual_power,
                 instant_release,
+                termination_seconds,
                 hook_seconds,
                 clock_change,
             )| {
@@ -278,6 +288,7 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
                     adopted,
                     manual_power,
                     instant_release,
+                    termination_seconds,
                     hook_seconds,
                     clock_change,
                 }
@@ -353,7 +364,7 @@ fn other_actions() -> Vec<Source<OtherAction>> {
         on_machine(1, &[TagForMaintenance]),
         on_machine(3, &[MarkBroken, MarkFixed]),
         on_machine(2, &[DeleteTag]),
-        on_machine(2, &[Customize]),
+        on_machine(3, &[Customize, Customize, Label, Taint]),
         on_machine(
             5,
             &[

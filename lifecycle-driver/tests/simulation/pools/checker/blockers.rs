@@ -62,6 +62,16 @@ impl Checker {
                 .any(|pool| document.pool(pool).is_none()),
             "E_UNSUPPORTED" => self.erases_on_release && text.contains("erase"),
             "E_CAPACITY" | "E_NO_SPARE" => self.may_lack_machines(document),
+            "E_CONTRACT_WOULD_LOSE_CAPACITY" => {
+                let no_longer_fits = |it: &Host| {
+                    it.pool()
+                        .and_then(|name| document.pool(name))
+                        .is_some_and(|pool| !pool.accepts(it))
+                };
+                self.hosts
+                    .members()
+                    .any(|it| text.contains(it.name()) && no_longer_fits(it))
+            }
             "TOO_MANY_LOST" => !document.max_lost().is_null(),
             "TIMEOUT" if is_erasing => true,
             "E_NOT_SERVICED" if text.contains("would erase the disks in `keep_disks`") => document

@@ -15,6 +15,9 @@ use crate::pools::steps::Command;
 use crate::requests::{Kind, Write};
 use crate::sightings::GAP_MS;
 
+/// After this time, a removed machine that waits for a spare no longer counts as being repaired.
+const REPLACEMENT_WAIT_MS: i64 = 20 * 60_000;
+
 impl Attempt<'_> {
     /// Whether the process can tell that a powered machine does not serve.
     fn has_health_check(&self, host: &Host) -> bool {
@@ -183,12 +186,16 @@ impl Checker {
         };
         // The repair of an unhealthy machine waits only for the machines that we have stopped and can power on.
         let is_healthy = host.is_working() && !attempt.has_just_recovered();
+        let awaits_replacement = |it: &Host| {
+            it.has_annotation("removed") && write.sent_ms - it.down_since_ms > REPLACEMENT_WAIT_MS
+        };
         let counts = |it: &&Host| match is_healthy {
             true => attempt.is_down(it),
             false => {
                 self.shutdowns.is_ours(it)
                     && it.is_being_stopped()
                     && !self.is_held_by_a_person(it)
+                    && !awaits_replacement(it)
                     && it.unreachable_ms < Some(it.down_since_ms)
             }
         };

@@ -37,7 +37,7 @@ use crate::exemptions::Exemption;
 use crate::network::{Call, Failure};
 use crate::region_state::RegionState;
 use crate::requests::{Kind, Write, system_id_in};
-use crate::sightings::{GAP_MS, Lookups, OUTSIDE, Sightings, machine_key, power_key};
+use crate::sightings::{GAP_MS, Lookups, OUTSIDE, Sightings, machine_key, power_key, release_key};
 use crate::trace::Trace;
 
 /// A command observes the pools at this interval, and a tick takes some time.
@@ -492,6 +492,14 @@ impl Checker {
         }
         self.sync();
 
+        if let Some(system_id) = write
+            .system_id
+            .as_ref()
+            .filter(|_| write.kind == Kind::Release)
+        {
+            self.sightings
+                .record_change(release_key(system_id), write.process, now_ms);
+        }
         // Concurrent runs must keep the limits together, so only an administrative write can surprise another run.
         let target = self.runs[&write.process].target.as_ref();
         if let Some(system_id) = write

@@ -12,6 +12,7 @@ use crate::pools::other_people::AUTOSCALER;
 use crate::pools::steps::Command;
 use crate::region_state::{OWN_KEY, RegionState, is_named};
 use crate::requests::{Kind, Write};
+use crate::sightings::release_key;
 
 const FENCE: &str = "node.kubernetes.io/out-of-service:NoExecute";
 
@@ -51,6 +52,7 @@ impl Checker {
     pub(super) fn check_objects(&mut self, write: &Write, before: &Objects) {
         let after = self.read_objects(write);
         let run = &self.runs[&write.process];
+        let host = write.system_id.as_ref().map(|id| self.hosts.get(id));
 
         let (unnamed, is_unseen) = match (before, &after) {
             (Objects::Maas(before), Objects::Maas(after)) => {
@@ -70,7 +72,19 @@ impl Checker {
                             .sightings
                             .is_unseen(write, &format!("/{}/{}/", it.path[0], it.path[1]))
                 });
-                (found.map(|it| it.to_string()), is_unseen)
+                // A deployment allocates a machine that was released just before it.
+                let deploys_released = write.kind == Kind::Deploy
+                    && host.is_some_and(|it| {
+                        it.has_status(&["Ready"])
+                            && (self.is_unseen(write, it)
+                                || self
+                                    .sightings
+                                    .any_is_recent(write, |key| key == release_key(it.id())))
+                    });
+                (
+                    found.map(|it| it.to_string()),
+                    is_unseen || deploys_released,
+                )
             }
             (
                 Objects::Kubernetes { nodes: before, pod },

@@ -14,9 +14,8 @@ use crate::exemptions::Exemption;
 use crate::known_faults::KnownFault;
 use crate::pools::document::{Revision, pool_tag};
 use crate::pools::host::Host;
-use crate::pools::other_people::has_taint;
+use crate::pools::other_people::own_settings;
 use crate::pools::steps::Command;
-use crate::region_state::OWN_KEY;
 use crate::requests::Kind;
 
 impl Run {
@@ -63,7 +62,7 @@ impl Checker {
 
         if run.disturbances.is_empty() && run.is_apply() {
             match result {
-                Ok(()) => verdicts.extend(self.check_members_stay(run, &expectation.members)),
+                Ok(()) => verdicts.extend(self.check_members_stay(run, expectation)),
                 Err(error) => verdicts.push(self.check_blocker_exists(&run.document, error)),
             }
             // A run skips the members that need a person, so only its other results can be compared.
@@ -192,7 +191,8 @@ impl Checker {
 
         let has_planned_count = unplanned.len() == remaining.len()
             || !has_succeeded && unplanned.len() < remaining.len();
-        let was_released = |host: &&Host| run.taken_down().any(|it| it.id() == host.id());
+        let was_unavailable =
+            |host: &&Host| host.may_be_excluded || run.taken_down().any(|it| it.id() == host.id());
         Check::PlannedAllocations
             .requires(has_planned_count && unplanned.is_empty(), || {
                 let allocated = Vec::from_iter(unplanned.iter().map(|it| it.name()));
@@ -203,8 +203,8 @@ impl Checker {
                 )
             })
             .despite(
-                has_planned_count && unplanned.iter().all(was_released),
-                KnownFault::RunAllocatesReleasedMachine,
+                has_planned_count && unplanned.iter().all(was_unavailable),
+                KnownFault::RunAllocatesUnplannedMachine,
             )
             .despite(
                 has_planned_count
@@ -216,7 +216,8 @@ impl Checker {
     }
 
     /// An update of a `same_machine` pool keeps its members, and the labels and taints of their nodes.
-    fn check_members_stay(&self, run: &Run, members: &[Host]) -> Vec<Verdict> {
+    fn check_members_stay(&self, run: &Run, expectation: &Expectation) -> Vec<Verdict> {
+        let members = &expectation.members;
         let mut verdicts = Vec::new();
         for before in members.iter().filter(|it| self.must_stay(run, it, members)) {
             let host = self.hosts.get(before.id());
@@ -229,16 +230,15 @@ impl Checker {
                 }),
             );
 
-            let was_customized =
-                self.settings.was_node_customized(before) && !before.has_annotation("leaving");
-            if let Some(node) = self
-                .hosts
-                .node(host)
-                .filter(|_| was_customized && run.document.has_kubernetes())
-            {
-                let is_restored =
-                    node["metadata"]["labels"][OWN_KEY].is_string() && has_taint(node, OWN_KEY);
-                verdicts.push(Check::LabelsReturn.requires(is_restored, || host.name()));
+            let old_node = expectation
+                .nodes
+                .get(&before.node_name)
+                .filter(|_| run.document.has_kubernetes());
+            let wanted = old_node.map(own_settings).filter(|it| it.contains(&true));
+            if let Some((wanted, node)) = wanted.zip(self.hosts.node(host)) {
+                verdicts.push(
+                    Check::LabelsReturn.requires(own_settings(node) == wanted, || host.name()),
+                );
             }
         }
         verdicts

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use lifecycle_driver::SavedPlan;
+use serde_json::Value;
 
 use crate::pools::document::Document;
 use crate::pools::host::Host;
@@ -139,6 +140,8 @@ pub(crate) struct Expectation {
     /// The system IDs of the machines that it allocates.
     pub(crate) allocations: Vec<String>,
     pub(crate) members: Vec<Host>,
+    /// The Nodes by name.
+    pub(crate) nodes: BTreeMap<String, Value>,
 }
 
 pub(crate) struct ReviewedPlan {

@@ -1,6 +1,6 @@
 //! Promise 7 for the settings that outlive a request: cordons, labels, a pause, and the size that `scale` set.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use serde_json::Value;
 
@@ -28,8 +28,6 @@ pub(super) struct Settings {
     annotated: BTreeSet<String>,
     /// The machines that people have customized, by system ID.
     customized: BTreeSet<String>,
-    /// The UIDs of their Nodes, each with the machine and its installation.
-    customized_nodes: BTreeMap<String, (String, u32)>,
     /// Every size that `scale` has been called with.
     requested_sizes: BTreeSet<u64>,
     /// The size that the last `scale` has set and its time, unless something may have cancelled it.
@@ -89,12 +87,6 @@ impl Settings {
 
     pub(super) fn was_customized(&self, host: &Host) -> bool {
         self.customized.contains(host.id())
-    }
-
-    pub(super) fn was_node_customized(&self, host: &Host) -> bool {
-        self.customized_nodes
-            .values()
-            .any(|(id, installation)| id == host.id() && *installation == host.installation)
     }
 
     /// An edit of `size` overrides the scaled size. An edit of the bounds does so only if they exclude it.
@@ -176,18 +168,15 @@ impl Settings {
                 self.cordons.remove(&node);
                 self.tainted.remove(&node);
             }
-            (OtherAction::Customize(_), node) => {
+            (OtherAction::Customize(_), _) => {
                 self.customized.insert(host.id().to_owned());
                 let annotated = hosts
                     .node(host)
                     .filter(|it| it["metadata"]["annotations"][AUTOSCALER] == "false");
                 self.annotated.extend(annotated.map(uid));
-                self.customized_nodes
-                    .extend(node.map(|it| (it, (host.id().to_owned(), host.installation))));
             }
-            // The machine leaves its pool, and its Node is deleted.
-            (OtherAction::MarkBroken(_) | OtherAction::ReleaseMember(_), Some(node)) => {
-                drop(self.customized_nodes.remove(&node))
+            (OtherAction::Label(_) | OtherAction::Taint(_), _) => {
+                self.customized.insert(host.id().to_owned());
             }
             _ => {}
         }

@@ -92,10 +92,15 @@ impl Checker {
             .map(Pool::drain_deadline_ms)
             .max()
             .unwrap_or_default();
-        let finishes_drain = host.drain_started_ms.is_some_and(|started_ms| {
-            was_open_within(started_ms, started_ms)
-                && was_open_within(write.sent_ms - deadline_ms, write.sent_ms)
-        });
+        // The hook of a restart may outlast the window, and its cordon must not follow then.
+        let starts_restart = write.kind == Kind::Cordon
+            && !host.is_cordoned_by_us
+            && !host.has_annotation("leaving");
+        let finishes_drain = !starts_restart
+            && host.drain_started_ms.is_some_and(|started_ms| {
+                was_open_within(started_ms, started_ms)
+                    && was_open_within(write.sent_ms - deadline_ms, write.sent_ms)
+            });
 
         let is_requested = run.is_deletion()
             || run.command == Command::ApplyIgnoringWindows

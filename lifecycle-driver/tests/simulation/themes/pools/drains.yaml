@@ -1,6 +1,7 @@
 # Drains that a disruption budget blocks, including that of a machine that has a Ready node and never joins its pool.
 start:
   kubernetes: {any: [with_provider_ids, with_addresses]}
+  termination_seconds: {any: [0, 100]}
   document:
     - {field: pools/0/ready/port, to: 22}
     - {field: pools/0/drain_deadline_s, to: 120}

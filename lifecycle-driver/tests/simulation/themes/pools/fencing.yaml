@@ -31,3 +31,11 @@ steps:
                   aimed: true
                   then: {until: unfence}
         - {do: interrupt, then: {seconds: 70}}
+  - maybe:
+      all:
+        - {do: {hang: 0}, then: {seconds: 70}}
+        - {do: watch_repairs, then: {until: fence}}
+        - do: {any: [{lose_bmc: 0}, {tag_for_maintenance: 0}, {lock: 0}, {cordon: 0}]}
+          aimed: true
+          then: {seconds: 2400}
+        - {do: {any: [restore_bmcs, {power_on: 0}]}, then: {seconds: 1000}}

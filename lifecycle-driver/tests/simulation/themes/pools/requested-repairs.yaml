@@ -5,6 +5,7 @@ start:
   running: {any: [[], [deployed_by_hand, deployed_by_hand]]}
   adopted: true
   hook_seconds: {any: [null, 0]}
+  termination_seconds: {any: [0, 100]}
   document:
     - {field: pools/0/size, to: 3}
     - {field: pools/0/repair/restart_after_s, to: 60}

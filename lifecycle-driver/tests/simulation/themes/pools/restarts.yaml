@@ -2,6 +2,7 @@
 start:
   kubernetes: {any: [none, with_provider_ids, with_provider_ids]}
   hook_seconds: {any: [null, 0, 100]}
+  termination_seconds: {any: [0, 100]}
   document:
     - {field: pools/0/size, to: 3}
     - {field: pools/0/ready/port, to: 22}

@@ -8,8 +8,8 @@ start:
     - maybe: {field: pools/0/max_parallel, to: 2}
 steps:
   - {do: {customize: 0}}
-  - {do: {customize: 1}}
-  - {do: {customize: 2}}
+  - {do: {any: [{label: 1}, {taint: 1}]}}
+  - {do: {any: [{customize: 2}, {label: 2}, {taint: 2}]}}
   - do: describe
   - maybe: {do: {rename: 0}}
   - do: {update: {field: pools/0/image, to: ubuntu/noble}}
