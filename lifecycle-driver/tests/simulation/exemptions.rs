@@ -34,7 +34,7 @@ exemptions! {
     Deletion: [Availability, ParallelDrains, Pause],
         "`delete` ignores `max_parallel`, `max_lost` and a pause.";
     ApprovalByCall: [Approval],
-        "The SDK calls that update a cluster without a plan are their own approval.";
+        "A call of `update` or `install_gateway`, or accepting a profile update, counts as the approval.";
     ForcedDrain: [Drained],
         "The pool has `on_drain_deadline: force`";
     NoKubeconfig: [Drained],
