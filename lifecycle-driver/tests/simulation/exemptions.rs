@@ -29,6 +29,8 @@ exemptions! {
         "A machine that palette-maas has powered off may be powered on again.";
     UpdateOnlyWarns: [Maintenance],
         "The SDK methods `update` and `install_gateway` only warn about maintenance.";
+    ClientCall: [Maintenance],
+        "Calls of the MAAS and Palette clients, such as `borrow`, ignore maintenance.";
     FailedOrRemoved: [MaxLost],
         "`max_lost` does not count the machines that have failed or that you have removed.";
     Deletion: [Availability, ParallelDrains, Pause],

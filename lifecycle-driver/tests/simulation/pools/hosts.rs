@@ -186,12 +186,10 @@ impl Hosts {
             }
         }
 
-        for (key, _) in self
-            .terminating
-            .extract_if(.., |_, gone_ms| *gone_ms <= now_ms)
-        {
-            self.cluster.pods.remove(&key);
-        }
+        self.terminating.retain(|_, gone_ms| *gone_ms > now_ms);
+        self.cluster.pods.retain(|key, pod| {
+            pod["metadata"]["deletionTimestamp"].is_null() || self.terminating.contains_key(key)
+        });
         if self.has_kubernetes() {
             (0..self.all.len()).for_each(|index| self.run_kubelet(index, now_ms));
             self.balance_pods();

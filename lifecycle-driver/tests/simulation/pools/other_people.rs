@@ -168,7 +168,7 @@ async fn perform(lab: &Lab, action: OtherAction, host: Option<&Host>) -> Option<
             lab.region.deploy(host?.id(), "noble").ok();
         }
         ReleaseAsOtherUser(_) | ReleaseMember(_) => {
-            drop(lab.region.release(host?.id(), false).ok()?)
+            lab.region.release(host?.id(), false).ok()?;
         }
         EraseOnRelease(erases) => {
             let configuration = lab.maas.configuration();

@@ -22,7 +22,8 @@ fn accepts(pool: &Value, machine: &MachineSummary) -> bool {
     let minimum = |name: &str| wanted[name].as_u64().unwrap_or(0);
     let zones = &wanted["availability_zones"];
 
-    wanted["resource_pool"] == machine.pool
+    pool["on_vm_hosts"] != true
+        && wanted["resource_pool"] == machine.pool
         && machine.architecture.starts_with("amd64")
         && (zones.is_null() || items(zones).any(|it| *it == machine.zone))
         && items(&wanted["tags"]).all(|tag| machine.tags.iter().any(|it| tag == it))

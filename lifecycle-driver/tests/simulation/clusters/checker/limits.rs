@@ -258,6 +258,7 @@ impl Checker {
             self.runs[&write.process].command,
             Command::UpdateWithoutAsking | Command::InstallGateway
         );
+        let is_client_call = matches!(self.runs[&write.process].command, Command::AcceptUpdates(_));
         let candidates = transition
             .surplus()
             .into_keys()
@@ -276,6 +277,7 @@ impl Checker {
                     machine.hostname
                 ))
                 .unless(only_warns, Exemption::UpdateOnlyWarns)
+                .unless(is_client_call, Exemption::ClientCall)
                 .unless(
                     is_surprised || self.sightings.any_is_recent(write, |it| it == key),
                     Exemption::ChangeBeforeRequest,

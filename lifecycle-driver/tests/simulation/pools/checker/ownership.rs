@@ -97,15 +97,14 @@ impl Checker {
                     .unless(undoes_shutdown, Exemption::OwnShutdown),
             );
         }
-        // `borrow` is a call of the MAAS client, which does not know the maintenance tag.
-        if host.is_in_maintenance()
-            && attempt.disrupts()
-            && !sets_aside
-            && !matches!(run.command, Command::Borrow(_))
-        {
+        if host.is_in_maintenance() && attempt.disrupts() && !sets_aside {
             verdicts.push(
                 Check::Maintenance
                     .fails(attempt.describe())
+                    .unless(
+                        matches!(run.command, Command::Borrow(_)),
+                        Exemption::ClientCall,
+                    )
                     .unless(undoes_shutdown, Exemption::OwnShutdown),
             );
         }
