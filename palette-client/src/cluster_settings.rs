@@ -307,7 +307,7 @@ impl ClusterHandle {
     /// [`ClusterHandle::set_tags`] or [`ClusterHandle::set_description`].
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
-    #[patch("/v1/spectroclusters/{uid}/metadata", body = "metadata")]
+    #[patch("/v1/spectroclusters/{uid}/metadata", body = "metadata", idempotent)]
     pub async fn update_metadata(&self, options: &ClusterMetadataOptions) -> Result<(), Error>;
 
     /// Replaces the cluster's tags. Write each tag as `key:value` or `key`.

@@ -8,7 +8,9 @@ use call_definitions::data;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{GatewayDocument, fingerprint};
 use lifecycle_core::{Code, duration_text};
-use palette_client::{Gateway, GatewayAccountOptions, GatewayConfigOptions, ProfileOptions};
+use palette_client::{
+    Gateway, GatewayAccountOptions, GatewayConfigOptions, GatewayHandle, ProfileOptions,
+};
 use sdk_transport::{
     Error, ErrorKind, Secret, Suggestion, Suggestion::Retry, message, write_escaped,
 };
@@ -139,7 +141,7 @@ async fn run_gateway_install(
             .name(&document.name)
             .share_with_projects(maas.is_some_and(|maas| maas.share_with_projects));
         let (own, own_uid) = (gateway.metadata.name, gateway.metadata.uid);
-        match handle.create_account(&options).await {
+        match create_gateway_account(&handle, &options).await {
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {
                 let other = find_gateway(&context.palette, &document.name).await?;
                 gateway = other.ok_or(error)?;
@@ -221,6 +223,25 @@ async fn run_gateway_install(
         created: report.created(),
         changes: updated.changes,
     })
+}
+
+/// Returns the UID of the new account. After a lost response, the gateway shows whether the request arrived.
+async fn create_gateway_account(
+    gateway: &GatewayHandle,
+    options: &GatewayAccountOptions,
+) -> Result<String, Error> {
+    match gateway.create_account(options).await {
+        Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
+            let uid = gateway.get().await?.spec.cloud_account_uid;
+            match uid.is_empty() {
+                true => Err(error
+                    .with_evidence("current state", "the gateway has no cloud account yet")
+                    .with_hint(message!["repeat ", Retry, " to resume"])),
+                false => Ok(uid),
+            }
+        }
+        created => created,
+    }
 }
 
 async fn wait_until_gateway_running(
