@@ -29,10 +29,12 @@ const MAINTENANCE_COMMENT: &str = "Somebody works on these machines: they are le
 const MAINTENANCE_AGENT: &str = "palette-maas-maintenance";
 
 pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
+    // The members are read last, so that the write follows directly on the read that decides it.
+    let system_id = find_machine(ctx, machine).await?.map(|it| it.system_id);
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     let failure = format!("cannot remove {machine}");
     snapshot.check_owner(&failure)?;
-    let system_id = find_machine(ctx, machine).await?.map(|it| it.system_id);
+
     let is_match = |it: &Machine| system_id.as_ref() == Some(&it.system_id);
     let Some(found) = snapshot.member_machines().find(|it| is_match(it)) else {
         let names: Vec<&str> = snapshot.members().map(|(it, _)| &*it.hostname).collect();
