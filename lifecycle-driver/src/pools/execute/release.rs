@@ -313,9 +313,11 @@ async fn send_release_request(
     let must_preserve = protection.forbids_erasing(&now) || protection.kept_by_others.is_some();
     let pool = protection.pool;
 
+    // A deletion has the document's settings, but no templates.
+    let requested = departure.erase.or(desired.protection.erase_of(&pool));
     let erase = match must_preserve {
         true => Erase::None,
-        false => departure.erase.unwrap_or_else(|| annotated_erase(&now)),
+        false => requested.unwrap_or_else(|| annotated_erase(&now)),
     };
     let options = match erase {
         Erase::None => ReleaseOptions::new(),

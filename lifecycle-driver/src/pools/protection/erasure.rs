@@ -66,7 +66,7 @@ impl Erasure {
     pub(super) fn is_required(&self, machine: &Machine, pool: &str, settings: &Settings) -> bool {
         let is_annotated = annotated_erase(machine) != Erase::None;
         let pool_erases = match settings.pools.get(pool) {
-            Some(written) => written.erases || is_annotated && !settings.replaces_stored,
+            Some(written) => written.erases() || is_annotated && !settings.replaces_stored,
             None => is_annotated,
         };
         self.region_erases || pool_erases && machine.workload_annotations.contains_key(JOINED)

@@ -19,8 +19,14 @@ pub(crate) struct Settings {
 #[derive(Clone, Debug)]
 pub(super) struct PoolSettings {
     pub(super) same_machine: bool,
-    pub(super) erases: bool,
+    pub(super) erase: Erase,
     pub(super) keep_disks: BTreeSet<String>,
+}
+
+impl PoolSettings {
+    pub(super) fn erases(&self) -> bool {
+        self.erase != Erase::None
+    }
 }
 
 impl Settings {
@@ -35,7 +41,7 @@ impl Settings {
         let pools = document.pools.iter().map(|pool| {
             let settings = PoolSettings {
                 same_machine: pool.same_machine,
-                erases: pool.erase != Erase::None,
+                erase: pool.erase,
                 keep_disks: pool.keep_disks.iter().cloned().collect(),
             };
             (pool.name.clone(), settings)
@@ -48,6 +54,11 @@ impl Settings {
 
     pub(crate) fn name(&self) -> &str {
         &self.name
+    }
+
+    /// Returns a pool's `erase`, or `None` if the document does not have the pool.
+    pub(crate) fn erase_of(&self, pool: &str) -> Option<Erase> {
+        self.pools.get(pool).map(|it| it.erase)
     }
 
     /// Makes the document replace the stored protection.

@@ -74,7 +74,7 @@ impl Protections {
                 .count();
             deployed < pool.size as usize
                 || may_release_member(pool, snapshot)
-                || settings.pools.get(&pool.id).is_some_and(|it| it.erases)
+                || settings.pools.get(&pool.id).is_some_and(|it| it.erases())
         };
         self.erasure = match spec.pools().any(may_erase) {
             true => Erasure::read(ctx, &snapshot.machines).await?,
