@@ -29,8 +29,9 @@ exemptions! {
         "A machine that palette-maas has powered off may be powered on again.";
     UpdateOnlyWarns: [Maintenance],
         "The SDK methods `update` and `install_gateway` only warn about maintenance.";
-    ClientCall: [Maintenance],
-        "Calls of the MAAS and Palette clients, such as `borrow`, ignore maintenance.";
+    ClientCall: [Maintenance, ReadBeforeWrite],
+        "Calls of the MAAS and Palette clients, such as `borrow`, ignore maintenance, and do not read a machine again \
+         before each request.";
     FailedOrRemoved: [MaxLost],
         "`max_lost` does not count the machines that have failed or that you have removed.";
     Deletion: [Availability, ParallelDrains, Pause],
@@ -64,6 +65,11 @@ exemptions! {
         "A force delete leaves its machines allocated.";
     NewGatewayTags: [MatchesDocument],
         "gets its machine tags from a second `apply`.";
+    DroppedAnnotation: [MatchesDocument],
+        "If Palette drops annotations, an add-on that you remove from the document stays attached.";
+    StalledMachine: [MaxParallel],
+        "The repair of an unhealthy machine does not wait for one that you hold, whose BMC has failed, or that has \
+         awaited a spare for 20 minutes.";
     RequestedNow: [Window],
         "You pass `--ignore-windows`, delete the pools, or request the repair or removal of that machine by name or \
          with a replace label.";

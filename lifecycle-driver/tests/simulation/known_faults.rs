@@ -18,4 +18,6 @@ pub(crate) enum KnownFault {
     RunAllocatesUnplannedMachine,
     /// Issue 106. The engine does not know that a release deletes a composed VM, and plans to allocate it again.
     PlanRedeploysComposedVm,
+    /// Issue 107. While a profile update is pending, `apply` cannot tell that an override has left the document.
+    PendingUpdateHidesRemovedOverride,
 }

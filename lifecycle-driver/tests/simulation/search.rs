@@ -38,6 +38,8 @@ use crate::trace::{Outcome, Trace};
 const MIN_APPLIED: u64 = 10;
 /// After the seeds of `make test`, one history in this many is long and uniform.
 const UNIFORM_EVERY: u64 = 5;
+/// The first seed of `make prove`. The themes were written with the lowest seeds, which therefore show least.
+const FIRST_LONG_SEED: u64 = 1_000_000;
 
 /// A system under test, with the histories that it can have.
 pub(crate) trait Scenario {
@@ -159,7 +161,7 @@ fn sample<T>(strategy: impl Strategy<Value = T>, runner: &mut TestRunner) -> T {
 fn requested_seeds<S: Scenario>() -> Range<u64> {
     let (quick, long) = S::COUNTS;
     let Ok(seeds) = env::var("SEEDS") else {
-        return 0..env::var_os("PROVE").map_or(quick, |_| long);
+        return env::var_os("PROVE").map_or(0..quick, |_| FIRST_LONG_SEED..FIRST_LONG_SEED + long);
     };
 
     let number = |text: &str| {

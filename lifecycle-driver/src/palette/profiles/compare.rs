@@ -518,7 +518,7 @@ impl<'a> ProfileComparison<'a> {
         } else {
             self.warn(
                 path,
-                format!("{label} has a pending update, which is not installed"),
+                format!("{label} has a pending update, which is not installed; until it is, no pack override can be removed"),
                 hint,
             );
         }

@@ -27,6 +27,8 @@ pub struct ClusterSummary {
     pub nodes: Vec<NodeSummary>,
     /// The number of its nodes, including those that Palette is removing.
     pub node_count: usize,
+    /// Whether a profile has a newer revision than the cluster's copy.
+    pub has_profile_update: bool,
 }
 
 /// A node of a [`ClusterSummary`].
@@ -169,6 +171,10 @@ fn summarize_cluster(state: &State, cluster: &Cluster) -> ClusterSummary {
             "resources": cluster.resources,
             "pools": Value::from_iter(pools),
             "profiles": Value::from_iter(profiles),
+        }),
+        has_profile_update: cluster.profiles.iter().any(|copy| {
+            let mut published = state.profiles.iter();
+            published.any(|it| it.uid == copy.uid && it.revision > copy.revision)
         }),
         node_count: nodes.clone().filter(|it| it.gone_ms.is_none()).count(),
         nodes: nodes

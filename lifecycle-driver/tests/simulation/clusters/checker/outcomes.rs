@@ -193,11 +193,12 @@ impl Checker {
             )
         });
 
-        let verdict = Check::Describe.requires(
-            (plan.feasible || has_pending_repave || is_held) && is_unchanged,
-            || plan,
-        );
-        self.trace
-            .record(verdict.unless(!self.is_undisturbed(process), Exemption::Interference));
+        let is_blocked_by_others =
+            !plan.feasible && is_unchanged && (has_pending_repave || is_held);
+        let verdict = Check::Describe.requires(plan.feasible && is_unchanged, || plan);
+        self.trace.record(verdict.unless(
+            is_blocked_by_others || !self.is_undisturbed(process),
+            Exemption::Interference,
+        ));
     }
 }

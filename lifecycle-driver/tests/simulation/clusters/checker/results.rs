@@ -11,6 +11,7 @@ use crate::checks::{Check, Verdict};
 use crate::clusters::documents::{ADD_ON, INFRA_PROFILE, Subject};
 use crate::differences::entries;
 use crate::exemptions::Exemption;
+use crate::known_faults::KnownFault;
 
 pub(super) fn control_plane_name(settings: &Value) -> &str {
     let mut pools = entries(&settings["pools"]);
@@ -26,14 +27,19 @@ pub(crate) fn control_plane_of(cluster: &ClusterSummary) -> &Value {
 
 fn find_wrong_pack(cluster: &ClusterSummary, document: &Value) -> Option<String> {
     entries(&cluster.settings["profiles"]).find_map(|(profile, stored)| {
-        let entry = profile_in(document, profile);
         entries(&stored["packs"]).find_map(|(name, pack)| {
-            // An add-on keeps the values that the document omits.
-            let unnamed =
-                find_unnamed_override(name, pack, entry).filter(|_| profile == INFRA_PROFILE);
-            let line = find_missing_override(name, pack, entry).or(unnamed.map(str::to_owned))?;
-            Some(format!("pack {name} differs in `{line}`"))
+            let line = find_missing_override(name, pack, profile_in(document, profile))?;
+            Some(format!("pack {name} lacks `{line}`"))
         })
+    })
+}
+
+/// Returns an override of the cluster profile that the document lacks. An add-on keeps the values that it omits.
+fn find_removed_override(cluster: &ClusterSummary, document: &Value) -> Option<String> {
+    let packs = &cluster.settings["profiles"][INFRA_PROFILE]["packs"];
+    entries(packs).find_map(|(name, pack)| {
+        let line = find_unnamed_override(name, pack, profile_in(document, INFRA_PROFILE))?;
+        Some(format!("pack {name} still has `{line}`"))
     })
 }
 
@@ -60,28 +66,41 @@ impl Checker {
                 Check::MatchesDocument.fails(format_args!("{} does not exist", subject.name())),
             ];
         };
-        let mut wanted = wanted_settings(subject, document, &cluster.settings);
-        // Without its annotation, an add-on is one that no document has attached, so the document does not name it.
         let drops_annotations = json!(self.palette.rules())["annotations"] == "drop";
-        wanted.retain(|it| !drops_annotations || it.path != ["profiles", ADD_ON]);
-        let (tags, others): (Vec<_>, Vec<_>) = wanted
-            .iter()
-            .partition(|it| subject == Subject::Gateway && it.field == "tags");
 
-        let mismatch = others
-            .iter()
-            .find_map(|it| it.find_mismatch(&cluster.settings))
-            .or_else(|| find_wrong_pack(&cluster, document).filter(|_| subject == Subject::Cluster))
-            .or_else(|| {
-                (!is_settled(&cluster)).then(|| format!("it is not settled: {:?}", cluster.nodes))
-            });
-        let tags = tags.iter().map(|it| {
-            Check::MatchesDocument
-                .forbids(it.find_mismatch(&cluster.settings))
-                .unless(is_new, Exemption::NewGatewayTags)
+        let wanted = wanted_settings(subject, document, &cluster.settings);
+        let mismatches = wanted.iter().filter_map(|it| {
+            let mismatch = it.find_mismatch(&cluster.settings)?;
+            let is_gateway_tag = subject == Subject::Gateway && it.field == "tags";
+            let is_removed_add_on =
+                it.path == ["profiles", ADD_ON] && profile_in(document, ADD_ON).is_null();
+            Some(
+                Check::MatchesDocument
+                    .fails(mismatch)
+                    .unless(is_new && is_gateway_tag, Exemption::NewGatewayTags)
+                    .unless(
+                        drops_annotations && is_removed_add_on,
+                        Exemption::DroppedAnnotation,
+                    ),
+            )
         });
-        tags.chain([Check::MatchesDocument.forbids(mismatch)])
-            .collect()
+        let mut verdicts = Vec::from_iter(mismatches);
+
+        if subject == Subject::Cluster {
+            verdicts.extend(
+                find_wrong_pack(&cluster, document).map(|it| Check::MatchesDocument.fails(it)),
+            );
+            verdicts.extend(find_removed_override(&cluster, document).map(|it| {
+                Check::MatchesDocument.fails(it).despite(
+                    cluster.has_profile_update,
+                    KnownFault::PendingUpdateHidesRemovedOverride,
+                )
+            }));
+        }
+        verdicts.push(Check::MatchesDocument.requires(is_settled(&cluster), || {
+            format!("it is not settled: {:?}", cluster.nodes)
+        }));
+        verdicts
     }
 
     /// Releases the machines that a force delete has left allocated, as the manual tells the user to.

@@ -41,6 +41,10 @@ impl Attempt<'_> {
         self.write.sent_ms - self.host.serving_since_ms < POLL_MS
     }
 
+    fn is_healthy(&self) -> bool {
+        self.host.is_working() && !self.has_just_recovered()
+    }
+
     fn max_parallel(&self) -> usize {
         self.pools().map(Pool::max_parallel).max().unwrap_or(1) as usize
     }
@@ -77,6 +81,15 @@ impl Checker {
         }
     }
 
+    /// Whether a machine that we have stopped cannot come back without a person.
+    fn is_stalled(&self, host: &Host, write: &Write) -> bool {
+        let awaits_replacement = host.has_annotation("removed")
+            && write.sent_ms - host.down_since_ms > REPLACEMENT_WAIT_MS;
+        self.is_held_by_a_person(host)
+            || awaits_replacement
+            || host.unreachable_ms >= Some(host.down_since_ms)
+    }
+
     /// Judges a limit that `tolerated` unavailable machines keep. An excuse removes only its own machine from the
     /// count.
     fn judge_limit(
@@ -86,11 +99,12 @@ impl Checker {
         unavailable: &[&Host],
         tolerated: Option<usize>,
     ) -> Verdict {
-        let excuses = Vec::from_iter(
-            unavailable
-                .iter()
-                .filter_map(|it| self.excuse_for_overlooking(it, attempt.write)),
-        );
+        let is_repair = check == Check::MaxParallel && !attempt.is_healthy();
+        let excuses = Vec::from_iter(unavailable.iter().filter_map(|it| {
+            let is_stalled = is_repair && self.is_stalled(it, attempt.write);
+            let stalled = is_stalled.then_some(Exemption::StalledMachine);
+            stalled.or_else(|| self.excuse_for_overlooking(it, attempt.write))
+        }));
         let holds = |count: usize| tolerated.is_some_and(|it| count <= it);
         let verdict = check.requires(holds(unavailable.len()), || {
             format!(
@@ -101,8 +115,10 @@ impl Checker {
         });
 
         match excuses.first() {
-            Some(excuse) => verdict.unless(holds(unavailable.len() - excuses.len()), *excuse),
-            None => verdict,
+            Some(excuse) if !holds(unavailable.len()) => {
+                verdict.unless(holds(unavailable.len() - excuses.len()), *excuse)
+            }
+            _ => verdict,
         }
     }
 
@@ -184,20 +200,10 @@ impl Checker {
             Command::RepairHostname(_) => (Vec::from_iter(self.peers(host)), 2),
             _ => (Vec::from_iter(self.peers(host)), attempt.max_parallel()),
         };
-        // The repair of an unhealthy machine waits only for the machines that we have stopped and can power on.
-        let is_healthy = host.is_working() && !attempt.has_just_recovered();
-        let awaits_replacement = |it: &Host| {
-            it.has_annotation("removed") && write.sent_ms - it.down_since_ms > REPLACEMENT_WAIT_MS
-        };
-        let counts = |it: &&Host| match is_healthy {
+        // The repair of an unhealthy machine waits only for the machines that we have stopped.
+        let counts = |it: &&Host| match attempt.is_healthy() {
             true => attempt.is_down(it),
-            false => {
-                self.shutdowns.is_ours(it)
-                    && it.is_being_stopped()
-                    && !self.is_held_by_a_person(it)
-                    && !awaits_replacement(it)
-                    && it.unreachable_ms < Some(it.down_since_ms)
-            }
+            false => self.shutdowns.is_ours(it) && it.is_being_stopped(),
         };
         let in_use = others
             .into_iter()

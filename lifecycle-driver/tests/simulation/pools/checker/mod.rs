@@ -254,7 +254,13 @@ impl Checker {
     pub(super) fn record_other_action(&mut self, action: OtherAction, system_id: Option<&str>) {
         use OtherAction::*;
         let now_ms = self.trace.now_ms();
-        self.disturb(Disturbance::People);
+        for run in self
+            .runs
+            .values_mut()
+            .filter(|it| it.is_affected_by(action, system_id))
+        {
+            run.disturbances.insert(Disturbance::People);
+        }
         if matches!(
             action,
             PowerOff(_) | PowerOn(_) | MarkBroken(_) | MarkFixed(_) | ReleaseMember(_)

@@ -122,10 +122,15 @@ impl Checker {
         } = attempt;
         let is_guarded = write.kind.takes_down()
             || matches!(write.kind, Kind::Deploy | Kind::PowerOn | Kind::Fence);
-        (is_guarded && !matches!(run.command, Command::Borrow(_))).then(|| {
-            Check::ReadBeforeWrite.requires(self.lookups.directly_precede(write, host.id()), || {
-                attempt.describe()
-            })
+        is_guarded.then(|| {
+            Check::ReadBeforeWrite
+                .requires(self.lookups.directly_precede(write, host.id()), || {
+                    attempt.describe()
+                })
+                .unless(
+                    matches!(run.command, Command::Borrow(_)),
+                    Exemption::ClientCall,
+                )
         })
     }
 }

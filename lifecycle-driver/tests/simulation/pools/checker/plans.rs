@@ -236,9 +236,10 @@ impl Checker {
                 .filter(|_| run.document.has_kubernetes());
             let wanted = old_node.map(own_settings).filter(|it| it.contains(&true));
             if let Some((wanted, node)) = wanted.zip(self.hosts.node(host)) {
-                verdicts.push(
-                    Check::LabelsReturn.requires(own_settings(node) == wanted, || host.name()),
-                );
+                // A person may add a label or a taint during the run.
+                let mut settings = wanted.into_iter().zip(own_settings(node));
+                let is_kept = settings.all(|(had, has)| has || !had);
+                verdicts.push(Check::LabelsReturn.requires(is_kept, || host.name()));
             }
         }
         verdicts

@@ -9,7 +9,7 @@ use serde_json::Value;
 use crate::pools::document::Document;
 use crate::pools::host::Host;
 use crate::pools::hosts::Hosts;
-use crate::pools::steps::{Command, Purpose};
+use crate::pools::steps::{Command, OtherAction, Purpose};
 use crate::requests::Kind;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -115,6 +115,19 @@ impl Run {
         [Disturbance::Outage, Disturbance::KubernetesOutage]
             .iter()
             .any(|it| self.disturbances.contains(it))
+    }
+
+    /// Whether another person's action can change what this run has to do.
+    pub(crate) fn is_affected_by(&self, action: OtherAction, system_id: Option<&str>) -> bool {
+        use OtherAction::*;
+        match (action, self.expectation.as_ref().zip(system_id)) {
+            (Customize(_) | Label(_) | Taint(_), _) => false,
+            (AllocateAsOtherUser(_) | Impersonate(_) | TagForMaintenance(_), Some((plan, id))) => {
+                plan.allocations.iter().any(|it| it == id)
+                    || plan.members.iter().any(|it| it.id() == id)
+            }
+            _ => true,
+        }
     }
 
     pub(crate) fn names(&self, host: &Host) -> bool {

@@ -33,3 +33,8 @@ steps:
   - do: resume
   - do: apply
   - do: {any: [describe, inspect]}
+  - maybe:
+      all:
+        - {do: {any: [watch, watch_repairs]}, then: {seconds: 70}}
+        - {do: pause}
+        - {do: {hang: 0}, then: {seconds: 400}}
