@@ -12,7 +12,7 @@ use super::erasure::Erasure;
 use super::hiding::finish_releases;
 use super::obstacles::{Obstacle, list_vm_host_ids};
 use super::outlook::removal_warnings;
-use super::settings::Settings;
+use super::settings::{PoolSettings, Settings};
 use super::store::store_protection;
 use super::{Protection, is_new};
 use crate::Problem;
@@ -74,7 +74,10 @@ impl Protections {
                 .count();
             deployed < pool.size as usize
                 || may_release_member(pool, snapshot)
-                || settings.pools.get(&pool.id).is_some_and(|it| it.erases())
+                || settings
+                    .pools
+                    .get(&pool.id)
+                    .is_some_and(PoolSettings::erases)
         };
         self.erasure = match spec.pools().any(may_erase) {
             true => Erasure::read(ctx, &snapshot.machines).await?,
