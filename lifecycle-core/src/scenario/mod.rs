@@ -10,6 +10,7 @@ use self::world::world_before_change;
 use crate::model::count_with_noun;
 use crate::model::{Erase, OnNoSpare, Planner};
 use crate::prelude::*;
+use crate::spec::change_rules::check_palette_control_plane_size;
 use crate::validate::first_error;
 use crate::{
     ClusterSpec, Code, Finding, IsCancelled, Limits, MachineStatus, ManagedBy, Plan, PoolRole,
@@ -267,11 +268,15 @@ impl Scenario {
 
     pub fn resize(size: u32, to: u32, options: &RolloutOptions) -> Result<Self, Refusal> {
         let current = options.to_valid_spec(size, "size", "r1")?;
-        Self::new(
-            &current,
-            options.to_valid_spec(to, "to", "r1")?,
-            options.spare_machines,
-        )
+        let target = options.to_valid_spec(to, "to", "r1")?;
+        let mut scenario = Self::new(&current, target, options.spare_machines)?;
+
+        if options.backend == ManagedBy::Palette && options.role == PoolRole::ControlPlane {
+            scenario
+                .blockers
+                .extend(check_palette_control_plane_size(size, to));
+        }
+        Ok(scenario)
     }
 
     pub fn change(

@@ -11,6 +11,8 @@ use crate::{
 /// The time of every built world. The engine has no clock, and only differences between times matter.
 pub(super) const NOW_MS: Millis = 1_770_000_000_000;
 const CREATED_MS: Millis = NOW_MS - 30 * 86_400_000;
+/// A tag that no machine of a built world has.
+const GATEWAY_TAG: &str = "placeholder-gateway";
 
 /// Starts to build a [`World`] in which a cluster or a set of machine pools is running, healthy and up to date.
 ///
@@ -83,7 +85,12 @@ pub(super) fn world_before_change(
     add_nodes(&mut world, &placed, &hardware);
     world.desired.clusters.push(current.clone());
     for id in BTreeSet::from_iter(current.pcg_id.iter().chain(&target.pcg_id)) {
-        let gateway = PcgSpec::new(id, PoolSpec::control_plane("gateway", 1));
+        // The gateway's node is not in the world, so its pool would otherwise claim one of the spare machines.
+        let pool = PoolSpec {
+            tags: vec![GATEWAY_TAG.to_owned()],
+            ..PoolSpec::control_plane("gateway", 1)
+        };
+        let gateway = PcgSpec::new(id, pool);
         world.desired.pcgs.push(PcgSpec {
             managed_by: ManagedBy::Palette,
             ..gateway

@@ -54,6 +54,20 @@ proptest! {
 }
 
 #[test]
+fn only_palette_cannot_shrink_a_control_plane() {
+    for backend in [ManagedBy::Engine, ManagedBy::Palette, ManagedBy::ClusterApi] {
+        let options = RolloutOptions::new()
+            .role(PoolRole::ControlPlane)
+            .backend(backend);
+        let plan = plan_resize(3, 1, &options).unwrap();
+
+        let codes = Vec::from_iter(plan.blockers.iter().map(|it| it.code));
+        let expected = Vec::from_iter((backend == ManagedBy::Palette).then_some(Code::Unsupported));
+        assert_eq!((plan.feasible, codes), (expected.is_empty(), expected));
+    }
+}
+
+#[test]
 fn strategies_trade_machines_for_availability() {
     for backend in [ManagedBy::Engine, ManagedBy::Palette, ManagedBy::ClusterApi] {
         let figures = |strategy| {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use lifecycle_core::ManagedBy;
-use lifecycle_core::spec::Edit;
+use lifecycle_core::spec::{Edit, PoolsDocument};
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
@@ -99,11 +99,21 @@ fn comparable_fields(document: &AnyDocument) -> Result<Value, Error> {
     let mut fields = key_by_name(match &document.described {
         Described::Cluster(cluster) => json!(cluster),
         Described::Gateway(gateway) => json!(gateway),
-        Described::Pools(_) => json!(document.pools()?.with_inline_user_data()?),
+        Described::Pools(_) => pools_with_defaults(&document.pools()?.with_inline_user_data()?),
         Described::Profile(_) => json!(document.profile()?.with_inline_manifests()?),
     });
     sort_sets(&mut fields);
     Ok(fields)
+}
+
+/// Serialization omits a section that has only defaults. A change to one of its fields would then list the others too.
+fn pools_with_defaults(document: &PoolsDocument) -> Value {
+    let mut fields = json!(document);
+    for (index, pool) in document.pools.iter().enumerate() {
+        fields["pools"][index]["machines"] = json!(pool.machines);
+        fields["pools"][index]["ready"] = json!(pool.ready);
+    }
+    fields
 }
 
 /// Replaces each value of a patch with its JSON text, because a diff takes `false` and `null` for a missing value.
