@@ -19,6 +19,8 @@ use crate::{ObservedNode, ResourceKind};
 pub const PLAN_CHANGED: &str = "PLAN_CHANGED";
 
 const VERSION: u32 = 1;
+/// Separates the fingerprint of a pools document from that of its sizes.
+const SIZES_SEPARATOR: char = '+';
 
 /// The operation that a saved plan is for.
 #[data(Copy, Eq)]
@@ -209,6 +211,21 @@ impl SavedPlan {
         Self { document, ..self }.sort_and_compute_id()
     }
 
+    /// Binds the plan to the `size` of each pool, which the document's fingerprint omits for a pool that can be scaled.
+    /// `sizes` is empty if the document has no such pool.
+    pub(crate) fn with_document_sizes(mut self, sizes: &BTreeMap<String, u32>) -> Self {
+        if !sizes.is_empty() {
+            self.document = format!("{}{SIZES_SEPARATOR}{}", self.document, fingerprint(sizes));
+        }
+        self
+    }
+
+    /// Whether `wanted` has the document of this plan. A plan from an earlier release does not bind the sizes.
+    fn has_document_of(&self, wanted: &Self) -> bool {
+        let without_sizes = wanted.document.split(SIZES_SEPARATOR).next();
+        self.document == wanted.document || Some(&*self.document) == without_sizes
+    }
+
     /// Adds a node pool with its desired `size`. `is_removed` selects the nodes that will certainly be removed. Palette
     /// or Cluster API chooses any others.
     pub(crate) fn add_pool<'a>(
@@ -339,7 +356,7 @@ impl SavedPlan {
                 .with_evidence("requested", now));
         }
         let input = match self.purpose {
-            _ if self.document == wanted.document => return Ok(()),
+            _ if self.has_document_of(wanted) => return Ok(()),
             Purpose::Service => "different options",
             _ => "a different version of the document",
         };
@@ -418,4 +435,30 @@ pub(crate) fn plan_changed_error(name: &str, excess: &[String], consequence: &st
         .with_evidence("result", consequence)
         .with_hint("create a new plan, review it and apply it")
         .with_details(json!({ "more": excess }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn plan_from_an_earlier_release_accepts_any_sizes() {
+        let plan = |document: &str, size: Option<u32>| {
+            let sizes = BTreeMap::from_iter(size.map(|it| ("web".to_owned(), it)));
+            SavedPlan::new(
+                Purpose::Apply,
+                "lab",
+                Endpoints::default(),
+                document.to_owned(),
+            )
+            .with_document_sizes(&sizes)
+            .sort_and_compute_id()
+        };
+        let accepts = |saved: SavedPlan, wanted| saved.check_made_for_operation(&wanted).is_ok();
+
+        assert!(accepts(plan("a", None), plan("a", Some(2))));
+        assert!(accepts(plan("a", Some(2)), plan("a", Some(2))));
+        assert!(!accepts(plan("a", None), plan("b", Some(2))));
+        assert!(!accepts(plan("a", Some(3)), plan("a", Some(2))));
+    }
 }

@@ -168,7 +168,8 @@ pub(super) fn preview_with_options<'a>(
         releases.sort();
         let document = file.document.fingerprint(&texts);
         let name = &file.document.name;
-        let agreement = SavedPlan::new(Purpose::Apply, name, ctx.endpoints(), document);
+        let agreement = SavedPlan::new(Purpose::Apply, name, ctx.endpoints(), document)
+            .with_document_sizes(&file.document_sizes);
         let is_released = |machine: &Machine| released.contains(&*machine.system_id);
         let agreement = add_members_to_saved_plan(agreement, &snapshot, is_released);
         let agreement = add_allocations_to_saved_plan(agreement, &plan);

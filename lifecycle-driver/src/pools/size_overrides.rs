@@ -152,8 +152,11 @@ pub(super) async fn load_size_overrides<'a>(
     }
     let mut snapshot = read_snapshot(ctx, &file.document.name, None).await?;
     let mut file = file.into_owned();
-    let pools = file.document.pools.iter();
-    file.document_sizes = pools.map(|it| (it.name.clone(), it.size)).collect();
+    // A file that has been loaded before already has the overrides in place of its sizes.
+    if file.document_sizes.is_empty() {
+        let pools = file.document.pools.iter();
+        file.document_sizes = pools.map(|it| (it.name.clone(), it.size)).collect();
+    }
     observe_sizes_tag(ctx, &mut snapshot, &file.document_sizes).await?;
     apply_size_overrides(&snapshot, &mut file.document, &file.document_sizes);
     Ok(Cow::Owned(file))

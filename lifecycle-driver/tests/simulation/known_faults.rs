@@ -10,8 +10,6 @@ use serde::Deserialize;
 pub(crate) enum KnownFault {
     /// Issue 105. Palette ignores the reservation of a machine with kept disks.
     ClusterTakesReservedMachine,
-    /// Issue 105. A saved plan does not bind the size of a pool that has `min_size`.
-    SavedPlanAcceptsEditedSize,
     /// Issue 106. One failed read of Kubernetes ends the tick that would power a machine on.
     KubernetesOutageLeavesMachineOff,
     /// Issue 106. A run allocates a machine that has become available since its plan, which named another.

@@ -1,13 +1,11 @@
 //! Promise 3: we never exceed `max_parallel`, `max_lost` or a saved plan, and start no disruption during a pause.
 
 use lifecycle_driver::AffectedResource;
-use serde_json::Value;
 
 use super::{Attempt, Checker, POLL_MS, STALE_POWER_MS};
 use crate::checks::{Check, Verdict};
 use crate::edits::share_of;
 use crate::exemptions::Exemption;
-use crate::known_faults::KnownFault;
 use crate::pools::document::{Pool, REPLACE_LABEL};
 use crate::pools::host::Host;
 use crate::pools::other_people::is_cordoned_or_tainted;
@@ -302,16 +300,8 @@ impl Checker {
         let agreement = &plan.agreement;
 
         if run.command == Command::RunOutdatedPlan {
-            let has_only_new_sizes = !plan.document.has_other_pools(&run.document, |pool| {
-                pool["repair"] = Value::Null;
-                if !pool["min_size"].is_null() {
-                    pool["size"] = Value::Null;
-                }
-            });
-            let verdict =
-                Check::SavedPlan.requires(!write.kind.is_disruptive(), || attempt.describe());
             return Some(
-                verdict.despite(has_only_new_sizes, KnownFault::SavedPlanAcceptsEditedSize),
+                Check::SavedPlan.requires(!write.kind.is_disruptive(), || attempt.describe()),
             );
         }
 
