@@ -182,7 +182,13 @@ async fn run_apply_jobs(
             log_lines!("\n{}", format_document_heading(&job.document));
         }
         let plan = approval_state.plans[index].as_ref();
-        let replacements = plan.map_or(0, count_planned_replacements);
+        let mut replacements = plan.map_or(0, count_planned_replacements);
+        if replacements > 0 && arguments.plan.has_plan_file() {
+            replacements = job
+                .count_remaining_replacements()
+                .await
+                .unwrap_or(replacements);
+        }
         let limit = plan.filter(|_| approval_state.is_limited_to_plans);
         // Without its new profile version, a cluster could get another version than the plan showed.
         let mut earlier = jobs.iter().zip(&applied);
@@ -210,6 +216,12 @@ async fn run_apply_jobs(
 }
 
 impl ApplyJob {
+    /// An interrupted run may have done a part of a saved plan. Returns `None` if planning fails, which the run reports.
+    async fn count_remaining_replacements(&self) -> Option<u32> {
+        let preview = self.driver.preview(&self.document).await.ok()?;
+        preview.agreement().map(count_planned_replacements)
+    }
+
     async fn apply(
         &self,
         invocation: &Invocation,

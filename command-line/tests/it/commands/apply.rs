@@ -488,6 +488,88 @@ async fn replacement_count_excludes_added_machines() {
     assert_eq!(counts, ["1 of 2 replaced)", "2 of 2 replaced)"], "{output}");
 }
 
+#[cfg(unix)]
+#[tokio::test(flavor = "multi_thread")]
+async fn resumed_saved_plan_counts_the_remaining_replacements() {
+    let shell = Shell::start().await;
+    shell.write_pools(4, "jammy");
+    shell.succeed("apply pools.yaml --yes").await;
+    shell.write_pools(4, "noble");
+    shell.succeed("plan pools.yaml --out plan.json").await;
+
+    let apply = "apply pools.yaml --plan plan.json";
+    let (code, _) = send_ctrl_c_after_log_line(shell.command(apply), "(1 of 4 replaced)").await;
+    assert_eq!(code, Some(130));
+    let output = shell.succeed(apply).await;
+
+    let mut counts = output
+        .lines()
+        .filter_map(|line| line.strip_suffix(" replaced)")?.rsplit('(').next());
+    let (done, total) = counts.next_back().unwrap().split_once(" of ").unwrap();
+    assert!(done == total && total != "4", "{output}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn saved_plan_binds_the_size_of_a_scalable_pool() {
+    let shell = Shell::start().await;
+    let write = |size: u32, image: &str| {
+        let pool =
+            format!("{{name: web, size: {size}, min_size: 1, max_size: 4, image: ubuntu/{image}}}");
+        shell.write("pools.yaml", &format!("name: lab\npools: [{pool}]\n"));
+    };
+    write(1, "jammy");
+    shell.succeed("apply pools.yaml --yes").await;
+    shell.succeed("pools scale lab web 2").await;
+    shell.succeed("apply pools.yaml --yes").await;
+    write(1, "noble");
+    shell.succeed("plan pools.yaml --out plan.json").await;
+
+    write(2, "noble");
+    let error = shell.fail("apply pools.yaml --plan plan.json").await;
+    assert!(
+        error.contains("a different version of the document"),
+        "{error}"
+    );
+
+    write(1, "noble");
+    let output = shell.succeed("apply pools.yaml --plan plan.json").await;
+    assert!(output.contains(": 2 machines"), "{output}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn offline_plan_lists_only_the_changed_fields() {
+    let shell = Shell::start().await;
+    let pools =
+        |more: &str| format!("name: lab\npools: [{{name: web, size: 2, image: jammy{more}}}]\n");
+    shell.write("old.yaml", &pools(""));
+    shell.write(
+        "new.yaml",
+        &pools(", machines: {tags: [ssd]}, ready: {port: 22}"),
+    );
+
+    let output = shell.succeed("plan --from old.yaml new.yaml").await;
+    let fields = Vec::from_iter(
+        output
+            .split_whitespace()
+            .filter(|it| it.starts_with("pools/")),
+    );
+    assert_eq!(fields, ["pools/web/machines/tags", "pools/web/ready/port"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn offline_plan_gives_no_spare_machine_to_the_gateway() {
+    let shell = Shell::start().await;
+    let old = include_str!("../../../../examples/cluster.yaml");
+    shell.write("old.yaml", old);
+    shell.write("new.yaml", &old.replace("version: 1.0.0", "version: 1.1.0"));
+
+    let output = shell.succeed("plan --from old.yaml new.yaml").await;
+    assert!(
+        output.contains("5 to replace") && !output.contains("W_NO_SPARE"),
+        "{output}"
+    );
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn warning_about_a_gateway_document_is_printed_once() {
     let shell = Shell::start().await;
