@@ -360,7 +360,8 @@ impl Checker {
         };
         let has_succeeded = matches!(result, Some(Ok(())));
         let has_disrupted = run.changes.iter().any(|(kind, _)| kind.is_disruptive());
-        if has_disrupted || has_succeeded && !run.changes_members() || run.is_elsewhere() {
+        let must_be_rejected = run.is_elsewhere() || run.command == Command::RunOutdatedPlan;
+        if has_disrupted || has_succeeded && !run.changes_members() || must_be_rejected {
             self.trace.took_effect(&run.step);
         }
 
