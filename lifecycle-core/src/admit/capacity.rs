@@ -148,6 +148,36 @@ fn node_counts_by_zone(pool: &Pool<'_>) -> BTreeMap<String, u32> {
     zones.map(|((zone, _), n)| (zone.to_owned(), n)).collect()
 }
 
+/// Counts the machines that match a pool, and those that each constraint rules out.
+fn count_machines(fleet: &Fleet<'_>, pool: &PoolSpec) -> PoolCapacity {
+    let mut found = PoolCapacity {
+        pool: pool.id.clone(),
+        ..PoolCapacity::default()
+    };
+    let coming = compute_supply_forecast(fleet, fleet.index.memory, pool);
+    (found.returning, found.first_eta_ms) = (coming.returning, coming.first_ms);
+    for machine in &fleet.index.machines {
+        let state = unavailability_reason(fleet, fleet.index.memory, machine);
+        // Both the machine and the pool can report `Excluded`.
+        let misses = machine
+            .unmet_constraints(pool)
+            .filter(|miss| Some(*miss) != state);
+        let why: Vec<Constraint> = state.into_iter().chain(misses).collect();
+        for why in &why {
+            *found.excluded.entry(*why).or_default() += 1;
+        }
+        match why[..] {
+            [] => {
+                found.fitting += 1;
+                *found.zones.entry(machine.zone.clone()).or_default() += 1;
+            }
+            [Constraint::Quarantine] => found.quarantined += 1,
+            _ => {}
+        }
+    }
+    found
+}
+
 impl<'a> FreeMachineSupply<'a> {
     fn from_free_machines(fleet: &Fleet<'a>) -> Self {
         let memory = fleet.index.memory;
@@ -222,17 +252,33 @@ impl<'a> FreeMachineSupply<'a> {
         order.stable_sort_by_key(|(_, pool)| {
             (pool.role != PoolRole::ControlPlane, pool.id.as_str())
         });
-        let serve = |(place, pool): (usize, &PoolSpec)| {
+
+        // Each count visits every machine, so pools with the same constraints share it.
+        let mut counts = BTreeMap::new();
+        let mut pools: Vec<(usize, PoolCapacity)> = Vec::new();
+        for (place, pool) in order {
             let (live, load) =
                 known(pool).map_or((0, BTreeMap::new()), |p| (p.live, node_counts_by_zone(p)));
-            let missing = pool.size.saturating_sub(live);
-            (place, self.assign_to_pool(fleet, pool, missing, load))
-        };
-        let mut pools: Vec<(usize, PoolCapacity)> = order.into_iter().map(serve).collect();
+            let need = pool.size.saturating_sub(live);
+            let counted = counts
+                .entry(pool.constraints_key())
+                .or_insert_with(|| count_machines(fleet, pool));
+            let capacity = PoolCapacity {
+                pool: pool.id.clone(),
+                need,
+                available: self.take_machines(pool, need, load),
+                ..counted.clone()
+            };
+            pools.push((place, capacity));
+        }
+
         pools.stable_sort_by_key(|(place, _)| *place);
         let mut pools: Vec<PoolCapacity> = pools.into_iter().map(|(_, p)| p).collect();
+        let mut spares = BTreeMap::new();
         for (found, pool) in pools.iter_mut().zip(cluster.pools()) {
-            found.spare = self.count_matching_machines(pool);
+            found.spare = *spares
+                .entry(pool.constraints_key())
+                .or_insert_with(|| self.count_matching_machines(pool));
         }
         CapacityReport {
             enough: pools.iter().all(|p| p.missing() == 0),
@@ -248,32 +294,8 @@ impl<'a> FreeMachineSupply<'a> {
         need: u32,
         load: BTreeMap<String, u32>,
     ) -> PoolCapacity {
-        let mut found = PoolCapacity {
-            pool: pool.id.clone(),
-            need,
-            ..PoolCapacity::default()
-        };
-        let coming = compute_supply_forecast(fleet, fleet.index.memory, pool);
-        (found.returning, found.first_eta_ms) = (coming.returning, coming.first_ms);
-        for machine in &fleet.index.machines {
-            let state = unavailability_reason(fleet, fleet.index.memory, machine);
-            // Both the machine and the pool can report `Excluded`.
-            let misses = machine
-                .unmet_constraints(pool)
-                .filter(|miss| Some(*miss) != state);
-            let why: Vec<Constraint> = state.into_iter().chain(misses).collect();
-            for why in &why {
-                *found.excluded.entry(*why).or_default() += 1;
-            }
-            match why[..] {
-                [] => {
-                    found.fitting += 1;
-                    *found.zones.entry(machine.zone.clone()).or_default() += 1;
-                }
-                [Constraint::Quarantine] => found.quarantined += 1,
-                _ => {}
-            }
-        }
+        let mut found = count_machines(fleet, pool);
+        found.need = need;
         found.available = self.take_machines(pool, need, load);
         found.spare = self.count_matching_machines(pool);
         found

@@ -67,6 +67,12 @@ impl<'a> Cluster<'a> {
         self.pools.iter().flat_map(|p| &p.nodes)
     }
 
+    /// If two pools have a node with the same ID, the first pool's node counts.
+    pub(crate) fn nodes_by_id(&self) -> BTreeMap<&'a str, &NodeView<'a>> {
+        let nodes = self.pools.iter().rev().flat_map(|pool| &pool.nodes);
+        nodes.map(|node| (node.id, node)).collect()
+    }
+
     pub(crate) fn node_context<'c>(&'c self, pool: &'c Pool<'a>) -> NodeContext<'c> {
         NodeContext {
             cluster: self.id,

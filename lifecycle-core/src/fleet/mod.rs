@@ -236,11 +236,12 @@ impl<'a> Fleet<'a> {
         let owner = m.owner.as_ref()?;
         let cluster = self.find_cluster(&owner.cluster)?;
         let name = owner.pool.as_deref()?;
-        // The sorted views are faster to search, but also have the removed pools, whose size is 0.
-        let indexed = cluster
-            .pool(name)
-            .map(|it| it.spec)
-            .filter(|it| it.size > 0);
+
+        // The sorted views are faster to search, but also have synthetic specs of size 0 for the removed pools.
+        let workers = cluster.spec.workers.as_ptr_range();
+        let is_declared =
+            |it: &&PoolSpec| it.size > 0 || workers.contains(&core::ptr::from_ref(*it));
+        let indexed = cluster.pool(name).map(|it| it.spec).filter(is_declared);
         indexed.or_else(|| cluster.spec.pool(name))
     }
 

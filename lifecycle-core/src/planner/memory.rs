@@ -34,6 +34,8 @@ pub(crate) fn build_next_memory(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) 
             }
         }
     }
+
+    let mut nodes_by_cluster: BTreeMap<&str, BTreeMap<&str, &NodeView<'_>>> = BTreeMap::new();
     for (key, mem) in &old.nodes {
         let known = key.split_once('/');
         let known = known.and_then(|(cluster, node)| Some((fleet.find_cluster(cluster)?, node)));
@@ -42,10 +44,16 @@ pub(crate) fn build_next_memory(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) 
         };
         if c.is_observation_incomplete() {
             out.memory.nodes.insert(key.clone(), mem.clone());
-        } else if let Some(view) = c.pools.iter().find_map(|p| p.find_node(node)) {
+            continue;
+        }
+        let nodes = nodes_by_cluster
+            .entry(c.id)
+            .or_insert_with(|| c.nodes_by_id());
+        if let Some(view) = nodes.get(node) {
             remember_node(fleet, c, view, out);
         }
     }
+
     for m in &index.in_input_order {
         remember_exclusion(fleet, m, out);
     }

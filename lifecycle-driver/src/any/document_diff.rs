@@ -1,6 +1,6 @@
 //! Lists the fields in which two versions of a document differ.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::{Edit, PoolsDocument};
@@ -30,8 +30,9 @@ pub(super) fn diff_documents(
     let mut warnings = Vec::new();
     let mut changes = BTreeMap::new();
     diffs.retain(|it| !is_same_image(it));
+    let entries = added_or_removed_entries(&diffs);
     for diff in &diffs {
-        let Some((name, change)) = describe_field(diff, &diffs) else {
+        let Some((name, change)) = describe_field(diff, &entries) else {
             continue;
         };
         match reason_palette_ignores(diff, after) {
@@ -154,17 +155,21 @@ fn key_by_name(mut fields: Value) -> Value {
     fields
 }
 
-/// Describes a changed field. An entry that is added or removed is described once, by its name.
-fn describe_field(diff: &FieldDiff, all: &[FieldDiff]) -> Option<(String, String)> {
+/// Returns the paths of the list entries that are added or removed, such as `/pools/web/`.
+fn added_or_removed_entries(diffs: &[FieldDiff]) -> BTreeSet<&str> {
     let is_added_or_removed = |it: &&FieldDiff| it.current.is_null() || it.desired.is_null();
-    let entries = all
-        .iter()
-        .filter(is_added_or_removed)
-        .filter_map(|it| it.path.strip_suffix("name"));
-    let mut entries = entries.filter(|it| it.ends_with('/') && it.matches('/').count() == 3);
-    if let Some(entry) =
-        entries.find(|entry| diff.path.starts_with(entry) && !entry.starts_with("/control_plane"))
-    {
+    let diffs = diffs.iter().filter(is_added_or_removed);
+    let entries = diffs.filter_map(|it| it.path.strip_suffix("name"));
+    entries
+        .filter(|it| it.ends_with('/') && !it.starts_with("/control_plane"))
+        .collect()
+}
+
+/// Describes a changed field. An entry that is added or removed is described once, by its name.
+fn describe_field(diff: &FieldDiff, entries: &BTreeSet<&str>) -> Option<(String, String)> {
+    let entry = diff.path.match_indices('/').nth(2);
+    let entry = entry.map(|(end, _)| &diff.path[..=end]);
+    if let Some(entry) = entry.filter(|it| entries.contains(it)) {
         let change = if diff.current.is_null() {
             "added"
         } else {

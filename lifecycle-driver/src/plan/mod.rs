@@ -2,6 +2,7 @@
 
 pub(crate) mod approval;
 pub(crate) mod diff;
+pub(crate) mod pace;
 pub(crate) mod planned_vs_actual;
 pub(crate) mod preview;
 pub(crate) mod render;

@@ -5,11 +5,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Formatter};
 
-use lifecycle_core::{DeployMode, PackValueChange, Plan, Verb, duration_text};
+use lifecycle_core::{PackValueChange, Plan, Verb, duration_text};
 use maas_client::{Client, MachineFilter};
 use sdk_transport::text::{OneLine, into_one_line};
 use sdk_transport::{Error, Suggestion};
 
+use super::pace::Pace;
 pub(crate) use super::saved_plan::PoolTurnover;
 pub(crate) use super::{format_count, join_names_truncated};
 use crate::inventory::list_machines_by_filter;
@@ -260,7 +261,7 @@ impl PlanView {
         plan: &Plan,
         noun: &str,
     ) {
-        let mut totals = [0; 3];
+        let (mut totals, paces) = ([0; 3], Pace::of_pools(plan));
         for (name, pool) in pools {
             let replaced = pool.leaving.min(pool.joining);
             let (added, removed) = (pool.joining - replaced, pool.leaving - replaced);
@@ -270,7 +271,7 @@ impl PlanView {
                 count => format!("{} and {count} more", self.names(&pool.names)),
             };
             if replaced > 0 {
-                let pace = self.describe_pace(plan, name, replaced);
+                let pace = self.describe_pace(paces.get(&**name), replaced);
                 self.add_pool_row(
                     LineKind::Replace,
                     name,
@@ -291,36 +292,12 @@ impl PlanView {
     }
 
     /// Describes how many of the `replaced` nodes of a pool are replaced at once, if the plan shows it.
-    pub(crate) fn describe_pace(
-        &mut self,
-        plan: &Plan,
-        pool: &str,
-        replaced: usize,
-    ) -> Option<String> {
-        let most_at_once = |is_verb: fn(&Verb) -> bool| {
-            let instants = plan.steps.chunk_by(|one, next| one.at_ms == next.at_ms);
-            let counts = instants.map(|steps| {
-                let actions = steps.iter().flat_map(|step| &step.actions);
-                actions
-                    .filter(|it| is_verb(&it.verb) && it.pool() == Some(pool))
-                    .count()
-            });
-            counts.max().unwrap_or(0)
-        };
-        let released = most_at_once(|verb| matches!(verb, Verb::Release { .. }));
-        match released.min(most_at_once(|verb| matches!(verb, Verb::Deploy { .. }))) {
-            count if count == 0 || replaced < 2 => None,
+    pub(crate) fn describe_pace(&mut self, pace: Option<&Pace>, replaced: usize) -> Option<String> {
+        let pace = pace.filter(|_| replaced > 1)?;
+        match pace.replaced_at_once() {
+            0 => None,
             1 => {
-                let joins = |verb: &Verb| {
-                    matches!(
-                        verb,
-                        Verb::Deploy {
-                            mode: DeployMode::JoinWorker,
-                            ..
-                        }
-                    )
-                };
-                self.is_serial |= plan_has_action(plan, joins, pool);
+                self.is_serial |= pace.has_workers;
                 Some("one at a time".to_owned())
             }
             count => Some(format!("{count} at a time")),

@@ -6,6 +6,7 @@ use call_definitions::data;
 use lifecycle_core::{Plan, Verb};
 
 use super::store::ownership::node_name;
+use crate::plan::pace::Pace;
 use crate::plan::render::{LineKind, PlanView, describe_causes, display_as_plan, with_remarks};
 use crate::{Problem, SavedPlan};
 
@@ -141,7 +142,7 @@ impl PoolsPreview {
                 .filter(|it| matches!(it.verb, Verb::Record { .. }))
                 .filter_map(|it| it.node()),
         );
-        let mut totals = [0; 3];
+        let (mut totals, paces) = ([0; 3], Pace::of_pools(&self.plan));
         for (name, mut pool) in machine_moves(&self.plan) {
             // An interrupted run has begun these deployments. They still replace or add a machine.
             let deployed = BTreeSet::from_iter(
@@ -188,7 +189,7 @@ impl PoolsPreview {
                 let remarks = [
                     describe_causes(&self.plan, name),
                     image.clone(),
-                    view.describe_pace(&self.plan, name, replaced),
+                    view.describe_pace(paces.get(name), replaced),
                 ];
                 let parts = Vec::from_iter(parts.into_iter().flatten()).join("; ");
                 view.add_pool_row(LineKind::Replace, name, with_remarks(&parts, remarks));

@@ -4,7 +4,7 @@ use crate::guard_holds;
 use crate::prelude::*;
 use crate::{
     Action, ClusterObs, DeployMode, Drain, DrainBy, DrainState, Erase, MachineStatus, Millis, Node,
-    Owner, PendingAction, Power, RecordField, Tri, Verb, ms_of,
+    Observed, Owner, PendingAction, Power, RecordField, Tri, Verb, ms_of,
 };
 
 use super::{Effect, Simulation, cluster_and_node_names};
@@ -278,7 +278,7 @@ impl Simulation {
             }
             Verb::DeleteNodeObject { node } => {
                 self.update_node(cluster, node, |n| n.object = false);
-                self.remove_gone_nodes(cluster);
+                self.remove_node_if_gone(cluster, node);
             }
             Verb::ApplyInPlace {
                 node,
@@ -307,16 +307,32 @@ impl Simulation {
         }
     }
 
-    /// Removes nodes that have neither a Node object nor a machine.
+    /// Removes one node at once. The next step looks for others, because a search after each action would be quadratic.
+    fn remove_node_if_gone(&mut self, cluster: &str, node: &str) {
+        let observed = &mut self.world.observed;
+        if let Some(index) = observed.node_index(cluster, node)
+            && is_gone(observed, &observed.nodes[index])
+        {
+            observed.nodes.remove(index);
+        }
+        self.released_from.insert(cluster.to_owned());
+    }
+
     pub(super) fn remove_gone_nodes(&mut self, cluster: &str) {
         let mut nodes = core::mem::take(&mut self.world.observed.nodes);
-        let o = &self.world.observed;
-        let has_machine = |n: &Node| {
-            let at = n.system_id.as_deref().and_then(|s| o.machine_index(s));
-            at.and_then(|i| o.machines[i].owner.as_ref())
-                .is_some_and(|own| own.node.as_ref() == Some(&n.id) && own.cluster == n.cluster)
-        };
-        nodes.retain(|n| n.object || n.cluster != cluster || has_machine(n));
+        nodes.retain(|node| node.cluster != cluster || !is_gone(&self.world.observed, node));
         self.world.observed.nodes = nodes;
     }
+}
+
+/// Returns whether a node has neither a Node object nor a machine.
+fn is_gone(observed: &Observed, node: &Node) -> bool {
+    if node.object {
+        return false;
+    }
+
+    let index = node.system_id.as_deref();
+    let index = index.and_then(|id| observed.machine_index(id));
+    let owner = index.and_then(|index| observed.machines[index].owner.as_ref());
+    !owner.is_some_and(|it| it.node.as_ref() == Some(&node.id) && it.cluster == node.cluster)
 }
