@@ -911,6 +911,71 @@ export interface DisownedMachines {
   toString(): string;
 }
 
+/** The results of checking one document of a set. */
+export interface DocumentCheck {
+  /** The file that the document was read from. */
+  file: string;
+  /** The kind of the document. */
+  kind: DocumentKind;
+  /** The name of the document. */
+  name: string;
+  /** The checks and their findings. */
+  preflight: Preflight;
+}
+
+/** The kind of a document: cluster, gateway, machine pools or cluster profile. */
+export type DocumentKind = 'cluster' | 'gateway' | 'pools' | 'profile';
+
+/** The result for one document of a set. One of the optional fields is set. */
+export interface DocumentOutcome {
+  /** The result of applying a cluster. */
+  cluster?: AppliedCluster | null;
+  /** The result of deleting a cluster or gateway. */
+  deleted_cluster?: DeletedCluster | null;
+  /** The result of deleting a cluster profile. */
+  deleted_profile?: DeletedProfile | null;
+  /** The file that the document was read from. */
+  file: string;
+  /** The result of applying a gateway. */
+  gateway?: InstalledGateway | null;
+  /** The kind of the document. */
+  kind: DocumentKind;
+  /** The name of the document. */
+  name: string;
+  /** The result of applying machine pools. */
+  pools?: AppliedPools | null;
+  /** The result of applying a cluster profile. */
+  profile?: AppliedProfile | null;
+  /** The result of deleting machine pools. */
+  released_pools?: ReleasedPools | null;
+}
+
+/** The plan for one document of a set. One of the last five fields has its details. */
+export interface DocumentPreview {
+  /** The plan to save and approve. Absent if there are blockers, and in an offline plan. */
+  agreement?: SavedPlan | null;
+  /** Problems of this document that prevent the whole run. */
+  blockers: Problem[];
+  /** The preview of applying a cluster or gateway. */
+  cluster?: ClusterPreview | null;
+  /** The preview of a deletion. */
+  deletion?: DeletionPreview | null;
+  /** The file that the document was read from. */
+  file: string;
+  /** Whether the run has anything to do for this document. */
+  has_changes: boolean;
+  /** The kind of the document. */
+  kind: DocumentKind;
+  /** The name of the document. */
+  name: string;
+  /** The change from the earlier version of the document, in an offline plan. */
+  offline?: OfflinePreview | null;
+  /** The preview of applying machine pools. */
+  pools?: PoolsPreview | null;
+  /** The preview of applying a cluster profile. */
+  profile?: ProfilePreview | null;
+}
+
 /** Observed state of a node's drain. */
 export interface Drain {
   /** What is blocking the drain, such as `pdb namespace/name` for a PodDisruptionBudget. */
@@ -2039,6 +2104,30 @@ export interface ObservedNode {
   zone?: string | null;
 }
 
+/** The change between two versions of a document, planned without any server. */
+export interface OfflinePreview {
+  /** Problems that prevent the change. */
+  blockers: Problem[];
+  /** The changed fields, each with a description of the change. */
+  changes: Record<string, string>;
+  /** Whether the change is possible, which means that `blockers` is empty. */
+  feasible: boolean;
+  /** Whether only the new version has the document. */
+  is_new?: boolean;
+  /** Whether only the earlier version has the document. */
+  is_removed?: boolean;
+  /** The back end that applies the document. */
+  managed_by: ManagedBy;
+  /** The name of the document. */
+  name: string;
+  /** The steps and risks of the change. */
+  plan: Plan;
+  /** Changed fields that have no effect. */
+  warnings?: Problem[];
+  /** Formats the value as text. */
+  toString(): string;
+}
+
 /** Action to take if draining a node takes longer than the pool's drain deadline. */
 export type OnDrainDeadline = 'wait' | 'force';
 
@@ -3017,8 +3106,8 @@ export interface RolloutMemory {
 }
 
 /**
- * A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `plan`
- * restricts an operation to it.
+ * A saved plan: the machines that an operation may allocate, release or redeploy, and the settings that it may change.
+ * A preview produces it, and `plan` restricts an operation to it.
  */
 export interface SavedPlan {
   /** The number of nodes that may be removed from each pool, where Palette or Cluster API chooses the nodes. */
@@ -3038,6 +3127,11 @@ export interface SavedPlan {
   place: Endpoints;
   /** The operation that the plan is for. */
   purpose: Purpose;
+  /**
+   * The settings that may change, and the versions that names resolved to. A value that may be secret is `changed`.
+   * Absent in a plan that does not restrict settings.
+   */
+  settings?: Record<string, string> | null;
   /** System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready. */
   staying?: string[];
   /** The number of machines that may be allocated for each pool. */
@@ -3115,6 +3209,40 @@ export interface ServicedPools {
   machines: string[];
   /** The name of the cluster or machine pools document. */
   name: string;
+  /** Formats the value as text. */
+  toString(): string;
+}
+
+/** The results of checking a set of documents. */
+export interface SetCheck {
+  /** The results for each document, in the order in which they are applied. */
+  documents: DocumentCheck[];
+  /** Whether no check of any document found an error. */
+  ok: boolean;
+  /** Formats the value as text. */
+  toString(): string;
+}
+
+/** The result of applying or deleting a set of documents. */
+export interface SetOutcome {
+  /** The result for each document, in the order of the run. A deletion omits the documents that did not exist. */
+  documents: DocumentOutcome[];
+  /** The duration of the run in seconds, on the driver's clock. */
+  duration_s: number;
+  /** Formats the value as text. */
+  toString(): string;
+}
+
+/** The plan for a set of documents. Pass it to the run as its saved plan, or store it as JSON. */
+export interface SetPreview {
+  /** The plan of each document, in the order of the run. */
+  documents: DocumentPreview[];
+  /** Whether the run can start, which means that no document has a blocker. */
+  feasible: boolean;
+  /** Whether the run has anything to do. */
+  has_changes: boolean;
+  /** Whether a document replaces cluster or gateway nodes, and needs approval for that. */
+  needs_approval: boolean;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3549,6 +3677,9 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   Difference: { prints: true, fields: {} },
   DisownPreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
   DisownedMachines: { prints: true, fields: { warnings: 'Problem' } },
+  DocumentCheck: { prints: false, fields: { preflight: 'Preflight' } },
+  DocumentOutcome: { prints: false, fields: { cluster: 'AppliedCluster', deleted_cluster: 'DeletedCluster', deleted_profile: 'DeletedProfile', gateway: 'InstalledGateway', pools: 'AppliedPools', profile: 'AppliedProfile', released_pools: 'ReleasedPools' } },
+  DocumentPreview: { prints: false, fields: { blockers: 'Problem', cluster: 'ClusterPreview', deletion: 'DeletionPreview', offline: 'OfflinePreview', pools: 'PoolsPreview', profile: 'ProfilePreview' } },
   Eligibility: { prints: true, fields: {} },
   Event: { prints: true, fields: { difference: 'Difference', problem: 'Problem', resource: 'Resource' } },
   Finding: { prints: true, fields: {} },
@@ -3560,6 +3691,7 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   MachineHolders: { prints: true, fields: { machines: 'HeldMachine', warnings: 'Problem' } },
   Manifests: { prints: true, fields: { warnings: 'Problem' } },
   NetworkPlan: { prints: false, fields: { findings: 'Finding' } },
+  OfflinePreview: { prints: true, fields: { blockers: 'Problem', plan: 'Plan', warnings: 'Problem' } },
   Plan: { prints: true, fields: { blockers: 'Finding', risks: 'Finding' } },
   PoolsPreview: { prints: true, fields: { blockers: 'Problem', plan: 'Plan', warnings: 'Problem' } },
   Preflight: { prints: true, fields: { checks: 'Check' } },
@@ -3571,6 +3703,9 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   Resource: { prints: true, fields: {} },
   ServicePreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
   ServicedPools: { prints: true, fields: {} },
+  SetCheck: { prints: true, fields: { documents: 'DocumentCheck' } },
+  SetOutcome: { prints: true, fields: { documents: 'DocumentOutcome' } },
+  SetPreview: { prints: true, fields: { documents: 'DocumentPreview' } },
   UpdatePreview: { prints: true, fields: { changes: 'ClusterChange', plan: 'Plan', warnings: 'Problem' } },
   UpdatedCluster: { prints: true, fields: { changes: 'ClusterChange', comparison: 'Comparison', plan: 'Plan', warnings: 'Problem' } },
 };

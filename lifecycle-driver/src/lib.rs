@@ -42,6 +42,7 @@ mod problem;
 pub mod progress;
 mod reconcile;
 mod region;
+mod set;
 #[doc(hidden)]
 pub mod simulated_host;
 mod status;
@@ -49,12 +50,14 @@ pub mod stored_file;
 
 pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
 pub use any::machine_holders;
+pub use any::offline_preview::OfflinePreview;
 pub use deletion::{DeletedCluster, DeletionPreview, Leftover};
 pub use document::{
     ClusterFile, ClusterFile as ClusterDocument, DocumentRef, GatewayFile as GatewayDocument,
 };
 pub use holders::{HeldMachine, HolderKind, MachineHolders};
 pub use inventory::IN_MAINTENANCE;
+pub use inventory::reservations::RESERVED_MACHINE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
 pub use palette::{
     AppliedProfile, CreatedCluster, DeletedProfile, Driver, ProfileAction, ProfileChange,
@@ -62,14 +65,15 @@ pub use palette::{
     UpdatePreview, UpdatedCluster, gateway, select_pool_to_scale,
 };
 pub use plan::diff::{Change, EDITS, Edit};
+pub use plan::endpoints::Endpoints;
+pub use plan::loss_limit::TOO_MANY_LOST;
 pub use plan::planned_vs_actual::{Comparison, Figures};
 pub use plan::preview::{
     APPROVAL_NEEDED, AppliedCluster, ApplyOptions, ClusterPreview, Unfinished,
 };
 #[doc(hidden)]
 pub use plan::render::{Line, LineKind, PlanView, timed_steps};
-pub use plan::safety_limits::TOO_MANY_LOST;
-pub use plan::saved_plan::{AffectedResource, Endpoints, PLAN_CHANGED, Purpose, SavedPlan};
+pub use plan::saved_plan::{AffectedResource, PLAN_CHANGED, Purpose, SavedPlan};
 pub use pools::{PoolDriver, PoolsDocument, PoolsFile};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
 pub use problem::{Evidence, Problem};
@@ -79,6 +83,12 @@ pub use reconcile::event::{Difference, Event, EventKind, Figure};
 pub use reconcile::operation::{Operation, Remainder};
 pub use reconcile::options::WatchOptions;
 pub use region::OTHER_REGION;
+#[doc(hidden)]
+pub use set::stepwise;
+pub use set::{
+    DocumentCheck, DocumentOutcome, DocumentPreview, DocumentSet, NOT_STARTED, SetCheck,
+    SetOptions, SetOutcome, SetPlan, SetPreview,
+};
 pub use status::created_resources::{Created, Holder, Resource, ResourceKind};
 pub use status::{
     ObservedCondition, ObservedMachine, ObservedNode, RepairStatus, Status, UnreadyPack,

@@ -12,7 +12,7 @@ use sdk_transport::{Error, ErrorKind};
 use crate::ObservedNode;
 use crate::deletion::cluster_of_api_server_dns_name;
 use crate::inventory::{MachineSummary, list_machines_by_filter};
-use crate::plan::saved_plan::Endpoints;
+use crate::plan::endpoints::Endpoints;
 use crate::status::node_machines::{MachineIdentity, PROVIDER_SWAP_SIZE, match_nodes};
 
 /// The code of the error that an operation returns if a cluster's machines are in another MAAS region.

@@ -203,6 +203,7 @@ const CROSS_BACK_END_MODULES: &[&str] = &[
     // Checks the assumptions that the Palette back end makes.
     "doctor.rs",
     "any",
+    "set",
     "cluster_api/worker_machines.rs",
     "ffi",
     "former_names.rs",

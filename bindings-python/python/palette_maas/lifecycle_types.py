@@ -1095,6 +1095,71 @@ class DisownedMachines(Data):
     """The warnings of the preview."""
 
 
+class DocumentCheck(Data):
+    """The results of checking one document of a set."""
+
+    file: str
+    """The file that the document was read from."""
+    kind: DocumentKind
+    """The kind of the document."""
+    name: str
+    """The name of the document."""
+    preflight: Preflight
+    """The checks and their findings."""
+
+
+class DocumentOutcome(Data):
+    """The result for one document of a set. One of the optional fields is set."""
+
+    cluster: AppliedCluster | None = None
+    """The result of applying a cluster."""
+    deleted_cluster: DeletedCluster | None = None
+    """The result of deleting a cluster or gateway."""
+    deleted_profile: DeletedProfile | None = None
+    """The result of deleting a cluster profile."""
+    file: str
+    """The file that the document was read from."""
+    gateway: InstalledGateway | None = None
+    """The result of applying a gateway."""
+    kind: DocumentKind
+    """The kind of the document."""
+    name: str
+    """The name of the document."""
+    pools: AppliedPools | None = None
+    """The result of applying machine pools."""
+    profile: AppliedProfile | None = None
+    """The result of applying a cluster profile."""
+    released_pools: ReleasedPools | None = None
+    """The result of deleting machine pools."""
+
+
+class DocumentPreview(Data):
+    """The plan for one document of a set. One of the last five fields has its details."""
+
+    agreement: SavedPlan | None = None
+    """The plan to save and approve. Absent if there are blockers, and in an offline plan."""
+    blockers: list[Problem]
+    """Problems of this document that prevent the whole run."""
+    cluster: ClusterPreview | None = None
+    """The preview of applying a cluster or gateway."""
+    deletion: DeletionPreview | None = None
+    """The preview of a deletion."""
+    file: str
+    """The file that the document was read from."""
+    has_changes: bool
+    """Whether the run has anything to do for this document."""
+    kind: DocumentKind
+    """The kind of the document."""
+    name: str
+    """The name of the document."""
+    offline: OfflinePreview | None = None
+    """The change from the earlier version of the document, in an offline plan."""
+    pools: PoolsPreview | None = None
+    """The preview of applying machine pools."""
+    profile: ProfilePreview | None = None
+    """The preview of applying a cluster profile."""
+
+
 class Drain(TypedDict):
     """Observed state of a node's drain."""
 
@@ -2364,6 +2429,29 @@ class ObservedNode(Data):
     """The MAAS zone."""
 
 
+class OfflinePreview(Data):
+    """The change between two versions of a document, planned without any server."""
+
+    blockers: list[Problem]
+    """Problems that prevent the change."""
+    changes: dict[str, str]
+    """The changed fields, each with a description of the change."""
+    feasible: bool
+    """Whether the change is possible, which means that `blockers` is empty."""
+    is_new: bool = False
+    """Whether only the new version has the document."""
+    is_removed: bool = False
+    """Whether only the earlier version has the document."""
+    managed_by: ManagedBy
+    """The back end that applies the document."""
+    name: str
+    """The name of the document."""
+    plan: Plan
+    """The steps and risks of the change."""
+    warnings: list[Problem] = default([])
+    """Changed fields that have no effect."""
+
+
 class Opening(TypedDict):
     """One occurrence of a maintenance window."""
 
@@ -3397,8 +3485,8 @@ class RolloutWaiting(Data, of='Rollout'):
 
 
 class SavedPlan(Data):
-    """A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `plan`
-    restricts an operation to it.
+    """A saved plan: the machines that an operation may allocate, release or redeploy, and the settings that it may change.
+    A preview produces it, and `plan` restricts an operation to it.
     """
 
     chosen: dict[str, int]
@@ -3417,6 +3505,10 @@ class SavedPlan(Data):
     """The endpoints that the plan is valid for."""
     purpose: Purpose
     """The operation that the plan is for."""
+    settings: dict[str, str] | None = None
+    """The settings that may change, and the versions that names resolved to. A value that may be secret is `changed`.
+    Absent in a plan that does not restrict settings.
+    """
     staying: list[str] = default([])
     """System IDs of the `unfinished` machines that the plan keeps. They may be released only if they have never been ready."""
     taken: dict[str, int]
@@ -3498,6 +3590,37 @@ class ServicedPools(Data):
     """Hostnames of the serviced machines, including machines that an earlier call finished."""
     name: str
     """The name of the cluster or machine pools document."""
+
+
+class SetCheck(Data):
+    """The results of checking a set of documents."""
+
+    documents: list[DocumentCheck]
+    """The results for each document, in the order in which they are applied."""
+    ok: bool
+    """Whether no check of any document found an error."""
+
+
+class SetOutcome(Data):
+    """The result of applying or deleting a set of documents."""
+
+    documents: list[DocumentOutcome]
+    """The result for each document, in the order of the run. A deletion omits the documents that did not exist."""
+    duration_s: int
+    """The duration of the run in seconds, on the driver's clock."""
+
+
+class SetPreview(Data):
+    """The plan for a set of documents. Pass it to the run as its saved plan, or store it as JSON."""
+
+    documents: list[DocumentPreview]
+    """The plan of each document, in the order of the run."""
+    feasible: bool
+    """Whether the run can start, which means that no document has a blocker."""
+    has_changes: bool
+    """Whether the run has anything to do."""
+    needs_approval: bool
+    """Whether a document replaces cluster or gateway nodes, and needs approval for that."""
 
 
 class Status(Data):
@@ -3881,6 +4004,8 @@ DeployMode = Literal['init', 'join_control_plane', 'join_worker']
 """How a newly deployed node enters its cluster."""
 DiagnosticCode = Literal['ClockWentBackwards', 'ClockJumpedForward', 'ClockHwmReset', 'ObservationFromFuture', 'Unmanaged', 'MachineNotListed', 'TimeInFuture', 'MachineOwnedTwice', 'DuplicateId', 'UnknownPool', 'LimitExceeded']
 """Types of inconsistency in the engine's input."""
+DocumentKind = Literal['cluster', 'gateway', 'pools', 'profile']
+"""The kind of a document: cluster, gateway, machine pools or cluster profile."""
 DrainBy = Literal['none', 'engine', 'operator']
 """The party that started draining a node."""
 DrainState = Literal['done', 'blocked', 'running']

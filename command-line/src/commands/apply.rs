@@ -6,29 +6,25 @@ use std::time::Duration;
 
 use clap::Args;
 use lifecycle_core::Pct;
-use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome, AnyPreview};
+use lifecycle_driver::any::{AnyDocument, AnyOutcome, AnyPreview};
 use lifecycle_driver::pools::OUTSIDE_WINDOW;
 use lifecycle_driver::progress::count_planned_replacements;
-use lifecycle_driver::{ApplyOptions, PlanView, Problem, SavedPlan, TOO_MANY_LOST};
+use lifecycle_driver::stepwise::{SetMember, SetRun, preview_members};
+use lifecycle_driver::{ApplyOptions, Operation, PlanView, Problem, SavedPlan, TOO_MANY_LOST};
 use sdk_transport::Error;
 
-use crate::commands::plan::{
-    self, PlanArguments, build_view, fetch_status_if_exists, preview_document, set_target,
-};
+use crate::commands::plan::{self, PlanArguments, build_view, fetch_status_if_exists, set_target};
 use crate::commands::pools::{self, HookArgs};
 use crate::commands::service_machines::parse_seconds;
 use crate::context::driver_selection::BackendArgs;
 use crate::help::APPROVAL_OPTIONS;
-use crate::input::dependencies::{Dependencies, uses_profile};
 use crate::input::documents::{DocumentArgs, log_document_warnings};
 use crate::input::inapplicable_options::{self, OptionScope};
 use crate::input::saved_plan::PlanFileArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::metrics;
 use crate::output::apply_report::RunReport;
-use crate::output::document_results::{
-    self, DocumentResult, format_document_heading, is_human_readable_format,
-};
+use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
 use crate::output::plan_text::log_plan;
 use crate::output::plans::shows_all;
 use crate::output::progress::{LogArgs, run_with_progress_and_event_callback};
@@ -94,12 +90,6 @@ fn parse_timeout(text: &str) -> Result<Duration, String> {
     }
 }
 
-/// A document and the driver that applies it.
-struct ApplyJob {
-    document: AnyDocument,
-    driver: AnyDriver,
-}
-
 pub(crate) async fn run(
     invocation: &Invocation,
     arguments: ApplyArguments,
@@ -124,24 +114,21 @@ pub(crate) async fn apply_documents(
     if let Some(address) = arguments.listen {
         invocation.serve_metrics(address).await?;
     }
-    let dependencies = Dependencies::plan(invocation, &documents).await?;
-    let mut jobs = Vec::new();
-    for document in documents {
-        let driver = invocation
-            .create_driver_for_apply(&arguments.backend, &document)
-            .await?;
-        let driver = pools::add_shell_hooks_to_pool_driver(driver, &arguments.hooks);
-        let driver = driver
+    let configure = |driver| {
+        let driver = pools::add_shell_hooks_to_pool_driver(driver, &arguments.hooks)
             .with_limits(None, arguments.max_lost)
             .ignore_windows(arguments.ignore_windows);
-        let driver = match arguments.timeout {
+        match arguments.timeout {
             Some(timeout) => driver.timeout(timeout),
             None => driver,
-        };
-        jobs.push(ApplyJob { document, driver });
-    }
+        }
+    };
+    let jobs = invocation
+        .create_set_members(&arguments.backend, documents, configure)
+        .await?;
+
     let mut approval_state =
-        show_plans_and_get_approval(invocation, &jobs, &dependencies, &arguments, false).await?;
+        show_plans_and_get_approval(invocation, &jobs, &arguments, false).await?;
     let mut report = RunReport::create(arguments.report.clone())?;
     if let (true, [job]) = (arguments.watch, &*jobs) {
         report.record_document_start(job.document.name(), None);
@@ -159,14 +146,13 @@ pub(crate) async fn apply_documents(
             }
             return document_results::print_results(invocation, applied, 0);
         }
-        approval_state =
-            show_plans_and_get_approval(invocation, &jobs, &dependencies, &arguments, true).await?;
+        approval_state = show_plans_and_get_approval(invocation, &jobs, &arguments, true).await?;
     }
 }
 
 async fn run_apply_jobs(
     invocation: &Invocation,
-    jobs: &[ApplyJob],
+    jobs: &[SetMember],
     approval_state: &Approval,
     arguments: &ApplyArguments,
     report: &mut RunReport,
@@ -176,84 +162,81 @@ async fn run_apply_jobs(
         .despite_blockers(arguments.despite_blockers);
     let manifest = arguments.manifest.as_deref();
     let manifest = manifest.unwrap_or(Path::new(lifecycle_driver::gateway::DEFAULT_MANIFEST));
-    let mut applied: Vec<DocumentResult<AnyOutcome>> = Vec::new();
-    for (index, job) in jobs.iter().enumerate() {
+    let members = jobs.iter().zip(&approval_state.plans).map(|(job, plan)| {
+        let limit = plan.as_ref().filter(|_| approval_state.is_limited_to_plans);
+        SetMember {
+            document: job.document.clone(),
+            driver: job.driver.clone().with_limits(limit, None),
+        }
+    });
+    let mut run = match SetRun::apply(members.collect(), &options, manifest).await {
+        Ok(run) => run,
+        Err(refusals) => {
+            let refusals = jobs.iter().zip(refusals);
+            return Vec::from_iter(
+                refusals.map(|(job, error)| DocumentResult::new(&job.document, Err(error))),
+            );
+        }
+    };
+
+    let mut applied = Vec::new();
+    while let Some(step) = run.next_step() {
+        let job = &jobs[step.index];
         if jobs.len() > 1 {
-            log_lines!("\n{}", format_document_heading(&job.document));
+            log_lines!("\n{}", job.document.heading());
         }
-        let plan = approval_state.plans[index].as_ref();
-        let mut replacements = plan.map_or(0, count_planned_replacements);
-        if replacements > 0 && arguments.plan.has_plan_file() {
-            replacements = job
-                .count_remaining_replacements()
-                .await
-                .unwrap_or(replacements);
-        }
-        let limit = plan.filter(|_| approval_state.is_limited_to_plans);
-        // Without its new profile version, a cluster could get another version than the plan showed.
-        let mut earlier = jobs.iter().zip(&applied);
-        let outcome = match earlier
-            .find(|(other, it)| it.result.is_err() && uses_profile(&job.document, &other.document))
-        {
-            Some((_, profile)) => Err(Error::invalid_input(format!(
-                "\"{}\" was not applied, because cluster profile \"{}\" failed",
-                job.document.name(),
-                profile.name
-            ))
-            .with_hint("fix that error, and apply the documents again")),
-            None => {
-                job.apply(invocation, limit, replacements, &options, manifest, report)
-                    .await
+        let planned = approval_state.plans[step.index]
+            .as_ref()
+            .map_or(0, count_planned_replacements);
+        let remaining = match step.planned_replacements {
+            None if planned > 0 && arguments.plan.has_plan_file() => {
+                job.count_remaining_replacements().await
             }
+            counted => counted,
         };
+
+        let outcome = run_step(
+            invocation,
+            job,
+            step.operation,
+            remaining.unwrap_or(planned),
+            report,
+        )
+        .await;
         if let (Err(error), true) = (&outcome, jobs.len() > 1) {
             // The results report the error in full.
             log!("{}: failed [{}]", job.document.name(), error.code());
         }
+        run.record(&outcome);
         applied.push(DocumentResult::new(&job.document, outcome));
     }
     applied
 }
 
-impl ApplyJob {
-    /// An interrupted run may have done a part of a saved plan. Returns `None` if planning fails, which the run reports.
-    async fn count_remaining_replacements(&self) -> Option<u32> {
-        let preview = self.driver.preview(&self.document).await.ok()?;
-        preview.agreement().map(count_planned_replacements)
-    }
+async fn run_step(
+    invocation: &Invocation,
+    SetMember { document, driver }: &SetMember,
+    operation: Result<Operation<AnyOutcome>, Error>,
+    planned_replacements: u32,
+    report: &mut RunReport,
+) -> Result<AnyOutcome, Error> {
+    let operation = operation?;
+    let before = match report.is_enabled() {
+        true => fetch_status_if_exists(driver, document).await?,
+        false => None,
+    };
+    report.record_document_start(document.name(), before);
 
-    async fn apply(
-        &self,
-        invocation: &Invocation,
-        limit: Option<&SavedPlan>,
-        planned_replacements: u32,
-        options: &ApplyOptions,
-        manifest: &Path,
-        report: &mut RunReport,
-    ) -> Result<AnyOutcome, Error> {
-        let Self { document, driver } = self;
-        let before = match report.is_enabled() {
-            true => fetch_status_if_exists(driver, document).await?,
-            false => None,
-        };
-        report.record_document_start(document.name(), before);
-        let driver = driver.clone().with_limits(limit, None);
-        let applying = driver.apply(document, options, manifest)?;
-        let record = |event| report.record_event(event);
-        let applied = run_with_progress_and_event_callback(
-            invocation,
-            applying,
-            planned_replacements,
-            record,
-        )
-        .await
-        .map_err(|error| error.in_file(&document.file));
-        report.record_document_result(match &applied {
-            Ok(applied) => applied.to_string(),
-            Err(error) => error.report().to_string(),
-        });
-        applied
-    }
+    let record = |event| report.record_event(event);
+    let applied =
+        run_with_progress_and_event_callback(invocation, operation, planned_replacements, record)
+            .await
+            .map_err(|error| error.in_file(&document.file));
+    report.record_document_result(match &applied {
+        Ok(applied) => applied.to_string(),
+        Err(error) => error.report().to_string(),
+    });
+    applied
 }
 
 impl ApplyArguments {
@@ -342,14 +325,13 @@ impl Approval {
 /// Shows the plans and prompts for approval, or reads the approved plans from `--plan`.
 async fn show_plans_and_get_approval(
     invocation: &Invocation,
-    jobs: &[ApplyJob],
-    dependencies: &Dependencies,
+    jobs: &[SetMember],
     arguments: &ApplyArguments,
     is_repeat: bool,
 ) -> Result<Approval, ExitReason> {
     let names: Vec<&str> = jobs.iter().map(|job| job.document.name()).collect();
     if let Some(plans) = arguments.plan.read_saved_plans(&names)? {
-        for (ApplyJob { document, driver }, saved) in jobs.iter().zip(&plans) {
+        for (SetMember { document, driver }, saved) in jobs.iter().zip(&plans) {
             let mut view = PlanView::of_saved_plan(saved, shows_all(invocation));
             set_target(
                 &mut view,
@@ -367,16 +349,15 @@ async fn show_plans_and_get_approval(
             ..Approval::default()
         });
     }
-    let mut previews = Vec::new();
-    for ApplyJob { document, driver } in jobs {
-        let preview = preview_document(driver, document, dependencies).await;
-        let preview = preview.inspect_err(|_| log_document_warnings(document, &[]));
-        let preview = match preview.map_err(|error| error.in_file(&document.file)) {
-            Err(error) if jobs.len() == 1 => return Err(error.into()),
-            preview => preview,
-        };
-        previews.push(preview);
+
+    let mut previews = preview_members(jobs).await;
+    for (job, _) in jobs.iter().zip(&previews).filter(|(_, it)| it.is_err()) {
+        log_document_warnings(&job.document, &[]);
     }
+    if let Some(Err(error)) = previews.pop_if(|it| jobs.len() == 1 && it.is_err()) {
+        return Err(error.into());
+    }
+
     // The run starts at once, and reports an exceeded limit as its error.
     for preview in previews
         .iter_mut()
@@ -397,15 +378,11 @@ async fn show_plans_and_get_approval(
         }
     }
     let mut shown_warnings = Vec::new();
-    for (ApplyJob { document, driver }, preview) in jobs.iter().zip(&previews) {
+    for (SetMember { document, driver }, preview) in jobs.iter().zip(&previews) {
         let preview = match preview {
             Ok(preview) => preview,
             Err(error) => {
-                log_lines!(
-                    "{}\n{}\n",
-                    format_document_heading(document),
-                    error.report()
-                );
+                log_lines!("{}\n{}\n", document.heading(), error.report());
                 continue;
             }
         };

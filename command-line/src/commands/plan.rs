@@ -4,16 +4,15 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use lifecycle_core::Pct;
-use lifecycle_driver::any::offline_preview::OfflinePreview;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview};
+use lifecycle_driver::ffi::run_cancellable;
+use lifecycle_driver::stepwise::{SetMember, Versions, preview_members, preview_versions};
 use lifecycle_driver::{PlanView, Preflight, Status, timed_steps};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::commands::status::fetch_status;
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
-use crate::input::dependencies::Dependencies;
-use crate::input::document_versions::Versions;
 use crate::input::documents::{DocumentArgs, log_document_warnings};
 use crate::input::{inapplicable_options, saved_plan};
 use crate::invocation::{ExitReason, Invocation};
@@ -90,14 +89,10 @@ pub(crate) async fn run_preflight_checks(
         &[backend.first_given_backend_flag()],
         documents.iter().map(Some),
     )?;
-    let dependencies = Dependencies::plan(invocation, &documents).await?;
+
+    let checks = invocation.run_preflights(backend, &documents).await;
     let (mut is_ok, mut found) = (true, Vec::new());
-    for document in &documents {
-        let checked = invocation
-            .run_document_preflight(backend, document, &dependencies.profiles)
-            .await;
-        let checked = checked
-            .map(|preflight| dependencies.downgrade_preflight_gateway_errors(document, preflight));
+    for (document, checked) in documents.iter().zip(checks) {
         let shown = checked
             .iter()
             .filter(|_| is_human_readable_format(invocation));
@@ -127,25 +122,26 @@ pub(crate) async fn run(
         &[backend.first_given_backend_flag()],
         documents.iter().map(Some),
     )?;
-    let dependencies = Dependencies::plan(invocation, &documents).await?;
-    let mut planned = Vec::new();
-    let mut sections = Vec::new();
-    let mut views = Vec::new();
-    for document in &documents {
-        let driver = invocation
-            .create_driver_for_apply(backend, document)
-            .await?;
-        let driver = driver
+
+    let limited = |driver: AnyDriver| {
+        driver
             .with_limits(None, arguments.max_lost)
-            .ignore_windows(arguments.ignore_windows);
-        let preview = preview_document(&driver, document, &dependencies).await;
+            .ignore_windows(arguments.ignore_windows)
+    };
+    let members = invocation
+        .create_set_members(backend, documents, limited)
+        .await?;
+    let (mut planned, mut sections, mut views) = (Vec::new(), Vec::new(), Vec::new());
+    for (SetMember { document, driver }, preview) in
+        members.iter().zip(preview_members(&members).await)
+    {
         let mut shown = Vec::new();
         if let Ok(preview) = &preview {
-            let mut view = build_view(invocation, backend, &driver, document, preview).await?;
+            let mut view = build_view(invocation, backend, driver, document, preview).await?;
             // Applying a saved plan approves the replacements in it.
             view.needs_approval &= !arguments.approve_repave && out.is_none();
             if invocation.output.format == Some(Format::Html) {
-                sections.push(build_plan_html_section(&driver, document, preview, &view).await?);
+                sections.push(build_plan_html_section(driver, document, preview, &view).await?);
             }
             if is_human_readable_format(invocation) {
                 shown = view.problems_mut().to_vec();
@@ -155,6 +151,7 @@ pub(crate) async fn run(
         log_document_warnings(document, &shown);
         planned.push(DocumentResult::new(document, preview));
     }
+
     let previews = || planned.iter().map(|outcome| outcome.result.as_ref());
     let is_feasible = previews().all(|result| result.is_ok_and(AnyPreview::feasible));
     let has_work = previews().any(|result| result.is_ok_and(AnyPreview::has_work));
@@ -193,30 +190,24 @@ async fn plan_offline(
             .into());
     }
     let versions = arguments.files.read_versions(from)?;
+    for it in versions.iter().filter(|it| !it.is_removed) {
+        log_document_warnings(&it.document, &[]);
+    }
+    let spare_machines = arguments.spare_machines;
+    let (versions, previews) = run_cancellable(move |is_cancelled| {
+        let previews = preview_versions(&versions, spare_machines, is_cancelled);
+        (versions, previews)
+    })
+    .await?;
+
     let (mut planned, mut views) = (Vec::new(), Vec::new());
     let (mut is_feasible, mut has_work) = (true, false);
-    for Versions {
-        document,
-        earlier,
-        is_removed,
-    } in versions
-    {
-        let document = &document;
-        let preview = if is_removed {
-            Ok(OfflinePreview::removed(document))
-        } else {
-            log_document_warnings(document, &[]);
-            OfflinePreview::compute(earlier, document.clone(), arguments.spare_machines).await
-        };
+    for (Versions { document, .. }, preview) in versions.iter().zip(previews) {
         is_feasible &= preview.as_ref().is_ok_and(|it| it.feasible);
         if let Ok(preview) = &preview {
             has_work |= preview.has_work();
             let mut view = preview.view(shows_all(invocation));
-            if document.profile().is_ok() {
-                view.kind = "Cluster profile";
-            } else if document.gateway().is_ok() {
-                view.kind = "Gateway";
-            }
+            view.kind = document.kind().title();
             view.problems_mut().iter_mut().for_each(|it| {
                 it.set_file(&document.file);
                 if it.path.starts_with('/') {
@@ -280,20 +271,6 @@ pub(crate) fn set_target(
         view.endpoints.truncate(1);
     }
     Ok(())
-}
-
-/// Previews a document, assuming that the gateways and profiles of the same run are applied first.
-pub(crate) async fn preview_document(
-    driver: &AnyDriver,
-    document: &AnyDocument,
-    dependencies: &Dependencies,
-) -> Result<AnyPreview, Error> {
-    let preview = dependencies
-        .profiles
-        .assume(driver)
-        .preview(document)
-        .await?;
-    Ok(dependencies.downgrade_preview_gateway_blockers(document, preview))
 }
 
 /// Returns the status before the document is applied, or `None` if the resource does not exist.

@@ -6,10 +6,9 @@ use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, ValueEnum};
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::SecretSource;
-use lifecycle_driver::any::{
-    AnyDocument, AnyDriver, Described, PlannedProfiles, check_without_management,
-};
+use lifecycle_driver::any::{AnyDocument, AnyDriver, Described, check_without_management};
 use lifecycle_driver::pools::PoolDriver;
+use lifecycle_driver::stepwise::{SetMember, check_members};
 use lifecycle_driver::{Driver, ManagementCluster, Preflight};
 use sdk_transport::{Error, ErrorKind};
 use url::Url;
@@ -221,22 +220,62 @@ impl Invocation {
         Ok((driver, result))
     }
 
-    /// Runs the preflight checks. If no management cluster is available and none was specified, only MAAS is checked.
-    pub(crate) async fn run_document_preflight(
+    /// Creates the driver for each document, with the limits of the command.
+    pub(crate) async fn create_set_members(
+        &self,
+        backend: &BackendArgs,
+        documents: Vec<AnyDocument>,
+        configure: impl Fn(AnyDriver) -> AnyDriver,
+    ) -> Result<Vec<SetMember>, Error> {
+        let mut members = Vec::new();
+        for document in documents {
+            let driver = configure(self.create_driver_for_apply(backend, &document).await?);
+            members.push(SetMember { document, driver });
+        }
+        Ok(members)
+    }
+
+    /// Runs the preflight checks of each document.
+    pub(crate) async fn run_preflights(
+        &self,
+        backend: &BackendArgs,
+        documents: &[AnyDocument],
+    ) -> Vec<Result<Preflight, Error>> {
+        let (mut members, mut without_driver) = (Vec::new(), Vec::new());
+        for (index, document) in documents.iter().enumerate() {
+            match self.create_driver_for_apply(backend, document).await {
+                Ok(driver) => members.push(SetMember {
+                    document: document.clone(),
+                    driver,
+                }),
+                Err(error) => without_driver.push((index, error)),
+            }
+        }
+
+        let mut checks = check_members(&members).await;
+        for (index, error) in without_driver {
+            checks.insert(
+                index,
+                self.check_without_driver(backend, &documents[index], error)
+                    .await,
+            );
+        }
+        checks
+    }
+
+    /// If no management cluster is available and none was specified, only MAAS is checked.
+    async fn check_without_driver(
         &self,
         backend: &BackendArgs,
         document: &AnyDocument,
-        profiles: &PlannedProfiles,
+        error: Error,
     ) -> Result<Preflight, Error> {
         let is_named = backend.management.is_some() || backend.context.is_some();
-        let is_cluster_api = backend.select_backend(Some(document)) == ManagedBy::ClusterApi;
-        let preflight = match self.create_driver_for_apply(backend, document).await {
-            Err(error) if is_cluster_api && !is_named => {
-                let maas = self.resolve_api_config()?.maas_client()?;
-                check_without_management(&maas, document, &error).await
-            }
-            driver => profiles.assume(&driver?).check(document).await,
-        };
-        Ok(preflight?.in_file(&document.file))
+        if is_named || backend.select_backend(Some(document)) != ManagedBy::ClusterApi {
+            return Err(error);
+        }
+        let maas = self.resolve_api_config()?.maas_client()?;
+        let preflight = check_without_management(&maas, document, &error).await?;
+        Ok(preflight.in_file(&document.file))
     }
 }

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use lifecycle_driver::any::AnyDocument;
+use lifecycle_driver::any::{self, AnyDocument};
 use sdk_transport::{Error, Suggestion};
 
 use crate::api::aliases::api_of_resource;
@@ -18,6 +18,17 @@ pub(crate) struct RequestedDeletion {
     pub(crate) document: Option<AnyDocument>,
 }
 
+impl From<any::DocumentKind> for DocumentKind {
+    fn from(kind: any::DocumentKind) -> Self {
+        match kind {
+            any::DocumentKind::Gateway => Self::Gateway,
+            any::DocumentKind::Pools => Self::Pools,
+            any::DocumentKind::Profile => Self::Profile,
+            _ => Self::Cluster,
+        }
+    }
+}
+
 impl DocumentKind {
     fn from_word(word: &str) -> Option<Self> {
         let word = word.to_ascii_lowercase().replace(['-', '_'], "");
@@ -27,15 +38,6 @@ impl DocumentKind {
             "pool" | "machinepool" => Some(Self::Pools),
             "profile" | "clusterprofile" => Some(Self::Profile),
             _ => None,
-        }
-    }
-
-    pub(crate) fn of(document: &AnyDocument) -> Self {
-        match (document.gateway(), document.cluster()) {
-            (Ok(_), _) => Self::Gateway,
-            (_, Ok(_)) => Self::Cluster,
-            _ if document.profile().is_ok() => Self::Profile,
-            _ => Self::Pools,
         }
     }
 
@@ -165,7 +167,7 @@ pub(crate) fn read_requested_deletions(
     let documents = read_documents(&paths, files.recursive)?.into_iter().rev();
     requested.extend(documents.map(|document| RequestedDeletion {
         name: document.name().to_owned(),
-        kind: Some(DocumentKind::of(&document)),
+        kind: Some(document.kind().into()),
         document: Some(document),
     }));
     for RequestedDeletion {

@@ -1,20 +1,15 @@
-//! Reads documents from files, folders and standard input, and sorts them in the order in which they are applied.
+//! The arguments that name documents: files, folders and standard input.
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use lifecycle_driver::any::{AnyDocument, Described};
+use lifecycle_driver::any::AnyDocument;
 use lifecycle_driver::document::decode;
-use lifecycle_driver::{Problem, ProfileSelector};
+use lifecycle_driver::stepwise::{SetReader, Versions, pair_versions};
+use lifecycle_driver::{DocumentSet, Problem};
 use sdk_transport::Error;
 use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
-use serde_json::json;
-
-use super::document_versions::{Versions, pair_versions};
-use crate::input::other_files::OtherFile;
-
-const EXTENSIONS: [&str; 3] = ["yaml", "yml", "json"];
 
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct DocumentArgs {
@@ -46,8 +41,7 @@ impl DocumentArgs {
     pub(crate) fn read_versions(&self, from: &Path) -> Result<Vec<Versions>, Error> {
         let recursive = self.filename_args.recursive;
         let paths = [&*self.file, &*self.filename_args.filename].concat();
-        let is_empty =
-            |path: &Path| list_document_files(path, recursive).is_ok_and(|it| it.is_empty());
+        let is_empty = |path: &Path| SetReader::new(recursive).is_empty_directory(path);
         let earlier = match is_empty(from) {
             true => Vec::new(),
             false => read_sorted_documents(&[from.to_owned()], recursive)?,
@@ -90,154 +84,14 @@ pub(crate) fn log_document_warnings(document: &AnyDocument, shown: &[Problem]) {
     log_validation_problems(&document.file, others.cloned());
 }
 
-/// Reads the documents in files and folders. Profiles and gateways come before the clusters that need them.
+/// Reads the documents in files and folders, in the order in which they are applied.
 fn read_sorted_documents(paths: &[PathBuf], recursive: bool) -> Result<Vec<AnyDocument>, Error> {
-    let (mut documents, mut errors) = (Vec::new(), Vec::new());
-    for path in paths {
-        match read_documents_at_path(path, recursive) {
-            Ok(read) => read.into_iter().for_each(|read| match read {
-                Ok(document) => documents.push(document),
-                Err(error) => errors.push(error),
-            }),
-            Err(error) => errors.push(error),
-        }
-    }
-    if let Some(error) = merge_document_errors(errors) {
-        return Err(error);
-    }
-    reject_duplicate_document_names(&documents)?;
-    documents.sort_by_key(|document| match document.described {
-        Described::Profile(_) => 0,
-        Described::Gateway(_) => 1,
-        Described::Cluster(_) => 2,
-        _ => 3,
-    });
-    Ok(documents)
-}
-
-type ParsedDocuments = Vec<Result<AnyDocument, Error>>;
-
-fn read_documents_at_path(path: &Path, recursive: bool) -> Result<ParsedDocuments, Error> {
-    if !path.is_dir() {
-        let (text, file) = read_file_or_stdin(path)?;
-        return parse_documents(&text, &file).map_err(|other| other.into_error(&file));
-    }
-    let mut documents = Vec::new();
-    for file in list_document_files(path, recursive)? {
-        let (text, file) = read_file_or_stdin(&file)?;
-        // Add-ons, saved plans and user data are often stored next to the documents.
-        match parse_documents(&text, &file) {
-            Ok(parsed) => documents.extend(parsed),
-            Err(other) => log!("Skipping {file}: it is {}", other.description),
-        }
-    }
-    if documents.is_empty() {
-        let message = format!("no documents found in directory {}", path.display());
-        let extensions = EXTENSIONS
-            .map(|extension| format!("*.{extension}"))
-            .join(", ");
-        let hint =
-            format!("add a document ({extensions}), or use `--recursive` to search subdirectories");
-        return Err(Error::invalid_input(message).with_hint(hint));
-    }
-    Ok(documents)
-}
-
-/// Returns the YAML and JSON files of a folder, sorted by name.
-fn list_document_files(folder: &Path, recursive: bool) -> Result<Vec<PathBuf>, Error> {
-    let failed = |error: std::io::Error| {
-        Error::invalid_input(format!(
-            "cannot read directory {}: {error}",
-            folder.display()
-        ))
+    let reader = SetReader {
+        read_file: read_file_or_stdin,
+        report_skipped: |file, description| log!("Skipping {file}: it is {description}"),
+        ..SetReader::new(recursive)
     };
-    let mut files = Vec::new();
-    for entry in std::fs::read_dir(folder).map_err(failed)? {
-        let entry = entry.map_err(failed)?;
-        let path = entry.path();
-        let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
-        let extension = path.extension().and_then(|extension| extension.to_str());
-        if is_hidden {
-            continue;
-        } else if entry.file_type().map_err(failed)?.is_dir() {
-            if recursive {
-                files.extend(list_document_files(&path, recursive)?);
-            }
-        } else if extension.is_some_and(|extension| EXTENSIONS.contains(&extension))
-            && path.is_file()
-        {
-            files.push(path);
-        }
-    }
-    files.sort();
-    Ok(files)
-}
-
-/// Parses the documents in a file. Fails if it has none and is recognizably another kind of file.
-fn parse_documents(text: &str, file: &str) -> Result<ParsedDocuments, OtherFile> {
-    let parsed = AnyDocument::parse_all(text, file);
-    let other = parsed
-        .iter()
-        .all(Result::is_err)
-        .then(|| OtherFile::identify(text, file));
-    other.flatten().map_or(Ok(parsed), Err)
-}
-
-/// Rejects two documents of the same kind and name, which would undo each other.
-fn reject_duplicate_document_names(documents: &[AnyDocument]) -> Result<(), Error> {
-    let location = |document: &AnyDocument| {
-        let position = document.positions.locate("/name");
-        let line = position.map_or_else(String::new, |position| format!(":{position}"));
-        format!("{}{line}", document.file)
-    };
-    let duplicate = documents.iter().enumerate().find_map(|(index, document)| {
-        let mut others = documents[..index].iter();
-        let is_same = |other: &&AnyDocument| {
-            (other.name(), document_kind_name(other))
-                == (document.name(), document_kind_name(document))
-                && profile_selector(other) == profile_selector(document)
-        };
-        Some((others.find(is_same)?, document))
-    });
-    let Some((first, second)) = duplicate else {
-        return Ok(());
-    };
-    let (name, kind) = (second.name(), document_kind_name(second));
-    Err(
-        Error::invalid_input(format!("duplicate document for {kind} \"{name}\""))
-            .with_evidence("at", location(second))
-            .with_evidence("first defined at", location(first))
-            .with_hint("rename or remove one of the two documents"),
-    )
-}
-
-/// Returns the scope, name and version of a profile document.
-pub(crate) fn profile_selector(document: &AnyDocument) -> Option<String> {
-    Some(ProfileSelector::from(&document.profile().ok()?).to_string())
-}
-
-pub(crate) fn document_kind_name(document: &AnyDocument) -> &'static str {
-    match document.described {
-        Described::Gateway(_) => "gateway",
-        Described::Profile(_) => "cluster profile",
-        Described::Pools(_) => "machine pools",
-        _ => "cluster",
-    }
-}
-
-fn merge_document_errors(mut errors: Vec<Error>) -> Option<Error> {
-    if errors.len() < 2 {
-        return errors.pop();
-    }
-
-    let problems = errors.iter().filter_map(|error| {
-        let listed = error.details()?.get("problems")?.as_array()?;
-        Some(listed.clone())
-    });
-    let problems: Vec<_> = problems.flatten().collect();
-    let error = Error::invalid_input(format!("{} documents are invalid", errors.len()))
-        .with_reports(errors.iter().map(Error::report));
-    Some(error.with_details(json!({ "problems": problems })))
+    Ok(Vec::from_iter(DocumentSet::new(reader.read(paths)?)?))
 }
 
 /// Like [`read_name_or_document`], but rejects a profile document, whose name could be that of a cluster too.

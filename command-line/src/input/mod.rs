@@ -2,9 +2,6 @@
 
 pub(crate) mod argument_masking;
 pub(crate) mod deletion_operands;
-pub(crate) mod dependencies;
-pub(crate) mod document_versions;
 pub(crate) mod documents;
 pub(crate) mod inapplicable_options;
-pub(crate) mod other_files;
 pub(crate) mod saved_plan;

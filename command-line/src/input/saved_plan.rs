@@ -4,12 +4,11 @@ use std::fs::{self, Permissions};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use lifecycle_driver::SavedPlan;
-use lifecycle_driver::document::read_tree;
+use lifecycle_driver::stepwise::text_is_saved_plan;
 use lifecycle_driver::stored_file::{self, Readers};
+use lifecycle_driver::{SavedPlan, SetPlan};
 use sdk_transport::Error;
-use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde::Serialize;
 
 use crate::help::APPROVAL_OPTIONS;
 use crate::input::documents::read_file_or_stdin;
@@ -31,19 +30,25 @@ impl PlanFileArgs {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file is not a plan for exactly these names.
     pub(crate) fn read_saved_plans(&self, names: &[&str]) -> Result<Option<Vec<SavedPlan>>, Error> {
+        self.read(|plan| plan.for_names(names))
+    }
+
+    /// Reads the file, and selects plans from it. Returns `None` without `--plan`.
+    pub(crate) fn read(
+        &self,
+        select: impl FnOnce(&SetPlan) -> Result<Vec<SavedPlan>, Error>,
+    ) -> Result<Option<Vec<SavedPlan>>, Error> {
         let Some(path) = &self.plan else {
             return Ok(None);
         };
-        read_saved_plans(path, names).map(Some)
+        let hint = format!(
+            "save a new plan with `{}`, or with `--dry-run -o json` for `delete` and `service`",
+            command!("plan", "FILE", "--out", "plan.json")
+        );
+        let plans = read_file_or_stdin(path)
+            .and_then(|(text, file)| select(&SetPlan::parse(&text, &file)?));
+        plans.map(Some).map_err(|error| error.with_hint(hint))
     }
-}
-
-pub(crate) fn text_is_saved_plan(text: &str) -> bool {
-    let has_agreement = |plans: Value| {
-        let first = plans.get(0).unwrap_or(&plans);
-        first["agreement"].is_object()
-    };
-    text.contains("agreement") && read_tree(text).is_ok_and(|tree| has_agreement(tree.to_json()))
 }
 
 /// The file that `plan --out` writes.
@@ -101,53 +106,4 @@ impl PlanOutputFile {
         };
         written.map_err(|error| failed(error.to_string()))
     }
-}
-
-fn read_saved_plans(path: &Path, names: &[&str]) -> Result<Vec<SavedPlan>, Error> {
-    let hint = format!(
-        "save a new plan with `{}`, or with `--dry-run -o json` for `delete` and `service`",
-        command!("plan", "FILE", "--out", "plan.json")
-    );
-    let (text, file) = read_file_or_stdin(path).map_err(|error| error.with_hint(&hint))?;
-    let invalid_plan =
-        |reason: String| Error::invalid_input(format!("{file}: {reason}")).with_hint(&hint);
-    let tree = read_tree(&text).map_err(|error| error.in_file(&file))?;
-    let plans = match tree.to_json() {
-        Value::Array(plans) => plans,
-        plan => vec![plan],
-    };
-    let mut agreements = Vec::new();
-    for plan in plans {
-        let name = plan["name"].as_str().unwrap_or("unknown").to_owned();
-        if let Some(error) = plan["error"]["message"].as_str() {
-            return Err(
-                invalid_plan(format!("planning \"{name}\" failed")).with_evidence("cause", error)
-            );
-        }
-        let blockers = plan["blockers"].as_array().into_iter().flatten();
-        let mut blockers = blockers.filter_map(|blocker| blocker["message"].as_str());
-        if let Some(reason) = blockers.next() {
-            return Err(invalid_plan(format!("the plan for \"{name}\" is blocked"))
-                .with_evidence("cause", reason));
-        }
-        let agreement = match &plan["agreement"] {
-            Value::Null => return Err(invalid_plan("not a saved plan".to_owned())),
-            agreement => SavedPlan::deserialize(agreement),
-        };
-        agreements
-            .push(agreement.map_err(|error| invalid_plan(format!("not a saved plan: {error}")))?);
-    }
-    let planned: Vec<&str> = agreements
-        .iter()
-        .map(|agreement| &*agreement.name)
-        .collect();
-    if planned != names {
-        let (planned, names) = (planned.join("\", \""), names.join("\", \""));
-        return Err(invalid_plan(match &*names {
-            "" => format!("the plan is for \"{planned}\", which does not exist"),
-            _ if agreements.is_empty() => "the file contains no plan".to_owned(),
-            names => format!("the plan is for \"{planned}\", not \"{names}\""),
-        }));
-    }
-    Ok(agreements)
 }

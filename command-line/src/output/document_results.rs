@@ -2,14 +2,12 @@
 
 use std::fmt::{Display, Formatter, Result as FormatResult};
 
-use lifecycle_driver::PLAN_CHANGED;
 use lifecycle_driver::any::AnyDocument;
+use lifecycle_driver::{NOT_STARTED, PLAN_CHANGED};
 use sdk_transport::Error;
-use sdk_transport::text::into_one_line;
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
-use crate::input::documents::document_kind_name;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::escape_control_chars;
 use crate::output::format::Format;
@@ -26,7 +24,7 @@ impl<T> DocumentResult<T> {
     pub(crate) fn new(document: &AnyDocument, result: Result<T, Error>) -> Self {
         Self {
             name: document.name().to_owned(),
-            heading: format_document_heading(document),
+            heading: document.heading(),
             result: result.map_err(|error| error.in_file(&document.file)),
         }
     }
@@ -45,16 +43,6 @@ pub(crate) fn log_plans_changed_since_approval<T: Display>(results: &[DocumentRe
         log_lines!("\nThe plan has changed. Review the new plan:");
     }
     is_changed
-}
-
-/// Formats the file, kind and name of a document.
-pub(crate) fn format_document_heading(document: &AnyDocument) -> String {
-    into_one_line(format!(
-        "{}: {} {}",
-        document.file,
-        document_kind_name(document),
-        document.name()
-    ))
 }
 
 impl<T: Serialize> Serialize for DocumentResult<T> {
@@ -78,6 +66,8 @@ impl<T: Display> Display for DocumentResult<T> {
     fn fmt(&self, f: &mut Formatter<'_>) -> FormatResult {
         match &self.result {
             Ok(outcome) => outcome.fmt(f),
+            // Only the error of the refused document needs attention.
+            Err(error) if error.code() == NOT_STARTED => f.write_str(error.message()),
             Err(error) => write!(f, "{}", error.report()),
         }
     }

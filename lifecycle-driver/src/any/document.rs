@@ -4,12 +4,13 @@ use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::tree::{Node, Positions, Value as Tree};
 use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument, ProfileDocument};
 use sdk_transport::Error;
-use serde::Serialize;
+use sdk_transport::text::into_one_line;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::document::{
-    cluster_of, gateway_of, pools_of, profile_of, read_checked_cluster, read_checked_gateway,
-    read_checked_pools, read_checked_profile, read_tree, split_documents,
+    GatewayFile, cluster_of, gateway_of, pools_of, profile_of, read_checked_cluster,
+    read_checked_gateway, read_checked_pools, read_checked_profile, read_tree, split_documents,
 };
 use crate::{ClusterFile, PoolsFile, Problem, ProfileFile};
 
@@ -17,7 +18,9 @@ use crate::{ClusterFile, PoolsFile, Problem, ProfileFile};
 macro_rules! kinds {
     ($($(#[$doc:meta])* $kind:ident = $document:ident, $description:literal, $checked:ident, $of_values:ident;)*) => {
         /// The kind of a document: cluster, gateway, machine pools or cluster profile.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+        #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+        #[serde(rename_all = "snake_case")]
         #[non_exhaustive]
         pub enum DocumentKind {
             $($(#[$doc])* $kind,)*
@@ -73,6 +76,12 @@ macro_rules! kinds {
                 Ok(Self { described, positions, warnings: Vec::new(), file: file.to_owned() })
             }
 
+            /// Returns the kind of the document.
+            #[must_use]
+            pub const fn kind(&self) -> DocumentKind {
+                match &self.described { $(Described::$kind(_) => DocumentKind::$kind,)* }
+            }
+
             const fn describe_kind(&self) -> &'static str {
                 match &self.described { $(Described::$kind(_) => $description,)* }
             }
@@ -106,6 +115,18 @@ const GATEWAY_FIELDS: [&str; 5] = [
 ];
 
 impl DocumentKind {
+    /// Returns the kind as a heading names it, such as `Cluster profile`.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn title(self) -> &'static str {
+        match self {
+            Self::Cluster => "Cluster",
+            Self::Gateway => "Gateway",
+            Self::Pools => "Machine pools",
+            Self::Profile => "Cluster profile",
+        }
+    }
+
     pub(crate) fn detect_from_keys(has: impl Fn(&str) -> bool) -> Self {
         let is_profile = ["packs", "version"].into_iter().any(&has)
             && !["control_plane", "master", "cluster_profile", "domain"]
@@ -230,6 +251,13 @@ impl AnyDocument {
         })
     }
 
+    /// Returns the file, kind and name, such as `site/web.yaml: machine pools web`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn heading(&self) -> String {
+        format_heading(&self.file, self.kind(), self.name())
+    }
+
     pub(crate) const fn is_profile(&self) -> bool {
         matches!(self.described, Described::Profile(_))
     }
@@ -239,5 +267,56 @@ impl AnyDocument {
         Error::invalid_input(format!(
             "document \"{name}\" describes {kind}, not {wanted}"
         ))
+    }
+}
+
+pub(crate) fn format_heading(file: &str, kind: DocumentKind, name: &str) -> String {
+    into_one_line(format!("{file}: {} {name}", kind.title().to_lowercase()))
+}
+
+/// The name in errors of a document that does not record its file.
+const UNNAMED_FILE: &str = "document";
+
+impl From<ClusterFile> for AnyDocument {
+    fn from(cluster: ClusterFile) -> Self {
+        Self {
+            described: Described::Cluster(Box::new(cluster.document)),
+            positions: cluster.positions,
+            warnings: cluster.warnings,
+            file: UNNAMED_FILE.to_owned(),
+        }
+    }
+}
+
+impl From<GatewayFile> for AnyDocument {
+    fn from(gateway: GatewayFile) -> Self {
+        Self {
+            described: Described::Gateway(Box::new(gateway.document)),
+            positions: gateway.positions,
+            warnings: gateway.warnings,
+            file: UNNAMED_FILE.to_owned(),
+        }
+    }
+}
+
+impl From<PoolsFile> for AnyDocument {
+    fn from(pools: PoolsFile) -> Self {
+        Self {
+            file: pools.file_name().to_owned(),
+            described: Described::Pools(Box::new(pools.document)),
+            positions: pools.positions,
+            warnings: pools.warnings,
+        }
+    }
+}
+
+impl From<ProfileFile> for AnyDocument {
+    fn from(profile: ProfileFile) -> Self {
+        Self {
+            described: Described::Profile(Box::new(profile.document)),
+            positions: profile.positions,
+            warnings: Vec::new(),
+            file: profile.file,
+        }
     }
 }

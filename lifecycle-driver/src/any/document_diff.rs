@@ -9,7 +9,8 @@ use serde_json::{Value, json};
 
 use super::document::{AnyDocument, Described};
 use crate::Problem;
-use crate::plan::diff::{FieldDiff, diff_fields, unescape_pointer};
+use crate::plan::diff::{FieldDiff, diff_fields};
+use crate::plan::pointer::unescape_pointer;
 
 /// Lists whose order has no meaning.
 const SETS: [&str; 6] = [

@@ -7,6 +7,7 @@ pub mod offline_preview;
 mod planned_profiles;
 mod preview_and_outcome;
 
+pub(crate) use self::document::format_heading;
 pub use self::document::{AnyDocument, Described, DocumentKind};
 #[doc(hidden)]
 pub use self::planned_profiles::PlannedProfiles;
@@ -24,12 +25,14 @@ use sdk_transport::{Error, Suggestion, message};
 
 use crate::cluster_api::{ClusterApiDriver, run_only_maas_checks};
 use crate::holders::{ClaimSource, MachineHolders, list_holders};
+use crate::inventory::forecast::Forecast;
 use crate::manifests::with_addons;
 use crate::plan::render;
 use crate::plan::safety_limits::OperationLimits;
 use crate::pools::{PoolDriver, ServiceTargets};
 use crate::{
     ApplyOptions, ClusterFile, DeletionPreview, Driver, Operation, Preflight, SavedPlan, Status,
+    WatchOptions,
 };
 
 /// A driver of any kind.
@@ -97,16 +100,45 @@ impl AnyDriver {
     /// `max_lost` in-use machines. `None` keeps the current setting.
     #[must_use]
     pub fn with_limits(mut self, approved: Option<&SavedPlan>, max_lost: Option<Pct>) -> Self {
-        let limits = match &mut self {
+        let limits = self.limits_mut();
+        let approved = approved.map(|approved| Arc::new(approved.clone()));
+        limits.agreement = approved.or(limits.agreement.take());
+        limits.max_lost = max_lost.or(limits.max_lost);
+        self
+    }
+
+    pub(crate) fn limits(&self) -> &OperationLimits {
+        match self {
+            Self::Clusters(driver) => &driver.context.limits,
+            Self::ClusterApi(driver) => &driver.context.limits,
+            Self::Pools(driver) => &driver.context.limits,
+        }
+    }
+
+    pub(crate) fn limits_mut(&mut self) -> &mut OperationLimits {
+        match self {
             Self::Clusters(driver) => &mut driver.context.limits,
             Self::ClusterApi(driver) => &mut driver.context.limits,
             Self::Pools(driver) => &mut driver.context.limits,
+        }
+    }
+
+    pub(crate) fn maas_and_watch(&self) -> (&Client, &WatchOptions) {
+        match self {
+            Self::Clusters(driver) => (&driver.context.maas, &driver.context.watch),
+            Self::ClusterApi(driver) => (&driver.context.maas, &driver.context.watch),
+            Self::Pools(driver) => (&driver.context.maas, &driver.context.watch),
+        }
+    }
+
+    /// Returns a driver that plans against `forecast`. It must not start operations.
+    pub(crate) fn with_forecast(mut self, forecast: &Forecast) -> Self {
+        let own = match &mut self {
+            Self::Clusters(driver) => &mut driver.context.forecast,
+            Self::ClusterApi(driver) => &mut driver.context.forecast,
+            Self::Pools(driver) => &mut driver.context.forecast,
         };
-        let approved = approved.map(|approved| Arc::new(approved.clone()));
-        *limits = OperationLimits {
-            agreement: approved.or(limits.agreement.take()),
-            max_lost: max_lost.or(limits.max_lost),
-        };
+        own.clone_from(forecast);
         self
     }
 
@@ -160,6 +192,37 @@ impl AnyDriver {
             }
             (Self::Pools(driver), _) => driver.preview(&document.pools()?).await?.into(),
         })
+    }
+
+    /// Fails if [`AnyDriver::apply`] would refuse to start, by the same checks. `preview` is that of the document.
+    pub(crate) async fn authorize(
+        &self,
+        document: &AnyDocument,
+        preview: &AnyPreview,
+        options: &ApplyOptions,
+    ) -> Result<(), Error> {
+        match (self, &document.described, preview) {
+            (Self::Pools(driver), _, AnyPreview::PoolsPreview(preview)) => {
+                driver.authorize_apply(&document.pools()?, preview).await
+            }
+            (Self::Clusters(driver), _, AnyPreview::ProfilePreview(preview)) => {
+                driver.authorize_profile(preview)
+            }
+            (Self::Clusters(driver), Described::Gateway(gateway), _) => {
+                driver
+                    .authorize_gateway(gateway, &document.positions, options)
+                    .await
+            }
+            (Self::ClusterApi(driver), ..) => {
+                driver
+                    .authorize_apply(&inline_addon_files(document)?, options)
+                    .await
+            }
+            _ => {
+                let driver = self.palette("a cluster document")?;
+                driver.authorize_apply(&document.cluster()?, options).await
+            }
+        }
     }
 
     /// Returns the plan for display: each action ID becomes a phrase with a hostname, and bookkeeping actions are

@@ -22,23 +22,29 @@ use crate::plan::{format_count, run_cancellable};
 use crate::pools::windows::schedule_of_plan;
 use crate::problem::{bad_argument_to_error, plan_blocking_problems};
 
-/// The result of `palette-maas plan --from`.
-#[doc(hidden)]
+/// The change between two versions of a document, planned without any server.
 #[data]
 pub struct OfflinePreview {
+    /// The name of the document.
     pub name: String,
+    /// The back end that applies the document.
     pub managed_by: ManagedBy,
+    /// Whether the change is possible, which means that `blockers` is empty.
     pub feasible: bool,
     /// The changed fields, each with a description of the change.
     pub changes: BTreeMap<String, String>,
+    /// Problems that prevent the change.
     pub blockers: Vec<Problem>,
+    /// Changed fields that have no effect.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<Problem>,
+    /// Whether only the new version has the document.
     #[serde(default)]
     pub is_new: bool,
     /// Whether only the earlier version has the document.
     #[serde(default)]
     pub is_removed: bool,
+    /// The steps and risks of the change.
     pub plan: Plan,
 }
 
@@ -139,6 +145,7 @@ impl OfflinePreview {
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) unless both are versions of one document.
+    #[doc(hidden)]
     pub async fn compute(
         before: impl Into<Option<AnyDocument>>,
         after: AnyDocument,
@@ -168,6 +175,7 @@ impl OfflinePreview {
         }
     }
 
+    #[doc(hidden)]
     #[must_use]
     pub fn removed(document: &AnyDocument) -> Self {
         Self {
@@ -176,7 +184,7 @@ impl OfflinePreview {
         }
     }
 
-    fn new(
+    pub(crate) fn new(
         before: Option<&AnyDocument>,
         after: &AnyDocument,
         spare_machines: Option<u32>,
@@ -211,11 +219,13 @@ impl OfflinePreview {
         Ok(preview)
     }
 
+    #[doc(hidden)]
     #[must_use]
     pub fn has_work(&self) -> bool {
         self.is_new || self.is_removed || !self.changes.is_empty() || !self.plan.steps.is_empty()
     }
 
+    #[doc(hidden)]
     #[must_use]
     pub fn view(&self, shows_all: bool) -> PlanView {
         let mut view = PlanView::new(&self.name, None, shows_all);
@@ -261,12 +271,14 @@ display_as_plan!(OfflinePreview);
 
 /// Converts the engine's paths, which refer to a cluster's workers, to paths in a machine pools document.
 fn point_to_pool_fields(plan: &mut Plan, document: &PoolsDocument) {
+    let pools = document.pools.iter().enumerate();
+    let indexes = BTreeMap::from_iter(
+        pools.map(|(index, it)| (cluster_pool_key(&document.name, &it.name), index)),
+    );
     for finding in plan.blockers.iter_mut().chain(&mut plan.risks) {
-        let mut pools = document.pools.iter();
         if let Some(rest) = finding.path.strip_prefix("/workers/") {
             finding.path = format!("/pools/{rest}");
-        } else if let Some(index) =
-            pools.position(|it| cluster_pool_key(&document.name, &it.name) == finding.path)
+        } else if let Some(index) = indexes.get(&finding.path)
             && finding.severity == Severity::Error
         {
             finding.path = format!("/pools/{index}");

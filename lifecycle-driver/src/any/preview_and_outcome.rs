@@ -10,7 +10,7 @@ use crate::gateway::InstalledGateway;
 use crate::pools::{AppliedPools, PoolsPreview, ReleasedPools};
 use crate::{
     AppliedCluster, AppliedProfile, ClusterPreview, DeletedCluster, DeletedProfile, PlanView,
-    ProfilePreview, SavedPlan,
+    Problem, ProfilePreview, SavedPlan,
 };
 
 macro_rules! define_wrapper_enum {
@@ -112,6 +112,14 @@ impl AnyPreview {
             Self::ClusterPreview(preview) => preview.agreement.as_ref(),
             Self::ProfilePreview(preview) => preview.agreement.as_ref(),
             Self::PoolsPreview(preview) => preview.agreement.as_ref(),
+        }
+    }
+
+    pub(crate) fn problems_mut(&mut self) -> (&mut Vec<Problem>, &mut Vec<Problem>) {
+        match self {
+            Self::ClusterPreview(preview) => (&mut preview.blockers, &mut preview.warnings),
+            Self::ProfilePreview(preview) => (&mut preview.blockers, &mut preview.warnings),
+            Self::PoolsPreview(preview) => (&mut preview.blockers, &mut preview.warnings),
         }
     }
 

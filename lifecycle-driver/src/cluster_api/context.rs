@@ -11,6 +11,7 @@ use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Value, json};
 
 use super::object::{CLUSTER, Kind, MACHINE, Object, REQUIRED_APIS};
+use crate::inventory::forecast::Forecast;
 use crate::kubernetes::ApiServer;
 use crate::plan::safety_limits::{OperationLimits, Permit};
 use crate::problem::{ignore_error_kinds, none_if_not_found};
@@ -36,6 +37,7 @@ pub(crate) struct Context {
     pub(super) local_clusters: LocalClusters,
     pub(crate) watch: WatchOptions,
     pub(crate) limits: OperationLimits,
+    pub(crate) forecast: Forecast,
 }
 
 impl Context {

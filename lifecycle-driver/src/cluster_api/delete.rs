@@ -16,8 +16,9 @@ use crate::deletion::{
     DeletionBackend, DeletionReconciler, find_unreleased_machines, leftover_dns_names,
 };
 use crate::inventory::vm_hosts::check_no_guest_vms;
+use crate::plan::endpoints::Endpoints;
 use crate::plan::safety_limits::Permit;
-use crate::plan::saved_plan::{Endpoints, SavedPlan};
+use crate::plan::saved_plan::SavedPlan;
 use crate::problem::ignore_error_kinds;
 use crate::reconcile::Reporter;
 use crate::status::machine_tracking::AllocationTracker;
@@ -49,9 +50,11 @@ pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<Deleti
     let outcomes = [
         check_cluster_deletable(ctx, name, cluster, observed).await,
         check_not_in_maintenance(ctx, observed, &held, &consequence).await,
-        check_no_guest_vms(&ctx.maas, &held, &consequence).await,
+        check_no_guest_vms(&ctx.maas, &held, &consequence, &ctx.forecast).await,
     ];
-    let blockers = outcomes.into_iter().filter_map(Result::err);
+    // Cluster API continues a deletion regardless, and `delete` only waits for it.
+    let outcomes = outcomes.into_iter().filter(|_| !cluster.is_deleting());
+    let blockers = outcomes.filter_map(Result::err);
     let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
     let required =
         build_deletion_saved_plan(observed, name, cluster, ctx.management_cluster_id().await?);
@@ -74,7 +77,7 @@ async fn delete_cluster(
         let held = held.map(|machine| &*machine.system_id).collect();
         let consequence = format!("cluster \"{name}\" cannot be deleted");
         check_not_in_maintenance(ctx, observed, &held, &consequence).await?;
-        check_no_guest_vms(&ctx.maas, &held, &consequence).await?;
+        check_no_guest_vms(&ctx.maas, &held, &consequence, &ctx.forecast).await?;
     }
     let required =
         build_deletion_saved_plan(observed, name, cluster, ctx.management_cluster_id().await?);

@@ -9,7 +9,8 @@ use serde_json::Value;
 
 use super::object::{Object, TEMPLATE_REFS};
 use super::observe::{has_on_delete_strategy, pool_name};
-use crate::plan::diff::{Change, diff_fields, unescape_pointer};
+use crate::plan::diff::{Change, diff_fields};
+use crate::plan::pointer::unescape_pointer;
 
 pub(super) type Templates = BTreeMap<String, Object>;
 
@@ -28,6 +29,28 @@ impl ObjectDiff {
                 || !diff_fields(&comparable_fields(before), &comparable_fields(&self.after))
                     .is_empty()
         })
+    }
+
+    /// Returns the JSON pointers of the changed fields. Those of a template follow the pointer of its reference.
+    pub(super) fn changed_pointers(&self, templates: &Templates) -> Vec<String> {
+        let fields = |object: &Object| {
+            let mut fields = comparable_fields(object);
+            fields["metadata"]["labels"] = object.0["metadata"]["labels"].clone();
+            fields
+        };
+        let before = self.before.as_ref().map_or(Value::Null, fields);
+
+        let mut pointers = Vec::new();
+        for difference in diff_fields(&before, &fields(&self.after)) {
+            if TEMPLATE_REFS.iter().any(|(_, at)| *at == difference.path) {
+                let [now, wanted] = [&difference.current, &difference.desired]
+                    .map(|name| machine_template_spec(templates, name));
+                let parts = diff_fields(&now, &wanted).into_iter();
+                pointers.extend(parts.map(|it| format!("{}{}", difference.path, it.path)));
+            }
+            pointers.push(difference.path);
+        }
+        pointers
     }
 }
 
@@ -93,7 +116,7 @@ fn is_node_pool_object(object: &Object) -> bool {
     matches!(object.kind(), "KubeadmControlPlane" | "MachineDeployment")
 }
 
-fn is_template_object(object: &Object) -> bool {
+pub(super) fn is_template_object(object: &Object) -> bool {
     object.kind().ends_with("Template")
 }
 

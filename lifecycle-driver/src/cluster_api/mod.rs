@@ -3,6 +3,7 @@
 //! `observe` reads a cluster, `plan` compares it with a document, and `reconciler` applies the resulting `stages`.
 //! All state is in the cluster's objects, so any process can resume an operation that another one started.
 
+mod authorization;
 mod context;
 mod delete;
 mod describe;
@@ -16,6 +17,7 @@ mod preflight;
 mod preview;
 mod reconciler;
 mod rollout_stages;
+mod settings;
 mod stall_detection;
 mod watch;
 mod worker_machines;
@@ -36,11 +38,12 @@ use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 
 use self::context::Context;
+use crate::inventory::forecast::Forecast;
 use crate::kubernetes::ApiServer;
 use crate::plan::safety_limits::OperationLimits;
 use crate::{
-    AppliedCluster, ApplyOptions, ClusterPreview, DeletedCluster, DeletionPreview, DocumentRef,
-    Operation, Preflight, SavedPlan, Status, WatchOptions,
+    AppliedCluster, ApplyOptions, ClusterFile, ClusterPreview, DeletedCluster, DeletionPreview,
+    DocumentRef, Operation, Preflight, SavedPlan, Status, WatchOptions,
 };
 
 /// The cluster that runs the Cluster API controllers, and the namespace of the managed cluster's objects.
@@ -106,6 +109,7 @@ impl ClusterApiDriver {
             local_clusters: crate::region::LocalClusters::default(),
             watch: WatchOptions::default(),
             limits: OperationLimits::default(),
+            forecast: Forecast::default(),
         };
         Ok(Self { context })
     }
@@ -189,6 +193,18 @@ impl ClusterApiDriver {
         options: &ApplyOptions,
     ) -> Operation<AppliedCluster> {
         reconciler::start_apply(&self.context, document.into(), options.clone())
+    }
+
+    pub(crate) fn authorize_apply<'a>(
+        &'a self,
+        cluster: &'a ClusterFile,
+        options: &'a ApplyOptions,
+    ) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(authorization::authorize_apply(
+            &self.context,
+            cluster.into(),
+            options,
+        ))
     }
 
     /// Returns the document of an existing cluster. Applying that document changes nothing.

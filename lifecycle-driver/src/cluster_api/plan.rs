@@ -6,7 +6,7 @@ use cluster_api::{Options, Refused, manifests};
 use futures_util::future::{join_all, try_join_all};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::{Code, Finding, Severity, Version};
+use lifecycle_core::{Code, Finding, ManagedBy, Severity, Version};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
@@ -27,12 +27,15 @@ use super::rollout_stages::{
     StagedChanges, build_rollout_stages, is_capacity_problem, minor_upgrade_steps,
     multi_step_upgrade_warning, select_scale_down_targets,
 };
-use crate::inventory::list_images;
+use super::settings::planned_settings;
+use crate::inventory::cluster_moves::predict_moves;
+use crate::inventory::reservations::check_reservations;
+use crate::inventory::{MaasInventory, list_images};
 use crate::manifests::with_addons;
 use crate::problem::{locate_findings, problems_to_error};
 use crate::reconcile::Reporter;
 use crate::status::count;
-use crate::{Change, CheckName, DocumentRef, Preflight, Problem};
+use crate::{Change, CheckName, DocumentRef, Endpoints, Preflight, Problem};
 
 /// Renders a document's objects with the cluster label. Values that are equivalent in `earlier` keep their form.
 fn render_objects(
@@ -86,9 +89,9 @@ pub(super) async fn plan_changes(
     let refused = |it: Refused| problems_to_error(&locate_findings(it.findings, positions));
     let (_, mut warnings) = render_objects(&document, &ctx.namespace, &[]).map_err(refused)?;
     ctx.check_cluster_api_crds().await?;
-    let (observed, preflight, images) = tokio::join!(
+    let (observed, (preflight, inventory), images) = tokio::join!(
         observe_cluster(ctx, name),
-        preflight::check(&ctx.maas, &document, positions),
+        preflight::check_inventory(&ctx.maas, &document, positions, &ctx.forecast),
         list_images(&ctx.maas),
     );
     let mut observed = observed?;
@@ -142,6 +145,7 @@ pub(super) async fn plan_changes(
         let known: Vec<Object> = step_objects.iter().flat_map(|(_, it)| it.clone()).collect();
         let templates = fetch_templates(ctx, &pairs, &known).await?;
         staged.changes = list_cluster_changes(&pairs, &staged.surplus, &templates);
+        staged.settings = planned_settings(&pairs, &staged.surplus, &step_objects, &templates);
         staged.replaced_owners = pools_needing_rollout(&pairs, &staged.surplus, &templates);
         let switched = pools_leaving_on_delete_strategy(&pairs);
         let outdated = staged.observed.outdated_machines(&switched);
@@ -175,11 +179,42 @@ pub(super) async fn plan_changes(
         }
     }
     staged.stages = build_rollout_stages(step_objects, &staged);
+    if let Some(inventory) = &inventory {
+        check_allocations(ctx, source, inventory, &mut staged);
+    }
     if !staged.allocates_machines() {
         let unfit = Code::MachineUnfit.as_str();
         staged.warnings.retain(|warning| warning.code != unfit);
     }
     Ok(staged)
+}
+
+/// Blocks an update that could allocate a reserved machine, and tells the later documents which machines it takes.
+fn check_allocations(
+    ctx: &Context,
+    source: DocumentRef<'_>,
+    inventory: &MaasInventory,
+    staged: &mut StagedChanges,
+) {
+    let document = source.document;
+    let needed = staged.to_saved_plan(document, Endpoints::default());
+    let machines = inventory.machines.as_deref().unwrap_or_default();
+    let nodes = staged.observed.nodes_with_maas_machine();
+    ctx.forecast
+        .propose(|| predict_moves(document, &needed, &nodes, machines));
+
+    // The preflight check covers a new cluster.
+    if staged.observed.cluster.is_none() || staged.changes.is_empty() {
+        return;
+    }
+    let mut spec = document.plan();
+    spec.managed_by = ManagedBy::ClusterApi;
+    let reserved = check_reservations(&spec, &inventory.reserved, |it| {
+        needed.taken.contains_key(&it.id)
+    });
+    staged
+        .blockers
+        .extend(add_line_numbers(reserved, source.positions));
 }
 
 async fn fetch_pools_and_templates(

@@ -8,6 +8,8 @@ use lifecycle_core::{
     check_capacity,
 };
 
+use crate::inventory::forecast::Forecast;
+use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::is_vm_pool;
 use crate::inventory::{MaasInventory, check_in_memory_support};
 use crate::preflight::maas::check_pool_capacity;
@@ -21,6 +23,18 @@ pub async fn check(
     document: &ClusterDocument,
     positions: &Positions,
 ) -> Preflight {
+    check_inventory(client, document, positions, &Forecast::default())
+        .await
+        .0
+}
+
+/// Also returns the inventory, if MAAS could be read.
+pub(super) async fn check_inventory(
+    client: &maas_client::Client,
+    document: &ClusterDocument,
+    positions: &Positions,
+    forecast: &Forecast,
+) -> (Preflight, Option<MaasInventory>) {
     let mut document = document.clone();
     document.managed_by = ManagedBy::ClusterApi;
     // The provider treats a name without an OS prefix as a custom image.
@@ -28,20 +42,22 @@ pub async fn check(
         image.insert_str(0, "custom/");
     }
     let mut checks = vec![check_manifest_conversion(&document)];
-    match MaasInventory::fetch(client, &document).await {
+    let inventory = MaasInventory::fetch(client, &document, forecast).await;
+    match &inventory {
         Ok(inventory) => {
-            checks.push(check_maas_key_is_admin(&inventory));
-            checks.extend(maas::check_referenced_resources(&document, &inventory));
+            checks.push(check_maas_key_is_admin(inventory));
+            checks.extend(maas::check_referenced_resources(&document, inventory));
             let now_ms = client.clock().now().as_millisecond();
-            checks.push(check_machines(&document, &inventory, now_ms));
+            checks.push(check_machines(&document, inventory, now_ms));
         }
         Err(error) => {
             let (server, key) = (CheckName::MaasServer, CheckName::MaasKey);
-            checks.extend(failed_login_checks(server, key, &error));
+            checks.extend(failed_login_checks(server, key, error));
             checks.extend(maas::skipped_maas_checks());
         }
     }
-    Preflight::from_checks(checks, None).with_line_numbers(positions)
+    let preflight = Preflight::from_checks(checks, None).with_line_numbers(positions);
+    (preflight, inventory.ok())
 }
 
 /// Checks that the document converts to manifests. Omitted fields are reported when the manifests are rendered.
@@ -132,6 +148,11 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         .clone()
         .filter_map(|(group, found)| group.check_capacity(found, inventory))
         .collect();
+    problems.extend(check_reservations(
+        &document.plan(),
+        &inventory.reserved,
+        |_| true,
+    ));
     problems.extend(maas::ignored_constraint_warnings(document, machines));
     let control_plane = &document.control_plane;
     let workers = document.workers.iter();

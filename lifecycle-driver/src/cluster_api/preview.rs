@@ -112,7 +112,7 @@ pub(super) async fn simulate_rollout(
     let nodes = staged.observed.nodes();
     let node_pools = pools_by_system_id(&nodes);
     let (machines, subnets) = tokio::try_join!(
-        list_candidate_machines(&ctx.maas, &target, &pools, &node_pools),
+        list_candidate_machines(&ctx.maas, &target, &pools, &node_pools, &ctx.forecast),
         list_subnets(&ctx.maas, document),
     )?;
     let observed = &staged.observed;
@@ -203,8 +203,8 @@ pub(super) fn preflight_document<'a>(
     source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Preflight> {
     Box::pin(async move {
-        let (maas_checks, preview) = tokio::join!(
-            preflight::check(&ctx.maas, source.document, source.positions),
+        let ((maas_checks, _), preview) = tokio::join!(
+            preflight::check_inventory(&ctx.maas, source.document, source.positions, &ctx.forecast),
             preview_apply(ctx, source),
         );
         match preview {

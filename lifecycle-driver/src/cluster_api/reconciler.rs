@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use lifecycle_core::Millis;
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
+use super::authorization::{approval_missing_error, authorize_changes, needed_plan};
 use super::context::{Context, FIELD_MANAGER};
 use super::object::{
     CLUSTER, CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
@@ -17,11 +18,11 @@ use super::rollout_stages::{Stage, StagedChanges, is_capacity_problem};
 use super::watch::ClusterWatcher;
 use crate::deletion::cluster_deleting_error;
 use crate::plan::approval::{
-    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, approval_needed_error,
-    approval_not_saved_warning, describe_replacement,
+    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, approval_not_saved_warning, describe_replacement,
 };
 use crate::plan::diff::concurrent_change_error;
-use crate::plan::safety_limits::{ClusterLosses, Permit};
+use crate::plan::loss_limit::ClusterLosses;
+use crate::plan::safety_limits::Permit;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{Status, count};
@@ -97,7 +98,7 @@ impl<'a> ApplyReconciler<'a> {
 
     fn check_plan_and_approval(&self, staged: &StagedChanges) -> Result<Permit, Error> {
         let document = self.source.document;
-        let needed = staged.to_saved_plan(document, self.place.clone());
+        let needed = needed_plan(self.ctx, document, staged, self.place.clone());
         let (replacement, _) = staged.nodes_needing_approval(document);
         let has_started = !self.stages.is_empty()
             || replacement.is_approved_by(staged.observed.approval_annotation());
@@ -156,10 +157,6 @@ impl<'a> ApplyReconciler<'a> {
         }
         Ok(())
     }
-}
-
-fn approval_missing_error(name: &str, nodes: &[String]) -> Error {
-    approval_needed_error(name, nodes, ApprovalPolicy::Fail.how_to_approve_hint())
 }
 
 fn concurrent_deletion_error(name: &str) -> Error {
@@ -247,6 +244,10 @@ impl Reconciler for ApplyReconciler<'_> {
             }
         }
         let pools: BTreeSet<&str> = stage.objects.iter().map(pool_name).collect();
+        let mut requested = staged.pool_sizes(self.source.document);
+        requested.retain(|it| pools.contains(&*it.name));
+        self.losses.record_request(&requested);
+
         let leaving = staged.leaving.iter().filter(|it| pools.contains(&*it.pool));
         let leaving = leaving.map(|it| it.machine.clone()).collect();
         Ok(Next::Execute(Step::Apply(stage, leaving, permit)))
@@ -305,29 +306,12 @@ async fn apply_document(
         "{name}: checking the cluster and available machines"
     ));
     let staged = plan_changes(ctx, source, Some(report)).await?;
-    let blockers = staged.blockers.iter();
-    let blockers = blockers.filter(|it| !(options.despite_blockers && is_capacity_problem(it)));
-    let blockers: Vec<_> = blockers.cloned().collect();
-    if !blockers.is_empty() {
-        return Err(problems_to_error(&blockers));
-    }
-    let place = ctx.management_cluster_id().await?;
     let document = source.document;
-    let needed = staged.to_saved_plan(document, place.clone());
-    let in_use = count(staged.observed.nodes_with_maas_machine().iter());
-    ctx.limits.check(&needed, in_use, document.max_lost)?;
+    let place = authorize_changes(ctx, document, &staged, options).await?;
+
     let (replacement, _) = staged.nodes_needing_approval(document);
     let has_started = replacement.is_approved_by(staged.observed.approval_annotation());
-    let now = has_started.then(|| staged.pool_sizes(document));
-    if let Some(pools) = &now {
-        ctx.limits.check_resumed_replacement(
-            &needed,
-            pools,
-            &staged.observed.to_status(ctx.now_ms()),
-        )?;
-    }
-    ctx.limits.authorize_request(&needed, now)?;
-    let has_annotation = approve_node_replacement(ctx, source, &staged, options, report).await?;
+    let has_annotation = record_approval(ctx, source, &staged, report).await;
     if staged.observed.cluster.is_none() || !staged.changes.is_empty() {
         let plan = simulate_rollout(ctx, source.document, &staged).await?;
         if plan.feasible {
@@ -342,7 +326,10 @@ async fn apply_document(
     let (changes, warnings) = (staged.changes.clone(), staged.warnings.clone());
     let approved = replacement.to_string();
     let limit = ctx.limits.effective_max_lost(document.max_lost);
-    let planned = needed.machines_lost();
+    let planned = staged
+        .to_saved_plan(document, place.clone())
+        .machines_lost();
+    let in_use = count(staged.observed.nodes_with_maas_machine().iter());
     let losses = ClusterLosses::new(limit, planned, in_use, staged.pool_sizes(document));
     let pools = staged.pool_sizes(document);
     let mut rollout = ApplyReconciler::new(ctx, source, staged, before);
@@ -376,33 +363,29 @@ async fn apply_document(
 }
 
 /// Announces the replaced nodes and records the approval. Returns whether an annotation must be cleared later.
-async fn approve_node_replacement(
+async fn record_approval(
     ctx: &Context,
     source: DocumentRef<'_>,
     staged: &StagedChanges,
-    options: &ApplyOptions,
     report: &Reporter,
-) -> Result<bool, Error> {
+) -> bool {
     let (name, annotation) = (source.name(), staged.observed.approval_annotation());
     let (replacement, nodes) = staged.nodes_needing_approval(source.document);
     if replacement.is_empty() {
-        return Ok(annotation.is_some());
+        return annotation.is_some();
     }
-    let is_approved = replacement.is_approved_by(annotation);
-    if !is_approved && !options.approve_repave && !ctx.limits.plan_approves_replacement() {
-        return Err(approval_missing_error(name, &nodes));
-    }
+
     report
         .announce_step(describe_replacement(name, &nodes))
         .await;
-    if !is_approved {
+    if !replacement.is_approved_by(annotation) {
         let annotation = replacement.to_string();
         let result = ctx.set_approval_annotation(name, Some(&annotation)).await;
         if let Err(error) = result {
             report.warn(approval_not_saved_warning(APPROVAL_NOT_SAVED, &error));
         }
     }
-    Ok(true)
+    true
 }
 
 async fn list_unused_templates(

@@ -7,10 +7,12 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::change_rules::check_cluster_api_version;
 use lifecycle_core::{Code, PoolRole, Version, zone_sizes};
 
-use super::object::{Object, is_worker_pool};
+use super::object::{Object, is_control_plane, is_worker_pool};
 use super::observe::{DEPLOYMENT_LABEL, Snapshot, pool_name};
 use crate::plan::approval::ReplacementTargets;
-use crate::plan::safety_limits::PoolSize;
+use crate::plan::loss_limit::PoolSize;
+use crate::plan::settings::{PlannedSettings, repeated_replacement_path};
+use crate::status::count;
 use crate::{Change, Endpoints, ObservedNode, Problem, SavedPlan};
 
 #[derive(Default)]
@@ -21,6 +23,7 @@ pub(super) struct StagedChanges {
     pub(super) surplus: Vec<Object>,
     pub(super) leaving: Vec<ScaleDownTarget>,
     pub(super) changes: Vec<Change>,
+    pub(super) settings: PlannedSettings,
     pub(super) replaced_owners: BTreeSet<String>,
     /// The UIDs of outdated machines that `OnDelete` has kept and that are now replaced.
     pub(super) overdue_machines: BTreeSet<String>,
@@ -82,16 +85,36 @@ impl StagedChanges {
 
     pub(super) fn pool_sizes(&self, document: &ClusterDocument) -> Vec<PoolSize> {
         let (plan, replaced) = (document.plan(), self.replaced_pools());
+        let nodes = self.observed.nodes();
         let owners = self.observed.node_pool_objects().map(|owner| {
             let name = pool_name(owner).to_owned();
+            let desired = plan.pool(&name).map_or(0, |it| it.size);
+            let owners = BTreeSet::from([owner.name().to_owned()]);
+            let own = nodes
+                .iter()
+                .filter(|it| self.observed.is_machine_in_pools(&it.uid, &owners));
+            let replaced_nodes = own.filter(|it| it.has_joined() && self.replaces_node(it));
             PoolSize {
                 current: owner.desired_replicas(),
-                desired: plan.pool(&name).map_or(0, |it| it.size),
+                desired,
                 is_replaced: replaced.contains(&*name),
+                replaced_nodes: replaced_nodes.map(|it| it.uid.clone()).collect(),
+                planned_repeats: desired.saturating_mul(self.count_repeated_replacements(&name)),
                 name,
             }
         });
         owners.collect()
+    }
+
+    /// An upgrade by several minor versions has a pool in more than one stage.
+    fn count_repeated_replacements(&self, pool: &str) -> u32 {
+        let is_of_pool =
+            |it: &Object| (is_worker_pool(it) || is_control_plane(it)) && pool_name(it) == pool;
+        let stages = self
+            .stages
+            .iter()
+            .filter(|it| it.objects.iter().any(is_of_pool));
+        count(stages).saturating_sub(1)
     }
 
     pub(super) fn to_saved_plan(&self, document: &ClusterDocument, place: Endpoints) -> SavedPlan {
@@ -101,8 +124,11 @@ impl StagedChanges {
         let outdated = self.observed.outdated_nodes();
         let is_replaced =
             |node: &ObservedNode| self.replaces_node(node) || outdated.contains(&node.name);
-        let plan = document.plan();
+        let (plan, mut settings) = (document.plan(), self.settings.clone());
         for pool in plan.pools() {
+            if self.count_repeated_replacements(&pool.id) > 0 {
+                settings.set(repeated_replacement_path(&pool.id), "repeated");
+            }
             let of_pool = nodes.iter().filter(|node| node.pool == pool.id);
             if pool.role == PoolRole::ControlPlane || pool.azs.is_empty() {
                 needed.add_pool(&pool.id, of_pool, is_replaced, pool.size);
@@ -119,6 +145,7 @@ impl StagedChanges {
             );
         }
         needed.add_removed_nodes(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
+        needed.add_settings(settings);
         needed.sort_and_compute_id()
     }
 }

@@ -30,8 +30,12 @@ impl DocumentArg {
         AnyDocument::of_values(kind, &self.fields, self.text.as_deref(), file)
     }
 
+    pub(super) fn detect_kind(&self) -> DocumentKind {
+        DocumentKind::detect_from_keys(|name| self.fields.get(name).is_some())
+    }
+
     pub(super) fn parse_for_driver(&self, driver: &AnyDriver) -> Result<AnyDocument, Error> {
-        let kind = DocumentKind::detect_from_keys(|name| self.fields.get(name).is_some());
+        let kind = self.detect_kind();
         self.parse_as_kind(match driver {
             AnyDriver::Clusters(_) if kind == DocumentKind::Gateway => kind,
             _ if kind == DocumentKind::Profile => kind,
@@ -125,10 +129,15 @@ fn keep_user_written_defaults(document: &mut Value, written: &Value) {
 /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every problem and its position in `file`.
 pub fn read_document(kind: &str, text: &str, file: &str) -> Result<String, Error> {
     let read = AnyDocument::parse_as(DocumentKind::named(kind)?, text, file)?;
-    let mut result = json!({ "document": read.described, "warnings": read.warnings });
-    let written = read_tree(text).map_err(|error| error.in_file(file))?;
-    keep_user_written_defaults(&mut result["document"], &written.to_json());
-    to_json(&result)
+    to_json(&json!({ "document": to_fields(&read, text)?, "warnings": read.warnings }))
+}
+
+/// Returns the fields of a document that was parsed from `text`.
+pub(super) fn to_fields(document: &AnyDocument, text: &str) -> Result<Value, Error> {
+    let mut fields = json!(document.described);
+    let written = read_tree(text).map_err(|error| error.in_file(&document.file))?;
+    keep_user_written_defaults(&mut fields, &written.to_json());
+    Ok(fields)
 }
 
 /// Serializes the values of a document as YAML. `kind` is `ClusterDocument`, `GatewayDocument` or `PoolsDocument`.

@@ -14,10 +14,11 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 use super::documents::{DocumentArg, to_json};
+use super::sets::{order_documents, read_documents, to_set};
 use crate::any::AnyDocument;
-use crate::any::DocumentKind;
 use crate::any::offline_preview::{plan_documents, to_world_source};
 use crate::problem::bad_argument_to_error;
+use crate::set::preview_change;
 use crate::{ClusterPreview, ProfilePreview, pools::PoolsPreview};
 
 /// Calls `plan_rollout`, `can_delete` or another of the engine's short calls, and returns its result as JSON.
@@ -56,6 +57,17 @@ pub fn call_engine(
                 )),
             }
         }
+        "plan_set_change" => to_json(&preview_change(
+            &to_set(&args.required::<Vec<_>>("before")?)?,
+            &to_set(&args.required::<Vec<_>>("after")?)?,
+            args.optional("spare_machines")?,
+            is_cancelled,
+        )?),
+        "read_documents" => read_documents(
+            &args.required::<Vec<_>>("paths")?,
+            args.optional("recursive")?.unwrap_or_default(),
+        ),
+        "order_documents" => order_documents(&args.required::<Vec<_>>("documents")?),
         "running_world" => {
             let spare_machines = args.optional("spare_machines")?.unwrap_or(0);
             args.respond(
@@ -187,7 +199,7 @@ impl Arguments {
             return Ok(Source::Spec(Box::new(spec)));
         }
         document.file.get_or_insert_with(|| name.to_owned());
-        let kind = DocumentKind::detect_from_keys(|key| document.fields.get(key).is_some());
+        let kind = document.detect_kind();
         Ok(Source::Document(Box::new(document.parse_as_kind(kind)?)))
     }
 }

@@ -4,6 +4,7 @@ mod documents;
 mod engine;
 mod operations;
 mod queries;
+mod sets;
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::{Eligibility, Finding, Plan};
@@ -20,7 +21,8 @@ use crate::pools::{
 use crate::{
     AppliedCluster, AppliedProfile, Change as ClusterChange, ClusterPreview, CreatedCluster,
     DeletedCluster, DeletedProfile, DeletionPreview, Difference, Event, HeldMachine, Leftover,
-    MachineHolders, Preflight, Problem, ProfilePreview, Resource, UpdatePreview, UpdatedCluster,
+    MachineHolders, OfflinePreview, Preflight, Problem, ProfilePreview, Resource, SetCheck,
+    SetOutcome, SetPreview, UpdatePreview, UpdatedCluster,
 };
 
 pub use self::documents::{cluster_api, read_document, write_document};
@@ -49,6 +51,8 @@ impl AnyDriver {
     /// document, options). Palette also has `create`, `update`, `abort`, `delete_gateway`, `force_delete` and
     /// `install_gateway` (document, manifest path). Machine pools also have `watch` (document or path).
     ///
+    /// `apply` and `delete` also take a set of documents, as `{"documents": […], "options": {…}}`.
+    ///
     /// Operations on machine pools, `service` and `repair` send the caller a request for each hook named in `hooks`.
     /// For that reason, `preview_repair` is available as an operation too.
     ///
@@ -61,7 +65,10 @@ impl AnyDriver {
         given: Value,
         hooks: &[String],
     ) -> Result<HookedOperation, Error> {
-        operations::start_operation(self, name, given, hooks)
+        match sets::is_set(&given) {
+            true => sets::start_operation(self, name, given, hooks),
+            false => operations::start_operation(self, name, given, hooks),
+        }
     }
 
     /// Runs the query called `name` with JSON arguments, and returns its result as JSON.
@@ -69,6 +76,7 @@ impl AnyDriver {
     /// | Driver | Queries | Arguments |
     /// |---|---|---|
     /// | any | `check`, `preview` | document |
+    /// | any | `check`, `preview`, `preview_delete` | `{"documents": […]}` |
     /// | any | `status`, `describe` | name |
     /// | any | `preview_delete` | name or document |
     /// | any | `preview_service`, `preview_repair` | name or document, options |
@@ -93,7 +101,10 @@ impl AnyDriver {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name or invalid arguments, and the
     /// errors of the method with that name.
     pub fn ask<'a>(&'a self, name: &'a str, given: Value) -> BoxFuture<'a, Result<String, Error>> {
-        Box::pin(queries::run_query(self, name, given))
+        match sets::is_set(&given) {
+            true => Box::pin(sets::run_query(self, name, given)),
+            false => Box::pin(queries::run_query(self, name, given)),
+        }
     }
 }
 
@@ -141,6 +152,7 @@ displayable_types![
     Leftover,
     MachineHolders,
     Manifests,
+    OfflinePreview,
     Plan,
     PoolsPreview,
     Preflight,
@@ -152,6 +164,9 @@ displayable_types![
     Resource,
     ServicePreview,
     ServicedPools,
+    SetCheck,
+    SetOutcome,
+    SetPreview,
     UpdatePreview,
     UpdatedCluster
 ];

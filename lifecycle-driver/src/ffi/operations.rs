@@ -57,7 +57,7 @@ pub struct Limits {
 }
 
 /// An omitted field means no limit. `null` comes from an unset variable and must not silently mean the same.
-fn deserialize_rejecting_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
+pub(super) fn deserialize_rejecting_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
     arguments: D,
 ) -> Result<Option<T>, D::Error> {
     T::deserialize(arguments).map(Some)

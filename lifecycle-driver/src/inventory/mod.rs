@@ -1,7 +1,10 @@
 //! The MAAS inventory: zones, resource pools, images, subnets and machines, and their conversion for the engine.
 
 pub(crate) mod cache;
+pub(crate) mod cluster_moves;
 pub(crate) mod events;
+pub(crate) mod forecast;
+pub(crate) mod reservations;
 pub(crate) mod vm_hosts;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,12 +13,14 @@ use ipnet::IpNet;
 use lifecycle_core::spec::{ClusterDocument, subnet_id};
 use lifecycle_core::{ClusterSpec, Machine, MachineStatus, Policy, PoolSpec, Power, Subnet};
 use maas_client::{
-    BootResource, Client, DeployFacts, DeployOptions, MachineFilter, NodeStatus, PowerState, VmHost,
+    BootResource, Client, DeployFacts, DeployOptions, MachineFilter, NodeStatus, PowerState,
+    VmHost, reserved_by,
 };
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 use serde::Deserialize;
 
 use self::cache::{MAX_FILTER_VALUES, MachineListCache};
+use self::forecast::Forecast;
 use self::vm_hosts::{
     check_boot_nic_can_be_bridged, host_meets_pool_constraints, is_replaced_by_vm, is_vm_pool,
     usable_vm_hosts, vms_that_fit_on_hosts,
@@ -33,6 +38,8 @@ pub(crate) struct MaasInventory {
     pub(crate) images: Result<Vec<Image>, Error>,
     pub(crate) subnets: Result<Vec<Subnet>, Error>,
     pub(crate) machines: Result<Vec<Machine>, Error>,
+    /// The machines that have the tag of a machine pool, including those that cannot be deployed.
+    pub(crate) reserved: Vec<Machine>,
     /// Hosts on which MAAS composes a VM if no machine is free.
     pub(crate) vm_hosts: Vec<VmHost>,
     /// The VM hosts that can compose VMs for the document's pools.
@@ -88,14 +95,16 @@ impl MaasInventory {
     pub(crate) async fn fetch(
         maas: &maas_client::Client,
         document: &ClusterDocument,
+        forecast: &Forecast,
     ) -> Result<Self, Error> {
-        Self::fetch_cached(maas, document, &MachineListCache::default()).await
+        Self::fetch_cached(maas, document, &MachineListCache::default(), forecast).await
     }
 
     pub(crate) async fn fetch_cached(
         maas: &maas_client::Client,
         document: &ClusterDocument,
         cache: &MachineListCache,
+        forecast: &Forecast,
     ) -> Result<Self, Error> {
         let version = maas.version().await?.version;
         let user = maas.whoami().await?;
@@ -109,7 +118,10 @@ impl MaasInventory {
         );
         let known_pools: &[String] = pools.as_deref().unwrap_or_default();
         let plan = document.plan();
-        let listed = list_resource_pool_machines(maas, &plan, known_pools, cache).await;
+        let listed = list_resource_pool_machines(maas, &plan, known_pools, cache, forecast).await;
+        let tagged = listed.iter().flatten();
+        let tagged = tagged.filter(|it| reserved_by(&it.tag_names, &[]).is_some());
+        let reserved = tagged.map(to_engine_machine).collect();
         let undeployable = match &listed {
             Ok(machines) => find_undeployable_machines(maas, document, machines).await?,
             Err(_) => Vec::new(),
@@ -146,6 +158,7 @@ impl MaasInventory {
             images,
             subnets,
             machines,
+            reserved,
             vm_hosts,
             usable_vm_host_ids: hosts.iter().map(|host| host.id).collect(),
             undeployable,
@@ -283,9 +296,10 @@ pub(crate) async fn list_candidate_machines(
     spec: &ClusterSpec,
     known_pools: &[String],
     node_pools: &BTreeMap<&str, &str>,
+    forecast: &Forecast,
 ) -> Result<Vec<Machine>, Error> {
-    let listed =
-        list_resource_pool_machines(maas, spec, known_pools, &MachineListCache::default()).await?;
+    let cache = MachineListCache::default();
+    let listed = list_resource_pool_machines(maas, spec, known_pools, &cache, forecast).await?;
     let mut machines: Vec<Machine> = listed.iter().map(to_pool_candidate).collect();
     if spec.pools().any(is_vm_pool) {
         let hosts = vm_hosts::list_vm_hosts(maas).await?;
@@ -302,17 +316,22 @@ async fn list_resource_pool_machines(
     spec: &ClusterSpec,
     known_pools: &[String],
     cache: &MachineListCache,
+    forecast: &Forecast,
 ) -> Result<Vec<maas_client::Machine>, Error> {
     let mut wanted = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
-    if wanted.contains("") {
-        return cache.list(maas, MachineFilter::new()).await;
-    }
-    // MAAS rejects the whole request if one resource pool is unknown.
-    wanted.retain(|pool| known_pools.contains(pool));
+    // MAAS rejects the whole request if one resource pool is unknown. An empty name means any resource pool.
+    wanted.retain(|pool| pool.is_empty() || known_pools.contains(pool));
     if wanted.is_empty() {
         return Ok(Vec::new());
     }
-    let filter = MachineFilter::new().pool(Vec::from_iter(wanted));
+    if let Some(machines) = forecast.list_resource_pools(maas, &wanted).await? {
+        return Ok(machines);
+    }
+
+    let filter = match wanted.contains("") {
+        true => MachineFilter::new(),
+        false => MachineFilter::new().pool(Vec::from_iter(wanted)),
+    };
     cache.list(maas, filter).await
 }
 

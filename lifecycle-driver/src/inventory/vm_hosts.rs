@@ -8,6 +8,7 @@ use lifecycle_core::{ClusterSpec, Code, Machine, PoolSpec};
 use maas_client::{InterfaceType, List, MachineFilter, NodeStatus, PowerState, VmHost};
 use sdk_transport::{Error, ErrorKind};
 
+use super::forecast::Forecast;
 use crate::problem::{Problem, ignore_error_kinds};
 
 /// Tags that the provider sets on hosts whose VMs are being evacuated.
@@ -189,9 +190,9 @@ pub(crate) fn check_boot_nic_can_be_bridged(machine: &maas_client::Machine) -> O
 /// The error code for a rejected release of machines that host VMs of other clusters or users.
 pub const VM_HOST_IN_USE: &str = "E_VM_HOST_IN_USE";
 
-/// Descriptions of guest VMs, such as `vm-edge-1 on lxd-host-node03`, by the system ID of the host machine.
+/// The hostnames of guest VMs and the names of their VM hosts, by the system ID of the host machine.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Guests(BTreeMap<String, Vec<String>>);
+pub(crate) struct Guests(BTreeMap<String, Vec<(String, String)>>);
 
 impl Guests {
     /// Lists the guests on the given machines. VMs that are among these machines themselves are not guests.
@@ -222,7 +223,7 @@ impl Guests {
                 let is_in_use = [NodeStatus::Deployed, NodeStatus::Deploying];
                 is_in_use.contains(&machine.status) && !system_ids.contains(&*machine.system_id)
             });
-            let names = others.map(|machine| format!("{} on {}", machine.hostname, host.name));
+            let names = others.map(|machine| (machine.hostname.clone(), host.name.clone()));
             let on_host = guests.0.entry(host_id.to_owned()).or_default();
             on_host.extend(names);
         }
@@ -237,7 +238,11 @@ impl Guests {
         let guests = system_ids
             .into_iter()
             .filter_map(|host_id| self.0.get(host_id));
-        let guests: Vec<&str> = guests.flatten().map(String::as_str).collect();
+        let guests = Vec::from_iter(
+            guests
+                .flatten()
+                .map(|(guest, host)| format!("{guest} on {host}")),
+        );
         let error =
             Error::refused(VM_HOST_IN_USE, message).with_evidence("running VMs", guests.join(", "));
         (!guests.is_empty()).then_some(error)
@@ -270,8 +275,13 @@ pub(crate) async fn check_no_guest_vms(
     maas: &maas_client::Client,
     system_ids: &BTreeSet<&str>,
     consequence: &str,
+    forecast: &Forecast,
 ) -> Result<(), Error> {
-    let guests = Guests::list_on_machines(maas, system_ids).await?;
+    let mut guests = Guests::list_on_machines(maas, system_ids).await?;
+    for on_host in guests.0.values_mut() {
+        on_host.retain(|(guest, _)| !forecast.is_node_deleted(guest));
+    }
+
     let error = guests.host_in_use_error(
         system_ids.iter().copied(),
         &format!("{consequence}: its machines host running VMs"),

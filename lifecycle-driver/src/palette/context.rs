@@ -6,9 +6,10 @@ use sdk_transport::{Clock, Error, ErrorKind, Secret};
 
 use crate::WatchOptions;
 use crate::inventory::cache::MachineListCache;
+use crate::inventory::forecast::Forecast;
+use crate::plan::endpoints::{Endpoints, normalize_url};
 use crate::plan::preview::format_palette_project_scope;
 use crate::plan::safety_limits::OperationLimits;
-use crate::plan::saved_plan::{Endpoints, normalize_url};
 use crate::region::LocalClusters;
 use crate::status::planning_input::EngineInput;
 
@@ -72,6 +73,7 @@ pub(crate) struct Context {
     pub(crate) local_clusters: LocalClusters,
     /// The profiles that previews and checks treat as published.
     pub(crate) planned_profiles: Vec<PlannedProfile>,
+    pub(crate) forecast: Forecast,
 }
 
 impl Context {
@@ -88,6 +90,7 @@ impl Context {
             machine_cache: MachineListCache::default(),
             local_clusters: LocalClusters::default(),
             planned_profiles: Vec::new(),
+            forecast: Forecast::default(),
         }
     }
 

@@ -11,7 +11,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 
 use super::context::Context;
 use super::counted;
-use super::guarded_requests::saved_plan_for_create;
+use super::guarded_requests::{saved_plan_for_create, saved_plan_for_new_cluster};
 use super::inventory::{PaletteInventory, list_cloud_accounts};
 use super::plan::{fail_if_plan_has_blockers, new_cluster_planning_input};
 use super::preflight::{fetch_maas_and_palette_inventories, run_preflight_checks};
@@ -25,6 +25,7 @@ use super::sections::node_pool_spec::pools_from_document;
 use super::sections::profile::addon_change;
 use super::sections::schedules::add_schedules_to_request;
 use super::stored_cluster::{find_cluster, find_gateway};
+use crate::inventory::cluster_moves::predict_moves;
 use crate::plan::safety_limits::Permit;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_from_error};
 use crate::reconcile::options::without_timeout;
@@ -82,7 +83,29 @@ impl CreationPlan {
             .filter(|it| it.is_upgrading())
     }
 
-    pub(crate) fn preview(self, name: &str) -> Result<ClusterPreview, Error> {
+    /// Makes every check that precedes the first request.
+    pub(crate) fn authorize(
+        self,
+        context: &Context,
+        document: &ClusterDocument,
+        despite_blockers: bool,
+    ) -> Result<(Plan, PaletteInventory, Permit), Error> {
+        self.preflight.into_result()?;
+        let (rejection, plan, palette) = self.planned?;
+        rejection.map_or(Ok(()), Err)?;
+
+        let permit = authorize_creation(context, document, &palette)?;
+        if !despite_blockers {
+            fail_if_plan_has_blockers(&plan)?;
+        }
+        Ok((plan, palette, permit))
+    }
+
+    pub(crate) fn preview(
+        self,
+        context: &Context,
+        document: &ClusterDocument,
+    ) -> Result<ClusterPreview, Error> {
         let (rejection, mut plan, palette) = self.planned?;
         plan.pack_values = palette
             .profiles
@@ -109,9 +132,20 @@ impl CreationPlan {
             blockers,
             warnings,
             plan,
-            ..ClusterPreview::empty(name)
+            agreement: Some(saved_plan_for_new_cluster(context, document, &palette)),
+            ..ClusterPreview::empty(&document.name)
         })
     }
+}
+
+fn authorize_creation(
+    context: &Context,
+    document: &ClusterDocument,
+    palette: &PaletteInventory,
+) -> Result<Permit, Error> {
+    let required = saved_plan_for_new_cluster(context, document, palette);
+    context.limits.check(&required, 0, None)?;
+    context.limits.authorize_request(&required, None)
 }
 
 pub(crate) fn start_cluster_creation(
@@ -150,6 +184,12 @@ pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) ->
     let planned = maas.and_then(|maas| {
         let palette = palette?;
         let world = new_cluster_planning_input(context, maas, &palette)?;
+        if matches!(palette.cluster, Ok(None)) {
+            let required = saved_plan_for_create(context, document);
+            let moves = || predict_moves(document, &required, &[], &world.observed.machines);
+            context.forecast.propose(moves);
+        }
+
         let request = Request::create(document.plan());
         let rejection = admit(&request, &world).err().map(plan_rejection_to_error);
         let plan = preview(
@@ -180,15 +220,7 @@ pub(crate) async fn submit_new_cluster(
     for problem in creation.preflight.problems().filter(|it| !it.is_error()) {
         report.warn(problem.clone());
     }
-    creation.preflight.into_result()?;
-    let (rejection, plan, mut palette) = creation.planned?;
-    rejection.map_or(Ok(()), Err)?;
-    let required = saved_plan_for_create(context, document);
-    context.limits.check(&required, 0, None)?;
-    let permit = context.limits.authorize_request(&required, None)?;
-    if !despite_blockers {
-        fail_if_plan_has_blockers(&plan)?;
-    }
+    let (plan, mut palette, permit) = creation.authorize(context, document, despite_blockers)?;
     report.set_eta(plan.duration_p50_s);
     let account = ensure_cloud_account(context, document, &palette, report).await?;
 
@@ -202,6 +234,7 @@ pub(crate) async fn submit_new_cluster(
     }
     // The account was deleted together with another cluster that used it.
     palette.accounts = Ok(accounts);
+    let permit = authorize_creation(context, document, &palette)?;
     let account = ensure_cloud_account(context, document, &palette, report).await?;
 
     send_create_cluster(context, document, &account, &palette, permit, report).await

@@ -43,7 +43,11 @@ const STUCK_AFTER_MS: Millis = 10 * 60_000;
 pub(crate) enum DeletionMode {
     Delete,
     Abort,
-    Force { reason: String },
+    /// Aborts a cluster that is still being provisioned, and deletes any other.
+    DeleteOrAbort,
+    Force {
+        reason: String,
+    },
 }
 
 pub(crate) async fn drop_already_deleted_resources(
@@ -106,6 +110,7 @@ async fn is_machine_released(
 pub(crate) async fn preview_deletion(
     context: &Context,
     name: &str,
+    mode: DeletionMode,
 ) -> Result<DeletionPreview, Error> {
     let (scoped, found) = match find_cluster_or_fail(context, name).await {
         Err(error) if error.kind() == ErrorKind::NotFound => {
@@ -122,8 +127,7 @@ pub(crate) async fn preview_deletion(
     if before.repave_pending {
         sdk_transport::warning::warn(&pending_repave_warning(name).to_string());
     }
-    let mode = DeletionMode::Delete;
-    let admission = check_deletion_allowed(&scoped, name, &mode, Role::Other, stored, &before);
+    let admission = admit_deletion(&scoped, name, mode, Role::Other, stored, &before).map(drop);
     let consequence = format!("cluster \"{name}\" cannot be deleted");
     let maintenance = check_not_in_maintenance(&scoped, &before, &consequence).await;
     let has_no_guests = fail_if_hosts_vms(&scoped, &before, &consequence).await;
@@ -234,9 +238,9 @@ async fn delete_existing_cluster(
     let is_forced = matches!(mode, DeletionMode::Force { .. });
     let role = match mode {
         DeletionMode::Force { .. } => fetch_user_role(context).await?,
-        DeletionMode::Delete | DeletionMode::Abort => Role::Other,
+        _ => Role::Other,
     };
-    check_deletion_allowed(context, name, &mode, role, stored.as_ref(), &before)?;
+    let mode = admit_deletion(context, name, mode, role, stored.as_ref(), &before)?;
     // A forced deletion releases no machines.
     if !is_forced {
         let consequence = format!("cluster \"{name}\" cannot be deleted");
@@ -259,7 +263,7 @@ async fn delete_existing_cluster(
         report.warn(pending_repave_warning(name));
     }
     let message = match &mode {
-        DeletionMode::Delete => format!("{name} (cluster): deleting"),
+        DeletionMode::Delete | DeletionMode::DeleteOrAbort => format!("{name} (cluster): deleting"),
         DeletionMode::Abort => format!("{name} (cluster): aborting provisioning"),
         DeletionMode::Force { reason } => {
             format!("{name} (cluster): force-deleting (reason: {reason})")
@@ -304,7 +308,7 @@ async fn fail_if_hosts_vms(
     }
     let machines = look.unreleased_machines();
     let hosts = machines.map(|machine| &*machine.system_id).collect();
-    check_no_guest_vms(&context.maas, &hosts, consequence).await
+    check_no_guest_vms(&context.maas, &hosts, consequence, &context.forecast).await
 }
 
 async fn fetch_user_role(context: &Context) -> Result<Role, Error> {
@@ -320,6 +324,26 @@ async fn fetch_user_role(context: &Context) -> Result<Role, Error> {
         // A project admin may be unable to read users. Let Palette accept or reject the deletion.
         Err(error) if error.kind() == ErrorKind::Forbidden => Ok(Role::ProjectAdmin),
         Err(error) => Err(error),
+    }
+}
+
+/// Returns the mode in which the engine admits the deletion.
+fn admit_deletion(
+    context: &Context,
+    name: &str,
+    mode: DeletionMode,
+    role: Role,
+    stored: Option<&StoredCluster>,
+    look: &Status,
+) -> Result<DeletionMode, Error> {
+    let check =
+        |mode| check_deletion_allowed(context, name, &mode, role, stored, look).map(|()| mode);
+    let may_abort = matches!(mode, DeletionMode::DeleteOrAbort);
+    match check(mode) {
+        Err(error) if may_abort && error.code() == Code::DeleteNotProvisioned.as_str() => {
+            check(DeletionMode::Abort)
+        }
+        admitted => admitted,
     }
 }
 
@@ -355,7 +379,7 @@ fn check_deletion_allowed(
 
     let id = name.to_owned();
     let request = match mode {
-        DeletionMode::Delete => Request::delete(id, role),
+        DeletionMode::Delete | DeletionMode::DeleteOrAbort => Request::delete(id, role),
         DeletionMode::Abort => Request::abort(id, role),
         DeletionMode::Force { reason } => Request::force_delete(id, role, reason),
     };

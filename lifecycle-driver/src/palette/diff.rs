@@ -18,7 +18,9 @@ use super::sections::packs::same_normalized_values;
 use super::stored_cluster::{ClusterDetails, ClusterState, StoredCluster, build_warning};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::diff::FieldDiff;
-use crate::plan::safety_limits::{Permit, PoolSize};
+use crate::plan::loss_limit::PoolSize;
+use crate::plan::safety_limits::Permit;
+use crate::plan::settings::PlannedSettings;
 use crate::reconcile::Reporter;
 use crate::status::{Status, count};
 use crate::{Change, Edit, Problem};
@@ -59,12 +61,22 @@ impl ClusterDiff {
     }
 
     pub(crate) fn pool_sizes(&self) -> Vec<PoolSize> {
-        let pools = self.stored.pools.iter();
-        let pools = pools.map(|pool| PoolSize {
-            name: pool.name.clone(),
-            current: pool.size,
-            desired: self.target.pool(&pool.name).map_or(0, |it| it.size),
-            is_replaced: self.changes.may_replace_pool(&pool.name),
+        let pools = self.stored.pools.iter().map(|pool| {
+            let name = &pool.name;
+            let desired = self.target.pool(name).map_or(0, |it| it.size);
+            let is_replaced = self.changes.may_replace_pool(name);
+            let replaced = self
+                .look
+                .pool(name)
+                .filter(|it| is_replaced && it.has_joined());
+            PoolSize {
+                name: name.clone(),
+                current: pool.size,
+                desired,
+                is_replaced,
+                replaced_nodes: replaced.map(|it| it.uid.clone()).collect(),
+                planned_repeats: desired * u32::from(self.changes.replaced_twice.contains(name)),
+            }
         });
         pools.collect()
     }
@@ -125,6 +137,8 @@ pub(crate) struct ChangeSet {
     pub(crate) steps: Vec<ChangeStep>,
     /// Unsupported edits are errors. Edits that have no effect or cannot be compared are warnings.
     pub(crate) problems: Vec<Problem>,
+    /// Everything that the steps change, for the saved plan.
+    pub(crate) settings: PlannedSettings,
     pub(crate) pending_repave: PendingRepave,
     /// The Kubernetes version that the nodes run until the pending repave is approved.
     pub(crate) approved_version: Option<Version>,

@@ -24,7 +24,7 @@ use super::describe::{
     export_cluster_api_document, export_document, fetch_kubeconfig, fetch_status,
 };
 use super::gateway::delete::{preview_gateway_deletion, start_gateway_deletion};
-use super::gateway::install::{InstalledGateway, start_gateway_install};
+use super::gateway::install::{InstalledGateway, authorize_gateway_install, start_gateway_install};
 use super::gateway::preflight::{fetch_gateway_status, preflight_gateway, preview_gateway};
 use super::gateway::wizard::{
     GatewayAnswers, GatewayQuestion, GatewayStep, Reply, next_wizard_step, run_wizard,
@@ -39,7 +39,8 @@ use super::project::fetch_cluster_project_label;
 use super::repave::UpdateOptions;
 use super::scale::{Resize, start_scale};
 use super::update::{
-    UpdatedCluster, build_profile_update_request, preview_cluster_update, start_apply, start_update,
+    UpdatedCluster, authorize_apply, build_profile_update_request, preview_cluster_update,
+    start_apply, start_update,
 };
 use super::watch::{start_cluster_event_stream, start_gateway_event_stream};
 use crate::any::AnyDriver;
@@ -52,9 +53,9 @@ use crate::pools::{
 };
 use crate::preflight::Preflight;
 use crate::{
-    AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterPreview, Created, DeletedCluster,
-    DeletionPreview, DocumentRef, ManagementCluster, ObservedNode, Operation, SavedPlan, Status,
-    WatchOptions,
+    AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterFile, ClusterPreview, Created,
+    DeletedCluster, DeletionPreview, DocumentRef, ManagementCluster, ObservedNode, Operation,
+    SavedPlan, Status, WatchOptions,
 };
 
 impl Driver {
@@ -343,7 +344,7 @@ impl Driver {
         &'a self,
         name: &'a str,
     ) -> BoxFuture<'a, Result<DeletionPreview, Error>> {
-        Box::pin(preview_deletion(&self.context, name))
+        Box::pin(preview_deletion(&self.context, name, DeletionMode::Delete))
     }
 
     /// Deletes a provisioned cluster, waits until MAAS has released its machines, and reports leftover resources.
@@ -645,6 +646,42 @@ impl Driver {
     /// - [`StateConflict`](sdk_transport::ErrorKind::StateConflict) with the clusters that still use the gateway.
     pub fn delete_gateway(&self, name: &str) -> Operation<DeletedCluster> {
         start_gateway_deletion(&self.context, name)
+    }
+
+    pub(crate) fn authorize_apply<'a>(
+        &'a self,
+        cluster: &'a ClusterFile,
+        options: &'a ApplyOptions,
+    ) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(
+            async move { authorize_apply(&self.context, cluster.into(), &options.into()).await },
+        )
+    }
+
+    pub(crate) fn authorize_gateway<'a>(
+        &'a self,
+        gateway: &'a GatewayDocument,
+        positions: &'a Positions,
+        options: &'a ApplyOptions,
+    ) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(async move {
+            authorize_gateway_install(&self.context, gateway, positions, &options.into()).await
+        })
+    }
+
+    pub(crate) fn preview_delete_or_abort<'a>(
+        &'a self,
+        name: &'a str,
+    ) -> BoxFuture<'a, Result<DeletionPreview, Error>> {
+        Box::pin(preview_deletion(
+            &self.context,
+            name,
+            DeletionMode::DeleteOrAbort,
+        ))
+    }
+
+    pub(crate) fn delete_or_abort(&self, name: &str) -> Operation<DeletedCluster> {
+        start_deletion(&self.context, name, DeletionMode::DeleteOrAbort)
     }
 
     /// Starts the operation called `name` with JSON arguments. [`AnyDriver::start`] lists the operations.

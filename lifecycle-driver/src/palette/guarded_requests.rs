@@ -16,7 +16,11 @@ use sdk_transport::Error;
 
 use super::context::Context;
 use super::diff::ClusterDiff;
+use super::inventory::PaletteInventory;
+use super::profiles::compare::ProfileComparison;
+use super::profiles::settings::profile_settings;
 use crate::plan::safety_limits::Permit;
+use crate::plan::settings::{ADDED, PlannedSettings};
 use crate::{AffectedResource, Purpose, Resource, ResourceKind, SavedPlan, Status};
 
 macro_rules! requests {
@@ -65,6 +69,29 @@ pub(crate) fn saved_plan_for_create(context: &Context, document: &ClusterDocumen
     required.sort_and_compute_id()
 }
 
+/// Adds the profiles that the document's names resolved to, and the cloud account if it must be created.
+pub(crate) fn saved_plan_for_new_cluster(
+    context: &Context,
+    document: &ClusterDocument,
+    inventory: &PaletteInventory,
+) -> SavedPlan {
+    let mut settings = PlannedSettings::default();
+    for resolved in inventory.profiles.iter().flat_map(|it| &it.resolved) {
+        settings.extend(profile_settings(
+            resolved,
+            &ProfileComparison::new(resolved),
+        ));
+    }
+    let account = document.cloud_account.as_ref().map(|it| &it.name);
+    if let Some(name) = account.filter(|it| inventory.find_cloud_account(it).is_none()) {
+        settings.set(format!("cloud_account/{name}"), ADDED);
+    }
+
+    let mut required = saved_plan_for_create(context, document);
+    required.add_settings(settings);
+    required.sort_and_compute_id()
+}
+
 pub(crate) fn saved_plan_for_update(
     context: &Context,
     document: &ClusterDocument,
@@ -72,6 +99,7 @@ pub(crate) fn saved_plan_for_update(
 ) -> SavedPlan {
     let mut required = SavedPlan::for_apply(document, context.endpoints());
     required.uid = Some(update.uid().to_owned());
+    required.add_settings(update.changes.settings.clone());
     for pool in update.changes.removed_pools() {
         required.add_removed_nodes(update.look.pool(&pool));
     }

@@ -19,6 +19,8 @@ pub(crate) struct PaletteInventory {
     pub(crate) gateways: Result<Vec<Gateway>, Error>,
     pub(crate) accounts: Result<Vec<CloudAccount>, Error>,
     pub(crate) profiles: Result<ObservedProfiles, Error>,
+    /// Whether the document's gateway is not running yet, but an earlier document of the set installs it.
+    pub(crate) is_gateway_planned: bool,
     /// Empty if the document has no backup policy.
     pub(crate) locations: Result<Vec<BackupLocation>, Error>,
     /// The existing cluster with the document's name.
@@ -48,15 +50,20 @@ impl PaletteInventory {
     ) -> Result<Self, Error> {
         let palette = &context.palette;
         let user = palette.whoami().await?;
-        let (gateways, accounts, profiles, locations, cluster) = tokio::join!(
+        let (mut gateways, accounts, profiles, locations, cluster) = tokio::join!(
             list_gateways(palette),
             list_cloud_accounts(palette),
             Box::pin(resolve_profiles(context, document, Vec::new())),
             list_backup_locations(palette, document),
             check_name_is_free(palette, &document.name),
         );
+
+        let listed = gateways.as_mut().ok();
+        let is_gateway_planned =
+            listed.is_some_and(|it| add_planned_gateway(context, document, it));
         Ok(Self {
             user,
+            is_gateway_planned,
             gateways,
             accounts,
             profiles,
@@ -91,6 +98,31 @@ async fn check_name_is_free(palette: &Client, name: &str) -> Result<Option<Clust
 
 pub(crate) async fn list_gateways(palette: &Client) -> Result<Vec<Gateway>, Error> {
     palette.gateways().list().await?.complete()
+}
+
+/// Makes the document's gateway a running one if an earlier document installs it. Returns whether that was needed.
+pub(crate) fn add_planned_gateway(
+    context: &Context,
+    document: &ClusterDocument,
+    gateways: &mut Vec<Gateway>,
+) -> bool {
+    let name = document.cloud_account.as_ref().map(|it| &it.gateway);
+    let Some(name) = name.filter(|it| context.forecast.has_gateway(it)) else {
+        return false;
+    };
+    let index = gateways.iter().position(|it| it.metadata.name == *name);
+    if index.is_some_and(|index| gateways[index].is_running()) {
+        return false;
+    }
+
+    let mut planned = index
+        .map(|index| gateways.remove(index))
+        .unwrap_or_default();
+    planned.metadata.name.clone_from(name);
+    let status = &mut planned.status;
+    (status.state, status.is_active, status.is_ready) = ("Running".to_owned(), true, true);
+    gateways.push(planned);
+    true
 }
 
 pub(crate) async fn list_cloud_accounts(palette: &Client) -> Result<Vec<CloudAccount>, Error> {

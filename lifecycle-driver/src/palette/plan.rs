@@ -11,13 +11,16 @@ use palette_client::{Gateway, RepaveReason};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::context::Context;
-use super::diff::{ChangeSet, ClusterDiff, DiffSources};
+use super::diff::{ChangeSet, ClusterDiff, DiffSources, PendingRepave};
 use super::gateway::{is_gateway_cluster, map_problem_path_to_gateway};
-use super::inventory::{BackupLocation, PaletteInventory, list_backup_locations, list_gateways};
+use super::inventory::{
+    BackupLocation, PaletteInventory, add_planned_gateway, list_backup_locations, list_gateways,
+};
 use super::machine_maintenance::{OutgoingMachines, warn_if_maintenance_machines_allocatable};
 use super::profiles::compare::ProfileComparison;
 use super::profiles::lookup::{fetch_attached_profiles, resolve_profiles};
 use super::profiles::requests::check_repave;
+use super::profiles::settings::resolved_versions;
 use super::profiles::{CLUSTER_PROFILE, ObservedProfiles};
 use super::project::find_cluster_and_project;
 use super::sections::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
@@ -27,10 +30,12 @@ use super::sections::{
 };
 use super::stored_cluster::{ClusterDetails, StoredCluster, fetch_cluster};
 use super::watch::poll_status_once;
+use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{MaasInventory, system_ids_in_maintenance};
 use crate::plan::plan_update;
 use crate::plan::render::{PlanView, display_as_plan};
+use crate::plan::settings::repeated_replacement_path;
 use crate::preflight::maas::ignored_constraint_warnings;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
@@ -182,6 +187,7 @@ pub(crate) struct ObservedCluster {
     gateways: Vec<Gateway>,
     locations: Vec<BackupLocation>,
     machines: Vec<Machine>,
+    reserved: Vec<Machine>,
     subnets: Vec<Subnet>,
     look: Status,
     repave_reasons: Vec<RepaveReason>,
@@ -217,13 +223,19 @@ async fn observe_cluster(
     document: &ClusterDocument,
     uid: &str,
 ) -> Result<ObservedCluster, Error> {
-    let ((stored, details, mut profiles), mut maas, gateways, locations, in_maintenance) = tokio::try_join!(
+    let ((stored, details, mut profiles), mut maas, mut gateways, locations, in_maintenance) = tokio::try_join!(
         Box::pin(observe_profiles(context, document, uid)),
-        MaasInventory::fetch_cached(&context.maas, document, &context.machine_cache),
+        MaasInventory::fetch_cached(
+            &context.maas,
+            document,
+            &context.machine_cache,
+            &context.forecast
+        ),
         list_gateways(&context.palette),
         list_backup_locations(&context.palette, document),
         system_ids_in_maintenance(&context.maas, &context.policy),
     )?;
+    add_planned_gateway(context, document, &mut gateways);
     let look = poll_status_once(context, &document.name, &stored).await?;
     let repave_reasons = match look.repave_pending {
         true => context.palette.cluster(uid).repave().await?.spec.reasons,
@@ -255,6 +267,7 @@ async fn observe_cluster(
         gateways,
         locations,
         machines: maas.machines?,
+        reserved: maas.reserved,
         subnets: maas.subnets?,
         look,
         repave_reasons,
@@ -291,7 +304,8 @@ fn diff_cluster(
         adjust_for_pending_repave(&mut changes, reasons, desired, profile);
     }
     warn_of_replacements_in_removed_pools(&mut changes);
-    record_double_replacements(document, &mut changes);
+    record_delayed_pools(document, &mut changes);
+    record_pending_repave(&profiles, &mut changes);
     let named = document.cluster_profile.as_ref();
     reject_kubernetes_downgrade(&mut changes, &stored, named, profile);
     let outgoing = OutgoingMachines::new(&changes, &stored, &scaled, &look);
@@ -312,6 +326,11 @@ fn diff_cluster(
         // `skip_update` skips version changes but not machine changes. The change set has already told them apart.
         pool.skip_update &= !changes.may_replace_pool(&pool.id);
     }
+    let reserved = check_reservations(&target, &observed.reserved, |pool| {
+        let grows = stored.pool(&pool.id).is_none_or(|it| it.size < pool.size);
+        grows || changes.may_replace_pool(&pool.id)
+    });
+    changes.problems.extend(reserved);
     let spec = current_cluster_spec(&changes, &stored, &target);
     // The cluster uses addresses only from its own subnet.
     let mut subnets = observed.subnets;
@@ -358,13 +377,18 @@ fn warn_of_replacements_in_removed_pools(changes: &mut ChangeSet) {
 }
 
 /// A pool waits for its turn by skipping updates, which delays only the changes to the cluster profile.
-fn record_double_replacements(document: &ClusterDocument, changes: &mut ChangeSet) {
+fn record_delayed_pools(document: &ClusterDocument, changes: &mut ChangeSet) {
     let stages = split_update_by_order(document, changes);
     let Some(first_stage) = stages.first() else {
         return;
     };
     for (pool, staged) in document.workers.iter().zip(&first_stage.workers) {
         let is_delayed = staged.skip_update && !pool.skip_update;
+        if is_delayed {
+            changes
+                .settings
+                .set(format!("pools/{}/skip_update", pool.name), "false");
+        }
         if is_delayed && changes.replaces_pool_despite_skip_update(&pool.name) {
             let message = format!(
                 "Palette may replace the nodes of pool \"{}\" twice, because `update_order` delays only the upgrade",
@@ -373,7 +397,21 @@ fn record_double_replacements(document: &ClusterDocument, changes: &mut ChangeSe
             let hint = "remove `update_order` to replace each node once, or apply the upgrade alone to keep the order";
             changes.add_warning("/update_order", message, hint);
             changes.replaced_twice.insert(pool.name.clone());
+            changes
+                .settings
+                .set(repeated_replacement_path(&pool.name), "repeated");
         }
+    }
+}
+
+/// Approving a repave installs the attached profile, whoever has changed it.
+fn record_pending_repave(profiles: &ObservedProfiles, changes: &mut ChangeSet) {
+    if !matches!(changes.pending_repave, PendingRepave::AwaitsApproval(_)) {
+        return;
+    }
+    match profiles.at(CLUSTER_PROFILE) {
+        Some(resolved) => changes.settings.extend(resolved_versions(resolved)),
+        None => changes.settings.set("pending_repave", "approved"),
     }
 }
 
@@ -456,7 +494,7 @@ pub(crate) async fn fetch_planning_input(
         return Ok(diff_cluster(&scoped, observed, document).world);
     }
     let (maas, palette) = tokio::try_join!(
-        MaasInventory::fetch(&scoped.maas, document),
+        MaasInventory::fetch(&scoped.maas, document, &scoped.forecast),
         PaletteInventory::fetch(&scoped, document),
     )?;
     new_cluster_planning_input(&scoped, maas, &palette)

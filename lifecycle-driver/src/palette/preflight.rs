@@ -23,6 +23,7 @@ use super::sections::profile::validate_profile;
 use super::stored_cluster::build_warning;
 use crate::DocumentRef;
 use crate::inventory::MaasInventory;
+use crate::inventory::reservations::check_reservations;
 use crate::preflight::{
     Check, CheckName, Preflight, failed_login_checks, is_ip_address_error_code, maas,
 };
@@ -42,7 +43,12 @@ pub(crate) async fn fetch_maas_and_palette_inventories(
     Result<PaletteInventory, Error>,
 ) {
     let (maas, mut palette) = tokio::join!(
-        MaasInventory::fetch_cached(&context.maas, document, &context.machine_cache),
+        MaasInventory::fetch_cached(
+            &context.maas,
+            document,
+            &context.machine_cache,
+            &context.forecast
+        ),
         PaletteInventory::fetch(context, document),
     );
     if let (Ok(inventory), Some(refusal)) = (&mut palette, context.project.ambiguity_error()) {
@@ -101,7 +107,8 @@ pub(crate) async fn run_preflight_checks(
         let machines = maas::check_machines(document, inventory, &context.policy, context.now_ms());
         let known = inventory.machines.as_deref().unwrap_or_default();
         let warnings = warn_if_maintenance_machines_allocatable(context, document, known);
-        let problems = [machines.problems, warnings].concat();
+        let reserved = check_reservations(&document.plan(), &inventory.reserved, |_| true);
+        let problems = [reserved, machines.problems, warnings].concat();
         checks.push(Check::new(machines.name, machines.summary, problems));
     } else {
         checks.extend(maas::skipped_maas_checks());
@@ -265,7 +272,7 @@ async fn check_cloud_account(
             .hint(hint);
         return Check::failed(NAME, "name already in use", problem);
     }
-    if !gateway.is_running() {
+    if !gateway.is_running() || inventory.is_gateway_planned {
         return Check::skipped(NAME, "requires a running gateway");
     }
     let credentials = match context.maas_credentials() {
@@ -326,6 +333,16 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
         let problem = Problem::new(Code::PcgMissing, path, message).hint(hint);
         return Check::failed(NAME, "not found", problem);
     };
+    if inventory.is_gateway_planned {
+        let (code, fault) = match gateway.metadata.uid.is_empty() {
+            true => (Code::PcgMissing, "not found"),
+            false => (Code::PcgUnhealthy, "is not running"),
+        };
+        let hint = "no action is needed: this command applies the gateway's document first";
+        let warning = build_warning(code, path, format!("gateway \"{name}\" {fault}"), hint);
+        return Check::new(NAME, format!("{name} is applied first"), vec![warning]);
+    }
+
     let (status, state) = (&gateway.status, &gateway.status.state);
     if gateway.is_running() {
         let summary = match status.health.as_ref().map_or("", |health| &health.state) {

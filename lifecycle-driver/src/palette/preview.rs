@@ -6,7 +6,7 @@ use sdk_transport::Error;
 
 use super::context::Context;
 use super::create::plan_creation;
-use super::guarded_requests::{saved_plan_for_create, saved_plan_for_update};
+use super::guarded_requests::saved_plan_for_update;
 use super::plan::{blockers_with_source_positions, build_update_plan};
 use super::project::{find_cluster_and_project, try_scope_to_cluster_project};
 use super::reconciler::UpdateReconciler;
@@ -14,7 +14,7 @@ use super::repave::{Approval, needs_user_approval};
 use super::stored_cluster::ClusterState;
 use super::watch::failed_packs_error;
 use crate::deletion::cluster_deleting_error;
-
+use crate::inventory::cluster_moves::predict_moves;
 use crate::plan::preview::workload_downtime_s;
 use crate::problem::problems_from_error;
 use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
@@ -33,11 +33,9 @@ pub(crate) fn preview_apply<'a>(
                 ..ClusterPreview::empty(name)
             },
             Some(found) => preview_existing_cluster(&scoped, source, &found.uid).await?,
-            None => {
-                let mut preview = plan_creation(&scoped, source).await.preview(name)?;
-                preview.agreement = Some(saved_plan_for_create(&scoped, source.document));
-                preview
-            }
+            None => plan_creation(&scoped, source)
+                .await
+                .preview(&scoped, source.document)?,
         };
         preview.project = scoped.project.name().map(str::to_owned);
         preview.feasible = preview.blockers.is_empty();
@@ -102,7 +100,12 @@ pub(crate) async fn preview_existing_cluster(
     result.replaces = diff.replaced_nodes();
     result.warn_if_node_rejoins(source.document, &diff.look.nodes);
     result.in_use = diff.count_nodes_in_use();
-    result.agreement = Some(saved_plan_for_update(context, source.document, &diff));
+    let required = saved_plan_for_update(context, source.document, &diff);
+    let (nodes, machines) = (&diff.look.nodes, &diff.world.observed.machines);
+    context
+        .forecast
+        .propose(|| predict_moves(source.document, &required, nodes, machines));
+    result.agreement = Some(required);
     let limit = source.document.max_lost;
     let too_many = context
         .limits
@@ -124,7 +127,7 @@ pub(crate) fn preflight_document<'a>(
             Ok((.., palette)) if matches!(palette.cluster, Ok(Some(_))) => {
                 preview_apply(context, source).await
             }
-            _ => creation.preview(source.name()),
+            _ => creation.preview(&scoped, source.document),
         };
         preflight.with_plan_check(preview)
     })

@@ -22,8 +22,9 @@ use super::stored_cluster::{
 };
 use super::watch::{ClusterWatch, are_old_machines_released, is_ready_and_staying};
 use crate::plan::diff::concurrent_change_error;
+use crate::plan::loss_limit::ClusterLosses;
 use crate::plan::planned_vs_actual::FiguresRecorder;
-use crate::plan::safety_limits::{ClusterLosses, Permit};
+use crate::plan::safety_limits::Permit;
 use crate::problem::{plan_blocking_problems, problems_from_error, problems_to_error};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::{ObservedNode, Status, count};
@@ -341,7 +342,9 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     fn record_changed_pools(&mut self, requested: &ClusterDiff) {
-        for pool in requested.pool_sizes() {
+        let pools = requested.pool_sizes();
+        self.losses.record_request(&pools);
+        for pool in pools {
             if pool.is_replaced || pool.desired > pool.current {
                 self.unchanged_pools.remove(&pool.name);
             }
@@ -484,6 +487,9 @@ impl Reconciler for UpdateReconciler<'_> {
             }
             let permit = self.check_plan_and_approval(final_diff)?;
             self.goal.expect_pending_repave(final_diff);
+            let mut repaved = final_diff.pool_sizes();
+            repaved.retain(|it| final_diff.changes.is_in_pending_repave(&it.name));
+            self.losses.record_request(&repaved);
             self.unchanged_pools
                 .retain(|pool| !final_diff.changes.is_in_pending_repave(pool));
             return Ok(Next::Execute(UpdateStep::HandleRepave(permit)));

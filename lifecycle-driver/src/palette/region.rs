@@ -6,7 +6,7 @@ use url::Url;
 
 use super::context::{Context, normalize_maas_endpoint};
 use crate::ObservedNode;
-use crate::plan::saved_plan::normalize_url;
+use crate::plan::endpoints::normalize_url;
 use crate::problem::ignore_error_kinds;
 use crate::region::ReportedCluster;
 

@@ -22,12 +22,14 @@ use super::watch::{
     ClusterWatch, are_old_machines_released, is_ready_and_staying, poll_status_once,
 };
 use crate::deletion::cluster_deleting_error;
+use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{
     list_candidate_machines, list_resource_pools, reject_machines_in_maintenance,
     system_ids_in_maintenance,
 };
 use crate::plan::plan_update;
+use crate::plan::settings::PlannedSettings;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::reconcile::{Reporter, poll_until, without_timeout};
 use crate::status::count;
@@ -150,8 +152,21 @@ impl Resize {
         for pool in target.workers.iter_mut().filter(|it| it.id == self.pool) {
             pool.size = self.size;
         }
-        let machines =
-            list_candidate_machines(maas, &target, &resource_pools, &Default::default()).await?;
+        let machines = list_candidate_machines(
+            maas,
+            &target,
+            &resource_pools,
+            &Default::default(),
+            &context.forecast,
+        )
+        .await?;
+        let grows = spec.pool(&self.pool).is_some_and(|it| it.size < self.size);
+        let reserved = check_reservations(&target, &machines, |it| grows && it.id == self.pool);
+        // The paths would refer to a document, which a resize does not have.
+        preview
+            .blockers
+            .extend(reserved.into_iter().map(|it| it.with_path("")));
+
         // Listing a large region takes long enough for the engine to reject the status as stale.
         let look = poll_status_once(context, &self.stored.name, &self.stored).await?;
         let world = context.build_planning_input(EngineInput {
@@ -214,6 +229,15 @@ impl Resize {
             request,
         );
         plan.uid = Some(self.stored.uid.clone());
+        if self
+            .stored
+            .pool(&self.pool)
+            .is_none_or(|it| it.size != self.size)
+        {
+            let mut settings = PlannedSettings::default();
+            settings.set(format!("pools/{}/size", self.pool), self.size.to_string());
+            plan.add_settings(settings);
+        }
         plan.add_pool(&self.pool, self.look.pool(&self.pool), |_| false, self.size);
         plan.sort_and_compute_id()
     }

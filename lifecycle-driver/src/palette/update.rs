@@ -11,7 +11,8 @@ use sdk_transport::text::OneLine;
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use super::context::Context;
-use super::create::{submit_new_cluster, wait_for_creation};
+use super::create::{plan_creation, submit_new_cluster, wait_for_creation};
+use super::diff::{ClusterDiff, PendingRepave};
 use super::guarded_requests::saved_plan_for_update;
 use super::plan::{UpdatePreview, build_update_plan, fail_if_plan_has_blockers};
 use super::profiles::compare::ProfileComparison;
@@ -21,10 +22,11 @@ use super::profiles::{CLUSTER_PROFILE, ResolvedProfile};
 use super::project::{find_cluster_and_project, find_cluster_or_fail};
 use super::reconciler::UpdateReconciler;
 use super::repave::{
-    UpdateOptions, check_repave_approval, clear_approval, palette_requires_approval,
+    Approval, UpdateOptions, check_repave_approval, clear_approval, palette_requires_approval,
     report_and_save_approval,
 };
 use super::stored_cluster::{ClusterMatch, ClusterState, find_cluster};
+use crate::deletion::cluster_deleting_error;
 use crate::plan::approval::ApprovalPolicy;
 use crate::plan::render::{append_lines, append_reports};
 use crate::problem::problems_to_error;
@@ -74,24 +76,12 @@ pub(crate) async fn update_cluster(
     let name = source.name();
     let plan = build_update_plan(context, source, uid).await?;
     let (diff, outcome) = (plan.diff, plan.outcome);
-    if matches!(&outcome, Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str()) {
-        // Report a missing approval now, before the caller waits for the creation to finish.
-        check_repave_approval(context, &diff, options).await?;
+    if outcome.as_ref().is_err_and(waits_for_creation) {
+        check_before_waiting(context, source.document, &diff, options).await?;
     }
     let preview = outcome?;
-    let document = source.document;
-    let required = saved_plan_for_update(context, document, &diff);
-    let in_use = diff.count_nodes_in_use();
-    context.limits.check(&required, in_use, document.max_lost)?;
-    let options = &UpdateOptions {
-        approve_repave: options.approve_repave || context.limits.plan_approves_replacement(),
-        ..options.clone()
-    };
-    if options.unapproved != ApprovalPolicy::Proceed
-        && let Some(problem) = diff.machine_in_maintenance_error()
-    {
-        return Err(problems_to_error(&[problem]));
-    }
+    let approval = authorize_changes(context, source.document, &diff, &preview, options).await?;
+
     for problem in preview.warnings.iter().cloned() {
         report.warn(problem);
     }
@@ -105,21 +95,7 @@ pub(crate) async fn update_cluster(
         look,
     };
     let nothing_differs = preview.changes.is_empty();
-    if !nothing_differs {
-        let now = diff.resumes_approved_repave().then(|| diff.pool_sizes());
-        if let Some(pools) = &now {
-            context
-                .limits
-                .check_resumed_replacement(&required, pools, &diff.look)?;
-        }
-        context.limits.authorize_request(&required, now)?;
-    }
     let was_approved = diff.stored.approved.is_some();
-    // A replacement in progress may be using the spare machines, which is not a blocker.
-    if !nothing_differs && !options.despite_blockers && !diff.resumes_approved_repave() {
-        fail_if_plan_has_blockers(&preview.plan)?;
-    }
-    let approval = check_repave_approval(context, &diff, options).await?;
     let needs_annotation = approval.is_stored_in_annotation();
     let mut reconciler = UpdateReconciler::new(context, source, &diff, approval);
     if nothing_differs && reconciler.is_complete(&diff.look) && diff.look.unready_packs.is_empty() {
@@ -146,6 +122,111 @@ pub(crate) async fn update_cluster(
         });
     }
     Ok(done(reconciler.watch.last, comparison))
+}
+
+fn waits_for_creation(error: &Error) -> bool {
+    error.code() == Code::UpdateWhileProvisioning.as_str()
+}
+
+/// A saved plan that lists nodes approves their replacement.
+fn with_plan_approval(context: &Context, options: &UpdateOptions) -> UpdateOptions {
+    UpdateOptions {
+        approve_repave: options.approve_repave || context.limits.plan_approves_replacement(),
+        ..options.clone()
+    }
+}
+
+/// Reports a wrong plan or a missing approval now, before the caller waits for the creation to finish.
+async fn check_before_waiting(
+    context: &Context,
+    document: &ClusterDocument,
+    diff: &ClusterDiff,
+    options: &UpdateOptions,
+) -> Result<(), Error> {
+    let required = saved_plan_for_update(context, document, diff);
+    context.limits.check_saved_plan(&required)?;
+    context.limits.check_settings(&diff.changes.settings)?;
+    check_repave_approval(context, diff, &with_plan_approval(context, options)).await?;
+    Ok(())
+}
+
+/// Makes every check that precedes the first request of an update.
+async fn authorize_changes(
+    context: &Context,
+    document: &ClusterDocument,
+    diff: &ClusterDiff,
+    preview: &UpdatePreview,
+    options: &UpdateOptions,
+) -> Result<Approval, Error> {
+    let (limits, required) = (
+        &context.limits,
+        saved_plan_for_update(context, document, diff),
+    );
+    limits.check(&required, diff.count_nodes_in_use(), document.max_lost)?;
+    if options.unapproved != ApprovalPolicy::Proceed
+        && let Some(problem) = diff.machine_in_maintenance_error()
+    {
+        return Err(problems_to_error(&[problem]));
+    }
+
+    let is_resumed = diff.resumes_approved_repave();
+    let approves_pending_repave = matches!(
+        diff.changes.pending_repave,
+        PendingRepave::AwaitsApproval(_)
+    );
+    if !preview.changes.is_empty() || approves_pending_repave {
+        let pools = is_resumed.then(|| diff.pool_sizes());
+        if let Some(pools) = &pools {
+            limits.check_resumed_replacement(&required, pools, &diff.look)?;
+        }
+        limits.authorize_request(&required, pools)?;
+    }
+
+    // A replacement in progress may be using the spare machines, which is not a blocker.
+    if !preview.changes.is_empty() && !options.despite_blockers && !is_resumed {
+        fail_if_plan_has_blockers(&preview.plan)?;
+    }
+    check_repave_approval(context, diff, &with_plan_approval(context, options)).await
+}
+
+/// Fails if [`update_when_created`] would refuse to start. Makes no writes.
+pub(crate) async fn authorize_update(
+    context: &Context,
+    source: DocumentRef<'_>,
+    uid: &str,
+    options: &UpdateOptions,
+) -> Result<(), Error> {
+    let plan = build_update_plan(context, source, uid).await?;
+    let (document, diff) = (source.document, &plan.diff);
+    match plan.outcome {
+        Err(error) if waits_for_creation(&error) => {
+            check_before_waiting(context, document, diff, options).await
+        }
+        outcome => authorize_changes(context, document, diff, &outcome?, options)
+            .await
+            .map(drop),
+    }
+}
+
+/// Fails if [`start_apply`] would refuse to start. Makes no writes.
+pub(crate) async fn authorize_apply(
+    context: &Context,
+    source: DocumentRef<'_>,
+    options: &UpdateOptions,
+) -> Result<(), Error> {
+    let (context, found) = find_cluster_and_project(context, source.name()).await?;
+    match found {
+        Some(found) if found.state() == ClusterState::Deleting => {
+            Err(cluster_deleting_error(source.name()))
+        }
+        Some(found) => authorize_update(&context, source, &found.uid, options).await,
+        None => {
+            let creation = plan_creation(&context, source).await;
+            creation
+                .authorize(&context, source.document, options.despite_blockers)
+                .map(drop)
+        }
+    }
 }
 
 pub(crate) async fn build_profile_update_request(
@@ -247,7 +328,7 @@ async fn apply_as_update(
 ) -> Result<AppliedCluster, Error> {
     let name = source.name();
     if found.state() == ClusterState::Deleting {
-        return Err(crate::deletion::cluster_deleting_error(name));
+        return Err(cluster_deleting_error(name));
     }
     report.report_step(format!("{name} (cluster): reading current state"));
     let changed = update_when_created(context, source, &found.uid, options, report).await?;
@@ -268,7 +349,7 @@ pub(crate) async fn update_when_created(
     report: &Reporter,
 ) -> Result<UpdatedCluster, Error> {
     match update_cluster(context, source, uid, options, report).await {
-        Err(error) if error.code() == Code::UpdateWhileProvisioning.as_str() => {}
+        Err(error) if waits_for_creation(&error) => {}
         result => return result,
     }
     let diff = build_update_plan(context, source, uid).await?.diff;

@@ -9,6 +9,7 @@ use lifecycle_core::spec::CLUSTER_FIELDS;
 use sdk_transport::{Error, ErrorKind, write_escaped};
 use serde_json::Value;
 
+use super::pointer::{escape_pointer, unescape_pointer};
 use super::render::{LineKind, PlanView, format_count, with_remarks};
 use crate::Problem;
 
@@ -341,14 +342,6 @@ impl fmt::Display for FieldDiff {
             "`{name}` is {now} in the cluster and {wanted} in the document"
         )
     }
-}
-
-pub(crate) fn escape_pointer(name: &str) -> String {
-    name.replace('~', "~0").replace('/', "~1")
-}
-
-pub(crate) fn unescape_pointer(path: &str) -> String {
-    path.replace("~1", "/").replace("~0", "~")
 }
 
 fn format_value(value: &Value, default: &str) -> String {

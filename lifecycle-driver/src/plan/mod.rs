@@ -2,12 +2,16 @@
 
 pub(crate) mod approval;
 pub(crate) mod diff;
+pub(crate) mod endpoints;
+pub(crate) mod loss_limit;
 pub(crate) mod pace;
 pub(crate) mod planned_vs_actual;
+pub(crate) mod pointer;
 pub(crate) mod preview;
 pub(crate) mod render;
 pub(crate) mod safety_limits;
 pub(crate) mod saved_plan;
+pub(crate) mod settings;
 mod shortened;
 
 use lifecycle_core::{ClusterSpec, IsCancelled, Plan, World, preview_update};

@@ -11,7 +11,9 @@ use sdk_transport::text::{OneLine, into_one_line};
 use sdk_transport::{Error, Suggestion};
 
 use super::pace::Pace;
+use super::pointer::unescape_pointer;
 pub(crate) use super::saved_plan::PoolTurnover;
+use super::settings::is_digest;
 pub(crate) use super::{format_count, join_names_truncated};
 use crate::inventory::list_machines_by_filter;
 use crate::{Problem, Purpose, ResourceKind, SavedPlan};
@@ -179,6 +181,10 @@ impl PlanView {
             } else {
                 "node"
             };
+            let settings = saved.settings().into_iter().flatten();
+            for (path, value) in settings.filter(|(path, _)| !is_digest(path)) {
+                view.add_row(LineKind::Update, unescape_pointer(path), value.clone());
+            }
             view.add_turnover(&pools, &Plan::default(), noun);
             return view;
         }

@@ -1,29 +1,18 @@
-//! Enforcement of the saved plan and of `max_lost`, the limit on in-use machines that a change may release or redeploy.
+//! The guard that checks an operation against its saved plan and its `max_lost` limit.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use lifecycle_core::Pct;
-use lifecycle_core::spec::change_rules::check_max_lost;
-use sdk_transport::{Error, Suggestion, message};
+use sdk_transport::Error;
 
+use super::loss_limit::{LossLimit, PoolSize, SetShare};
 use super::saved_plan::{
     AffectedResource, SavedPlan, describe_excess_removals, plan_changed_error,
 };
+use super::settings::{PlannedSettings, repeated_replacement_path};
 use crate::Problem;
 use crate::status::{Status, count};
-
-/// The code of the error for a change that exceeds `max_lost`.
-pub const TOO_MANY_LOST: &str = "TOO_MANY_LOST";
-
-/// The size of a node pool during an update. New nodes have no names in the saved plan, so only counts can be checked.
-pub(crate) struct PoolSize {
-    pub(crate) name: String,
-    /// The size that is currently requested, by any client.
-    pub(crate) current: u32,
-    pub(crate) desired: u32,
-    pub(crate) is_replaced: bool,
-}
 
 impl PoolSize {
     fn describe_excess_over_saved_plan(&self, approved: &SavedPlan) -> Option<String> {
@@ -45,108 +34,24 @@ impl PoolSize {
         };
         describe_excess_removals(name, removed, allowed)
     }
-}
 
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum LossLimit {
-    /// An argument of the call, or a flag of the command.
-    Call(Pct),
-    /// The field of the document.
-    Document(Pct),
-}
-
-impl LossLimit {
-    /// Checks that `name` may release or redeploy `lost` of its in-use machines.
+    /// Describes the nodes in use that the pool's replacement would remove, although the plan does not list them.
     ///
-    /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`]. `consequence` says what happens instead.
-    pub(crate) fn check(
-        self,
-        name: &str,
-        lost: u32,
-        in_use: u32,
-        consequence: &str,
-    ) -> Result<(), Error> {
-        let option = Suggestion::Option("max_lost");
-        let (limit, source, hint) = match self {
-            Self::Call(limit) => (
-                limit,
-                message![option.clone()],
-                message!["if this is intended, raise ", option],
-            ),
-            Self::Document(limit) => (
-                limit,
-                "`max_lost` in the document".into(),
-                message![
-                    "if this is intended, raise `max_lost` in the document or override it with ",
-                    option
-                ],
-            ),
-        };
-        let Some(excess) = check_max_lost(name, limit, lost, in_use) else {
-            return Ok(());
-        };
-        Err(Error::refused(TOO_MANY_LOST, excess.message)
-            .with_evidence("limit", message![format!("{limit}, set by "), source])
-            .with_evidence("result", consequence)
-            .with_hint(hint))
-    }
-}
-
-/// The number of nodes that a cluster update was expected to remove or replace when it started.
-///
-/// An update takes several requests. If a pool is enlarged between two of them, a later request would also remove or replace the added nodes.
-/// Another client's change can also make it replace a pool that it was going to keep.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct ClusterLosses {
-    limit: Option<LossLimit>,
-    planned: u32,
-    in_use: u32,
-    /// By pool: the larger of its size at the start and its size in the document.
-    max_pool_sizes: BTreeMap<String, u32>,
-    /// The pools whose replacement is included in `planned`.
-    replaced_pools: BTreeSet<String>,
-}
-
-impl ClusterLosses {
-    pub(crate) fn new(
-        limit: Option<LossLimit>,
-        planned: u32,
-        in_use: u32,
-        pools: Vec<PoolSize>,
-    ) -> Self {
-        let replaced = pools.iter().filter(|it| it.is_replaced);
-        let replaced_pools = replaced.map(|it| it.name.clone()).collect();
-        let pools = pools.into_iter();
-        Self {
-            limit,
-            replaced_pools,
-            planned,
-            in_use,
-            max_pool_sizes: pools
-                .map(|it| (it.name, it.current.max(it.desired)))
-                .collect(),
+    /// A plan from an earlier release does not say which pools it replaces more than once, so only its sizes count.
+    fn describe_unlisted_nodes(&self, approved: &SavedPlan, needed: &SavedPlan) -> Vec<String> {
+        let path = repeated_replacement_path(&self.name);
+        let is_replaced_once = approved
+            .settings()
+            .is_some_and(|it| !it.contains_key(&path));
+        // Another change may replace the nodes of a pool before the pool is removed.
+        if !is_replaced_once || !self.is_replaced || self.desired == 0 {
+            return Vec::new();
         }
-    }
 
-    /// Checks the limit again before a request, with the current pool sizes.
-    pub(crate) fn check(&self, name: &str, pools: &[PoolSize]) -> Result<(), Error> {
-        let Some(limit) = self.limit else {
-            return Ok(());
-        };
-        let (mut lost, mut in_use) = (self.planned, self.in_use);
-        for pool in pools {
-            let expected = self.max_pool_sizes.get(&pool.name).unwrap_or(&pool.desired);
-            let added = pool.current.saturating_sub(*expected);
-            in_use = in_use.saturating_add(added);
-            lost = lost.saturating_add(match pool.is_replaced {
-                true if self.replaced_pools.contains(&pool.name) => added,
-                // `planned` has only the nodes above the desired size.
-                true => added.saturating_add(pool.current.min(pool.desired)),
-                false => added.min(pool.current.saturating_sub(pool.desired)),
-            });
-        }
-        limit.check(name, lost, in_use, "no further change was requested")
+        let replaced = needed.lost.iter();
+        let replaced = replaced.filter(|it| self.replaced_nodes.contains(&it.uid));
+        let unlisted = replaced.filter(|it| !approved.allows_releasing(it));
+        unlisted.map(AffectedResource::describe_removal).collect()
     }
 }
 
@@ -155,6 +60,8 @@ impl ClusterLosses {
 pub(crate) struct OperationLimits {
     pub(crate) agreement: Option<Arc<SavedPlan>>,
     pub(crate) max_lost: Option<Pct>,
+    /// Set if `max_lost` limits a whole set of documents.
+    pub(crate) share: Option<SetShare>,
 }
 
 impl OperationLimits {
@@ -207,14 +114,17 @@ impl OperationLimits {
 
     /// Returns the limit of the call, or else the limit of the document.
     pub(crate) fn effective_max_lost(&self, document_limit: Option<Pct>) -> Option<LossLimit> {
-        let call_limit = self.max_lost.map(LossLimit::Call);
-        call_limit.or(document_limit.map(LossLimit::Document))
+        match (&self.share, self.max_lost) {
+            (Some(share), _) => Some(LossLimit::Set(share.clone())),
+            (None, Some(limit)) => Some(LossLimit::Call(limit)),
+            (None, None) => document_limit.map(LossLimit::Document),
+        }
     }
 
     /// Permits a request to Palette or Cluster API if it is within the saved plan.
     ///
-    /// Pass `pools` if an earlier request under the same plan is in progress. Pool sizes are then checked instead of
-    /// node names.
+    /// Pass `pools` if an earlier request under the same plan is in progress. Nodes that have not joined yet, or that
+    /// are already leaving, are then checked only by their number.
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`PLAN_CHANGED`](crate::PLAN_CHANGED).
@@ -233,6 +143,9 @@ impl OperationLimits {
             consequence = "changes that were already requested continue";
             let describe = |pool: &PoolSize| pool.describe_excess_over_saved_plan(approved);
             excess.extend(pools.iter().filter_map(describe));
+            for pool in &pools {
+                excess.extend(pool.describe_unlisted_nodes(approved, &needed));
+            }
             needed.lost.clear();
             needed.chosen.clear();
             if approved.uid.is_none() {
@@ -290,6 +203,33 @@ impl OperationLimits {
         }
     }
 
+    /// Checks the settings of a write that allocates and releases no machine.
+    pub(crate) fn check_settings(&self, needed: &PlannedSettings) -> Result<(), Error> {
+        let Some(approved) = &self.agreement else {
+            return Ok(());
+        };
+        let excess = approved.describe_unplanned_settings(&needed.0);
+        match excess.is_empty() {
+            true => Ok(()),
+            false => Err(plan_changed_error(
+                &approved.name,
+                &excess,
+                "these settings were not changed",
+            )),
+        }
+    }
+
+    /// Returns whether the saved plan creates the resource, and `needed` is only what remains of that creation.
+    pub(crate) fn resumes_creation(&self, needed: &SavedPlan) -> bool {
+        let Some((approved, settings)) = self.agreement.as_ref().zip(needed.settings()) else {
+            return false;
+        };
+        approved.uid.is_none()
+            && approved.settings().is_some()
+            && needed.machines_lost() == 0
+            && approved.describe_unplanned_settings(settings).is_empty()
+    }
+
     pub(crate) fn authorize_template_cleanup(&self) -> Permit {
         Permit(())
     }
@@ -328,32 +268,3 @@ impl OperationLimits {
 /// Proof that a request is within the saved plan. Every call that allocates or releases machines requires one.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Permit(());
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn pool_that_needs_replacement_after_the_start_counts_towards_max_lost() {
-        let shrinking = |is_replaced| {
-            vec![PoolSize {
-                name: "workers".to_owned(),
-                current: 3,
-                desired: 2,
-                is_replaced,
-            }]
-        };
-        let losses = |limit| {
-            ClusterLosses::new(
-                Some(LossLimit::Call(Pct::Count(limit))),
-                1,
-                4,
-                shrinking(false),
-            )
-        };
-        losses(1).check("shop", &shrinking(false)).unwrap();
-        losses(3).check("shop", &shrinking(true)).unwrap();
-        let error = losses(2).check("shop", &shrinking(true)).unwrap_err();
-        assert_eq!(error.code(), TOO_MANY_LOST);
-    }
-}

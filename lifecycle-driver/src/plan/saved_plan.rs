@@ -1,6 +1,6 @@
-//! The saved plan: the machines that an operation may allocate, release or redeploy.
+//! The saved plan: the machines that an operation may allocate, release or redeploy, and the settings it may change.
 //!
-//! A preview produces it. An operation that runs under it affects no other machine, whatever has changed since.
+//! A preview produces it. An operation that runs under it affects nothing else, whatever has changed since.
 
 use std::collections::BTreeMap;
 
@@ -11,6 +11,8 @@ use lifecycle_core::{Plan, Verb};
 use sdk_transport::Error;
 use serde_json::json;
 
+use super::endpoints::Endpoints;
+use super::settings::PlannedSettings;
 use super::{format_count, join_names_truncated};
 use crate::status::count;
 use crate::{ObservedNode, ResourceKind};
@@ -34,28 +36,6 @@ pub enum Purpose {
     Service,
 }
 
-/// The endpoints that a saved plan is valid for.
-#[data(Default, Eq)]
-pub struct Endpoints {
-    /// The MAAS URL.
-    pub maas: String,
-    /// The Palette URL.
-    pub palette: Option<String>,
-    /// The Palette project. Empty for the tenant scope.
-    pub project: Option<String>,
-    /// The UID of the `kube-system` namespace of the Cluster API management cluster.
-    pub management_cluster: Option<String>,
-}
-
-impl Endpoints {
-    pub(crate) fn for_maas(maas: &maas_client::Client) -> Self {
-        Self {
-            maas: normalize_url(maas.base_url()),
-            ..Self::default()
-        }
-    }
-}
-
 /// A resource in use that an operation may release, redeploy or delete.
 #[data(Eq, PartialOrd, Ord)]
 pub struct AffectedResource {
@@ -72,14 +52,6 @@ pub struct AffectedResource {
     pub taken_ms: Option<Millis>,
     /// The MAAS ID of the current installation on a machine in a machine pool.
     pub installation: Option<i64>,
-}
-
-/// Removes credentials and trailing slashes, so that equivalent URLs compare equal.
-pub(crate) fn normalize_url(url: &url::Url) -> String {
-    let mut url = url.clone();
-    // Neither call fails for a base URL.
-    let _ = (url.set_username(""), url.set_password(None));
-    url.as_str().trim_end_matches('/').to_owned()
 }
 
 impl AffectedResource {
@@ -108,8 +80,8 @@ impl AffectedResource {
     }
 }
 
-/// A saved plan: the machines that an operation may allocate, release or redeploy. A preview produces it, and `plan`
-/// restricts an operation to it.
+/// A saved plan: the machines that an operation may allocate, release or redeploy, and the settings that it may change.
+/// A preview produces it, and `plan` restricts an operation to it.
 #[data(Eq)]
 pub struct SavedPlan {
     /// The format version, currently 1.
@@ -121,6 +93,15 @@ pub struct SavedPlan {
     /// The name of the cluster, gateway or machine pools.
     pub name: String,
     /// The endpoints that the plan is valid for.
+    #[serde(
+        flatten,
+        serialize_with = "super::endpoints::serialize_with_settings",
+        deserialize_with = "super::endpoints::deserialize_with_settings"
+    )]
+    #[cfg_attr(
+        feature = "schema",
+        schemars(with = "super::endpoints::PlaceAndSettings")
+    )]
     pub place: Endpoints,
     /// A fingerprint of the document or options that the plan was made for.
     pub document: String,
@@ -165,7 +146,13 @@ impl PoolTurnover {
 
 impl SavedPlan {
     /// Creates a plan that permits nothing.
-    pub(crate) fn new(purpose: Purpose, name: &str, place: Endpoints, document: String) -> Self {
+    pub(crate) fn new(
+        purpose: Purpose,
+        name: &str,
+        mut place: Endpoints,
+        document: String,
+    ) -> Self {
+        place.approved_settings = (purpose == Purpose::Apply).then(BTreeMap::new);
         Self {
             version: VERSION,
             id: String::new(),
@@ -202,8 +189,21 @@ impl SavedPlan {
     pub(crate) fn with_operation_kind(mut self, purpose: Purpose) -> Self {
         if purpose == Purpose::Delete {
             self.document.clear();
+            self.place.approved_settings = None;
         }
         Self { purpose, ..self }
+    }
+
+    /// Returns the settings that may change, and the versions that names resolved to, by path. A value that may be
+    /// secret is `changed`. Returns `None` for a plan that does not restrict settings, such as one of an earlier release.
+    #[must_use]
+    pub const fn settings(&self) -> Option<&BTreeMap<String, String>> {
+        self.place.approved_settings.as_ref()
+    }
+
+    pub(crate) fn add_settings(&mut self, settings: PlannedSettings) {
+        let all = self.place.approved_settings.get_or_insert_default();
+        all.extend(settings.0);
     }
 
     /// Replaces the document fingerprint and seals the plan, for a document that was derived from another.
@@ -386,6 +386,22 @@ impl SavedPlan {
     }
 
     pub(crate) fn describe_unplanned_changes(&self, needed: &Self) -> Vec<String> {
+        let mut excess = self.describe_unplanned_resources(needed);
+        if let Some(settings) = needed.settings() {
+            excess.extend(self.describe_unplanned_settings(settings));
+        }
+        excess
+    }
+
+    pub(super) fn describe_unplanned_settings(
+        &self,
+        needed: &BTreeMap<String, String>,
+    ) -> Vec<String> {
+        let approved = self.settings();
+        approved.map_or_else(Vec::new, |it| PlannedSettings::describe_excess(needed, it))
+    }
+
+    pub(crate) fn describe_unplanned_resources(&self, needed: &Self) -> Vec<String> {
         let mut excess = Vec::new();
         let name = &self.name;
         match (&self.uid, &needed.uid) {

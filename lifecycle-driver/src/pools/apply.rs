@@ -11,6 +11,7 @@ use super::context::Context;
 use super::desired_state::{DesiredState, PoolsFile};
 use super::error_codes::OUTSIDE_WINDOW;
 use super::guarded_requests::SavedPlanDrift;
+use super::observe::read_snapshot;
 use super::preflight::{check_preconditions, resolve_images_and_sizes};
 use super::preview::preview_with_options;
 use super::preview_view::PoolsPreview;
@@ -72,16 +73,7 @@ pub(super) async fn run_apply(
         .lease
         .set_start_time(report.to_server_time_ms(started));
     state.observer.set_initial_machines(&snapshot);
-    let Some(needed) = preview.agreement.filter(|_| preview.feasible) else {
-        return Err(problems_to_error(&preview.blockers));
-    };
-    let needed = &needed.with_operation_kind(purpose);
-    // A deletion releases all machines, so the document's limit does not apply.
-    let limit = file.document.max_lost.filter(|_| purpose == Purpose::Apply);
-    ctx.limits.check_saved_plan(needed)?;
-    let counted = plan_without_repairs(needed, &snapshot);
-    ctx.limits.check_max_lost(&counted, preview.in_use, limit)?;
-    state.drift = SavedPlanDrift::compare(ctx.limits.agreement.as_deref(), needed, &snapshot);
+    state.drift = check_limits(ctx, file, purpose, &preview, &snapshot)?;
     if purpose != Purpose::Apply {
         state.limiter.ignore_document_max_lost();
     }
@@ -111,6 +103,43 @@ pub(super) async fn run_apply(
         look: last.status,
         warnings: skipped_machine_warnings(&last.decision),
     })
+}
+
+/// Fails if the plan is blocked, or exceeds `max_lost`. Returns how it differs from the saved plan.
+fn check_limits(
+    ctx: &Context,
+    file: &PoolsFile,
+    purpose: Purpose,
+    preview: &PoolsPreview,
+    snapshot: &Snapshot,
+) -> Result<SavedPlanDrift, Error> {
+    let Some(needed) = preview.agreement.clone().filter(|_| preview.feasible) else {
+        return Err(problems_to_error(&preview.blockers));
+    };
+    let needed = needed.with_operation_kind(purpose);
+    ctx.limits.check_saved_plan(&needed)?;
+
+    // A deletion releases all machines, so the document's limit does not apply.
+    let limit = file.document.max_lost.filter(|_| purpose == Purpose::Apply);
+    let counted = plan_without_repairs(&needed, snapshot);
+    ctx.limits.check_max_lost(&counted, preview.in_use, limit)?;
+    Ok(SavedPlanDrift::compare(
+        ctx.limits.agreement.as_deref(),
+        &needed,
+        snapshot,
+    ))
+}
+
+/// Fails if [`run_apply`] would refuse to start, or end with `PLAN_CHANGED`. Makes no writes.
+pub(super) async fn authorize_apply(
+    ctx: &Context,
+    file: &PoolsFile,
+    preview: &PoolsPreview,
+) -> Result<(), Error> {
+    let name = &file.document.name;
+    let snapshot = read_snapshot(ctx, name, None).await?;
+    let drift = check_limits(ctx, file, Purpose::Apply, preview, &snapshot)?;
+    drift.to_error(name).map_or(Ok(()), Err)
 }
 
 /// Checks the preconditions, and returns the plan and the members. Retries while the region is restarting.

@@ -13,6 +13,7 @@ use super::store::adopted_members::AdoptedMembers;
 use super::store::ownership::Identity;
 use crate::calendar::Calendar;
 use crate::holders::ClaimSource;
+use crate::inventory::forecast::Forecast;
 use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Reporter;
 use crate::{Endpoints, IN_MAINTENANCE, Problem, WatchOptions};
@@ -36,6 +37,7 @@ pub(crate) struct Context {
     pub(crate) limits: OperationLimits,
     pub(super) mode: Mode,
     pub(crate) ignores_windows: bool,
+    pub(crate) forecast: Forecast,
     /// A back end whose machines an adoption must refuse.
     pub(crate) clusters: Option<Arc<dyn ClaimSource>>,
 }
@@ -57,6 +59,7 @@ impl Context {
             limits: OperationLimits::default(),
             mode: Mode::Once,
             ignores_windows: false,
+            forecast: Forecast::default(),
             clusters: None,
         }
     }
@@ -74,7 +77,7 @@ impl Context {
         &self,
         filter: &MachineFilter,
     ) -> Result<Vec<Machine>, Error> {
-        self.maas.machines().list(filter).await?.complete()
+        self.forecast.list(&self.maas, filter).await
     }
 
     pub(super) fn endpoints(&self) -> Endpoints {

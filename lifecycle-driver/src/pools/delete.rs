@@ -21,6 +21,7 @@ use super::protection::tags::delete_pool_tags;
 use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
 use super::snapshot::Snapshot;
+use super::status_queries::has_leftover_tags;
 use super::store::annotations::annotated_pool;
 use super::store::lease::DELETION_FINGERPRINT;
 use super::store::ownership::check_unlocked;
@@ -89,6 +90,11 @@ pub(super) async fn preview_delete(
 ) -> Result<DeletionPreview, Error> {
     let snapshot = read_snapshot(ctx, name, None).await?.or_other_users_pools();
     let members = snapshot.member_hostnames_or_error();
+    if members.is_err() && has_leftover_tags(ctx, name).await? {
+        let agreement = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
+        return Ok(DeletionPreview::new(agreement, Vec::new()));
+    }
+
     let releasable = members.and_then(|_| snapshot.check_none_in_maintenance());
     let mut blockers = Vec::from_iter(releasable.err().iter().map(Problem::from_error));
     let owned = snapshot.check_owner(NOT_RELEASED);

@@ -76,6 +76,10 @@ impl PoolsFile {
         }
     }
 
+    pub(crate) fn file_name(&self) -> &str {
+        &self.file_name
+    }
+
     /// Returns each pool's user data by pool name, read from its file if necessary and normalized for cloud-init.
     pub(super) fn user_data(&self) -> Result<BTreeMap<String, String>, Error> {
         let sources = self.document.pools.iter().enumerate();

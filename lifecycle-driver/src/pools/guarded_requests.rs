@@ -15,7 +15,7 @@ use sdk_transport::{Error, ErrorKind};
 use super::context::{Context, locked_error};
 use super::snapshot::Snapshot;
 use super::store::annotations::{
-    CREATED, JOINED, LEAVING, NODE_ANNOTATION, SAVED_PLAN_ID, parse_timestamp,
+    CREATED, JOINED, LEAVING, SAVED_PLAN_ID, parse_owner, parse_timestamp,
 };
 use super::store::incident::has_failed_repair_tests;
 use super::store::ownership::{Identity, RELEASE_STATUSES, is_retiring, power_on_obstacle};
@@ -63,11 +63,10 @@ impl<'a> Guard<'a> {
         if has_been_ready {
             return approved.allows_releasing(&to_saved_plan_entry(machine, None));
         }
-        let annotations = &machine.workload_annotations;
-        // The process that allocated it stopped before it wrote the annotations.
-        let is_unannotated =
-            machine.status == NodeStatus::Allocated && !annotations.contains_key(NODE_ANNOTATION);
-        is_unannotated
+        // The process that allocated it stopped before it named its pool. A pending release names only the document.
+        let pool = parse_owner(&machine.workload_annotations).and_then(|it| it.pool);
+        let is_unassigned = machine.status == NodeStatus::Allocated && pool.is_none();
+        is_unassigned
             || was_allocated_by_saved_plan(machine, approved)
             || approved.lists_affected_resource(&to_saved_plan_entry(machine, None))
     }

@@ -69,8 +69,8 @@ impl MachineLists {
     ) -> Result<Self, Error> {
         let mut lists = Self::read_active_members(ctx, name, None, None).await?;
         lists.add_releasing_members(ctx, name, None).await?;
-        if let Some(filter) = spec.and_then(free_machine_filter) {
-            lists.free = list(ctx, filter, None).await?;
+        if let Some(spec) = spec {
+            lists.free = list_free_machines(ctx, spec).await?;
         }
         Ok(lists)
     }
@@ -126,6 +126,8 @@ impl MachineLists {
         let lost = missing(&ctx.adopted.system_ids(name), &found);
         let installed = MachineFilter::new().status(INSTALLED_STATUSES);
         let mut others = match is_search_due {
+            // All documents of a set share this response.
+            true if ctx.forecast.is_enabled() => list(ctx, installed, None).await?,
             true => {
                 let filter =
                     installed.extra("not_agent_name", vec![String::new(), agent_name(name)]);
@@ -179,6 +181,18 @@ impl MachineLists {
             .workload_annotations
             .get(SIZES)
             .cloned()
+    }
+}
+
+async fn list_free_machines(ctx: &Context, spec: &ClusterSpec) -> Result<Vec<Machine>, Error> {
+    let pools = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
+    if let Some(mut machines) = ctx.forecast.list_resource_pools(&ctx.maas, &pools).await? {
+        machines.retain(|it| it.status == NodeStatus::Ready);
+        return Ok(machines);
+    }
+    match free_machine_filter(spec) {
+        Some(filter) => list(ctx, filter, None).await,
+        None => Ok(Vec::new()),
     }
 }
 

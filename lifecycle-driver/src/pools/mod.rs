@@ -93,7 +93,7 @@ use self::admin_commands::{
 use self::adoption::candidates::find_adoptable_machines;
 use self::adoption::disown::{disown_machines, preview_disown};
 use self::adoption::{adopt_machines, plan_adoption};
-use self::apply::run_apply;
+use self::apply::{authorize_apply, run_apply};
 use self::context::Context;
 use self::continuous::run_continuously;
 use self::delete::{preview_delete, release_all_machines, release_pool_machines};
@@ -603,6 +603,14 @@ impl PoolDriver {
     ) -> Result<(Self, UnboundedReceiver<HookRequest>, HookReplies), Error> {
         let (requests, replies) = self.hooks_mut().forward_to_channel(hooks)?;
         Ok((self, requests, replies))
+    }
+
+    pub(crate) fn authorize_apply<'a>(
+        &'a self,
+        file: &'a PoolsFile,
+        preview: &'a PoolsPreview,
+    ) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(authorize_apply(&self.context, file, preview))
     }
 
     fn hooks_mut(&mut self) -> &mut Hooks {

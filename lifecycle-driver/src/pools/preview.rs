@@ -46,8 +46,10 @@ use super::store::lease::{ControllerId, is_lease_alive};
 use super::store::ownership::RELEASE_STATUSES;
 use super::user_data::check_user_data;
 use super::windows::{AwaitedWindow, schedule_of_plan};
+use crate::inventory::forecast::MachineMoves;
 use crate::plan::render::{describe_actions, format_count, timed_steps};
 use crate::plan::run_cancellable;
+use crate::plan::settings::PlannedSettings;
 use crate::preflight::failed_login_checks;
 use crate::problem::problems_from_error;
 use crate::status::count;
@@ -172,7 +174,9 @@ pub(super) fn preview_with_options<'a>(
             .with_document_sizes(&file.document_sizes);
         let is_released = |machine: &Machine| released.contains(&*machine.system_id);
         let agreement = add_members_to_saved_plan(agreement, &snapshot, is_released);
-        let agreement = add_allocations_to_saved_plan(agreement, &plan);
+        let mut agreement = add_allocations_to_saved_plan(agreement, &plan);
+        agreement.add_settings(deployed_images(file, &agreement));
+        agreement.add_settings(state.protections.removed_settings(&snapshot));
         let mut warnings: Vec<Problem> = snapshot.unknown_pool_warnings().collect();
         warnings.extend(snapshot.other_user_warnings());
         warnings.extend(pause_warning(&snapshot).filter(|_| purpose == Purpose::Apply));
@@ -183,6 +187,12 @@ pub(super) fn preview_with_options<'a>(
             plan.schedule = schedule_of_plan(calendar, openings, &plan, world.now_ms, world.now_ms);
         }
         let opens_ms = plan.schedule.as_ref().and_then(|it| it.waits_until_ms);
+        ctx.forecast
+            .propose(|| match opens_ms.is_some() || snapshot.is_paused() {
+                // The run fails at once, so the later documents cannot rely on it.
+                true => MachineMoves::default(),
+                false => machine_moves(&plan),
+            });
         warnings.extend(AwaitedWindow::new(calendar, opens_ms).map(|it| it.to_warning()));
         warnings.extend(skipped_machine_warnings(&decision));
         warnings.extend(exclusion_warnings(&plan, &world, name));
@@ -254,6 +264,28 @@ pub(super) fn preview_with_options<'a>(
     })
 }
 
+/// Returns the image of each pool that allocates machines, by the name that MAAS resolved it to.
+fn deployed_images(file: &PoolsFile, agreement: &SavedPlan) -> PlannedSettings {
+    let mut settings = PlannedSettings::default();
+    let pools = file.document.pools.iter();
+    for pool in pools.filter(|it| agreement.taken.contains_key(&it.name)) {
+        settings.set(format!("pools/{}/image", pool.name), &pool.image);
+    }
+    settings
+}
+
+fn machine_moves(plan: &Plan) -> MachineMoves {
+    let mut moves = MachineMoves::default();
+    for action in plan.steps.iter().flat_map(|step| &step.actions) {
+        match &action.verb {
+            Verb::Allocate { system_id, .. } => moves.allocate(system_id),
+            Verb::Release { system_id, .. } => moves.release(system_id),
+            _ => {}
+        }
+    }
+    moves
+}
+
 /// Runs the engine's preview, on another thread if it may take long.
 async fn simulate(world: World, alternatives: bool) -> Result<(World, Plan), Error> {
     const QUICK_PLAN_MACHINES: usize = 50;
@@ -287,11 +319,8 @@ async fn count_machines_in_other_resource_pools(
     let ready = ctx
         .list_machines(&MachineFilter::new().status([NodeStatus::Ready]))
         .await?;
-    let omitted = count(
-        ready
-            .iter()
-            .filter(|it| snapshot.machine(&it.system_id).is_none()),
-    );
+    let is_omitted = |id: &str| snapshot.machine(id).is_none() && !ctx.forecast.is_allocated(id);
+    let omitted = count(ready.iter().filter(|it| is_omitted(&it.system_id)));
     for shortage in shortages.into_iter().filter(|_| omitted > 0) {
         let mut counts = shortage.args["excluded_by"].clone();
         let counted = counts["resource_pool"].as_u64().unwrap_or(0);

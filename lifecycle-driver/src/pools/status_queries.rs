@@ -146,18 +146,18 @@ pub(super) async fn read_existing_status(ctx: &Context, name: &str) -> Result<St
     read_status(ctx, name).await
 }
 
+/// Whether pools without members still have tags to delete, as after an interrupted deletion.
+pub(super) async fn has_leftover_tags(ctx: &Context, name: &str) -> Result<bool, Error> {
+    Ok(!list_pool_tags(ctx, name).await?.is_empty()
+        || has_pause_tag(ctx, name).await.unwrap_or(false))
+}
+
 pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), Error> {
     let snapshot = read_snapshot(ctx, name, None).await?.or_other_users_pools();
-    // After an interrupted deletion, only the tags may remain.
-    if snapshot.member_hostnames_or_error().is_ok() || !list_pool_tags(ctx, name).await?.is_empty()
-    {
+    if snapshot.member_hostnames_or_error().is_ok() || has_leftover_tags(ctx, name).await? {
         return Ok(());
     }
-    let (names, is_paused) = tokio::join!(list_pools(ctx), has_pause_tag(ctx, name));
-    if is_paused.is_ok_and(|is_paused| is_paused) {
-        return Ok(());
-    }
-    let names: Vec<String> = names?.into_keys().collect();
+    let names: Vec<String> = list_pools(ctx).await?.into_keys().collect();
     let message = format!("machine pools \"{name}\" not found");
     let available = match &*names {
         [] => "none".to_owned(),

@@ -69,7 +69,7 @@ pub struct Operation<T> {
     work: Option<Work<T>>,
     outcome: Option<Result<T, Error>>,
     events: mpsc::UnboundedReceiver<Event>,
-    remainder: Arc<Mutex<Remainder>>,
+    remainder: Arc<Mutex<SharedRemainder>>,
 }
 
 /// The resources and work that an operation leaves behind if it is stopped now.
@@ -101,7 +101,7 @@ impl<T> Operation<T> {
         W: Future<Output = Result<T, Error>> + Send + 'static,
     {
         let (sender, events) = mpsc::unbounded_channel();
-        let remainder = Arc::new(Mutex::new(Remainder::default()));
+        let remainder = Arc::new(Mutex::new(SharedRemainder::default()));
         let reporter = Reporter {
             clock,
             started: Arc::default(),
@@ -121,9 +121,9 @@ impl<T> Operation<T> {
             tracing::info!(target: TRACE_TARGET, parent: &span, result, "operation ended");
             // The event stream ends with the last reporter, so one must outlive work that reports nothing.
             drop(starter);
-            lock_remainder(&shared).goes_on = None;
+            lock_remainder(&shared).own.goes_on = None;
             outcome.map_err(|error| {
-                add_created_resources_to_error(error, &lock_remainder(&shared).created)
+                add_created_resources_to_error(error, &lock_remainder(&shared).own.created)
             })
         };
         Self {
@@ -143,13 +143,13 @@ impl<T> Operation<T> {
     /// Returns what the operation leaves behind if it is stopped now.
     #[must_use]
     pub fn remainder(&self) -> Remainder {
-        lock_remainder(&self.remainder).clone()
+        lock_remainder(&self.remainder).total()
     }
 
     /// Returns a function that yields the current [`Operation::remainder`] without borrowing the operation.
     pub fn remainder_handle(&self) -> impl Fn() -> Remainder + Send + Sync + 'static {
         let remainder = Arc::clone(&self.remainder);
-        move || lock_remainder(&remainder).clone()
+        move || lock_remainder(&remainder).total()
     }
 
     /// Former name of [`Operation::remainder`].
@@ -200,7 +200,26 @@ impl<T> Operation<T> {
     }
 }
 
-fn lock_remainder(remainder: &Mutex<Remainder>) -> MutexGuard<'_, Remainder> {
+/// The remainder of an operation, and that of the operation which it is running.
+#[derive(Default)]
+struct SharedRemainder {
+    own: Remainder,
+    nested: Option<Arc<Mutex<Self>>>,
+}
+
+impl SharedRemainder {
+    fn total(&self) -> Remainder {
+        let mut total = self.own.clone();
+        if let Some(nested) = &self.nested {
+            let nested = lock_remainder(nested).total();
+            total.created.put_all(nested.created.resources().to_vec());
+            total.goes_on = nested.goes_on;
+        }
+        total
+    }
+}
+
+fn lock_remainder(remainder: &Mutex<SharedRemainder>) -> MutexGuard<'_, SharedRemainder> {
     remainder.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -295,7 +314,7 @@ pub(crate) struct Reporter {
     eta_ms: Arc<Mutex<Option<Millis>>>,
     has_polled: Arc<AtomicBool>,
     sender: mpsc::UnboundedSender<Event>,
-    remainder: Arc<Mutex<Remainder>>,
+    remainder: Arc<Mutex<SharedRemainder>>,
 }
 
 impl Reporter {
@@ -464,9 +483,25 @@ impl Reporter {
         tokio::task::yield_now().await;
     }
 
+    /// Runs another operation as a part of this one. If it fails, its resources remain in this operation's remainder.
+    pub(crate) async fn run_nested<T>(&self, mut operation: Operation<T>) -> Result<T, Error> {
+        lock_remainder(&self.remainder).nested = Some(Arc::clone(&operation.remainder));
+        while let Some(event) = operation.next().await {
+            let _ = self.sender.send(event);
+            // The consumer must receive an announced step before the change is made.
+            tokio::task::yield_now().await;
+        }
+
+        let created = operation.created();
+        lock_remainder(&self.remainder).nested = None;
+        operation.finish().await.inspect_err(|_| {
+            self.update_created_resources(|own| own.put_all(created.resources().to_vec()));
+        })
+    }
+
     /// Records the work that continues if the operation is stopped, and how to resume.
     pub(crate) fn set_resume_hint(&self, hint: impl Into<String>) {
-        lock_remainder(&self.remainder).goes_on = Some(hint.into());
+        lock_remainder(&self.remainder).own.goes_on = Some(hint.into());
     }
 
     /// Records a resource before the request that creates it is sent.
@@ -495,11 +530,11 @@ impl Reporter {
     }
 
     pub(crate) fn created(&self) -> Created {
-        lock_remainder(&self.remainder).created.clone()
+        lock_remainder(&self.remainder).own.created.clone()
     }
 
     pub(crate) fn update_created_resources(&self, change: impl FnOnce(&mut Created)) {
-        change(&mut lock_remainder(&self.remainder).created);
+        change(&mut lock_remainder(&self.remainder).own.created);
     }
 }
 

@@ -8,6 +8,7 @@ mod document;
 mod palette;
 mod pools;
 mod properties;
+mod sets;
 mod snapshots;
 mod stored_data;
 mod support;

@@ -7,7 +7,8 @@ use std::path::Path;
 use lifecycle_core::Code;
 use lifecycle_driver::pools::CODES;
 use lifecycle_driver::{
-    APPROVAL_NEEDED, IN_MAINTENANCE, OTHER_REGION, PLAN_CHANGED, TOO_MANY_LOST, VM_HOST_IN_USE,
+    APPROVAL_NEEDED, IN_MAINTENANCE, NOT_STARTED, OTHER_REGION, PLAN_CHANGED, RESERVED_MACHINE,
+    TOO_MANY_LOST, VM_HOST_IN_USE,
 };
 use sdk_transport::ErrorKind;
 
@@ -42,8 +43,10 @@ fn render_page_from(texts: &str) -> Result<String, String> {
     let mut driver = vec![
         APPROVAL_NEEDED,
         IN_MAINTENANCE,
+        NOT_STARTED,
         OTHER_REGION,
         PLAN_CHANGED,
+        RESERVED_MACHINE,
         TOO_MANY_LOST,
         VM_HOST_IN_USE,
     ];

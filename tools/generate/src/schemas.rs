@@ -13,8 +13,8 @@ use lifecycle_driver::pools::{
 };
 use lifecycle_driver::{
     AppliedCluster, AppliedProfile, ClusterPreview, CreatedCluster, DeletedCluster, DeletedProfile,
-    DeletionPreview, Event, MachineHolders, Preflight, ProfilePreview, UpdatePreview,
-    UpdatedCluster,
+    DeletionPreview, Event, MachineHolders, Preflight, ProfilePreview, SetCheck, SetOutcome,
+    SetPreview, UpdatePreview, UpdatedCluster,
 };
 use schemars::{Schema, schema_for};
 
@@ -78,6 +78,9 @@ pub(crate) fn driver_schemas() -> Vec<(&'static str, Schema)> {
         "repaired-servers" RepairedMachines,
         "service-preview" ServicePreview,
         "serviced-pools" ServicedPools,
+        "set-check" SetCheck,
+        "set-outcome" SetOutcome,
+        "set-preview" SetPreview,
         "update-preview" UpdatePreview,
         "updated-cluster" UpdatedCluster
     ]

@@ -4,6 +4,7 @@ mod ansible_inventory;
 mod apply;
 mod completion;
 mod delete;
+mod directories;
 mod doctor;
 mod gateway;
 mod init;

@@ -112,49 +112,6 @@ async fn documents_of_all_kinds_are_applied_and_deleted_together() {
     assert_eq!(palette_maas(&again).await.0, 0);
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn failed_document_does_not_hide_the_results_of_others() {
-    let testbed = Testbed::builder()
-        .speed(3000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
-    // There are enough machines for either cluster, but not for both.
-    for name in ["lab", "lib"] {
-        let file = format!("{name}.yaml");
-        let init = ["init", "cluster", name, "--write", &file];
-        assert_eq!(palette_maas(&init).await.0, 0);
-        let text = std::fs::read_to_string(folder.path().join(&file)).unwrap();
-        let workers = "  - name: workers\n    size: 1";
-        let text = text.replace(workers, &workers.replace('1', "2"));
-        write_files(folder.path(), &[(&file, &text)]);
-    }
-    let apply = [
-        "apply", "lab.yaml", "lib.yaml", "--yes", "--report", "run.html",
-    ];
-    let (code, out, err) = palette_maas(&apply).await;
-    assert_eq!(code, 1, "{out}\n{err}");
-    assert!(out.contains("lab is running and healthy"), "{out}");
-    let (_, failure) = out
-        .split_once("lib.yaml: cluster lib\nerror: ")
-        .expect(&out);
-    assert!(failure.contains("[E_CAPACITY]\n  at: lib.yaml:"), "{out}");
-    let page = std::fs::read_to_string(folder.path().join("run.html")).unwrap();
-    assert!(page.contains("at: lib.yaml:"), "{page}");
-    assert!(
-        page.contains("<h1>lab</h1>") && page.contains("<h1>lib</h1>"),
-        "{page}"
-    );
-    // If one plan is infeasible, no document is applied.
-    let impossible = ["apply", "lib.yaml", "-f", "lab.yaml", "--yes"];
-    let (code, out, err) = palette_maas(&impossible).await;
-    assert_eq!((code, &*out), (1, ""), "{err}");
-    assert!(err.contains("Nothing was changed"), "{err}");
-}
-
 #[test]
 fn document_errors_include_file_and_line() {
     let folder = tempfile::tempdir().unwrap();

@@ -44,7 +44,8 @@ async fn plan_gateway_deletion(
 ) -> Result<(SavedPlan, Option<Error>), Error> {
     let (name, uid) = (&gateway.metadata.name, &gateway.metadata.uid);
     let mut required = SavedPlan::for_delete(ResourceKind::Gateway, name, uid, context.endpoints());
-    let clusters = context.palette.gateway(uid).clusters().await?;
+    let mut clusters = context.palette.gateway(uid).clusters().await?.clone();
+    clusters.retain(|it| !context.forecast.is_cluster_deleted(&it.metadata.uid));
     let refusal = check_gateway_unused(name, &clusters).err();
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
     let has_machines = !cluster_uid.is_empty() && !gateway.spec.is_self_hosted;

@@ -30,12 +30,12 @@ use crate::palette::sections::node_pool_spec::gb_to_gib;
 use crate::palette::sections::packs::published_packs;
 use crate::palette::sections::schedules::to_os_patch_policy;
 use crate::palette::stored_cluster::{build_warning, fetch_cluster, find_gateway};
-use crate::palette::update::update_when_created;
+use crate::palette::update::{authorize_update, update_when_created};
 use crate::plan::render::append_lines;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, poll_until, without_timeout};
 use crate::stored_file::Readers;
-use crate::{Change, Created, EventKind, Operation, Problem, Resource, stored_file};
+use crate::{Change, Created, EventKind, Operation, Problem, Resource, SavedPlan, stored_file};
 
 /// The result of installing or updating a gateway.
 #[data(Eq)]
@@ -84,16 +84,13 @@ pub(crate) fn start_gateway_install(
     )
 }
 
-async fn run_gateway_install(
+/// Makes the checks that precede a registration. Returns the existing gateway, and the plan for a new one.
+async fn check_installation(
     context: &Context,
     document: &GatewayDocument,
     positions: &Positions,
-    manifest: &Path,
-    options: &UpdateOptions,
-    report: &Reporter,
-) -> Result<InstalledGateway, Error> {
-    let name = &document.name;
-    report.report_step(format!("{name} (gateway): reading current state"));
+    warn: impl Fn(Problem),
+) -> Result<(Option<Gateway>, SavedPlan), Error> {
     let found = find_gateway(&context.palette, &document.name).await?;
     let size = match &found {
         Some(found) => gateway_node_count(context, found).await?,
@@ -102,10 +99,11 @@ async fn run_gateway_install(
     if size != document.size {
         let preflight = Box::pin(preflight_gateway(context, document, positions)).await;
         for problem in preflight.problems().filter(|problem| !problem.is_error()) {
-            report.warn(problem.clone());
+            warn(problem.clone());
         }
         preflight.into_result()?;
     }
+
     let document_fingerprint = fingerprint(document);
     let required = saved_plan_for_create(context, &to_cluster_document(document))
         .with_document_hash(document_fingerprint);
@@ -117,6 +115,42 @@ async fn run_gateway_install(
         // A saved plan for an update does not allow a registration.
         context.limits.authorize_request(&required, None)?;
     }
+    Ok((found, required))
+}
+
+/// Fails if [`start_gateway_install`] would refuse to start. Makes no writes.
+pub(crate) async fn authorize_gateway_install(
+    context: &Context,
+    document: &GatewayDocument,
+    positions: &Positions,
+    options: &UpdateOptions,
+) -> Result<(), Error> {
+    let context = gateway_context_or_error(context, document)?.for_tenant();
+    let (found, _) = check_installation(&context, document, positions, drop).await?;
+    let cluster_uid = found.map(|it| it.spec.spectro_cluster_uid);
+    let Some(cluster_uid) = cluster_uid.filter(|it| !it.is_empty()) else {
+        return Ok(());
+    };
+
+    let mut stored = fetch_cluster(&context, &cluster_uid).await?;
+    let mut cluster = installed_gateway_to_cluster_document(document, stored.pools.pop());
+    cluster.control_plane.size = document.size;
+    let scoped = bind_saved_plan_to_cluster(&context, &cluster);
+    authorize_update(&scoped, (&cluster, positions).into(), &cluster_uid, options).await
+}
+
+async fn run_gateway_install(
+    context: &Context,
+    document: &GatewayDocument,
+    positions: &Positions,
+    manifest: &Path,
+    options: &UpdateOptions,
+    report: &Reporter,
+) -> Result<InstalledGateway, Error> {
+    let name = &document.name;
+    report.report_step(format!("{name} (gateway): reading current state"));
+    let warn = |problem| report.warn(problem);
+    let (found, required) = check_installation(context, document, positions, warn).await?;
     let mut gateway = match found {
         Some(gateway) => {
             let uid = Some(gateway.metadata.uid.clone());

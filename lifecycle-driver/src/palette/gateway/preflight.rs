@@ -5,7 +5,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use jiff::fmt::rfc2822;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::spec::{GatewayDocument, fingerprint};
+use lifecycle_core::spec::{ClusterDocument, GatewayDocument, fingerprint};
 use lifecycle_core::{Code, ManagedBy, can_resize_gateway, duration_text};
 use palette_client::{Client, Gateway};
 use sdk_transport::{Error, ErrorKind, ResponseLog, RetryPolicy};
@@ -18,6 +18,8 @@ use super::{
     installed_gateway_to_cluster_document, map_problem_path_to_gateway, to_cluster_document,
 };
 use crate::inventory::MaasInventory;
+use crate::inventory::cluster_moves::predict_moves;
+use crate::inventory::reservations::check_reservations;
 use crate::palette::context::Context;
 use crate::palette::counted;
 use crate::palette::guarded_requests::saved_plan_for_create;
@@ -49,7 +51,7 @@ pub(crate) async fn preflight_gateway(
     let scoped = context_for_gateway(context, gateway).unwrap_or_else(|_| context.clone());
     let palette = scoped.palette.with_response_log(palette_log.clone());
     let (mut maas, palette, dns, endpoint_checks) = tokio::join!(
-        MaasInventory::fetch(&maas, &cluster),
+        MaasInventory::fetch(&maas, &cluster, &context.forecast),
         fetch_user_and_gateway(&scoped, &palette, gateway),
         check_endpoint_dns(context, gateway),
         check_gateway_endpoints(context, gateway),
@@ -101,7 +103,7 @@ pub(crate) async fn preflight_gateway(
         Ok(inventory) => checks.extend([
             maas::check_domain(&cluster, inventory),
             maas::check_zone_and_pool(&cluster, inventory),
-            maas::check_machines(&cluster, inventory, &context.policy, context.now_ms()),
+            check_gateway_machines(context, &cluster, inventory, existing),
         ]),
         Err(_) => checks.extend(
             [CheckName::Domain, CheckName::Placement, CheckName::Machines]
@@ -114,6 +116,33 @@ pub(crate) async fn preflight_gateway(
     let problems = checks.iter_mut().flat_map(|check| &mut check.problems);
     problems.for_each(map_problem_path_to_gateway);
     Preflight::from_checks(checks, addresses).with_line_numbers(positions)
+}
+
+/// Checks the machines of the nodes to add, which is the size of `cluster`.
+fn check_gateway_machines(
+    context: &Context,
+    cluster: &ClusterDocument,
+    inventory: &MaasInventory,
+    existing: Option<ExistingGateway>,
+) -> Check {
+    let mut sent = cluster.clone();
+    // The installation request has no tags.
+    if existing.is_none_or(|it| it.size == 0) {
+        sent.control_plane.machines.tags.clear();
+    }
+    let machines = inventory.machines.as_deref().unwrap_or_default();
+    let required = saved_plan_for_create(context, &sent);
+    context
+        .forecast
+        .propose(|| predict_moves(&sent, &required, &[], machines));
+
+    let reserved = check_reservations(&sent.plan(), &inventory.reserved, |_| true);
+    let check = maas::check_machines(cluster, inventory, &context.policy, context.now_ms());
+    Check::new(
+        check.name,
+        check.summary,
+        [reserved, check.problems].concat(),
+    )
 }
 
 async fn fetch_user_and_gateway(

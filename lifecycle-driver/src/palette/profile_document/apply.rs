@@ -9,7 +9,7 @@ use sdk_transport::{Error, ErrorKind};
 use super::desired::cloud_type;
 use super::file::ProfileFile;
 use super::plan::{ProfilePlan, plan_profile};
-use super::results::AppliedProfile;
+use super::results::{AppliedProfile, ProfilePreview};
 use super::stored::{PackContent, StoredProfile};
 use super::variables::to_request;
 use crate::Operation;
@@ -60,19 +60,25 @@ pub(crate) fn start_profile_apply(
     )
 }
 
+/// Makes every check that precedes the first request.
+pub(super) fn authorize_profile(context: &Context, preview: &ProfilePreview) -> Result<(), Error> {
+    let required = preview.agreement.as_ref();
+    let required = required.ok_or_else(|| problems_to_error(&preview.blockers))?;
+    context.limits.check_saved_plan(required)?;
+    if preview.has_work() {
+        context.limits.authorize_request(required, None)?;
+    }
+    Ok(())
+}
+
 async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error> {
     let ProfilePlan {
         context, preview, ..
     } = plan;
-    let required = preview
-        .agreement
-        .as_ref()
-        .ok_or_else(|| problems_to_error(&preview.blockers))?;
-    context.limits.check_saved_plan(required)?;
+    authorize_profile(context, preview)?;
     if let Some(stored) = plan.stored.as_ref().filter(|_| !preview.has_work()) {
         return Ok(stored.uid().to_owned());
     }
-    context.limits.authorize_request(required, None)?;
     let step = |verb: &str| {
         format!(
             "{} (cluster profile): {verb} version {}",

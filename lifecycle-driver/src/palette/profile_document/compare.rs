@@ -14,12 +14,16 @@ use crate::palette::profiles::values::list_value_changes;
 use crate::palette::sections::packs::{pack_version, same_pack_values};
 use crate::palette::stored_cluster::build_warning;
 use crate::plan::diff::diff_fields;
+use crate::plan::pointer::escape_pointer;
+use crate::plan::settings::{ADDED, CHANGED, PlannedSettings, REMOVED};
 
 #[derive(Default)]
 pub(super) struct ContentDiff {
     pub(super) changes: Vec<ProfileChange>,
     pub(super) pack_values: Vec<PackValueChange>,
     pub(super) changes_variables: bool,
+    /// `changes` for the saved plan.
+    pub(super) settings: PlannedSettings,
     /// The secrets that the document sets, and that Palette masks.
     masked: Vec<String>,
 }
@@ -34,7 +38,13 @@ impl ContentDiff {
                 json!({"type": it.kind, "description": it.description, "tags": metadata.tags()})
             };
             for field in diff_fields(&settings(current), &settings(desired)) {
-                diff.add(Update, field.name(), field.describe_change());
+                diff.settings
+                    .add_field(&field.name(), &field.current, &field.desired);
+                diff.changes.push(ProfileChange {
+                    action: Update,
+                    subject: field.name(),
+                    detail: field.describe_change(),
+                });
             }
         }
         for pack in &desired.packs {
@@ -59,10 +69,18 @@ impl ContentDiff {
         subject: impl Into<String>,
         detail: impl Into<String>,
     ) {
+        let (subject, detail) = (subject.into(), detail.into());
+        let change = match action {
+            Add => ADDED,
+            Update => CHANGED,
+            Remove => REMOVED,
+        };
+        self.settings
+            .set(escape_pointer(&format!("{subject}: {detail}")), change);
         self.changes.push(ProfileChange {
             action,
-            subject: subject.into(),
-            detail: detail.into(),
+            subject,
+            detail,
         });
     }
 

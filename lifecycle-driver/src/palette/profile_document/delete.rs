@@ -27,7 +27,8 @@ async fn plan_deletion(
             "name the version to delete, as in `{name}@VERSION`"
         )));
     }
-    let stored = versions.require(&selector).await?;
+    let mut stored = versions.require(&selector).await?;
+    stored.forget_deleted_clusters(&context.forecast);
     let (kind, uid) = (ResourceKind::ClusterProfile, stored.uid());
     let mut required = SavedPlan::for_delete(kind, name, uid, versions.context.endpoints());
     required.lost = vec![AffectedResource::new(

@@ -3,7 +3,7 @@
 use futures_util::future::BoxFuture;
 use sdk_transport::Error;
 
-use super::apply::start_profile_apply;
+use super::apply::{authorize_profile, start_profile_apply};
 use super::delete::{preview_profile_deletion, start_profile_deletion};
 use super::describe::export_profile;
 use super::plan::{check_profile, plan_profile};
@@ -34,6 +34,10 @@ impl Driver {
     /// The blockers of [`Driver::preview_profile`], such as an edit to a version that clusters use, and its errors.
     pub fn apply_profile(&self, profile: &ProfileFile) -> Operation<AppliedProfile> {
         start_profile_apply(&self.context, profile)
+    }
+
+    pub(crate) fn authorize_profile(&self, preview: &ProfilePreview) -> Result<(), Error> {
+        authorize_profile(&self.context, preview)
     }
 
     /// Exports a cluster profile, such as `base@1.2.0`, as a document. Without a version, exports the highest.

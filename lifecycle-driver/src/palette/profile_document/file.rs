@@ -110,6 +110,15 @@ pub struct ProfileSelector {
     pub(super) version: Option<String>,
 }
 
+impl ProfileSelector {
+    /// Returns whether this selects the version that a deletion plan lists as `NAME VERSION`.
+    pub(crate) fn selects_label(&self, label: &str) -> bool {
+        label.rsplit_once(' ').is_some_and(|(name, version)| {
+            name == self.name && self.version.as_ref().is_none_or(|it| it == version)
+        })
+    }
+}
+
 impl From<&str> for ProfileSelector {
     fn from(text: &str) -> Self {
         let mut scopes = [

@@ -2,7 +2,7 @@
 
 use lifecycle_core::Code;
 use lifecycle_core::spec::{ProfileDocument, ProfileScope, fingerprint};
-use palette_client::{ClusterProfile, ClusterProfileTemplate, check_tags};
+use palette_client::{ClusterProfile, ClusterProfileTemplate, PackType, check_tags};
 use sdk_transport::Error;
 
 use super::compare::{ContentDiff, validate_content, validate_edit};
@@ -15,7 +15,9 @@ use crate::palette::context::{Context, PlannedProfile};
 use crate::palette::inventory::format_palette_user;
 use crate::palette::preflight::failed_palette_login_checks;
 use crate::palette::profiles::versions::parse_version;
-use crate::palette::sections::packs::describe_pack;
+use crate::palette::sections::packs::{describe_pack, pack_version};
+use crate::plan::pointer::escape_pointer;
+use crate::plan::settings::{CHANGED, PlannedSettings};
 use crate::problem::{locate_findings, problems_to_input_error};
 use crate::{Check, CheckName, Preflight, Problem, Purpose, SavedPlan};
 
@@ -77,6 +79,13 @@ pub(crate) async fn plan_profile(
     );
     // A plan to create the version also covers the draft that an interrupted run has left.
     agreement.uid = published.map(|it| it.uid().to_owned());
+    if published.is_none() || !diff.changes.is_empty() {
+        agreement.add_settings(resolved_packs(&desired));
+    }
+    // A new version is the whole document, whichever version it is compared with.
+    if published.is_some() {
+        agreement.add_settings(edited_settings(&diff));
+    }
     let preview = ProfilePreview {
         name: document.name.clone(),
         version: document.version.clone(),
@@ -97,6 +106,29 @@ pub(crate) async fn plan_profile(
         changes_variables: diff.changes_variables || preview.is_new,
         preview,
     })
+}
+
+/// Returns the registry's pack for each entry. A tag such as `1.33.x` can move to another pack.
+fn resolved_packs(desired: &ProfileContent) -> PlannedSettings {
+    let mut settings = PlannedSettings::default();
+    let packs = desired.packs.iter().map(|it| &it.pack);
+    for pack in packs.filter(|it| it.kind != Some(PackType::Manifest)) {
+        let path = format!("packs/{}", escape_pointer(&pack.name));
+        settings.set(format!("{path}/version"), pack_version(pack));
+        if !pack.pack_uid.is_empty() {
+            settings.set(format!("{path}/uid"), &pack.pack_uid);
+        }
+    }
+    settings
+}
+
+fn edited_settings(diff: &ContentDiff) -> PlannedSettings {
+    let mut settings = diff.settings.clone();
+    for change in &diff.pack_values {
+        let [pack, path] = [&change.pack, &change.path].map(|it| escape_pointer(it));
+        settings.set(format!("packs/{pack}/values/{path}"), CHANGED);
+    }
+    settings
 }
 
 fn validate_identity(document: &ProfileDocument, is_new: bool) -> Vec<Problem> {

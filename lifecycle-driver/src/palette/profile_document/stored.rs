@@ -10,6 +10,7 @@ use sdk_transport::{Error, ErrorKind};
 use super::file::ProfileSelector;
 use super::variables::from_palette;
 use crate::Problem;
+use crate::inventory::forecast::Forecast;
 use crate::palette::context::{Context, SELECT_PROJECT_HINT};
 use crate::palette::profiles::versions::list_versions;
 use crate::palette::project::select_project_for_new_cluster;
@@ -91,6 +92,17 @@ impl StoredProfile {
 
     pub(super) fn is_published(&self) -> bool {
         !self.content.packs.is_empty()
+    }
+
+    /// Drops the clusters that an earlier document of the set deletes from those that use the version.
+    pub(super) fn forget_deleted_clusters(&mut self, forecast: &Forecast) {
+        let status = &mut self.profile.status;
+        status
+            .in_use_clusters
+            .retain(|it| !forecast.is_cluster_deleted(&it.uid));
+        status
+            .in_use_cluster_uids
+            .retain(|it| !forecast.is_cluster_deleted(it));
     }
 
     /// Returns the error for editing or deleting this version while it is in use.

@@ -20,6 +20,8 @@ use crate::palette::sections::packs::{
     same_pack_values,
 };
 use crate::palette::stored_cluster::{Variable, build_warning};
+use crate::plan::pointer::escape_pointer;
+use crate::plan::settings::{CHANGED, PlannedSettings, REMOVED};
 use crate::problem::{Problem, did_you_mean_hint};
 
 pub(crate) struct ProfileComparison<'a> {
@@ -28,6 +30,8 @@ pub(crate) struct ProfileComparison<'a> {
     /// The differences, for the plan. They never contain a value, which might be a secret.
     pub(crate) details: Vec<String>,
     pub(crate) value_changes: Vec<PackValueChange>,
+    /// The changed packs and variables, for the saved plan.
+    pub(super) settings: PlannedSettings,
     pub(crate) replaced_by_packs: ReplacedNodes,
     pub(crate) problems: Vec<Problem>,
     /// The problems that apply only if a profile request is needed.
@@ -41,6 +45,7 @@ impl<'a> ProfileComparison<'a> {
             update: ProfileUpdate::default(),
             details: Vec::new(),
             value_changes: Vec::new(),
+            settings: PlannedSettings::default(),
             replaced_by_packs: ReplacedNodes::Nothing,
             problems: resolved.value_problems.clone(),
             request_problems: Vec::new(),
@@ -170,6 +175,7 @@ impl<'a> ProfileComparison<'a> {
         };
         let is_removed = |current: &&Pack| packs.iter().all(|pack| pack.name != current.name);
         for removed in attached.copy.packs.iter().filter(is_removed) {
+            self.settings.set(pack_path(removed), REMOVED);
             self.add_pack_change(
                 format!("remove {}", removed.name),
                 nodes_replaced_by_pack_version(removed),
@@ -218,6 +224,10 @@ impl<'a> ProfileComparison<'a> {
             name,
             texts,
         ));
+        if current.is_some_and(|it| !same_pack_values(&it.values, values)) {
+            self.settings
+                .set(format!("{}/values", pack_path(pack)), CHANGED);
+        }
         let by_version = nodes_replaced_by_pack_version(pack);
         match current {
             None => self.add_pack_change(format!("add {}", describe_pack(pack)), by_version),
@@ -356,12 +366,15 @@ impl<'a> ProfileComparison<'a> {
         let dropped = values
             .iter()
             .filter(|it| it.is_overridden() && known.clone().all(|name| name != it.name));
-        self.details
-            .extend(dropped.map(|it| format!("remove variable {}", it.name)));
+        for Variable { name, .. } in dropped {
+            self.details.push(format!("remove variable {name}"));
+            self.settings.set(variable_path(name), REMOVED);
+        }
     }
 
     fn add_variable_change(&mut self, name: &str, detail: String) {
         self.update.changed_variables.insert(name.to_owned());
+        self.settings.set(variable_path(name), CHANGED);
         self.details.push(detail);
     }
 
@@ -523,6 +536,14 @@ impl<'a> ProfileComparison<'a> {
             );
         }
     }
+}
+
+fn pack_path(pack: &Pack) -> String {
+    format!("packs/{}", escape_pointer(&pack.name))
+}
+
+fn variable_path(name: &str) -> String {
+    format!("variables/{}", escape_pointer(name))
 }
 
 /// Identifies a pack by name, tag and type, as Palette's own clients do.

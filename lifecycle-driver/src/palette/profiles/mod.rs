@@ -10,6 +10,7 @@ pub(crate) mod lookup;
 mod patches;
 pub(crate) mod ranges;
 pub(crate) mod requests;
+pub(crate) mod settings;
 pub(crate) mod values;
 pub(crate) mod versions;
 
@@ -25,7 +26,7 @@ use self::annotation::ProfileRecord;
 use super::sections::packs::published_packs;
 use super::stored_cluster::Variable;
 use crate::Problem;
-use crate::plan::diff::escape_pointer;
+use crate::plan::pointer::escape_pointer;
 
 pub(crate) const CLUSTER_PROFILE: &str = "/cluster_profile";
 

@@ -56,7 +56,7 @@ impl ValuesEntry<'_> {
                 .path
                 .keys()
                 .iter()
-                .map(|key| format!("/{}", crate::plan::diff::escape_pointer(key)));
+                .map(|key| format!("/{}", crate::plan::pointer::escape_pointer(key)));
             let path = format!("{}/patch{}", self.path, String::from_iter(keys));
             let hint = match unknown.nearest {
                 Some(nearest) => format!("did you mean `{nearest}`?"),

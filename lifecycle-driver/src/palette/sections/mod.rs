@@ -166,7 +166,14 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
             continue;
         }
         match Edit::of(&field.path) {
-            Some(Edit::CarriedOut) => supported.push(field),
+            Some(Edit::CarriedOut) => {
+                changes.settings.add_field(
+                    &settings_path(document, &field.path),
+                    &field.current,
+                    &field.desired,
+                );
+                supported.push(field);
+            }
             Some(Edit::OnlyRead(reason)) => changes.problems.push(field.no_effect_warning(reason)),
             Some(Edit::Refused(_)) | None => changes
                 .problems
@@ -186,6 +193,24 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
         changes.problems.extend(paused_cluster_problem(stored));
     }
     changes
+}
+
+/// Converts a JSON pointer to the path of a saved plan, which names each pool.
+fn settings_path(document: &ClusterDocument, pointer: &str) -> String {
+    let of_worker = || {
+        let (index, field) = pointer.strip_prefix("/workers/")?.split_once('/')?;
+        Some((
+            &document.workers.get(index.parse::<usize>().ok()?)?.name,
+            field,
+        ))
+    };
+    let of_control_plane = pointer.strip_prefix("/control_plane/");
+    let of_control_plane = of_control_plane.map(|field| (&document.control_plane.name, field));
+
+    match of_control_plane.or_else(of_worker) {
+        Some((pool, field)) => format!("pools/{pool}/{field}"),
+        None => pointer.trim_start_matches('/').to_owned(),
+    }
 }
 
 pub(crate) fn paused_cluster_problem(stored: &StoredCluster) -> Option<Problem> {

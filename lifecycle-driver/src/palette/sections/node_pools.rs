@@ -16,8 +16,10 @@ use crate::palette::diff::{
     UpdateSender,
 };
 use crate::palette::stored_cluster::{StoredCluster, build_warning};
-use crate::plan::diff::{diff_fields, unescape_pointer};
+use crate::plan::diff::diff_fields;
+use crate::plan::pointer::unescape_pointer;
 use crate::plan::safety_limits::Permit;
+use crate::plan::settings::{ADDED, REMOVED};
 use crate::problem::none_if_not_found;
 use crate::reconcile::Reporter;
 use crate::{Change, Edit, ObservedNode, Problem, Status};
@@ -83,6 +85,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
         }
         let Some(current) = current else {
             let size = pool.size;
+            changes.settings.set(format!("pools/{name}"), ADDED);
             let change = Change::NewPool { pool: name, size };
             changes.add_in_place(UpdateRequest::Pool(Box::new(pool)), change);
             continue;
@@ -203,6 +206,7 @@ pub(crate) fn detect_removed_pools(comparison: &FieldComparison<'_>, changes: &m
         let mut desired = comparison.document.workers.iter();
         if desired.all(|pool| pool.name != current.name) {
             let (pool, size) = (current.name.clone(), current.size);
+            changes.settings.set(format!("pools/{pool}"), REMOVED);
             let change = Change::RemovedPool { pool, size };
             changes.add_in_place(UpdateRequest::RemovePool, change);
         }

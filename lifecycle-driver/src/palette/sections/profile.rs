@@ -15,8 +15,10 @@ use crate::palette::diff::{
 };
 use crate::palette::profiles::compare::ProfileComparison;
 use crate::palette::profiles::ranges::check_ranges_unchanged;
+use crate::palette::profiles::settings::profile_settings;
 use crate::palette::profiles::{CLUSTER_PROFILE, ResolvedProfile, profile_key};
 use crate::palette::stored_cluster::StoredCluster;
+use crate::plan::settings::REMOVED;
 use crate::{Change, Problem};
 
 /// The pack of Palette eXtended Kubernetes.
@@ -141,6 +143,9 @@ pub(crate) fn add_profile_changes(comparison: &FieldComparison<'_>, changes: &mu
             .problems
             .extend(validate_profile(document, resolved, Some(sources.stored)));
         changes.problems.append(&mut profile.problems);
+        changes
+            .settings
+            .extend(profile_settings(resolved, &profile));
         if resolved.entry.is_addon() {
             add_addon_step(resolved, profile, changes);
         } else {
@@ -257,6 +262,12 @@ fn add_detach_steps(sources: &DiffSources<'_>, changes: &mut ChangeSet) {
             to: None,
             details: packs.map(|pack| format!("remove {}", pack.name)).collect(),
         };
+        // Removing only the record changes nothing on the cluster.
+        if attached.is_some() {
+            changes
+                .settings
+                .set(format!("addon_profiles/{key}"), REMOVED);
+        }
         changes.add_in_place(UpdateRequest::DetachProfile(key.clone()), change);
     }
 }

@@ -17,6 +17,8 @@ use super::store::store_protection;
 use super::{Protection, is_new};
 use crate::Problem;
 use crate::inventory::to_engine_machine;
+use crate::plan::pointer::escape_pointer;
+use crate::plan::settings::{self, PlannedSettings};
 use crate::pools::context::Context;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::annotations::{
@@ -125,6 +127,9 @@ impl Protections {
         ctx: &Context,
         snapshot: &Snapshot,
     ) -> Result<Vec<String>, Error> {
+        ctx.limits
+            .check_settings(&self.removed_settings(snapshot))?;
+
         let stored = async {
             for member in snapshot.member_machines() {
                 self.erasure
@@ -216,6 +221,24 @@ impl Protections {
         let members = snapshot.member_machines();
         let members = members.filter(|it| !RELEASE_STATUSES.contains(&it.status));
         removal_warnings(members.map(|it| (it, self.of(it, &annotated_pool(it)))))
+    }
+
+    /// Returns the stored protection that the document removes, for the saved plan.
+    pub(crate) fn removed_settings(&self, snapshot: &Snapshot) -> PlannedSettings {
+        let mut settings = PlannedSettings::default();
+        let members = snapshot.member_machines();
+        for machine in members.filter(|it| !RELEASE_STATUSES.contains(&it.status)) {
+            let pool = annotated_pool(machine);
+            let removed = Protection::derive(machine, &pool, &self.settings, &self.lists).removed;
+            if removed.same_machine {
+                settings.set(format!("pools/{pool}/same_machine"), "false");
+            }
+            for disk in &removed.keep_disks {
+                let path = format!("pools/{pool}/keep_disks/{}", escape_pointer(disk));
+                settings.set(path, settings::REMOVED);
+            }
+        }
+        settings
     }
 
     /// Whether a member returns to its pool after its release.

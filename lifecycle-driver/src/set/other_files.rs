@@ -1,30 +1,30 @@
 //! Recognizes files that users pass in place of a document, and names the command that takes them.
 
 use lifecycle_core::spec::tree::Node;
-use lifecycle_driver::document::{ForeignFile, read_trees};
-use sdk_transport::Error;
+use sdk_transport::{Error, Suggestion};
 use serde_json::Value;
 
-use crate::input::saved_plan::text_is_saved_plan;
+use super::saved_plans::text_is_saved_plan;
+use crate::document::{ForeignFile, read_trees};
 
 fn describe_hint() -> String {
     format!(
         "run `{}` to generate a document from a running cluster, or `{}` to start a new one",
-        command!("describe", "NAME"),
-        command!("init", "cluster")
+        Suggestion::command(["describe", "NAME"]),
+        Suggestion::command(["init", "cluster"])
     )
 }
 
 /// A file that is not a document.
-pub(crate) struct OtherFile {
+pub(super) struct OtherFile {
     /// What the file is, such as `a saved plan`.
-    pub(crate) description: &'static str,
+    pub(super) description: &'static str,
     hint: String,
 }
 
 impl OtherFile {
     /// Identifies a file that could not be parsed as a document. Returns `None` if it is probably an invalid document.
-    pub(crate) fn identify(text: &str, file: &str) -> Option<Self> {
+    pub(super) fn identify(text: &str, file: &str) -> Option<Self> {
         let objects = read_trees(text).unwrap_or_default();
         let objects: Vec<Value> = objects
             .iter()
@@ -45,8 +45,7 @@ impl OtherFile {
                 if !text.trim_start().starts_with('{') {
                     words.extend(["--format", "yaml"]);
                 }
-                let command =
-                    sdk_transport::Suggestion::command(words.into_iter().chain(["--publish"]));
+                let command = Suggestion::command(words.into_iter().chain(["--publish"]));
                 (kind.description(), format!("import it with `{command}`"))
             }
             Some(kind) => (kind.description(), describe_hint()),
@@ -65,11 +64,11 @@ impl OtherFile {
                 let hint = match objects.iter().any(|it| it["kind"] == "Cluster") {
                     true => format!(
                         "convert it to a document with `{}`",
-                        command!("manifests", "--read", file)
+                        Suggestion::command(["manifests", "--read", file])
                     ),
                     false => format!(
                         "apply it with `{}`",
-                        sdk_transport::Suggestion::kubectl(["apply", "-f", file])
+                        Suggestion::kubectl(["apply", "-f", file])
                     ),
                 };
                 ("a Kubernetes manifest", hint)
@@ -78,7 +77,7 @@ impl OtherFile {
                 "a saved plan",
                 format!(
                     "pass it together with its document: `{}`",
-                    command!("apply", "FILE", "--plan", file)
+                    Suggestion::command(["apply", "FILE", "--plan", file])
                 ),
             ),
             None if text.starts_with("#cloud-config") => (
@@ -90,7 +89,7 @@ impl OtherFile {
         Some(Self { description, hint })
     }
 
-    pub(crate) fn into_error(self, file: &str) -> Error {
+    pub(super) fn into_error(self, file: &str) -> Error {
         let message = format!(
             "{file} is {}, not a palette-maas document",
             self.description

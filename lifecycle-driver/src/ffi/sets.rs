@@ -1,0 +1,147 @@
+//! Sets of documents for the bindings: reading, ordering, queries and operations.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+use lifecycle_core::Pct;
+use sdk_transport::Error;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::documents::{DocumentArg, parse_request, to_fields, to_json};
+use super::operations::deserialize_rejecting_null;
+use crate::any::{AnyDocument, AnyDriver};
+use crate::pools::HookedOperation;
+use crate::set::{identity, pool_driver_like};
+use crate::stepwise::SetReader;
+use crate::{DocumentSet, SetOptions, SetPlan};
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum SetQuery {
+    Check(SetArg),
+    Preview(SetArg),
+    PreviewDelete(SetArg),
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum SetRequest {
+    Apply(SetArg),
+    Delete(SetArg),
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct SetArg {
+    documents: Vec<DocumentArg>,
+    #[serde(default)]
+    options: OptionsArg,
+}
+
+/// [`SetOptions`] as JSON. JavaScript's names are accepted too, so that errors quote the name that the caller wrote.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[allow(clippy::struct_excessive_bools, reason = "independent options")]
+struct OptionsArg {
+    #[serde(deserialize_with = "deserialize_rejecting_null")]
+    plan: Option<Value>,
+    #[serde(alias = "maxLost", deserialize_with = "deserialize_rejecting_null")]
+    max_lost: Option<Pct>,
+    approve_repave: bool,
+    wait_for_approval: bool,
+    ignore_blockers: bool,
+    #[serde(alias = "ignoreWindows")]
+    ignore_windows: bool,
+    manifest: Option<PathBuf>,
+}
+
+impl OptionsArg {
+    fn parse(self) -> Result<SetOptions, Error> {
+        let plan = self.plan.map(|it| SetPlan::from_json(&it, "`plan`"));
+        Ok(SetOptions {
+            plan: plan.transpose()?,
+            max_lost: self.max_lost,
+            approve_repave: self.approve_repave,
+            wait_for_approval: self.wait_for_approval,
+            ignore_blockers: self.ignore_blockers,
+            ignore_windows: self.ignore_windows,
+            manifest: self.manifest,
+            pool_driver: None,
+        })
+    }
+}
+
+pub(super) fn is_set(arguments: &Value) -> bool {
+    arguments.get("documents").is_some_and(Value::is_array)
+}
+
+fn parse_documents(documents: &[DocumentArg]) -> Result<Vec<AnyDocument>, Error> {
+    let parsed = documents
+        .iter()
+        .map(|it| it.parse_as_kind(it.detect_kind()));
+    parsed.collect()
+}
+
+pub(super) fn to_set(documents: &[DocumentArg]) -> Result<DocumentSet, Error> {
+    DocumentSet::new(parse_documents(documents)?)
+}
+
+/// Returns the kind, fields, source and warnings of each document in files and directories.
+pub(super) fn read_documents(paths: &[PathBuf], is_recursive: bool) -> Result<String, Error> {
+    let mut documents = Vec::new();
+    for (document, text) in SetReader::new(is_recursive).read_with_texts(paths)? {
+        documents.push(json!({
+            "kind": document.kind(),
+            "fields": to_fields(&document, &text)?,
+            "text": text,
+            "file": document.file,
+            "warnings": document.warnings,
+        }));
+    }
+    to_json(&documents)
+}
+
+/// Returns the index and kind of each document, in the order in which a set applies them.
+pub(super) fn order_documents(documents: &[DocumentArg]) -> Result<String, Error> {
+    let documents = parse_documents(documents)?;
+    let indices: BTreeMap<_, _> = documents.iter().map(identity).zip(0_usize..).collect();
+
+    let ordered = DocumentSet::new(documents)?.into_iter();
+    let ordered = ordered.map(|it| json!({"index": indices[&identity(&it)], "kind": it.kind()}));
+    to_json(&Vec::from_iter(ordered))
+}
+
+pub(super) async fn run_query(
+    driver: &AnyDriver,
+    name: &str,
+    arguments: Value,
+) -> Result<String, Error> {
+    match parse_request(name, arguments)? {
+        SetQuery::Check(set) => to_json(&driver.check_set(&to_set(&set.documents)?).await?),
+        SetQuery::Preview(set) => {
+            let (documents, options) = (to_set(&set.documents)?, set.options.parse()?);
+            to_json(&driver.preview_set(&documents, &options).await?)
+        }
+        SetQuery::PreviewDelete(set) => {
+            to_json(&driver.preview_delete_set(&to_set(&set.documents)?).await?)
+        }
+    }
+}
+
+pub(super) fn start_operation(
+    driver: &AnyDriver,
+    name: &str,
+    arguments: Value,
+    hooks: &[String],
+) -> Result<HookedOperation, Error> {
+    let (start, set): (fn(&AnyDriver, &_, &_) -> _, _) = match parse_request(name, arguments)? {
+        SetRequest::Apply(set) => (AnyDriver::apply_set, set),
+        SetRequest::Delete(set) => (AnyDriver::delete_set, set),
+    };
+    let (pool_driver, requests, replies) = pool_driver_like(driver).forward_hooks(hooks)?;
+    let options = set.options.parse()?.pool_driver(pool_driver);
+
+    let operation = start(driver, &to_set(&set.documents)?, &options).into_json();
+    Ok(HookedOperation::new(operation, Some(requests), replies))
+}

@@ -1,0 +1,64 @@
+//! Keeps clusters and gateways away from the machines that a machine pool has reserved. Performs no I/O.
+//!
+//! Palette and Cluster API ignore the tag that reserves a machine, and their deployment would erase its kept disks.
+
+use lifecycle_core::{ClusterSpec, Machine, MachineStatus, ManagedBy, PoolSpec};
+use maas_client::reserved_by;
+
+use super::is_being_released;
+use crate::Problem;
+use crate::plan::render::format_names;
+use crate::preflight::maas::{machines_matching_sent_constraints, pools_with_paths};
+
+/// The error code for a cluster or gateway that could allocate a machine that is reserved for a machine pool.
+pub const RESERVED_MACHINE: &str = "E_RESERVED_MACHINE";
+
+fn may_be_allocated(machine: &Machine) -> bool {
+    machine.status == MachineStatus::Ready || is_being_released(machine.status)
+}
+
+/// Returns an error for each pool that `allocates` machines and could be given a reserved one.
+pub(crate) fn check_reservations(
+    spec: &ClusterSpec,
+    machines: &[Machine],
+    allocates: impl Fn(&PoolSpec) -> bool,
+) -> Vec<Problem> {
+    let pools = pools_with_paths(spec).into_iter();
+    let pools = pools.filter(|(_, pool)| pool.size > 0 && allocates(pool));
+    let problems = pools.filter_map(|(path, pool)| {
+        let reserved = describe_reserved_machines(pool, spec.managed_by, machines);
+        let message = format!(
+            "pool \"{}\" could be allocated a machine that is reserved for a machine pool",
+            pool.id
+        );
+        let problem = Problem::error(RESERVED_MACHINE, message)
+            .with_path(format!("{path}/machines"))
+            .with_evidence("reserved", format_names(&reserved, false))
+            .hint("apply the document of that machine pool alone first, so that it gets its machine back");
+        (!reserved.is_empty()).then(|| problem.arg("pool", pool.id.clone()))
+    });
+    problems.collect()
+}
+
+fn describe_reserved_machines(
+    pool: &PoolSpec,
+    managed_by: ManagedBy,
+    machines: &[Machine],
+) -> Vec<String> {
+    let mut sent = pool.clone();
+    // Palette before 4.9.14 sends only the last tag to MAAS.
+    if managed_by != ManagedBy::ClusterApi {
+        sent.tags = Vec::from_iter(pool.tags.last().cloned());
+    }
+
+    // A pool that selects a reserving tag asks for those machines.
+    let named = Vec::from_iter(pool.tags.iter().map(String::as_str));
+    let matching = machines_matching_sent_constraints(&sent, machines);
+    let described = matching
+        .filter(|it| may_be_allocated(it))
+        .filter_map(|machine| {
+            let tag = reserved_by(&machine.tags, &named)?;
+            Some(format!("{} (tag {tag})", machine.hostname))
+        });
+    described.collect()
+}

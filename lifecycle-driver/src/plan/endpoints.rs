@@ -1,0 +1,69 @@
+//! The servers that a saved plan is valid for.
+
+use std::collections::BTreeMap;
+
+use call_definitions::data;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+/// The endpoints that a saved plan is valid for.
+#[data(Default, Eq)]
+pub struct Endpoints {
+    /// The MAAS URL.
+    pub maas: String,
+    /// The Palette URL.
+    pub palette: Option<String>,
+    /// The Palette project. Empty for the tenant scope.
+    pub project: Option<String>,
+    /// The UID of the `kube-system` namespace of the Cluster API management cluster.
+    pub management_cluster: Option<String>,
+    /// Holds [`SavedPlan::settings`](crate::SavedPlan::settings), because programs list all fields of `SavedPlan`.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub approved_settings: Option<BTreeMap<String, String>>,
+}
+
+impl Endpoints {
+    pub(crate) fn for_maas(maas: &maas_client::Client) -> Self {
+        Self {
+            maas: normalize_url(maas.base_url()),
+            ..Self::default()
+        }
+    }
+}
+
+/// Removes credentials and trailing slashes, so that equivalent URLs compare equal.
+pub(crate) fn normalize_url(url: &url::Url) -> String {
+    let mut url = url.clone();
+    // Neither call fails for a base URL.
+    let _ = (url.set_username(""), url.set_password(None));
+    url.as_str().trim_end_matches('/').to_owned()
+}
+
+// The two fields of a serialized plan that `SavedPlan::place` stands for.
+#[data]
+pub(super) struct PlaceAndSettings {
+    /// The endpoints that the plan is valid for.
+    place: Endpoints,
+    /// The settings that may change, and the versions that names resolved to. A value that may be secret is `changed`.
+    /// Absent in a plan that does not restrict settings.
+    settings: Option<BTreeMap<String, String>>,
+}
+
+pub(super) fn serialize_with_settings<S: Serializer>(
+    place: &Endpoints,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    let mut place = place.clone();
+    let settings = place.approved_settings.take();
+    PlaceAndSettings { place, settings }.serialize(serializer)
+}
+
+pub(super) fn deserialize_with_settings<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Endpoints, D::Error> {
+    let fields = PlaceAndSettings::deserialize(deserializer)?;
+    Ok(Endpoints {
+        approved_settings: fields.settings,
+        ..fields.place
+    })
+}

@@ -1,0 +1,146 @@
+//! Plans the deletion of several resources in order, each as the earlier deletions will leave it.
+
+use sdk_transport::{Error, ErrorKind};
+
+use super::verdict::refuse_all;
+use crate::any::{AnyDocument, AnyDriver, AnyOutcome, DocumentKind};
+use crate::inventory::forecast::Forecast;
+use crate::problem::problems_to_error;
+use crate::{DeletionPreview, Operation, ProfileSelector};
+
+/// A resource to delete, and its driver with any saved plan.
+#[derive(Clone, Debug)]
+pub struct DeletionTarget {
+    /// The name of the resource.
+    pub name: String,
+    /// The kind of the resource.
+    pub kind: DocumentKind,
+    /// Absent if the user gave only the name.
+    pub document: Option<AnyDocument>,
+    /// Set for a cluster profile.
+    pub profile: Option<ProfileSelector>,
+    /// The driver that deletes it.
+    pub driver: AnyDriver,
+}
+
+impl DeletionTarget {
+    /// # Errors
+    /// [`NotFound`](ErrorKind::NotFound), and errors of the API clients.
+    pub async fn preview(&self) -> Result<DeletionPreview, Error> {
+        self.preview_with(&self.driver).await
+    }
+
+    async fn preview_with(&self, driver: &AnyDriver) -> Result<DeletionPreview, Error> {
+        let name = &self.name;
+        match (driver, &self.profile, self.kind) {
+            (AnyDriver::Clusters(driver), Some(profile), _) => {
+                driver.preview_delete_profile(profile.clone()).await
+            }
+            (AnyDriver::Clusters(driver), _, DocumentKind::Gateway) => {
+                driver.preview_delete_gateway(name).await
+            }
+            (AnyDriver::Clusters(driver), ..) => driver.preview_delete_or_abort(name).await,
+            _ => driver.preview_delete(name, self.document.as_ref()).await,
+        }
+    }
+
+    /// A cluster that Palette is still provisioning is aborted.
+    pub(super) fn delete(&self) -> Result<Operation<AnyOutcome>, Error> {
+        let name = &self.name;
+        Ok(match (&self.driver, &self.profile, self.kind) {
+            (AnyDriver::Clusters(driver), Some(profile), _) => {
+                driver.delete_profile(profile.clone()).map(to_any)
+            }
+            (AnyDriver::Clusters(driver), _, DocumentKind::Gateway) => {
+                driver.delete_gateway(name).map(to_any)
+            }
+            (AnyDriver::Clusters(driver), ..) => driver.delete_or_abort(name).map(to_any),
+            (driver, ..) => driver.delete(name, self.document.as_ref())?,
+        })
+    }
+
+    /// Fails if the deletion is blocked, or exceeds the saved plan.
+    fn authorize(&self, preview: &DeletionPreview) -> Result<(), Error> {
+        let needed = preview.agreement.as_ref();
+        let needed = needed.ok_or_else(|| problems_to_error(&preview.blockers))?;
+        let limits = self.driver.limits();
+        limits.check_saved_plan(needed)?;
+        match needed.uid {
+            Some(_) => limits.authorize_request(needed, None).map(drop),
+            None => limits.authorize_leftover_cleanup(needed).map(drop),
+        }
+    }
+}
+
+#[expect(
+    clippy::unnecessary_wraps,
+    reason = "the signature of `Operation::map`"
+)]
+fn to_any(outcome: impl Into<AnyOutcome>) -> Result<AnyOutcome, Error> {
+    Ok(outcome.into())
+}
+
+/// Returns whether a preview shows that its target does not exist.
+#[must_use]
+pub fn is_missing(preview: &Result<DeletionPreview, Error>) -> bool {
+    match preview {
+        Err(error) => is_gone(error),
+        // Machine pools without members have a preview.
+        Ok(preview) => {
+            preview.machines.is_empty()
+                && preview
+                    .blockers
+                    .iter()
+                    .any(|it| it.code == ErrorKind::NotFound.code())
+        }
+    }
+}
+
+/// Palette's error codes are words, whereas a router that does not know the path repeats the HTTP status.
+pub(super) fn is_gone(error: &Error) -> bool {
+    let is_from_server = error
+        .server_code()
+        .is_some_and(|code| code.parse::<u16>().is_err());
+    error.kind() == ErrorKind::NotFound && (error.status().is_none() || is_from_server)
+}
+
+/// Previews each deletion. A gateway, profile or VM host is not in use by the clusters that are deleted before it.
+pub async fn preview_deletions(targets: &[DeletionTarget]) -> Vec<Result<DeletionPreview, Error>> {
+    let forecast = Forecast::for_documents(targets.len());
+    let mut previews = Vec::new();
+    for target in targets {
+        let driver = target.driver.clone().with_forecast(&forecast);
+        let preview = target.preview_with(&driver).await;
+        if let Ok(preview) = &preview
+            && let Some(uid) = preview.agreement.as_ref().and_then(|it| it.uid.as_ref())
+        {
+            forecast.add_deleted_cluster(uid, &preview.machines);
+        }
+        previews.push(preview);
+    }
+    previews
+}
+
+/// Gives the verdict from the previews of the targets. A target that no longer exists stops no other.
+///
+/// # Errors
+/// One error for each target, if any deletion is blocked or exceeds its saved plan.
+pub fn refuse_blocked_deletions(
+    targets: &[DeletionTarget],
+    previews: Vec<Result<DeletionPreview, Error>>,
+) -> Result<(), Vec<Error>> {
+    let refusals =
+        targets
+            .iter()
+            .zip(previews)
+            .map(|(target, preview)| match is_missing(&preview) {
+                true => None,
+                false => preview.and_then(|it| target.authorize(&it)).err(),
+            });
+    let names = Vec::from_iter(targets.iter().map(|it| &*it.name));
+    refuse_all(&names, refusals.collect(), "deleted")
+}
+
+pub(super) async fn judge_deletions(targets: &[DeletionTarget]) -> Result<(), Vec<Error>> {
+    refuse_blocked_deletions(targets, preview_deletions(targets).await)
+}

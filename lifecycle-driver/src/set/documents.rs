@@ -1,0 +1,133 @@
+//! [`DocumentSet`]: distinct documents, in the order in which they are applied.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use sdk_transport::Error;
+
+use super::reader::SetReader;
+use crate::ProfileSelector;
+use crate::any::{AnyDocument, Described, DocumentKind};
+
+/// Cluster profiles, gateways, clusters and machine pools that are planned and applied together.
+///
+/// The documents are applied in that order, and deleted in the opposite order. A free machine counts for only one of
+/// them, and nothing is changed unless all of them can start.
+///
+/// ```no_run
+/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
+/// # async fn example(driver: lifecycle_driver::Driver) -> Result<(), sdk_transport::Error> {
+/// use palette_maas::driver::{DocumentSet, SetOptions};
+///
+/// let documents = DocumentSet::read(["lab/"])?;
+/// let preview = driver.preview_set(&documents, &SetOptions::new()).await?;
+/// println!("{preview}");
+///
+/// let options = SetOptions::new().plan(preview.saved_plan()?);
+/// println!("{}", driver.apply_set(&documents, &options).show_progress().await?);
+/// # Ok(()) }
+/// ```
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct DocumentSet {
+    documents: Vec<AnyDocument>,
+}
+
+impl DocumentSet {
+    /// Reads files, and the `*.yaml`, `*.yml` and `*.json` files of directories. A file can have several documents.
+    ///
+    /// In a directory, files of other kinds are skipped, such as Kubernetes manifests, user data and saved plans.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with the problems of all documents, for a directory
+    /// without documents, and for the errors of [`DocumentSet::new`].
+    pub fn read(paths: impl IntoIterator<Item: AsRef<Path>>) -> Result<Self, Error> {
+        Self::new(SetReader::new(false).read(paths)?)
+    }
+
+    /// Like [`DocumentSet::read`], but also reads subdirectories.
+    ///
+    /// # Errors
+    /// The errors of [`DocumentSet::read`].
+    pub fn read_recursive(paths: impl IntoIterator<Item: AsRef<Path>>) -> Result<Self, Error> {
+        Self::new(SetReader::new(true).read(paths)?)
+    }
+
+    /// Creates a set from documents. Documents of one kind keep their order.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if two documents describe the same resource.
+    pub fn new(documents: impl IntoIterator<Item: Into<AnyDocument>>) -> Result<Self, Error> {
+        let mut documents = Vec::from_iter(documents.into_iter().map(Into::into));
+        reject_duplicates(&documents)?;
+
+        documents.sort_by_key(|document| match document.kind() {
+            DocumentKind::Profile => 0,
+            DocumentKind::Gateway => 1,
+            DocumentKind::Cluster => 2,
+            DocumentKind::Pools => 3,
+        });
+        Ok(Self { documents })
+    }
+
+    /// Returns the documents in the order in which they are applied.
+    #[must_use]
+    pub fn documents(&self) -> &[AnyDocument] {
+        &self.documents
+    }
+}
+
+impl IntoIterator for DocumentSet {
+    type Item = AnyDocument;
+    type IntoIter = std::vec::IntoIter<AnyDocument>;
+
+    fn into_iter(self) -> Self::IntoIter {
+        self.documents.into_iter()
+    }
+}
+
+/// Identifies the resource of a document. Each version of a profile is a resource of its own.
+pub(crate) fn identity(document: &AnyDocument) -> (DocumentKind, String) {
+    let name = match document.is_profile().then(|| document.profile()) {
+        Some(Ok(profile)) => ProfileSelector::from(&profile).to_string(),
+        _ => document.name().to_owned(),
+    };
+    (document.kind(), name)
+}
+
+/// Two documents of one resource would undo each other.
+fn reject_duplicates(documents: &[AnyDocument]) -> Result<(), Error> {
+    let location = |document: &AnyDocument| match document.positions.locate("/name") {
+        Some(position) => format!("{}:{position}", document.file),
+        None => document.file.clone(),
+    };
+
+    let mut seen = BTreeMap::new();
+    for document in documents {
+        if let Some(first) = seen.insert(identity(document), document) {
+            let (kind, name) = (document.kind().title().to_lowercase(), document.name());
+            return Err(
+                Error::invalid_input(format!("duplicate document for {kind} \"{name}\""))
+                    .with_evidence("at", location(document))
+                    .with_evidence("first defined at", location(first))
+                    .with_hint("rename or remove one of the two documents"),
+            );
+        }
+    }
+    Ok(())
+}
+
+/// Returns whether `cluster` names the profile that `profile` describes, in any version.
+pub(super) fn uses_profile(cluster: &AnyDocument, profile: &AnyDocument) -> bool {
+    let (Described::Cluster(cluster), Described::Profile(profile)) =
+        (&cluster.described, &profile.described)
+    else {
+        return false;
+    };
+    let main = cluster
+        .cluster_profile
+        .iter()
+        .filter_map(|it| it.name.as_ref());
+    main.chain(cluster.addon_profiles.iter().map(|it| &it.name))
+        .any(|name| *name == profile.name)
+}

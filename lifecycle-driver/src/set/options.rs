@@ -1,0 +1,42 @@
+//! The options of the calls for a set of documents.
+
+use std::path::PathBuf;
+
+use call_definitions::Setters;
+use lifecycle_core::Pct;
+
+use super::saved_plans::SetPlan;
+use crate::{ApplyOptions, PoolDriver};
+
+/// Options for previewing, applying and deleting a [`DocumentSet`](crate::DocumentSet).
+#[derive(Clone, Debug, Default, Setters)]
+#[non_exhaustive]
+#[allow(clippy::struct_excessive_bools, reason = "independent options")]
+pub struct SetOptions {
+    /// The plan that the run must not exceed. It also approves the replacements that it lists.
+    pub plan: Option<SetPlan>,
+    /// The maximum number or percentage of in-use machines that all documents together may release or redeploy.
+    /// Overrides the limits of the driver and the documents. A deletion ignores it.
+    pub max_lost: Option<Pct>,
+    /// Approve replacing the nodes of clusters and gateways.
+    pub approve_repave: bool,
+    /// Wait for approval in Palette. See [`ApplyOptions::wait_for_approval`].
+    pub wait_for_approval: bool,
+    /// Start although the plan of a cluster or gateway has a blocker that Palette can wait for.
+    pub ignore_blockers: bool,
+    /// Ignore the `maintenance_windows` of machine pools.
+    pub ignore_windows: bool,
+    /// Where to save the manifest that registers a new gateway. Default: `gateway-manifest.yaml`.
+    pub manifest: Option<PathBuf>,
+    /// The driver for machine pools, such as one with hooks. Default: a driver with the same MAAS client.
+    pub pool_driver: Option<PoolDriver>,
+}
+
+impl SetOptions {
+    pub(super) fn to_apply_options(&self) -> ApplyOptions {
+        ApplyOptions::new()
+            .approve_repave(self.approve_repave)
+            .wait_for_approval(self.wait_for_approval)
+            .ignore_blockers(self.ignore_blockers)
+    }
+}

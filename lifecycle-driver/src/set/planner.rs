@@ -1,0 +1,142 @@
+//! Plans the documents of a set in order, each against what the earlier ones will leave. Makes no writes.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::Code;
+use sdk_transport::Error;
+
+use super::documents::uses_profile;
+use crate::any::{AnyDocument, AnyDriver, AnyPreview, DocumentKind, PlannedProfiles};
+use crate::inventory::forecast::Forecast;
+use crate::plan::loss_limit::SetLimit;
+use crate::plan::render::format_names;
+use crate::progress::count_planned_replacements;
+use crate::{Preflight, Problem};
+
+/// A document, and the driver that applies it with its saved plan and its limits.
+#[derive(Clone, Debug)]
+pub struct SetMember {
+    /// The desired state.
+    pub document: AnyDocument,
+    /// The driver for its back end.
+    pub driver: AnyDriver,
+}
+
+impl SetMember {
+    /// An interrupted run may have done a part of a saved plan. Returns `None` if planning fails, which the run reports.
+    pub async fn count_remaining_replacements(&self) -> Option<u32> {
+        let preview = self.driver.preview(&self.document).await.ok()?;
+        preview.agreement().map(count_planned_replacements)
+    }
+}
+
+/// What the documents that have been planned provide to the next one.
+pub(super) struct SetPlanner<'a> {
+    members: &'a [SetMember],
+    forecast: Forecast,
+    profiles: PlannedProfiles,
+    /// The `max_lost` of the call, if there are several documents.
+    pub(super) limit: Option<SetLimit>,
+}
+
+impl<'a> SetPlanner<'a> {
+    pub(super) fn new(members: &'a [SetMember]) -> Self {
+        let max_lost = members.iter().find_map(|it| it.driver.limits().max_lost);
+        Self {
+            members,
+            forecast: Forecast::for_documents(members.len()),
+            profiles: PlannedProfiles::default(),
+            limit: max_lost.filter(|_| members.len() > 1).map(SetLimit::new),
+        }
+    }
+
+    /// Returns the driver that plans the document at `index`. Call [`Self::finish`] before planning the next one.
+    pub(super) fn driver(&self, index: usize) -> AnyDriver {
+        let driver = self.profiles.assume(&self.members[index].driver);
+        let mut driver = driver.with_forecast(&self.forecast);
+        driver.limits_mut().share = self.limit.as_ref().map(|it| it.share_for_planning(index));
+        driver
+    }
+
+    /// Adds the effects of a document. Returns the machines that it allocates after an earlier document released them.
+    pub(super) async fn finish(&mut self, index: usize) -> BTreeSet<String> {
+        let SetMember { document, driver } = &self.members[index];
+        if document.kind() == DocumentKind::Gateway {
+            self.forecast.add_gateway(document.name());
+        }
+        if self
+            .members
+            .iter()
+            .any(|it| uses_profile(&it.document, document))
+        {
+            self.profiles.add(driver, document).await;
+        }
+        self.forecast.commit(document.name())
+    }
+
+    pub(super) async fn preview(&self, index: usize) -> Result<AnyPreview, Error> {
+        let document = &self.members[index].document;
+        let mut preview = self.driver(index).preview(document).await?;
+        for blocker in preview.problems_mut().0 {
+            self.explain_shortage(blocker).await;
+        }
+        Ok(preview)
+    }
+
+    /// A machine that an earlier document allocates still looks free in MAAS.
+    async fn explain_shortage(&self, problem: &mut Problem) {
+        let shortages = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
+        if !shortages.contains(&&*problem.code) && !problem.args["excluded_by"].is_object() {
+            return;
+        }
+        let resource_pool = problem.args["resource_pool"].as_str().unwrap_or_default();
+        let allocated = self.forecast.describe_allocations(resource_pool).await;
+        *problem = problem
+            .clone()
+            .with_evidence("already planned", format_names(&allocated, false));
+    }
+
+    /// Returns a warning if the documents together exceed the limit, with the last document that adds to the total.
+    fn limit_warning(&self) -> Option<(usize, Problem)> {
+        let limit = self.limit.as_ref()?;
+        let error = limit.check("applying this plan will fail").err()?;
+        let index = limit.documents_with_losses().pop()?;
+        Some((index, Problem::from_error(&error).into_warning()))
+    }
+}
+
+/// Checks each document.
+pub async fn check_members(members: &[SetMember]) -> Vec<Result<Preflight, Error>> {
+    let mut planner = SetPlanner::new(members);
+    let mut checks = Vec::new();
+    for (index, SetMember { document, .. }) in members.iter().enumerate() {
+        let mut checked = planner.driver(index).check(document).await;
+        let problems = checked.iter_mut().flat_map(|it| &mut it.checks);
+        let problems = problems.flat_map(|it| &mut it.problems);
+        for problem in Vec::from_iter(problems.filter(|it| it.is_error())) {
+            planner.explain_shortage(problem).await;
+        }
+
+        checks.push(checked.map(|it| it.in_file(&document.file)));
+        planner.finish(index).await;
+    }
+    checks
+}
+
+/// Previews each document.
+pub async fn preview_members(members: &[SetMember]) -> Vec<Result<AnyPreview, Error>> {
+    let mut planner = SetPlanner::new(members);
+    let mut previews = Vec::new();
+    for (index, member) in members.iter().enumerate() {
+        let preview = planner.preview(index).await;
+        previews.push(preview.map_err(|error| error.in_file(&member.document.file)));
+        planner.finish(index).await;
+    }
+
+    if let Some((index, warning)) = planner.limit_warning()
+        && let Ok(preview) = &mut previews[index]
+    {
+        preview.problems_mut().1.push(warning);
+    }
+    previews
+}

@@ -1,0 +1,285 @@
+//! The results of checking, previewing, applying and deleting a set of documents.
+
+use std::fmt;
+
+use call_definitions::data;
+use sdk_transport::Error;
+use serde_json::json;
+
+use super::saved_plans::SetPlan;
+use crate::any::offline_preview::OfflinePreview;
+use crate::any::{AnyDocument, AnyOutcome, AnyPreview, DocumentKind, format_heading};
+use crate::gateway::InstalledGateway;
+use crate::pools::{AppliedPools, PoolsPreview, ReleasedPools};
+use crate::{
+    AppliedCluster, AppliedProfile, ClusterPreview, DeletedCluster, DeletedProfile,
+    DeletionPreview, PlanView, Preflight, Problem, ProfilePreview, SavedPlan,
+};
+
+/// The results of checking a set of documents.
+#[data]
+#[non_exhaustive]
+pub struct SetCheck {
+    /// Whether no check of any document found an error.
+    pub ok: bool,
+    /// The results for each document, in the order in which they are applied.
+    pub documents: Vec<DocumentCheck>,
+}
+
+/// The results of checking one document of a set.
+#[data]
+#[non_exhaustive]
+pub struct DocumentCheck {
+    /// The name of the document.
+    pub name: String,
+    /// The kind of the document.
+    pub kind: DocumentKind,
+    /// The file that the document was read from.
+    pub file: String,
+    /// The checks and their findings.
+    pub preflight: Preflight,
+}
+
+impl fmt::Display for SetCheck {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let texts = self.documents.iter().map(|it| {
+            let checks = it.preflight.clone().in_file(&it.file).to_string();
+            format!(
+                "{}\n{}",
+                format_heading(&it.file, it.kind, &it.name),
+                checks.trim_end()
+            )
+        });
+        f.write_str(&Vec::from_iter(texts).join("\n\n"))
+    }
+}
+
+/// The plan for a set of documents. Pass it to the run as its saved plan, or store it as JSON.
+#[data]
+#[non_exhaustive]
+pub struct SetPreview {
+    /// Whether the run can start, which means that no document has a blocker.
+    pub feasible: bool,
+    /// Whether the run has anything to do.
+    pub has_changes: bool,
+    /// Whether a document replaces cluster or gateway nodes, and needs approval for that.
+    pub needs_approval: bool,
+    /// The plan of each document, in the order of the run.
+    pub documents: Vec<DocumentPreview>,
+}
+
+/// The plan for one document of a set. One of the last five fields has its details.
+#[data]
+#[non_exhaustive]
+pub struct DocumentPreview {
+    /// The name of the document.
+    pub name: String,
+    /// The kind of the document.
+    pub kind: DocumentKind,
+    /// The file that the document was read from.
+    pub file: String,
+    /// Whether the run has anything to do for this document.
+    pub has_changes: bool,
+    /// Problems of this document that prevent the whole run.
+    pub blockers: Vec<Problem>,
+    /// The plan to save and approve. Absent if there are blockers, and in an offline plan.
+    pub agreement: Option<SavedPlan>,
+    /// The preview of applying a cluster or gateway.
+    pub cluster: Option<ClusterPreview>,
+    /// The preview of applying machine pools.
+    pub pools: Option<PoolsPreview>,
+    /// The preview of applying a cluster profile.
+    pub profile: Option<ProfilePreview>,
+    /// The preview of a deletion.
+    pub deletion: Option<DeletionPreview>,
+    /// The change from the earlier version of the document, in an offline plan.
+    pub offline: Option<OfflinePreview>,
+}
+
+impl SetPreview {
+    pub(super) fn new(documents: Vec<DocumentPreview>) -> Self {
+        let mut clusters = documents.iter().filter_map(|it| it.cluster.as_ref());
+        Self {
+            needs_approval: clusters.any(|it| it.needs_approval),
+            feasible: documents.iter().all(|it| it.blockers.is_empty()),
+            has_changes: documents.iter().any(|it| it.has_changes),
+            documents,
+        }
+    }
+
+    /// Returns the plan to pass to [`SetOptions::plan`](crate::SetOptions).
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if a document is blocked, and for an offline plan.
+    pub fn saved_plan(&self) -> Result<SetPlan, Error> {
+        let documents = self.documents.iter();
+        let documents = documents
+            .map(|it| json!({"name": it.name, "blockers": it.blockers, "agreement": it.agreement}));
+        SetPlan::from_json(&documents.collect(), "preview")
+    }
+}
+
+/// Shows the plan of each document. `{:#}` adds details and shortens no list.
+impl fmt::Display for SetPreview {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let views = self
+            .documents
+            .iter()
+            .map(|it| it.view(f.alternate()).to_string());
+        let text = Vec::from_iter(views).join("\n");
+        f.write_str(if text.is_empty() {
+            "Plan: no changes.\n"
+        } else {
+            &text
+        })
+    }
+}
+
+impl DocumentPreview {
+    fn empty(document: &AnyDocument) -> Self {
+        Self {
+            name: document.name().to_owned(),
+            kind: document.kind(),
+            file: document.file.clone(),
+            has_changes: true,
+            blockers: Vec::new(),
+            agreement: None,
+            cluster: None,
+            pools: None,
+            profile: None,
+            deletion: None,
+            offline: None,
+        }
+    }
+
+    pub(super) fn apply(document: &AnyDocument, mut preview: AnyPreview) -> Self {
+        let mut entry = Self {
+            has_changes: preview.has_work(),
+            blockers: preview.problems_mut().0.clone(),
+            agreement: preview.agreement().cloned(),
+            ..Self::empty(document)
+        };
+        match preview {
+            AnyPreview::ClusterPreview(preview) => entry.cluster = Some(*preview),
+            AnyPreview::PoolsPreview(preview) => entry.pools = Some(*preview),
+            AnyPreview::ProfilePreview(preview) => entry.profile = Some(*preview),
+        }
+        entry
+    }
+
+    pub(super) fn deletion(document: &AnyDocument, preview: DeletionPreview) -> Self {
+        Self {
+            blockers: preview.blockers.clone(),
+            agreement: preview.agreement.clone(),
+            deletion: Some(preview),
+            ..Self::empty(document)
+        }
+    }
+
+    pub(super) fn offline(document: &AnyDocument, preview: OfflinePreview) -> Self {
+        Self {
+            has_changes: preview.has_work(),
+            blockers: preview.blockers.clone(),
+            offline: Some(preview),
+            ..Self::empty(document)
+        }
+    }
+
+    fn view(&self, shows_all: bool) -> PlanView {
+        let views = [
+            self.cluster.as_ref().map(|it| it.view(shows_all)),
+            self.pools.as_ref().map(|it| it.view(shows_all)),
+            self.profile.as_ref().map(|it| it.view(shows_all)),
+            self.deletion.as_ref().map(|it| it.view(shows_all)),
+            self.offline.as_ref().map(|it| it.view(shows_all)),
+        ];
+        let mut view = views.into_iter().flatten().next().unwrap_or_default();
+        view.kind = self.kind.title();
+        for problem in view.problems_mut() {
+            problem.set_file(&self.file);
+        }
+        view
+    }
+}
+
+/// The result of applying or deleting a set of documents.
+#[data]
+#[non_exhaustive]
+pub struct SetOutcome {
+    /// The result for each document, in the order of the run. A deletion omits the documents that did not exist.
+    pub documents: Vec<DocumentOutcome>,
+    /// The duration of the run in seconds, on the driver's clock.
+    pub duration_s: u32,
+}
+
+/// The result for one document of a set. One of the optional fields is set.
+#[data]
+#[non_exhaustive]
+pub struct DocumentOutcome {
+    /// The name of the document.
+    pub name: String,
+    /// The kind of the document.
+    pub kind: DocumentKind,
+    /// The file that the document was read from.
+    pub file: String,
+    /// The result of applying a cluster.
+    pub cluster: Option<AppliedCluster>,
+    /// The result of applying a gateway.
+    pub gateway: Option<InstalledGateway>,
+    /// The result of applying machine pools.
+    pub pools: Option<AppliedPools>,
+    /// The result of applying a cluster profile.
+    pub profile: Option<AppliedProfile>,
+    /// The result of deleting a cluster or gateway.
+    pub deleted_cluster: Option<DeletedCluster>,
+    /// The result of deleting machine pools.
+    pub released_pools: Option<ReleasedPools>,
+    /// The result of deleting a cluster profile.
+    pub deleted_profile: Option<DeletedProfile>,
+}
+
+impl DocumentOutcome {
+    pub(super) fn new(document: &AnyDocument, outcome: Option<AnyOutcome>) -> Self {
+        let mut entry = Self {
+            name: document.name().to_owned(),
+            kind: document.kind(),
+            file: document.file.clone(),
+            cluster: None,
+            gateway: None,
+            pools: None,
+            profile: None,
+            deleted_cluster: None,
+            released_pools: None,
+            deleted_profile: None,
+        };
+        match outcome {
+            Some(AnyOutcome::AppliedCluster(it)) => entry.cluster = Some(*it),
+            Some(AnyOutcome::InstalledGateway(it)) => entry.gateway = Some(*it),
+            Some(AnyOutcome::AppliedPools(it)) => entry.pools = Some(*it),
+            Some(AnyOutcome::AppliedProfile(it)) => entry.profile = Some(*it),
+            Some(AnyOutcome::DeletedCluster(it)) => entry.deleted_cluster = Some(*it),
+            Some(AnyOutcome::ReleasedPools(it)) => entry.released_pools = Some(*it),
+            Some(AnyOutcome::DeletedProfile(it)) => entry.deleted_profile = Some(*it),
+            None => {}
+        }
+        entry
+    }
+}
+
+/// Shows the result of each document.
+impl fmt::Display for SetOutcome {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let texts = self.documents.iter().flat_map(|it| {
+            [
+                it.cluster.as_ref().map(ToString::to_string),
+                it.gateway.as_ref().map(ToString::to_string),
+                it.pools.as_ref().map(ToString::to_string),
+                it.profile.as_ref().map(ToString::to_string),
+                it.deleted_cluster.as_ref().map(ToString::to_string),
+                it.released_pools.as_ref().map(ToString::to_string),
+                it.deleted_profile.as_ref().map(ToString::to_string),
+            ]
+        });
+        f.write_str(&Vec::from_iter(texts.flatten()).join("\n"))
+    }
+}

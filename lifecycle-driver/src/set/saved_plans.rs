@@ -1,0 +1,160 @@
+//! [`SetPlan`]: the saved plans of a set, read from a preview in any of its serialized forms.
+
+use std::path::Path;
+
+use sdk_transport::{Error, Suggestion, message};
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::deletion::DeletionTarget;
+use crate::any::DocumentKind;
+use crate::document::{read_file, read_tree};
+use crate::{ResourceKind, SavedPlan};
+
+/// The saved plans of a set of documents. It restricts a run to what [`SetPreview`](crate::SetPreview) showed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SetPlan {
+    plans: Vec<SavedPlan>,
+    /// The file or argument that errors name.
+    source: String,
+}
+
+impl SetPlan {
+    /// Reads a serialized [`SetPreview`](crate::SetPreview), or a file that `palette-maas plan --out` has saved.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file cannot be read, is no plan, or is blocked.
+    pub fn read(path: impl AsRef<Path>) -> Result<Self, Error> {
+        let (text, file) = read_file(path.as_ref())?;
+        Self::parse(&text, &file)
+    }
+
+    /// Like [`SetPlan::read`], for JSON or YAML text. `file` names the source in errors.
+    ///
+    /// # Errors
+    /// The errors of [`SetPlan::read`].
+    pub fn parse(text: &str, file: &str) -> Result<Self, Error> {
+        let tree = read_tree(text).map_err(|error| error.in_file(file))?;
+        Self::from_json(&tree.to_json(), file)
+    }
+
+    pub(crate) fn from_json(value: &Value, source: &str) -> Result<Self, Error> {
+        let plans = previews(value).iter().map(|it| read_saved_plan(it, source));
+        Ok(Self {
+            plans: plans.collect::<Result<_, _>>()?,
+            source: source.to_owned(),
+        })
+    }
+
+    /// Returns one plan for each of `names`, in the same order.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) unless the plan is for exactly these names.
+    #[doc(hidden)]
+    pub fn for_names(&self, names: &[&str]) -> Result<Vec<SavedPlan>, Error> {
+        let planned = self.plans.iter().map(|it| &*it.name);
+        match planned.eq(names.iter().copied()) {
+            true => Ok(self.plans.clone()),
+            false => Err(self.mismatch_error(names)),
+        }
+    }
+
+    /// Returns one plan for each of the `existing` targets. The plan may also list `missing` targets, which an
+    /// interrupted run has deleted.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the plan omits a target, or lists another.
+    #[doc(hidden)]
+    pub fn for_deletion(
+        &self,
+        existing: &[DeletionTarget],
+        missing: &[DeletionTarget],
+    ) -> Result<Vec<SavedPlan>, Error> {
+        let mismatch = || self.mismatch_error(&Vec::from_iter(existing.iter().map(|it| &*it.name)));
+        let mut unused = Vec::from_iter(&self.plans);
+
+        let mut plans = Vec::new();
+        for target in existing {
+            let index = unused.iter().position(|it| deletes(it, target));
+            // The guard explains best how a plan for the same name differs.
+            let index = index.or_else(|| unused.iter().position(|it| it.name == target.name));
+            plans.push(unused.remove(index.ok_or_else(mismatch)?).clone());
+        }
+
+        let is_done = |plan: &&SavedPlan| missing.iter().any(|it| deletes(plan, it));
+        match unused.iter().all(is_done) {
+            true => Ok(plans),
+            false => Err(mismatch()),
+        }
+    }
+
+    fn mismatch_error(&self, names: &[&str]) -> Error {
+        let planned = Vec::from_iter(self.plans.iter().map(|it| &*it.name)).join("\", \"");
+        let reason = match &*names.join("\", \"") {
+            _ if self.plans.is_empty() => "the file contains no plan".to_owned(),
+            "" => format!("the plan is for \"{planned}\", which does not exist"),
+            names => format!("the plan is for \"{planned}\", not \"{names}\""),
+        };
+        invalid_plan(&self.source, &reason)
+    }
+}
+
+/// Returns whether a plan is for the deletion of this target. Resources of different kinds can have the same name.
+fn deletes(plan: &SavedPlan, target: &DeletionTarget) -> bool {
+    let lost = |kind| plan.lost.iter().find(|it| it.kind == kind);
+    if let Some(profile) = lost(ResourceKind::ClusterProfile) {
+        let selector = target.profile.as_ref();
+        return selector.is_some_and(|it| it.selects_label(&profile.name));
+    }
+
+    let kind = match (&plan.place.palette, &plan.place.management_cluster) {
+        (None, None) => DocumentKind::Pools,
+        _ if lost(ResourceKind::Gateway).is_some() => DocumentKind::Gateway,
+        _ => DocumentKind::Cluster,
+    };
+    (kind, &plan.name) == (target.kind, &target.name)
+}
+
+/// Returns the preview of each document: in the CLI's list, in a `SetPreview`, or alone.
+fn previews(value: &Value) -> &[Value] {
+    let list = value.get("documents").unwrap_or(value);
+    list.as_array()
+        .map_or(std::slice::from_ref(value), Vec::as_slice)
+}
+
+fn read_saved_plan(preview: &Value, source: &str) -> Result<SavedPlan, Error> {
+    let name = preview["name"].as_str().unwrap_or("unknown");
+    if let Some(cause) = preview["error"]["message"].as_str() {
+        let error = invalid_plan(source, &format!("planning \"{name}\" failed"));
+        return Err(error.with_evidence("cause", cause));
+    }
+    if let Some(cause) = preview["blockers"][0]["message"].as_str() {
+        let error = invalid_plan(source, &format!("the plan for \"{name}\" is blocked"));
+        return Err(error.with_evidence("cause", cause));
+    }
+
+    let saved = match &preview["agreement"] {
+        Value::Null if preview.get("purpose").is_some() => preview,
+        Value::Null => return Err(invalid_plan(source, "not a saved plan")),
+        agreement => agreement,
+    };
+    SavedPlan::deserialize(saved)
+        .map_err(|error| invalid_plan(source, &format!("not a saved plan: {error}")))
+}
+
+fn invalid_plan(source: &str, reason: &str) -> Error {
+    Error::invalid_input(format!("{source}: {reason}"))
+        .with_hint(message!["create a new plan with ", Suggestion::Preview])
+}
+
+/// Returns whether YAML or JSON text is a preview with a saved plan, or a list of them.
+#[must_use]
+pub fn text_is_saved_plan(text: &str) -> bool {
+    let has_agreement = |value: Value| {
+        previews(&value)
+            .first()
+            .is_some_and(|it| it["agreement"].is_object())
+    };
+    text.contains("agreement") && read_tree(text).is_ok_and(|tree| has_agreement(tree.to_json()))
+}

@@ -1,0 +1,30 @@
+//! The verdict on a set: if one document is refused, all are.
+
+use sdk_transport::Error;
+
+/// Returns one error for each of `names` if any has a refusal. `verb` says what was not done, such as `applied`.
+pub(super) fn refuse_all(
+    names: &[&str],
+    refusals: Vec<Option<Error>>,
+    verb: &str,
+) -> Result<(), Vec<Error>> {
+    let Some(culprit) = refusals.iter().position(Option::is_some) else {
+        return Ok(());
+    };
+
+    let bystander = |name: &str| {
+        let message = format!(
+            "\"{name}\" was not {verb}, because \"{}\" cannot be {verb}",
+            names[culprit]
+        );
+        Error::refused(NOT_STARTED, message)
+            .with_hint("nothing was changed; fix that error, or omit that document")
+    };
+    let errors = refusals.into_iter().zip(names);
+    Err(errors
+        .map(|(refusal, name)| refusal.unwrap_or_else(|| bystander(name)))
+        .collect())
+}
+
+/// The error code of a document that was not started, because another document of its set was refused.
+pub const NOT_STARTED: &str = "NOT_STARTED";

@@ -1,0 +1,8 @@
+//! Sets of documents: one plan, one verdict and one run.
+
+mod deletion;
+mod fixture;
+mod inventory;
+mod reading;
+mod saved_plans;
+mod verdict;
