@@ -28,6 +28,7 @@ const REPLACEMENTS: &[(&str, &str)] = &[
         "variable(\"MAAS_API_KEY\").as_str()",
     ),
     (r#""golden.tgz""#, r#"file("golden.tgz")"#),
+    (r#""plan.json""#, r#"file("plan.json")"#),
     (r#""kubeconfig""#, r#"file("kubeconfig")"#),
     (
         r#""gateway-manifest.yaml""#,

@@ -1,7 +1,7 @@
 // Runs every JavaScript example in the manual, with the simulator's URLs and keys in place of the example ones.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
@@ -32,6 +32,7 @@ for (const path of pages.filter((page) => examples(page).length > 0)) {
     // Below this folder, Node.js finds the installed package.
     const folder = mkdtempSync(join(import.meta.dirname, 'documented-'));
     for (const document of ['cluster.yaml', 'gateway.yaml', 'pools.yaml']) copyFileSync(join(source, 'examples', document), join(folder, document));
+    cpSync(join(source, 'examples', 'site'), join(folder, 'site'), { recursive: true });
     writeFileSync(join(folder, 'servers.mjs'), `
       import { testbed } from 'palette-maas';
       await testbed.start({ speed: 1000, healthy: true, environment: true });`);

@@ -4,11 +4,12 @@ import './external.js';
 
 import { call, open, stringify } from './call.js';
 import { decided } from './decisive.js';
-import { checked, ClusterDocument, type OperationOptions, written } from './driver.js';
+import { ClusterDocument, written } from './documents.js';
 import { invalidInput } from './error.js';
 import type { ClusterDocument as ClusterFields, Manifests, Preflight, Problem } from './lifecycle-types.js';
 import { Client as MaasClient } from './maas.js';
 import { clusterApi, environment, NativeDriver } from './native.js';
+import { checked, type OperationOptions } from './operation-options.js';
 import { optionsOf } from './plain-data.js';
 import { inWordsToo } from './words.js';
 

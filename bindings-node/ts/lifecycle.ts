@@ -16,12 +16,13 @@
 import './external.js';
 
 import { call, open, stringify } from './call.js';
-import { written } from './driver.js';
+import { DocumentSet, setArgument } from './document-set.js';
+import { written } from './documents.js';
 import { invalidInput } from './error.js';
 import { lifecycle, lifecycleAsync } from './native.js';
 import type {
   Admission, ClusterDocument, ClusterSpec, Decision, Desired, Eligibility, Erase, OnNoSpare, Finding, ManagedBy, NetworkInput, NetworkPlan, Plan, PoolRole, PoolsDocument,
-  PreviewOptions, Rebuild, Request, Role, State, Strategy, World,
+  PreviewOptions, Rebuild, Request, Role, SetPreview, State, Strategy, World,
 } from './lifecycle-types.js';
 import type { ClusterState } from './palette/cluster.js';
 import { knownOptions } from './plain-data.js';
@@ -106,14 +107,27 @@ export function planResize(options: (RolloutOptions & { to: number }) | ResizeFr
   return callEngine('plan_resize', 'Plan', renameFromToSize(knownOptions(options, [...ROLLOUT_OPTIONS, 'from', 'to'])));
 }
 
+/** Returns the name, the result's type and the arguments of the engine call that plans a change. */
+function changeRequest(before: WorldSource | DocumentSet, after: WorldSource | DocumentSet): [string, string, object] {
+  if (before instanceof DocumentSet && after instanceof DocumentSet) {
+    return ['plan_set_change', 'SetPreview', { before: setArgument(before).documents, after: setArgument(after).documents }];
+  }
+  if (before instanceof DocumentSet || after instanceof DocumentSet) throw invalidInput('expected two documents or two sets, not one of each');
+  return ['plan_change', 'Plan', { before: documentArgument('before', before), after: documentArgument('after', after) }];
+}
+
+/** Plans the change between two sets of documents, without any server. The documents share the spare machines. */
+export function planChange(before: DocumentSet, after: DocumentSet, options?: { spareMachines?: number | undefined }): SetPreview;
 /**
  * Plans the change between two versions of a cluster document or machine pools document, without any server.
  *
  * The plan assumes that `before` is applied and healthy, and lists its assumptions in `notes`. By default, there are as
  * many spare machines as the change needs.
  */
-export function planChange(before: WorldSource, after: WorldSource, options?: { spareMachines?: number | undefined }): Plan {
-  return callEngine('plan_change', 'Plan', { before: documentArgument('before', before), after: documentArgument('after', after), ...knownOptions(options, ['spareMachines']) });
+export function planChange(before: WorldSource, after: WorldSource, options?: { spareMachines?: number | undefined }): Plan;
+export function planChange(before: WorldSource | DocumentSet, after: WorldSource | DocumentSet, options?: { spareMachines?: number | undefined }): Plan | SetPreview {
+  const [name, kind, documents] = changeRequest(before, after);
+  return callEngine(name, kind, { ...documents, ...knownOptions(options, ['spareMachines']) });
 }
 
 /** Options of the planning calls that run on another thread. */
@@ -122,9 +136,9 @@ export interface AsyncPlanOptions {
   signal?: AbortSignal | undefined;
 }
 
-async function planOnThread(name: string, arguments_: (object | null)[], signal: AbortSignal | undefined): Promise<Plan> {
+async function planOnThread<T = Plan>(name: string, arguments_: (object | null)[], signal: AbortSignal | undefined, kind = 'Plan'): Promise<T> {
   const plan = await call((...rest) => lifecycleAsync(name, ...rest), arguments_.map((it) => stringify(it)), { signal });
-  return inWordsToo('Plan', plan as Plan);
+  return inWordsToo(kind, plan as T);
 }
 
 /** Like {@link planRollout}, but does not block the event loop. */
@@ -140,9 +154,15 @@ export async function planResizeAsync(options: (RolloutOptions & { to: number } 
 }
 
 /** Like {@link planChange}, but does not block the event loop. */
-export async function planChangeAsync(before: WorldSource, after: WorldSource, options?: { spareMachines?: number | undefined } & AsyncPlanOptions): Promise<Plan> {
+export function planChangeAsync(before: DocumentSet, after: DocumentSet, options?: { spareMachines?: number | undefined } & AsyncPlanOptions): Promise<SetPreview>;
+/** Like {@link planChange}, but does not block the event loop. */
+export function planChangeAsync(before: WorldSource, after: WorldSource, options?: { spareMachines?: number | undefined } & AsyncPlanOptions): Promise<Plan>;
+export async function planChangeAsync(
+  before: WorldSource | DocumentSet, after: WorldSource | DocumentSet, options?: { spareMachines?: number | undefined } & AsyncPlanOptions,
+): Promise<Plan | SetPreview> {
   const { signal, ...others } = knownOptions(options, ['spareMachines', 'signal']);
-  return planOnThread('plan_change', [{ before: documentArgument('before', before), after: documentArgument('after', after), ...others }], signal);
+  const [name, kind, documents] = changeRequest(before, after);
+  return planOnThread<Plan | SetPreview>(name, [{ ...documents, ...others }], signal, kind);
 }
 
 /** Like {@link preview}, but does not block the event loop. */

@@ -2,20 +2,19 @@
 
 import './external.js';
 
-import { join } from 'node:path';
-
 import { call, open, stringify } from './call.js';
-import {
-  APPLY_LIMITS, type ApplyLimits, checked, copied, type Hooks, LIMITS, nameOf, Operation, type OperationLimits, type OperationOptions, parsed, textOf, Written, written,
-} from './driver.js';
+import { DocumentSet, type SetApplyOptions, setArgument, type SetLimits, startSetOperation } from './document-set.js';
+import { nameOf, PoolsDocument, written } from './documents.js';
 import { invalidInput } from './error.js';
 import type {
   AdoptedMachines, AdoptionPreview, DisownedMachines, DisownPreview, MachineHolders,
-  AppliedPools, DeletionPreview, DriverStatus as Status, MachineSet, ObservedNode, PoolsDocument as PoolsFields, PoolsPreview, Preflight, Problem, ReleasedPools, RepairedMachines, RepairPreview,
-  ServicedPools, ServicePreview,
+  AppliedPools, DeletionPreview, DriverStatus as Status, MachineSet, ObservedNode, PoolsDocument as PoolsFields, PoolsPreview, Preflight, ReleasedPools, RepairedMachines, RepairPreview,
+  ServicedPools, ServicePreview, SetCheck, SetOutcome, SetPreview,
 } from './lifecycle-types.js';
 import { Client as MaasClient } from './maas.js';
 import { environment, NativeDriver } from './native.js';
+import { APPLY_LIMITS, type ApplyLimits, checked, LIMITS, type OperationLimits, type OperationOptions, type WindowOptions } from './operation-options.js';
+import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
 import { type RepairOptions, serviceOf, type ServiceOptions } from './service.js';
 import { inWordsToo } from './words.js';
@@ -24,21 +23,16 @@ export type {
   AdoptedMachines, AdoptionPreview, DisownedMachines, DisownPreview, MachineHolders,
   SavedPlan, AppliedPools, DeletionPreview, DriverStatus as Status, MachineSet, ObservedNode, PoolsPreview, Preflight, ReleasedPools, RepairedMachines, RepairPreview, ServicedPools, ServicePreview,
 } from './lifecycle-types.js';
+export { DocumentSet, type SetApplyOptions, type SetLimits, type SetPlan } from './document-set.js';
+export { PoolsDocument } from './documents.js';
+export type { WindowOptions } from './operation-options.js';
+export type { DocumentCheck, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
 export type { AffectedResource, Endpoints, ObservedCondition, ObservedMachine, UnhealthyMachine } from './lifecycle-types.js';
 // Former names.
 export type { Agreement, Look, NodeSeen, RepairedServers } from './lifecycle-types.js';
 /** The types of the fields in a document. */
 export type { KubernetesWorkers, MachineConditions, MachinePool, MaintenanceWindow, ReadyCheck, Repair, Strategy } from './lifecycle-types.js';
 export type { RepairOptions, ServiceOptions } from './service.js';
-
-/** The option of operations that follow a document's `maintenance_windows`. */
-export interface WindowOptions {
-  /**
-   * Take machines out of service even outside the windows. Otherwise the operation does what it may, and then fails
-   * with `E_OUTSIDE_WINDOW`.
-   */
-  ignoreWindows?: boolean | undefined;
-}
 
 /** Selects the deployed machines to adopt. A machine must match every filter that is set. */
 export interface AdoptOptions {
@@ -63,75 +57,6 @@ function adoptionOf(selection: AdoptOptions): object {
     'pool', 'machines', 'tags', 'zone', 'resourcePool', 'allowReplacement', 'ignoreAgentName',
   ]);
   return { ...rest, resource_pool: resourcePool, allow_replacement: allowReplacement, ignore_agent_name: ignoreAgentName };
-}
-
-/** The fields of a machine pools document. See `examples/pools.yaml` for a commented example. */
-export interface PoolsDocument extends PoolsFields {
-  /** The version of the document format. Must be 1. */
-  schema_version: number;
-}
-
-/**
- * The desired state of a named set of machine pools, usually read from `pools.yaml`.
- *
- * Each pool has a size, allocation constraints, an image and a rolling update strategy. Pass the document to a {@link
- * PoolDriver} to check, preview or apply it. You can edit its fields in code; errors still refer to the lines of the
- * original file.
- *
- * ```ts
- * import { PoolDriver, PoolsDocument } from 'palette-maas/pools';
- *
- * const document = await PoolsDocument.read('pools.yaml');
- * for (const pool of document.pools) if (pool.name === 'compute') pool.size = 3;
- * console.log(await new PoolDriver().preview(document));
- * ```
- */
-export class PoolsDocument extends Written<PoolsFields> {
-  /** Creates a document from its fields, without validating them. Use {@link PoolDriver.check} to validate it. */
-  constructor(fields: PoolsFields);
-  /** @internal */
-  constructor(fields: PoolsFields, warnings: readonly Problem[]);
-  constructor(fields: PoolsFields, warnings?: readonly Problem[]) {
-    super(fields, warnings);
-  }
-
-  /**
-   * Reads the document from a YAML or JSON file.
-   *
-   * @throws {@link InvalidInputError} if the document is invalid. The message gives every problem with its line number,
-   * and `details.problems` lists them individually.
-   */
-  static async read(path: string | URL): Promise<PoolsDocument> {
-    return PoolsDocument.parse(await textOf(path), String(path));
-  }
-
-  /**
-   * Parses the document from YAML or JSON text.
-   *
-   * `file` is the file name to show in error messages. Paths in the document are resolved relative to it.
-   */
-  static parse(text: string, file = 'document'): PoolsDocument {
-    return parsed('PoolsDocument', text, file, (fields: PoolsFields, warnings) => new PoolsDocument(fields, warnings));
-  }
-
-  /** Serializes the document to YAML. Comments in the original file are not preserved. */
-  toYaml(): string {
-    return this.yaml('PoolsDocument');
-  }
-
-  /** Returns a deep copy of the document. */
-  copy(): PoolsDocument {
-    return copied(this, new PoolsDocument(structuredClone({ ...this }), this.warnings));
-  }
-
-  /**
-   * Returns the path of the document's JSON Schema.
-   *
-   * Use it to get validation in your editor: `# yaml-language-server: $schema=PATH`.
-   */
-  static schemaPath(): string {
-    return join(__dirname, '..', 'schemas', 'pools-document.json');
-  }
 }
 
 function setOf(machines: string | MachineSet): MachineSet {
@@ -226,17 +151,25 @@ export class PoolDriver {
     open(this.#native.open(maas._connection.native, undefined, stringify(others)));
   }
 
+  /** Checks every document of a set against what the earlier documents will leave. Changes nothing. */
+  check(documents: DocumentSet, options?: OperationOptions): Promise<SetCheck>;
   /** Checks every prerequisite of {@link PoolDriver.apply} and reports all findings together. Changes nothing. */
-  async check(document: PoolsFields, options?: OperationOptions): Promise<Preflight> {
+  check(document: PoolsFields, options?: OperationOptions): Promise<Preflight>;
+  async check(document: PoolsFields | DocumentSet, options?: OperationOptions): Promise<Preflight | SetCheck> {
+    if (document instanceof DocumentSet) return this.#ask<SetCheck>('check', 'SetCheck', setArgument(document), options);
     return this.#ask('check', 'Preflight', written(document), options);
   }
 
+  /** Returns one plan for a set, in which each free machine counts for one document. Changes nothing. */
+  preview(documents: DocumentSet, options?: OperationOptions): Promise<SetPreview>;
   /**
    * Returns the plan for {@link PoolDriver.apply}, without changing anything.
    *
    * `blockers` lists the problems that would prevent the operation.
    */
-  async preview(document: PoolsFields, options?: OperationOptions): Promise<PoolsPreview> {
+  preview(document: PoolsFields, options?: OperationOptions): Promise<PoolsPreview>;
+  async preview(document: PoolsFields | DocumentSet, options?: OperationOptions): Promise<PoolsPreview | SetPreview> {
+    if (document instanceof DocumentSet) return this.#ask<SetPreview>('preview', 'SetPreview', setArgument(document), options);
     return this.#ask('preview', 'PoolsPreview', written(document), options);
   }
 
@@ -275,6 +208,14 @@ export class PoolDriver {
   }
 
   /**
+   * Applies the documents of a set, one at a time, or resumes an interrupted run.
+   *
+   * A blocker, a missing approval or an exceeded limit in any document stops all of them before the first change. If a
+   * document fails later, the others continue, and the operation then fails with its error. `details.documents` lists
+   * every result.
+   */
+  apply(documents: DocumentSet, options?: SetApplyOptions): Operation<SetOutcome>;
+  /**
    * Reconciles the machine pools with the document, or resumes an interrupted run.
    *
    * Allocates and deploys missing machines, replaces outdated machines and releases surplus machines. You can safely
@@ -286,8 +227,11 @@ export class PoolDriver {
    * await driver.apply(document, { plan: preview });
    * ```
    */
-  apply(document: PoolsFields, options?: ApplyLimits & WindowOptions): Operation<AppliedPools> {
-    return new Operation(this.#native, 'apply', 'AppliedPools', () => ({ given: [written(document), {}], options, known: [...APPLY_LIMITS, 'ignoreWindows'], hooks: this.#hooks }));
+  apply(document: PoolsFields, options?: ApplyLimits & WindowOptions): Operation<AppliedPools>;
+  apply(document: PoolsFields | DocumentSet, limits?: ApplyLimits | SetApplyOptions): Operation<AppliedPools> | Operation<SetOutcome> {
+    if (document instanceof DocumentSet) return startSetOperation(this.#native, 'apply', document, [limits], this.#hooks);
+    const options = limits as ApplyLimits | undefined;
+    return new Operation<AppliedPools>(this.#native, 'apply', 'AppliedPools', () => ({ given: [written(document), {}], options, known: [...APPLY_LIMITS, 'ignoreWindows'], hooks: this.#hooks }));
   }
 
   /**
@@ -310,23 +254,32 @@ export class PoolDriver {
     return new Operation(this.#native, 'delete', 'ReleasedPools', () => ({ given: written(document), options, known: LIMITS, hooks: this.#hooks }));
   }
 
+  /** Deletes the existing resources of a set, in reverse order. If any deletion is blocked, nothing is changed. */
+  delete(documents: DocumentSet, options?: SetLimits): Operation<SetOutcome>;
   /**
    * Releases all machines in a document's pools.
    *
    * If you pass the document, Kubernetes workers are drained and removed from their cluster first. If you pass only its
    * name, the machines are released without draining.
    */
-  delete(pools: string | PoolsFields, options?: OperationLimits): Operation<ReleasedPools> {
-    return new Operation(this.#native, 'delete', 'ReleasedPools', () => ({ given: textOrDocument(pools), options, known: LIMITS, hooks: this.#hooks }));
+  delete(pools: string | PoolsFields, options?: OperationLimits): Operation<ReleasedPools>;
+  delete(pools: string | PoolsFields | DocumentSet, limits?: OperationLimits | SetLimits): Operation<ReleasedPools> | Operation<SetOutcome> {
+    if (pools instanceof DocumentSet) return startSetOperation(this.#native, 'delete', pools, [limits], this.#hooks);
+    const options = limits as OperationLimits | undefined;
+    return new Operation<ReleasedPools>(this.#native, 'delete', 'ReleasedPools', () => ({ given: textOrDocument(pools), options, known: LIMITS, hooks: this.#hooks }));
   }
 
+  /** Returns the plan for deleting the existing resources of a set. Changes nothing. */
+  previewDelete(documents: DocumentSet, options?: OperationOptions): Promise<SetPreview>;
   /**
    * Lists the resources that {@link PoolDriver.delete} would release, without changing anything.
    *
    * To approve the result, pass it back: `driver.delete('lab', { plan: preview })`. `blockers` lists the problems
    * that would prevent the deletion.
    */
-  async previewDelete(pools: string | PoolsFields, options?: OperationOptions): Promise<DeletionPreview> {
+  previewDelete(pools: string | PoolsFields, options?: OperationOptions): Promise<DeletionPreview>;
+  async previewDelete(pools: string | PoolsFields | DocumentSet, options?: OperationOptions): Promise<DeletionPreview | SetPreview> {
+    if (pools instanceof DocumentSet) return this.#ask<SetPreview>('preview_delete', 'SetPreview', setArgument(pools), options);
     return this.#ask('preview_delete', 'DeletionPreview', textOrDocument(pools), options);
   }
 

@@ -36,6 +36,7 @@ def test_the_examples_run(path: str, tmp_path: Path, monkeypatch: pytest.MonkeyP
     blocks = examples(path)
     for document in ("cluster.yaml", "gateway.yaml", "pools.yaml"):
         shutil.copy(ROOT / "examples" / document, tmp_path)
+    shutil.copytree(ROOT / "examples" / "site", tmp_path / "site")
     monkeypatch.chdir(tmp_path)
     names: dict[str, object] = {}
     with testbed.start(speed=1000, healthy=True) as bed, testbed.environment(bed):

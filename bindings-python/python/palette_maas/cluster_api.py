@@ -18,7 +18,7 @@ from typing import Any, cast, overload
 
 from . import _native, errors, maas
 from ._data import given
-from .driver import ClusterDocument, Document, _written
+from ._documents import ClusterDocument, Document, _written
 from .lifecycle_types import Manifests, Preflight, Problem
 
 __all__ = ["Manifests", "check", "document", "manifests"]

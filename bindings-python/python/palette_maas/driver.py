@@ -21,20 +21,24 @@ from __future__ import annotations
 
 import inspect
 import os
-import sys
-import warnings
-from collections.abc import AsyncIterator, Callable, Coroutine, Generator, Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
-from pathlib import Path
-from typing import Any, Generic, TypeVar, Union, cast, overload
+from typing import Any, cast, overload
 
-from . import _native, errors, lifecycle_types, maas, palette
+from . import _native, errors, maas, palette
+from ._arguments import Agreed as Agreed
+from ._arguments import _limits, _milliseconds, _repair, _service
 from ._calls import checked, decisive
-from ._data import given, plain
+from ._data import given
+from ._document_set import DocumentSet, SetPlan, _set_argument
+from ._documents import ClusterDocument, GatewayDocument, ProfileDocument, _is_profile, _name_of, _target, _written
+from ._documents import Document as Document
+from ._documents import Gateway as Gateway
 from ._hooks import Hook, Hooks
 from ._hooks import checked as checked_hooks
 from ._native import ANY, Secret
+from ._operation import Operation
+from ._operation import T as T
 from ._typing import Self
 from .errors import *  # noqa: F403
 from .lifecycle_types import (
@@ -52,6 +56,9 @@ from .lifecycle_types import (
     DeletedCluster,
     DeletedProfile,
     DeletionPreview,
+    DocumentCheck,
+    DocumentOutcome,
+    DocumentPreview,
     DriverStatus as Status,
     Endpoints,
     Event,
@@ -90,6 +97,9 @@ from .lifecycle_types import (
     SecretVariable,
     ServicePreview,
     ServicedPools,
+    SetCheck,
+    SetOutcome,
+    SetPreview,
     StrategyCustom,
     StrategyCustomCustom,
     Taint,
@@ -119,6 +129,10 @@ __all__ = [
     "DeletedCluster",
     "DeletedProfile",
     "DeletionPreview",
+    "DocumentCheck",
+    "DocumentOutcome",
+    "DocumentPreview",
+    "DocumentSet",
     "Driver",
     "Endpoints",
     "Event",
@@ -159,6 +173,9 @@ __all__ = [
     "SecretVariable",
     "ServicePreview",
     "ServicedPools",
+    "SetCheck",
+    "SetOutcome",
+    "SetPreview",
     "Status",
     "StrategyCustom",
     "StrategyCustomCustom",
@@ -171,446 +188,8 @@ __all__ = [
 ]
 __all__ += errors.__all__
 
-T = TypeVar("T")
-
-
-_MAX_FILE_BYTES = 32 * 1024 * 1024
-
-
-class _Document:
-    """Base class of the cluster, gateway and machine pool documents."""
-
-    __slots__ = ()
-
-    _schema: str
-
-    @classmethod
-    def read(cls, path: str | os.PathLike[str]) -> Self:
-        """Reads the document from a YAML or JSON file.
-
-        Raises:
-            InvalidInputError: The document is invalid. The message gives every problem with its line number, and
-                `details["problems"]` lists them individually.
-        """
-        file = os.fspath(path)
-        with Path(path).open("rb") as stream:
-            # One byte more than the limit lets the native code report an oversized file.
-            content = stream.read(_MAX_FILE_BYTES + 1)
-        return cls.parse(_native.document_text(content, file), file=file)
-
-    @classmethod
-    def parse(cls, text: str, *, file: str = "document") -> Self:
-        """Parses the document from YAML or JSON text.
-
-        `file` is the file name to show in error messages. Raises the same errors as `read()`.
-        """
-        read = _native.read_document(cls.__name__, text, file)
-        document: Any = cls._shaped(read["document"])  # type: ignore[attr-defined]
-        document._text, document._file, document._warnings = text, file, given(list[Problem], read["warnings"])
-        return cast("Self", document)
-
-    @classmethod
-    def from_dict(cls, fields: Mapping[str, Any]) -> Self:
-        """Builds a document from a dict, such as the result of `yaml.safe_load()`.
-
-        The fields are not validated here. Call `validate()`, or the driver's `check()`.
-        """
-        return cast("Self", cls._shaped(dict(fields)))  # type: ignore[attr-defined]
-
-    def validate(self) -> None:
-        """Validates the fields without a server, as `read()` does. Line numbers refer to the text of `to_yaml()`."""
-        self.parse(self.to_yaml())
-
-    def to_dict(self) -> dict[str, Any]:
-        """Returns a copy of the fields as plain dicts and lists, which `yaml.safe_dump()` and `from_dict()` accept."""
-        return cast("dict[str, Any]", plain(self))
-
-    def to_yaml(self) -> str:
-        """Serializes the document to YAML. Comments in the original file are not preserved."""
-        return _native.write_document(type(self).__name__, self)
-
-    @classmethod
-    def schema_path(cls) -> Path:
-        """Returns the path of the document's JSON Schema.
-
-        Use it to get validation in your editor: `# yaml-language-server: $schema=PATH`.
-        """
-        return Path(__file__).with_name("schemas") / cls._schema
-
-    @property
-    def warnings(self) -> list[Problem]:
-        """Warnings that were found when the document was parsed."""
-        return getattr(self, "_warnings", [])
-
-
-class ClusterDocument(_Document, lifecycle_types.ClusterDocument, of="ClusterDocument", init=False):
-    """The desired state of a Kubernetes cluster, usually read from `cluster.yaml`.
-
-    The document sets the control plane, the worker pools and the MAAS machines that they need. Pass it to a `Driver` to
-    check, preview or apply it. You can edit its fields in code; errors still refer to the lines of the original file.
-    See `examples/cluster.yaml` for a commented example.
-
-    ```python
-    from palette_maas.driver import ClusterDocument
-
-    document = ClusterDocument.read("cluster.yaml")
-    document.workers[0].size += 1
-    print(document.to_yaml())
-    ```
-    """
-
-    __slots__ = ("_text", "_file", "_warnings")
-
-    _schema = "cluster-document.json"
-
-
-class GatewayDocument(_Document, lifecycle_types.GatewayDocument, of="GatewayDocument", init=False):
-    """The desired state of a Palette private cloud gateway (PCG), usually read from `gateway.yaml`.
-
-    The document contains no secrets, only the names of the environment variables or files that hold them. Pass it to
-    `Driver.check()` or `Driver.apply()`. `Driver.gateway_wizard()` builds a document interactively. See
-    `examples/gateway.yaml` for a commented example.
-
-    ```python
-    from palette_maas.driver import Driver, GatewayDocument
-
-    gateway = GatewayDocument.read("gateway.yaml")
-    print(gateway.name, gateway.size)
-    print(Driver.from_env().check(gateway))
-    ```
-    """
-
-    __slots__ = ("_text", "_file", "_warnings")
-
-    _schema = "gateway-document.json"
-
-
-class ProfileDocument(_Document, lifecycle_types.ProfileDocument, of="ProfileDocument", init=False):
-    """One version of a Palette cluster profile, usually read from `profile.yaml`.
-
-    Pass it to a `Driver` to check, preview, apply or delete that version. See `examples/profile.yaml` for a commented
-    example.
-    """
-
-    __slots__ = ("_text", "_file", "_warnings")
-
-    _schema = "profile-document.json"
-
-
-def _is_profile(document: object) -> bool:
-    return isinstance(document, ProfileDocument) or isinstance(document, Mapping) and "packs" in document and "domain" not in document
-
-
-def _target(target: str | Document) -> object:
-    """Returns the name, or the whole document for a profile, which its name alone does not identify."""
-    return _name_of(target) if isinstance(target, str) or not _is_profile(target) else _written(target)
-
-
-Document = Union[ClusterDocument, Mapping[str, Any]]
-Gateway = Union[GatewayDocument, Mapping[str, Any]]
-
-Agreed = Union[SavedPlan, ClusterPreview, PoolsPreview, ProfilePreview, DeletionPreview, ServicePreview, Mapping[str, Any]]
-"""An approved plan: a preview or its `agreement` field, either as an object or as loaded from JSON."""
-
 BACK: Any = type("Back", (), {"__repr__": lambda self: "BACK"})()
 """Return this value from the `ask` callback of `gateway_wizard()` to go back to the previous prompt."""
-
-
-def _written(document: Document | Gateway) -> dict[str, Any]:
-    if isinstance(document, _Document):
-        return {"fields": document, "text": getattr(document, "_text", None), "file": getattr(document, "_file", None)}
-    if isinstance(document, Mapping):
-        return {"fields": document}
-    raise errors.InvalidInputError(
-        f"`document`: expected a ClusterDocument or a dict, not {type(document).__name__}; read a file with ClusterDocument.read()"
-    )
-
-
-class Operation(Coroutine[Any, Any, T], Generic[T]):
-    """A long-running driver operation, such as `apply()` or `delete()`.
-
-    Iterate over it with `for` or `async for` to receive progress events. Call `result()`, or `await` it, to get the
-    result. The operation only makes progress while you do one of these. You can therefore leave the loop before an
-    announced step runs.
-
-    Ctrl-C, cancelling the awaiting task, or leaving the `with` block stops the operation. The traceback or a warning
-    then lists the resources that it left behind. To resume, repeat the call; to resume `create()`, call `update()`.
-
-    ```python
-    from palette_maas.pools import PoolDriver, PoolsDocument
-
-    with PoolDriver.from_env().apply(PoolsDocument.read("pools.yaml")) as operation:
-        for event in operation:
-            print(event)
-        print(operation.result())
-    ```
-    """
-
-    __slots__ = ("_native", "_kind", "_name", "_started", "_outcomes", "_hooks", "_is_awaited", "_write", "_coroutines", "__weakref__")
-
-    def __init__(self, native: _native.Operation, kind: type[T], name: str, hooks: Hooks | None = None, is_awaited: bool = False) -> None:
-        self._native, self._kind, self._name, self._started, self._is_awaited = native, kind, name, False, is_awaited
-        self._outcomes: list[T | errors.Error] = []
-        self._hooks = hooks
-        self._write: Callable[[str], object] | None = None
-        # Several tasks can wait for one operation, so each task has its own coroutine.
-        self._coroutines: dict[object, Coroutine[Any, Any, T]] = {}
-
-    @property
-    def _outcome(self) -> T | errors.Error | None:
-        # Several threads, tasks or hooks can end the operation at once. Appending is atomic, and the first one counts.
-        return self._outcomes[0] if self._outcomes else None
-
-    @property
-    def created(self) -> list[Resource]:
-        """The resources that this operation has created so far.
-
-        Includes resources that may exist because the outcome of a request is unknown.
-        """
-        return given(list[Resource], self._native.created)
-
-    def stop(self) -> None:
-        """Stops the operation without rolling anything back. Code that is waiting for it gets a `CancelledError`."""
-        if self._outcome is None:
-            stopped = errors.CancelledError(f"{self._name} was stopped before it finished")
-            stopped.details = {"created": self.created}
-            self._outcomes.append(stopped)
-        self._native.stop()
-        if self._hooks is not None:
-            self._hooks.stop()
-
-    def show_progress(self, write: Callable[[str], object] | None = None) -> Self:
-        """Prints the progress to standard error as the CLI does, while the operation runs. Returns the operation.
-
-        Args:
-            write: Receives each line instead, such as `logger.info`.
-        """
-        if write is not None and not callable(write):
-            raise errors.InvalidInputError("`write`: expected a function, such as `print`")
-        self._write = write or _print_progress
-        return self
-
-    def _receive(self, fields: dict[str, Any]) -> Event:
-        line = fields.pop("progress_line")
-        if self._write is not None and line is not None:
-            self._write(line)
-        return given(Event, fields)  # type: ignore[arg-type]
-
-    def result(self) -> T:
-        """Blocks until the operation finishes, and returns its result.
-
-        If the operation fails, this raises its error; `details["created"]` lists the resources that exist at that
-        point. Inside an event loop, `await` the operations of an `AsyncDriver` instead, because `result()` would block
-        the loop.
-        """
-        if self._is_awaited and _within_event_loop():
-            raise errors.InvalidInputError(f"`result()` would block the event loop; use `await driver.{self._name}(…)`")
-        for _event in self:
-            pass
-        return self._result_or_raise()
-
-    def __await__(self) -> Generator[Any, None, T]:
-        return self._awaited().__await__()
-
-    def send(self, value: Any, /) -> Any:
-        """Resumes the operation as a coroutine, for `asyncio.create_task()` and `asyncio.run()`."""
-        return self._resume(lambda coroutine: coroutine.send(value))
-
-    def throw(self, *exception: Any) -> Any:
-        """Raises an exception in the coroutine. asyncio calls this method to cancel a task."""
-        if not self._started:
-            self.stop()
-        return self._resume(lambda coroutine: coroutine.throw(*exception))
-
-    def close(self) -> None:
-        """Closes the coroutine, and stops the operation."""
-        while self._coroutines:
-            self._coroutines.popitem()[1].close()
-        self.stop()
-
-    def _resume(self, step: Callable[[Coroutine[Any, Any, T]], Any]) -> Any:
-        task = _current_task()
-        coroutine = self._coroutines.pop(task, None) or self._awaited()
-        awaited = step(coroutine)  # Raises when the coroutine ends, so that it is not stored again.
-        self._coroutines[task] = coroutine
-        return awaited
-
-    async def _awaited(self) -> T:
-        async for _event in self:
-            pass
-        return self._result_or_raise()
-
-    def _result_or_raise(self) -> T:
-        outcome = self._outcomes[0]
-        if isinstance(outcome, errors.Error):
-            raise outcome
-        return outcome
-
-    def __iter__(self) -> Iterator[Event]:
-        return self
-
-    def __next__(self) -> Event:
-        """Returns the next progress event. If the operation failed, raises its error after the last event."""
-        if (task := _current_task()) is not None and task.get_coro() is self:
-            # asyncio resumes a coroutine with `__next__` instead of `send`, if it has both.
-            return self.send(None)  # type: ignore[no-any-return]
-        if self._outcome is None:
-            with self._running():
-                while (event := self._native.next(awaited=False)) is not None:
-                    if self._hooks is None or (question := event.get("question")) is None:
-                        return self._receive(event)
-                    self._hooks.answer(self._native, question)
-                # Another thread may have stopped it meanwhile.
-                if self._outcome is None:
-                    self._outcomes.append(given(self._kind, self._native.finish(awaited=False)))
-        self._result_or_raise()
-        raise StopIteration
-
-    def __aiter__(self) -> AsyncIterator[Event]:
-        return self
-
-    async def __anext__(self) -> Event:
-        """Returns the next progress event. If the operation failed, raises its error after the last event."""
-        if self._outcome is None:
-            with self._running():
-                while (event := await self._native.next(awaited=True)) is not None:
-                    if self._hooks is None or (question := event.get("question")) is None:
-                        return self._receive(event)
-                    self._hooks.begin(self._native, question)
-                if self._outcome is None:
-                    self._outcomes.append(given(self._kind, await self._native.finish(awaited=True)))
-        self._result_or_raise()
-        raise StopAsyncIteration
-
-    def __enter__(self) -> Self:
-        return self
-
-    def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> None:
-        if self._outcome is None:
-            self._stopped_by(error)
-
-    async def __aenter__(self) -> Self:
-        return self
-
-    async def __aexit__(self, kind: object, error: BaseException | None, traceback: object) -> None:
-        self.__exit__(kind, error, traceback)
-
-    @contextmanager
-    def _running(self) -> Generator[None, None, None]:
-        self._started = True
-        try:
-            yield
-        except errors.Error as error:
-            self._outcomes.append(error)
-            # Otherwise the operation had already ended, and the caller reports that outcome.
-            if self._outcome is error:
-                self._add_note(error)
-                raise
-        except BaseException as error:
-            self._stopped_by(error)
-            raise
-
-    def _stopped_by(self, error: BaseException | None) -> None:
-        # GeneratorExit is never shown, and Python 3.10 has no exception notes.
-        if error is None or isinstance(error, GeneratorExit) or not self._add_note(error):
-            self._warn()
-        self.stop()
-
-    def _add_note(self, error: BaseException) -> bool:
-        add_note = getattr(error, "add_note", None)
-        if add_note and (left := self._native.left()):
-            add_note(f"{self._name} did not finish. Current state:\n{left}")
-        return add_note is not None
-
-    def _warn(self) -> None:
-        if left := self._native.left():
-            message = f"{self._name} was stopped before it finished. Current state:\n{left}"
-            warnings.warn(message, RuntimeWarning, stacklevel=3, source=self)
-
-    def __repr__(self) -> str:
-        return f"<Operation {self._name}{'' if self._outcome is None else ' (finished)'}>"
-
-    def __del__(self) -> None:
-        if getattr(self, "_outcome", self) is not None:
-            return
-        if self._started:
-            self._warn()
-        else:
-            message = f"{self._name} was never started; call `result()`, await it, or iterate over its events"
-            warnings.warn(message, RuntimeWarning, stacklevel=2, source=self)
-
-
-def _print_progress(line: str) -> None:
-    with suppress(OSError):  # A closed pipe must not stop a rollout.
-        print(line, file=sys.stderr, flush=True)
-
-
-def _current_task() -> Any:
-    asyncio = sys.modules.get("asyncio")
-    return asyncio.current_task() if asyncio and _within_event_loop() else None
-
-
-def _within_event_loop() -> bool:
-    import asyncio  # Imported late, because blocking callers never need it.
-
-    try:
-        asyncio.get_running_loop()
-    except RuntimeError:
-        return False
-    return True
-
-
-def _milliseconds(name: str, value: float | timedelta) -> int:
-    seconds = value.total_seconds() if isinstance(value, timedelta) else value
-    if isinstance(seconds, bool) or not isinstance(seconds, (int, float)) or not 0 < seconds < 1e12:
-        raise errors.InvalidInputError(f"`{name}`: expected a positive number of seconds or a timedelta, not {value!r}")
-    return round(seconds * 1000)
-
-
-def _limits(
-    timeout: float | timedelta | None = None, plan: Agreed = ANY, agreed: Agreed = ANY, max_lost: int | str = ANY, ignore_windows: bool = False
-) -> dict[str, Any]:
-    """Builds the timeout and approval limits of one operation, in the format of the native module."""
-    timeout_ms = None if timeout is None else _milliseconds("timeout", timeout)
-    return {"timeout_ms": timeout_ms, "plan": plan, "agreed": agreed, "max_lost": max_lost, "ignore_windows": ignore_windows}
-
-
-def _name_of(cluster: str | Document | Gateway) -> str:
-    if _is_profile(cluster):
-        raise errors.InvalidInputError("`cluster`: expected a cluster name or document, not a profile document")
-    name = cluster.get("name") if isinstance(cluster, Mapping) else cluster
-    if not isinstance(name, str) or not name:
-        raise errors.InvalidInputError(f"`cluster`: expected a cluster name or document, not {cluster!r}")
-    return name
-
-
-def _service(
-    tests: Sequence[str],
-    parameters: Mapping[str, Mapping[str, str]] | None,
-    pools: Sequence[str],
-    max_parallel: int,
-    between: float | timedelta,
-    older_than: float | timedelta | None,
-    allow_power_cut: bool,
-) -> dict[str, Any]:
-    names = {"tests": tests, "pools": pools}
-    for name, value in names.items():
-        if isinstance(value, str):
-            raise errors.InvalidInputError(f"`{name}`: expected a list of names, such as [{value!r}]")
-    return {
-        **{name: list(value) for name, value in names.items()},
-        "parameters": {script: dict(values) for script, values in (parameters or {}).items()},
-        "max_parallel": max_parallel,
-        "between_s": _milliseconds("between", between) // 1000 if between else 0,
-        "older_than_s": None if older_than is None else _milliseconds("older_than", older_than) // 1000,
-        "allow_power_cut": allow_power_cut,
-    }
-
-
-def _repair(machines: Sequence[str], allowed: Mapping[str, Any] | None, watch: bool) -> dict[str, Any]:
-    if isinstance(machines, str):
-        raise errors.InvalidInputError(f"`machines`: expected a list of names, such as [{machines!r}]")
-    return {"machines": list(machines), "allowed": allowed, "watch": watch}
 
 
 class _Driver:
@@ -736,6 +315,21 @@ class _Driver:
         return driver
 
     @overload
+    def apply(
+        self,
+        document: DocumentSet,
+        *,
+        approve_repave: bool = False,
+        wait_for_approval: bool = False,
+        ignore_blockers: bool = False,
+        ignore_windows: bool = False,
+        plan: SetPlan = ANY,
+        max_lost: int | str = ANY,
+        timeout: float | timedelta | None = None,
+        manifest: str | os.PathLike[str] | None = None,
+    ) -> Operation[SetOutcome]: ...
+
+    @overload
     def apply(  # type: ignore[overload-overlap]
         self,
         document: GatewayDocument,
@@ -775,13 +369,14 @@ class _Driver:
     @checked
     def apply(
         self,
-        document: Document | Gateway,
+        document: Document | Gateway | DocumentSet,
         *,
         approve_repave: bool = False,
         wait_for_approval: bool = False,
         ignore_blockers: bool = False,
         despite_blockers: bool = False,
-        plan: Agreed = ANY,
+        ignore_windows: bool = False,
+        plan: Agreed | SetPlan = ANY,
         agreed: Agreed = ANY,
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
@@ -798,6 +393,10 @@ class _Driver:
         driver.apply(document, plan=preview).result()
         ```
 
+        For a `DocumentSet`, a blocker, a missing approval or an exceeded limit in any document stops all of them before
+        the first change. If a document fails later, the others continue, and the call then raises its error;
+        `details["documents"]` lists every result. `max_lost` limits the whole run, and `timeout` each document.
+
         Args:
             document: The desired state. For a gateway, the result is an `InstalledGateway`; for a profile, it is an
                 `AppliedProfile`.
@@ -807,6 +406,7 @@ class _Driver:
             wait_for_approval: Wait for a user to approve the repave in Palette. Palette asks for approval only when a
                 cluster profile changes.
             ignore_blockers: Start even if the plan has a blocker. See `update()`.
+            ignore_windows: Ignore the `maintenance_windows` of the machine pools in a set.
             plan: A preview or its `agreement`, which can come from a saved plan. It approves the node replacements
                 that it lists. If the call needs to do more, it raises `RefusedError` with the code `PLAN_CHANGED`.
             max_lost: Maximum number of in-use machines to release or redeploy, such as 2 or `"20%"`. If the plan
@@ -820,9 +420,14 @@ class _Driver:
         options = {
             "approve_repave": approve_repave,
             "wait_for_approval": wait_for_approval,
-            "despite_blockers": ignore_blockers or despite_blockers,
+            "ignore_blockers": ignore_blockers or despite_blockers,
         }
-        arguments = [_written(document), options, None if manifest is None else os.fspath(manifest)]
+        path = None if manifest is None else os.fspath(manifest)
+        if isinstance(document, DocumentSet):
+            asked = _set_argument(document, plan=plan, agreed=agreed, max_lost=max_lost, ignore_windows=ignore_windows, manifest=path, **options)
+            return self._begin("apply", asked, SetOutcome, _limits(timeout))
+
+        arguments = [_written(document), options, path]
         is_cluster = "control_plane" in document or "master" in document
         result: type[Any] = AppliedCluster if is_cluster else AppliedProfile if _is_profile(document) else InstalledGateway
         return self._begin("apply", arguments, result, _limits(timeout, plan, agreed, max_lost))
@@ -877,6 +482,9 @@ class _Driver:
         return self._begin("delete_profile", _target(profile), DeletedProfile, _limits(timeout, plan, agreed))
 
     @overload
+    def delete(self, cluster: DocumentSet, *, plan: SetPlan = ANY, timeout: float | timedelta | None = None) -> Operation[SetOutcome]: ...
+
+    @overload
     def delete(  # type: ignore[overload-overlap]
         self, cluster: ProfileDocument, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[DeletedProfile]: ...
@@ -885,11 +493,16 @@ class _Driver:
     def delete(self, cluster: str | Document, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]: ...
 
     @checked
-    def delete(self, cluster: str | Document, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[Any]:
+    def delete(
+        self, cluster: str | Document | DocumentSet, *, plan: Agreed | SetPlan = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+    ) -> Operation[Any]:
         """Deletes a cluster and the cloud account that was created for it.
 
         Waits until MAAS has released every machine, then checks for leftover resources. Fails if the cluster is still
         provisioning; use `abort()` in that case.
+
+        A `DocumentSet` is deleted in reverse order, without the resources that do not exist. If any deletion is
+        blocked, nothing is changed.
 
         Args:
             cluster: The cluster's name or document. A profile document deletes that version of the profile instead.
@@ -897,6 +510,9 @@ class _Driver:
                 the preview showed, the call deletes nothing and raises `RefusedError` with the code `PLAN_CHANGED`.
             timeout: See `apply()`.
         """
+        if isinstance(cluster, DocumentSet):
+            return self._begin("delete", _set_argument(cluster, plan=plan, agreed=agreed), SetOutcome, _limits(timeout))
+
         result: type[Any] = DeletedProfile if _is_profile(cluster) else DeletedCluster
         return self._begin("delete", _target(cluster), result, _limits(timeout, plan, agreed))
 
@@ -1070,13 +686,21 @@ class Driver(_Driver):
 
     __slots__ = ()
 
-    def check(self, document: Document | Gateway) -> Preflight:
+    @overload
+    def check(self, document: DocumentSet) -> SetCheck: ...
+
+    @overload
+    def check(self, document: Document | Gateway) -> Preflight: ...
+
+    def check(self, document: Document | Gateway | DocumentSet) -> Preflight | SetCheck:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing.
 
-        Accepts a cluster, gateway or profile document, whether or not the cluster exists. For an existing cluster, a finding is
-        an error only if it prevents the update. With Cluster API, checks that need the management cluster are skipped
-        if it is unreachable.
+        Accepts a cluster, gateway or profile document, or a `DocumentSet`, whether or not the cluster exists. For an
+        existing cluster, a finding is an error only if it prevents the update. With Cluster API, checks that need the
+        management cluster are skipped if it is unreachable.
         """
+        if isinstance(document, DocumentSet):
+            return given(SetCheck, self._native.ask("check", _set_argument(document)))
         return given(Preflight, self._native.ask("check", _written(document)))
 
     def preflight(self, document: Document) -> Preflight:
@@ -1087,26 +711,39 @@ class Driver(_Driver):
         return given(Preflight, self._native.ask("preflight", _written(document)))
 
     @overload
+    def preview(self, document: DocumentSet) -> SetPreview: ...
+
+    @overload
     def preview(self, document: ProfileDocument) -> ProfilePreview: ...  # type: ignore[overload-overlap]
 
     @overload
     def preview(self, document: Document | Gateway) -> ClusterPreview: ...
 
-    def preview(self, document: Document | Gateway) -> ClusterPreview | ProfilePreview:
+    def preview(self, document: Document | Gateway | DocumentSet) -> ClusterPreview | ProfilePreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
-        Accepts a cluster, gateway or profile document. The result shows which nodes would be replaced and whether that needs
-        approval. `blockers` lists the problems that would prevent the operation.
+        Accepts a cluster, gateway or profile document, or a `DocumentSet`. The result shows which nodes would be
+        replaced and whether that needs approval. `blockers` lists the problems that would prevent the operation.
         """
+        if isinstance(document, DocumentSet):
+            return given(SetPreview, self._native.ask("preview", _set_argument(document)))
         preview = self._native.ask("preview", _written(document))
         return given(ProfilePreview, preview) if _is_profile(document) else given(ClusterPreview, preview)
 
-    def preview_delete(self, cluster: str | Document) -> DeletionPreview:
+    @overload
+    def preview_delete(self, cluster: DocumentSet) -> SetPreview: ...
+
+    @overload
+    def preview_delete(self, cluster: str | Document) -> DeletionPreview: ...
+
+    def preview_delete(self, cluster: str | Document | DocumentSet) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
+        if isinstance(cluster, DocumentSet):
+            return given(SetPreview, self._native.ask("preview_delete", _set_argument(cluster)))
         return given(DeletionPreview, self._native.ask("preview_delete", _target(cluster)))
 
     def preview_service(
@@ -1242,13 +879,21 @@ class AsyncDriver(_Driver):
 
     _awaited = True
 
-    async def check(self, document: Document | Gateway) -> Preflight:
+    @overload
+    async def check(self, document: DocumentSet) -> SetCheck: ...
+
+    @overload
+    async def check(self, document: Document | Gateway) -> Preflight: ...
+
+    async def check(self, document: Document | Gateway | DocumentSet) -> Preflight | SetCheck:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing.
 
-        Accepts a cluster, gateway or profile document, whether or not the cluster exists. For an existing cluster, a finding is
-        an error only if it prevents the update. With Cluster API, checks that need the management cluster are skipped
-        if it is unreachable.
+        Accepts a cluster, gateway or profile document, or a `DocumentSet`, whether or not the cluster exists. For an
+        existing cluster, a finding is an error only if it prevents the update. With Cluster API, checks that need the
+        management cluster are skipped if it is unreachable.
         """
+        if isinstance(document, DocumentSet):
+            return given(SetCheck, await self._native.ask("check", _set_argument(document)))
         return given(Preflight, await self._native.ask("check", _written(document)))
 
     async def preflight(self, document: Document) -> Preflight:
@@ -1259,26 +904,39 @@ class AsyncDriver(_Driver):
         return given(Preflight, await self._native.ask("preflight", _written(document)))
 
     @overload
+    async def preview(self, document: DocumentSet) -> SetPreview: ...
+
+    @overload
     async def preview(self, document: ProfileDocument) -> ProfilePreview: ...  # type: ignore[overload-overlap]
 
     @overload
     async def preview(self, document: Document | Gateway) -> ClusterPreview: ...
 
-    async def preview(self, document: Document | Gateway) -> ClusterPreview | ProfilePreview:
+    async def preview(self, document: Document | Gateway | DocumentSet) -> ClusterPreview | ProfilePreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
-        Accepts a cluster, gateway or profile document. The result shows which nodes would be replaced and whether that needs
-        approval. `blockers` lists the problems that would prevent the operation.
+        Accepts a cluster, gateway or profile document, or a `DocumentSet`. The result shows which nodes would be
+        replaced and whether that needs approval. `blockers` lists the problems that would prevent the operation.
         """
+        if isinstance(document, DocumentSet):
+            return given(SetPreview, await self._native.ask("preview", _set_argument(document)))
         preview = await self._native.ask("preview", _written(document))
         return given(ProfilePreview, preview) if _is_profile(document) else given(ClusterPreview, preview)
 
-    async def preview_delete(self, cluster: str | Document) -> DeletionPreview:
+    @overload
+    async def preview_delete(self, cluster: DocumentSet) -> SetPreview: ...
+
+    @overload
+    async def preview_delete(self, cluster: str | Document) -> DeletionPreview: ...
+
+    async def preview_delete(self, cluster: str | Document | DocumentSet) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
+        if isinstance(cluster, DocumentSet):
+            return given(SetPreview, await self._native.ask("preview_delete", _set_argument(cluster)))
         return given(DeletionPreview, await self._native.ask("preview_delete", _target(cluster)))
 
     async def preview_service(

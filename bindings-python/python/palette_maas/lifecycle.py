@@ -19,11 +19,12 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
-from typing import Any
+from typing import Any, overload
 
 from . import _native, errors
 from ._calls import checked
 from ._data import given
+from ._document_set import DocumentSet
 from ._native import admit_json, decide_json, plan_network_json, preview_json, rebuilds_json, validate_json
 from .lifecycle_types import (
     Admission,
@@ -43,6 +44,7 @@ from .lifecycle_types import (
     Rebuild,
     Request,
     Role,
+    SetPreview,
     State,
     Strategy,
     World,
@@ -151,13 +153,30 @@ def plan_resize(
     return given(Plan, _call("plan_resize", size=size, to=to, **options))
 
 
+@overload
+def plan_change(before: DocumentSet, after: DocumentSet, spare_machines: int | None = None) -> SetPreview: ...
+
+
+@overload
+def plan_change(before: Mapping[str, Any], after: Mapping[str, Any], spare_machines: int | None = None) -> Plan: ...
+
+
 @checked
-def plan_change(before: Mapping[str, Any], after: Mapping[str, Any], spare_machines: int | None = None) -> Plan:
+def plan_change(
+    before: Mapping[str, Any] | DocumentSet, after: Mapping[str, Any] | DocumentSet, spare_machines: int | None = None
+) -> Plan | SetPreview:
     """Plans the change between two versions of a cluster document or machine pools document, without any server.
 
     The plan assumes that `before` is applied and healthy, and lists its assumptions in `notes`. By default, there are as
     many spare machines as the change needs.
+
+    For two `DocumentSet`s, the result has a plan for each document, and the documents share the spare machines.
     """
+    if isinstance(before, DocumentSet) and isinstance(after, DocumentSet):
+        earlier, later = [_document("before", it) for it in before], [_document("after", it) for it in after]
+        return given(SetPreview, _call("plan_set_change", before=earlier, after=later, spare_machines=spare_machines))
+    if isinstance(before, DocumentSet) or isinstance(after, DocumentSet):
+        raise errors.InvalidInputError("`before` and `after`: expected two documents or two sets, not one of each")
     return given(Plan, _call("plan_change", before=_document("before", before), after=_document("after", after), spare_machines=spare_machines))
 
 

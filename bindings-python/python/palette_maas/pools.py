@@ -18,16 +18,19 @@ import builtins
 import os
 from collections.abc import Awaitable, Mapping, Sequence
 from datetime import timedelta
-from typing import Any, Callable, Union, cast
+from typing import Any, Callable, Union, cast, overload
 
-from . import _native, errors, lifecycle_types, maas
+from . import _native, errors, maas
+from ._arguments import Agreed, _limits, _milliseconds, _repair, _service
 from ._calls import checked
 from ._data import given
+from ._document_set import DocumentSet, SetPlan, _set_argument
+from ._documents import PoolsDocument, _name_of, _written
 from ._hooks import Hook, Hooks
 from ._hooks import checked as checked_hooks
 from ._native import ANY
+from ._operation import Operation, T
 from ._typing import Self
-from .driver import Agreed, Operation, T, _Document, _limits, _milliseconds, _name_of, _repair, _service, _written
 from .errors import *  # noqa: F403
 from .lifecycle_types import (
     AdoptedMachines,
@@ -38,6 +41,9 @@ from .lifecycle_types import (
     DeletionPreview,
     DisownPreview,
     DisownedMachines,
+    DocumentCheck,
+    DocumentOutcome,
+    DocumentPreview,
     DriverStatus as Status,
     Endpoints,
     KubernetesWorkers,
@@ -61,6 +67,9 @@ from .lifecycle_types import (
     SavedPlan,
     ServicePreview,
     ServicedPools,
+    SetCheck,
+    SetOutcome,
+    SetPreview,
     StrategyCustom,
     StrategyCustomCustom,
     UnhealthyMachine,
@@ -76,6 +85,10 @@ __all__ = [
     "DeletionPreview",
     "DisownPreview",
     "DisownedMachines",
+    "DocumentCheck",
+    "DocumentOutcome",
+    "DocumentPreview",
+    "DocumentSet",
     "Endpoints",
     "KubernetesWorkers",
     "Look",
@@ -99,33 +112,15 @@ __all__ = [
     "SavedPlan",
     "ServicePreview",
     "ServicedPools",
+    "SetCheck",
+    "SetOutcome",
+    "SetPreview",
     "Status",
     "StrategyCustom",
     "StrategyCustomCustom",
     "UnhealthyMachine",
 ]
 __all__ += errors.__all__
-
-
-class PoolsDocument(_Document, lifecycle_types.PoolsDocument, of="PoolsDocument", init=False):
-    """The desired state of a named set of machine pools, usually read from `pools.yaml`.
-
-    Each pool has a size, allocation constraints, an image and a rolling update strategy. Pass the document to a
-    `PoolDriver` to check, preview or apply it. See `examples/pools.yaml` for a commented example.
-
-    ```python
-    from palette_maas.pools import PoolDriver, PoolsDocument
-
-    document = PoolsDocument.read("pools.yaml")
-    document.pools[1].size = 3
-    print(PoolDriver.from_env().preview(document))
-    ```
-    """
-
-    __slots__ = ("_text", "_file", "_warnings")
-
-    _schema = "pools-document.json"
-
 
 Pools = Union[PoolsDocument, Mapping[str, Any]]
 
@@ -218,7 +213,18 @@ class _PoolDriver:
         client = maas.AsyncClient.from_env() if cls._awaited else maas.Client.from_env()
         return cls(client, interval=interval, timeout=timeout)
 
-    @checked
+    @overload
+    def apply(
+        self,
+        document: DocumentSet,
+        *,
+        plan: SetPlan = ANY,
+        max_lost: int | str = ANY,
+        ignore_windows: bool = False,
+        timeout: float | timedelta | None = None,
+    ) -> Operation[SetOutcome]: ...
+
+    @overload
     def apply(
         self,
         document: Pools,
@@ -228,7 +234,19 @@ class _PoolDriver:
         max_lost: int | str = ANY,
         ignore_windows: bool = False,
         timeout: float | timedelta | None = None,
-    ) -> Operation[AppliedPools]:
+    ) -> Operation[AppliedPools]: ...
+
+    @checked
+    def apply(
+        self,
+        document: Pools | DocumentSet,
+        *,
+        plan: Agreed | SetPlan = ANY,
+        agreed: Agreed = ANY,
+        max_lost: int | str = ANY,
+        ignore_windows: bool = False,
+        timeout: float | timedelta | None = None,
+    ) -> Operation[Any]:
         """Reconciles the machine pools with the document, or resumes an interrupted run.
 
         Allocates and deploys missing machines, replaces outdated machines and releases surplus machines. You can safely
@@ -239,6 +257,10 @@ class _PoolDriver:
         print(preview)
         driver.apply(document, plan=preview).result()
         ```
+
+        For a `DocumentSet`, a blocker or an exceeded limit in any document stops all of them before the first
+        change. If a document fails later, the others continue, and the call then raises its error;
+        `details["documents"]` lists every result. `max_lost` limits the whole run, and `timeout` each document.
 
         Args:
             document: The desired state of the machine pools.
@@ -252,14 +274,28 @@ class _PoolDriver:
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout. Changes that have
                 started continue after a timeout; repeat the call to resume.
         """
+        if isinstance(document, DocumentSet):
+            asked = _set_argument(document, plan=plan, agreed=agreed, max_lost=max_lost, ignore_windows=ignore_windows)
+            return self._begin("apply", asked, SetOutcome, _limits(timeout))
         return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, plan, agreed, max_lost, ignore_windows))
 
+    @overload
+    def delete(self, pools: DocumentSet, *, plan: SetPlan = ANY, timeout: float | timedelta | None = None) -> Operation[SetOutcome]: ...
+
+    @overload
+    def delete(self, pools: str | Pools, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]: ...
+
     @checked
-    def delete(self, pools: str | Pools, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]:
+    def delete(
+        self, pools: str | Pools | DocumentSet, *, plan: Agreed | SetPlan = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+    ) -> Operation[Any]:
         """Releases all machines in a document's pools.
 
         If you pass the document, Kubernetes workers are drained and removed from their cluster first. If you pass only
         its name, the machines are released without draining.
+
+        A `DocumentSet` is deleted in reverse order, without the resources that do not exist. If any deletion is
+        blocked, nothing is changed.
 
         Args:
             pools: The document, or its name.
@@ -267,6 +303,9 @@ class _PoolDriver:
                 it raises `RefusedError` with the code `PLAN_CHANGED` instead.
             timeout: See `apply()`.
         """
+        if isinstance(pools, DocumentSet):
+            return self._begin("delete", _set_argument(pools, plan=plan, agreed=agreed), SetOutcome, _limits(timeout))
+
         asked = _written(pools) if isinstance(pools, Mapping) else _name_of(pools)
         return self._begin("delete", asked, ReleasedPools, _limits(timeout, plan, agreed))
 
@@ -398,23 +437,47 @@ class PoolDriver(_PoolDriver):
 
     __slots__ = ()
 
-    def check(self, document: Pools) -> Preflight:
+    @overload
+    def check(self, document: DocumentSet) -> SetCheck: ...
+
+    @overload
+    def check(self, document: Pools) -> Preflight: ...
+
+    def check(self, document: Pools | DocumentSet) -> Preflight | SetCheck:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing."""
+        if isinstance(document, DocumentSet):
+            return given(SetCheck, self._native.ask("check", _set_argument(document)))
         return given(Preflight, self._native.ask("check", _written(document)))
 
-    def preview(self, document: Pools) -> PoolsPreview:
+    @overload
+    def preview(self, document: DocumentSet) -> SetPreview: ...
+
+    @overload
+    def preview(self, document: Pools) -> PoolsPreview: ...
+
+    def preview(self, document: Pools | DocumentSet) -> PoolsPreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
         `blockers` lists the problems that would prevent the operation.
         """
+        if isinstance(document, DocumentSet):
+            return given(SetPreview, self._native.ask("preview", _set_argument(document)))
         return given(PoolsPreview, self._native.ask("preview", _written(document)))
 
-    def preview_delete(self, pools: str | Pools) -> DeletionPreview:
+    @overload
+    def preview_delete(self, pools: DocumentSet) -> SetPreview: ...
+
+    @overload
+    def preview_delete(self, pools: str | Pools) -> DeletionPreview: ...
+
+    def preview_delete(self, pools: str | Pools | DocumentSet) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
+        if isinstance(pools, DocumentSet):
+            return given(SetPreview, self._native.ask("preview_delete", _set_argument(pools)))
         return given(DeletionPreview, self._native.ask("preview_delete", _written(pools) if isinstance(pools, Mapping) else _name_of(pools)))
 
     def preview_repair(self, document: Pools, *, machines: Sequence[str] = ()) -> RepairPreview:
@@ -583,23 +646,47 @@ class AsyncPoolDriver(_PoolDriver):
 
     _awaited = True
 
-    async def check(self, document: Pools) -> Preflight:
+    @overload
+    async def check(self, document: DocumentSet) -> SetCheck: ...
+
+    @overload
+    async def check(self, document: Pools) -> Preflight: ...
+
+    async def check(self, document: Pools | DocumentSet) -> Preflight | SetCheck:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing."""
+        if isinstance(document, DocumentSet):
+            return given(SetCheck, await self._native.ask("check", _set_argument(document)))
         return given(Preflight, await self._native.ask("check", _written(document)))
 
-    async def preview(self, document: Pools) -> PoolsPreview:
+    @overload
+    async def preview(self, document: DocumentSet) -> SetPreview: ...
+
+    @overload
+    async def preview(self, document: Pools) -> PoolsPreview: ...
+
+    async def preview(self, document: Pools | DocumentSet) -> PoolsPreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
         `blockers` lists the problems that would prevent the operation.
         """
+        if isinstance(document, DocumentSet):
+            return given(SetPreview, await self._native.ask("preview", _set_argument(document)))
         return given(PoolsPreview, await self._native.ask("preview", _written(document)))
 
-    async def preview_delete(self, pools: str | Pools) -> DeletionPreview:
+    @overload
+    async def preview_delete(self, pools: DocumentSet) -> SetPreview: ...
+
+    @overload
+    async def preview_delete(self, pools: str | Pools) -> DeletionPreview: ...
+
+    async def preview_delete(self, pools: str | Pools | DocumentSet) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
+        if isinstance(pools, DocumentSet):
+            return given(SetPreview, await self._native.ask("preview_delete", _set_argument(pools)))
         return given(DeletionPreview, await self._native.ask("preview_delete", _written(pools) if isinstance(pools, Mapping) else _name_of(pools)))
 
     async def preview_repair(self, document: Pools, *, machines: Sequence[str] = ()) -> RepairPreview:

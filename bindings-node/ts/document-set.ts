@@ -1,0 +1,176 @@
+/** Documents that are planned and applied together. */
+
+import { fileURLToPath } from 'node:url';
+
+import { call, open, stringify } from './call.js';
+import {
+  ClusterDocument, type ClusterInput, GatewayDocument, PoolsDocument, ProfileDocument, withSource, Written, written,
+} from './documents.js';
+import { invalidInput } from './error.js';
+import type {
+  DocumentKind, GatewayDocument as GatewayFields, PoolsDocument as PoolsFields, Problem,
+  ProfileDocument as ProfileFields, SavedPlan, SetOutcome,
+} from './lifecycle-types.js';
+import { lifecycle, lifecycleAsync, type NativeDriver } from './native.js';
+import { checked, type GatewayApplyOptions, type OperationLimits, type WindowOptions } from './operation-options.js';
+import { type Hooks, Operation } from './operation.js';
+import { knownOptions, optionsOf } from './plain-data.js';
+
+/** A document of any kind. */
+export type AnyDocument = ClusterDocument | GatewayDocument | PoolsDocument | ProfileDocument;
+
+/** A document of any kind, or a plain object with its fields. */
+export type DocumentInput = ClusterInput | GatewayFields | PoolsFields | ProfileFields;
+
+/** The path of a file or directory, or a document. */
+export type DocumentSource = string | URL | DocumentInput;
+
+/** An approved plan for a set: its preview, or the parsed JSON of a preview or of a file that `plan --out` has saved. */
+export type SetPlan = { documents: readonly PlannedDocument[] } | readonly PlannedDocument[] | PlannedDocument;
+
+/** The preview of one document, which has its saved plan. */
+export interface PlannedDocument {
+  /** The saved plan. */
+  agreement?: SavedPlan | null;
+}
+
+/** Options for deleting a {@link DocumentSet}. `timeoutMs` applies to each document. */
+export interface SetLimits extends Omit<OperationLimits, 'plan' | 'agreed'> {
+  /** The approved plan. If the operation would change anything beyond it, it fails with `PLAN_CHANGED`. */
+  plan?: SetPlan;
+}
+
+/** Options for applying a {@link DocumentSet}. `maxLost` limits the whole run. */
+export interface SetApplyOptions
+  extends SetLimits, WindowOptions, Omit<GatewayApplyOptions, 'plan' | 'agreed' | 'despite_blockers'> {}
+
+interface ReadDocument {
+  kind: DocumentKind;
+  fields: DocumentInput;
+  text: string;
+  file: string;
+  warnings: Problem[];
+}
+
+/**
+ * Cluster profiles, gateways, clusters and machine pools that are planned and applied together.
+ *
+ * The documents are applied in that order, and deleted in the opposite order. A free machine counts for only one of
+ * them, and nothing is changed unless all of them can start. Pass the set to a driver's `check()`, `preview()`,
+ * `apply()`, `previewDelete()` or `delete()`. A set of machine pools needs only a `PoolDriver`.
+ *
+ * ```ts
+ * import { DocumentSet, PoolDriver } from 'palette-maas/pools';
+ *
+ * const driver = new PoolDriver();
+ * const documents = await DocumentSet.read('pools.yaml');
+ * const plan = await driver.preview(documents);
+ * console.log(plan);
+ * await driver.apply(documents, { plan });
+ * ```
+ */
+export class DocumentSet implements Iterable<AnyDocument> {
+  /** The documents, in the order in which they are applied. */
+  readonly documents: readonly AnyDocument[];
+
+  /**
+   * Creates a set from documents or their fields. Documents of one kind keep their order.
+   *
+   * @throws {@link InvalidInputError} if a document is invalid, or two documents describe the same resource.
+   */
+  constructor(documents: Iterable<DocumentInput> = []) {
+    if (!isList(documents)) {
+      throw invalidInput('expected a list of documents', 'read files and directories with DocumentSet.read()');
+    }
+
+    const unordered = [...documents];
+    const request = stringify({ documents: unordered.map(written) });
+    const order = open(lifecycle('order_documents', [request])) as { index: number; kind: DocumentKind }[];
+    this.documents = Object.freeze(order.map(({ index, kind }) => toDocument(kind, unordered[index] as DocumentInput)));
+  }
+
+  /**
+   * Reads files, and the `*.yaml`, `*.yml` and `*.json` files of directories. A file can have several documents.
+   *
+   * In a directory, files of other kinds are skipped, such as Kubernetes manifests, user data and saved plans. With
+   * `recursive`, subdirectories are read too.
+   *
+   * @throws {@link InvalidInputError} if a path cannot be read, a directory has no documents, a document is invalid, or
+   * two documents describe the same resource. The message lists the problems of all documents.
+   */
+  static async read(
+    sources: DocumentSource | Iterable<DocumentSource>, options?: { recursive?: boolean | undefined },
+  ): Promise<DocumentSet> {
+    const { recursive } = knownOptions(options, ['recursive']);
+    const list = isList(sources) ? [...sources] : [sources];
+    if (list.length === 0) throw invalidInput('expected at least one file, directory or document');
+
+    const paths = list.filter(isPath).map((path) => (typeof path === 'string' ? path : fileURLToPath(path)));
+    const request = [stringify({ paths, recursive })];
+    const read = (await call((...rest) => lifecycleAsync('read_documents', ...rest), request, {})) as ReadDocument[];
+
+    const documents = read.map((it) => withSource(toDocument(it.kind, it.fields, it.warnings), it.text, it.file));
+    return new DocumentSet([...documents, ...list.filter((source): source is DocumentInput => !isPath(source))]);
+  }
+
+  /** Returns the documents, in the order in which they are applied. */
+  [Symbol.iterator](): Iterator<AnyDocument> {
+    return this.documents[Symbol.iterator]();
+  }
+}
+
+function isList(value: unknown): value is Iterable<unknown> {
+  return typeof value === 'object' && value !== null && Symbol.iterator in value;
+}
+
+function isPath(source: unknown): source is string | URL {
+  return typeof source === 'string' || source instanceof URL;
+}
+
+function toDocument(kind: DocumentKind, fields: DocumentInput, warnings: Problem[] = []): AnyDocument {
+  if (fields instanceof Written) return fields as AnyDocument;
+  switch (kind) {
+    case 'cluster':
+      return new ClusterDocument(fields as ClusterInput, warnings);
+    case 'gateway':
+      return new GatewayDocument(fields as GatewayFields, warnings);
+    case 'pools':
+      return new PoolsDocument(fields as PoolsFields, warnings);
+    case 'profile':
+      return new ProfileDocument(fields as ProfileFields);
+  }
+}
+
+/** @internal Returns a set in the format of the native module. */
+export function setArgument(set: DocumentSet): { documents: object[] } {
+  return { documents: set.documents.map(written) };
+}
+
+const SET_OPTIONS = {
+  delete: ['signal', 'timeoutMs', 'plan'],
+  apply: [
+    'signal', 'timeoutMs', 'plan', 'maxLost', 'ignoreWindows', 'approve_repave', 'wait_for_approval', 'ignore_blockers',
+    'manifest',
+  ],
+};
+
+/** @internal Starts applying or deleting a set. Later objects in `options` override earlier ones. */
+export function startSetOperation(
+  driver: NativeDriver, name: 'apply' | 'delete', set: DocumentSet, options: (object | undefined)[], hooks: Hooks = {},
+): Operation<SetOutcome> {
+  return new Operation(driver, name, 'SetOutcome', () => {
+    const merged = Object.assign({}, ...options.map((it) => optionsOf(it))) as OperationLimits;
+    checked(merged, SET_OPTIONS[name]);
+    const { signal, timeoutMs, ...own } = merged;
+
+    // An `undefined` limit is sent as `null` and rejected, so that it cannot disable the limit.
+    const limits = Object.entries(own).filter(([key]) => key === 'plan' || key === 'maxLost');
+    const given = { ...own, ...Object.fromEntries(limits.map(([key, value]) => [key, value ?? null])) };
+    return {
+      given: { ...setArgument(set), options: given },
+      options: { timeoutMs, ...(signal && { signal }) },
+      known: SET_OPTIONS[name],
+      hooks,
+    };
+  });
+}

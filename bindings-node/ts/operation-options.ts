@@ -1,0 +1,108 @@
+/** The options of the drivers' calls and operations, and their validation. */
+
+import type { CallOptions } from './call.js';
+import { invalidInput } from './error.js';
+import type { SavedPlan } from './lifecycle-types.js';
+import { optionsOf } from './plain-data.js';
+
+/** Options for cancelling a driver call or operation. */
+export type OperationOptions = Pick<CallOptions, 'signal'>;
+
+/** Options for an operation: its approved plan, timeout and cancellation signal. */
+export interface OperationLimits extends OperationOptions {
+  /** Maximum duration of this operation, in milliseconds on the MAAS client's clock. Overrides the driver's timeout. */
+  timeoutMs?: number | undefined;
+  /**
+   * The approved plan: a preview of the same call or its `agreement`, either as an object or as parsed from JSON.
+   *
+   * If the operation would allocate, release or power off a machine beyond this plan, it fails with `PLAN_CHANGED`.
+   */
+  plan?: SavedPlan | { agreement?: SavedPlan | null };
+  /** @hidden The former name of `plan`. */
+  agreed?: SavedPlan | { agreement?: SavedPlan | null };
+}
+
+/** Options for an operation that can release or redeploy in-use machines. */
+export interface ApplyLimits extends OperationLimits {
+  /**
+   * Maximum number of in-use machines to release or redeploy, such as 2 or `'20%'`.
+   *
+   * If the plan exceeds it, the call fails with `TOO_MANY_LOST` before it changes anything. Overrides `max_lost` in the
+   * document.
+   */
+  maxLost?: number | string;
+}
+
+/** The option of operations that follow a document's `maintenance_windows`. */
+export interface WindowOptions {
+  /**
+   * Take machines out of service even outside the windows. Otherwise the operation does what it may, and then fails
+   * with `E_OUTSIDE_WINDOW`.
+   */
+  ignoreWindows?: boolean | undefined;
+}
+
+/** Options for {@link Driver.apply}. */
+export interface ApplyOptions extends UpdateOptions {
+  /**
+   * Approve replacing nodes.
+   *
+   * Without it, a call that would replace nodes fails with `APPROVAL_NEEDED` before it changes anything. The error's
+   * `details.replaces` lists the nodes. Resuming an approved call needs no second approval.
+   */
+  approve_repave?: boolean | undefined;
+  /**
+   * Wait for a user to approve the repave in Palette. Palette asks for approval only when a cluster profile changes.
+   */
+  wait_for_approval?: boolean | undefined;
+}
+
+/** Options for {@link Driver.apply} with a gateway document. */
+export interface GatewayApplyOptions extends ApplyOptions {
+  /**
+   * Path for the manifest that registers a new gateway, as in {@link Driver.installGateway}. Default:
+   * `gateway-manifest.yaml`.
+   */
+  manifest?: string | undefined;
+}
+
+/** Options for {@link Driver.update}. */
+export interface UpdateOptions extends ApplyLimits {
+  /**
+   * Approve replacing nodes if Palette asks for approval. Without it, the update waits until a user approves the
+   * repave.
+   */
+  approve_repave?: boolean | undefined;
+  /**
+   * Start even if the plan has a blocker, such as too few machines. Palette then waits until the blocker is resolved.
+   * Without this option, a blocker fails the update before anything is changed.
+   */
+  ignore_blockers?: boolean | undefined;
+  /** @hidden The former name of `ignore_blockers`. */
+  despite_blockers?: boolean | undefined;
+}
+
+/** @internal The options of operations that take {@link OperationLimits}. */
+export const LIMITS = ['signal', 'timeoutMs', 'plan', 'agreed'];
+
+/** @internal The options of operations that take {@link ApplyLimits}. */
+export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
+
+/**
+ * @internal Converts the limits for the native module. An `undefined` limit is sent as `null` and rejected, so that it
+ * cannot disable the limit.
+ */
+export function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undefined }): object {
+  const { timeoutMs, ignoreWindows, plan = null, agreed = null, maxLost = null } = limits;
+  return { timeoutMs, ignoreWindows, ...('plan' in limits && { plan }), ...('agreed' in limits && { agreed }), ...('maxLost' in limits && { maxLost }) };
+}
+
+/** @internal */
+export function checked(options: OperationLimits | null | undefined, known = ['signal']): OperationOptions {
+  const given = optionsOf(options);
+  const other = Object.keys(given).find((name) => !known.includes(name));
+  if (other !== undefined) throw invalidInput(`unknown option \`${other}\``, `valid options are \`${known.filter((name) => name !== 'agreed').join('`, `')}\``);
+  const { signal } = given;
+  if (signal !== undefined && !(signal instanceof AbortSignal)) throw invalidInput('`signal` must be an AbortSignal');
+  return signal ? { signal } : {};
+}

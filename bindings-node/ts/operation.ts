@@ -1,0 +1,261 @@
+/** The progress events, result and cancellation of a long-running driver call. */
+
+import { inspect } from 'node:util';
+
+import { Awaitable } from './awaitable.js';
+import { call, open, stringify } from './call.js';
+import { invalidInput, PaletteMaasError } from './error.js';
+import type { Event, ObservedNode, Resource } from './lifecycle-types.js';
+import { environment, type NativeDriver, NativeOperation } from './native.js';
+import { type ApplyLimits, checked, limitsOf } from './operation-options.js';
+import { optionsOf } from './plain-data.js';
+import { inWordsToo } from './words.js';
+
+/** Thrown when an operation is stopped by its signal or by {@link Operation.stop}. `cause` is the signal's reason. */
+export class OperationStopped extends Error {
+  override readonly name = 'AbortError';
+  /** The error code, which is the same as that of Node's built-in `AbortError`. */
+  readonly code = 'ABORT_ERR';
+  /** The resources that the operation created, or may have created if the outcome of a request is unknown. */
+  readonly created: Resource[];
+
+  /** @internal */
+  constructor(message: string, created: Resource[], cause: unknown) {
+    super(message, { cause });
+    this.created = created;
+  }
+}
+
+/** @internal The user's hooks for an operation, keyed by their names in the native module. */
+export type Hooks = Record<string, (machine: ObservedNode) => unknown>;
+
+/** @internal The arguments, options and hooks for starting an operation. */
+export interface Wanted {
+  given: unknown;
+  options?: ApplyLimits | null | undefined;
+  /** The valid keys of `options`. */
+  known?: string[];
+  hooks?: Hooks;
+}
+
+interface Question {
+  id: number;
+  hook: string;
+  machine: ObservedNode;
+}
+
+/** Running operations. If the process exits, their leftover resources are printed. */
+const running = new Set<Operation<unknown>>();
+
+/** Operations that failed before any code awaited them. A later `await` still receives the error. */
+const unhandled = new Set<Operation<unknown>>();
+
+process.on('exit', () => {
+  for (const operation of running) operation._reportAtExit();
+  if (unhandled.size > 0) process.exitCode ||= 1;
+});
+
+/**
+ * A long-running driver operation, such as `apply()` or `delete()`.
+ *
+ * Iterate over it with `for await` to receive progress events, `await` it to get the result, or do both. Like a
+ * promise, it starts immediately.
+ *
+ * Leaving the loop, aborting the signal or calling {@link Operation.stop} stops the operation. Nothing is rolled back,
+ * and the error or a warning lists the resources left behind. After a failure, they are in the error's
+ * `details.created`. To resume, repeat the call; to resume `create()`, call `update()`.
+ *
+ * ```ts
+ * import { PoolDriver, PoolsDocument } from 'palette-maas/pools';
+ *
+ * const operation = new PoolDriver().apply(await PoolsDocument.read('pools.yaml'));
+ * for await (const event of operation) console.log(event);
+ * console.log(await operation);
+ * ```
+ */
+export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<Event> {
+  readonly #native = new NativeOperation();
+  readonly #stopper = new AbortController();
+  readonly #events: Event[] = [];
+  readonly #name: string;
+  #hooks: Hooks = {};
+  readonly #result: Promise<T>;
+  #waiting: (() => void)[] = [];
+  #ended = false;
+  #isHandled = false;
+  #write: ((line: string) => unknown) | undefined;
+
+  /** @internal */
+  constructor(driver: NativeDriver, name: string, kind: string, wanted: () => Wanted) {
+    super();
+    this.#name = name;
+    this.#result = this.#run(driver, kind, wanted);
+    this.#result.catch((error: unknown) => {
+      if (this.#isHandled) return;
+      unhandled.add(this as Operation<unknown>);
+      // `await` attaches its handler in a later microtask, so wait for those as Node does for unhandled rejections.
+      setImmediate(() => {
+        if (this.#isHandled) return;
+        process.emitWarning(`${name} failed, but was not awaited: ${error instanceof Error ? error.message : String(error)}`, 'PaletteMaasWarning');
+      });
+    });
+  }
+
+  /** Marks the result as handled by the caller, and returns it. */
+  #markHandled(): Promise<T> {
+    this.#isHandled = true;
+    unhandled.delete(this as Operation<unknown>);
+    return this.#result;
+  }
+
+  /**
+   * The resources that this operation has created so far.
+   *
+   * Includes resources that may exist because the outcome of a request is unknown.
+   */
+  get created(): Resource[] {
+    return this.#left().created;
+  }
+
+  /**
+   * Returns the progress events as a plain async iterator.
+   *
+   * Use it with RxJS, NestJS or React, which would otherwise treat the operation as a promise. Each event is delivered
+   * once, either here or by the operation's own iterator. Ending the iteration early stops the operation.
+   *
+   * ```ts
+   * from(driver.apply(document).events()).subscribe(console.log);
+   * ```
+   */
+  events(): AsyncIterableIterator<Event> {
+    const events: AsyncIterableIterator<Event> = {
+      next: () => this.next(),
+      return: () => this.return(),
+      [Symbol.asyncIterator]: () => events,
+    };
+    return events;
+  }
+
+  /**
+   * Prints the progress to standard error as the CLI does, from now on. Returns the operation.
+   *
+   * Pass `write` to receive each line instead. If it throws, the operation stops.
+   */
+  showProgress(write: (line: string) => unknown = console.error): this {
+    if (typeof write !== 'function') throw invalidInput('`write` must be a function, such as `console.log`');
+    this.#write = write;
+    return this;
+  }
+
+  /** Stops the operation without rolling anything back. Code that awaits it gets an {@link OperationStopped} error. */
+  stop(): void {
+    void this.#markHandled();
+    this.#stopper.abort();
+  }
+
+  /** Returns the next progress event. If the operation failed, throws its error after the last event. */
+  async next(): Promise<IteratorResult<Event, undefined>> {
+    const result = this.#markHandled();
+    while (this.#events.length === 0) {
+      if (this.#ended) {
+        await result;
+        return { done: true, value: undefined };
+      }
+      await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    }
+    return { done: false, value: this.#events.shift() as Event };
+  }
+
+  /** Stops the operation. JavaScript calls this when you leave a `for await` loop early. */
+  async return(): Promise<IteratorResult<Event, undefined>> {
+    if (!this.#ended) {
+      this.stop();
+      const { words } = this.#left();
+      if (words !== '') process.emitWarning(this.#stoppedMessage(words), 'PaletteMaasWarning');
+    }
+    return { done: true, value: undefined };
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this;
+  }
+
+  [inspect.custom](): string {
+    return `Operation ${this.#name}${this.#ended ? ' (finished)' : ''}`;
+  }
+
+  /** @internal */
+  _begin(): Promise<T> {
+    return this.#markHandled();
+  }
+
+  /** @internal Prints the leftover resources if the process exits while the operation is running. */
+  _reportAtExit(): void {
+    const { words } = this.#left();
+    if (words !== '') console.error(`(palette-maas) ${this.#stoppedMessage(words)}`);
+  }
+
+  async #run(driver: NativeDriver, kind: string, wanted: () => Wanted): Promise<T> {
+    const signals = [this.#stopper.signal];
+    try {
+      const { given, options, known, hooks = {} } = wanted();
+      this.#hooks = hooks;
+      const limits = optionsOf(options);
+      const { signal: its } = checked(limits, known);
+      if (its) signals.push(its);
+      const signal = AbortSignal.any(signals);
+      open(this.#native.begin(driver, this.#name, stringify(given as object), Object.keys(hooks), stringify(limitsOf(limits)), environment()));
+      running.add(this);
+      const onEvent = (message: unknown): void => {
+        const [event, line] = message as [Event, string | null];
+        this.#events.push(inWordsToo('Event', event));
+        try {
+          if (line !== null) this.#write?.(line);
+        } catch (error) {
+          this.#stopper.abort(error);
+        }
+        this.#wake();
+      };
+      const onQuestion = (question: unknown): void => void this.#answer(question as Question);
+      const answer = await call((_, ...parts) => this.#native.run(...parts), {}, { signal }, { logger: 'driver', onEvent, onQuestion });
+      return inWordsToo(kind, answer as T);
+    } catch (error) {
+      // The operation's own error already lists the resources in its details.
+      if (error instanceof PaletteMaasError || !signals.some((signal) => signal.aborted)) throw error;
+      this.#events.length = 0;
+      const { created, words } = this.#left();
+      throw new OperationStopped(this.#stoppedMessage(words), created, error);
+    } finally {
+      this.#ended = true;
+      running.delete(this as Operation<unknown>);
+      this.#wake();
+    }
+  }
+
+  /** Calls a hook and reports its result. The operation continues while the hook runs. */
+  async #answer({ id, hook, machine }: Question): Promise<void> {
+    try {
+      const outcome = await this.#hooks[hook]?.(machine);
+      if (hook === 'is_ready' && typeof outcome !== 'boolean') throw new TypeError(`isReady must return true or false, not ${inspect(outcome)}`);
+      this.#native.answer(id, undefined, outcome !== false);
+    } catch (error) {
+      this.#native.answer(id, String(error), false);
+    }
+  }
+
+  #wake(): void {
+    const waiting = this.#waiting;
+    this.#waiting = [];
+    for (const resolve of waiting) resolve();
+  }
+
+  #left(): { created: Resource[]; words: string } {
+    const left = JSON.parse(this.#native.left()) as { created: Resource[]; words: string };
+    inWordsToo('Resource', left.created);
+    return left;
+  }
+
+  #stoppedMessage(words: string): string {
+    return `${this.#name} was stopped before it finished. ${words === '' ? 'Nothing was changed.' : `Current state:\n${words}`}`;
+  }
+}

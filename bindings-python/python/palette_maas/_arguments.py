@@ -1,0 +1,70 @@
+"""Converts the options of the drivers' methods to the format of the native module."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import timedelta
+from typing import Any
+
+from . import errors
+from ._native import ANY
+from .lifecycle_types import ClusterPreview, DeletionPreview, PoolsPreview, ProfilePreview, SavedPlan, ServicePreview
+
+Agreed = (
+    SavedPlan | ClusterPreview | PoolsPreview | ProfilePreview | DeletionPreview | ServicePreview | Mapping[str, Any]
+)
+"""An approved plan: a preview or its `agreement` field, either as an object or as loaded from JSON."""
+
+
+def _milliseconds(name: str, value: float | timedelta) -> int:
+    seconds = value.total_seconds() if isinstance(value, timedelta) else value
+    if isinstance(seconds, bool) or not isinstance(seconds, (int, float)) or not 0 < seconds < 1e12:
+        raise errors.InvalidInputError(f"`{name}`: expected a positive number of seconds or a timedelta, not {value!r}")
+    return round(seconds * 1000)
+
+
+def _limits(
+    timeout: float | timedelta | None = None,
+    plan: object = ANY,
+    agreed: object = ANY,
+    max_lost: int | str = ANY,
+    ignore_windows: bool = False,
+) -> dict[str, Any]:
+    """Builds the timeout and approval limits of one operation, in the format of the native module."""
+    timeout_ms = None if timeout is None else _milliseconds("timeout", timeout)
+    return {
+        "timeout_ms": timeout_ms,
+        "plan": plan,
+        "agreed": agreed,
+        "max_lost": max_lost,
+        "ignore_windows": ignore_windows,
+    }
+
+
+def _service(
+    tests: Sequence[str],
+    parameters: Mapping[str, Mapping[str, str]] | None,
+    pools: Sequence[str],
+    max_parallel: int,
+    between: float | timedelta,
+    older_than: float | timedelta | None,
+    allow_power_cut: bool,
+) -> dict[str, Any]:
+    names = {"tests": tests, "pools": pools}
+    for name, value in names.items():
+        if isinstance(value, str):
+            raise errors.InvalidInputError(f"`{name}`: expected a list of names, such as [{value!r}]")
+    return {
+        **{name: list(value) for name, value in names.items()},
+        "parameters": {script: dict(values) for script, values in (parameters or {}).items()},
+        "max_parallel": max_parallel,
+        "between_s": _milliseconds("between", between) // 1000 if between else 0,
+        "older_than_s": None if older_than is None else _milliseconds("older_than", older_than) // 1000,
+        "allow_power_cut": allow_power_cut,
+    }
+
+
+def _repair(machines: Sequence[str], allowed: Mapping[str, Any] | None, watch: bool) -> dict[str, Any]:
+    if isinstance(machines, str):
+        raise errors.InvalidInputError(f"`machines`: expected a list of names, such as [{machines!r}]")
+    return {"machines": list(machines), "allowed": allowed, "watch": watch}

@@ -1,0 +1,120 @@
+"""Sets of documents."""
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from palette_maas import InvalidInputError, RefusedError, lifecycle, maas, palette
+from palette_maas.driver import ClusterDocument, DocumentSet, Driver, ProfileDocument
+from palette_maas.pools import AsyncPoolDriver, PoolDriver, PoolsDocument
+
+SITE = Path(__file__).parents[2] / "examples" / "site"
+
+
+def pools(name, size=1, **fields):
+    return {"name": name, "pools": [{"name": "web", "size": size, "image": "ubuntu/jammy", **fields}]}
+
+
+def members(client):
+    return [it for it in client.machines.list() if "palette-maas.node" in it.workload_annotations]
+
+
+def test_a_set_takes_paths_and_documents_and_orders_them():
+    documents = DocumentSet.read(pools("extra"), [SITE])
+
+    assert [type(it) for it in documents] == [ProfileDocument, ClusterDocument, PoolsDocument, PoolsDocument]
+    assert [it.name for it in documents[1:]] == ["shop", "lab", "extra"]
+    assert list(DocumentSet.read(documents)) == list(documents)
+
+
+@pytest.mark.parametrize(
+    ("make", "message"),
+    [
+        (lambda: DocumentSet.read(), "at least one"),
+        (lambda: DocumentSet.read(None), "not NoneType"),
+        (lambda: DocumentSet.read(SITE / "missing.yaml"), "cannot read"),
+        (lambda: DocumentSet.read(SITE, pools("lab")), "duplicate document"),
+        (lambda: DocumentSet.read(SITE, recursiv=True), "recursive"),
+        (lambda: DocumentSet(str(SITE)), "DocumentSet.read"),
+        (lambda: lifecycle.plan_change(DocumentSet(), pools("lab")), "two sets"),
+    ],
+)
+def test_bad_input_is_explained(make, message):
+    with pytest.raises(InvalidInputError, match=message):
+        make()
+
+
+def test_an_edited_document_is_planned_as_edited_with_the_lines_of_its_file(client, tmp_path):
+    text = "name: {}\npools:\n  - name: web\n    image: ubuntu/jammy\n    size: 1\n"
+    (tmp_path / "both.yaml").write_text(text.format("one") + "---\n" + text.format("two"))
+    documents = DocumentSet.read(tmp_path)
+    documents[1].pools[0].size = 500
+
+    driver = PoolDriver(client)
+    preview = driver.preview(documents)
+
+    assert not preview.feasible and not driver.check(documents).ok
+    assert [[it.code for it in document.blockers] for document in preview.documents] == [[], ["E_CAPACITY"]]
+    assert "both.yaml:11" in str(preview)
+    with pytest.raises(InvalidInputError, match="blocked"):
+        driver.apply(documents, plan=preview)
+
+
+def test_a_directory_is_applied_and_deleted_under_its_saved_plans(bed, client):
+    clusters = palette.Client(bed.palette_url, bed.palette_api_key, project="Default", clock=bed.clock)
+    driver, documents = Driver(client, clusters, maas_api_key=bed.maas_api_key), DocumentSet.read(SITE)
+
+    plan = json.loads(json.dumps(driver.preview(documents)))
+    outcome = driver.apply(documents, plan=plan).result()
+    assert outcome.documents[1].cluster.name == "shop"
+    assert not driver.preview(documents).has_changes
+
+    deleted = driver.delete(documents, plan=driver.preview_delete(documents)).result()
+    assert [it.name for it in deleted.documents] == ["lab", "shop", "base"]
+    assert members(client) == []
+
+
+def test_max_lost_limits_the_whole_set_and_hooks_reach_every_document(client):
+    released = []
+    driver = PoolDriver(client, before_release=lambda machine: released.append(machine.name))
+    driver.apply(DocumentSet([pools("one"), pools("two")])).result()
+    empty = DocumentSet([pools("one", 0), pools("two", 0)])
+
+    with pytest.raises(RefusedError) as refused:
+        driver.apply(empty, max_lost=1).result()
+    assert refused.value.code == "TOO_MANY_LOST"
+    assert [it["name"] for it in refused.value.details["documents"]] == ["one", "two"]
+    for unset in ({"plan": None}, {"max_lost": None}):
+        with pytest.raises(InvalidInputError):
+            driver.apply(empty, **unset)
+    assert released == []
+
+    driver.apply(empty, max_lost=2).result()
+    assert len(set(released)) == 2
+
+
+@pytest.mark.asyncio
+async def test_the_async_driver_accepts_a_plan_that_the_cli_saved(bed, client, tmp_path):
+    for name in ("one", "two"):
+        (tmp_path / f"{name}.json").write_text(json.dumps(pools(name)))
+    command = [sys.executable, "-m", "palette_maas", "plan", "-f", ".", "--out", "plan.json"]
+    variables = {"MAAS_URL": bed.maas_url, "MAAS_API_KEY": bed.maas_api_key, "HOME": str(tmp_path)}
+    subprocess.run(command, cwd=tmp_path, env=variables, check=True, capture_output=True)
+    driver = AsyncPoolDriver(maas.AsyncClient(bed.maas_url, bed.maas_api_key, clock=bed.clock))
+    documents = DocumentSet.read(tmp_path)
+
+    await driver.apply(documents, plan=json.loads((tmp_path / "plan.json").read_text()))
+
+    assert len(members(client)) == 2
+    assert not (await driver.preview(documents)).has_changes
+
+
+def test_an_offline_plan_shares_the_spare_machines():
+    before, after = (DocumentSet([pools("one", size), pools("two", size)]) for size in (1, 2))
+
+    assert lifecycle.plan_change(before, after, spare_machines=2).feasible
+    scarce = lifecycle.plan_change(before, after, spare_machines=1)
+    assert [it.offline.feasible for it in scarce.documents] == [True, False]
