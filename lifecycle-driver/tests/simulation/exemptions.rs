@@ -50,7 +50,8 @@ exemptions! {
     Unreachable: [BackOn],
         "If MAAS or the BMC is unreachable, or the machine is locked, a later run powers it on.";
     Interference: [
-        BlockedPlan, FeasiblePlan, PlannedLosses, PlannedAllocations, PlannedSettings, ProfilePlan, Describe,
+        BlockedPlan, OneVerdict, FeasiblePlan, PlannedLosses, PlannedAllocations, PlannedSettings, ProfilePlan,
+        Describe,
     ],
         "If nothing interferes, a run does what its plan said.";
     UnhealthyOrBudget: [BlockedPlan, FeasiblePlan, PlannedLosses, PlannedAllocations, Describe],
@@ -84,10 +85,6 @@ exemptions! {
         "Until palette-maas has hidden its kept disks, another user can allocate the machine.";
     DeletedRecord: [KeptDisksSurvive, Pause, ScaledSize],
         "If you delete a tag of palette-maas, what only that tag recorded is lost";
-    ComparesPoolSizes: [SavedPlan],
-        "with the saved plan, not node names.";
-    CountsPoolOnce: [MaxLost],
-        "`max_lost` counts a pool once, even if another client's change makes the run replace it again.";
     OldPowerState: [MaxParallel, Availability],
         "A machine that lost power within the last five minutes may still count as available.";
 }

@@ -8,8 +8,6 @@ use serde::Deserialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum KnownFault {
-    /// Issue 105. Palette ignores the reservation of a machine with kept disks.
-    ClusterTakesReservedMachine,
     /// Issue 106. One failed read of Kubernetes ends the tick that would power a machine on.
     KubernetesOutageLeavesMachineOff,
     /// Issue 106. A run allocates a machine that has become available since its plan, which named another.

@@ -23,8 +23,10 @@ mod processes;
 mod region_state;
 mod requests;
 mod search;
+mod sets;
 mod shrinking;
 mod sightings;
+mod spare_machines;
 mod themes;
 mod trace;
 

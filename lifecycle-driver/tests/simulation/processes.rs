@@ -185,6 +185,14 @@ impl Processes {
         }
     }
 
+    pub(crate) async fn kill_all(&mut self) {
+        self.running.retain(|it| !it.task.is_finished());
+        for process in std::mem::take(&mut self.running) {
+            process.task.abort();
+            process.task.await.ok();
+        }
+    }
+
     /// Stops the watches, and waits for the other processes.
     pub(crate) async fn end_all(&mut self) {
         self.running.sort_by_key(|it| !it.is_watch);

@@ -8,6 +8,9 @@ use serde_json::Value;
 
 use crate::network::Call;
 
+/// The annotation in which a run stores its approval on a cluster.
+pub(crate) const APPROVAL_ANNOTATION: &str = "palette-maas/approved";
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Kind {

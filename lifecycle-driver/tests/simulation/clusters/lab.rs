@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use http::Response;
-use maas_client::MachineUpdate;
 use palette_client::{
     CloudAccountOptions, ClusterOptions, MaasCredentials, NodePoolOptions, ProfileOptions,
 };
@@ -30,6 +29,7 @@ use crate::network::{
 use crate::other_region::OtherRegion;
 use crate::processes::MINUTE;
 use crate::requests::Write;
+use crate::spare_machines::gather_spare_machines;
 use crate::trace::Trace;
 
 pub(super) struct Lab {
@@ -93,7 +93,7 @@ impl Lab {
             palette,
         };
 
-        lab.gather_machines().await;
+        gather_spare_machines(&lab.testbed, &lab.maas).await;
         lab.publish_profiles().await;
         lab.checker().record_neighbours(&BTreeSet::new());
 
@@ -106,34 +106,6 @@ impl Lab {
             .iter()
             .for_each(|edit| lab.edit(Subject::Gateway, edit));
         Arc::new(lab)
-    }
-
-    /// Moves the usable machines of the recorded inventory to one resource pool. Removes those that only slow the run.
-    async fn gather_machines(&self) {
-        let region = self.testbed.region();
-        let nodes = self
-            .testbed
-            .palette()
-            .clusters()
-            .into_iter()
-            .flat_map(|it| it.nodes);
-        let nodes = Vec::from_iter(nodes.map(|it| it.system_id));
-        for machine in region
-            .machines()
-            .iter()
-            .filter(|it| !nodes.contains(&it.system_id))
-        {
-            if machine.status == "Ready" && machine.cpu_count >= 4 && machine.memory_mib >= 8192 {
-                let update = MachineUpdate::new().pool("default");
-                self.maas
-                    .machine(&machine.system_id)
-                    .update(&update)
-                    .await
-                    .unwrap();
-            } else if machine.status != "Deployed" {
-                region.remove(&machine.system_id).unwrap();
-            }
-        }
     }
 
     async fn publish_profiles(&self) {

@@ -55,8 +55,6 @@ pub(super) struct Host {
     /// When it last began to serve.
     pub(super) serving_since_ms: i64,
     pub(super) holder: Holder,
-    /// Whether Palette has ever allocated it.
-    pub(super) was_in_cluster: bool,
     /// Whether it has failed or was removed, after which the pools avoid it for some time.
     pub(super) may_be_excluded: bool,
     /// The settings of our last deployment, until it is free.
@@ -244,7 +242,6 @@ impl Host {
             } else {
                 Holder::OtherUser
             };
-            self.was_in_cluster |= self.is_ours();
         }
         is_taken
     }

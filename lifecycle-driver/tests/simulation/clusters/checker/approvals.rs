@@ -10,8 +10,7 @@ use crate::checks::{Check, Verdict};
 use crate::clusters::documents::{INFRA_PROFILE, Subject};
 use crate::clusters::steps::Command;
 use crate::exemptions::Exemption;
-
-const ANNOTATION: &str = "palette-maas/approved";
+use crate::requests::APPROVAL_ANNOTATION;
 
 impl Transition<'_> {
     /// Whether the settings for which this write replaces nodes are those of an approved document.
@@ -49,7 +48,7 @@ impl Transition<'_> {
 impl Checker {
     /// Returns the document whose unfinished update a user has approved.
     pub(super) fn stored_approval(&self, cluster: &ClusterSummary) -> Option<&Value> {
-        let annotation = cluster.settings["annotations"][ANNOTATION].as_str();
+        let annotation = cluster.settings["annotations"][APPROVAL_ANNOTATION].as_str();
         self.approvals
             .get(&cluster.uid)
             .filter(|_| annotation.is_some_and(|it| !it.is_empty()))
@@ -60,7 +59,7 @@ impl Checker {
         let is_written = transition
             .changes
             .iter()
-            .any(|it| it.segments() == ["annotations", ANNOTATION]);
+            .any(|it| it.segments() == ["annotations", APPROVAL_ANNOTATION]);
         if is_written && (run.has_own_approval() || run.command == Command::UpdateWithoutAsking) {
             self.approvals
                 .insert(transition.after.uid.clone(), run.subject_document().clone());

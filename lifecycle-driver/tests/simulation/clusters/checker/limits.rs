@@ -89,9 +89,8 @@ impl Losses {
         }
     }
 
-    /// Returns a pool that loses a node that the plan does not allow. With `by_name`, a listed node stands for no
-    /// other.
-    pub(super) fn find_excess(&self, plan: &SavedPlan, by_name: bool) -> Option<&String> {
+    /// Returns a pool that loses a node that the plan does not allow. A listed node stands for no other.
+    pub(super) fn find_excess(&self, plan: &SavedPlan) -> Option<&String> {
         self.named.values().chain(self.chosen.keys()).find(|pool| {
             let listed = plan
                 .lost
@@ -105,7 +104,7 @@ impl Losses {
 
             let may_choose = plan.chosen.get(*pool).map_or(0, |it| *it as usize);
             let lost = named.count() + self.chosen.get(*pool).map_or(0, |it| *it as usize);
-            by_name && unlisted.count() > may_choose || lost > may_choose + listed.count()
+            unlisted.count() > may_choose || lost > may_choose + listed.count()
         })
     }
 }
@@ -173,41 +172,26 @@ impl Checker {
     fn check_max_lost(&self, transition: &Transition<'_>, losses: &Losses) -> Option<Verdict> {
         let run = &self.runs[&transition.write.process];
         let limit = run.max_lost()?;
-        let condemned = transition.condemned();
-        let is_repeated = !condemned.is_empty()
-            && condemned
-                .iter()
-                .all(|it| run.losses.replaced_pools.contains(&it.pool));
 
-        let verdict = Check::MaxLost.requires(losses.count() <= limit, || {
+        Some(Check::MaxLost.requires(losses.count() <= limit, || {
             format!(
                 "{} and lost {} of {limit}",
                 self.describe(transition.write),
                 losses.count()
             )
-        });
-        Some(verdict.unless(is_repeated && run.is_disturbed, Exemption::CountsPoolOnce))
+        }))
     }
 
     fn check_saved_plan(&self, transition: &Transition<'_>, losses: &Losses) -> Option<Verdict> {
         let run = &self.runs[&transition.write.process];
         let plan = run.saved_plan.as_ref()?;
-        let excess = losses.find_excess(plan, true);
-        let compares_sizes = excess.is_some_and(|it| {
-            run.stored_approval.is_some() || run.losses.replaced_pools.contains(it)
-        }) && losses.find_excess(plan, false).is_none();
-
-        let evidence = excess.map(|pool| {
+        let evidence = losses.find_excess(plan).map(|pool| {
             format!(
                 "{} and exceeded it in pool {pool}",
                 self.describe(transition.write)
             )
         });
-        Some(
-            Check::SavedPlan
-                .forbids(evidence)
-                .unless(compares_sizes, Exemption::ComparesPoolSizes),
-        )
+        Some(Check::SavedPlan.forbids(evidence))
     }
 
     /// An update deletes only the nodes in `remove_first`, and does so before Palette may choose others.

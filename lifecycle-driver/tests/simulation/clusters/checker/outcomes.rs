@@ -84,7 +84,7 @@ impl Checker {
         let mut verdicts = vec![Check::FeasiblePlan.holds()];
         if let Some((agreement, cluster)) = plan.agreement.as_ref().zip(self.cluster(run.subject()))
         {
-            let excess = run.losses.find_excess(agreement, true);
+            let excess = run.losses.find_excess(agreement);
             verdicts.push(
                 Check::PlannedLosses.forbids(
                     excess.map(|pool| format!("{outcome}, and exceeded its plan in {pool}")),

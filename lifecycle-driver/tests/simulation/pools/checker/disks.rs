@@ -8,7 +8,6 @@ use super::run::{Disturbance, Run};
 use super::{Attempt, Checker, ERASE_ON_RELEASE};
 use crate::checks::{Check, Verdict};
 use crate::exemptions::Exemption;
-use crate::known_faults::KnownFault;
 use crate::pools::document::{Pool, pool_tag};
 use crate::pools::host::{Holder, Host};
 use crate::pools::steps::{Command, OtherAction};
@@ -239,17 +238,12 @@ impl Checker {
                 continue;
             }
 
-            let was_in_cluster = self.hosts.get(&kept.system_id).was_in_cluster;
             self.disks
                 .promised
                 .retain(|it| cause.is_none() || *it != kept);
             let evidence =
                 cause.map(|it| format!("{} was wiped by {it}", self.describe_disk(&kept)));
-            self.trace.record(
-                Check::KeptDisksSurvive
-                    .forbids(evidence)
-                    .despite(was_in_cluster, KnownFault::ClusterTakesReservedMachine),
-            );
+            self.trace.record(Check::KeptDisksSurvive.forbids(evidence));
         }
     }
 

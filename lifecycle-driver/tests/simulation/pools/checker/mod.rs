@@ -64,7 +64,7 @@ pub(super) struct Checker {
     /// When a machine last failed or was powered off by a person.
     failure_ms: Option<i64>,
     erases_on_release: bool,
-    /// When a command last asked Palette for machines.
+    /// When the last command that created the cluster started.
     cluster_applied_ms: Option<i64>,
     disks: KeptDisks,
     shutdowns: Shutdowns,
@@ -345,9 +345,6 @@ impl Checker {
             }
         }
 
-        if run.command == Command::ApplyCluster {
-            self.cluster_applied_ms = Some(run.started_ms);
-        }
         self.settings.record_start(&run);
         self.sightings.record_start(process, self.trace.now_ms());
         self.runs.insert(process, run);
@@ -449,6 +446,9 @@ impl Checker {
         let before = self.read_objects(write);
         if !execute(&mut self.hosts) {
             return;
+        }
+        if write.target.starts_with("POST /v1/spectroclusters/maas") {
+            self.cluster_applied_ms = Some(self.runs[&write.process].started_ms);
         }
         self.check_objects(write, &before);
         self.record_write(write, host, counts_as_lost);
