@@ -40,6 +40,8 @@ pub(crate) struct DecisionDraft<'a> {
     pub(crate) turns: Vec<usize>,
     /// Indexes at which the current cluster's actions and explanations start.
     cluster_start_indexes: (usize, usize),
+    /// The pool and node of each `Drain` action of the current cluster.
+    drains: BTreeSet<(String, String)>,
 }
 
 impl<'a> DecisionDraft<'a> {
@@ -52,10 +54,32 @@ impl<'a> DecisionDraft<'a> {
         }
     }
 
+    fn push_action(&mut self, action: Action) {
+        if let (Verb::Drain { .. }, Some(pool), Some(node)) =
+            (&action.verb, action.pool(), action.node())
+        {
+            self.drains.insert((pool.to_owned(), node.to_owned()));
+        }
+        self.actions.push(action);
+    }
+
+    /// Counts the current cluster's nodes that this decision drains.
+    pub(crate) fn count_drains(&self) -> usize {
+        self.drains.len()
+    }
+
+    /// Returns the IDs of the nodes that this decision drains in a pool of the current cluster.
+    pub(crate) fn drained_nodes(&self, pool: &str) -> impl Iterator<Item = &str> {
+        let drains = self.drains.range((pool.to_owned(), String::new())..);
+        drains
+            .take_while(move |(it, _)| it == pool)
+            .map(|(_, node)| &**node)
+    }
+
     /// Adds an action if the guards allow it.
     pub(crate) fn add_action(&mut self, action: Action) {
         if self.permit.allows(&action) {
-            self.actions.push(action);
+            self.push_action(action);
         }
     }
 
@@ -68,7 +92,7 @@ impl<'a> DecisionDraft<'a> {
         facts: Args,
     ) {
         if self.permit.allows(&action) {
-            self.actions.push(action);
+            self.push_action(action);
             self.explain_action(about, text, facts);
         }
     }
@@ -195,6 +219,7 @@ impl<'a> DecisionDraft<'a> {
 
     /// Resets the per-cluster state before the next cluster is planned.
     pub(crate) fn begin_cluster(&mut self) {
+        self.drains.clear();
         self.cluster_start_indexes = (self.actions.len(), self.explain.len());
         self.permit = PermittedActions::default();
         self.is_breaker_open = false;

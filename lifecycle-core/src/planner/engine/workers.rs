@@ -57,13 +57,6 @@ pub(crate) fn try_contract_first(at: &RuleContext<'_, '_>, out: &mut DecisionDra
     at.explain_fallback(before, out)
 }
 
-/// Counts the current cluster's `Drain` actions that match the predicate.
-fn count_drains(out: &DecisionDraft<'_>, is_meant: impl Fn(&crate::Action) -> bool) -> u32 {
-    let actions = out.current_cluster_actions().iter();
-    let drains = actions.filter(|a| matches!(a.verb, Verb::Drain { .. }) && is_meant(a));
-    to_u32(drains.count())
-}
-
 impl RuleContext<'_, '_> {
     /// Returns whether the node still has a reason to be removed. In a surplus, unhealthy and outdated nodes go first.
     pub(crate) fn has_removal_reason(
@@ -132,12 +125,9 @@ impl RuleContext<'_, '_> {
 
     /// Counts the nodes that remain available after the drains decided so far.
     fn count_available_after_drains(&self, out: &DecisionDraft<'_>) -> u32 {
-        let node = |a: &crate::Action| self.pool.find_node(a.node()?);
-        let going = count_drains(out, |a| {
-            let is_own = a.targets_pool(self.cluster.id, &self.pool.spec.id);
-            is_own && node(a).is_some_and(|node| node.avail)
-        });
-        self.pool.avail.saturating_sub(going)
+        let drained = out.drained_nodes(&self.pool.spec.id);
+        let going = drained.filter(|id| self.pool.find_node(id).is_some_and(|node| node.avail));
+        self.pool.avail.saturating_sub(to_u32(going.count()))
     }
 
     fn count_unhealthy(&self) -> u32 {
@@ -154,7 +144,7 @@ impl RuleContext<'_, '_> {
     /// another pool is about to add capacity.
     fn drain_keeps_enough_workers(&self, out: &DecisionDraft<'_>) -> bool {
         let workers = self.cluster.workers();
-        let going = count_drains(out, |_| true);
+        let going = to_u32(out.count_drains());
         let sum = |of: fn(&Pool<'_>) -> u32| workers.iter().map(of).fold(0, u32::saturating_add);
         let left = sum(|p| p.avail).saturating_sub(going.saturating_add(1));
         if left >= sum(|p| p.size) {
