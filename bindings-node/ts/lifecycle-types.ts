@@ -1610,6 +1610,11 @@ export interface Machine {
    * This is not the MAAS user who owns it.
    */
   owner?: Owner | null;
+  /**
+   * The pool to which a plan has given the machine. While the machine is free and fits, that pool allocates it before
+   * any machine that the plan did not name.
+   */
+  planned?: PlannedAllocation | null;
   /** Power state that MAAS reports. */
   power?: Power;
   /** Name of the reservation that the machine belongs to. Only pools with the same `reservation` can allocate it. */
@@ -2323,6 +2328,16 @@ export interface Plan {
   readonly warnings: Finding[];
   /** Formats the value as text. */
   toString(): string;
+}
+
+/** The place of a machine among the allocations of a plan. */
+export interface PlannedAllocation {
+  /** ID of the cluster. */
+  cluster: string;
+  /** ID of the pool. */
+  pool: string;
+  /** Position among the allocations. A pool allocates the machine with the lowest position first. */
+  position: number;
 }
 
 /** The set of rules that a preview or decision follows. */

@@ -1956,6 +1956,10 @@ class Machine(TypedDict):
     """The cluster, pool and node that use the machine, as recorded in its MAAS agent name and workload annotations.
     This is not the MAAS user who owns it.
     """
+    planned: NotRequired[PlannedAllocation | None]
+    """The pool to which a plan has given the machine. While the machine is free and fits, that pool allocates it before
+    any machine that the plan did not name.
+    """
     power: NotRequired[Power]
     """Power state that MAAS reports."""
     reservation: NotRequired[str | None]
@@ -2653,6 +2657,17 @@ class Plan(Data):
     def warnings(self) -> list[Finding]:
         """The warnings about the change, which the JSON form calls `risks`."""
         return self.risks
+
+
+class PlannedAllocation(TypedDict):
+    """The place of a machine among the allocations of a plan."""
+
+    cluster: str
+    """ID of the cluster."""
+    pool: str
+    """ID of the pool."""
+    position: int
+    """Position among the allocations. A pool allocates the machine with the lowest position first."""
 
 
 class Policy(TypedDict):

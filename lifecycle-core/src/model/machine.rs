@@ -54,6 +54,32 @@ pub struct Machine {
     pub excluded: Option<Exclusion>,
     /// Name of the reservation that the machine belongs to. Only pools with the same `reservation` can allocate it.
     pub reservation: Option<String>,
+    /// The pool to which a plan has given the machine. While the machine is free and fits, that pool allocates it before
+    /// any machine that the plan did not name.
+    pub planned: Option<PlannedAllocation>,
+}
+
+/// The place of a machine among the allocations of a plan.
+#[data(Eq)]
+#[non_exhaustive]
+pub struct PlannedAllocation {
+    /// ID of the cluster.
+    pub cluster: Id,
+    /// ID of the pool.
+    pub pool: Id,
+    /// Position among the allocations. A pool allocates the machine with the lowest position first.
+    pub position: u32,
+}
+
+impl PlannedAllocation {
+    /// Creates the allocation at this position of a plan.
+    pub fn new(cluster: impl Into<Id>, pool: impl Into<Id>, position: u32) -> Self {
+        Self {
+            cluster: cluster.into(),
+            pool: pool.into(),
+            position,
+        }
+    }
 }
 
 /// A temporary ban on allocating a machine, set by the caller.
@@ -92,6 +118,7 @@ impl Machine {
             owner: None,
             excluded: None,
             reservation: None,
+            planned: None,
         }
     }
 

@@ -59,7 +59,7 @@ pub(crate) use finding::Findings;
 pub use finding::{Admission, Code, Finding, Refusal, Severity};
 pub(crate) use ids::sanitize_for_display;
 pub use ids::{Id, Rev, cluster_pool_key, is_id};
-pub use machine::{Constraint, Exclusion, Machine, Owner};
+pub use machine::{Constraint, Exclusion, Machine, Owner, PlannedAllocation};
 pub use machine_status::{MachineStatus, Power};
 pub use memory::{
     ClusterMemory, MachineMemory, MassFailure, Memory, NodeMemory, PoolMemory, RolloutMemory,

@@ -154,11 +154,26 @@ impl SubnetAddressBudget {
     }
 }
 
+fn planned_by_pool<'a>(
+    free: &[&'a Machine],
+) -> BTreeMap<(&'a str, &'a str), BTreeSet<(u32, usize)>> {
+    let mut by_pool: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for (i, machine) in free.iter().enumerate() {
+        if let Some(planned) = &machine.planned {
+            let of_pool = by_pool.entry((&*planned.cluster, &*planned.pool));
+            of_pool.or_default().insert((planned.position, i));
+        }
+    }
+    by_pool
+}
+
 pub(crate) struct Allocator<'f, 'a> {
     fleet: &'f Fleet<'a>,
     /// Free machines, best first: responsive BMC, then smallest, then fewest failures, then system ID.
     free: Vec<&'a Machine>,
     claims: Vec<MachineClaims>,
+    /// Free machines that a plan has named, by cluster and pool ID, in the order of the plan.
+    planned: BTreeMap<(&'a str, &'a str), BTreeSet<(u32, usize)>>,
     /// Free machines by failure domain, for each `spread_by` prefix.
     places: BTreeMap<Option<&'a str>, BTreeMap<FailureDomain<'a>, Vec<usize>>>,
     /// Matching machines, indexed by kind of pool.
@@ -205,6 +220,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         Self {
             fleet,
             claims: vec![MachineClaims::default(); free.len()],
+            planned: planned_by_pool(&free),
             free,
             places: BTreeMap::new(),
             fitting: fleet.kinds.iter().map(|_| None).collect(),
@@ -398,6 +414,25 @@ impl<'f, 'a> Allocator<'f, 'a> {
         known.free > if respects { others } else { 0 }
     }
 
+    /// Returns the first machine that a plan has given to the pool, and that the pool can still allocate.
+    fn next_planned_machine(
+        &self,
+        at: &RuleContext<'f, 'a>,
+        respects_reservations: bool,
+    ) -> Option<usize> {
+        let spec = at.pool.spec;
+        let own = self.reserves.get(&at.cluster.number);
+        let is_own = |i: &usize| own.is_some_and(|it| it.values().any(|set| set.contains(i)));
+        let is_available = |i: &usize| {
+            let claims = self.claims[*i];
+            let is_reserved_for_other = respects_reservations && claims.reserved && !is_own(i);
+            !claims.taken && !is_reserved_for_other && self.free[*i].fits(spec)
+        };
+
+        let planned = self.planned.get(&(at.cluster.id, &*spec.id))?;
+        planned.iter().map(|(_, i)| *i).find(is_available)
+    }
+
     /// Serves a demand with an `Allocate` action, or returns what is short.
     pub(crate) fn allocate_for_demand(
         &mut self,
@@ -418,7 +453,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
                 let free = self.best_per_domain(pool, except);
                 least_loaded_domain(self.domain_counts_mut(d.cluster_and_pool_index()), &free)
             });
-        let (_, i) = found.ok_or(ShortageReason::Machine)?;
+        let (_, best) = found.ok_or(ShortageReason::Machine)?;
+        let i = self.next_planned_machine(&at, respects).unwrap_or(best);
         let subnet = at.cluster.subnet_for_pool(pool.spec);
         if !self.has_free_address(d.cluster_at, subnet, respects) {
             return Err(ShortageReason::Address);

@@ -1,5 +1,7 @@
 //! The phases of a step in progress.
 
+mod without_nodes;
+
 use super::decision::{Action, MachineDecision, NextStep, Step};
 use super::escalation::{impossible_step_reason, next_automatic_step};
 use super::fence::{self, Fence};
@@ -70,10 +72,16 @@ impl AttemptRunner<'_, '_> {
         }
         let Attempt { step, trigger, .. } = self.attempt;
         // Once the machine is leaving, the progress of the rollout rules decides how long a one-shot run lasts.
-        self.decision.is_pending = self.attempt.phase != Phase::Leaving
-            || self.decision.action.is_some()
-            || self.machine.has_running_action()
-            || self.machine.membership == Membership::ReleaseFailed && step == Step::Redeploy;
+        let has_work_left = match self.pool.are_nodes_unknown {
+            true => self.awaits_power_on(),
+            false => {
+                self.attempt.phase != Phase::Leaving
+                    || self.machine.membership == Membership::ReleaseFailed
+                        && step == Step::Redeploy
+            }
+        };
+        self.decision.is_pending =
+            has_work_left || self.decision.action.is_some() || self.machine.has_running_action();
         if !matches!(self.attempt.phase, Phase::Finishing(_)) {
             let due_ms = Some(now_ms);
             self.decision.next = Some(NextStep {
@@ -147,6 +155,10 @@ impl AttemptRunner<'_, '_> {
     }
 
     fn evaluate_phase(&mut self) -> Transition {
+        if self.pool.are_nodes_unknown {
+            return self.evaluate_phase_without_nodes();
+        }
+
         match self.attempt.phase.clone() {
             Phase::Claimed => self.confirm_claim(),
             Phase::Draining => self.drain(),
@@ -432,11 +444,15 @@ impl AttemptRunner<'_, '_> {
         Enter(Phase::Booting)
     }
 
-    fn wait_until_ready(&mut self) -> Transition {
-        let (machine, now_ms) = (self.machine, self.pool.now_ms);
-        if machine.power == Power::On && self.decision.incident.shutdown.take().is_some() {
+    fn end_shutdown_if_on(&mut self) {
+        if self.machine.power == Power::On && self.decision.incident.shutdown.take().is_some() {
             self.decision.incident.begin_boot_wait();
         }
+    }
+
+    fn wait_until_ready(&mut self) -> Transition {
+        let machine = self.machine;
+        self.end_shutdown_if_on();
         let has_booted = match machine.has_readiness_check {
             // A node can still show its earlier readiness after a quick restart.
             true => self.attempt.boot_id.is_none() || self.has_rebooted(),
@@ -463,7 +479,12 @@ impl AttemptRunner<'_, '_> {
             }
             return Enter(Phase::Finishing(Ending::Failed(shorten_reason(&reason))));
         }
-        // A late shutdown, such as that of the test system, can follow the power-on.
+        self.power_on_after_late_shutdown()
+    }
+
+    /// A late shutdown, such as that of the test system, can follow the power-on.
+    fn power_on_after_late_shutdown(&mut self) -> Transition {
+        let (machine, now_ms) = (self.machine, self.pool.now_ms);
         let is_allowed = machine
             .reason_not_to_repair(self.attempt.trigger.is_request())
             .is_none();

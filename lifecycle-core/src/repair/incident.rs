@@ -304,13 +304,9 @@ impl Incident {
 
     /// Adds the time since the last failed health check, if a step could be tried at both checks.
     ///
-    /// After a long gap the count starts again, because the machine may have been healthy in between.
-    pub(super) fn accumulate_unhealthy_time(
-        &mut self,
-        reason: &str,
-        is_paused: bool,
-        now_ms: Millis,
-    ) {
+    /// After a gap of more than [`MAX_CHECK_GAP_MS`] the count starts again, because the machine may have been healthy
+    /// in between. [`decide`](super::decide) calls this itself; it is for delays that apply without a repair policy.
+    pub fn accumulate_unhealthy_time(&mut self, reason: &str, is_paused: bool, now_ms: Millis) {
         let is_recent = |at_ms: &Millis| is_within_duration(*at_ms, MAX_CHECK_GAP_MS + 1, now_ms);
         match self.checked_ms.filter(is_recent) {
             Some(checked_ms) if !self.is_paused && !is_paused => {
@@ -323,6 +319,11 @@ impl Incident {
             None => self.open(reason, now_ms),
         }
         (self.checked_ms, self.is_paused) = (Some(now_ms), is_paused);
+    }
+
+    /// Stops the count of unhealthy time until the next health check, because a check has been missed.
+    pub const fn pause_clock(&mut self) {
+        self.is_paused |= self.checked_ms.is_some();
     }
 
     /// Whether the two differ only in times that advance with every check.

@@ -23,6 +23,9 @@ pub struct Pool {
     pub is_paused: bool,
     /// Whether the cluster is replacing or adding machines that are not in `machines`. A rolling restart waits then.
     pub is_cluster_busy: bool,
+    /// Whether Kubernetes could not be read, so that no machine's health, node or labels are known. No step starts or
+    /// ends, and no time counts as unhealthy. A machine that a step has powered off is still powered on again.
+    pub are_nodes_unknown: bool,
     /// The times at which a rolling restart or a restart label may start to drain a healthy machine, in order and without
     /// overlaps. Default: always.
     pub maintenance_windows: Option<Vec<Opening>>,

@@ -36,10 +36,11 @@ pub(super) fn decide_for_member<'a>(
         false => member.decide(),
     }
     let mut decision = member.decision;
-    if matches!(
+    let has_node = matches!(
         machine.membership,
         Membership::InService | Membership::Leaving
-    ) {
+    );
+    if has_node && !pool.are_nodes_unknown {
         fence::update_fence_record(pool, machine, limits, &mut decision);
     }
     decision.incident.bind_to_installation(machine.installation);
@@ -124,6 +125,12 @@ impl MemberEvaluator<'_, '_> {
         }
         let has_attempt = self.decision.incident.attempt.is_some();
         match machine.membership {
+            Membership::Joining | Membership::Releasing | Membership::FailedToJoin
+                if pool.are_nodes_unknown =>
+            {
+                self.decision.incident = machine.incident.clone();
+                return;
+            }
             Membership::Joining | Membership::Releasing => {
                 return self.decide_joining_or_releasing();
             }
@@ -150,7 +157,9 @@ impl MemberEvaluator<'_, '_> {
             return;
         }
         let power_on_trigger = self.track_shutdown();
-        self.start_next_step();
+        if !pool.are_nodes_unknown {
+            self.start_next_step();
+        }
         if let Some(trigger) = power_on_trigger {
             self.power_on(trigger);
         }
@@ -226,13 +235,19 @@ impl MemberEvaluator<'_, '_> {
             due_ms: None,
         });
         self.decision.blocker = Some(Blocker::OtherController);
-        self.decision.is_pending =
-            self.pool.policy.repair.is_some() || self.machine.requested_ms.is_some();
+        self.decision.is_pending = match self.pool.are_nodes_unknown {
+            true => self.machine.power == Power::Off,
+            false => self.pool.policy.repair.is_some() || self.machine.requested_ms.is_some(),
+        };
     }
 
     /// Closes the incident of a healthy machine. Opens that of an unhealthy machine, or advances its clock.
     fn record_health(&mut self) {
         let (pool, machine) = (self.pool, self.machine);
+        if pool.are_nodes_unknown {
+            return self.decision.incident.pause_clock();
+        }
+
         let is_paused = self.pause_reason().is_some() || machine.label == Label::Restart;
         let incident = &mut self.decision.incident;
         match &machine.health_failure {
@@ -456,8 +471,10 @@ impl MemberEvaluator<'_, '_> {
         let (pool, incident) = (self.pool, &mut self.decision.incident);
         let attempt = Attempt::new(step, trigger, &pool.controller, pool.now_ms);
         incident.attempt = Some(Attempt { phase, ..attempt });
+        let is_off_by_repair = incident.shutdown.is_some() && self.machine.power == Power::Off;
         if let Some(reason) = &self.machine.health_failure
             && trigger != Trigger::Service
+            && (!is_off_by_repair || incident.reason.is_empty())
         {
             incident.reason = shorten_reason(reason);
         }

@@ -70,11 +70,18 @@ pub fn decide(pool: &Pool) -> Decision {
     for (index, machine) in order {
         let availability = limits.availability(machine);
         machines[index] = match machine.membership {
+            // The release of a replaced machine needs a drain.
+            Membership::Retiring(_) if pool.are_nodes_unknown => MachineDecision {
+                system_id: machine.system_id.clone(),
+                incident: machine.incident.clone(),
+                ..MachineDecision::default()
+            },
             Membership::Retiring(stage) => retirement::decide_retirement_step(pool, machine, stage),
             _ => member::decide_for_member(pool, machine, &mut limits),
         };
         machines[index].availability = availability;
-        machines[index].removes_fence = fence::must_remove_taint(machine);
+        machines[index].removes_fence =
+            !pool.are_nodes_unknown && fence::must_remove_taint(machine);
         machines[index].is_pending |= machines[index].removes_fence;
     }
     Decision {

@@ -222,6 +222,7 @@ impl<'w> KeyBuilder<'w> {
             owner,
             excluded,
             reservation,
+            planned,
         } = m;
         let mut h = DefaultHasher::new();
         let to = &mut h;
@@ -229,6 +230,9 @@ impl<'w> KeyBuilder<'w> {
         (cpu, mem_mib, disk_gb, tags, *power as u8).hash(to);
         let excluded = excluded.as_ref().map(|it| it.until_ms - self.w.now_ms);
         (excluded.filter(|left| *left > 0), reservation).hash(to);
+        if let Some(it) = planned {
+            (&it.cluster, &it.pool, it.position).hash(to);
+        }
         if let Some(o) = owner {
             let node = o
                 .node

@@ -8,6 +8,7 @@ mod display_names;
 mod maintenance;
 mod order;
 mod pace;
+mod planned_machines;
 mod random_fleets;
 mod random_worlds;
 mod remediation;

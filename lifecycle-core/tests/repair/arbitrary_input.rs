@@ -392,6 +392,23 @@ proptest! {
     }
 
     #[test]
+    fn unknown_nodes_start_no_step_count_no_time_and_disrupt_nothing(pool in arbitrary_pool()) {
+        let pool = Pool { are_nodes_unknown: true, ..pool };
+        for (machine, decision) in pool.machines.iter().zip(decide(&pool).machines) {
+            let (before, after) = (&machine.incident, &decision.incident);
+            let is_restoring = match decision.action {
+                None | Some(Action::PowerOn) => true,
+                Some(Action::StartTests) => machine.power == Power::Off || machine.tests == Tests::Failed,
+                Some(_) => false,
+            };
+            prop_assert!(is_restoring, "{:?}", decision.action);
+            prop_assert!(before.attempt.is_some() || after.attempt.is_none());
+            prop_assert!(before.leaving_step().is_some() || after.leaving_step().is_none());
+            prop_assert!([0, before.counted_ms].contains(&after.counted_ms));
+        }
+    }
+
+    #[test]
     fn decision_does_not_depend_on_the_order_of_the_machines(
         (pool, machines) in arbitrary_pool().prop_flat_map(|pool| (Just(pool.clone()), Just(pool.machines).prop_shuffle())),
     ) {

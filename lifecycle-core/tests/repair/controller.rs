@@ -115,6 +115,7 @@ fn observe(world: &World<'_>, controller: &Controller) -> (Pool, Vec<usize>) {
         stopped_controllers: world.known_stopped.iter().map(u32::to_string).collect(),
         is_paused: world.is_paused,
         is_cluster_busy: false,
+        are_nodes_unknown: false,
         maintenance_windows: world
             .window_closed_ms
             .map(|at_ms| vec![Opening::new(0, at_ms)]),
