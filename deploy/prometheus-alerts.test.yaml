@@ -131,6 +131,29 @@ tests:
                 No machine is repaired, and the machine metrics are out of date. Check the log of palette-maas for the
                 failing request, then the network path and the API key.
 
+  - name: unreadable Kubernetes alerts after twenty minutes, and an old successful read does not
+    interval: 1m
+    input_series:
+      - series: 'palette_maas_source_last_success_age_seconds{instance="lab:9090", source="kubernetes"}'
+        values: 0+60x30
+      - series: 'palette_maas_source_up{instance="lab:9090", source="kubernetes"}'
+        values: 1 0x29
+      - series: 'palette_maas_source_last_success_age_seconds{instance="idle:9090", source="kubernetes"}'
+        values: 0+60x30
+      - series: 'palette_maas_source_up{instance="idle:9090", source="kubernetes"}'
+        values: 1x30
+    alert_rule_test:
+      - {eval_time: 19m, alertname: PaletteMaasCannotReadKubernetes, exp_alerts: []}
+      - eval_time: 22m
+        alertname: PaletteMaasCannotReadKubernetes
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: 'lab:9090', source: kubernetes}
+            exp_annotations:
+              summary: palette-maas at lab:9090 cannot read the Kubernetes nodes
+              description: >-
+                No repair or rollout starts, and nodes may stay cordoned. Check the log of palette-maas for the failing
+                request, then the API server and the credentials in the kubeconfig.
+
   - name: a watch that cannot be scraped alerts after ten minutes
     interval: 1m
     input_series:

@@ -55,6 +55,21 @@ groups:
             No machine is repaired, and the machine metrics are out of date. Check the log of palette-maas for the
             failing request, then the network path and the API key.
 
+      # The second condition is for operations that read the Nodes only now and then.
+      - alert: PaletteMaasCannotReadKubernetes
+        expr: >-
+          palette_maas_source_last_success_age_seconds{source="kubernetes"} > 900
+          and
+          palette_maas_source_up{source="kubernetes"} == 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: palette-maas at {{ $labels.instance }} cannot read the Kubernetes nodes
+          description: >-
+            No repair or rollout starts, and nodes may stay cordoned. Check the log of palette-maas for the failing
+            request, then the API server and the credentials in the kubeconfig.
+
       - alert: PaletteMaasDown
         expr: up{job="palette-maas"} == 0 or absent(up{job="palette-maas"})
         for: 10m

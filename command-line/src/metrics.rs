@@ -1,6 +1,6 @@
 //! Serves `/metrics` for Prometheus and `/healthz` during `--watch`.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::convert::Infallible;
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicI64, AtomicU64};
@@ -85,6 +85,23 @@ struct CallLabels {
     outcome: String,
 }
 
+#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
+struct SourceLabels {
+    source: &'static str,
+}
+
+/// Returns the source whose state an API call shows. A watch checks its permissions before it reads the Nodes, so
+/// that check can show an outage, but not its end.
+fn source_of(operation: &str, is_success: bool) -> Option<&'static str> {
+    match operation {
+        "machine.list" => Some("maas"),
+        "machine.query_power_state" => Some("bmc"),
+        "kubernetes.nodes" => Some("kubernetes"),
+        "kubernetes.can" if !is_success => Some("kubernetes"),
+        _ => None,
+    }
+}
+
 /// The metrics of a running command.
 pub(crate) struct Metrics {
     registry: Registry,
@@ -97,6 +114,10 @@ pub(crate) struct Metrics {
     calls: Family<CallLabels, Counter>,
     durations: Histogram,
     age: Gauge<f64, AtomicU64>,
+    source_up: Family<SourceLabels, Gauge>,
+    source_age: Family<SourceLabels, Gauge<f64, AtomicU64>>,
+    /// When each source was last read successfully, or when its first read failed.
+    source_read_at: Mutex<BTreeMap<&'static str, Instant>>,
     /// Set by [`Metrics::select_machines_to_count`].
     counted: OnceLock<CountedMachines>,
     /// Held during a recount, so that a slow response cannot overwrite a newer count.
@@ -122,6 +143,9 @@ impl Metrics {
             calls: Family::default(),
             durations: Histogram::new(exponential_buckets(0.01, 4.0, 8)),
             age: Gauge::default(),
+            source_up: Family::default(),
+            source_age: Family::default(),
+            source_read_at: Mutex::default(),
             counted: OnceLock::new(),
             recount_lock: tokio::sync::Mutex::default(),
             gauges_lock: Mutex::default(),
@@ -160,6 +184,14 @@ impl Metrics {
         registry.register("call_duration_seconds", durations, self.durations.clone());
         let age = "Seconds since the last successful API call";
         registry.register("last_good_answer_age_seconds", age, self.age.clone());
+        let up = "1 if the last read of a source succeeded, otherwise 0";
+        registry.register("source_up", up, self.source_up.clone());
+        let age = "Seconds since the last successful read of a source";
+        registry.register(
+            "source_last_success_age_seconds",
+            age,
+            self.source_age.clone(),
+        );
         self
     }
 
@@ -282,6 +314,7 @@ impl Metrics {
         };
         self.calls.get_or_create(&call).inc();
         self.durations.observe(duration_ms / 1000.0);
+        self.record_source_read(operation, code.is_none());
         let mut last_call_at = self
             .last_call_at
             .lock()
@@ -289,6 +322,35 @@ impl Metrics {
         last_call_at.0 = Instant::now();
         if code.is_none() {
             last_call_at.1 = last_call_at.0;
+        }
+    }
+
+    fn record_source_read(&self, operation: &str, is_success: bool) {
+        let Some(source) = source_of(operation, is_success) else {
+            return;
+        };
+        self.source_up
+            .get_or_create(&SourceLabels { source })
+            .set(is_success.into());
+
+        let mut read_at = self
+            .source_read_at
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        if is_success || !read_at.contains_key(source) {
+            read_at.insert(source, Instant::now());
+        }
+    }
+
+    fn update_source_ages(&self) {
+        let read_at = self
+            .source_read_at
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        for (&source, at) in &*read_at {
+            self.source_age
+                .get_or_create(&SourceLabels { source })
+                .set(at.elapsed().as_secs_f64());
         }
     }
 
@@ -314,6 +376,7 @@ impl Metrics {
             }
             "/metrics" => {
                 self.age.set(succeeded_at.elapsed().as_secs_f64());
+                self.update_source_ages();
                 let _encoding = self.gauges_lock.lock();
                 let mut text = String::new();
                 let is_written = encode(&mut text, &self.registry).is_ok();
@@ -409,4 +472,34 @@ async fn serve_connection(stream: TcpStream, metrics: Arc<Metrics>) {
     http.keep_alive(false).max_buf_size(MAX_REQUEST_BYTES);
     let connection = http.serve_connection(TokioIo::new(stream), service);
     drop(tokio::time::timeout(CONNECTION_TIMEOUT, connection).await);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn kubernetes_state(metrics: &Metrics) -> (i64, Instant) {
+        let source = "kubernetes";
+        let is_up = metrics
+            .source_up
+            .get_or_create(&SourceLabels { source })
+            .get();
+        (is_up, metrics.source_read_at.lock().unwrap()[source])
+    }
+
+    #[test]
+    fn only_a_read_of_the_nodes_ends_an_outage_of_kubernetes() {
+        let metrics = Metrics::new();
+        metrics.record_source_read("kubernetes.nodes", true);
+        let (_, succeeded_at) = kubernetes_state(&metrics);
+
+        metrics.record_source_read("kubernetes.can", false);
+        for other in ["machine.list", "kubernetes.can", "kubernetes.list"] {
+            metrics.record_source_read(other, true);
+        }
+        assert_eq!(kubernetes_state(&metrics), (0, succeeded_at));
+
+        metrics.record_source_read("kubernetes.nodes", true);
+        assert_eq!(kubernetes_state(&metrics).0, 1);
+    }
 }

@@ -110,6 +110,10 @@ async fn watch_mode_serves_metrics_that_contain_no_hostnames() {
         metrics.contains("palette_maas_calls_total{operation=\"machine.deploy\",outcome=\"ok\"} 2"),
         "{metrics}"
     );
+    assert!(
+        metrics.contains("palette_maas_source_up{source=\"maas\"} 1"),
+        "{metrics}"
+    );
     let none_failed = "palette_maas_failures_total{code=\"MACHINE_FAILED\"} 0";
     assert!(metrics.contains(none_failed), "{metrics}");
     assert!(
