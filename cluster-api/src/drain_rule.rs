@@ -58,10 +58,12 @@ struct ScopedSelector {
     outer: LabelSelector,
 }
 
-/// An empty selector matches everything.
+/// A Kubernetes label selector. An empty selector matches everything.
+#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-struct LabelSelector {
+#[non_exhaustive]
+pub struct LabelSelector {
     match_labels: Labels,
     match_expressions: Vec<Expression>,
 }
@@ -96,7 +98,8 @@ impl Expression {
 }
 
 impl LabelSelector {
-    fn matches(&self, labels: &Labels) -> bool {
+    /// Returns whether it selects an object with these labels.
+    pub fn matches(&self, labels: &Labels) -> bool {
         let mut wanted = self.match_labels.iter();
         wanted.all(|(key, value)| labels.get(key) == Some(value))
             && self.match_expressions.iter().all(|it| it.matches(labels))

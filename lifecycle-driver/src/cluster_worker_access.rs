@@ -46,6 +46,15 @@ pub(crate) struct ManagedWorkers {
 impl ManagedWorkers {
     pub(crate) const DEFAULT_DRAIN_DEADLINE_S: u32 = 900;
 
+    /// Returns the worker pools. Their size is zero, because the cluster adds and removes their machines.
+    pub(crate) fn to_pool_specs(&self) -> Vec<lifecycle_core::PoolSpec> {
+        let to_spec = |(name, drain_deadline_s): (&String, &u32)| lifecycle_core::PoolSpec {
+            drain_deadline_s: *drain_deadline_s,
+            ..lifecycle_core::PoolSpec::worker(name, 0)
+        };
+        self.pools.iter().map(to_spec).collect()
+    }
+
     /// Returns the worker on a machine, unless it is stranded.
     pub(crate) fn find_worker(&self, system_id: &str) -> Option<&ManagedWorker> {
         let mut workers = self.workers.iter();

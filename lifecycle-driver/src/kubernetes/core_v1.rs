@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use cluster_api::drain_rule::LabelSelector;
 use http::Method;
 use jiff::Timestamp;
 use lifecycle_core::Tri;
@@ -146,9 +147,25 @@ struct EvictionStatus {
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-struct DisruptionBudget {
-    metadata: Metadata,
+pub(crate) struct DisruptionBudget {
+    pub(crate) metadata: Metadata,
+    spec: DisruptionBudgetSpec,
     status: DisruptionBudgetStatus,
+}
+
+impl DisruptionBudget {
+    /// In `policy/v1`, an absent selector selects no pod, and an empty one all pods of the namespace.
+    pub(crate) fn selects(&self, pod: &Pod) -> bool {
+        let selector = self.spec.selector.as_ref();
+        pod.metadata.namespace == self.metadata.namespace
+            && selector.is_some_and(|it| it.matches(&pod.metadata.labels))
+    }
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+struct DisruptionBudgetSpec {
+    selector: Option<LabelSelector>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -316,15 +333,15 @@ impl ApiServer {
         ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)
     }
 
-    /// Returns `namespace/name` of each disruption budget that allows no eviction now. A user who may not list budgets
+    /// Returns each disruption budget that allows no eviction now. A user who may not list budgets
     /// learns of them from rejected evictions.
-    pub(crate) async fn list_blocking_pdbs(&self) -> Result<Vec<String>, Error> {
+    pub(crate) async fn list_blocking_pdbs(&self) -> Result<Vec<DisruptionBudget>, Error> {
         let path = "/apis/policy/v1/poddisruptionbudgets";
         let budgets: Option<Vec<DisruptionBudget>> =
             self.list_if_permitted("kubernetes.budgets", path).await?;
         let mut budgets = budgets.unwrap_or_default();
         budgets.retain(|it| it.status.expected_pods > 0 && it.status.disruptions_allowed == 0);
-        Ok(budgets.iter().map(|it| it.metadata.full_name()).collect())
+        Ok(budgets)
     }
 
     pub(crate) async fn patch_node(&self, node: &Node, change: &Value) -> Result<(), Error> {

@@ -56,6 +56,7 @@ pub(super) async fn run_apply(
     purpose: Purpose,
     report: &Reporter,
 ) -> Result<AppliedPools, Error> {
+    let ctx = &ctx.for_command();
     let file = &*resolve_images_and_sizes(ctx, file).await?;
     check_user_data_size(file)?;
     let mut desired = DesiredState::from_file(file)?;
@@ -73,6 +74,7 @@ pub(super) async fn run_apply(
         .lease
         .set_start_time(report.to_server_time_ms(started));
     state.observer.set_initial_machines(&snapshot);
+    state.candidates.follow_plan(name, &preview.plan);
     state.drift = check_limits(ctx, file, purpose, &preview, &snapshot)?;
     if purpose != Purpose::Apply {
         state.limiter.ignore_document_max_lost();

@@ -5,7 +5,9 @@
 
 use std::collections::BTreeSet;
 
-use maas_client::{IpAddressFilter, Link, LinkMode, Machine, ReleaseIpAddress, ReserveIpAddress};
+use maas_client::{
+    IpAddressFilter, Link, LinkMode, Machine, NodeStatus, ReleaseIpAddress, ReserveIpAddress,
+};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
 use super::context::Context;
@@ -104,13 +106,21 @@ pub(super) async fn reserve_unassigned_ips(
         write_ip_annotation(ctx, machine, RESERVED_ADDRESSES, reserved.clone()).await?;
         let message = format!("IP address {address} is now reserved, because {name} still uses it");
         let warning = Problem::warning(ADDRESS_RESERVED, message)
-            .with_evidence("cause", "MAAS released the address after a failed test")
+            .with_evidence("cause", cause_of_lost_address(machine))
             .hint(format!(
                 "redeploy {name} to restore its address and DNS record in MAAS"
             ));
         report.warn(warning.arg("machine", &**name));
     }
     Ok(())
+}
+
+/// MAAS also releases the addresses of a Broken machine, and a Deployed machine shows neither cause.
+fn cause_of_lost_address(machine: &Machine) -> &'static str {
+    match machine.status {
+        NodeStatus::FailedTesting => "MAAS released the address after a failed test",
+        _ => "MAAS released the address while the machine was off and not Deployed",
+    }
 }
 
 async fn reserve_ip(ctx: &Context, machine: &Machine, address: &str) -> Result<(), Error> {
@@ -138,7 +148,7 @@ async fn reserve_ip(ctx: &Context, machine: &Machine, address: &str) -> Result<(
     ];
     Err(Error::new(ErrorKind::StateConflict, message)
         .with_evidence("cause", error.message())
-        .with_evidence("note", "MAAS released the address after a failed test")
+        .with_evidence("note", cause_of_lost_address(machine))
         .with_hint(hint))
 }
 

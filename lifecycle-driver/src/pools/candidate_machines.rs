@@ -7,13 +7,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use lifecycle_core::{ClusterSpec, Code, Erase, Millis, Rev, Verb, World};
+use lifecycle_core::{
+    Action, ClusterSpec, Code, Erase, Millis, Plan, PlannedAllocation, Rev, Verb, World,
+};
 use maas_client::{DeployFacts, DeployOptions, Machine, NodeStatus, reserved_by};
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
 use super::desired_state::deploy_options;
-use super::protection::obstacles::has_unreported_hardware;
+use super::protection::obstacles::{has_unreported_hardware, is_uncommissioned_vm};
 use super::protection::state::Protections;
 use super::snapshot::Snapshot;
 use super::store::annotations::{LEAVING, REMOVED, REVISION, pool_tag};
@@ -44,9 +46,36 @@ pub(super) struct Candidates {
     destructively_tested: BTreeSet<String>,
     /// The number of refused deployments, by system ID.
     deploy_errors: BTreeMap<String, u32>,
+    /// The machines that the plan of this run allocates, by system ID.
+    planned: BTreeMap<String, PlannedAllocation>,
 }
 
 impl Candidates {
+    /// Makes the run allocate the machines that its plan has named, as long as they are free.
+    pub(super) fn follow_plan(&mut self, name: &str, plan: &Plan) {
+        let actions = plan.steps.iter().flat_map(|step| &step.actions);
+        for (position, action) in (0..).zip(actions) {
+            if let (Verb::Allocate { system_id, .. }, Some(pool)) = (&action.verb, action.pool()) {
+                self.planned
+                    .entry(system_id.clone())
+                    .or_insert_with(|| PlannedAllocation::new(name, pool, position));
+            }
+        }
+    }
+
+    /// Ends the precedence of the machines that are about to be deployed, so that one that fails is not tried first again.
+    pub(super) fn forget_planned_allocations(&mut self, actions: &[Action]) {
+        for action in actions {
+            if let Verb::Deploy { system_id, .. } = &action.verb {
+                self.planned.remove(system_id);
+            }
+        }
+    }
+
+    pub(super) fn planned_allocation(&self, system_id: &str) -> Option<PlannedAllocation> {
+        self.planned.get(system_id).cloned()
+    }
+
     pub(super) fn unusable_reasons(&self) -> impl Iterator<Item = String> {
         self.unusable.iter().map(|(reason, hostnames)| {
             let names = Vec::from_iter(hostnames.iter().cloned());
@@ -220,6 +249,12 @@ impl PoolRequirements<'_> {
         match candidate.leaving_pool {
             Some(_) if has_unreported_hardware(machine) => {
                 return Some("MAAS has not commissioned it, and releases it to New".to_owned());
+            }
+            Some(_) if is_uncommissioned_vm(machine) => {
+                return Some(
+                    "MAAS has not commissioned this VM, and deletes it or releases it to New"
+                        .to_owned(),
+                );
             }
             // A member whose kept disks cannot be identified is not released.
             Some(pool) if pool == self.pool.name => return candidate.unusable_reason(self),

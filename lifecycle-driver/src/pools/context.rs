@@ -10,6 +10,7 @@ use sdk_transport::{Clock, Error, ErrorKind};
 
 use super::hooks::Hooks;
 use super::store::adopted_members::AdoptedMembers;
+use super::store::known_members::KnownMembers;
 use super::store::ownership::Identity;
 use crate::calendar::Calendar;
 use crate::holders::ClaimSource;
@@ -30,6 +31,7 @@ pub(crate) struct Context {
     pub(crate) maas: Client,
     pub(super) identity: Identity,
     pub(super) adopted: AdoptedMembers,
+    pub(super) known_members: KnownMembers,
     pub(super) clock: Clock,
     pub(super) policy: Policy,
     pub(crate) watch: WatchOptions,
@@ -52,6 +54,7 @@ impl Context {
             clock: maas.server_clock(),
             identity: Identity::new(maas.clone()),
             adopted: AdoptedMembers::default(),
+            known_members: KnownMembers::default(),
             maas,
             policy: Policy::for_machine_pools(false),
             watch: WatchOptions::default(),
@@ -61,6 +64,14 @@ impl Context {
             ignores_windows: false,
             forecast: Forecast::default(),
             clusters: None,
+        }
+    }
+
+    /// Returns the context of one command, which searches the region for its members only once.
+    pub(super) fn for_command(&self) -> Self {
+        Self {
+            known_members: self.known_members.for_command(),
+            ..self.clone()
         }
     }
 

@@ -22,6 +22,7 @@ use super::preview::preview_apply;
 use super::reconcile_state::ReconcileState;
 use super::reconciler::{cancel_vetoed_drains, execute_plan, persist_state, sleep_until_next_poll};
 use super::release_limit::plan_without_repairs;
+use super::repair::outage::is_kubernetes_error;
 use super::repair::state::Repairs;
 use super::skipped_machines::skipped_machine_warnings;
 use super::snapshot::Snapshot;
@@ -97,7 +98,7 @@ pub(super) async fn run_continuously(
 ) -> Result<(), Error> {
     let ctx = &Context {
         mode: Mode::Continuous,
-        ..ctx.clone()
+        ..ctx.for_command()
     };
     let mut reconciler = ContinuousReconciler {
         ctx,
@@ -144,6 +145,19 @@ impl ContinuousReconciler<'_> {
         cancel_vetoed_drains(self.ctx, &desired, &mut self.state, report).await;
         self.desired = Some(desired);
         Ok(())
+    }
+
+    /// Continues the steps that need only MAAS, while the document cannot be validated against Kubernetes.
+    async fn restore_service_after(&mut self, error: &Error, report: &Reporter) {
+        if is_kubernetes_error(error)
+            && let Ok(desired) = DesiredState::from_file(&self.loaded.0)
+        {
+            let repairs = &mut self.state.repairs;
+            repairs.load_policies(&desired);
+            repairs
+                .restore_service_after(error, self.ctx, &desired, report)
+                .await;
+        }
     }
 
     /// Returns the value of a phase that succeeded. A failure is reported, and ends the tick.
@@ -249,6 +263,7 @@ impl ContinuousReconciler<'_> {
                 }
                 self.state.lease.reset_controller_id();
                 self.state.observer.cache.invalidate();
+                self.ctx.known_members.forget();
                 self.state.reported.clear();
                 (self.loaded, self.desired, self.failures) = (now, None, 0);
                 self.reported.clear();
@@ -272,6 +287,10 @@ impl ContinuousReconciler<'_> {
         } else {
             self.warn_once(error, "retrying automatically", report);
             self.has_reported_failure = true;
+        }
+        // Members may have lost their agent name while MAAS could not be read.
+        if !is_kubernetes_error(error) {
+            self.ctx.known_members.forget();
         }
         // Load the referenced files again, because they may have been corrected.
         self.desired = None;
@@ -322,6 +341,10 @@ impl Reconciler for ContinuousReconciler<'_> {
             self.reload_document(report);
         }
         let result = Box::pin(self.begin_iteration(report)).await;
+        if let Err(error) = &result {
+            self.state.readiness.pause_clocks();
+            Box::pin(self.restore_service_after(error, report)).await;
+        }
         self.report_if_error(result, report);
         Ok(())
     }
@@ -397,6 +420,13 @@ impl Reconciler for ContinuousReconciler<'_> {
     }
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, report: &Reporter) {
+        if self.state.repairs.is_restoring_service() {
+            return self
+                .state
+                .repairs
+                .sleep(clock, options.poll_interval())
+                .await;
+        }
         let Some(plan) = self.last.take() else {
             let delay = options.poll_interval() * 2_u32.pow(self.failures.saturating_sub(1));
             let sleep = clock.sleep(delay.min(MAX_BACKOFF));

@@ -67,8 +67,10 @@ impl MachineLists {
         name: &str,
         spec: Option<&ClusterSpec>,
     ) -> Result<Self, Error> {
-        let mut lists = Self::read_active_members(ctx, name, None, None).await?;
+        let known = ctx.known_members.system_ids(name);
+        let mut lists = Self::read_active_members(ctx, name, None, known.as_ref()).await?;
         lists.add_releasing_members(ctx, name, None).await?;
+        ctx.known_members.add(name, ids_of(&lists.claimed));
         if let Some(spec) = spec {
             lists.free = list_free_machines(ctx, spec).await?;
         }
@@ -325,7 +327,11 @@ impl MachineCache {
         );
         let only = (is_recent && self.lists.claimed.len() > SHORT_LIST).then_some(&self.changed);
         let known = ids_of(&self.lists.claimed);
-        let earlier = (self.lists.at_ms != 0).then_some(&known);
+        let found_by_command = ctx.known_members.system_ids(name);
+        let earlier = match self.lists.at_ms {
+            0 => found_by_command.as_ref(),
+            _ => Some(&known),
+        };
         let mut fresh = MachineLists::read_active_members(ctx, name, only, earlier).await?;
         let missing = only.unwrap_or(&known) - &ids_of(&fresh.claimed);
         let is_restricted = only.is_some() || activity == Activity::AtRest;
@@ -333,6 +339,10 @@ impl MachineCache {
             .add_releasing_members(ctx, name, is_restricted.then_some(&missing))
             .await?;
         merge_machines(&mut self.lists.claimed, only, fresh.claimed);
+        // A list that follows no search must not keep the next read from searching.
+        if found_by_command.is_some() {
+            ctx.known_members.add(name, ids_of(&self.lists.claimed));
+        }
         self.lists.at_ms = fresh.at_ms;
         self.unconfirmed = only.map(|read| &known - read).unwrap_or_default();
         if only.is_none() {

@@ -38,7 +38,26 @@ impl Observation {
 }
 
 /// Reads a snapshot, renews leases and restores annotations, then reads what the snapshot lacks.
+///
+/// A failure stops the clocks of unready machines. If Kubernetes has failed, the steps that need only MAAS continue.
 pub(super) async fn observe_and_sync(
+    ctx: &Context,
+    desired: &DesiredState,
+    state: &mut ReconcileState,
+    report: &Reporter,
+) -> Result<Box<Observation>, Error> {
+    let result = Box::pin(observe_all_sources(ctx, desired, state, report)).await;
+    if let Err(error) = &result {
+        state.readiness.pause_clocks();
+        let repairs = &mut state.repairs;
+        repairs
+            .restore_service_after(error, ctx, desired, report)
+            .await;
+    }
+    result
+}
+
+async fn observe_all_sources(
     ctx: &Context,
     desired: &DesiredState,
     state: &mut ReconcileState,
@@ -234,7 +253,13 @@ impl Sync<'_> {
         let checks = state
             .readiness
             .find_unready_members(tick, &mut state.hooks, &repaired_pools);
-        self.snapshot.unready = checks.await;
+        let mut unready = checks.await;
+        let is_held = is_paused(desired, &self.snapshot)
+            || state.memory.is_circuit_breaker_open(&self.snapshot);
+        state
+            .readiness
+            .advance_clocks(&mut unready, is_held, self.snapshot.at_ms);
+        self.snapshot.unready = unready;
         let are_nodes_stale = report.now_ms() - checks_started_ms > STALE_SNAPSHOT_MS;
         if report.now_ms() - started_ms > STALE_SNAPSHOT_MS {
             let fresh = Box::pin(state.observer.read_snapshot(ctx, desired)).await?;

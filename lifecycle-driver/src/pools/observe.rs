@@ -112,6 +112,18 @@ pub(super) async fn read_snapshot_with_nodes(
     ctx: &Context,
     desired: &DesiredState,
 ) -> Result<Snapshot, Error> {
+    let mut snapshot = read_snapshot_without_nodes(ctx, desired).await?;
+    if let Some(api) = &desired.kubernetes {
+        snapshot.workers =
+            Some(read_worker_nodes(api, &snapshot, desired.document.as_ref()).await?);
+    }
+    Ok(snapshot)
+}
+
+pub(super) async fn read_snapshot_without_nodes(
+    ctx: &Context,
+    desired: &DesiredState,
+) -> Result<Snapshot, Error> {
     let name = &desired.spec.id;
     let mut snapshot = match &desired.manager {
         Some(manager) => read_cluster_workers(ctx, name, &**manager).await?,
@@ -119,10 +131,6 @@ pub(super) async fn read_snapshot_with_nodes(
     };
     if desired.manager.is_none() && !desired.is_deletion {
         observe_pause_tag(ctx, &mut snapshot).await?;
-    }
-    if let Some(api) = &desired.kubernetes {
-        snapshot.workers =
-            Some(read_worker_nodes(api, &snapshot, desired.document.as_ref()).await?);
     }
     Ok(snapshot)
 }

@@ -88,6 +88,7 @@ impl StateChanges {
     pub(super) fn apply(self, plan: &TickPlan, state: &mut ReconcileState) {
         state.repairs.latest = self.repairs;
         self.restrictions.apply(state);
+        state.candidates.forget_planned_allocations(&plan.actions);
         state.limiter = self.limiter;
         state.drift = self.drift;
         state

@@ -35,9 +35,20 @@ pub(super) fn add_replacement_causes(
             continue;
         };
         let deployments = by_pool.get(&Some(&*pool.name)).into_iter().flatten();
-        let causes = BTreeSet::from_iter(
-            deployments.flat_map(|it| replacement_causes(pool, user_data.get(&pool.name), it)),
-        );
+        let (unknown, known): (Vec<&Deployment>, Vec<_>) =
+            deployments.copied().partition(|it| it.image.is_empty());
+        let causes_of = |deployments: Vec<&Deployment>| {
+            let each = deployments.into_iter();
+            BTreeSet::from_iter(
+                each.flat_map(|it| replacement_causes(pool, user_data.get(&pool.name), it)),
+            )
+        };
+
+        // A machine whose OS MAAS has forgotten yields only a list of candidates, which the other machines may settle.
+        let mut causes = causes_of(known);
+        let mut candidates = causes_of(unknown);
+        candidates.retain(|it| !causes.iter().any(|cause| it.contains(cause)));
+        causes.extend(candidates);
         figures.replaced_because =
             (!causes.is_empty()).then(|| causes.into_iter().map(str::to_owned).collect());
     }

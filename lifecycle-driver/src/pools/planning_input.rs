@@ -109,6 +109,7 @@ fn to_world(
     for machine in &snapshot.machines {
         let mut observed = to_engine_machine(machine);
         observed.owner = snapshot.owners.get(&machine.system_id).cloned();
+        observed.planned = state.candidates.planned_allocation(&machine.system_id);
         if let Some(owner) = &observed.owner {
             let pool = owner.pool.as_ref().and_then(|it| spec.pool(it));
             let must_leave = machine.workload_annotations.contains_key(REMOVED)
@@ -198,7 +199,7 @@ fn reallocation_exclusion(snapshot: &Snapshot, machine: &Machine) -> Option<Excl
         return Some(exclusion(removal_reason(annotations), since));
     }
     let unready = snapshot.unready.get(&machine.system_id);
-    let unready = unready.filter(|it| it.needs_different_machine(snapshot.at_ms))?;
+    let unready = unready.filter(|it| it.needs_different_machine())?;
     Some(exclusion(unready_reason(unready), snapshot.at_ms))
 }
 
@@ -216,7 +217,7 @@ fn to_engine_node(
     let ambiguity = find_ambiguity(snapshot, &machine.system_id);
     // A machine whose Node is uncertain may be ready, so its deadlines do not apply.
     let timed = unready.filter(|_| ambiguity.is_none());
-    let overdue = timed.filter(|it| it.must_be_replaced(snapshot.at_ms));
+    let overdue = timed.filter(|it| it.must_be_replaced());
     let incident = repair_incident(machine);
     node.must_go = if annotations.contains_key(REMOVED) {
         Some(removal_reason(annotations))

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use futures_util::future::{join_all, select_ok};
+use lifecycle_core::repair::Incident;
 use lifecycle_core::{Millis, Owner};
 use maas_client::Machine;
 use sdk_transport::Error;
@@ -22,6 +23,7 @@ use crate::status::machine_label;
 use crate::{ObservedNode, simulated_host};
 
 pub(crate) const AWAITS_HOOK: &str = "the `after_deploy` hook has not succeeded yet";
+const MAX_CLOCK_POLL_INTERVAL: Duration = Duration::from_secs(120);
 const PORT_TIMEOUT: Duration = Duration::from_secs(5);
 /// MAAS and Kubernetes are read again if the ready checks take longer than this.
 pub(super) const STALE_SNAPSHOT_MS: Millis = 60_000;
@@ -30,11 +32,50 @@ pub(super) const STALE_SNAPSHOT_MS: Millis = 60_000;
 pub(super) struct Readiness {
     /// Deployed machines that are not ready, by system ID.
     unready: BTreeMap<String, Unready>,
+    /// The clocks of those that `replace_after_s` applies to. They count by the rules of a repair's clock.
+    clocks: BTreeMap<String, Incident>,
+    /// Whether a machine will be replaced if it stays unready.
+    is_counting: bool,
 }
 
 impl Readiness {
     pub(super) fn is_waiting_for_any_machine(&self, now: Millis) -> bool {
-        self.unready.values().any(|it| !it.is_overdue(now))
+        self.is_counting || self.unready.values().any(|it| !it.is_overdue(now))
+    }
+
+    /// Counts the time since the last check towards each machine's replacement, unless the pools are held.
+    pub(super) fn advance_clocks(
+        &mut self,
+        unready: &mut BTreeMap<String, Unready>,
+        is_held: bool,
+        now_ms: Millis,
+    ) {
+        let mut previous = std::mem::take(&mut self.clocks);
+        self.is_counting = false;
+
+        let replaceable = unready
+            .iter_mut()
+            .filter(|(_, it)| it.on_timeout != TimeoutAction::Keep);
+        for (system_id, state) in replaceable {
+            let mut clock = previous.remove(system_id).unwrap_or_default();
+            clock.accumulate_unhealthy_time(&state.reason, is_held, now_ms);
+            state.counted_ms = clock.counted_ms;
+            self.is_counting |= !is_held && !state.must_be_replaced();
+            self.clocks.insert(system_id.clone(), clock);
+        }
+    }
+
+    /// Stops the clocks until the next check, because one has been missed.
+    pub(super) fn pause_clocks(&mut self) {
+        self.clocks.values_mut().for_each(Incident::pause_clock);
+    }
+
+    /// Shortens a poll interval that would restart the clocks at every check.
+    pub(super) fn limit_poll_interval(&self, interval: Duration) -> Duration {
+        match self.clocks.is_empty() {
+            true => interval,
+            false => interval.min(MAX_CLOCK_POLL_INTERVAL),
+        }
     }
 
     /// Runs the ready checks, and returns the deployed machines that are not ready. `repaired_pools` are the pools for
@@ -79,6 +120,7 @@ impl Readiness {
                     reason,
                     since_ms: previous.map_or(snapshot.at_ms, |previous| previous.since_ms),
                     within_ms: Millis::from(within_s) * 1000,
+                    counted_ms: 0,
                     on_timeout: match (replace_after_s, &template.pool_tag) {
                         (None, _) => TimeoutAction::Keep,
                         (Some(_), Some(_)) => TimeoutAction::Redeploy,

@@ -155,7 +155,10 @@ pub(super) async fn sleep_until_next_poll(
             state.has_pending_work(ctx, repairs, report.now_ms()) || repairs.is_pending();
         let must_poll = has_work || !is_waiting_for_maas;
         for _ in 0..checks {
-            let interval = ctx.watch.poll_interval() / checks;
+            let interval = state
+                .readiness
+                .limit_poll_interval(ctx.watch.poll_interval())
+                / checks;
             let sleep = state.repairs.sleep(&ctx.clock, interval);
             state.hooks.run_hooks_during_sleep(sleep, report).await;
             if must_poll && !awaits_redeploy {
@@ -197,6 +200,7 @@ impl<'a> PoolsReconciler<'a> {
     pub(super) async fn run(&mut self, report: &Reporter) -> Result<Box<TickPlan>, Error> {
         let (ctx, desired) = (self.ctx, self.desired);
         let outcome = Box::pin(reconcile(self, &ctx.clock, &ctx.watch, report)).await;
+        let outcome = outcome.map_err(|it| self.state.repairs.add_machines_out_of_service(it));
         if outcome.is_err() && self.state.lease.are_pools_deleted_by_other() {
             let (lease, releases) = (&mut self.state.lease, &mut self.state.releases);
             let cleanup = release_machines_of_deleted_pools(ctx, desired, lease, releases, report);
@@ -312,7 +316,9 @@ impl Reconciler for PoolsReconciler<'_> {
             .state
             .powered_on_ms
             .is_some_and(|at_ms| self.ctx.now_ms() - at_ms < BOOT_GRACE_MS);
-        is_worth_retrying(error) || is_booting && error.code() == OTHER_CLUSTER
+        is_worth_retrying(error)
+            || is_booting && error.code() == OTHER_CLUSTER
+            || self.state.repairs.must_outlast(error)
     }
 
     async fn sleep(&mut self, _: &Clock, _: &WatchOptions, report: &Reporter) {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
-use lifecycle_core::{ClusterSpec, PoolSpec};
+use lifecycle_core::ClusterSpec;
 use maas_client::Client;
 use sdk_transport::{Error, ErrorKind};
 use tokio::sync::mpsc::UnboundedReceiver;
@@ -157,11 +157,7 @@ impl ServiceTargets {
         let workers = manager.workers(cluster).await?;
         let kubeconfig = manager.kubeconfig(cluster).await?;
         let mut spec = ClusterSpec::new(&**cluster);
-        for (name, drain_deadline_s) in workers.pools {
-            let mut pool = PoolSpec::worker(name, 0);
-            pool.drain_deadline_s = drain_deadline_s;
-            spec.workers.push(pool);
-        }
+        spec.workers = workers.to_pool_specs();
         let api_server = ApiServer::from_kubeconfig_text(cluster, kubeconfig.expose())?;
         Ok(DesiredState {
             kubernetes: Some(api_server),

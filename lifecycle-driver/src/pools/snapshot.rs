@@ -50,6 +50,8 @@ pub(super) struct Snapshot {
     pub(super) tagged_for_maintenance: BTreeSet<String>,
     /// The Kubernetes Nodes, if the machines are workers of a cluster.
     pub(super) workers: Option<Workers>,
+    /// Whether the machines are workers of a cluster whose Nodes could not be read.
+    pub(super) are_nodes_unknown: bool,
     /// In-use machines whose pool is unknown, by system ID. They are never changed.
     pub(super) unassigned: BTreeMap<String, Machine>,
     /// The owner annotations that the Kubernetes Nodes of disowned machines still have.
@@ -345,8 +347,16 @@ impl Snapshot {
         }
         match self.unready.get(&machine.system_id) {
             Some(unready) => Some(unready.reason.clone()),
-            None => last_stored_health_check_failure(machine).filter(|_| !self.has_ready_results),
+            None if self.has_ready_results || self.is_stored_failure_refuted(machine) => None,
+            None => last_stored_health_check_failure(machine),
         }
+    }
+
+    /// Whether the machine's incident says that its Node is NotReady, and the Node is Ready.
+    pub(super) fn is_stored_failure_refuted(&self, machine: &Machine) -> bool {
+        self.workers.as_ref().is_some_and(|workers| {
+            workers.has_recovered_from(&machine.system_id, &repair_incident(machine).reason)
+        })
     }
 
     pub(super) fn members(&self) -> impl Iterator<Item = (&Machine, &Owner)> {
@@ -645,6 +655,8 @@ pub(super) struct Unready {
     pub(super) reason: String,
     pub(super) since_ms: Millis,
     pub(super) within_ms: Millis,
+    /// The part of the time since `since_ms` that counts towards a replacement.
+    pub(super) counted_ms: Millis,
     /// Applies when that time is over, if the machine was ready before.
     pub(super) on_timeout: TimeoutAction,
 }
@@ -656,6 +668,7 @@ impl Unready {
             reason,
             since_ms,
             within_ms: Millis::MAX,
+            counted_ms: 0,
             on_timeout: TimeoutAction::Keep,
         }
     }
@@ -668,13 +681,13 @@ impl Unready {
         now.saturating_sub(self.since_ms) >= self.within_ms
     }
 
-    pub(super) fn must_be_replaced(&self, now: Millis) -> bool {
-        self.on_timeout != TimeoutAction::Keep && self.is_overdue(now)
+    pub(super) fn must_be_replaced(&self) -> bool {
+        self.on_timeout != TimeoutAction::Keep && self.counted_ms >= self.within_ms
     }
 
     /// Whether the pool must replace the machine with a different one.
-    pub(super) fn needs_different_machine(&self, now: Millis) -> bool {
-        self.on_timeout == TimeoutAction::Replace && self.is_overdue(now)
+    pub(super) fn needs_different_machine(&self) -> bool {
+        self.on_timeout == TimeoutAction::Replace && self.must_be_replaced()
     }
 }
 

@@ -33,7 +33,7 @@ use crate::Purpose;
 use crate::document::pools_of;
 use crate::inventory::cache::EventCursor;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
-use crate::status::repairs::with_fence_state;
+use crate::status::repairs::{repair_incident, with_fence_state};
 use crate::{Status, WatchOptions};
 
 pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Status, Error> {
@@ -75,6 +75,15 @@ pub(super) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Resu
             it.hostname == repair.name && it.decision.incident.fence != it.input.incident.fence
         }) {
             repair.reason = with_fence_state(plan.reason(), &plan.decision.incident.fence);
+        }
+
+        let mut members = snapshot.member_machines();
+        if let Some(machine) = members.find(|it| it.hostname == repair.name)
+            && snapshot.health_failure(machine).is_none()
+            && snapshot.is_stored_failure_refuted(machine)
+        {
+            let reason = "its node is Ready, but the repair has not ended".to_owned();
+            repair.reason = with_fence_state(reason, &repair_incident(machine).fence);
         }
     }
     let opens_ms = match repairs.latest.awaited_window_ms() {

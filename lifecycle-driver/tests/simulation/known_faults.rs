@@ -8,12 +8,6 @@ use serde::Deserialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum KnownFault {
-    /// Issue 106. One failed read of Kubernetes ends the tick that would power a machine on.
-    KubernetesOutageLeavesMachineOff,
-    /// Issue 106. A run allocates a machine that has become available since its plan, which named another.
-    RunAllocatesUnplannedMachine,
-    /// Issue 106. The engine does not know that a release deletes a composed VM, and plans to allocate it again.
-    PlanRedeploysComposedVm,
     /// Issue 107. While a profile update is pending, `apply` cannot tell that an override has left the document.
     PendingUpdateHidesRemovedOverride,
 }

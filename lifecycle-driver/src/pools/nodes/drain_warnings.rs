@@ -22,13 +22,10 @@ const DRAIN_RESOURCES: [&str; 3] = [
 /// Drain rules select pods by namespace labels.
 const NAMESPACES: &str = "namespaces";
 
-/// Warns about pods without a controller on these machines. Nothing recreates them after the drain.
-pub(crate) async fn unmanaged_pods_warning(
-    snapshot: &Snapshot,
-    hostnames: &[String],
-) -> Result<Option<Problem>, Error> {
+/// Returns the pods that the drains of these machines evict.
+async fn list_evicted_pods(snapshot: &Snapshot, hostnames: &[String]) -> Result<Vec<Pod>, Error> {
     let Some(workers) = &snapshot.workers else {
-        return Ok(None);
+        return Ok(Vec::new());
     };
     let departing = snapshot.members().filter_map(|(machine, _)| {
         let (system_id, worker) = workers.by_machine.get_key_value(&machine.system_id)?;
@@ -39,15 +36,42 @@ pub(crate) async fn unmanaged_pods_warning(
         let mut pods = workers.api.list_pods_on_node(&worker.node).await?;
         let rules = load_drain_rules(snapshot, workers, system_id).await?;
         pods.retain(|pod| {
-            let mut owners = pod.metadata.owner_references.iter();
             rules.blocks_drain(pod, true, snapshot.at_ms)
                 && matches!(rules.action_for_pod(pod), PodAction::Evict(_))
-                && !owners.any(|owner| owner.controller)
         });
         Ok::<_, Error>(pods)
     });
-    let pods = try_join_all(departing).await?.into_iter().flatten();
-    let mut names: Vec<String> = pods.map(|pod| describe_pod(&pod)).collect();
+    Ok(try_join_all(departing)
+        .await?
+        .into_iter()
+        .flatten()
+        .collect())
+}
+
+/// Returns `namespace/name` of each disruption budget that allows no eviction now, and selects a pod on these machines.
+pub(crate) async fn find_blocking_budgets(
+    snapshot: &Snapshot,
+    hostnames: &[String],
+) -> Result<Vec<String>, Error> {
+    let Some(workers) = &snapshot.workers else {
+        return Ok(Vec::new());
+    };
+    let mut budgets = workers.api.list_blocking_pdbs().await?;
+    if !budgets.is_empty() {
+        let pods = list_evicted_pods(snapshot, hostnames).await?;
+        budgets.retain(|budget| pods.iter().any(|pod| budget.selects(pod)));
+    }
+    Ok(budgets.iter().map(|it| it.metadata.full_name()).collect())
+}
+
+/// Warns about pods without a controller on these machines. Nothing recreates them after the drain.
+pub(crate) async fn unmanaged_pods_warning(
+    snapshot: &Snapshot,
+    hostnames: &[String],
+) -> Result<Option<Problem>, Error> {
+    let mut pods = list_evicted_pods(snapshot, hostnames).await?;
+    pods.retain(|pod| !pod.metadata.owner_references.iter().any(|it| it.controller));
+    let mut names: Vec<String> = pods.iter().map(describe_pod).collect();
     if names.is_empty() {
         return Ok(None);
     }

@@ -54,6 +54,10 @@ pub(crate) struct Workers {
     pub(crate) left_over: Vec<(Node, core_v1::Node)>,
 }
 
+fn not_ready_text(node_name: &str) -> String {
+    format!("node {node_name} is NotReady")
+}
+
 impl Workers {
     /// Ignores pods that were scheduled after the cordon. They tolerate it, so they would return after every eviction.
     pub(super) fn ignore_pods_scheduled_after_cordon(
@@ -114,13 +118,21 @@ impl Workers {
         if worker.node.is_ready().is_true() {
             return None;
         }
-        let name = &worker.node.metadata.name;
+        let text = not_ready_text(&worker.node.metadata.name);
         Some(match worker.node.ready_condition() {
-            Some(ready) if !ready.message.is_empty() => {
-                format!("node {name} is NotReady: {}", ready.message)
-            }
-            _ => format!("node {name} is NotReady"),
+            Some(ready) if !ready.message.is_empty() => format!("{text}: {}", ready.message),
+            _ => text,
         })
+    }
+
+    /// Whether a member's Node is Ready, although `reason` is that it was not.
+    pub(crate) fn has_recovered_from(&self, system_id: &str, reason: &str) -> bool {
+        self.by_machine
+            .get(system_id)
+            .is_some_and(|Worker { node, .. }| {
+                node.is_ready().is_true()
+                    && reason.starts_with(&not_ready_text(&node.metadata.name))
+            })
     }
 
     /// Returns the members that had a Node when the Nodes were listed.
@@ -248,10 +260,6 @@ impl Workers {
             }
         }
         Ok(blocked)
-    }
-
-    pub(crate) async fn blocking_pdbs(&self) -> Result<Vec<String>, Error> {
-        self.api.list_blocking_pdbs().await
     }
 
     pub(crate) fn boot_id(&self, system_id: &str) -> Option<String> {

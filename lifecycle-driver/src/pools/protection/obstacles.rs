@@ -134,7 +134,7 @@ pub(crate) fn has_unreported_hardware(machine: &Machine) -> bool {
 }
 
 /// Whether MAAS composed the machine for an allocation, or with `skip_commissioning`.
-const fn is_uncommissioned_vm(machine: &Machine) -> bool {
+pub(crate) const fn is_uncommissioned_vm(machine: &Machine) -> bool {
     machine.pod.is_some() && matches!(machine.commissioning_status, ScriptStatus::Unknown)
 }
 

@@ -8,6 +8,7 @@ pub(super) mod execute;
 mod node_changes;
 pub(super) mod observation;
 pub(super) mod options;
+pub(super) mod outage;
 pub(super) mod plan;
 mod preview;
 pub(super) mod reconciler;
@@ -56,6 +57,7 @@ pub(super) async fn run_repair(
     options: &RepairOptions,
     report: &Reporter,
 ) -> Result<RepairedMachines, Error> {
+    let ctx = &ctx.for_command();
     if let Some(file) = file.filter(|_| options.watch) {
         report.set_resume_hint(resume_hint(desired));
         let repairs = Repairs::from_options(options);
@@ -63,7 +65,15 @@ pub(super) async fn run_repair(
         return summarize_repairs_or_fail(desired, &Repairs::default(), report);
     }
     report.report_step(format!("{}: checking machine health", desired.spec.id));
-    let mut snapshot = read_snapshot_with_nodes(ctx, desired).await?;
+    let mut snapshot = match read_snapshot_with_nodes(ctx, desired).await {
+        Ok(snapshot) => snapshot,
+        Err(error) => {
+            return Err(Box::pin(give_up_after_restoring(
+                error, ctx, desired, options, report,
+            ))
+            .await);
+        }
+    };
     snapshot.check_owner("cannot repair the machine pools")?;
     let mut repairs =
         Box::pin(plan_next_repair_steps(ctx, desired, &mut snapshot, options)).await?;
@@ -89,7 +99,7 @@ pub(super) async fn run_repair(
     } else {
         let mut reconciler = RepairReconciler {
             ctx,
-            desired,
+            desired: desired.clone(),
             repairs,
             reported,
             is_continuous: options.watch,
@@ -99,10 +109,32 @@ pub(super) async fn run_repair(
         } else {
             ctx.watch.clone()
         };
-        Box::pin(reconcile(&mut reconciler, &ctx.clock, &watch, report)).await?;
+        let outcome = Box::pin(reconcile(&mut reconciler, &ctx.clock, &watch, report)).await;
         repairs = reconciler.repairs;
+        outcome.map_err(|error| repairs.add_machines_out_of_service(error))?;
     }
     summarize_repairs_or_fail(desired, &repairs, report)
+}
+
+/// Powers on the machines that an interrupted repair has left off, if Kubernetes cannot be read. Returns `error`.
+async fn give_up_after_restoring(
+    error: Error,
+    ctx: &Context,
+    desired: &DesiredState,
+    options: &RepairOptions,
+    report: &Reporter,
+) -> Error {
+    let mut repairs = Repairs::from_options(options);
+    repairs.load_policies(desired);
+    loop {
+        repairs
+            .restore_service_after(&error, ctx, desired, report)
+            .await;
+        if !repairs.is_restoring_service() || report.is_timed_out(&ctx.watch) {
+            return repairs.add_machines_out_of_service(error);
+        }
+        repairs.sleep(&ctx.clock, ctx.watch.poll_interval()).await;
+    }
 }
 
 /// Fails if a machine is still unhealthy after a step of this run, or if too many machines are unhealthy.

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::Millis;
 use lifecycle_core::repair::{self, Blocker, Incident, MachineDecision, Phase};
+use lifecycle_core::{Millis, Power};
 
 /// The input of the state machine for each set of machines that shares a limit: a pool, or all pools in a rolling
 /// restart.
@@ -15,6 +15,15 @@ pub(crate) struct RepairPlan {
     pub(crate) machines: Vec<MachinePlan>,
     /// The system IDs of the unhealthy machines in each pool that exceeds `max_unhealthy`.
     pub(super) too_many_unhealthy: BTreeMap<String, Vec<String>>,
+    /// Present if the plan was made while Kubernetes could not be read.
+    pub(super) outage: Option<OutOfService>,
+}
+
+/// The hostnames of the machines that an operation could not return to service.
+#[derive(Default)]
+pub(super) struct OutOfService {
+    pub(super) off: Vec<String>,
+    pub(super) cordoned: Vec<String>,
 }
 
 impl RepairPlan {
@@ -115,8 +124,15 @@ impl MachinePlan {
 
     /// The reason why the machine needs a repair.
     pub(crate) fn reason(&self) -> String {
-        let stored = Some(&self.decision.incident.reason).filter(|it| !it.is_empty());
-        let reason = self.input.health_failure.as_ref().or(stored);
+        let incident = &self.decision.incident;
+        let stored = Some(&incident.reason).filter(|it| !it.is_empty());
+        let observed = self.input.health_failure.as_ref();
+        // The repair's own power-off is not the fault.
+        let is_off_by_repair = incident.shutdown.is_some() && self.input.power == Power::Off;
+        let reason = match is_off_by_repair {
+            true => stored.or(observed),
+            false => observed.or(stored),
+        };
         match (self.input.label, reason) {
             (repair::Label::Replace, _) => "replacement requested by a node label".to_owned(),
             (repair::Label::Restart, _) => "restart requested by a node label".to_owned(),

@@ -20,21 +20,39 @@ use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconc
 /// Repairs without the rollout engine: the workers of a cluster, or machine pools that need no machine deployed.
 pub(super) struct RepairReconciler<'a> {
     pub(super) ctx: &'a Context,
-    pub(super) desired: &'a DesiredState,
+    /// A cluster's pools are updated at each tick, because a watch can outlive them.
+    pub(super) desired: DesiredState,
     pub(super) repairs: Repairs,
     pub(super) reported: ReportOnce,
     pub(super) is_continuous: bool,
+}
+
+impl RepairReconciler<'_> {
+    async fn observe_with_nodes(&mut self) -> Result<Box<Snapshot>, Error> {
+        let (ctx, desired, repairs) = (self.ctx, &mut self.desired, &mut self.repairs);
+        let mut snapshot = Box::new(Box::pin(read_snapshot_with_nodes(ctx, desired)).await?);
+        if desired.manager.is_some() {
+            desired.spec.workers = snapshot.cluster.to_pool_specs();
+            repairs.load_policies(desired);
+        }
+
+        Box::pin(observe_and_plan(ctx, desired, &mut snapshot, repairs)).await?;
+        Ok(snapshot)
+    }
 }
 
 impl Reconciler for RepairReconciler<'_> {
     type Observation = Box<Snapshot>;
     type Step = Infallible;
 
-    async fn observe(&mut self, _: &Reporter) -> Result<Box<Snapshot>, Error> {
-        let (ctx, desired, repairs) = (self.ctx, self.desired, &mut self.repairs);
-        let mut snapshot = Box::new(Box::pin(read_snapshot_with_nodes(ctx, desired)).await?);
-        Box::pin(observe_and_plan(ctx, desired, &mut snapshot, repairs)).await?;
-        Ok(snapshot)
+    async fn observe(&mut self, report: &Reporter) -> Result<Box<Snapshot>, Error> {
+        let result = Box::pin(self.observe_with_nodes()).await;
+        if let Err(error) = &result {
+            self.repairs
+                .restore_service_after(error, self.ctx, &self.desired, report)
+                .await;
+        }
+        result
     }
 
     /// Repairs run here, because their errors are retried until the timeout and do not count as failed steps.
@@ -43,7 +61,7 @@ impl Reconciler for RepairReconciler<'_> {
         snapshot: Box<Snapshot>,
         report: &Reporter,
     ) -> Result<Box<Snapshot>, Error> {
-        let tick = Tick::new(self.ctx, self.desired, &snapshot, report);
+        let tick = Tick::new(self.ctx, &self.desired, &snapshot, report);
         Box::pin(resume_remediation_of_deleted_workers(tick)).await?;
         Box::pin(execute_repairs(tick, &mut self.repairs, &mut self.reported)).await?;
         Ok(snapshot)
@@ -53,7 +71,7 @@ impl Reconciler for RepairReconciler<'_> {
         if self.is_continuous || self.repairs.latest.is_pending() {
             return Ok(Next::Wait);
         }
-        match is_paused(self.desired, &snapshot) {
+        match is_paused(&self.desired, &snapshot) {
             true => Err(paused_error(&snapshot)),
             false => Ok(Next::Done),
         }
@@ -65,7 +83,7 @@ impl Reconciler for RepairReconciler<'_> {
 
     /// Continuous repair runs unattended, so it retries after any error.
     fn is_transient(&self, error: &Error) -> bool {
-        self.is_continuous || is_transient(error)
+        self.is_continuous || is_transient(error) || self.repairs.must_outlast(error)
     }
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
@@ -117,7 +135,7 @@ pub(crate) async fn end_own_steps(
     repairs.is_stopping = true;
     let mut reconciler = RepairReconciler {
         ctx,
-        desired,
+        desired: desired.clone(),
         repairs,
         reported: ReportOnce::default(),
         is_continuous: false,

@@ -181,6 +181,7 @@ impl Repairs {
             controller: controller.clone().unwrap_or_default(),
             is_paused: self.is_stopping || is_paused(desired, snapshot),
             is_cluster_busy: snapshot.cluster.busy_reason.is_some(),
+            are_nodes_unknown: snapshot.are_nodes_unknown,
             maintenance_windows: openings.clone(),
             policy: match &self.service {
                 Some(service) => Policy {

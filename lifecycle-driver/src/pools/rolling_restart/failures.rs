@@ -149,3 +149,20 @@ pub(super) fn timeout_error(name: &str, out_of_service: &[&str]) -> Error {
         .with_evidence("out of service", hostnames)
         .with_hint(message!["repeat ", Retry, " to resume"])
 }
+
+/// The error of a call whose machines all became unavailable before their turn.
+pub(super) fn all_skipped_error(name: &str, skipped: &[String]) -> Error {
+    Error::refused(
+        NOT_SERVICED,
+        format!("no machine of \"{name}\" was serviced"),
+    )
+    .with_evidence("skipped", skipped.join(", "))
+    .with_evidence(
+        "cause",
+        "another process or a user took each machine before its turn",
+    )
+    .with_hint(message![
+        "if the machines still need service, repeat ",
+        Retry
+    ])
+}

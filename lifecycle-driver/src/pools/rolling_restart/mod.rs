@@ -32,6 +32,7 @@ pub(super) async fn run_restarts_or_tests(
     options: &ServiceOptions,
     report: &Reporter,
 ) -> Result<ServicedPools, Error> {
+    let ctx = &ctx.for_command();
     let name = desired.spec.id.clone();
     report.report_step(format!("{name}: checking machines"));
     let mut plan = plan_restarts_or_tests(ctx, desired, options).await?;
@@ -67,6 +68,9 @@ pub(super) async fn run_restarts_or_tests(
     if !excess.is_empty() {
         let outcome = "no further machine was restarted or tested";
         return Err(plan_changed_error(&name, &excess, outcome));
+    }
+    if machines.is_empty() && !skipped.is_empty() {
+        return Err(failures::all_skipped_error(&name, &skipped));
     }
     clear_finished_jobs(ctx, desired, &job, &machines, report).await?;
     Ok(ServicedPools {

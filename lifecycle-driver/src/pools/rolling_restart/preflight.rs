@@ -18,7 +18,9 @@ use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED, REPLACED};
 use crate::pools::execute::hardware_tests::{is_test_passed_or_skipped, test_results};
 use crate::pools::guarded_requests::add_members_to_saved_plan;
 use crate::pools::hooks::Hook;
-use crate::pools::nodes::drain_warnings::{drain_permission_warnings, unmanaged_pods_warning};
+use crate::pools::nodes::drain_warnings::{
+    drain_permission_warnings, find_blocking_budgets, unmanaged_pods_warning,
+};
 use crate::pools::nodes::find_missing_permissions;
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::pause::{check_may_start, pause_warning};
@@ -175,16 +177,12 @@ pub(crate) async fn plan_restarts_or_tests(
         let message = format!("the first machine must wait: {reason}");
         warnings.push(skip_or_delay_warning(message));
     }
-    if let Some(workers) = &snapshot.workers {
-        let budgets = workers.blocking_pdbs().await?;
-        warnings.extend(budgets.iter().map(|budget| {
-            let message = format!(
-                "disruption budget {budget} allows no evictions now, so draining its pods will wait"
-            );
-            skip_or_delay_warning(message)
-        }));
-    }
     let leaving: Vec<String> = pending.iter().map(|it| it.hostname.clone()).collect();
+    for budget in find_blocking_budgets(&snapshot, &leaving).await? {
+        warnings.push(skip_or_delay_warning(format!(
+            "disruption budget {budget} allows no evictions now, so draining its pods will wait"
+        )));
+    }
     warnings.extend(unmanaged_pods_warning(&snapshot, &leaving).await?);
     warnings.extend(drain_permission_warnings(&snapshot, &leaving).await?);
     if let Some(api) = desired.kubernetes.as_ref().filter(|_| !pending.is_empty()) {

@@ -15,6 +15,7 @@ use super::failures;
 use super::options::ServiceOptions;
 use super::preflight::{PendingJob, ServicePlan};
 use super::skip_reasons::{describe_unavailable_machines, find_skip_reason};
+use crate::pools::auto_ips::reserve_unassigned_ips;
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::nodes::ambiguity::find_ambiguity;
@@ -23,12 +24,13 @@ use crate::pools::pause::paused_error;
 use crate::pools::readiness::run_ready_checks_and_refresh;
 use crate::pools::repair::execute::execute_service_steps;
 use crate::pools::repair::observation::refresh_power_states;
+use crate::pools::repair::outage::is_kubernetes_error;
 use crate::pools::repair::plan::MachinePlan;
 use crate::pools::repair::state::Repairs;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::service_annotation::{self, JobProgress, JobSpec};
 use crate::pools::windows::AwaitedWindow;
-use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::{count, machine_label};
 use crate::{Problem, WatchOptions};
 
@@ -110,7 +112,8 @@ impl<'a> ServiceRun<'a> {
                 report.warn(Problem::from_error(&error));
             }
         }
-        self.failure.map_or(outcome, Err)?;
+        let outcome = self.failure.map_or(outcome, Err);
+        outcome.map_err(|error| self.repairs.add_machines_out_of_service(error))?;
         Ok(self.skipped)
     }
 
@@ -263,6 +266,11 @@ impl<'a> ServiceRun<'a> {
                         "being restarted or tested by another process".to_owned(),
                     ));
                 }
+                // Any deployment can take a freed address during the wait. The step reports an address that is lost.
+                if let Some(machine) = snapshot.machine(id) {
+                    drop(Box::pin(reserve_unassigned_ips(self.ctx, machine, self.report)).await);
+                }
+
                 let attempt = decision.incident.attempt.as_ref()?;
                 job.other_renewals.insert(attempt.renewed_ms);
                 // One renewal may have been in flight when that process stopped.
@@ -341,6 +349,49 @@ impl<'a> ServiceRun<'a> {
         ))
     }
 
+    /// Executes the latest decisions, and ends the jobs that they end.
+    async fn execute_steps(&mut self, snapshot: &Snapshot) -> Result<(), Error> {
+        let Self {
+            ctx,
+            desired,
+            report,
+            ..
+        } = *self;
+        let tick = Tick::new(ctx, desired, snapshot, report);
+        let mut stored = Vec::new();
+        // A failure is stored only once, so the stored decisions are followed even if a later request has failed.
+        let outcome = Box::pin(execute_service_steps(tick, &mut self.repairs, &mut stored)).await;
+        for plan in stored {
+            let mut jobs = self.jobs.iter();
+            if let Some(index) = jobs.position(|job| job.machine.system_id == plan.input.system_id)
+                && let Some(exit) = Box::pin(self.follow_decision(index, &plan, snapshot)).await
+            {
+                self.end_job(index, exit);
+            }
+        }
+        outcome?;
+        self.repairs.wait_briefly_for_actions().await
+    }
+
+    async fn observe_with_nodes(
+        ctx: &Context,
+        desired: &DesiredState,
+    ) -> Result<Box<Snapshot>, Error> {
+        let mut snapshot = Box::new(Box::pin(read_snapshot_with_nodes(ctx, desired)).await?);
+        Box::pin(refresh_power_states(ctx, &mut snapshot, true)).await;
+        Box::pin(run_ready_checks_and_refresh(ctx, desired, &mut snapshot)).await?;
+        Ok(snapshot)
+    }
+
+    /// Continues the steps that need only MAAS.
+    async fn restore_service(&mut self) -> Result<(), Error> {
+        let snapshot = self
+            .repairs
+            .plan_without_nodes(self.ctx, self.desired)
+            .await?;
+        Box::pin(self.execute_steps(&snapshot)).await
+    }
+
     fn is_finished(&self) -> bool {
         let mut plans = self.repairs.latest.machines.iter();
         self.jobs.is_empty()
@@ -369,38 +420,28 @@ impl Reconciler for ServiceRun<'_> {
     type Observation = Box<Snapshot>;
     type Step = Infallible;
 
-    async fn observe(&mut self, _: &Reporter) -> Result<Box<Snapshot>, Error> {
-        let Self { ctx, desired, .. } = *self;
-        let mut snapshot = Box::new(Box::pin(read_snapshot_with_nodes(ctx, desired)).await?);
-        Box::pin(refresh_power_states(ctx, &mut snapshot, true)).await;
-        Box::pin(run_ready_checks_and_refresh(ctx, desired, &mut snapshot)).await?;
-        Ok(snapshot)
+    async fn observe(&mut self, report: &Reporter) -> Result<Box<Snapshot>, Error> {
+        let result = Box::pin(Self::observe_with_nodes(self.ctx, self.desired)).await;
+        if result.as_ref().is_err_and(is_kubernetes_error)
+            && let Err(error) = Box::pin(self.restore_service()).await
+            && !is_kubernetes_error(&error)
+        {
+            report.report_poll_failure(&error);
+        }
+        result
     }
 
     /// The steps run here, because their errors are retried until the timeout and do not count as failed steps.
     async fn sync(
         &mut self,
         mut snapshot: Box<Snapshot>,
-        report: &Reporter,
+        _: &Reporter,
     ) -> Result<Box<Snapshot>, Error> {
         let Self { ctx, desired, .. } = *self;
         Box::pin(self.update_jobs(&snapshot)).await?;
         let inputs = Box::pin(self.repairs.observe(ctx, desired, &mut snapshot)).await?;
         self.repairs.latest = self.repairs.plan(desired, &snapshot, inputs);
-        let tick = Tick::new(ctx, desired, &snapshot, report);
-        let mut stored = Vec::new();
-        // A failure is stored only once, so the stored decisions are followed even if a later request has failed.
-        let outcome = Box::pin(execute_service_steps(tick, &mut self.repairs, &mut stored)).await;
-        for plan in stored {
-            let mut jobs = self.jobs.iter();
-            if let Some(index) = jobs.position(|job| job.machine.system_id == plan.input.system_id)
-                && let Some(exit) = Box::pin(self.follow_decision(index, &plan, &snapshot)).await
-            {
-                self.end_job(index, exit);
-            }
-        }
-        outcome?;
-        self.repairs.wait_briefly_for_actions().await?;
+        Box::pin(self.execute_steps(&snapshot)).await?;
         Ok(snapshot)
     }
 
@@ -413,6 +454,10 @@ impl Reconciler for ServiceRun<'_> {
 
     async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
         match step {}
+    }
+
+    fn is_transient(&self, error: &Error) -> bool {
+        is_transient(error) || self.repairs.must_outlast(error)
     }
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {

@@ -3,6 +3,7 @@
 pub(super) mod adopted_members;
 pub(super) mod annotations;
 pub(super) mod incident;
+pub(super) mod known_members;
 pub(super) mod lease;
 pub(super) mod ownership;
 pub(super) mod service_annotation;

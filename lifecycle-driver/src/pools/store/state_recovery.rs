@@ -172,6 +172,16 @@ impl EngineMemory {
         (self.memory.clone(), self.record.clone())
     }
 
+    /// Whether so many machines have failed that the engine replaces none, and no `resume` has overridden that.
+    pub(crate) fn is_circuit_breaker_open(&self, snapshot: &Snapshot) -> bool {
+        let cluster = self.memory.clusters.get(&snapshot.name);
+        let opened_ms = cluster.and_then(|it| Some(it.mass_failure.as_ref()?.since_ms));
+        opened_ms
+            > snapshot
+                .annotation_timestamps(super::annotations::RESUMED)
+                .max()
+    }
+
     /// A machine that a repair replaces is not excluded from later allocations, because it will be Broken until an
     /// operator marks it fixed.
     pub(crate) fn update(&mut self, decision: &Decision, snapshot: &Snapshot) {

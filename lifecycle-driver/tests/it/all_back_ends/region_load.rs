@@ -5,7 +5,8 @@ use std::time::Duration;
 use lifecycle_core::MachineSet;
 
 use crate::support::region_load::{
-    cluster_creation_load, idle_watch_load, large_pool, rollout_load, start_with_pool,
+    cluster_creation_load, complete_pool_load, idle_watch_load, large_pool, rollout_load,
+    start_with_pool,
 };
 use crate::support::simulated_time::run_until;
 
@@ -13,6 +14,18 @@ use crate::support::simulated_time::run_until;
 async fn idle_watch_costs_the_same_in_any_region() {
     let (small, large) = (idle_watch_load(50).await, idle_watch_load(300).await);
     assert!(large <= small && small <= 400, "{small}, {large}");
+}
+
+#[tokio::test]
+async fn command_searches_the_region_at_most_once() {
+    let (small, few) = complete_pool_load(50).await;
+    let (large, many) = complete_pool_load(300).await;
+    for (small, large) in small.into_iter().zip(large) {
+        assert!(
+            large < small + 2 * (many - few),
+            "{small} for {few}, {large} for {many}"
+        );
+    }
 }
 
 #[tokio::test]

@@ -5,13 +5,16 @@ use std::time::Duration;
 use lifecycle_core::spec::Repair;
 use lifecycle_driver::pools::{RepairOptions, ServiceTargets};
 use lifecycle_driver::{ApplyOptions, Driver, ObservedNode, Status};
+use maas_client::{MachineFilter, NodeStatus};
 use palette_client::NodePoolHandle;
 use testbed::Testbed;
 use testbed::maas::MachineSummary;
 
 use crate::support::request_history::{shut_down_hook, write_requests};
 use crate::support::sample_documents::example_cluster;
-use crate::support::simulated_time::{palette_client, palette_driver, run_until, testbed_builder};
+use crate::support::simulated_time::{
+    maas_client, palette_client, palette_driver, run_until, testbed_builder,
+};
 use crate::support::status_summary::{node_state, repair_states};
 
 const MINUTE: Duration = Duration::from_secs(60);
@@ -135,6 +138,47 @@ async fn preview_warns_only_if_the_health_check_would_fire_before_the_repair_end
         let preview = lab.workers().preview_repair(options).await.unwrap();
         assert!(preview.warnings.is_empty(), "{preview}");
     }
+}
+
+#[tokio::test]
+async fn watch_repairs_a_pool_that_is_added_later() {
+    let lab = ClusterFixture::start().await;
+    let mut options = RepairOptions::new().allowed(Repair::new().restart_after_s(60));
+    options.watch = true;
+    let mut watch = lab.workers().repair(&options);
+    run_until(&lab.testbed, &mut watch, 5 * MINUTE, || false).await;
+
+    let region = lab.testbed.region();
+    let free = MachineFilter::new().status([NodeStatus::Ready]);
+    for machine in maas_client(&lab.testbed)
+        .machines()
+        .list(&free)
+        .await
+        .unwrap()
+    {
+        if machine.power_type == "manual" {
+            region.allocate(&machine.system_id, "admin", "").unwrap();
+        }
+    }
+
+    let (mut document, _) = example_cluster();
+    let mut extra = document.workers[0].clone();
+    (extra.name, extra.size) = ("extra".to_owned(), 1);
+    (extra.machines.min_cpu, extra.machines.min_memory_mib) = (2, 4096);
+    document.workers.push(extra);
+    let applied = lab
+        .driver
+        .apply(&document, &ApplyOptions::new())
+        .await
+        .unwrap();
+    let name = &applied.look.pool("extra").next().unwrap().name;
+
+    region
+        .set_power(&region.machine_named(name).unwrap().system_id, false)
+        .unwrap();
+    let is_powered_on = || lab.count_power_on_requests() > 0;
+    let log = run_until(&lab.testbed, &mut watch, 8 * MINUTE, is_powered_on).await;
+    assert!(is_powered_on(), "{log}");
 }
 
 #[tokio::test]

@@ -10,6 +10,7 @@ use crate::support::event_collection::pause_at_event;
 use crate::support::fault_injection::inject_fault;
 use crate::support::pools_fixture::{HOUR, PoolsFixture, lab_document};
 use crate::support::request_history::{assert_no_power_cuts, power_cut_hostnames, shut_down_hook};
+use crate::support::simulated_time::run_until;
 
 /// A pool of one deployed IPMI machine.
 async fn start_with_one_machine(fields: &str) -> (PoolsFixture, PoolsFile, Machine) {
@@ -218,6 +219,47 @@ async fn ip_unassigned_by_a_failed_hardware_test_stays_reserved_until_pool_delet
     assert!(!reserved_addresses(&fixture).await.contains(&address));
 }
 
+#[tokio::test]
+async fn resumed_test_reserves_a_freed_address_before_the_old_lease_expires() {
+    let fixture = PoolsFixture::start().await;
+    let file = lab_document(1, "jammy", "");
+    let name = fixture.admin.apply(&file).await.unwrap().look.nodes[0]
+        .name
+        .clone();
+    let (region, options) = (
+        fixture.testbed.region(),
+        memtester_options().allow_power_cut(true),
+    );
+    let has_status = |status: &str| region.machine_named(&name).unwrap().status == status;
+    region.fail_test(&name, "memtester", "bad bit", Some(1));
+
+    // The first run stalls just before it could see the failure. Dropping it would end its lease at once.
+    let mut stalled = fixture.admin.service(&file, &options);
+    run_until(&fixture.testbed, &mut stalled, HOUR, || {
+        has_status("Testing")
+    })
+    .await;
+    fixture.run_for(&mut stalled, HOUR / 15).await;
+    while has_status("Testing") {
+        fixture.testbed.clock().advance(HOUR / 360).await;
+    }
+    let id = fixture.system_id(&name);
+    let handle = fixture.maas.machine(&id);
+    for _ in 0..30 {
+        if handle.get().await.unwrap().ip_addresses.is_empty() {
+            break;
+        }
+        fixture.testbed.clock().advance(HOUR / 360).await;
+        region.query_power(&id).unwrap();
+    }
+
+    let mut resumed = fixture.admin.service(&file, &options);
+    let events = fixture.run_for(&mut resumed, HOUR).await;
+    let reserved_at = events.find("W_ADDRESS_RESERVED").expect(&events);
+    let waited_at = events.find("waiting for another process").expect(&events);
+    assert!(reserved_at < waited_at, "{events}");
+}
+
 #[tokio::test(start_paused = true)]
 async fn machine_stays_off_while_another_machine_has_its_ip() {
     let (fixture, file, machine) = start_with_one_machine("").await;
@@ -279,6 +321,19 @@ async fn apply_reserves_an_ip_unassigned_by_a_hardware_test_run_directly_in_maas
         ),
         (1, 0)
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn address_that_a_broken_machine_lost_is_not_blamed_on_a_test() {
+    let (fixture, file, machine) = start_with_one_machine("").await;
+    let handle = fixture.maas.machine(&machine.system_id);
+    handle.mark_broken(None).await.unwrap();
+    wait_for_power_query(&fixture, &machine).await;
+    handle.mark_fixed(None).await.unwrap();
+
+    let events = fixture.run_for(&mut fixture.admin.apply(&file), HOUR).await;
+    assert!(events.contains("W_ADDRESS_RESERVED"), "{events}");
+    assert!(!events.contains("failed test"), "{events}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -32,6 +32,8 @@ pub(crate) struct State {
     cluster: Cluster,
     /// Nodes whose kubelet hangs until their machine reboots.
     pub(crate) hung: BTreeSet<String>,
+    /// The nodes that no reboot makes ready.
+    pub(crate) broken: BTreeSet<String>,
     pub(crate) is_expired: bool,
     pub(crate) is_down: bool,
     /// Whether requests without a token are accepted.
@@ -118,7 +120,8 @@ impl FakeKubernetes {
                     if is_up && (!is_on || has_started) {
                         state.mark_unreachable(&machine.hostname);
                     }
-                    let is_hung = state.hung.contains(&machine.hostname) && !has_started;
+                    let is_hung = state.hung.contains(&machine.hostname) && !has_started
+                        || state.broken.contains(&machine.hostname);
                     if is_on && !is_hung && (!is_up || has_started) && machine.status == "Deployed"
                     {
                         state.hung.remove(&machine.hostname);

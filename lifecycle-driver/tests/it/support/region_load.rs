@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle_driver::pools::RepairOptions;
+use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
 use lifecycle_driver::{ApplyOptions, ClusterDocument, Operation, PoolDriver, PoolsDocument};
 use maas_client::{DeployOptions, MachineFilter, NodeStatus};
 use testbed::{Testbed, Timings};
@@ -87,6 +87,41 @@ pub(crate) async fn idle_watch_load(region: usize) -> u64 {
         driver.repair(&large_pool(5, "jammy"), &RepairOptions::new().watch(true)),
     )
     .await
+}
+
+/// Returns the load of an unchanged `apply` and of a rolling restart for a pool of one, and the number of unmanaged
+/// deployed machines.
+pub(crate) async fn complete_pool_load(region: usize) -> ([u64; 2], u64) {
+    let (testbed, _) = start_with_pool(region, 1).await;
+    let document = large_pool(1, "jammy");
+    deploy_unmanaged_machines(&testbed).await;
+    let machines = testbed.region().machines().into_iter();
+    let strangers = machines.filter(|it| it.status == "Deployed").count() as u64 - 1;
+
+    // Free machines would count too.
+    for free in testbed
+        .region()
+        .machines()
+        .iter()
+        .filter(|it| it.status == "Ready")
+    {
+        testbed
+            .region()
+            .allocate(&free.system_id, "admin", "other-tool")
+            .unwrap();
+    }
+
+    let new_driver = || PoolDriver::new(maas_client(&testbed));
+    let at_start = testbed.region().serialized_machines();
+    new_driver().apply(&document).await.unwrap();
+    let after_apply = testbed.region().serialized_machines();
+    let restart = ServiceOptions::new().allow_power_cut(true);
+    new_driver().service(&document, &restart).await.unwrap();
+    let after_restart = testbed.region().serialized_machines();
+    (
+        [after_apply - at_start, after_restart - after_apply],
+        strangers,
+    )
 }
 
 /// A rolling update of one machine at a time.

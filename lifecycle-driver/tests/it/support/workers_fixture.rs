@@ -179,6 +179,12 @@ impl WorkersFixture {
         state.mark_unreachable(hostname);
     }
 
+    /// Makes a node unreachable, however often its machine reboots.
+    pub(crate) fn keep_node_unready(&self, hostname: &str) {
+        self.hang(hostname);
+        self.kubernetes.state().broken.insert(hostname.to_owned());
+    }
+
     pub(crate) fn request_restart(&self, hostname: &str) {
         self.edit_node(hostname, |node| {
             node["metadata"]["labels"][RESTART_LABEL] = "requested-by-nvsentinel".into();

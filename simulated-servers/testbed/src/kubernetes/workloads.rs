@@ -104,6 +104,7 @@ impl Cluster {
         let running = self.count_running_web_pods();
         let mut budget = new_object("PodDisruptionBudget", SHOP_NAMESPACE, "web", 0);
         budget["apiVersion"] = "policy/v1".into();
+        budget["spec"] = json!({"selector": {}, "minAvailable": self.min_available});
         budget["status"] = json!({
             "disruptionsAllowed": running.saturating_sub(self.min_available),
             "expectedPods": running,

@@ -7,6 +7,8 @@ mod events;
 mod fencing;
 mod limits;
 mod node_settings;
+mod outages;
 mod pauses;
 mod races;
+mod reports;
 mod windows;

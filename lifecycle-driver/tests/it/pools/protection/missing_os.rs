@@ -41,6 +41,23 @@ async fn update_resumes_after_a_failed_release() {
 }
 
 #[tokio::test]
+async fn plan_names_the_changed_setting_once_if_one_machine_has_no_os() {
+    let pool = DataPool::start(2, KEEP).await;
+    mark_broken_and_fixed(&pool, &pool.hosts[0]).await;
+    pool.admin.apply(&document(2, "jammy", KEEP)).await.unwrap();
+
+    let preview = pool
+        .admin
+        .preview(&document(2, "noble", KEEP))
+        .await
+        .unwrap();
+    assert_eq!(
+        preview.plan.pools[0].replaced_because,
+        Some(vec!["image".to_owned()])
+    );
+}
+
+#[tokio::test]
 async fn fixed_machine_is_powered_on_restarted_and_updated_in_place() {
     for repairs in [false, true] {
         let fields = format!("{KEEP}, {}", if repairs { REPAIR } else { "" });

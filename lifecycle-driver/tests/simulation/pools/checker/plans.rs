@@ -11,7 +11,6 @@ use super::{Attempt, Checker};
 use crate::checks::{Check, Verdict};
 use crate::edits::share_of;
 use crate::exemptions::Exemption;
-use crate::known_faults::KnownFault;
 use crate::pools::document::{Revision, pool_tag};
 use crate::pools::host::Host;
 use crate::pools::other_people::own_settings;
@@ -191,28 +190,14 @@ impl Checker {
 
         let has_planned_count = unplanned.len() == remaining.len()
             || !has_succeeded && unplanned.len() < remaining.len();
-        let was_unavailable =
-            |host: &&Host| host.may_be_excluded || run.taken_down().any(|it| it.id() == host.id());
-        Check::PlannedAllocations
-            .requires(has_planned_count && unplanned.is_empty(), || {
-                let allocated = Vec::from_iter(unplanned.iter().map(|it| it.name()));
-                let planned = Vec::from_iter(remaining.iter().map(|id| self.hosts.get(id).name()));
-                format!(
-                    "{} allocated {allocated:?} instead of {planned:?}",
-                    run.step
-                )
-            })
-            .despite(
-                has_planned_count && unplanned.iter().all(was_unavailable),
-                KnownFault::RunAllocatesUnplannedMachine,
+        Check::PlannedAllocations.requires(has_planned_count && unplanned.is_empty(), || {
+            let allocated = Vec::from_iter(unplanned.iter().map(|it| it.name()));
+            let planned = Vec::from_iter(remaining.iter().map(|id| self.hosts.get(id).name()));
+            format!(
+                "{} allocated {allocated:?} instead of {planned:?}",
+                run.step
             )
-            .despite(
-                has_planned_count
-                    && remaining
-                        .iter()
-                        .any(|id| self.hosts.get(id).is_uncommissioned()),
-                KnownFault::PlanRedeploysComposedVm,
-            )
+        })
     }
 
     /// An update of a `same_machine` pool keeps its members, and the labels and taints of their nodes.

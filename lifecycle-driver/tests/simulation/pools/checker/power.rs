@@ -8,7 +8,6 @@ use super::run::{Disturbance, Run};
 use super::{Attempt, Checker};
 use crate::checks::{Check, Verdict};
 use crate::exemptions::Exemption;
-use crate::known_faults::KnownFault;
 use crate::pools::host::Host;
 use crate::pools::hosts::Hosts;
 use crate::pools::steps::{Command, Service};
@@ -183,10 +182,6 @@ impl Checker {
                 .unless(has_failed, Exemption::FailedTestOrLostAddress)
                 .unless(self.is_held_by_a_person(host), Exemption::OffInMaintenance)
                 .unless(is_unreachable, Exemption::Unreachable)
-                .despite(
-                    run.disturbances.contains(&Disturbance::KubernetesOutage),
-                    KnownFault::KubernetesOutageLeavesMachineOff,
-                )
         });
         verdicts.collect()
     }
