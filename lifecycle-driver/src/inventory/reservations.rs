@@ -34,7 +34,7 @@ pub(crate) fn check_reservations(
         let problem = Problem::error(RESERVED_MACHINE, message)
             .with_path(format!("{path}/machines"))
             .with_evidence("reserved", format_names(&reserved, false))
-            .hint("apply the document of that machine pool alone first, so that it gets its machine back");
+            .hint("first apply only the document of that machine pool, so that the pool allocates the machine");
         (!reserved.is_empty()).then(|| problem.arg("pool", pool.id.clone()))
     });
     problems.collect()

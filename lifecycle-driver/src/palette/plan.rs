@@ -404,7 +404,7 @@ fn record_delayed_pools(document: &ClusterDocument, changes: &mut ChangeSet) {
     }
 }
 
-/// Approving a repave installs the attached profile, whoever has changed it.
+/// Approving a repave installs the attached profile, including the changes that other users have made to it.
 fn record_pending_repave(profiles: &ObservedProfiles, changes: &mut ChangeSet) {
     if !matches!(changes.pending_repave, PendingRepave::AwaitsApproval(_)) {
         return;

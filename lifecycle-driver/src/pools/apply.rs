@@ -132,7 +132,7 @@ fn check_limits(
     ))
 }
 
-/// Fails if [`run_apply`] would refuse to start, or end with `PLAN_CHANGED`. Makes no writes.
+/// Fails if [`run_apply`] would refuse to start, or would fail with `PLAN_CHANGED`. Makes no writes.
 pub(super) async fn authorize_apply(
     ctx: &Context,
     file: &PoolsFile,

@@ -1,6 +1,6 @@
-//! Protects the automatic IP addresses of a deployed machine against failed tests.
+//! Protects the automatic IP addresses of a deployed machine against reuse.
 //!
-//! MAAS releases them when the machine powers off in Failed testing, although the installed system keeps using them.
+//! MAAS releases them when the machine powers off in Failed testing or Broken, but the installed system keeps them.
 //! MAAS cannot reassign them to a deployed machine, so they are reserved until the machine itself is released.
 
 use std::collections::BTreeSet;

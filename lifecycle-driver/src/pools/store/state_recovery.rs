@@ -172,7 +172,7 @@ impl EngineMemory {
         (self.memory.clone(), self.record.clone())
     }
 
-    /// Whether so many machines have failed that the engine replaces none, and no `resume` has overridden that.
+    /// Whether a mass failure has stopped all replacements, and no `resume` has overridden the stop.
     pub(crate) fn is_circuit_breaker_open(&self, snapshot: &Snapshot) -> bool {
         let cluster = self.memory.clusters.get(&snapshot.name);
         let opened_ms = cluster.and_then(|it| Some(it.mass_failure.as_ref()?.since_ms));
