@@ -26,6 +26,7 @@ impl Example {
         if !signature.generics.params.is_empty() {
             return None;
         }
+
         for argument in &signature.inputs {
             let FnArg::Typed(argument) = argument else {
                 continue;
@@ -76,6 +77,7 @@ impl Example {
                 },
             )
             .collect();
+
         let names: Vec<_> = keys.iter().map(|(name, _)| name.to_string()).collect();
         let call = format!(
             "{client}.{accessor}({}).{}({})",
@@ -83,6 +85,7 @@ impl Example {
             self.name,
             self.arguments.join(", ")
         );
+
         let each = |list: &str| {
             format!("for {noun} in {list}.await? {{\n    println!(\"{{{noun}:?}}\");\n}}")
         };
@@ -96,6 +99,7 @@ impl Example {
         } else {
             format!("println!(\"{{:?}}\", {call}.await?);")
         };
+
         let imports: String = self
             .options
             .iter()

@@ -88,6 +88,7 @@ impl FieldAttributes {
             quote! { #kind }
         };
         let plain = quote! { ::sdk_transport::definition::Field::new::<#kind>(#name, #doc) };
+
         let mut more = Vec::new();
         if let Some(wire) = &self.wire {
             more.push(quote! { wire: #wire });
@@ -108,6 +109,7 @@ impl FieldAttributes {
         if let Some(until) = &self.until {
             more.push(quote! { until: Some(#until) });
         }
+
         if more.is_empty() {
             return plain;
         }
@@ -129,6 +131,7 @@ fn parse_fields(item: &mut ItemStruct) -> syn::Result<Vec<ParsedField>> {
             "expected a struct with named fields",
         ));
     };
+
     fields
         .named
         .iter_mut()
@@ -185,6 +188,7 @@ pub(crate) fn expand_model(arguments: TokenStream, item: TokenStream) -> syn::Re
     let mut text = None::<LitStr>;
     let mut tag = quote! { None };
     let mut also = Vec::new();
+
     let parser = meta::parser(|meta| {
         if meta.path.is_ident("key") {
             let path: LitStr = meta.value()?.parse()?;
@@ -226,6 +230,7 @@ pub(crate) fn expand_model(arguments: TokenStream, item: TokenStream) -> syn::Re
         Err(meta.error("expected `also`, `key`, `names`, `names_any`, `tag` or `text`"))
     });
     parser.parse2(arguments)?;
+
     let mut item: ItemStruct = syn::parse2(item)?;
     let fields = parse_fields(&mut item)?;
     // The normalizer tracks which fields are present in a `u128` bit mask.
@@ -235,6 +240,7 @@ pub(crate) fn expand_model(arguments: TokenStream, item: TokenStream) -> syn::Re
             "a model has at most 128 fields",
         ));
     }
+
     let (names, text) = (record_fn_tokens(&names), option_tokens(&text));
     let record = record_metadata(
         &item,
@@ -251,6 +257,7 @@ pub(crate) fn expand_model(arguments: TokenStream, item: TokenStream) -> syn::Re
         .collect();
     let names: Vec<_> = fields.iter().map(|described| &described.name).collect();
     let indices = 0..fields.len();
+
     Ok(quote! {
         #(#attributes)*
         #[derive(Clone, Debug, Default, PartialEq)]
@@ -350,6 +357,7 @@ fn key_conversions(ident: &syn::Ident, key: Option<&str>, fields: &[ParsedField]
             .find(is_match)
             .map(|described| &described.field.ident)
     };
+
     let name = key.and_then(|key| find(key, "String")).map(|field| {
         quote! {
             impl From<&#ident> for String {
@@ -359,6 +367,7 @@ fn key_conversions(ident: &syn::Ident, key: Option<&str>, fields: &[ParsedField]
             }
         }
     });
+
     let number = key.and_then(|_| find("id", "i64")).map(|field| {
         quote! {
             impl From<&#ident> for ::sdk_transport::definition::Key {
@@ -368,6 +377,7 @@ fn key_conversions(ident: &syn::Ident, key: Option<&str>, fields: &[ParsedField]
             }
         }
     });
+
     quote! { #name #number }
 }
 
@@ -409,6 +419,7 @@ pub(crate) fn expand_options(
     let marks: OptionsArgs = syn::parse2(arguments)?;
     let mut item: ItemStruct = syn::parse2(item)?;
     let fields = parse_fields(&mut item)?;
+
     let filter = marks.filter;
     let finish = match &marks.finish {
         Some(function) => quote! { Some(#function) },
@@ -427,6 +438,7 @@ pub(crate) fn expand_options(
             input: Some(::sdk_transport::definition::Input { filter: #filter, finish: #finish }),
         },
     );
+
     let (attributes, visibility, ident) = (&item.attrs, &item.vis, &item.ident);
     let declared = fields.iter().map(|described| &described.field);
     let idents: Vec<_> = fields
@@ -445,6 +457,7 @@ pub(crate) fn expand_options(
             }
         }
     });
+
     Ok(quote! {
         #(#attributes)*
         #[derive(Clone, Debug, Default, PartialEq)]
@@ -581,6 +594,7 @@ pub(crate) fn generate_setter(field: &Field, values: SetterInput) -> TokenStream
     let takes_exact_type = |kind: &Type| {
         values == SetterInput::Parsed && kind.to_token_stream().to_string() != "String"
     };
+
     if let Some(element) = type_argument_of(value, "Vec") {
         // The optional lists of requests are filters, which accumulate values. Any other list is replaced as a whole.
         if optional.is_some() && values == SetterInput::Converted {
@@ -595,6 +609,7 @@ pub(crate) fn generate_setter(field: &Field, values: SetterInput) -> TokenStream
                 }
             };
         }
+
         let (item, converted) = if takes_exact_type(element) {
             (quote! { #element }, None)
         } else {
@@ -613,6 +628,7 @@ pub(crate) fn generate_setter(field: &Field, values: SetterInput) -> TokenStream
             }
         };
     }
+
     let has_string_values = value.to_token_stream().to_string().ends_with(", String >");
     if type_argument_of(value, "BTreeMap").is_some() && has_string_values {
         let collected =
@@ -630,6 +646,7 @@ pub(crate) fn generate_setter(field: &Field, values: SetterInput) -> TokenStream
             }
         };
     }
+
     let (parameter_type, given) = if is_primitive(value) || takes_exact_type(value) {
         (quote! { #value }, quote! { value })
     } else {

@@ -66,6 +66,7 @@ pub(crate) fn expand_open_enum(
         Err(meta.error("expected `sends_number`"))
     });
     parser.parse2(arguments)?;
+
     let mut item: ItemEnum = syn::parse2(item)?;
     let mut default = None;
     let mut values = Vec::new();
@@ -81,6 +82,7 @@ pub(crate) fn expand_open_enum(
         values.push(parse_variant(&variant.ident, expression.as_ref())?);
         docs.push(document::doc_comment(&variant.attrs));
     }
+
     let numbered = values.iter().all(|value| value.number.is_some());
     if !numbered && values.iter().any(|value| value.number.is_some()) {
         return Err(syn::Error::new(
@@ -88,6 +90,7 @@ pub(crate) fn expand_open_enum(
             "either all values have a number or none",
         ));
     }
+
     let (attributes, visibility, ident) = (&item.attrs, &item.vis, &item.ident);
     let (name, doc) = (ident.to_string(), document::doc_comment(attributes));
     let variants = item.variants.iter();
@@ -98,6 +101,7 @@ pub(crate) fn expand_open_enum(
         .iter()
         .filter_map(|value| value.number.as_ref())
         .collect();
+
     let described = values.iter().zip(&docs).map(|(value, doc)| {
         let (name, label) = (&value.name, &value.label);
         let constant = value.ident.to_string();
@@ -132,6 +136,7 @@ pub(crate) fn expand_open_enum(
             &CHOICES
         }
     };
+
     let reading = match default {
         Some(default) => quote! {
             impl Default for #ident {
@@ -154,6 +159,7 @@ pub(crate) fn expand_open_enum(
             }
         },
     };
+
     let body = if numbered {
         quote! {
             #(#attributes)*
@@ -268,6 +274,7 @@ pub(crate) fn expand_open_enum(
             }
         }
     };
+
     Ok(quote! {
         #body
 

@@ -29,6 +29,7 @@ impl ReadAttributes {
             if !is_read_attribute && !attribute.path().is_ident("serde") {
                 continue;
             }
+
             attribute.parse_nested_meta(|meta| {
                 let has_value = meta.input.peek(Token![=]);
                 if is_read_attribute && meta.path.is_ident("with") {
@@ -85,6 +86,7 @@ pub(crate) fn derive_read(item: TokenStream) -> syn::Result<TokenStream> {
 fn generate_struct_reader(item: &DeriveInput, fields: &Fields) -> syn::Result<TokenStream> {
     let check = ReadAttributes::from_attributes(&item.attrs)?.check;
     let check = check.map(|check| quote! { #check(&mut fields); });
+
     let (mut taken, mut initializers) = (Vec::new(), Vec::new());
     for field in fields {
         let marks = ReadAttributes::from_attributes(&field.attrs)?;
@@ -92,12 +94,14 @@ fn generate_struct_reader(item: &DeriveInput, fields: &Fields) -> syn::Result<To
         let name = ident.map(ToString::to_string).unwrap_or_default();
         let local = format_ident!("read_{name}");
         let name = marks.rename.unwrap_or(name);
+
         let optional = type_argument_of(kind, "Option");
         let value = optional.unwrap_or(kind);
         let read = match marks.with {
             Some(with) => quote! { #with },
             None => quote! { <#value as crate::spec::reader::Read>::read },
         };
+
         let is_required = optional.is_none() && marks.default.is_none();
         let found = if is_required {
             quote! { fields.required(#name, #read) }
@@ -110,6 +114,7 @@ fn generate_struct_reader(item: &DeriveInput, fields: &Fields) -> syn::Result<To
             Some(None) => quote! { #found.unwrap_or_default() },
             None => found,
         };
+
         taken.push(quote! { let #local = #found; });
         initializers.push(if is_required {
             quote! { #ident: #local? }
@@ -117,6 +122,7 @@ fn generate_struct_reader(item: &DeriveInput, fields: &Fields) -> syn::Result<To
             quote! { #ident: #local }
         });
     }
+
     Ok(quote! {
         let mut fields = reader.fields(node, path)?;
         #(#taken)*
@@ -133,6 +139,7 @@ pub(crate) fn derive_new(item: TokenStream) -> syn::Result<TokenStream> {
     let Data::Struct(data) = &item.data else {
         return Err(Error::new_spanned(name, "expected a struct"));
     };
+
     let (mut taken, mut initializers, mut setters) = (Vec::new(), Vec::new(), Vec::new());
     for field in &data.fields {
         let marks = ReadAttributes::from_attributes(&field.attrs)?;
@@ -155,6 +162,7 @@ pub(crate) fn derive_new(item: TokenStream) -> syn::Result<TokenStream> {
             }
         });
     }
+
     Ok(quote! {
         impl #name {
             /// Creates a value from the required fields. All other fields get their defaults.

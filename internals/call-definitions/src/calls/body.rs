@@ -35,6 +35,7 @@ pub(super) fn resolve_arguments(
             Some(quote! { this.give_keys(given); }),
         ),
     };
+
     quote! {
         let resolved = ::sdk_transport::definition::resolve_typed_arguments(
             &#client,
@@ -114,6 +115,7 @@ pub(super) fn request_fn_body(
             .map(|method| quote! { let #name: #owned = #name.#method(); });
         quote! { #into given.put(#text, &#name); }
     });
+
     let (client, keys) = if is_client {
         (quote! { self }, None)
     } else {
@@ -122,6 +124,7 @@ pub(super) fn request_fn_body(
             Some(quote! { self.give_keys(&mut given); }),
         )
     };
+
     let owned = |method: &str| {
         let method = Ident::new(method, Span::call_site());
         let ReturnType::Type(_, outcome) = &signature.output else {
@@ -135,6 +138,7 @@ pub(super) fn request_fn_body(
             })
         }
     };
+
     let is_unit = matches!(answer, Type::Tuple(tuple) if tuple.elems.is_empty());
     let is_bytes = answer.to_token_stream().to_string() == "Bytes";
     let send = if !signature.generics.params.is_empty() {
@@ -151,6 +155,7 @@ pub(super) fn request_fn_body(
     } else {
         owned("json")
     };
+
     let mut body = Group::new(
         Delimiter::Brace,
         quote! {

@@ -19,6 +19,7 @@ pub(super) fn struct_and_accessor(
     let kinds: Vec<_> = marks.keys.iter().map(|key| &key.kind).collect();
     let texts: Vec<_> = names.iter().map(ToString::to_string).collect();
     let indexes = Vec::from_iter(0..names.len());
+
     let getters = names.iter().zip(&kinds).map(|(name, kind)| {
         let doc = format!(
             "The {}, as it was passed.",
@@ -32,11 +33,13 @@ pub(super) fn struct_and_accessor(
             quote! { #[doc = #doc] pub fn #name(&self) -> #kind { *self.#name.unresolved() } }
         }
     });
+
     let client = if names.is_empty() {
         quote! { self.clone() }
     } else {
         quote! { self.for_handle() }
     };
+
     let docs: Vec<_> = attributes
         .iter()
         .filter(|attribute| attribute.path().is_ident("doc"))
@@ -47,6 +50,7 @@ pub(super) fn struct_and_accessor(
         let text = example.render_doctest(accessor, &keys, &marks.noun.value());
         quote! { #[doc = #text] }
     });
+
     Some(quote! {
         #(#attributes)*
         #example

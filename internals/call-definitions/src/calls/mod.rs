@@ -26,6 +26,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
         class,
         functions,
     } = syn::parse2(item)?;
+
     let is_client = class == "Client";
     let noun = &marks.noun;
     let constant = if marks.accessor.is_some() {
@@ -39,6 +40,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
             class.span(),
         )
     };
+
     let mut emitted = Vec::new();
     let mut entries = Vec::new();
     let mut errors = Vec::new();
@@ -61,6 +63,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
                 None
             }
         };
+
         let name = function.signature.ident.clone();
         let is_public = matches!(function.visibility, Visibility::Public(_));
         let is_listed = request.is_some()
@@ -83,6 +86,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
             emitted.push(function);
             continue;
         }
+
         let mut parsed_arguments = Vec::new();
         for argument in &mut function.signature.inputs {
             match Argument::from_fn_arg(argument) {
@@ -90,6 +94,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
                 Err(error) => errors.push(error),
             }
         }
+
         if let Some(request) = &request {
             add_to_summary(&mut function.attributes, &request.requirement_docs());
             add_errors_section(
@@ -106,6 +111,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
                 errors.extend(request.check_path_parameters(&known).err());
             }
         }
+
         let answer = result_type(&function.signature)?;
         let reads = match &request {
             Some(request) => request.reads,
@@ -114,6 +120,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
         if reads && is_public {
             examples.extend(Example::from_signature(&function.signature, &answer));
         }
+
         let is_declared = function.body.is_err();
         let signature = &function.signature;
         let is_future = signature.generics.params.is_empty()
@@ -124,6 +131,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
             true => body_fn_name(&name),
             false => name.clone(),
         };
+
         let by_hand = if function.body.is_ok() {
             let take = parsed_arguments.iter().map(|argument| {
                 let (name, text, owned) =
@@ -151,6 +159,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
         } else {
             quote! { None }
         };
+
         if let Err(at) = function.body {
             function.body = Ok(request_fn_body(
                 at,
@@ -162,6 +171,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
                 entries.len(),
             ));
         }
+
         let called = request
             .as_ref()
             .and_then(|request| request.called.as_ref())
@@ -188,6 +198,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
                 by_hand: #by_hand,
             }
         });
+
         if is_future {
             if !is_declared {
                 let resolve =
@@ -202,11 +213,13 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
                 syn::parse_quote!(#[allow(clippy::needless_pass_by_value, reason = "callers pass options by value")]),
             ]);
         }
+
         if let Some(parts) = parts {
             parts.wrap_result(&mut function, &answer);
         }
         emitted.push(function);
     }
+
     let doc = document::doc_comment(&attributes);
     let functions = emitted.iter().map(|function| {
         let CallFunction {
@@ -232,6 +245,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
         .min_by_key(|example| example.preference_rank());
     let struct_tokens = struct_and_accessor(&marks, &attributes, &class, example);
     let errors = errors.iter().map(syn::Error::to_compile_error);
+
     Ok(quote! {
         #struct_tokens
 

@@ -36,6 +36,7 @@ impl RequestAttribute {
         let Some((method, attribute)) = found else {
             return Ok(None);
         };
+
         attribute
             .parse_args_with(|input: ParseStream<'_>| {
                 let mut request = Self {
@@ -57,6 +58,7 @@ impl RequestAttribute {
                 if input.parse::<Option<Token![,]>>()?.is_none() {
                     return Ok(request);
                 }
+
                 let parser = meta::parser(|meta| {
                     let mark = meta.path.require_ident()?.to_string();
                     let text = || meta.value()?.parse::<LitStr>().map(Some);
@@ -134,6 +136,7 @@ impl RequestAttribute {
             tenant,
             ..
         } = self;
+
         let texts = [
             &self.op,
             &self.body,
@@ -145,6 +148,7 @@ impl RequestAttribute {
         let [op, body, answer, already, since, until] = texts.map(fields::option_tokens);
         let [right, bytes] =
             [self.right, self.bytes].map(|name| Ident::new(name, Span::call_site()));
+
         quote! {
             Some(::sdk_transport::definition::Operation {
                 method: #method,

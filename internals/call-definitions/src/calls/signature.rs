@@ -29,6 +29,7 @@ impl Argument {
                 "an argument must have a name",
             ));
         };
+
         let name = pattern.ident.clone();
         let marks = fields::FieldAttributes::take_from_attributes(&mut argument.attrs)?;
         let mut into = None;
@@ -81,6 +82,7 @@ impl Argument {
             }
             kind => (quote! { #kind }, quote! { #name }, quote! { #name }),
         };
+
         Ok(Some(Self {
             name,
             owned,

@@ -57,12 +57,14 @@ impl Parse for CallsArgs {
             }
             input.parse::<Token![,]>()?;
         }
+
         let noun: Ident = input.parse()?;
         if noun != "noun" {
             return Err(syn::Error::new(noun.span(), "expected `noun = \"…\"`"));
         }
         input.parse::<Token![=]>()?;
         let noun = input.parse()?;
+
         let mut part = None;
         if input.parse::<Option<Token![,]>>()?.is_some() {
             let name: Ident = input.parse()?;
@@ -72,6 +74,7 @@ impl Parse for CallsArgs {
             input.parse::<Token![=]>()?;
             part = Some(input.parse()?);
         }
+
         Ok(Self {
             accessor,
             keys,
