@@ -68,6 +68,7 @@ impl<'a> Reader<'a> {
         if depth > MAX_DEPTH || self.bytes > MAX_BYTES {
             return Err(self.error_at_current_line("the values are too large or too deeply nested"));
         }
+
         let bytes_before = self.bytes;
         self.bytes += size_of::<Value>();
         let (anchor, value) = match self.next_event()? {
@@ -92,6 +93,7 @@ impl<'a> Reader<'a> {
             }
             _ => return Ok(None),
         };
+
         if anchor > 0 {
             self.anchors
                 .insert(anchor, (value.clone(), self.bytes - bytes_before));
