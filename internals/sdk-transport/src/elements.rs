@@ -64,6 +64,7 @@ impl ElementSplitter {
         // The offset of the first byte that belongs to the current element and has not been copied yet.
         let mut copy_from = 0;
         let mut at = 0;
+
         while let Some(rest) = piece.get(at..).filter(|rest| !rest.is_empty()) {
             let found = match self.state {
                 SplitterState::Text => memchr2(b'"', b'\\', rest),
@@ -81,6 +82,7 @@ impl ElementSplitter {
                 copy_from = mark;
             }
             at = mark;
+
             let Some(&byte) = piece.get(at) else { break };
             self.state = match (self.state, byte) {
                 (SplitterState::Before, b'[') => {
@@ -145,6 +147,7 @@ impl ElementSplitter {
             };
             at += 1;
         }
+
         if !matches!(self.state, SplitterState::Before | SplitterState::After) {
             self.element.extend_from_slice(&piece[copy_from..]);
         }

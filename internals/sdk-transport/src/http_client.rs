@@ -80,6 +80,7 @@ impl HttpClient {
                 "the application name contains characters that are not valid in an HTTP header",
             )
         })?;
+
         if options.max_in_flight == 0 {
             return Err(Error::invalid_input("`max_in_flight` must be at least 1"));
         }
@@ -93,6 +94,7 @@ impl HttpClient {
                 )));
             }
         }
+
         let transport: Arc<dyn Transport> = match &options.transport {
             Some(transport) => Arc::clone(transport),
             None => network_transport(base, &options, &user_agent)?,

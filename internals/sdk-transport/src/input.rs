@@ -70,6 +70,7 @@ pub fn refused(
         (root, path) if path.starts_with('[') => format!("{root}{path}"),
         (root, path) => format!("{root}.{path}"),
     };
+
     if let Some((name, known)) = parse_unknown_name(message, "unknown field `") {
         let within = place
             .strip_suffix(name)
@@ -82,6 +83,7 @@ pub fn refused(
                 .with_hint(error.hint().unwrap_or_default())
         };
     }
+
     let (message, hint) = match parse_unknown_name(message, "unknown variant `") {
         // A near miss of a known name is not a secret.
         Some((name, known)) => match (nearest_name(name, &known), quoting) {
@@ -100,6 +102,7 @@ pub fn refused(
         },
         None => (rewrite_serde_error(message, quoting), None),
     };
+
     let error = if place.is_empty() {
         Error::invalid_input(message)
     } else {
@@ -219,6 +222,7 @@ fn rewrite_serde_error(message: &str, quoting: Quoting) -> String {
     if let Some(field) = message.strip_prefix("missing field ") {
         return format!("{field} is missing");
     }
+
     let (before, rest, of_wrong_type) = match (
         message.split_once("invalid type: "),
         message.split_once("invalid value: "),
@@ -235,6 +239,7 @@ fn rewrite_serde_error(message: &str, quoting: Quoting) -> String {
         Some(at) => expected.split_at(at),
         None => (expected, ""),
     };
+
     let (kind, value) = found.split_at(found.find(['"', '`']).unwrap_or(found.len()));
     let found = match quoting {
         Quoting::Plain if !value.is_empty() => format!(", not {}", value.trim_matches('`')),

@@ -86,6 +86,7 @@ where
             Ok(None)
         }
     }
+
     deserializer
         .deserialize_any(IntegerVisitor)?
         .map(|value| {
@@ -208,6 +209,7 @@ pub fn optional_number<'de, D: Deserializer<'de>>(
             Ok(None)
         }
     }
+
     deserializer.deserialize_any(FloatVisitor)
 }
 

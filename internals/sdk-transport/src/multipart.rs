@@ -17,6 +17,7 @@ pub fn multipart(texts: &[(String, String)], files: &[(&str, Vec<u8>)]) -> (Stri
             !contents.any(|content| is_within(boundary, content))
         })
         .unwrap_or_default();
+
     let mut body = Vec::new();
     let mut part = |name: &str, file: &str, content: &[u8]| {
         let head = format!(

@@ -108,10 +108,12 @@ impl<T: Send + 'static> Stream for Pager<T> {
             this.pending = None;
             this.arrived = Some(page);
         }
+
         loop {
             if let Some(item) = this.ready.pop_front() {
                 return Poll::Ready(Some(item));
             }
+
             match this.arrived.take() {
                 Some(Ok(page)) => this.enqueue_page(page),
                 Some(Err(error)) => return Poll::Ready(Some(Err(error))),
@@ -120,6 +122,7 @@ impl<T: Send + 'static> Stream for Pager<T> {
             if !this.ready.is_empty() {
                 continue;
             }
+
             let Some(fetch) = &mut this.pending else {
                 return Poll::Ready(None);
             };

@@ -40,6 +40,7 @@ impl ReqwestTransport {
             .connect_timeout(options.connect_timeout)
             .tcp_keepalive(Duration::from_secs(30))
             .user_agent(options.user_agent);
+
         let is_local = is_loopback(options.origin);
         let proxy = match options.proxy {
             Proxy::Always(url) => Some(parse_proxy(url)?),
@@ -47,6 +48,7 @@ impl ReqwestTransport {
             Proxy::System if !is_local => proxy_from_environment(options.origin)?,
             _ => None,
         };
+
         let tls = options.tls;
         // Do not override the URL's host behind a proxy, because the proxy must connect to the real host.
         let server_name = tls.server_name.as_ref().filter(|_| proxy.is_none());
@@ -62,6 +64,7 @@ impl ReqwestTransport {
                 host: host.trim_matches(['[', ']']).to_owned(),
             }));
         }
+
         let client = builder.build().map_err(|error| {
             Error::new(
                 ErrorKind::Tls,
@@ -91,6 +94,7 @@ fn proxy_from_environment(origin: &Url) -> Result<Option<reqwest::Proxy>, Error>
     const HTTP_PROXY_VARS: [&str; 2] = ["HTTP_PROXY", "http_proxy"];
     const HTTPS_PROXY_VARS: [&str; 2] = ["HTTPS_PROXY", "https_proxy"];
     const NO_PROXY_VARS: [&str; 2] = ["NO_PROXY", "no_proxy"];
+
     let matcher = if environment::is_of_process(
         &[
             ALL_PROXY_VARS,
@@ -113,10 +117,12 @@ fn proxy_from_environment(origin: &Url) -> Result<Option<reqwest::Proxy>, Error>
         let builder = Matcher::builder().all(all).http(http).https(https);
         builder.no(no).build()
     };
+
     let origin = origin.as_str().parse().ok();
     let Some(found) = origin.and_then(|origin| matcher.intercept(&origin)) else {
         return Ok(None);
     };
+
     let mut proxy = parse_proxy(&found.uri().to_string())?;
     if let Some(credentials) = found.basic_auth() {
         proxy = proxy.custom_http_auth(credentials.clone());
@@ -157,6 +163,7 @@ impl Transport for ReqwestTransport {
             TransportError::new(TransportErrorKind::Refused, "the request is malformed")
                 .with_source(error.without_url())
         })?;
+
         if let Some(name) = &self.server_name {
             let authority = request.url().authority().to_owned();
             if let Ok(host) = http::HeaderValue::from_str(&authority) {
@@ -169,6 +176,7 @@ impl Transport for ReqwestTransport {
                 ));
             }
         }
+
         let response = self
             .client
             .execute(request)

@@ -118,6 +118,7 @@ impl RetryPolicy {
         if attempt >= self.max_attempts {
             return give_up;
         }
+
         let doubled = self
             .base_delay
             .saturating_mul(2_u32.saturating_pow(attempt.saturating_sub(1)))

@@ -98,12 +98,14 @@ impl Settings {
             tls = tls.danger_accept_any_certificate();
         }
         options.tls = tls;
+
         if self.timeout.is_some() {
             options.timeout = self.timeout;
         }
         if let Some(time) = self.connect_timeout {
             options.connect_timeout = time;
         }
+
         if self.max_attempts == Some(0) {
             return Err(Error::invalid_input("`max_attempts` must be at least 1")
                 .with_hint("set it to 1 to disable retries"));
@@ -111,18 +113,21 @@ impl Settings {
         if let Some(attempts) = self.max_attempts {
             options.retry = RetryPolicy::default().max_attempts(attempts);
         }
+
         if let Some(requests) = self.max_in_flight {
             options.max_in_flight = usize::try_from(requests).unwrap_or(usize::MAX);
         }
         if self.application.is_some() {
             options.application = self.application;
         }
+
         if let Some(url) = self.proxy {
             options.proxy = Proxy::Url(url);
         }
         if self.no_proxy == Some(true) {
             options.proxy = Proxy::None;
         }
+
         for (name, value) in &self.headers {
             options.add_header(name, value)?;
         }

@@ -64,6 +64,7 @@ pub fn simulated_clock(
     let Some(file) = file.filter(|_| is_local).map(PathBuf::from) else {
         return Ok(None);
     };
+
     let first = Reading::read(&file).map_err(|error| {
         let message = format!("{SIMULATED_CLOCK}: cannot read {}: {error}", file.display());
         Error::invalid_input(message).with_hint("restart the simulator, or unset the variable")
@@ -77,6 +78,7 @@ pub fn simulated_clock(
         }
         *last
     });
+
     let sleeping = Arc::clone(&read);
     Ok(Some(Clock::new(
         move || read().now(),

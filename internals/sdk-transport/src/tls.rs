@@ -54,6 +54,7 @@ impl TlsOptions {
         if origin.scheme() == "https" && !self.only_these_ca && !self.accept_any_certificate {
             given.extend(self.certificates_from_environment()?);
         }
+
         let trust = if self.accept_any_certificate {
             TrustPolicy::AcceptAll
         } else if origin.scheme() == "http" && !has_proxy {
@@ -67,6 +68,7 @@ impl TlsOptions {
                 Err(error) => return Err(error),
             }
         };
+
         let expected = self.server_name.as_deref().map(ServerName::try_from);
         let expected = expected.transpose().map_err(|_| {
             Error::invalid_input("the TLS server name is not a valid hostname")
@@ -82,6 +84,7 @@ impl TlsOptions {
             .map_err(setup_error)?
             .dangerous()
             .with_custom_certificate_verifier(Arc::new(verifier));
+
         let mut identity = ClientIdentity::default();
         match &self.identity {
             Identity::None => {}

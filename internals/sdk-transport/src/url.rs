@@ -18,6 +18,7 @@ pub fn parse_base(text: &str) -> Result<Url, Error> {
             "use a URL such as `http://10.11.12.13:5240/MAAS` or `https://palette.example.com`",
         ));
     }
+
     let url = Url::parse(text).map_err(|error| match error {
         ::url::ParseError::RelativeUrlWithoutBase => {
             Error::invalid_input("the server URL has no scheme")
@@ -25,6 +26,7 @@ pub fn parse_base(text: &str) -> Result<Url, Error> {
         }
         other => Error::invalid_input(format!("invalid server URL: {other}")),
     })?;
+
     let problem = if !matches!(url.scheme(), "http" | "https") {
         // `localhost:5240/MAAS` parses as scheme `localhost`.
         Some("the server URL must start with `http://` or `https://`")
@@ -38,6 +40,7 @@ pub fn parse_base(text: &str) -> Result<Url, Error> {
     if let Some(problem) = problem {
         return Err(Error::invalid_input(problem));
     }
+
     let mut url = url;
     if !url.path().ends_with('/') {
         let path = format!("{}/", url.path());

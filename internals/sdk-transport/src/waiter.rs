@@ -216,6 +216,7 @@ impl<'a> Waiter<'a> {
         let mut last: Option<String> = None;
         let mut delay = self.options.min_delay;
         let mut looks = 0_u32;
+
         loop {
             let poll_started = self.clock.passed().saturating_sub(start);
             let seen = self.run_unless_cancelled(poll()).await?;
@@ -241,6 +242,7 @@ impl<'a> Waiter<'a> {
                 Err(error) if error.is_retryable() => error.to_string(),
                 Err(error) => return Err(error),
             };
+
             let elapsed = self.clock.passed().saturating_sub(start);
             let changed = last.as_deref() != Some(&state);
             if let Some(listener) = &self.options.on_progress {
@@ -252,6 +254,7 @@ impl<'a> Waiter<'a> {
                     elapsed,
                 });
             }
+
             // The clock can jump during a poll, especially in a simulation. The observation is then too old to time out
             // on.
             let is_fresh = poll_started >= timeout
@@ -266,6 +269,7 @@ impl<'a> Waiter<'a> {
                     ),
                 ));
             }
+
             delay = if changed {
                 self.options.min_delay
             } else {

@@ -366,6 +366,7 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
         };
         let fields = record.map_or(&[][..], |record| record.fields);
         let place = |name: &str| record.and_then(|record| record.place(name));
+
         let out = self.out;
         out.push(b'{');
         let start = out.len();
@@ -374,6 +375,7 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
         } else {
             0
         });
+
         let mut present = 0_u128;
         while let Some(BorrowedName(name)) = map.next_key()? {
             match place(&name) {
@@ -395,12 +397,14 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
                 }
             }
         }
+
         for (index, field) in fields.iter().enumerate() {
             if present & (1 << index) == 0 {
                 write_field_name(out, start, field.name);
                 defaults(&field.kind, out);
             }
         }
+
         if !object_lists.is_empty() {
             write_separator(out, start);
             out.append(&mut object_lists);

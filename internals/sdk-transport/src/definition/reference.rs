@@ -104,6 +104,7 @@ pub(super) fn objects_to_keys(
         Value::Object(object) => object,
         plain => return Ok(plain),
     };
+
     let Some(first) = expected.first().map(|record| record()) else {
         return Ok(object.into());
     };
@@ -118,6 +119,7 @@ pub(super) fn objects_to_keys(
             None => String::new(),
         }
     };
+
     if let Some(kinds) = object.get(KIND).and_then(Value::as_array) {
         let kinds = || kinds.iter().filter_map(Value::as_str);
         if !expected
@@ -128,6 +130,7 @@ pub(super) fn objects_to_keys(
             return Err(place.invalid_argument_error(format!("is {given}; {}", wanted())));
         }
     }
+
     let key = first.key_for(kind);
     let object = Value::Object(object);
     // References and nested objects store the same key at a different path.
@@ -137,6 +140,7 @@ pub(super) fn objects_to_keys(
         .iter()
         .filter_map(|place| object.pointer(&format!("/{place}")))
         .find(|found| !found.is_null());
+
     match (found, kind.element_type()) {
         (None, _) => {
             Err(place.invalid_argument_error(format!("is an object without `{key}`; {}", wanted())))
@@ -263,6 +267,7 @@ pub fn kinds<A: Api>() -> Value {
             }
         }
     }
+
     let mut seen = BTreeSet::new();
     while let Some(record) = pending.pop() {
         if !seen.insert(record.name) {
@@ -283,6 +288,7 @@ pub fn kinds<A: Api>() -> Value {
             }),
         );
     }
+
     json!({ "answers": answers, "records": records })
 }
 

@@ -150,6 +150,7 @@ impl Definition {
         // Also recognize the API's own field names, which users know from the vendor's tools.
         let mut others = vec![];
         let other = |field: &'static Field| (field.wire, field.name);
+
         for argument in arguments {
             match as_options_record(&argument.kind) {
                 Some((record, options)) => {
@@ -175,6 +176,7 @@ impl Definition {
                 }
             }
         }
+
         match given.keys().next() {
             Some(name) => Err(input::unknown_among(name, &known, &others)),
             None => Ok(()),
@@ -222,6 +224,7 @@ impl Definition {
                 Some(name) => (name, PATH_ESCAPE_SET),
                 None => (name, SEGMENT_ESCAPE_SET),
             };
+
             let place = ArgPath::Name(&ArgPath::Root, name);
             let value = given
                 .remove(name)
@@ -236,6 +239,7 @@ impl Definition {
                 )?,
                 None => value,
             };
+
             let text = to_parameter_text(&value);
             // An empty argument would address the whole collection, and `.` or `..` would change the path.
             if text
@@ -251,10 +255,12 @@ impl Definition {
                         name.replace('_', " ")
                     )));
             }
+
             path.push_str(before);
             path.extend(utf8_percent_encode(&text, set));
             rest = after;
         }
+
         path.push_str(rest);
         Ok(path)
     }
@@ -366,10 +372,12 @@ impl RequestWriter {
                 if optional && is_list && !argument.of.is_empty() {
                     check_filter(&argument.kind, Some(&value), &place)?;
                 }
+
                 let value = Self::encode_field_value(argument, value, &place, &mut self.request)?;
                 if value.as_array().is_some_and(Vec::is_empty) && !self.replaces {
                     self.empty.get_or_insert(argument.name);
                 }
+
                 // Each map entry is sent as a separate field.
                 match (argument.kind, value) {
                     (Type::Map(_), Value::Object(pairs)) => {
@@ -393,6 +401,7 @@ impl RequestWriter {
     ) -> Result<(), Error> {
         let original_args = given.clone();
         let extra = given.remove("extra");
+
         for field in record.fields {
             let value = given.remove(field.name);
             let place = ArgPath::Name(&ArgPath::Root, field.name);
@@ -409,6 +418,7 @@ impl RequestWriter {
                     continue;
                 }
             }
+
             match Self::encode_option(field, value, &place, &mut self.request)? {
                 // The wire name `*` sends each map entry as a separate field.
                 Some(Value::Object(pairs)) if field.wire == "*" => {
@@ -420,12 +430,14 @@ impl RequestWriter {
                 None => {}
             }
         }
+
         if let Some(finish) = options.finish {
             let body = self.request.body.get_or_insert_default();
             finish(&original_args, body).map_err(|problem| {
                 ArgPath::Name(&ArgPath::Root, &problem.field).invalid_argument_error(problem.what)
             })?;
         }
+
         match extra {
             None | Some(Value::Null) => {}
             Some(Value::Object(extra)) => {
@@ -463,9 +475,11 @@ impl RequestWriter {
             }
             (Some(value), _) => value,
         };
+
         if is_file(field, request) {
             return add_file(field, &value, place, request).map(|()| None);
         }
+
         let value = Self::encode_field_value(field, value, place, request)?;
         match (&value, field.kind) {
             // A field with a custom encoder may give the empty string a meaning.
@@ -663,10 +677,12 @@ fn encode_record(
     let Value::Object(mut given) = value else {
         return Err(place.wrong_type_error("an object", &value));
     };
+
     given.remove(KIND);
     let original_args = given.clone();
     let extra = given.remove("extra");
     let is_filter = record.input.as_ref().is_some_and(|input| input.filter);
+
     let mut body = Map::new();
     for field in record.fields {
         let value = given.remove(field.name);
@@ -678,6 +694,7 @@ fn encode_record(
             put(&mut body, field.wire, value);
         }
     }
+
     if let Some(name) = given.keys().next() {
         let known: Vec<_> = record.fields.iter().map(|field| field.name).collect();
         let unknown = input::unknown(name, &known);
@@ -690,6 +707,7 @@ fn encode_record(
             None => error,
         });
     }
+
     if let Some(finish) = record.input.as_ref().and_then(|input| input.finish) {
         finish(&original_args, &mut body).map_err(|problem| {
             ArgPath::Name(place, &problem.field).invalid_argument_error(problem.what)
@@ -741,6 +759,7 @@ fn encode_enum_value(
         let Value::String(name) = value else {
             return Err(place.wrong_type_error("a name", value));
         };
+
         let error = input::unknown(name, &known);
         let hint = error.hint().unwrap_or_default();
         let is_near_miss = input::suggest_name(name, &known, &[]).is_some();
@@ -748,6 +767,7 @@ fn encode_enum_value(
         if choices.values.iter().all(|value| value.number.is_none()) && !is_near_miss {
             return Ok(name.as_str().into());
         }
+
         // A value that resembles no known name may be a misplaced secret, so do not quote it.
         let message = if is_near_miss {
             message![
@@ -759,6 +779,7 @@ fn encode_enum_value(
         };
         return Err(Error::invalid_input(message).with_hint(hint));
     };
+
     Ok(match found.number {
         Some(number) if choices.sends_number => number.into(),
         _ => found.name.into(),

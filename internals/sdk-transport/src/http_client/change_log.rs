@@ -81,6 +81,7 @@ impl ChangeLog {
             [only] if !only.about.is_empty() => format!(" for {}", only.about),
             _ => String::new(),
         };
+
         let message = match (&carried_out[..], &unanswered[..]) {
             ([], []) => return None,
             ([], sent) if is_itself(sent) => {
@@ -102,6 +103,7 @@ impl ChangeLog {
                 format_operations(sent)
             ),
         };
+
         let kind = if unanswered.is_empty() {
             ErrorKind::Cancelled
         } else {

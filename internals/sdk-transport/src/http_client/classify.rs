@@ -47,6 +47,7 @@ impl HttpClient {
         let error = self.without_secrets(error);
         let text = error.to_string();
         let unknown = Outcome::Unknown { retry_after: None };
+
         let (kind, message, hint, outcome) = match error.kind() {
             TransportErrorKind::Connect => (
                 ErrorKind::Connect,
@@ -69,6 +70,7 @@ impl HttpClient {
             ),
             TransportErrorKind::Refused => (ErrorKind::InvalidInput, text, None, Outcome::Final),
         };
+
         let mut reported = Error::new(kind, message).with_source(error);
         if let Some(hint) = hint {
             reported = reported.with_hint(hint);
@@ -89,6 +91,7 @@ impl HttpClient {
         let shared = &*self.shared;
         let status = response.status();
         let clean = |text: &str| self.redactor.clean(text).into_owned();
+
         if status.is_redirection() {
             let target = response
                 .headers()
@@ -107,6 +110,7 @@ impl HttpClient {
                 status: Some(status),
             };
         }
+
         // Redact before parsing. Parsing truncates the text, and a truncated secret would not be recognized.
         let body = clean(&String::from_utf8_lossy(response.body()));
         let mut redacted = Response::new(Bytes::from(body));
@@ -116,12 +120,14 @@ impl HttpClient {
         if status == StatusCode::BAD_REQUEST && requires_tls(redacted.body()) {
             failure.hint = Some(TLS_HINT.to_owned());
         }
+
         let retry_after = parse_retry_after(response.headers(), &shared.options.wall_clock);
         let outcome = match failure.retry {
             Retryability::Never | Retryability::Mended => Outcome::Final,
             Retryability::NotCarriedOut => Outcome::NotCarriedOut { retry_after },
             Retryability::Unknown => Outcome::Unknown { retry_after },
         };
+
         let fields = failure
             .fields
             .into_iter()
@@ -150,6 +156,7 @@ impl HttpClient {
         if failure.keep_body {
             error = error.with_body(String::from_utf8_lossy(redacted.body()).into_owned());
         }
+
         FailedAttempt {
             error,
             outcome,

@@ -184,6 +184,7 @@ impl HttpClient {
                 return Err(Error::invalid_input("the timeout must be greater than 0")
                     .with_operation(call.operation.clone()));
             }
+
             let span = tracing::debug_span!("call", operation = %call.operation, method = %call.request.method(), path = %call.template,
                 status = Empty, attempts = Empty, duration_ms = Empty);
             let started = Instant::now();
@@ -193,6 +194,7 @@ impl HttpClient {
                 .instrument(span.clone())
                 .await;
             change.record_outcome(&result);
+
             span.record(
                 "duration_ms",
                 u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX),
@@ -216,12 +218,14 @@ impl HttpClient {
         let clock = &shared.options.wall_clock;
         let started = clock.now();
         let mut corrected = false;
+
         for attempt in 1.. {
             let attempted = self.send_once(call, attempt, timeouts, receiver, change);
             let failed = match attempted.await {
                 Ok(head) => return Ok(head),
                 Err(failed) => failed,
             };
+
             if change.in_doubt
                 && call.request.method() == Method::DELETE
                 && failed.status == Some(StatusCode::NOT_FOUND)
@@ -231,6 +235,7 @@ impl HttpClient {
                 *done.status_mut() = StatusCode::NO_CONTENT;
                 return Ok(done);
             }
+
             let error = failed
                 .error
                 .with_operation(call.operation.clone())
@@ -239,6 +244,7 @@ impl HttpClient {
                 corrected = true;
                 continue;
             }
+
             change.in_doubt |= matches!(failed.outcome, Outcome::Unknown { .. });
             match shared.options.retry.next(
                 attempt,
@@ -255,6 +261,7 @@ impl HttpClient {
                 Decision::OutcomeUnknown => return Err(outcome_unknown_error(error, attempt)),
             }
         }
+
         Err(Error::new(ErrorKind::Internal, "no retry attempts remain"))
     }
 
@@ -274,6 +281,7 @@ impl HttpClient {
         for (name, value) in &shared.options.headers {
             headers.insert(name, value.clone());
         }
+
         let _permit = self.acquire_permit(timeouts.idle).await?;
         let started = Instant::now();
         let clock = &shared.options.clock;
@@ -290,6 +298,7 @@ impl HttpClient {
                 .map_err(|error| self.classify_transport_error(error))
         };
         let response = timeouts.with_idle_timeout(answer).await?;
+
         let status = response.status();
         shared
             .server_time
@@ -299,6 +308,7 @@ impl HttpClient {
         for log in &self.logs {
             log.push(self.response_meta(call, attempt, &response, started.elapsed()));
         }
+
         let (head, body) = response.into_parts();
         if !status.is_success() {
             let mut buffer = BufferedBody::new(Limits {
@@ -315,6 +325,7 @@ impl HttpClient {
             };
             return Err(self.classify_response(call, &Response::from_parts(head, body)));
         }
+
         receiver.begin();
         let left = timeouts.total.saturating_sub(started.elapsed());
         timeout(

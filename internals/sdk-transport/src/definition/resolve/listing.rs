@@ -106,6 +106,7 @@ pub(super) fn list_objects<'a, A: Api>(
         let Some(ListCall { call, keys, part }) = list else {
             return Ok(objects);
         };
+
         let mut page_args = CallArgs::from(keys);
         loop {
             let answer = invoke(client.clone(), &call, page_args.clone()).await?;
@@ -123,6 +124,7 @@ pub(super) fn list_objects<'a, A: Api>(
                     None => objects.push(object),
                 }
             }
+
             match next {
                 Some(page) if pages == PagesToRead::All => page_args.page = Some(page),
                 _ => return Ok(objects),
@@ -165,6 +167,7 @@ fn find_list_call<A: Api>(record: &'static Record, args: &Map<String, Value>) ->
         let Some(Type::Record(element)) = list.map(|call| call.answer.element_type()) else {
             continue;
         };
+
         let call = |part| ListCall {
             call: format!("{}.list", block.class),
             keys,
@@ -177,6 +180,7 @@ fn find_list_call<A: Api>(record: &'static Record, args: &Map<String, Value>) ->
             others = Some(call(None));
             continue;
         }
+
         let holds = |field: &&Field| {
             let kind = field.kind.required().0;
             matches!(kind, Type::List(Type::Record(part)) if part().name == record.name)
@@ -186,6 +190,7 @@ fn find_list_call<A: Api>(record: &'static Record, args: &Map<String, Value>) ->
             via_parent = Some(call(Some(part.name)));
         }
     }
+
     others.or(via_parent)
 }
 

@@ -86,6 +86,7 @@ impl References {
             let Some(value) = args.values_mut().get_mut(argument.name) else {
                 continue;
             };
+
             let first = found.len();
             visit_keys(argument, value, &mut |field, value| {
                 let (Some(text), true) = (key_text(value), select(field, value, source)) else {
@@ -287,6 +288,7 @@ async fn reject_numeric_names<A: Api>(
     let Some(name) = same.and_then(|object| object_names(object).next()) else {
         return Ok(());
     };
+
     let message = message![
         Suggestion::argument(field.name),
         " must be a name, not a number"
@@ -466,6 +468,7 @@ impl NameResolver {
                 *key = ids.source.remember(client, ids.field, name, key.take());
                 is_changed |= to_parameter_text(key) != *name;
             }
+
             let mut unknown = ids.replace::<A>(class, &mut args, &found);
             unknown.retain(|it| is_usual_name::<A>(it.field, &it.name) && !is_deletion(definition));
             self.unknown.extend(unknown);
