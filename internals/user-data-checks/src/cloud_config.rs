@@ -214,9 +214,11 @@ impl YamlChecker {
             Event::MappingStart(anchor, tag) => (NodeKind::Mapping, *anchor, tag),
             _ => return None,
         };
+
         if tag.as_deref().is_some_and(|tag| !is_known_tag(tag)) {
             return Some("cloud-init does not support this YAML tag (`!…`)");
         }
+
         if anchor > 0 {
             self.anchors.insert(anchor, kind);
         }

@@ -116,6 +116,7 @@ fn known_format_problem(data: &[u8]) -> Option<&'static str> {
     let head = lowercase_prefix(data);
     let beginning = head.trim_start();
     let before = &head[..head.len() - beginning.len()];
+
     if !before.is_empty()
         && let Some((_, fault)) = LEADING_WHITESPACE_ERRORS
             .iter()
@@ -128,6 +129,7 @@ fn known_format_problem(data: &[u8]) -> Option<&'static str> {
             "has spaces before `#include`, so cloud-init will misread the URL; remove the spaces",
         );
     }
+
     // cloud-init removes the template header, then detects the format of the remainder.
     if let Some((_, script)) = beginning
         .strip_prefix("## template: jinja")
@@ -149,9 +151,11 @@ fn known_format_problem(data: &[u8]) -> Option<&'static str> {
     {
         return Some(MISPLACED_HEADER);
     }
+
     if beginning.starts_with("---") && has_cloud_config_line(beginning) {
         return Some(MISPLACED_HEADER);
     }
+
     let is_text = beginning.starts_with('#') && !beginning.starts_with("#ps1");
     if is_text && core::str::from_utf8(data).is_err() {
         return Some("is not valid UTF-8, so cloud-init cannot read it; save it as UTF-8");
@@ -231,9 +235,11 @@ pub fn format_problem<P: Platform>(data: &[u8]) -> Option<&'static str> {
     {
         return Some(doubt);
     }
+
     if has_known_format(data) {
         return known_format_problem(data);
     }
+
     if lowercase_prefix(text).starts_with("content-type:") {
         return Some(
             "has no `MIME-Version: 1.0` header, so cloud-init will ignore the multipart message; add that header",
@@ -245,6 +251,7 @@ pub fn format_problem<P: Platform>(data: &[u8]) -> Option<&'static str> {
     if looks_like_path::<P>(text) {
         return Some("looks like a file name; pass the contents of the file instead");
     }
+
     // The `base64` command wraps its output.
     let unwrapped = text.iter().copied().filter(|it| !it.is_ascii_whitespace());
     Some(match STANDARD.decode(Vec::from_iter(unwrapped)) {

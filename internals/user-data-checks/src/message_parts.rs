@@ -33,10 +33,12 @@ fn collect_parts(message: &str, depth: usize, parts: &mut Vec<Part>) {
     if depth > MAX_DEPTH || parts.len() >= MAX_PARTS {
         return;
     }
+
     let (head, body) = match message.strip_prefix('\n') {
         Some(body) => ("", body),
         None => message.split_once("\n\n").unwrap_or((message, "")),
     };
+
     let content_type = header_value(head, "content-type");
     let is_multipart = content_type.to_ascii_lowercase().starts_with("multipart/");
     if let Some(boundary) = parse_boundary(&content_type).filter(|_| is_multipart) {
@@ -64,6 +66,7 @@ fn collect_parts(message: &str, depth: usize, parts: &mut Vec<Part>) {
         }
         return;
     }
+
     let content = match header_value(head, "content-transfer-encoding")
         .to_ascii_lowercase()
         .as_str()
