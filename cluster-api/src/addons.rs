@@ -35,6 +35,7 @@ pub(crate) fn build_addon_objects(
                 .hint("add the plugin's manifest to `addons`, such as `addons: [calico.yaml]`"),
         );
     }
+
     for (index, text) in document.addons.iter().enumerate() {
         let path = format!("/addons/{index}");
         if !text.trim_end().contains('\n') {
@@ -45,6 +46,7 @@ pub(crate) fn build_addon_objects(
             findings.push(Finding::new(Code::Invalid, path, message).hint(hint));
             continue;
         }
+
         for part in split_into_parts(text) {
             if part.len() > MAX_PART_BYTES {
                 let message = format!(
@@ -65,6 +67,7 @@ pub(crate) fn build_addon_objects(
                         .hint("apply the manifests with `kubectl apply --server-side`"),
                 );
             }
+
             let part_name =
                 build_object_name(&[&document.name, "addons", &(objects.len() + 1).to_string()]);
             let data = json!({ addon_data_key(index): part });
@@ -79,10 +82,12 @@ pub(crate) fn build_addon_objects(
                 let field = if is_secret { "stringData" } else { "data" };
                 fields.insert(field.to_owned(), data);
             }
+
             references.push(json!({"kind": kind, "name": part_name}));
             objects.push(holder);
         }
     }
+
     if objects.len() > MAX_PARTS {
         let message = format!(
             "`addons` needs {} ConfigMaps, but a ClusterResourceSet allows only {MAX_PARTS}",
@@ -93,6 +98,7 @@ pub(crate) fn build_addon_objects(
                 .hint("remove some addons, and apply them after the cluster is running"),
         );
     }
+
     if !objects.is_empty() {
         let spec = json!({
             "clusterSelector": {"matchLabels": {CLUSTER_LABEL: document.name}},
@@ -109,6 +115,7 @@ pub(crate) fn build_addon_objects(
             &spec,
         ));
     }
+
     (objects, findings)
 }
 
@@ -205,6 +212,7 @@ pub(crate) fn read_addon_manifests(objects: &[&Value], cluster: &Value) -> Vec<S
             }
         }
     }
+
     // A cluster document treats an addon without a line break as a file name.
     let several_lines = |text: String| match text.trim_end().contains('\n') {
         true => text,

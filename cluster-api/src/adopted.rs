@@ -93,6 +93,7 @@ impl AdoptedObject {
             let parts = [&self.generated, &self.existing, desired].map(|object| part(object, at));
             three_way_merge(&parts[0], &parts[1], &parts[2])
         };
+
         let mut object = desired.clone();
         object["spec"] = merged("/spec");
         for field in ["labels", "annotations"] {
@@ -112,6 +113,7 @@ impl AdoptedObject {
         if let Some(namespace) = self.existing.pointer("/metadata/namespace") {
             object["metadata"]["namespace"] = namespace.clone();
         }
+
         // Templates are immutable, so a changed template needs a new name.
         let is_new =
             kind_of(desired).ends_with("Template") && object["spec"] != self.existing["spec"];

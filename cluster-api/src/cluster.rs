@@ -65,6 +65,7 @@ pub(crate) fn build_cluster_object(document: &ClusterDocument, options: &Options
     ]);
     let mut cluster = build_object(CORE_API_VERSION, "Cluster", name, options, &spec);
     cluster["metadata"]["labels"] = json!({ CLUSTER_LABEL: name });
+
     let description = document
         .description
         .as_ref()
@@ -79,5 +80,6 @@ pub(crate) fn build_cluster_object(document: &ClusterDocument, options: &Options
     if annotations != json!({}) {
         cluster["metadata"]["annotations"] = annotations;
     }
+
     cluster
 }

@@ -79,6 +79,7 @@ fn collect_differing_paths(
     if DEFAULTS.contains(&(path, plain.as_str())) {
         return;
     }
+
     // Report labels and annotations individually, even if the generated object has none.
     let is_metadata = ["/metadata", "/labels", "/annotations"]
         .iter()

@@ -50,6 +50,7 @@ pub(crate) fn control_plane_config(
         }
     };
     let registration = build_node_registration(&pool.labels, taints);
+
     let mask = document.network.node_mask.map(|mask| {
         json!({"controllerManager": {"extraArgs": [{"name": NODE_CIDR_MASK_ARG, "value": mask.to_string()}]}})
     });

@@ -54,6 +54,7 @@ pub(crate) fn build_control_plane_objects(
         pool.on_vm_hosts,
         options,
     );
+
     let surge = i32::from(pool.rolling_update != Strategy::ContractFirst);
     let machine = object_without_empty_fields([
         (
@@ -83,6 +84,7 @@ pub(crate) fn build_control_plane_objects(
             Some(rolling_update_strategy(&json!({ "maxSurge": surge }))),
         ),
     ]);
+
     let mut control_plane = build_object(
         CONTROL_PLANE_API_VERSION,
         "KubeadmControlPlane",
@@ -91,6 +93,7 @@ pub(crate) fn build_control_plane_objects(
         &spec,
     );
     control_plane["metadata"]["labels"] = json!({ POOL_LABEL: pool.name });
+
     let health = build_health_check(document, &pool.name, pool.max_unhealthy, options);
     [machines, control_plane]
         .into_iter()
@@ -111,11 +114,13 @@ pub(crate) fn build_worker_pool_objects(
         pool.on_vm_hosts,
         options,
     );
+
     let kind = "KubeadmConfigTemplate";
     let spec = json!({"template": {"spec": worker_config(document, pool)}});
     let (kubeadm_name, spec) =
         stable_names::reuse_or_name_template(kind, &document.name, &pool.name, spec, options);
     let kubeadm = build_object(BOOTSTRAP_API_VERSION, kind, &kubeadm_name, options, &spec);
+
     let zones = &pool.machines.availability_zones;
     let group = |zone: Option<&str>, size: u32, bounds: Option<(u32, u32)>| {
         let mut parts = vec![document.name.as_str(), &pool.name];
@@ -137,6 +142,7 @@ pub(crate) fn build_worker_pool_objects(
                 build_deletion_timeouts(pool.on_drain_deadline, pool.drain_deadline_s),
             ),
         ]);
+
         let spec = object_without_empty_fields([
             ("clusterName", Some(json!(document.name))),
             // Omit `replicas` for an autoscaled pool, so that `kubectl apply` does not reset it.
@@ -149,6 +155,7 @@ pub(crate) fn build_worker_pool_objects(
                 ),
             ),
         ]);
+
         let mut group = build_object(
             CORE_API_VERSION,
             "MachineDeployment",
@@ -168,6 +175,7 @@ pub(crate) fn build_worker_pool_objects(
         field_map::copy_to_object(pool, field_map::WORKER_FIELDS, &mut group);
         group
     };
+
     // Equal bounds mean a fixed size.
     let (size, bounds) = match pool.bounds() {
         Some((min, max)) if min == max => (min, None),
@@ -185,6 +193,7 @@ pub(crate) fn build_worker_pool_objects(
         })
         .collect()
     };
+
     let health = build_health_check(document, &pool.name, pool.max_unhealthy, options);
     let objects = [machines, kubeadm].into_iter().chain(groups);
     objects.chain(health).collect()
@@ -204,11 +213,13 @@ fn capacity_annotations(pool: &WorkerPoolDocument) -> Map<String, Value> {
         let value = value.map(|value| format!("={value}")).unwrap_or_default();
         format!("{}{value}:{}", taint.key, taint.effect)
     });
+
     let machines = &machines.of_nodes(pool.on_vm_hosts);
     // Without a tag, the provider may allocate machines with smaller disks.
     let is_certain = pool.on_vm_hosts || !machines.tags.is_empty();
     let disk =
         (machines.min_disk_gb > 0 && is_certain).then(|| format!("{}G", machines.min_disk_gb));
+
     let known = [
         ("cpu", machines.min_cpu.to_string()),
         ("memory", format!("{}Mi", machines.min_memory_mib)),

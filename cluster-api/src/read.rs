@@ -106,6 +106,7 @@ impl<'v> ReferenceResolver<'v> {
                 .push(Finding::new(Code::Unsupported, "", message));
             return None;
         }
+
         let name = name.unwrap_or_default();
         let found = find_object(self.objects, kind, name);
         if found.is_none() {
@@ -152,6 +153,7 @@ impl<'v> ClusterObjects<'v> {
                 Finding::new(Code::Invalid, "", message).hint(hint),
             ]));
         };
+
         if let (Some(topology), None) = (
             cluster.pointer("/spec/topology"),
             cluster.pointer("/spec/infrastructureRef"),
@@ -166,6 +168,7 @@ impl<'v> ClusterObjects<'v> {
             let finding = Finding::new(Code::Unsupported, "", message).hint(hint);
             return Err(refused(vec![finding]));
         }
+
         let mut lookup = ReferenceResolver {
             objects,
             missing: Vec::new(),
@@ -178,6 +181,7 @@ impl<'v> ClusterObjects<'v> {
             let reference = "/spec/machineTemplate/spec/infrastructureRef";
             lookup.resolve_reference(control_plane, reference, "MaasMachineTemplate")
         });
+
         let mut pools: Vec<PoolDeployments<'v>> = Vec::new();
         let deployments = objects.iter().copied().filter(|object| {
             kind_of(object) == "MachineDeployment"
@@ -203,6 +207,7 @@ impl<'v> ClusterObjects<'v> {
                 machines,
                 kubeadm,
             };
+
             let own = name_of(deployment);
             let prefix = format!("{}-", name_of(cluster));
             let marked = label_value(deployment, POOL_LABEL);
@@ -218,6 +223,7 @@ impl<'v> ClusterObjects<'v> {
                 }),
             }
         }
+
         match (infrastructure, control_plane, machines) {
             (Some(infrastructure), Some(control_plane), Some(machines))
                 if lookup.missing.is_empty() =>
@@ -247,6 +253,7 @@ impl<'v> ClusterObjects<'v> {
             .pointer("/clusterConfiguration/controllerManager/extraArgs")
             .and_then(|arguments| find_argument_value(arguments, NODE_CIDR_MASK_ARG))
             .and_then(|mask| mask.parse::<u8>().ok());
+
         let version = string_at(self.control_plane, "/spec/version");
         let users = settings.pointer("/users").and_then(Value::as_array);
         let user = users.into_iter().flatten().find(|user| {
@@ -255,6 +262,7 @@ impl<'v> ClusterObjects<'v> {
         });
         let tags = string_at(self.cluster, &annotation_pointer(TAGS_ANNOTATION));
         let tags = tags.and_then(|tags| serde_json::from_str::<Value>(tags).ok());
+
         object_without_nulls([
             ("schema_version", Some(json!(1))),
             ("name", Some(json!(name_of(self.cluster)))),
@@ -325,12 +333,14 @@ impl<'v> ClusterObjects<'v> {
         let taints = registration.get("taints").and_then(Value::as_array);
         let allows = taints.is_some_and(|taints| !taints.iter().any(|taint| is_own(&taint)));
         let others = taints.into_iter().flatten().filter(|taint| !is_own(taint));
+
         let surge = object.pointer("/spec/rollout/strategy/rollingUpdate/maxSurge");
         let is_contracting = surge.is_some_and(|surge| parse_count(surge) == Some(0));
         let zones = self.infrastructure.pointer("/spec/failureDomains");
         let zones = zones
             .and_then(Value::as_array)
             .map(|zones| deduplicate_to_array(zones));
+
         let mut fields = object_without_nulls([
             (
                 "name",
@@ -366,6 +376,7 @@ impl<'v> ClusterObjects<'v> {
                 ),
             ),
         ]);
+
         read_template_settings(self.machines, &mut fields);
         read_drain_settings(
             &mut fields,
@@ -378,6 +389,7 @@ impl<'v> ClusterObjects<'v> {
         let Some(first) = pool.groups.first() else {
             return Value::Null;
         };
+
         let machine = first.deployment.pointer("/spec/template/spec");
         let machine = machine.unwrap_or(&Value::Null);
         let zones: Vec<&Value> = pool
@@ -386,12 +398,14 @@ impl<'v> ClusterObjects<'v> {
             .filter_map(DeploymentObjects::zone)
             .collect();
         let zones = (!zones.is_empty()).then(|| json!(zones));
+
         let sum = |of: &dyn Fn(&DeploymentObjects<'_>) -> Option<u64>| {
             pool.groups.iter().map(of).sum::<Option<u64>>()
         };
         let min = sum(&|group| group.autoscaler_bound(MIN_SIZE_ANNOTATION));
         let max = sum(&|group| group.autoscaler_bound(MAX_SIZE_ANNOTATION));
         let size = min.or_else(|| sum(&|group| Some(group.replicas())));
+
         let registration = first
             .kubeadm
             .pointer("/spec/template/spec/joinConfiguration/nodeRegistration");
@@ -412,6 +426,7 @@ impl<'v> ClusterObjects<'v> {
             ),
             ("taints", registration.get("taints").cloned()),
         ]);
+
         field_map::copy_to_section(first.deployment, field_map::WORKER_FIELDS, &mut fields);
         read_template_settings(first.machines, &mut fields);
         read_rollout_settings(
@@ -474,6 +489,7 @@ impl<'v> ClusterObjects<'v> {
                 pairs.push((existing, generated));
             }
         };
+
         let first = |kind: &str| {
             generated
                 .iter()
@@ -484,6 +500,7 @@ impl<'v> ClusterObjects<'v> {
             let name = string_at(from?, &format!("{reference}/name"))?.to_owned();
             find_object(&generated, kind, &name)
         };
+
         pair(self.cluster, first("Cluster"));
         pair(self.infrastructure, first("MaasCluster"));
         let control_plane = first("KubeadmControlPlane");
@@ -493,6 +510,7 @@ impl<'v> ClusterObjects<'v> {
             self.machines,
             template(control_plane, machines, "MaasMachineTemplate"),
         );
+
         let mut pools: Vec<&str> = vec![&document.control_plane.name];
         for pool in &self.pools {
             pools.push(&pool.name);
@@ -516,6 +534,7 @@ impl<'v> ClusterObjects<'v> {
                 );
             }
         }
+
         for pool in pools {
             if let Some(existing) = self.find_health_check(pool) {
                 let selected = format!(
@@ -529,6 +548,7 @@ impl<'v> ClusterObjects<'v> {
                 pair(existing, same);
             }
         }
+
         pairs
     }
 }

@@ -109,6 +109,7 @@ fn keep_existing_list(name: &str, items: &[Value], others: &[Value]) -> Value {
             .map(|item| comparison_key(name, item))
             .collect()
     };
+
     match name {
         "sshAuthorizedKeys" | "servers" | "failureDomains"
             if comparison_keys(items) == comparison_keys(others) =>

@@ -83,6 +83,7 @@ fn check_palette_fields(document: &ClusterDocument, findings: &mut Vec<Finding>)
             "list the manifests of your CNI and storage plugins in `addons`",
         ));
     }
+
     if !document.addon_profiles.is_empty() {
         let message =
             "`addon_profiles` is not supported: Cluster API does not install Palette packs";
@@ -90,6 +91,7 @@ fn check_palette_fields(document: &ClusterDocument, findings: &mut Vec<Finding>)
             "remove `addon_profiles`, and list the add-ons' Kubernetes manifests in `addons`";
         findings.push(Finding::new(Code::Unsupported, "/addon_profiles", message).hint(hint));
     }
+
     if document.cloud_account.is_some() {
         findings.push(ignored_field_warning(
             "/cloud_account",
@@ -97,6 +99,7 @@ fn check_palette_fields(document: &ClusterDocument, findings: &mut Vec<Finding>)
             "set the MAAS URL and API key in the management cluster's Secret `capmaas-manager-bootstrap-credentials`",
         ));
     }
+
     if document.max_lost.is_some() {
         findings.push(ignored_field_warning(
             "/max_lost",
@@ -104,6 +107,7 @@ fn check_palette_fields(document: &ClusterDocument, findings: &mut Vec<Finding>)
             "use `palette-maas apply`, which enforces the limit",
         ));
     }
+
     if !document.update_order.is_empty() {
         findings.push(ignored_field_warning(
             "/update_order",
@@ -122,12 +126,14 @@ fn check_image_and_version(document: &ClusterDocument, findings: &mut Vec<Findin
         let hint = "use a MAAS image that contains containerd, kubelet and kubeadm, such as `image: custom/u-2204-0-k-1335-0`";
         findings.push(Finding::new(Code::Required, "/image", message).hint(hint));
     }
+
     let Some(version) = document.kubernetes_version else {
         let message = "`kubernetes_version` is required for Cluster API";
         let hint = "set it to the version in the image, such as `kubernetes_version: \"1.33.5\"`";
         findings.push(Finding::new(Code::Required, "/kubernetes_version", message).hint(hint));
         return;
     };
+
     if is_plain_ubuntu(image) {
         findings.push(ignored_field_warning(
             "/image",
@@ -135,6 +141,7 @@ fn check_image_and_version(document: &ClusterDocument, findings: &mut Vec<Findin
             "use a MAAS image that contains containerd, kubelet and kubeadm, such as `image: custom/u-2204-0-k-1335-0`",
         ));
     }
+
     if let Some(contained) = kubernetes_of_image(image).filter(|contained| *contained != version) {
         let message = format!(
             "`kubernetes_version` is {version}, but the name of image \"{image}\" indicates {contained}"
@@ -211,6 +218,7 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
         labels: &pool.labels,
         on_vm_hosts: pool.on_vm_hosts,
     });
+
     for pool in core::iter::once(control_plane).chain(workers) {
         check_machines(&pool, findings);
         check_spare_machine_policy(&pool, findings);
@@ -226,6 +234,7 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
             ));
         }
     }
+
     for (index, pool) in document.workers.iter().enumerate() {
         let path = format!("/workers/{index}");
         if !pool.remove_first.is_empty() {
@@ -252,6 +261,7 @@ fn check_machines(pool: &CommonPoolFields<'_>, findings: &mut Vec<Finding>) {
     let CommonPoolFields { name, machines, .. } = pool;
     let path = format!("{}/machines", pool.path);
     const TAG_HINT: &str = "tag the suitable machines in MAAS, and add the tag to `machines.tags`";
+
     // For VM hosts, the provider compares all tags itself.
     if machines.tags.len() > 1 && !pool.on_vm_hosts {
         let message = format!(
@@ -261,6 +271,7 @@ fn check_machines(pool: &CommonPoolFields<'_>, findings: &mut Vec<Finding>) {
         let hint = "add a new MAAS tag to the machines that have all of these tags, and list only that tag";
         findings.push(Finding::new(Code::Unsupported, format!("{path}/tags"), message).hint(hint));
     }
+
     for (index, zone) in machines.availability_zones.iter().enumerate() {
         if machines.availability_zones[..index].contains(zone) {
             let message = format!("zone \"{zone}\" is listed more than once");
@@ -270,10 +281,12 @@ fn check_machines(pool: &CommonPoolFields<'_>, findings: &mut Vec<Finding>) {
             );
         }
     }
+
     // A tag implies that the user has marked suitable machines, and a VM is composed to the right size.
     if !machines.tags.is_empty() || pool.on_vm_hosts {
         return;
     }
+
     if machines.arch != Arch::Amd64 {
         let message = format!(
             "pool \"{name}\" requires arm64, but the MAAS provider cannot select by architecture"
@@ -281,6 +294,7 @@ fn check_machines(pool: &CommonPoolFields<'_>, findings: &mut Vec<Finding>) {
         findings
             .push(Finding::new(Code::Unsupported, format!("{path}/arch"), message).hint(TAG_HINT));
     }
+
     if machines.min_disk_gb > 0 {
         let message = format!(
             "`min_disk_gb` of pool \"{name}\" is ignored: the MAAS provider cannot select by disk size"
@@ -291,6 +305,7 @@ fn check_machines(pool: &CommonPoolFields<'_>, findings: &mut Vec<Finding>) {
             TAG_HINT,
         ));
     }
+
     if machines.spread_by.is_some() {
         let message = format!(
             "`spread_by` of pool \"{name}\" is ignored: Cluster API spreads nodes only across zones"
@@ -368,6 +383,7 @@ fn check_features(document: &ClusterDocument, findings: &mut Vec<Finding>) {
             "install Velero, for example through `addons`",
         ),
     ];
+
     for (name, _, reason, hint) in named.into_iter().filter(|(_, is_given, ..)| *is_given) {
         let message = format!("`features.{name}` is ignored: {reason}");
         findings.push(ignored_field_warning(
