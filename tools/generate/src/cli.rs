@@ -113,6 +113,7 @@ fn render_api_page(root: &Command, api: &str) -> String {
          subcommand accepts the following options, unless it lists its own option with the same name:",
         full_command_name(root)
     ));
+
     // An option counts as shared if most calls have it, because a few calls define their own option of the same name.
     let calls: Vec<Vec<String>> = leaf_commands(root)
         .into_iter()
@@ -123,6 +124,7 @@ fn render_api_page(root: &Command, api: &str) -> String {
         calls.iter().filter(|call| call.contains(option)).count() > calls.len() / 2
     });
     page.add_list(&common);
+
     let links = visible_subcommands(root).map(|it| {
         format!(
             "[`{}`](#{})",
@@ -134,6 +136,7 @@ fn render_api_page(root: &Command, api: &str) -> String {
         "Subcommands: {}.",
         links.collect::<Vec<_>>().join(", ")
     ));
+
     for command in visible_subcommands(root) {
         write_command_section(&mut page, command, 2, &common);
     }
@@ -161,6 +164,7 @@ fn write_command_section(page: &mut Page, command: &Command, level: usize, commo
     if !aliases.is_empty() {
         page.add_paragraph(&format!("Also available as {aliases}."));
     }
+
     if !command.has_subcommands() {
         let usage = command.clone().render_usage().to_string();
         page.add_code_block(
@@ -171,6 +175,7 @@ fn write_command_section(page: &mut Page, command: &Command, level: usize, commo
     let mut own = describe_arguments(command);
     own.retain(|option| !common.contains(option));
     page.add_list(&own);
+
     for paragraph in to_plain_text(command.get_after_help()).split("\n\n") {
         match paragraph.split_once(':') {
             Some((label @ ("Example" | "Examples"), commands)) => {
@@ -180,6 +185,7 @@ fn write_command_section(page: &mut Page, command: &Command, level: usize, commo
             _ => page.add_paragraph(&escape(paragraph)),
         }
     }
+
     for subcommand in visible_subcommands(command) {
         write_command_section(page, subcommand, level + 1, common);
     }
@@ -201,6 +207,7 @@ fn describe_argument(argument: &Arg) -> String {
         .get_short()
         .filter(|_| argument.get_long().is_some());
     let short = short.map(|short| format!("-{short}, ")).unwrap_or_default();
+
     let help = to_plain_text(argument.get_long_help().or(argument.get_help()));
     // Some help texts state the default themselves, in the format that clap uses.
     let (help, default) = match help
@@ -210,6 +217,7 @@ fn describe_argument(argument: &Arg) -> String {
         Some((help, default)) => (help, escape(default)),
         None => (&*help, String::new()),
     };
+
     let mut parts = vec![end_with_period(&escape(help))];
     let mut add = |label: &str, value: String| {
         if !value.is_empty() {
@@ -217,6 +225,7 @@ fn describe_argument(argument: &Arg) -> String {
         }
     };
     add("Default", default);
+
     if argument.get_action().takes_values() {
         let values = argument.get_possible_values();
         let values = values
@@ -237,6 +246,7 @@ fn describe_argument(argument: &Arg) -> String {
             ),
         );
     }
+
     add(
         "Environment variable",
         join_in_backticks(argument.get_env().and_then(|it| it.to_str())),
@@ -245,6 +255,7 @@ fn describe_argument(argument: &Arg) -> String {
     if is_repeatable && !argument.is_positional() && !help.contains("repeatable") {
         parts.push("Repeatable.".to_owned());
     }
+
     match parts.join(" ").trim() {
         "" => format!("`{short}{argument}`"),
         description => format!("`{short}{argument}`: {description}"),

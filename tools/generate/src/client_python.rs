@@ -140,6 +140,7 @@ fn render_errors_module() -> String {
     let mut text = format!(
         "{FILE_HEADER}\"\"\"One exception class for each kind of error. All are subclasses of `Error`.\"\"\"\n\nimport builtins\n\nfrom ._error import Error\n\n__all__ = [\n"
     );
+
     let mut names: Vec<_> = ErrorKind::ALL
         .iter()
         .map(|kind| error_class_name(*kind))
@@ -150,6 +151,7 @@ fn render_errors_module() -> String {
         text += &format!("    \"{name}\",\n");
     }
     text += "]\n";
+
     for &kind in ErrorKind::ALL {
         // Also inherit from the matching built-in exception, so that generic handlers catch the error.
         let also = match kind {
@@ -232,6 +234,7 @@ impl<'a> Package<'a> {
                 _ => {}
             }
         }
+
         let mut files = BTreeMap::new();
         for choices in client.choices.values() {
             let file = clients::file_for_module(choices.module);
@@ -246,6 +249,7 @@ impl<'a> Package<'a> {
                 files.insert(format!("{}Name", choices.name), file);
             }
         }
+
         for record in client.records.values() {
             if record.input.is_none() || dicts.contains(record.name) {
                 files.insert(
@@ -254,11 +258,13 @@ impl<'a> Package<'a> {
                 );
             }
         }
+
         for (name, class) in &client.classes {
             for is_async in [false, true] {
                 files.insert(class_name(name, is_async), defining_module(class));
             }
         }
+
         Self {
             client,
             info,
@@ -275,6 +281,7 @@ impl<'a> Package<'a> {
             let module = modules.entry(file).or_insert_with(|| Module::new(file));
             self.write_enum(choices, module)?;
         }
+
         for record in self.client.records.values() {
             let file = clients::file_for_module(record.module);
             let module = modules.entry(file).or_insert_with(|| Module::new(file));
@@ -284,6 +291,7 @@ impl<'a> Package<'a> {
                 self.write_typed_dict(record, module)?;
             }
         }
+
         for (name, class) in &self.client.classes {
             let file = defining_module(class);
             let module = modules.entry(file).or_insert_with(|| Module::new(file));
@@ -296,6 +304,7 @@ impl<'a> Package<'a> {
                 }
             }
         }
+
         let mut files: BTreeMap<String, String> = modules
             .into_iter()
             .map(|(file, module)| (file.to_owned(), self.render_module(&module)))
@@ -343,6 +352,7 @@ impl<'a> Package<'a> {
         if module.uses_type("builtins") {
             text += "import builtins\n";
         }
+
         // Annotations can be evaluated at run time, so their types are imported unconditionally.
         let mut import = |from: &str, names: &[(&str, bool)]| {
             let names: Vec<_> = names
@@ -365,6 +375,7 @@ impl<'a> Package<'a> {
             ];
             (name, uses.iter().any(|part| has(part)))
         };
+
         import(
             "collections.abc",
             &["Callable", "Mapping", "Sequence"].map(named),
@@ -380,6 +391,7 @@ impl<'a> Package<'a> {
                 ("overload", has("@overload\n")),
             ],
         );
+
         import(
             "..",
             &[("_native", has("_native.")), named(self.client.module)],
@@ -414,6 +426,7 @@ impl<'a> Package<'a> {
             ".",
             &[("_borrow", has("_borrow.")), ("_by_hand", has("_by_hand."))],
         );
+
         let text = text.replacen("\nfrom .", "\n\nfrom .", 1);
         // Two blank lines precede the first definition.
         format!("{}\n\n\n{}", text.trim_end(), module.body.trim_start())
@@ -425,6 +438,7 @@ impl<'a> Package<'a> {
              from .. import errors\nfrom .._lazy import lazy\nfrom ..errors import *  # noqa: F403\n\nif TYPE_CHECKING:\n",
             self.info.title
         );
+
         let mut files: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
         for (name, file) in &self.files {
             files.entry(file).or_default().push(name);
@@ -442,10 +456,12 @@ impl<'a> Package<'a> {
                 )
             };
         }
+
         text += "\n__all__ = [\n";
         for name in self.files.keys() {
             text += &format!("    \"{name}\",\n");
         }
+
         text += "]\n__all__ += errors.__all__\n\nif not TYPE_CHECKING:\n    # Each submodule is imported when one of its names is first used.\n    __getattr__, __dir__ = lazy(\n        __name__,\n        {\n";
         for (file, names) in &files {
             let names: Vec<_> = names.iter().map(|name| format!("\"{name}\"")).collect();
@@ -473,9 +489,11 @@ impl<'a> Package<'a> {
                 self.translate_doc(value.doc)?.text
             );
         }
+
         module.body += "\n\n";
         module.body += &render_literal_alias(choices.name, &labels);
         module.body += &format!("{}\n", docstring(&doc, ""));
+
         if has_distinct_api_names(choices) {
             let name = format!("{}Name", choices.name);
             let all: BTreeSet<_> = choices
@@ -490,6 +508,7 @@ impl<'a> Package<'a> {
                 choices.name
             );
         }
+
         if let Some([_, constants]) = ENUM_CONSTANT_CLASSES
             .iter()
             .find(|[of, _]| *of == choices.name)
@@ -505,6 +524,7 @@ impl<'a> Package<'a> {
                 module.body += &format!("    {name}: Final = \"{}\"\n", value.label);
             }
         }
+
         Ok(())
     }
 
@@ -520,6 +540,7 @@ impl<'a> Package<'a> {
             record.name,
             docstring(&self.translate_doc(record.doc)?.text, "    ")
         );
+
         let members: BTreeSet<_> = record.fields.iter().map(|field| field.name).collect();
         for field in record.fields {
             reject_reserved_name(record.name, field.name)?;
@@ -534,6 +555,7 @@ impl<'a> Package<'a> {
                 docstring(&self.translate_doc(field.doc)?.text, "        ")
             );
         }
+
         for property in clients::properties(record) {
             let kind = self.qualify_annotation(
                 &self.result_type(&property.kind, false, true),
@@ -545,6 +567,7 @@ impl<'a> Package<'a> {
                 "\n    @other_name\n    def {name}(self) -> {kind}:\n        {doc}\n        return self._get(\"{name}\")\n"
             );
         }
+
         for (name, place, field) in clients::field_aliases(record) {
             let kind = &self.result_type(&field.kind, false, true);
             let kind = self.qualify_annotation(kind, &members, module);
@@ -552,6 +575,7 @@ impl<'a> Package<'a> {
                 "\n    @other_name\n    def {name}(self) -> {kind}:\n        \"\"\"The same as `{place}`.\"\"\"\n        return self.{place}\n"
             );
         }
+
         Ok(())
     }
 
@@ -597,6 +621,7 @@ impl<'a> Package<'a> {
             "\n\nclass {name}({base}):\n    {}\n\n    __slots__ = ()\n",
             docstring(&self.translate_doc(class.doc)?.text, "    ")
         );
+
         if !class.keys.is_empty() {
             let definition = name.trim_start_matches("Async");
             module.body += &format!("\n    _definition = \"{definition}\"\n");
@@ -608,6 +633,7 @@ impl<'a> Package<'a> {
                 docstring(&self.key_doc(key)?, "        ")
             );
         }
+
         self.write_methods(name, class, is_async, module)
     }
 
@@ -679,6 +705,7 @@ impl<'a> Package<'a> {
                 }
             }
         }
+
         let seconds = "float | timedelta | None";
         let mut time = |name, kind: &str, doc: &str| {
             named.push(Parameter {
@@ -722,6 +749,7 @@ impl<'a> Package<'a> {
                 "Maximum time for each attempt, in seconds. Overrides the client's timeout.",
             );
         }
+
         let given = positional
             .iter()
             .chain(&named)
@@ -744,6 +772,7 @@ impl<'a> Package<'a> {
         let pages = matches!(call.answer, Type::Pages(_));
         let coroutine = is_async && !pages;
         let answer = self.result_type(&call.answer, is_async, false);
+
         let mut parameters = vec!["self".to_owned()];
         for (group, separator) in [(&positional, None), (&named, Some("*"))] {
             parameters.extend(separator.map(str::to_owned));
@@ -767,6 +796,7 @@ impl<'a> Package<'a> {
             parameters.push("**fields: Any".to_owned());
             module.types += "Any ";
         }
+
         let answer = self.qualify_annotation(&answer, members, module);
         let parameters: Vec<_> = parameters.iter().map(String::as_str).collect();
         let asynchronous = if coroutine { "async " } else { "" };
@@ -779,6 +809,7 @@ impl<'a> Package<'a> {
             )
         };
         let definition = head(&parameters);
+
         let doc = self.method_doc(call, &positional, &named, fields)?;
         let wire = format!(
             "{}.{}",
@@ -793,6 +824,7 @@ impl<'a> Package<'a> {
             (_, _, "None") => "self._client.invoke(",
             _ => "return self._client.invoke(",
         };
+
         let decorator = if fields { "" } else { "\n    @checked" };
         let renamed = RENAMED_ARGUMENTS.iter().find(|[class, present, _]| {
             *class == class_name.trim_start_matches("Async")
@@ -811,6 +843,7 @@ impl<'a> Package<'a> {
             }
             None => decorator.to_owned(),
         };
+
         module.body += &format!("{decorator}\n{definition}        {doc}\n");
         let arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
         module.body += &bracketed_list(
@@ -902,6 +935,7 @@ impl<'a> Package<'a> {
             false => indented_docstring(&format!("{summary}\n\n{}", self.info.overview), "    "),
         };
         module.body += &format!("\n\nclass {name}(_by_hand.{base}):\n    {doc}\n");
+
         let mut settings = Vec::new();
         for field in Settings::record().fields {
             let mut setting = self.option_to_parameter(field, false)?;
@@ -914,6 +948,7 @@ impl<'a> Package<'a> {
             .iter()
             .map(|setting| format!("\"{0}\": {0}", setting.name))
             .collect();
+
         for &[name, kind, default, doc] in self.info.settings {
             settings.push(Parameter {
                 name,
@@ -931,6 +966,7 @@ impl<'a> Package<'a> {
             .map(|setting| format!(", {}", setting[0]))
             .rev()
             .collect();
+
         let (mut parameters, mut doc) = (Vec::new(), String::new());
         for setting in &settings {
             let Parameter {
@@ -943,6 +979,7 @@ impl<'a> Package<'a> {
             parameters.push(format!("{name}: {kind} = {}", default.unwrap_or("None")));
             doc += &wrap_docstring_entry(&format!("{name}: {}", setting.doc));
         }
+
         let parameters: Vec<_> = parameters.iter().map(String::as_str).collect();
         let shared: Vec<_> = shared.iter().map(String::as_str).collect();
         let flag = if is_async { "True" } else { "False" };
@@ -959,6 +996,7 @@ impl<'a> Package<'a> {
             )
         };
         let with = |first: &[&'static str]| [first, &parameters].concat();
+
         // The API key is optional because a user can log in with a password.
         let key = "api_key: str | Secret[str] | None = None";
         let project = match self.info.settings.iter().any(|it| it[0] == "project") {
@@ -986,6 +1024,7 @@ impl<'a> Package<'a> {
                 ")"
             ),
         );
+
         module.body += &format!(
             "\n    @classmethod\n    {}\n{}        {}\n{}",
             project.1,
@@ -1005,6 +1044,7 @@ impl<'a> Package<'a> {
             native("None", "return cls._of(", ")"),
         );
         module.types += "Self ";
+
         self.write_methods(name, class, is_async, module)?;
         for (noun, class) in &self.client.classes {
             let Some(accessor) = class.accessor else {
@@ -1019,6 +1059,7 @@ impl<'a> Package<'a> {
                 );
                 continue;
             }
+
             let mut parameters = vec!["self".to_owned()];
             for key in class.keys {
                 let kind =
@@ -1031,6 +1072,7 @@ impl<'a> Package<'a> {
                 .iter()
                 .map(|key| format!("{0}={0}", key.name))
                 .collect();
+
             let blocks = class.calls.iter();
             let calls: Vec<String> = blocks
                 .map(|call| format!("\"{}\"", call.function))
@@ -1048,6 +1090,7 @@ impl<'a> Package<'a> {
                 keys.join(", ")
             );
         }
+
         Ok(())
     }
 

@@ -53,6 +53,7 @@ pub(crate) fn generate_files() -> Result<Vec<GeneratedFile>, String> {
         if !conflicts.is_empty() {
             return Err(conflicts.join("\n"));
         }
+
         let mut files = ResourceFiles(&client, BTreeMap::new());
         for choices in client.choices.values() {
             files
@@ -74,6 +75,7 @@ pub(crate) fn generate_files() -> Result<Vec<GeneratedFile>, String> {
                     .write_client_class(class)?,
             }
         }
+
         let header = format!(
             "// Made by `make generate` from the definitions in {}-client.\n\n",
             client.module
@@ -89,11 +91,13 @@ pub(crate) fn generate_files() -> Result<Vec<GeneratedFile>, String> {
             path("index"),
             format!("{header}export type {{ {types} }} from '../calls.js';\n{index}"),
         ));
+
         for (name, file) in &files.1 {
             let text = format!("{header}{}{}", file.render_imports(name), file.text);
             all.push(GeneratedFile::new(path(name), text));
         }
     }
+
     Ok(all)
 }
 
@@ -172,6 +176,7 @@ impl<'a> File<'a> {
             };
             from.entry(path).or_default().push(name);
         }
+
         let is_type =
             |name: &&str| !RUNTIME_VALUES.contains(name) && !self.client.classes.contains_key(name);
         let mut text = String::new();
@@ -220,6 +225,7 @@ impl<'a> File<'a> {
             &format!("{}\n\nA newer server may return other values.", choices.doc),
             "",
         )?;
+
         let name = choices.name;
         self.append_text(format!("export const {name} = {{\n"));
         for value in choices.values {
@@ -234,6 +240,7 @@ impl<'a> File<'a> {
         self.append_text(format!(
             "export type {name} = (typeof {name})[keyof typeof {name}];\n"
         ));
+
         if has_distinct_api_names(choices) {
             self.write_blank_line();
             let doc = format!(
@@ -246,6 +253,7 @@ impl<'a> File<'a> {
             }
             self.append_text(";\n");
         }
+
         Ok(())
     }
 
@@ -253,6 +261,7 @@ impl<'a> File<'a> {
         self.write_blank_line();
         self.write_doc(record.doc, "")?;
         self.append_text(format!("export interface {} {{\n", record.name));
+
         let is_input = record.input.is_some();
         // An undefined filter is rejected, because it would match everything.
         let unset = match &record.input {
@@ -282,6 +291,7 @@ impl<'a> File<'a> {
             };
             self.append_text(format!("  {}{mark}: {kind}{unset};\n", field.name));
         }
+
         for property in clients::properties(record) {
             let kind = self.type_expression(&property.kind, Direction::Response);
             self.write_doc(
@@ -290,12 +300,14 @@ impl<'a> File<'a> {
             )?;
             self.append_text(format!("  readonly {}: {kind};\n", property.name));
         }
+
         for (name, place, field) in clients::field_aliases(record) {
             let kind = self.type_expression(&field.kind, Direction::Response);
             let doc = format!("Alias of `{place}`. This property is not enumerable.");
             self.append_text(tsdoc(&doc, "  "));
             self.append_text(format!("  readonly {name}: {kind};\n"));
         }
+
         if is_input {
             self.write_doc(
                 "Additional request values that this version has no field for, keyed by their path in the request.",
@@ -303,6 +315,7 @@ impl<'a> File<'a> {
             )?;
             self.append_text("  extra?: Record<string, unknown>;\n");
         }
+
         self.append_text("}\n");
         Ok(())
     }
@@ -412,6 +425,7 @@ impl<'a> File<'a> {
             _ => "Calls",
         });
         self.append_text(format!("export class {name} extends {base} {{\n"));
+
         for key in class.keys {
             let kind = self.type_expression(&key.kind, Direction::Response);
             self.write_doc(&format!("The {}.", key.name.replace('_', " ")), "  ")?;
@@ -429,6 +443,7 @@ impl<'a> File<'a> {
                 ));
             }
         }
+
         for call in &class.calls {
             self.write_method(name, call)?;
         }
@@ -442,6 +457,7 @@ impl<'a> File<'a> {
         self.append_text(format!(
             "/** The client's API calls. */\nexport abstract class ClientCalls extends {base} {{\n"
         ));
+
         for (name, class) in &self.client.classes {
             let Some(accessor) = class.accessor else {
                 continue;
@@ -449,6 +465,7 @@ impl<'a> File<'a> {
             self.write_blank_line();
             self.write_doc(class.doc, "  ")?;
             let name = self.import_name(name);
+
             let (mut parameters, mut keys) = (Vec::new(), Vec::new());
             for field in class.keys {
                 parameters.push(format!("{}: {}", field.name, self.argument_type(field)));
@@ -458,6 +475,7 @@ impl<'a> File<'a> {
                     field.name
                 ));
             }
+
             let head = format_signature(&to_camel_case(accessor), &parameters);
             let (head, calls) = match keys.as_slice() {
                 [] => (format!("get {head}"), format!("this._group({name})")),
@@ -468,6 +486,7 @@ impl<'a> File<'a> {
             };
             self.append_text(format!("  {head}: {name} {{\n    return {calls};\n  }}\n"));
         }
+
         for call in &calls.calls {
             self.write_method("Client", call)?;
         }
@@ -498,6 +517,7 @@ impl<'a> File<'a> {
                             None => kind,
                         },
                     );
+
                     let mark = if record().fields.iter().all(is_optional) {
                         "?"
                     } else {
@@ -546,6 +566,7 @@ impl<'a> File<'a> {
                 }
             }
         }
+
         if !fields.is_empty() {
             kinds.push(format!("{{ {} }}", fields.join("; ")));
         }
@@ -560,6 +581,7 @@ impl<'a> File<'a> {
             }
             parameters.push(format!("{name}{mark}: {}", kinds.join(" & ")));
         }
+
         if given.is_empty() {
             given = if kinds.is_empty() { "{}" } else { name }.to_owned();
         }
@@ -571,6 +593,7 @@ impl<'a> File<'a> {
             };
         }
         parameters.push(format!("{}?: {}", last.0, self.import_name(last.1)));
+
         let (kind, method) = match call.answer {
             _ if last.0 == "wait" => (
                 self.type_expression(&call.answer, Direction::Response),
@@ -606,6 +629,7 @@ impl<'a> File<'a> {
             Type::Pages(_) => ("", kind),
             _ => ("async ", format!("Promise<{kind}>")),
         };
+
         let arguments = match arguments.as_slice() {
             [] => "{}".to_owned(),
             names => format!("{{ {} }}", names.join(", ")),
@@ -618,6 +642,7 @@ impl<'a> File<'a> {
             Type::Nothing => "await",
             _ => "return",
         };
+
         self.write_blank_line();
         self.write_doc(&member_doc(call.function, call.doc), "  ")?;
         if let Some(whole) = whole {
@@ -630,6 +655,7 @@ impl<'a> File<'a> {
             for later in either.iter_mut().skip(1).filter(|it| is_required(it)) {
                 *later = later.replacen(':', "?:", 1);
             }
+
             let in_one = match required {
                 1 => either.clone(),
                 _ => vec![format!("given: {whole}")],
@@ -640,6 +666,7 @@ impl<'a> File<'a> {
             }
             parameters = either;
         }
+
         self.append_text(format!(
             "  {before}{}: {kind} {{\n    {answers} this.{method}('{class}.{}', {arguments}, {given}, {});\n  }}\n",
             format_signature(&to_camel_case(call.function), &parameters),
@@ -789,22 +816,26 @@ fn link_name(client: &Client, target: &str) -> Option<String> {
         let known = is_runtime_type(target) || defining_file(client, target).is_some();
         return known.then(|| format!("`{target}`"));
     };
+
     let owner = owner.rsplit("::").next().unwrap_or(owner);
     if owner == "ErrorKind" {
         let mut kinds = ErrorKind::ALL.iter();
         let kind = kinds.find(|kind| format!("{kind:?}") == member)?;
         return Some(format!("`{}`", kind.code()));
     }
+
     let is_call = |class: &Class| class.calls.iter().any(|call| call.function == member);
     if is_runtime_type(owner) || client.classes.get(owner).is_some_and(is_call) {
         return Some(format!("`{owner}.{}`", to_camel_case(member)));
     }
+
     if let Some(record) = client.records.get(owner) {
         let mut fields = record.fields.iter();
         return fields
             .any(|field| field.name == member)
             .then(|| format!("`{owner}.{member}`"));
     }
+
     let letters = |text: &str| text.replace(['_', ' ', '-'], "").to_lowercase();
     let mut values = client.choices.get(owner)?.values.iter();
     let value = values.find(|value| {

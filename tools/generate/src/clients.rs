@@ -66,6 +66,7 @@ fn collect_client_metadata<C>(
         let calls = block.calls.iter().map(|entry| &entry.definition);
         class.calls.extend(calls.filter(|call| call.public));
     }
+
     let mut types = Vec::new();
     for class in client.classes.values() {
         types.extend(class.keys.iter().flat_map(field_types));
@@ -74,6 +75,7 @@ fn collect_client_metadata<C>(
             types.extend(call.arguments.iter().flat_map(field_types));
         }
     }
+
     while let Some(kind) = types.pop() {
         match kind {
             Type::Optional(inner)
@@ -98,6 +100,7 @@ fn collect_client_metadata<C>(
             _ => {}
         }
     }
+
     client
 }
 

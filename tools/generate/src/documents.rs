@@ -236,6 +236,7 @@ impl<'a> ReferenceWriter<'a> {
         }) {
             return Some(name.to_owned());
         }
+
         Some(
             match schema["type"].as_str().or(schema["type"][0].as_str())? {
                 "array" if self.nested_object(schema).is_some() => "list of objects".to_owned(),

@@ -109,6 +109,7 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
             - &reachable_types(&definitions, ROUND_TRIP_TYPES),
         ..GeneratedClasses::default()
     };
+
     for (name, definition) in &definitions {
         classes.of.clone_from(name);
         let members = classes.union_members(&definition.shape, name);
@@ -123,10 +124,12 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
         }
         aliases.push_str(&(docstring(&definition.doc, "") + "\n"));
     }
+
     aliases.push_str("\n# Former names.\n");
     for (former, current) in RENAMED_TYPES {
         aliases.push_str(&format!("{former} = {current}\n"));
     }
+
     let classes: String = classes
         .texts
         .values()
@@ -305,6 +308,7 @@ fn render_result_class(
         "Eligibility" => ELIGIBILITY_METHODS.to_owned(),
         _ => String::new(),
     };
+
     let fields = fields.iter().map(|(field, kind)| {
         let name = attribute_name(field);
         let value = match &field.default {
@@ -326,6 +330,7 @@ fn render_result_class(
         };
         format!("    {name}: {kind}{value}\n{}", docstring_line(&field.doc))
     });
+
     let base = match of {
         of if of == name => "Data".to_owned(),
         of => format!("Data, of='{of}'"),

@@ -37,6 +37,7 @@ fn computed_properties(name: &str) -> &'static str {
 pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
     let mut text = "// Made by `make generate` from the types of lifecycle-core.\n".to_owned();
     let definitions = collect_definitions(schemas.iter().map(|(_, schema)| schema.as_value()));
+
     for (name, definition) in &definitions {
         text.push('\n');
         text.push_str(&tsdoc(&definition.doc, ""));
@@ -65,6 +66,7 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
             declared
         });
     }
+
     for (former, current) in RENAMED_TYPES {
         text.push_str(&format!(
             "\n/** @hidden */\nexport type {former} = {current};\n"
@@ -81,6 +83,7 @@ fn printable_types_table(definitions: &BTreeMap<String, Definition>) -> String {
             .iter()
             .any(|&worded| reachable_types.contains(worded))
     };
+
     let mut text = "\n/** @internal Types that have a text representation, and the fields that contain such types. */\nexport const worded: Record<string, { prints: boolean; fields: Record<string, string> }> = {\n".to_owned();
     for (name, definition) in definitions.iter().filter(|(name, _)| {
         contains_printable(name) && element_type_name(definitions, name) == name.as_str()
@@ -102,6 +105,7 @@ fn printable_types_table(definitions: &BTreeMap<String, Definition>) -> String {
                 );
             }
         }
+
         let fields = fields.into_iter().collect::<Vec<_>>().join(", ");
         let fields = if fields.is_empty() {
             "{}".to_owned()

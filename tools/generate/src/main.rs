@@ -63,6 +63,7 @@ fn generate_all_files(root: &Path) -> Result<Vec<GeneratedFile>, Box<dyn Error>>
             palette_calls::render_page()?,
         ),
     ];
+
     all.extend(cli::generate_files()?);
     all.extend(documents::generate_files()?);
     all.extend(client_typescript::generate_files()?);
@@ -71,6 +72,7 @@ fn generate_all_files(root: &Path) -> Result<Vec<GeneratedFile>, Box<dyn Error>>
     all.extend(client_python::generate_files()?);
     all.extend(golden::generate_files(root)?);
     all.push(situations::generate_file(root)?);
+
     all.sort_by(|a, b| a.path.cmp(&b.path));
     Ok(all)
 }

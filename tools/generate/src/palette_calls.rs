@@ -125,6 +125,7 @@ pub(crate) fn render_page() -> Result<String, Box<dyn Error>> {
         .filter(|(method, _)| *method != "#")
         .map(|(method, path)| (method, path, false))
         .collect();
+
     let mut lines = Vec::new();
     for block in blocks {
         for entry in block.calls {
@@ -138,6 +139,7 @@ pub(crate) fn render_page() -> Result<String, Box<dyn Error>> {
                     (*typed, simulated) = (true, "yes");
                 }
             }
+
             lines.push(format!(
                 "| `{}` | `{} {}` | {} | {simulated} |\n",
                 call_syntax(blocks, block, call),
@@ -149,6 +151,7 @@ pub(crate) fn render_page() -> Result<String, Box<dyn Error>> {
     }
     lines.sort();
     lines.dedup();
+
     let mut page = PAGE_HEADER.to_owned() + &lines.concat() + NO_METHOD_SECTION;
     for (method, path, _) in used.iter().filter(|(_, _, typed)| !typed) {
         let reason = ALTERNATIVES_BY_PATH
@@ -161,6 +164,7 @@ pub(crate) fn render_page() -> Result<String, Box<dyn Error>> {
             })?;
         page += &format!("| `{method} {path}` | {} |\n", reason.1);
     }
+
     page += NOT_SIMULATED_SECTION;
     for line in NOT_SIMULATED.lines().filter(|line| !line.starts_with('#')) {
         page += &format!("- `{line}`\n");

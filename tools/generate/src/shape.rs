@@ -103,6 +103,7 @@ impl Shape {
         if let Some(path) = schema["$ref"].as_str() {
             return Self::Named(path.rsplit('/').next().unwrap_or(path).to_owned());
         }
+
         let alternatives = schema["oneOf"].as_array().or(schema["anyOf"].as_array());
         if schema["properties"].is_object() {
             let variants = alternatives
@@ -115,6 +116,7 @@ impl Shape {
                 ..Record::from_schema(schema)
             });
         }
+
         if let Some(alternatives) = alternatives {
             return Self::union_of(alternatives.iter().map(Self::from_schema));
         }
@@ -124,6 +126,7 @@ impl Shape {
         if let Some(values) = schema["enum"].as_array() {
             return Self::Literals(values.clone());
         }
+
         match &schema["type"] {
             Value::Array(names) => Self::union_of(
                 names
