@@ -63,8 +63,10 @@ pub(crate) fn tar_xz<'c>(files: impl Iterator<Item = (String, &'c [u8])>) -> Vec
         tar.resize(tar.len().next_multiple_of(512), 0);
     }
     tar.extend([0; 1024]);
+
     let no_check = [0, 0];
     let mut xz = [b"\xfd7zXZ\0".as_slice(), &append_crc32(no_check.to_vec())].concat();
+
     // An eight-byte block header, with LZMA2 as the only filter.
     let mut block = append_crc32(vec![2, 0, 0x21, 1, 0x16, 0, 0, 0]);
     for (index, chunk) in tar.chunks(0x1_0000).enumerate() {
@@ -74,6 +76,7 @@ pub(crate) fn tar_xz<'c>(files: impl Iterator<Item = (String, &'c [u8])>) -> Vec
         block.extend(chunk);
     }
     block.push(0);
+
     let index = [
         vec![0, 1],
         encode_xz_varint(block.len()),
@@ -84,6 +87,7 @@ pub(crate) fn tar_xz<'c>(files: impl Iterator<Item = (String, &'c [u8])>) -> Vec
     xz.extend(pad_to_four_bytes(block));
     let size = u32::try_from(index.len() / 4 - 1).unwrap_or(u32::MAX);
     xz.extend(&index);
+
     let footer = [size.to_le_bytes().as_slice(), &no_check].concat();
     xz.extend(crc32(&footer).to_le_bytes());
     xz.extend(footer);

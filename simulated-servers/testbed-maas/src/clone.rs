@@ -21,6 +21,7 @@ fn storage_mismatch(source: &Node, destination: &Node) -> Option<String> {
     if from != to {
         return Some(format!("node architectures do not match ({to} != {from})"));
     }
+
     let (from, to) = (
         source.text_field("bios_boot_method"),
         destination.text_field("bios_boot_method"),
@@ -28,6 +29,7 @@ fn storage_mismatch(source: &Node, destination: &Node) -> Option<String> {
     if from != to {
         return Some(format!("node boot methods do not match ({to} != {from})"));
     }
+
     let disks = |node: &Node| {
         node.storage
             .disks()
@@ -60,6 +62,7 @@ pub(crate) fn clone_machine_configuration(state: &mut State, call: &Call) -> Han
     let mut fields = FormValidator::new(&call.form)?;
     let is_set = |field: &str| call.form.get(field).is_some_and(parse_checkbox);
     let (storage, interfaces) = (is_set("storage"), is_set("interfaces"));
+
     let source = fields
         .required_text("source")
         .and_then(|id| state.node_index(id));
@@ -72,6 +75,7 @@ pub(crate) fn clone_machine_configuration(state: &mut State, call: &Call) -> Han
         // MAAS checks the source twice, so it reports a second error.
         fields.reject("source", "This field is required.");
     }
+
     // MAAS reads only the last of several fields.
     let wanted = call.form.get("destinations");
     let ids: Vec<&str> = wanted
@@ -82,6 +86,7 @@ pub(crate) fn clone_machine_configuration(state: &mut State, call: &Call) -> Han
     if ids.is_empty() {
         fields.reject("destinations", "This field is required.");
     }
+
     let mut destinations = Vec::new();
     for (index, id) in ids.iter().enumerate() {
         let is_free = |at: &usize| {
@@ -101,6 +106,7 @@ pub(crate) fn clone_machine_configuration(state: &mut State, call: &Call) -> Han
         let Some(source) = source.map(|source| &state.nodes[source]) else {
             continue;
         };
+
         let node = &state.nodes[at];
         let label = node.id_and_hostname();
         if source.system_id() == *id {
@@ -108,6 +114,7 @@ pub(crate) fn clone_machine_configuration(state: &mut State, call: &Call) -> Han
             fields.reject("destinations", message);
             continue;
         }
+
         let disks = storage.then(|| storage_mismatch(source, node)).flatten();
         let nics = interfaces
             .then(|| interface_mismatch(source, node))
@@ -117,10 +124,12 @@ pub(crate) fn clone_machine_configuration(state: &mut State, call: &Call) -> Han
         }
         destinations.push(at);
     }
+
     if !storage && !interfaces {
         fields.reject("__all__", "Either storage or interfaces must be true.");
     }
     fields.finish()?;
+
     let source = source.map(|source| state.nodes[source].clone());
     for (source, at) in source
         .iter()
@@ -144,6 +153,7 @@ impl Storage {
     fn copy_configuration(&mut self, source: &Self, sequences: &mut Sequences) {
         self.clear();
         let own: Vec<u64> = self.disks().map(|disk| disk.id).collect();
+
         let group_ids: HashMap<u64, u64> = source
             .groups
             .iter()
@@ -154,6 +164,7 @@ impl Storage {
             .iter()
             .map(|set| (set.id, sequences.next("cacheset")))
             .collect();
+
         let renumber = |formatted: &mut FileSystemSlots, sequences: &mut Sequences| {
             formatted.acquired = None;
             if let Some(own) = &mut formatted.own {
@@ -164,6 +175,7 @@ impl Storage {
                 });
             }
         };
+
         let mut disks = own.into_iter();
         for device in &source.devices {
             let mut copy = device.clone();
@@ -173,6 +185,7 @@ impl Storage {
                 partition.uuid = sequences.uuid();
                 renumber(&mut partition.formatted, sequences);
             }
+
             if let DeviceBacking::Group { group, uuid } = &mut copy.backing {
                 *group = group_ids[group];
                 *uuid = sequences.uuid();
@@ -183,6 +196,7 @@ impl Storage {
                 disk.formatted = copy.formatted;
             }
         }
+
         self.groups.clone_from(&source.groups);
         for group in &mut self.groups {
             group.id = group_ids[&group.id];
@@ -191,6 +205,7 @@ impl Storage {
                 *cache_set = set_ids[cache_set];
             }
         }
+
         self.cache_sets.clone_from(&source.cache_sets);
         for set in &mut self.cache_sets {
             set.id = set_ids[&set.id];
@@ -204,6 +219,7 @@ impl Network {
         self.interfaces
             .retain(|interface| interface.kind == InterfaceKind::Physical);
         self.clear_links();
+
         let nics = source
             .interfaces
             .iter()
@@ -212,6 +228,7 @@ impl Network {
             .zip(&self.interfaces)
             .map(|(theirs, own)| (theirs.id, own.id))
             .collect();
+
         for theirs in &source.interfaces {
             let mut copy = theirs.clone();
             for link in &mut copy.links {
@@ -221,11 +238,13 @@ impl Network {
                     link.mode = LinkMode::Auto;
                 }
             }
+
             if let Some(own) = ids.get(&theirs.id).and_then(|id| self.interface_mut(*id)) {
                 (own.name, own.vlan, own.links) = (copy.name, copy.vlan, copy.links);
                 (own.tags, own.params, own.enabled) = (copy.tags, copy.params, copy.enabled);
                 continue;
             }
+
             copy.id = sequences.next("interface");
             copy.parents = copy
                 .parents

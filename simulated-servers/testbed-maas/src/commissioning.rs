@@ -60,6 +60,7 @@ impl TestSelection {
         if wanted.is_empty() {
             fields.reject_invalid_choice("testing_scripts", wanted);
         }
+
         let mut this = Self::default();
         let scripts = state.scripts();
         for name in split_script_names(wanted).filter(|name| !may_be_none || *name != "none") {
@@ -75,6 +76,7 @@ impl TestSelection {
         }
         this.scripts.sort_unstable_by_key(|script| script.id);
         this.scripts.dedup_by_key(|script| script.id);
+
         for script in &this.scripts {
             let field = format!("{}_storage", script.name);
             let Some(wanted) = fields
@@ -83,6 +85,7 @@ impl TestSelection {
             else {
                 continue;
             };
+
             let disks = at
                 .into_iter()
                 .flat_map(|at| state.nodes[at].storage.disks());
@@ -99,6 +102,7 @@ impl TestSelection {
             }
             this.disks = Some(found);
         }
+
         this
     }
 }

@@ -38,6 +38,7 @@ impl State {
         node.set("system_id", self.new_system_id());
         node.set("hostname", format!("node{number:05}"));
         node.set("description", format!("machine {number}"));
+
         let sequences = &mut self.sequences;
         let [.., a, b, c] = number.to_be_bytes();
         for (card, interface) in (1..=u8::MAX).zip(&mut node.network.interfaces) {
@@ -59,6 +60,7 @@ impl State {
                 link.id = sequences.next("link");
             }
         }
+
         for device in &mut node.storage.devices {
             let id = sequences.next("blockdevice");
             if node.storage.chosen_boot_disk == Some(device.id) {
@@ -84,6 +86,7 @@ impl State {
                 partition.uuid = sequences.uuid();
             }
         }
+
         for set in &mut node.results {
             let id = sequences.next("result");
             for (field, value) in &mut node.own {
@@ -96,6 +99,7 @@ impl State {
                 result.id = sequences.next("script result");
             }
         }
+
         node
     }
 }

@@ -111,6 +111,7 @@ impl State {
             machine.set("status_message", message);
             machine.set("status_action", "");
         }
+
         self.events.push(Event {
             id: self.last_event,
             level: level.name().into(),
@@ -137,6 +138,7 @@ pub(crate) fn query_events(state: &State, call: &Call) -> HandlerResult {
         }
     };
     let (after, before) = (number("after")?, number("before")?);
+
     // The minimum page size is 1.
     let limit = number("limit")?.unwrap_or(DEFAULT_LIMIT).max(1);
     if limit > MAX_LIMIT {
@@ -145,6 +147,7 @@ pub(crate) fn query_events(state: &State, call: &Call) -> HandlerResult {
         return Err(Reply::error(400, &message));
     }
     let limit = usize::try_from(limit).unwrap_or(usize::MAX);
+
     let is_wanted_node = node_filter(state, query)?;
     let level = last_value(query, "level").unwrap_or("INFO");
     let Some((_, threshold)) = LEVELS.iter().find(|(name, _)| *name == level) else {
@@ -157,6 +160,7 @@ pub(crate) fn query_events(state: &State, call: &Call) -> HandlerResult {
             "There is undetermined behaviour when both `after` and `before` are specified.",
         ));
     }
+
     // AUDIT selects a separate log. It is not the lowest severity level.
     let is_wanted_level = |event: &Event| match level {
         "AUDIT" => event.level == "AUDIT",
@@ -172,6 +176,7 @@ pub(crate) fn query_events(state: &State, call: &Call) -> HandlerResult {
             && is_wanted_level(event)
             && node.is_some_and(|node| node.is_visible_to(user) && is_wanted_node(node))
     };
+
     let matching = state.events.iter().filter(is_wanted);
     // With `after`, return the oldest matching events, so that a polling client misses none.
     let page: Vec<&Event> = match (after, before) {
@@ -187,6 +192,7 @@ pub(crate) fn query_events(state: &State, call: &Call) -> HandlerResult {
             .take(limit)
             .collect(),
     };
+
     // Always link to the next page, because new events may arrive.
     let newest = page.first().map(|event| event.id_as_i64());
     let next = newest.or_else(|| before.map(|before| before - 1));
@@ -214,6 +220,7 @@ fn node_filter<'a>(
         let message = format!("Invalid MAC address(es): {}", wrong.join(", "));
         return Err(Reply::error(400, &message));
     }
+
     let any = |wanted: &[&str], own: &str| wanted.is_empty() || wanted.contains(&own);
     let (ids, hostnames, domains) = (
         all_values(query, "id"),
@@ -225,6 +232,7 @@ fn node_filter<'a>(
         last_value(query, "pool"),
         last_value(query, "agent_name"),
     );
+
     Ok(move |node: &Node| {
         node.kind != Kind::Device
             && any(&ids, node.system_id())

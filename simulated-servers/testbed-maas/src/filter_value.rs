@@ -160,6 +160,7 @@ pub(super) fn resolve_specifier_ids(
             .filter_map(|vlan| vlan["id"].as_u64())
             .collect()
     };
+
     if ids.is_empty() {
         return Err(ConstraintError::Field(format!(
             "No matching {plain} found."

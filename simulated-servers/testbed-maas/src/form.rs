@@ -99,6 +99,7 @@ impl Form {
                 ..Self::default()
             });
         }
+
         let read = async move {
             let stream = futures_util::stream::iter([Ok::<_, std::convert::Infallible>(body)]);
             let mut parts = multer::Multipart::new(stream, boundary);
@@ -122,6 +123,7 @@ impl Form {
             }
             Ok::<_, multer::Error>(form)
         };
+
         // The whole body is in memory, so reading it never waits.
         read.now_or_never()?.ok()
     }

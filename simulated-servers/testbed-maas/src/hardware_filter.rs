@@ -72,6 +72,7 @@ impl InterfaceCondition {
                 .iter()
                 .any(|wanted| is_requested(object, wanted))
         };
+
         self.ids = match self.key.as_str() {
             "fabric" | "space" | "vlan" | "vid" => state
                 .vlan_values()
@@ -164,6 +165,7 @@ pub(crate) fn parse_storage(text: &str) -> Option<Vec<DiskConstraint>> {
             }
             None => (Vec::new(), tail),
         };
+
         let (label, size) = match head.split_once(':') {
             Some((label, size)) => (Some(label), size),
             None => (None, head),
@@ -176,6 +178,7 @@ pub(crate) fn parse_storage(text: &str) -> Option<Vec<DiskConstraint>> {
         if !size.chars().all(|c| c.is_ascii_digit() || c == '.') {
             return None;
         }
+
         disks.push(DiskConstraint {
             label: label.map(str::to_owned),
             gigabytes: size.parse().ok()?,
@@ -205,6 +208,7 @@ pub(crate) fn parse_interfaces(
                     "Malformed constraint: '{group}' (required format: '<label>:<key>=<value>[,<key2>=<value2>[,...]]')"
                 ))
             })?;
+
             let is_word = |c: char| c.is_ascii_alphanumeric() || "-_".contains(c);
             if !label.starts_with(|c: char| c.is_ascii_alphanumeric()) || !label.chars().all(is_word) {
                 return Err(ConstraintError::Field(format!(
@@ -216,6 +220,7 @@ pub(crate) fn parse_interfaces(
                 return Err(ConstraintError::Field(message));
             }
             labels.push(label);
+
             let mut wanted: Vec<InterfaceCondition> = Vec::new();
             for condition in conditions.split(',') {
                 let (key, value) = condition.split_once('=').ok_or_else(|| malformed(condition))?;
@@ -233,6 +238,7 @@ pub(crate) fn parse_interfaces(
                 if plain == "space" && value != UNDEFINED_SPACE {
                     state.resolve_path(&SPACE, &[value.to_owned()]).map_err(ConstraintError::Request)?;
                 }
+
                 match wanted
                     .iter_mut()
                     .find(|known| known.key == plain && known.negated == negated)
@@ -246,6 +252,7 @@ pub(crate) fn parse_interfaces(
                     }),
                 }
             }
+
             wanted
                 .iter_mut()
                 .for_each(|condition| condition.resolve_network_ids(state));

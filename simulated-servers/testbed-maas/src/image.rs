@@ -76,11 +76,13 @@ impl State {
                 self.setting_text("default_distro_series")
             ));
         }
+
         // The series may be prefixed with an operating system. An operating system alone selects its newest series, and
         // so does a prefix of a series name, except for Ubuntu.
         let (of_system, wanted) = wanted
             .split_once('/')
             .map_or((None, wanted), |(system, series)| (Some(system), series));
+
         let mut newest: Option<String> = None;
         for resource in self.objects_of(&BOOT_RESOURCE) {
             let name = full_name(resource);
@@ -126,6 +128,7 @@ impl State {
                 format!("Deployment operating system {name} is unavailable for {architecture}.");
             return Err(Reply::error(400, &message));
         };
+
         // Non-Ubuntu images are installed from an Ubuntu base image.
         let fallback = self.base_image();
         let base = if name.starts_with("ubuntu/") {
@@ -139,6 +142,7 @@ impl State {
         let own = own
             .and_then(|own| own.split_once('/'))
             .map_or("", |(_, kernel)| kernel);
+
         let (osystem, series) = name.split_once('/').unwrap_or_default();
         // A value that is not a kernel name is ignored.
         let is_kernel = kernel.split('-').any(|part| part == "ga" || part == "hwe");
@@ -152,6 +156,7 @@ impl State {
                 format!("{series} has no kernels available which meet min_hwe_kernel({least}).");
             return Err(Reply::field_error("hwe_kernel", &message));
         }
+
         Ok(Image {
             osystem: osystem.to_owned(),
             series: series.to_owned(),

@@ -62,16 +62,19 @@ impl State {
         if to == from {
             return;
         }
+
         node.set("status", to.code());
         if !from.is_testing_or_rescue() {
             node.previous = from;
         }
+
         if !node.is_machine() {
             return;
         }
         if matches!(to, Status::New | Status::Ready) {
             node.set("owner", Value::Null);
         }
+
         let mut description = format!("From '{}' to '{}'", from.label(), to.label());
         if to == Status::Allocated {
             description += &format!(" (to {})", node.owner().unwrap_or_default());
@@ -149,6 +152,7 @@ impl State {
                 ),
             ));
         }
+
         let node = &self.nodes[at];
         let (architecture, series) = (node.text_field("architecture"), &deployment.series);
         let kernel = &deployment.hwe_kernel;
@@ -166,16 +170,19 @@ impl State {
                 ..self.select_image(architecture, series, "", "")?
             },
         };
+
         let agent_name = deployment.agent_name.as_deref().unwrap_or_default();
         if agent_name.chars().count() > 255 {
             let count = agent_name.chars().count();
             let message = format!("Ensure this value has at most 255 characters (it has {count}).");
             return Err(Reply::model_field_error("agent_name", &message));
         }
+
         // A diskless machine is always deployed to memory.
         let ephemeral = deployment.ephemeral || node.storage.disks().next().is_none();
         self.check_deployable(at, ephemeral, &image.osystem, &image.series)?;
         self.check_bmc_reachable(at, ephemeral)?;
+
         let node = &self.nodes[at];
         if status == Status::Ready {
             node.storage.check_acquirable()?;
@@ -188,6 +195,7 @@ impl State {
                 .network
                 .bridge_all(bridge, &mut self.sequences);
         }
+
         let machine = &mut self.nodes[at];
         machine.set("osystem", image.osystem);
         machine.set("distro_series", image.series);
@@ -202,6 +210,7 @@ impl State {
         );
         machine.set("enable_kernel_crash_dump", deployment.kernel_crash_dump);
         machine.vm_hosts.clone_from(&deployment.vm_hosts);
+
         self.start_deployment(at, user, ephemeral, &deployment.comment)
     }
 
@@ -283,6 +292,7 @@ impl State {
             node.text_field("distro_series"),
         )?;
         self.check_bmc_reachable(at, ephemeral)?;
+
         self.log_user_event(at, "User starting deployment", user, comment);
         self.set_status(at, Status::Deploying);
         self.log_event(at, Level::Info, "Deploying", "", None);
@@ -290,10 +300,12 @@ impl State {
             let result = self.start_scripts(at, INSTALLATION, |_| true, None);
             self.nodes[at].set("current_installation_result_id", result);
         }
+
         if let Err(refusal) = self.check_addresses_available(at) {
             self.revert_failed_start(at, user);
             return Err(refusal);
         }
+
         let mut key = |length| self.sequences.random_string(KEY_ALPHABET, length);
         self.nodes[at].token = Some((key(18), key(18), key(32)));
         self.schedule(at, Duration::ZERO, TimerAction::AddressesAssigned);
@@ -305,6 +317,7 @@ impl State {
             );
             return Ok(());
         }
+
         self.schedule_with_jitter(at, self.timings.power, TimerAction::PowerOn);
         let order = self.deploy_overrides.get(self.nodes[at].hostname());
         let lasts = order.and_then(|order| order.lasts);
@@ -318,6 +331,7 @@ impl State {
     fn finish_deployment(&mut self, at: usize) {
         // A test can make the deployment finish before the machine is powered on.
         self.wipe_disks(at);
+
         let hostname = self.nodes[at].hostname().to_owned();
         let ordered = self
             .deploy_overrides
@@ -333,11 +347,13 @@ impl State {
             self.mark_failed(at, Status::FailedDeployment, &reason);
             return;
         }
+
         let node = &self.nodes[at];
         let parts =
             ["osystem", "distro_series", "architecture"].map(|field| node.text_field(field));
         let image = format!("deployed {}", parts.join("/"));
         self.log_event(at, Level::Info, "Image Deployed", &image, None);
+
         vm_host::register_requested_hosts(self, at);
         self.resolve_pending_scripts(at, INSTALLATION, PASSED);
         self.set_status(at, Status::Deployed);

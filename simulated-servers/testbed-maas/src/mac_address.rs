@@ -28,6 +28,7 @@ pub(crate) fn normalize(text: &str) -> Option<String> {
                 .collect()
         }
     };
+
     if !digits.bytes().all(|byte| byte.is_ascii_hexdigit()) {
         return None;
     }

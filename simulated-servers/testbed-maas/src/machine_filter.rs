@@ -85,6 +85,7 @@ impl Constraints {
                 None => given.push((name, vec![value])),
             }
         }
+
         let mut this = Self {
             tests: Vec::new(),
             storage: Vec::new(),
@@ -93,6 +94,7 @@ impl Constraints {
         };
         let mut errors = Map::new();
         let mut resolved = BTreeMap::new();
+
         for (name, values) in given {
             let is_option = match purpose {
                 ConstraintPurpose::List => {
@@ -116,9 +118,11 @@ impl Constraints {
                 Err(ConstraintError::Request(reply)) => return Err(reply),
             }
         }
+
         if !errors.is_empty() {
             return Err(Reply::form_errors(&Value::Object(errors)));
         }
+
         let resolved: Vec<String> = resolved
             .iter()
             .map(|(name, text)| format!("{name}={text}"))
@@ -184,6 +188,7 @@ impl Constraints {
             let own = formatted.own.as_ref();
             own.is_some_and(|own| own.mount_point.as_deref() == Some("/"))
         };
+
         let mut found: Vec<(Option<String>, Volume)> = Vec::new();
         for (index, wanted) in self.storage.iter().enumerate() {
             let tags = wanted.tags.iter().filter(|tag| *tag != PARTITION_TAG);
@@ -193,6 +198,7 @@ impl Constraints {
                 let is_large = size as f64 >= wanted.gigabytes * 1e9;
                 is_large && tags.iter().all(|tag| own.contains(tag))
             };
+
             let mut fitting: Vec<(u64, Volume)> = Vec::new();
             if wanted.tags.iter().any(|tag| tag == PARTITION_TAG) {
                 let partitions = devices.iter().flat_map(BlockDevice::partitions);
@@ -214,11 +220,13 @@ impl Constraints {
                 let usable = usable.filter(|device| fits(device.size, &device.tags));
                 fitting.extend(usable.map(|own| (own.size, Volume::Device(own.id))));
             }
+
             fitting.sort_by_key(|(size, _)| *size);
             let mut free = fitting.into_iter().map(|(_, volume)| volume);
             let volume = free.find(|volume| found.iter().all(|(_, taken)| taken != volume))?;
             found.push((wanted.label.clone(), volume));
         }
+
         Some(found)
     }
 
@@ -248,6 +256,7 @@ impl Constraints {
         if negated && !is_negatable(name, plain, purpose) {
             return Err(ConstraintError::unknown_constraint());
         }
+
         let owned = || {
             values
                 .iter()
@@ -405,6 +414,7 @@ impl Constraints {
                         missing.join(", ")
                     )));
                 }
+
                 if negated {
                     self.tests.push(Box::new(move |machine| {
                         !tags.iter().any(|tag| machine.has_tag(tag))
@@ -435,6 +445,7 @@ impl Constraints {
                 ids.sort_unstable();
                 ids.dedup();
                 let text: Vec<String> = ids.iter().map(u64::to_string).collect();
+
                 // A machine must be on all specified subnets, but on only one of the specified VLANs.
                 let (key, needs_all) = match plain {
                     "subnets" => ("subnet", !negated),
@@ -509,6 +520,7 @@ impl Constraints {
             }
             _ => return Err(ConstraintError::unknown_constraint()),
         };
+
         self.tests.push(if negated {
             Box::new(move |machine| !test(machine))
         } else {
@@ -534,6 +546,7 @@ impl Constraints {
             )
             .collect();
         known.retain(|architecture| !architecture.is_empty());
+
         let mut wanted = Vec::new();
         for value in values {
             let value = if *value == "arm" { "armhf" } else { value };
@@ -549,6 +562,7 @@ impl Constraints {
             }
             wanted.push((value.to_owned(), is_wildcard));
         }
+
         Ok(Box::new(move |machine| {
             let architecture = machine.text_field("architecture");
             wanted.iter().any(|(value, is_wildcard)| {

@@ -52,6 +52,7 @@ pub(crate) fn allocate(state: &mut State, call: &Call) -> HandlerResult {
     let constraints = Constraints::parse(state, &call.form.fields, ConstraintPurpose::Allocate)?;
     let dry_run = call.form_flag("dry_run")?;
     let bridge = requested_bridge_params(call)?;
+
     let cost = |at: usize| {
         state.nodes[at].number_field("cpu_count") + state.nodes[at].number_field("memory") / 1024.0
     };
@@ -68,12 +69,14 @@ pub(crate) fn allocate(state: &mut State, call: &Call) -> HandlerResult {
     let Some(at) = chosen else {
         return Err(Reply::error(409, &no_match_message(call, &constraints)));
     };
+
     let mut by_type = constraints.constraints_by_type(&state.nodes[at]);
     if call.form_flag("verbose")? {
         let (disks, interfaces) = constraints.verbose_matches(&state.nodes);
         by_type["verbose_storage"] = disks;
         by_type["verbose_interfaces"] = interfaces;
     }
+
     if !dry_run {
         state.nodes[at].storage.check_acquirable()?;
         let agent_name = call.form.get("agent_name").unwrap_or_default();
@@ -84,6 +87,7 @@ pub(crate) fn allocate(state: &mut State, call: &Call) -> HandlerResult {
                 .bridge_all(bridge, &mut state.sequences);
         }
     }
+
     let mut answer = json!(state.node_view_at(at));
     answer["constraints_by_type"] = by_type;
     Ok(Reply::json(&answer))
@@ -134,6 +138,7 @@ pub(crate) fn deploy(state: &mut State, call: &Call, at: usize) -> HandlerResult
     }
     let is_host = !vm_hosts.is_empty();
     let ephemeral = call.form_flag("ephemeral_deploy")?;
+
     if is_host && !user.admin {
         // The typo is in MAAS's message.
         return Err(Reply::error(403, "Only administratros can deploy VM hosts"));
@@ -149,6 +154,7 @@ pub(crate) fn deploy(state: &mut State, call: &Call, at: usize) -> HandlerResult
             "A machine can not be a VM host if it is deployed to memory.",
         ));
     }
+
     let text = |name: &str| call.form.get(name).unwrap_or_default().to_owned();
     let deployment = DeployOptions {
         series: text("distro_series"),
@@ -260,6 +266,7 @@ pub(crate) fn release_many(state: &mut State, call: &Call) -> HandlerResult {
     check_permission(state, &chosen, "release", |node| {
         !node.bool_field("locked") && node.is_visible_to(&user)
     })?;
+
     let wrong: Vec<String> = chosen
         .iter()
         .map(|at| &state.nodes[*at])
@@ -271,6 +278,7 @@ pub(crate) fn release_many(state: &mut State, call: &Call) -> HandlerResult {
         let message = format!("Machine(s) cannot be released in their current state: {wrong}.");
         return Err(Reply::error(409, &message));
     }
+
     let mut released = Vec::new();
     let mut outcome = Ok(());
     for at in chosen {

@@ -65,8 +65,10 @@ impl State {
         if !self.timings.has_racks || is_described {
             return;
         }
+
         let known = self.take_removed_machine(at);
         self.discover_nics(at, known.as_ref());
+
         let node = &mut self.nodes[at];
         for (field, fallback) in [("cpu_count", DEFAULT_CORES), ("memory", DEFAULT_MEMORY_MIB)] {
             if node.number_field(field) == 0.0 {
@@ -87,11 +89,13 @@ impl State {
             node.text_field("architecture"),
             node.text_field("bios_boot_method"),
         );
+
         #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
         let cores: Vec<u64> = (0..node.number_field("cpu_count") as u64).collect();
         let memory = node.own.get("memory").cloned().unwrap_or_default();
         let numa = json!([{ "index": 0, "cores": cores, "memory": memory, "hugepages_set": [] }]);
         node.set("numanode_set", numa);
+
         if node.disks.is_empty() {
             node.disks = match known {
                 Some(known) => known.disks,
@@ -111,6 +115,7 @@ impl State {
                 vlans.push(facts.vlan);
             }
         }
+
         let node = &mut self.nodes[at];
         if node.network.interfaces.is_empty() {
             for place in 0..DEFAULT_NIC_COUNT {
@@ -120,6 +125,7 @@ impl State {
                 node.network.interfaces.push(nic.mark_commissioned());
             }
         }
+
         let nics = node.network.interfaces.iter_mut();
         let nics = nics.filter(|nic| nic.kind == Kind::Physical);
         for (place, nic) in nics.enumerate() {
@@ -141,6 +147,7 @@ impl State {
                 };
             }
         }
+
         if node.devices.is_empty() {
             node.devices = PciDevice::for_nics(&node.network);
         }

@@ -285,6 +285,7 @@ impl NodeEndpoint {
         if !node.is_visible_to(user) && (node.is_machine() || self.permission != Viewer) {
             return Err(Reply::forbidden());
         }
+
         let permits = match self.permission {
             Viewer => true,
             User | Formatter => !node.bool_field("locked") && (user.admin || !node.is_controller()),
@@ -293,12 +294,14 @@ impl NodeEndpoint {
         if !permits {
             return Err(Reply::forbidden());
         }
+
         if node.is_machine()
             && !self.allowed_in.is_empty()
             && !self.allowed_in.contains(&node.status())
         {
             return Err(Reply::error(409, self.error_message));
         }
+
         if self.permission == Formatter && node.status() == Ready && !user.admin {
             let act = self
                 .error_message
@@ -314,6 +317,7 @@ impl NodeEndpoint {
                 format!("{act} because you don't have the permissions on a Ready {noun}.");
             return Err(Reply::error(403, &message));
         }
+
         if node.is_controller() && self.allowed_in == NETWORK_EDITABLE {
             let act = match self.op {
                 // MAAS reuses the message of `link_subnet` for these operations.
@@ -326,6 +330,7 @@ impl NodeEndpoint {
             };
             return Err(Reply::error(403, &format!("{act} on a controller.")));
         }
+
         Ok(())
     }
 }
@@ -342,6 +347,7 @@ pub(crate) fn dispatch(
     let Some(below) = rest.strip_prefix("{system_id}/") else {
         return node_list::dispatch(state, call, family, method, op);
     };
+
     // MAAS also accepts the plural form in the paths of partitions and volume groups.
     let below = below
         .replace("partitions/{id}", "partition/{id}")
@@ -352,6 +358,7 @@ pub(crate) fn dispatch(
             rule.path == below && rule.method == method && rule.op == op.unwrap_or_default()
         })
         .ok_or_else(|| not_simulated(path, method, op))?;
+
     let is_of_family = |at: &usize| {
         let kind = state.nodes[*at].kind;
         Kind::from_api_collection(family).is_none_or(|wanted| wanted == kind)
@@ -360,6 +367,7 @@ pub(crate) fn dispatch(
         .node_index(call.path_id())
         .filter(is_of_family)
         .ok_or_else(|| Reply::not_found(model_name_for_path(family, &below)))?;
+
     if below == DISKS_PATH && method == "POST" {
         call.require_admin()?;
     }
@@ -368,6 +376,7 @@ pub(crate) fn dispatch(
     if method == "GET" || below == NODE_PATH {
         return (rule.act)(state, call, at);
     }
+
     // Keep a copy, so that a failed request can be rolled back.
     let node = &state.nodes[at];
     let before = (

@@ -97,6 +97,7 @@ impl NodeSettings {
         let mut own = |field: &'static str, value: Value| this.own.push((field, value));
         // Non-admins can only create machines, and with fewer fields.
         let is_full = kind != Kind::Machine || call.user.as_ref().is_some_and(|user| user.admin);
+
         if let Some(name) = fields
             .trimmed_text("hostname")
             .filter(|_| !node.is_some_and(Node::is_controller))
@@ -117,6 +118,7 @@ impl NodeSettings {
                 }
             }
         }
+
         if let Some(text) = call.form.get("description").filter(|_| is_full) {
             own("description", text.into());
         }
@@ -135,6 +137,7 @@ impl NodeSettings {
             // MAAS defaults the field to the parent's database ID, which then fails the lookup.
             fields.reject("parent", INVALID_CHOICE);
         }
+
         let is_machine = kind == Kind::Machine;
         if is_machine {
             if let Some(architecture) = read_architecture(state, fields, node.is_none()) {
@@ -153,6 +156,7 @@ impl NodeSettings {
                     format!("No kernel matches \">={wanted}\" requirement."),
                 );
             }
+
             if fields
                 .trimmed_text("disable_ipv4")
                 .is_some_and(parse_checkbox)
@@ -167,6 +171,7 @@ impl NodeSettings {
                 }
                 own("swap_size", bytes.into());
             }
+
             if let Some(text) = fields.trimmed_text("is_dpu") {
                 own("is_dpu", parse_checkbox(text).into());
                 let of_node = node.map_or("", |node| node.text_field("architecture"));
@@ -184,6 +189,7 @@ impl NodeSettings {
                 }
             }
         }
+
         if let Some(name) = fields.trimmed_text("domain") {
             let is_controller = node.is_some_and(Node::is_controller);
             this.domain = if is_controller {
@@ -197,6 +203,7 @@ impl NodeSettings {
                 Some(_) => {}
             }
         }
+
         for (field, known, slot) in [
             ("zone", state.objects_of(&ZONE), &mut this.zone),
             ("pool", state.objects_of(&POOL), &mut this.pool),
@@ -208,6 +215,7 @@ impl NodeSettings {
                 }
             }
         }
+
         if kind != Kind::Device {
             this.power = power_type::read_type_and_parameters(call, node, fields)?;
         }
@@ -253,6 +261,7 @@ fn read_mac_addresses(state: &State, fields: &mut FormValidator<'_>, needed: boo
     if given.is_empty() && needed {
         fields.reject("mac_addresses", "This field is required.");
     }
+
     let mut refusals = Vec::new();
     for text in &given {
         match mac_address::normalize(text) {
@@ -261,6 +270,7 @@ fn read_mac_addresses(state: &State, fields: &mut FormValidator<'_>, needed: boo
             Some(_) => {}
         }
     }
+
     if refusals.is_empty() {
         let taken = macs.iter().filter_map(|mac| {
             let node = state.nodes.iter().find(|node| node.has_mac(mac))?;
@@ -274,6 +284,7 @@ fn read_mac_addresses(state: &State, fields: &mut FormValidator<'_>, needed: boo
     if refusals.is_empty() {
         return macs;
     }
+
     if given.len() > 1 {
         let refusals = refusals.join(" \u{2014} ");
         let message = format!("One or more MAC addresses is invalid. ({refusals})");
@@ -296,6 +307,7 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResul
     if is_machine && is_needed {
         fields.required_text("architecture");
     }
+
     let kernel = fields.trimmed_text("min_hwe_kernel").filter(|_| is_machine);
     if kernel.is_some_and(|name| !name.contains("hwe-") && !name.contains("ga-")) {
         let message = "min_hwe_kernel must start with \"hwe-\" or \"ga-\"";
@@ -308,6 +320,7 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResul
     }
     let settings = NodeSettings::from_fields(state, call, None, kind, &mut fields)?;
     fields.finish()?;
+
     // Invalid testing scripts prevent commissioning, but the machine is still created.
     let mut of_commissioning = FormValidator::new(&call.form)?;
     let tests = TestSelection::from_fields(state, None, &mut of_commissioning, true);
@@ -320,6 +333,7 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResul
         && wants_commissioning
         && !is_deployed
         && !of_commissioning.has_errors();
+
     // MAAS detects the missing power type only when it commissions the new machine.
     if commission && power_type.is_empty() {
         // The rolled-back interfaces have consumed their IDs.
@@ -328,6 +342,7 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResul
         }
         return Err(Reply::error(500, UNCONFIGURED_POWER_TYPE));
     }
+
     let mut node = state.new_node(kind, &macs);
     let has_domain = settings.domain.is_some();
     settings.apply(&mut node, &mut state.sequences);
@@ -343,6 +358,7 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResul
         }
     }
     let at = state.nodes.push(node);
+
     if is_deployed {
         let user = call.user()?.name.clone();
         let set = state.start_scripts(at, script_run::COMMISSIONING, |_| true, None);
@@ -355,6 +371,7 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResul
         let user = call.user()?.name.clone();
         state.commission(at, &user, &tests, SkippedSteps::default());
     }
+
     if call.user.is_none() {
         return Ok(Reply::json(&anonymous_view(state, at)));
     }

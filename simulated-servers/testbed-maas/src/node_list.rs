@@ -153,6 +153,7 @@ fn add_chassis(state: &State, call: &Call) -> HandlerResult {
         "powerkvm",
         "seamicro15k",
     ];
+
     call.require_admin()?;
     let kind = call.required_field("chassis_type")?;
     if !CHASSIS_TYPES.contains(&kind) {
@@ -161,6 +162,7 @@ fn add_chassis(state: &State, call: &Call) -> HandlerResult {
         return Err(Reply::error(400, &message));
     }
     call.required_field("hostname")?;
+
     let Some(named) = call.form.get("rack_controller") else {
         let message = "RackController matching query does not exist.";
         return Err(Reply::error(500, message));

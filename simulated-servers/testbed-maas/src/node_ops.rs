@@ -87,6 +87,7 @@ pub(crate) fn power_on(state: &mut State, call: &Call, at: usize) -> HandlerResu
             "Can't start node: it hasn't been allocated.",
         ));
     }
+
     let comment = call.form.get("comment").unwrap_or_default();
     if node.status() == Status::Allocated {
         // Powering on an Allocated machine deploys it.
@@ -107,6 +108,7 @@ pub(crate) fn power_on(state: &mut State, call: &Call, at: usize) -> HandlerResu
         state.record_cut_for_power_on(at);
         state.schedule(at, std::time::Duration::ZERO, TimerAction::PowerOn);
     }
+
     node_response(state, at)
 }
 
@@ -143,6 +145,7 @@ pub(crate) fn annotate(state: &mut State, call: &Call, at: usize) -> HandlerResu
             "Cannot set workload annotation: it hasn't been acquired.",
         ));
     }
+
     let fields = call.form.fields.iter().filter(|(key, _)| key != "op");
     let pairs: Vec<(&str, &str)> = fields
         .map(|(key, value)| (key.as_str(), value.as_str()))
@@ -161,6 +164,7 @@ pub(crate) fn annotate(state: &mut State, call: &Call, at: usize) -> HandlerResu
         );
         return Err(Reply::model_field_error("key", &message));
     }
+
     state.annotate(at, pairs)?;
     node_response(state, at)
 }

@@ -97,6 +97,7 @@ impl Serialize for NodeView<'_> {
                 map.serialize_entry(name, value)?;
             }
         }
+
         if node.kind != Kind::Device {
             for ((field, name), code) in SCRIPT_STATUS_FIELDS
                 .into_iter()
@@ -106,6 +107,7 @@ impl Serialize for NodeView<'_> {
                 map.serialize_entry(name, script_status_name(code))?;
             }
         }
+
         let network = state.network_view_of(node);
         map.serialize_entry("node_type", &node.kind.code())?;
         map.serialize_entry("node_type_name", node.kind.label())?;
@@ -119,6 +121,7 @@ impl Serialize for NodeView<'_> {
             "resource_uri",
             &format_args!("/MAAS/api/2.0/{family}/{id}/"),
         )?;
+
         if !node.is_controller() {
             map.serialize_entry("owner_data", &node.annotations)?;
             map.serialize_entry("workload_annotations", &node.annotations)?;
@@ -135,6 +138,7 @@ impl Serialize for NodeView<'_> {
             node.storage_view()
                 .serialize_storage_fields::<S>(&mut map)?;
         }
+
         map.end()
     }
 }

@@ -144,6 +144,7 @@ pub(crate) fn verify_signature<'k>(
             parameter("oauth_version")
         ));
     }
+
     let (consumer, token) = (parameter("oauth_consumer_key"), parameter("oauth_token"));
     if !keys.iter().any(|key| key.consumer == consumer) {
         return Err(Reply::oauth_error("Invalid API key."));
@@ -154,12 +155,14 @@ pub(crate) fn verify_signature<'k>(
     else {
         return reject(format!("Invalid access token: {token}"));
     };
+
     let method = parameter("oauth_signature_method");
     if !["PLAINTEXT", "HMAC-SHA1"].contains(&method) {
         return reject(format!(
             "Signature method {method} not supported try one of the following: PLAINTEXT, HMAC-SHA1"
         ));
     }
+
     let Ok(timestamp) = parameter("oauth_timestamp").parse::<i64>() else {
         let given = parameter("oauth_timestamp");
         return Err(Reply::error(
@@ -176,6 +179,7 @@ pub(crate) fn verify_signature<'k>(
     if !nonces.insert_if_new(consumer, token, nonce, now) {
         return reject(format!("Nonce already used: {nonce}"));
     }
+
     let secrets = format!("&{}", percent_encode(&key.secret));
     let (text, signature) = if method == "PLAINTEXT" {
         (secrets.clone(), secrets)

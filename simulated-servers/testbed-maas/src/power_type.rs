@@ -74,6 +74,7 @@ pub(crate) fn read_type_and_parameters(
     let now = node.map_or("", |node| node.text_field("power_type"));
     let given = submitted_parameters(call)?;
     let name = wanted.unwrap_or(now);
+
     if wanted.is_none() && given.is_empty() {
         return Ok(None);
     }
@@ -88,6 +89,7 @@ pub(crate) fn read_type_and_parameters(
     if is_unchecked.is_some_and(parse_checkbox) {
         return Ok(Some((name.to_owned(), Value::Object(given))));
     }
+
     let own = node
         .filter(|_| now == name)
         .and_then(|node| node.power_parameters.as_object());
@@ -102,6 +104,7 @@ pub(crate) fn read_type_and_parameters(
             .get(key)
             .or_else(|| own?.get(key))
             .unwrap_or(&field["default"]);
+
         let is_empty = value.is_null() || *value == "";
         if field["required"] == true && is_empty {
             let nothing = given.is_empty() && own.is_none_or(Map::is_empty);
@@ -112,6 +115,7 @@ pub(crate) fn read_type_and_parameters(
             }
             fields.reject("power_parameters", format!("{label}: {message}"));
         }
+
         let choices = array_items(&field["choices"]);
         let is_known = |value: &Value| choices.iter().any(|choice| choice[0] == *value);
         if let Some(text) = value.as_str()
@@ -127,6 +131,7 @@ pub(crate) fn read_type_and_parameters(
                 format!("{label}: {}", invalid_choice_message(key, text, names)),
             );
         }
+
         // MAAS parses the values with Django fields, which trim whitespace.
         let kept = match value {
             Value::String(text) => text.trim().into(),
@@ -134,6 +139,7 @@ pub(crate) fn read_type_and_parameters(
         };
         parameters.insert(key.to_owned(), kept);
     }
+
     let unknown: Vec<&str> = given
         .keys()
         .filter(|key| !known.iter().any(|field| field["name"] == key.as_str()))
@@ -145,5 +151,6 @@ pub(crate) fn read_type_and_parameters(
             format!("Unknown parameter(s): {}.", unknown.join(", ")),
         );
     }
+
     Ok(Some((name.to_owned(), Value::Object(parameters))))
 }

@@ -125,6 +125,7 @@ fn parse_storage(json: &Map<String, Value>, in_use: bool) -> Storage {
         ),
         ..Storage::default()
     };
+
     let boots_by_efi = storage.firmware == Firmware::Uefi;
     let partitions = storage
         .devices
@@ -141,6 +142,7 @@ fn parse_storage(json: &Map<String, Value>, in_use: bool) -> Storage {
             partition.formatted.own.get_or_insert(own);
         }
     }
+
     storage
 }
 
@@ -162,6 +164,7 @@ fn parse_interface(json: &Value) -> Interface {
     interface.enabled = json["enabled"] == true;
     interface.tags = string_list(&json["tags"]);
     interface.params = json["params"].as_object().cloned().unwrap_or_default();
+
     interface.links = array_items(&json["links"])
         .iter()
         .map(|link| Link {
@@ -174,6 +177,7 @@ fn parse_interface(json: &Value) -> Interface {
             address: optional_text(&link["ip_address"]),
         })
         .collect();
+
     // The API omits the IDs of discovered addresses. In the recorded region, they were six below the link's ID.
     let before = interface
         .links
@@ -187,6 +191,7 @@ fn parse_interface(json: &Value) -> Interface {
             address: string_or_empty(&found["ip_address"]),
         })
         .collect();
+
     interface.nic = Nic {
         vendor: optional_text(&json["vendor"]),
         product: optional_text(&json["product"]),
@@ -197,6 +202,7 @@ fn parse_interface(json: &Value) -> Interface {
         numa_node: json["numa_node"].as_u64(),
         sriov_max_vf: u64_or_zero(&json["sriov_max_vf"]),
     };
+
     match kind {
         // Commissioning discovers only physical interfaces.
         Some(_) => interface,
@@ -254,6 +260,7 @@ pub(crate) fn parse_node(json: Map<String, Value>) -> Node {
     let in_use = status.is_some_and(Status::is_in_use);
     let interfaces = parse_interfaces(array_items(field("interface_set")));
     let storage = parse_storage(&json, in_use);
+
     let mut node = Node {
         kind,
         zone: u64_or_zero(&field("zone")["id"]),
@@ -294,6 +301,7 @@ pub(crate) fn parse_node(json: Map<String, Value>) -> Node {
         rendered: std::cell::RefCell::default(),
         own: Map::new(),
     };
+
     if kind == Kind::Machine {
         node.devices = PciDevice::for_nics(&node.network);
     }

@@ -62,6 +62,7 @@ impl State {
             let message = format!("Machine cannot be released in its current state ('{label}').");
             return Err(Reply::error(409, &message));
         }
+
         let (erasure, lists_wipe_twice) = match self.erasure_required_by_region() {
             Erasure::None => (requested, false),
             forced => (forced, requested != Erasure::None),
@@ -73,10 +74,12 @@ impl State {
         let runs_others = self.scripts().iter().any(|script| {
             script.kind == RELEASE && script.name != WIPE_SCRIPT && is_wanted(script)
         });
+
         if erasure == Erasure::None && !runs_others {
             self.log_user_event(at, "User releasing node", user, comment);
             return self.release_without_scripts(at);
         }
+
         self.start_scripts(at, RELEASE, is_wanted, None);
         // MAAS shows Disk erasing only if the list of scripts has exactly one entry.
         let (event, running, failed) = if runs_others || lists_wipe_twice {
@@ -94,6 +97,7 @@ impl State {
         };
         self.log_user_event(at, event, user, comment);
         self.set_status(at, running);
+
         if let Err(power_error) = self.contact_bmc(at) {
             // `_start_bmc_unavailable` tries to restore the old status. If that fails too, its error is the response.
             let error = if running.can_transition_to(status) {
@@ -107,6 +111,7 @@ impl State {
             self.force_status(at, failed);
             return Err(error);
         }
+
         self.schedule_with_jitter(at, self.timings.power, TimerAction::PowerOn);
         let lasts = match erasure {
             Erasure::None => self.timings.release,

@@ -38,6 +38,7 @@ pub(crate) fn hardware_script_output(node: &Node) -> String {
         r#"{{"kernel": "Linux", "kernel_architecture": "{architecture}", "kernel_version": "5.4.0-67-generic", "os_name": "ubuntu", "os_version": "20.04", "server": "maas-machine-resources", "server_name": {}, "server_version": "4.11"}}"#,
         json_string(node.hostname())
     );
+
     json_object(&[
         (
             "api_extensions",
@@ -74,6 +75,7 @@ fn hardware_components_json(node: &Node, architecture: &str, cards: usize) -> St
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
     let whole = |field: &str| node.number_field(field) as u64;
     let (cores, memory) = (whole("cpu_count"), whole("memory") << 20);
+
     let core = |core: u64| {
         format!(
             r#"{{"core": {core}, "threads": [{{"id": {core}, "thread": 0, "online": true, "numa_node": 0}}], "frequency": 1500}}"#
@@ -83,10 +85,12 @@ fn hardware_components_json(node: &Node, architecture: &str, cards: usize) -> St
         r#"{{"architecture": "{architecture}", "sockets": [{{"socket": 0, "cores": {}}}], "total": {cores}}}"#,
         json_array((0..cores).map(core))
     );
+
     let used = memory / 10 * 3 + memory % 10 * 3 / 10;
     let memory = format!(
         r#"{{"hugepages_total": 0, "hugepages_used": 0, "hugepages_size": 0, "used": {used}, "total": {memory}}}"#
     );
+
     let interfaces = node.network.interfaces.iter();
     let interfaces = interfaces.filter(|card| card.found.is_some());
     let ports = (1..).zip(interfaces).map(|(slot, card)| {
@@ -98,6 +102,7 @@ fn hardware_components_json(node: &Node, architecture: &str, cards: usize) -> St
     let devices = (1..=cards).map(|slot| {
         format!(r#"{{"pci_address": "0000:{slot:04}:00.0", {PCI_VENDOR_JSON}, "driver": "mydriver", "driver_version": "1.2.3", "vpd": {{}}}}"#)
     });
+
     let disks = node.disks.iter().map(|disk| &disk.found).map(|disk| {
         let speed = if disk.tags.iter().any(|tag| tag == "rotary") { 7200 } else { 0 };
         let (name, size) = (json_string(&disk.name), disk.size);
@@ -105,6 +110,7 @@ fn hardware_components_json(node: &Node, architecture: &str, cards: usize) -> St
             r#"{{"id": {name}, "size": {size}, "partitions": [], "type": "sata", "read_only": false, "removable": false, "rpm": {speed}, "numa_node": 0}}"#
         )
     });
+
     json_object(&[
         ("cpu", processors),
         ("memory", memory),

@@ -183,6 +183,7 @@ fn handle_api_request(
         "POST" | "PUT" => Form::parse(content_type, body),
         _ => Ok(Form::default()),
     };
+
     let signed = oauth::SignedRequest {
         method,
         url: format!("{}{path}", request_origin(&parts.headers)),
@@ -237,6 +238,7 @@ fn handle_api_request(
             &format!("Unrecognised signature: method={method} op={op}"),
         ));
     }
+
     if op.is_some() && form.kind == FormKind::Json {
         // Operations read only form data, so they ignore a JSON body.
         if op.as_deref() == Some("allocate") {
@@ -244,6 +246,7 @@ fn handle_api_request(
         }
         form.fields.clear();
     }
+
     let call = Call {
         arguments,
         query,

@@ -107,6 +107,7 @@ fn result_json(node: &Node, set: &ScriptSet, result: &ScriptResult, with_output:
         "script_id": Some(script.id).filter(|id| *id > 0),
         "script_revision_id": script.version.filter(|_| script.name == HARDWARE_SCRIPT), "suppressed": result.suppressed,
     });
+
     if with_output {
         let output = base64(&script_output(node, result));
         // The installation log has only combined output.
@@ -124,6 +125,7 @@ fn result_json(node: &Node, set: &ScriptSet, result: &ScriptResult, with_output:
             json[field] = text.into();
         }
     }
+
     json
 }
 
@@ -355,6 +357,7 @@ pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> HandlerResu
         "all" => &["", ".out", ".err", ".yaml"],
         _ => &[],
     };
+
     let mut files: Vec<(String, String)> = Vec::new();
     for result in choice.matching_results(set) {
         let disk = result.disk.and_then(|id| node.storage.device(id));
@@ -379,6 +382,7 @@ pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> HandlerResu
             ));
         }
     }
+
     let text = |text: String| Ok(Reply::with_content_type("application/binary", text.into()));
     match (file_type, files.as_slice()) {
         // A single file has no heading, so that it can be piped.
@@ -418,6 +422,7 @@ pub(crate) fn list_legacy_results(state: &State, call: &Call) -> HandlerResult {
         all_values(&call.query, "name"),
     );
     let wanted = last_value(&call.query, "result_type");
+
     let mut found = Vec::new();
     for node in state.nodes.iter().filter(|node| node.is_visible_to(user)) {
         let system_id = node.system_id();
@@ -447,5 +452,6 @@ pub(crate) fn list_legacy_results(state: &State, call: &Call) -> HandlerResult {
             }
         }
     }
+
     Ok(Reply::json(&found))
 }

@@ -60,6 +60,7 @@ impl Script {
             }
             is_given
         });
+
         Self {
             id: number("id"),
             version: rendered["history"][0]["id"].as_u64(),
@@ -318,12 +319,14 @@ impl State {
             scripts.retain(|script| script.kind == kind);
             scripts
         };
+
         self.resolve_pending_scripts(at, kind, ABORTED);
         let id = self.sequences.next("result");
         let node = &self.nodes[at];
         let all: Vec<u64> = node.storage.disks().map(|disk| disk.id).collect();
         let disks = disks.unwrap_or(&all);
         let interfaces = node.tested_interfaces();
+
         let mut results = Vec::new();
         for script in scripts.into_iter().filter(|script| wanted(script)) {
             let some = |ids: &[u64]| ids.iter().copied().map(Some).collect::<Vec<_>>();
@@ -350,6 +353,7 @@ impl State {
                 });
             }
         }
+
         self.nodes[at].results.push(ScriptSet {
             id,
             kind,
@@ -392,6 +396,7 @@ impl State {
             .filter_map(|at| Some((current(&self.nodes[at])?, at)))
             .collect();
         order.sort_unstable();
+
         for (_, at) in order {
             let is_controller = self.nodes[at].is_controller();
             for (kind, field) in [
@@ -406,6 +411,7 @@ impl State {
                     self.sequences.next("script result");
                     self.sequences.next("script result");
                 }
+
                 let status = self.nodes[at].own.get(field).and_then(Value::as_i64);
                 let status = status.unwrap_or(PENDING);
                 let is_wanted = |script: &Script| match kind {
@@ -415,6 +421,7 @@ impl State {
                     }
                 };
                 let id = self.start_scripts(at, kind, is_wanted, None);
+
                 let now = self.now;
                 let node = &mut self.nodes[at];
                 let field = SCRIPT_TYPES.iter().find(|(own, ..)| *own == kind);
@@ -429,6 +436,7 @@ impl State {
                 }
             }
         }
+
         for node in &mut self.nodes {
             node.own.retain(|field, _| {
                 SCRIPT_STATUS_FIELDS
@@ -450,6 +458,7 @@ impl State {
             return;
         };
         node.results[place].last_ping = Some(now);
+
         let mut changed = Vec::new();
         for result in &mut node.results[place].results {
             if result.status != PENDING {
@@ -468,6 +477,7 @@ impl State {
             result.ended = Some(now);
             changed.push(result.clone());
         }
+
         for result in changed {
             let (title, name) = (
                 self.nodes[at].result_title(&result),

@@ -177,6 +177,7 @@ impl State {
     ) -> Result<Self, TestbedError> {
         let mut objects = serde_json::from_str::<Map<String, Value>>(inventory!("objects"))?;
         let mut nodes = Nodes::default();
+
         let region = beginning.region;
         let given =
             Kind::ALL.map(|kind| (kind, region.list(&format!("{}/", kind.api_collection()))));
@@ -186,6 +187,7 @@ impl State {
         };
         // A snapshot's machines may share hostnames with the faulty machines of the recorded region.
         let is_recorded = !given.iter().any(|(_, nodes)| nodes.is_some());
+
         for (path, list) in region.lists() {
             let is_of_nodes = Kind::ALL
                 .iter()
@@ -195,6 +197,7 @@ impl State {
                 objects.insert(path.to_owned(), list.collect());
             }
         }
+
         let mut recorded = recorded_machines()?;
         for mut json in serde_json::from_str::<Vec<Map<String, Value>>>(inventory!("other_nodes"))?
         {
@@ -211,6 +214,7 @@ impl State {
             };
             nodes.push(node);
         }
+
         for (kind, list) in given {
             let blank = default_node_fields(kind);
             for saved in list.into_iter().flatten() {
@@ -219,6 +223,7 @@ impl State {
                 nodes.push(recorded::parse_node(fields));
             }
         }
+
         let events = match is_recorded {
             true => serde_json::from_str::<Vec<Event>>(inventory!("events"))?,
             false => Vec::new(),
@@ -262,6 +267,7 @@ impl State {
             changes,
             rescheduled,
         };
+
         for mut objects in [objects, beginning.objects] {
             let nodes = Kind::ALL
                 .map(|kind| (kind, objects.remove(&format!("{}/", kind.api_collection()))));
@@ -276,6 +282,7 @@ impl State {
         if beginning.healthy {
             boot_source::ensure_default_source(&mut state);
         }
+
         state.init_id_sequences();
         state.rebuild_recorded_results();
         state.add_machines(beginning.machines);
@@ -294,6 +301,7 @@ impl State {
             for (name, value) in rendered.as_object().into_iter().flatten() {
                 own[name] = value.clone();
             }
+
             for (field, kind, fallback) in [
                 ("zone", &ZONE, 1),
                 ("pool", &POOL, 0),
@@ -309,6 +317,7 @@ impl State {
                     .or_else(|| self.find_index_by(kind, "id", &name));
                 own[field] = found.map(|at| self.objects_of(kind)[at].clone()).into();
             }
+
             let node = recorded::parse_node(own.as_object().cloned().unwrap_or_default());
             let is_region = |node: &Node| node.kind == Kind::RegionController;
             let is_same = |other: &Node| {

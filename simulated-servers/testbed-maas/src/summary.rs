@@ -123,6 +123,7 @@ impl State {
                     &detail,
                 ))
             });
+
         let kinds = KINDS.iter().filter(|kind| kind.store == kind.path);
         let objects = kinds.flat_map(|kind| {
             self.objects_of(kind).iter().filter_map(|object| {
@@ -136,6 +137,7 @@ impl State {
                     .then(|| Leftover::new(&kind.snake_case_name(), &id, name, "was created"))
             })
         });
+
         machines.chain(objects).collect()
     }
 
@@ -156,6 +158,7 @@ impl State {
             .iter()
             .filter_map(Value::as_str);
         let boot_interface = node.network.boot_interface();
+
         MachineSummary {
             system_id: node.system_id().to_owned(),
             hostname: node.hostname().to_owned(),

@@ -93,6 +93,7 @@ pub(crate) fn describe_api(origin: &str) -> Reply {
             }));
         }
     }
+
     for resource in &mut resources {
         for actions in ["/anon/actions", "/auth/actions"] {
             if let Some(Value::Array(actions)) = resource.pointer_mut(actions) {
@@ -104,6 +105,7 @@ pub(crate) fn describe_api(origin: &str) -> Reply {
         }
     }
     resources.sort_by_key(handler_name);
+
     // Older clients read the handlers from a separate list.
     let handlers: Vec<&Value> = ["anon", "auth"]
         .iter()

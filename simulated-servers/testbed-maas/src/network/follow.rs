@@ -103,12 +103,14 @@ impl Network {
             interface.nic.link_speed = 0;
         }
         self.validate_interface(&interface)?;
+
         let children: Vec<u64> = self.children(id).map(|child| child.id).collect();
         let old = self.interface(id).cloned();
         match self.interface_mut(id) {
             Some(place) => *place = interface.clone(),
             None => self.interfaces.push(interface.clone()),
         }
+
         if old
             .as_ref()
             .is_some_and(|old| old.enabled != interface.enabled)
@@ -126,6 +128,7 @@ impl Network {
         {
             own.links.clear();
         }
+
         self.resave_interfaces(&children, change)?;
         if matches!(interface.kind, Kind::Bond | Kind::Bridge) {
             self.sync_parents(&interface, change)?;

@@ -85,6 +85,7 @@ pub(super) fn read_params(
             params.remove(name);
         }
     }
+
     for (_, name, param) in BOND_AND_BRIDGE_PARAMS.iter().filter(|(of, ..)| *of == kind) {
         let given = match param {
             ParamType::Number(most, _) => read_integer(fields, name, 0, *most).map(Value::from),
@@ -266,6 +267,7 @@ pub(super) fn resolve_parent_ids(
     // Sort by ID, which is creation order.
     parents.sort_unstable();
     parents.dedup();
+
     let has_child = |kinds: &[Kind]| {
         let mut children = network.children(parents[0]);
         children.any(|child| kinds.contains(&child.kind) && Some(child.id) != own)

@@ -78,6 +78,7 @@ pub(crate) fn create_physical(state: &mut State, call: &Call, at: usize) -> Hand
         &submitted,
         None,
     );
+
     fields.required_text("mac_address");
     let mac = read_mac_address(state, &mut fields, Kind::Physical, None).unwrap_or_default();
     let name = fields
@@ -88,6 +89,7 @@ pub(crate) fn create_physical(state: &mut State, call: &Call, at: usize) -> Hand
         check_name_unused(node, &mut fields, &name, None);
     }
     let vlan = read_vlan_id_and_vid(state, &mut fields);
+
     let mut interface = Interface::new(0, name, Kind::Physical, mac);
     read_params(&mut fields, Kind::Physical, true, &mut interface.params);
     interface.nic = Nic {
@@ -101,6 +103,7 @@ pub(crate) fn create_physical(state: &mut State, call: &Call, at: usize) -> Hand
         .and_then(parse_nullable_bool)
         .unwrap_or(interface.enabled);
     fields.finish()?;
+
     let id = add_interface(state, at, interface)?;
     interface_response(state, at, id)
 }
@@ -123,6 +126,7 @@ fn validate_vlan_interface(
         fields.reject("vlan", "A VLAN interface can only belong to a tagged VLAN.");
         return Ok(None);
     }
+
     let Some(parent) = parent else {
         return Ok(None);
     };
@@ -146,6 +150,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
     if !node.is_machine() {
         return Err(Reply::not_found("Machine"));
     }
+
     let parent_field = if kind == Kind::Bond {
         "parents"
     } else {
@@ -157,6 +162,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
         // Without a valid parent, there is no MAC address to inherit.
         fields.reject("mac_address", "This field cannot be blank.");
     }
+
     let parents = parents.unwrap_or_default();
     let first = parents.first().and_then(|id| node.network.interface(*id));
     let of_first = first.and_then(|parent| parent.vlan);
@@ -165,6 +171,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
     if let Some(name) = &name {
         check_name(&mut fields, name);
     }
+
     if kind == Kind::Vlan {
         let fallback = validate_vlan_interface(state, &mut fields, wanted, first)?;
         if let Some(fallback) = fallback
@@ -189,6 +196,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
             }
         }
     }
+
     let given_mac = read_mac_address(state, &mut fields, kind, None).filter(|_| kind != Kind::Vlan);
     let mac = given_mac.or_else(|| first.map(|parent| parent.mac_address.clone()));
     let mut interface = Interface::new(0, name.unwrap_or_default(), kind, mac.unwrap_or_default());
@@ -198,6 +206,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
     interface.nic = read_nic_settings(&mut fields, None);
     interface.parents = parents;
     fields.finish()?;
+
     // A bridge created on an Allocated machine takes over its parent's links.
     interface.acquired = kind == Kind::Bridge && node.status() == Status::Allocated;
     let taken_over = if interface.acquired {
@@ -212,6 +221,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
         bridge.links.extend(taken_over.unwrap_or_default());
     }
     state.ensure_link_up(at, id)?;
+
     interface_response(state, at, id)
 }
 
@@ -243,6 +253,7 @@ fn update_restricted_fields(
     }
     changed.nic = read_nic_settings(&mut fields, Some(&changed.nic));
     fields.finish()?;
+
     if !state.nodes[at].is_controller() {
         return state.store_interface(at, changed);
     }
@@ -264,6 +275,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
         update_restricted_fields(state, call, at, old)?;
         return interface_response(state, at, id);
     }
+
     let kind = old.kind;
     let mut fields = FormValidator::new(&call.form)?;
     let mut changed = old.clone();
@@ -281,6 +293,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
         resolve_parent_ids(node, &mut fields, parent_field, kind, &submitted, Some(id))
     });
     let all_parents = new_parents.as_ref().unwrap_or(&old.parents);
+
     match (
         read_vlan_id_and_vid(state, &mut fields),
         call.form.get("vlan"),
@@ -304,6 +317,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
     }
     let own_mac =
         read_mac_address(state, &mut fields, kind, Some(id)).filter(|_| kind != Kind::Vlan);
+
     match kind {
         Kind::Vlan if !fields.has_field_error(parent_field) && !fields.has_field_error("vlan") => {
             let wanted = changed.vlan.and_then(|id| state.vlan(id));
@@ -322,6 +336,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
     if matches!(kind, Kind::Physical | Kind::Vlan) && !fields.has_field_error("name") {
         check_name_unused(node, &mut fields, &changed.name, Some(id));
     }
+
     let has_mac = |parent: &u64| {
         let parent = node.network.interface(*parent);
         parent.is_some_and(|parent| parent.mac_address == old.mac_address)
@@ -337,6 +352,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
         // The MAC address came from a parent that is being removed.
         changed.mac_address.clone_from(&parent.mac_address);
     }
+
     changed.nic = read_nic_settings(&mut fields, Some(&old.nic));
     if let Some(text) = call.form.get("tags") {
         changed.tags = parse_tags(text);
@@ -349,6 +365,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
     let mut params = changed.params.clone();
     read_params(&mut fields, kind, false, &mut params);
     fields.finish()?;
+
     // Save the interface first, then its parents and parameters.
     let parents = new_parents.filter(|parents| !parents.is_empty());
     state.store_interface(at, changed)?;

@@ -57,6 +57,7 @@ fn check_address(state: &State, fields: &mut FormValidator<'_>, subnet: &Value, 
         fields.reject("ip_address", "Enter a valid IPv4 or IPv6 address.");
         return;
     };
+
     let network = subnet["cidr"]
         .as_str()
         .and_then(|cidr| cidr.parse::<IpNet>().ok());
@@ -69,6 +70,7 @@ fn check_address(state: &State, fields: &mut FormValidator<'_>, subnet: &Value, 
             ),
         );
     }
+
     let number = to_number(address);
     let ranges = ranges_of_type(state, subnet, "dynamic", &Value::Null);
     if let (Some(range), Some(network)) = (
@@ -109,6 +111,7 @@ fn check_address_free(state: &State, interface: &Interface, address: &str) -> Re
     if let Some(conflict) = conflict {
         return Err(Reply::error(409, &conflict));
     }
+
     if state.is_address_taken(address) {
         return Err(Reply::error(404, "IP address is already in use."));
     }
@@ -132,6 +135,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
     let Some(interface) = node.network.interface(id).cloned() else {
         return Err(Reply::not_found("Interface"));
     };
+
     let allowed: &[LinkMode] = if node.is_machine() {
         &LinkMode::ALL
     } else {
@@ -146,6 +150,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
             fields.reject("bond", message);
         }
     }
+
     let subnet = requested_subnet(state, &mut fields, &interface, force);
     let wanted = fields.required_text("mode");
     let mode = wanted
@@ -155,6 +160,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
         let known = allowed.iter().map(|mode| mode.name().to_owned());
         fields.reject("mode", invalid_choice_message("mode", wanted, known));
     }
+
     let address = fields.trimmed_text("ip_address").map(str::to_owned);
     match (mode, &subnet) {
         (Some(LinkMode::Auto | LinkMode::Static), None) => {
@@ -186,6 +192,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
         }
         _ => {}
     }
+
     let is_gateway = fields
         .trimmed_text("default_gateway")
         .is_some_and(parse_checkbox);
@@ -209,6 +216,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
         }
     }
     fields.finish()?;
+
     let mode = mode.unwrap_or(LinkMode::LinkUp);
     let subnet_id = subnet.as_ref().and_then(|subnet| subnet["id"].as_u64());
     let is_given = address.is_some();
@@ -220,6 +228,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
         (LinkMode::Static, None, Some(subnet)) => Some(next_free_address(state, subnet)?),
         _ => None,
     };
+
     let subnets = state.subnets();
     if force || mode == LinkMode::LinkUp {
         let interface = state.nodes[at].network.interface_mut(id);
@@ -232,6 +241,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
         moved.vlan = Some(facts.vlan);
         state.store_interface(at, moved)?;
     }
+
     let network = &mut state.nodes[at].network;
     if let Some(own) = network.interface_mut(id) {
         let link = own.add_link(mode, subnet_id, address, &subnets, &mut state.sequences);
@@ -240,6 +250,7 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
             network.gateway_links[usize::from(is_v6)] = Some(link);
         }
     }
+
     // MAAS saves the interface only in these cases. Saving also saves a child bridge, which clears the interface's
     // links.
     if (mode == LinkMode::LinkUp || (mode == LinkMode::Static && is_given))
@@ -299,6 +310,7 @@ pub(crate) fn set_default_gateway(state: &mut State, call: &Call, at: usize) -> 
     let gateways: Vec<(u64, String)> = links
         .filter_map(|link| Some((link.id, gateway(link.subnet)?)))
         .collect();
+
     let has_several = |is_v6: bool| {
         let own = gateways.iter().map(|(_, gateway)| gateway);
         let distinct: BTreeSet<_> = own.filter(|ip| ip.contains(':') == is_v6).collect();
@@ -315,6 +327,7 @@ pub(crate) fn set_default_gateway(state: &mut State, call: &Call, at: usize) -> 
         .iter()
         .map(|(link, gateway)| (*link, gateway.contains(':')))
         .collect();
+
     let mut fields = FormValidator::new(&call.form)?;
     if let Some(wanted) = fields.trimmed_text("link_id")
         && !usable.iter().any(|(id, _)| id.to_string() == wanted)
@@ -332,6 +345,7 @@ pub(crate) fn set_default_gateway(state: &mut State, call: &Call, at: usize) -> 
         fields.reject("link_id", message);
     }
     fields.finish()?;
+
     let network = &mut state.nodes[at].network;
     for (link, is_v6) in usable.into_iter().rev() {
         if wanted

@@ -190,6 +190,7 @@ impl Interface {
         if self.vlan.is_none() {
             self.vlan = facts(subnet).map(|facts| facts.vlan);
         }
+
         let is_v6 = |subnet| facts(subnet).map(|facts| facts.is_v6);
         self.links.retain(|link| match link.mode {
             LinkMode::LinkUp => false,
@@ -199,6 +200,7 @@ impl Interface {
             },
             LinkMode::Auto | LinkMode::Static => true,
         });
+
         let id = sequences.next("link");
         self.links.push(Link {
             id,

@@ -96,12 +96,14 @@ impl<'a> NetworkView<'a> {
             .map(|parent| parent.name.as_str())
             .collect();
         parents.sort_unstable();
+
         let mut children: Vec<&str> = self
             .network
             .children(interface.id)
             .map(|child| child.name.as_str())
             .collect();
         children.sort_unstable();
+
         let discovered = |found: &'a DiscoveredAddress| DiscoveredView {
             subnet: self.state.subnet(found.subnet),
             ip_address: &found.address,
@@ -164,6 +166,7 @@ impl<'a> NetworkView<'a> {
             if let Some(link) = chosen {
                 return json!({ "gateway_ip": self.gateway(link.subnet, is_v6), "link_id": link.id });
             }
+
             let boots = self.network.boot_interface().map(|interface| interface.id);
             let interfaces = self.network.interfaces.iter();
             let links = interfaces.flat_map(|own| own.links.iter().map(move |link| (own, link)));
@@ -188,6 +191,7 @@ impl<'a> NetworkView<'a> {
                 .map(|(_, gateway)| gateway);
             json!({ "gateway_ip": guess, "link_id": null })
         };
+
         json!({ "ipv4": from_family(false), "ipv6": from_family(true) })
     }
 }

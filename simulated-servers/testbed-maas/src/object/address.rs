@@ -132,6 +132,7 @@ pub(crate) fn summarize_addresses(
 ) -> Vec<Value> {
     let at = format_event_time(state.now);
     let mut addresses: Vec<(u128, Value)> = Vec::new();
+
     for address in state.addresses_in(network) {
         let machine = address.node;
         let kind = address.allocation_type().0;
@@ -151,6 +152,7 @@ pub(crate) fn summarize_addresses(
         }
         addresses.push((address.number, json));
     }
+
     for address in state.objects_of(&ADDRESS) {
         let ip = address["ip"]
             .as_str()
@@ -163,6 +165,7 @@ pub(crate) fn summarize_addresses(
             addresses.push((to_number(ip), json));
         }
     }
+
     addresses.sort_by_key(|(number, _)| *number);
     addresses.into_iter().map(|(_, json)| json).collect()
 }
@@ -194,6 +197,7 @@ pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?;
     let (everybody, ip) = (call.query_flag("all")?, last_value(&call.query, "ip"));
     let owner = last_value(&call.query, "owner");
+
     if ip.is_some_and(|ip| ip.parse::<IpAddr>().is_err()) {
         let text = "Parameter 'ip' must contain an IP address.";
         return Ok(Reply::plain_text(400, text));
@@ -206,6 +210,7 @@ pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
         let text = "Listing another user's IP addresses requires admin privileges.";
         return Ok(Reply::plain_text(403, text));
     }
+
     let wanted = owner.unwrap_or(&user.name);
     let mut addresses: Vec<Value> = if everybody && owner.is_none() {
         let addresses = state.addresses();
@@ -240,6 +245,7 @@ fn reserve(state: &mut State, call: &Call) -> HandlerResult {
             "Enter a valid IPv4 or IPv6 address.",
         ));
     }
+
     let reject = |text: String| Err(Reply::error(400, &text));
     let subnet = match (ip, form.get("subnet")) {
         (Some(ip), _) => match subnet::subnet_containing(state, ip) {
@@ -254,6 +260,7 @@ fn reserve(state: &mut State, call: &Call) -> HandlerResult {
             return reject("Must supply either the 'subnet' or the 'ip' parameter.".to_owned());
         }
     };
+
     let ip = match ip {
         Some(ip) => {
             check_reservable(state, &subnet, ip)?;
@@ -266,6 +273,7 @@ fn reserve(state: &mut State, call: &Call) -> HandlerResult {
                 Reply::error(503, &format!("No more IPs available in subnet: {cidr}."))
             })?,
     };
+
     let wanted = form.get("mac").filter(|text| !text.is_empty());
     if let Some(text) = wanted.filter(|text| normalize_mac(text).is_none()) {
         let message = format!("'{text}' is not a valid MAC address.");
@@ -278,6 +286,7 @@ fn reserve(state: &mut State, call: &Call) -> HandlerResult {
     if let Some(hostname) = form.get("hostname").filter(|name| !name.is_empty()) {
         dns::add_name_for_address(state, hostname, &ip)?;
     }
+
     let mut address = add_reserved_address(state, &ip, &user);
     if nics != json!([]) {
         address["interface_set"] = nics;
@@ -324,6 +333,7 @@ fn check_reservable(state: &State, subnet: &Value, ip: &str) -> Result<(), Reply
             ),
         ));
     }
+
     if find_address(state, ip).is_some_and(|address| address["alloc_type"] != ALLOC_TYPE_OBSERVED.0)
     {
         return Err(Reply::error(
@@ -331,6 +341,7 @@ fn check_reservable(state: &State, subnet: &Value, ip: &str) -> Result<(), Reply
             &format!("The IP address {ip} is already in use."),
         ));
     }
+
     let network = super::ranges::subnet_network(subnet);
     if let (Some(range), Some(network)) = (
         ranges("reserved")
@@ -344,6 +355,7 @@ fn check_reservable(state: &State, subnet: &Value, ip: &str) -> Result<(), Reply
             &format!("{ip} is within the reserved range from {start} to {end}"),
         ));
     }
+
     Ok(())
 }
 
@@ -378,6 +390,7 @@ pub(crate) fn release(state: &mut State, call: &Call) -> HandlerResult {
         let message = "Enter a valid IPv4 or IPv6 address.";
         return Err(Reply::field_error("ip", message));
     }
+
     let is_requested = |address: &Value| {
         address["ip"] == ip && (force || address["owner"]["username"] == user.name.as_str())
     };
@@ -388,6 +401,7 @@ pub(crate) fn release(state: &mut State, call: &Call) -> HandlerResult {
         dns::remove_address_from_names(state, ip);
         return Ok(Reply::deleted());
     }
+
     let text = if force {
         format!("IP address {ip} does not exist.")
     } else {

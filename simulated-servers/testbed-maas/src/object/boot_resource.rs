@@ -150,6 +150,7 @@ fn validate_boot_resource(state: &State, draft: &mut ObjectDraft) {
     if !name.contains('/') && draft.object["base_image"].is_null() {
         draft.object["base_image"] = state.base_image().into();
     }
+
     let images = state.objects_of(&BOOT_RESOURCE).iter();
     let mut known: Vec<String> = images
         .filter_map(|image| image["architecture"].as_str()?.split('/').next())
@@ -162,6 +163,7 @@ fn validate_boot_resource(state: &State, draft: &mut ObjectDraft) {
         let message = invalid_choice_message("architecture", &architecture, known.into_iter());
         draft.reject("architecture", &message);
     }
+
     let wanted = draft
         .submitted_value("filetype")
         .unwrap_or("tgz")
@@ -172,6 +174,7 @@ fn validate_boot_resource(state: &State, draft: &mut ObjectDraft) {
             format!("Select a valid choice. {wanted} is not one of the available choices.");
         draft.reject("filetype", &message);
     }
+
     let mut files = draft.call.form.files.iter();
     let content = files
         .find(|(name, _)| name == "content")
@@ -202,6 +205,7 @@ fn validate_boot_resource(state: &State, draft: &mut ObjectDraft) {
         }
         (sha, size.parse().unwrap_or_default())
     };
+
     let file_type = file_type.map_or("", |(_, name)| name);
     draft.object["_new"] = json!({
         "filename": if file_type.starts_with("root-t") { file_type.replace('-', ".") } else { file_type.to_owned() },
@@ -215,12 +219,14 @@ fn after_save(state: &mut State, old: Option<&Value>, resource: &Value) {
     if old.is_some() {
         return;
     }
+
     let files = state.objects_of(&BOOT_RESOURCE).iter().flat_map(files_of);
     let highest = files.filter_map(|file| file["_id"].as_u64()).max();
     state.reserve_ids_through(FILE_ID_SEQUENCE, highest.unwrap_or_default());
     let mut file = resource["_new"].clone();
     file["_id"] = state.allocate_id(FILE_ID_SEQUENCE).into();
     let name = file["filename"].as_str().unwrap_or_default().to_owned();
+
     let today = timestamp_from_micros(state.now)
         .strftime("%Y%m%d")
         .to_string();
@@ -276,6 +282,7 @@ fn render(_state: &State, resource: &mut Value, render_context: RenderContext) {
         };
         fields.retain(|name, value| is_shown(name, value));
     }
+
     let uri = resource["resource_uri"]
         .as_str()
         .unwrap_or_default()
@@ -312,6 +319,7 @@ fn upload(state: &mut State, call: &Call) -> HandlerResult {
         [(_, data)] if !data.is_empty() => data,
         _ => return refused("Missing data."),
     };
+
     let number = call
         .arguments
         .get(1)
@@ -330,6 +338,7 @@ fn upload(state: &mut State, call: &Call) -> HandlerResult {
     });
     let file = files.find(|file| file["_id"] == number);
     let file = file.ok_or_else(|| Reply::not_found(UPLOAD.model))?;
+
     let size = file["size"].as_u64().unwrap_or_default();
     let received = file["_received"].as_u64().unwrap_or(size);
     if received == size {
@@ -339,6 +348,7 @@ fn upload(state: &mut State, call: &Call) -> HandlerResult {
     if received > size {
         return refused("Too much data received.");
     }
+
     if let Some(sha256) = sha256() {
         let hash = state
             .uploads
@@ -355,6 +365,7 @@ fn upload(state: &mut State, call: &Call) -> HandlerResult {
             }
         }
     }
+
     file["_received"] = received.into();
     state.objects_of_mut(&BOOT_RESOURCE)[at] = resource;
     Ok(Reply::plain_text(200, "OK"))

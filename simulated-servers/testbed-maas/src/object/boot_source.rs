@@ -114,6 +114,7 @@ pub(crate) fn import(state: &mut State) {
             }
         }
     }
+
     let mut known = state.objects_of(&BOOT_RESOURCE).iter();
     let Some(like) = known.find(|it| it["type"] == "Synced").cloned() else {
         return;
@@ -205,6 +206,7 @@ fn check_selection(state: &State, draft: &mut ObjectDraft) {
         draft.text_field("os").to_owned(),
         draft.text_field("release").to_owned(),
     );
+
     let images = source.map_or(&[][..], |source| array_items(&source["_images"]));
     let arches: Vec<&str> = images
         .iter()
@@ -221,6 +223,7 @@ fn check_selection(state: &State, draft: &mut ObjectDraft) {
         draft.reject("os", &message);
         return;
     }
+
     let wanted: Vec<String> = array_items(&draft.object["arches"])
         .iter()
         .filter_map(|arch| arch.as_str().map(str::to_owned))
@@ -234,6 +237,7 @@ fn check_selection(state: &State, draft: &mut ObjectDraft) {
         );
         draft.reject("arches", &message);
     }
+
     let same = |other: &Value| {
         ["boot_source_id", "os", "release"]
             .iter()
@@ -245,6 +249,7 @@ fn check_selection(state: &State, draft: &mut ObjectDraft) {
             "Boot source selection with this Boot source, Os and Release already exists.",
         );
     }
+
     let object = &mut draft.object;
     for field in ["arches", "subarches", "labels"] {
         if array_items(&object[field]).is_empty() {

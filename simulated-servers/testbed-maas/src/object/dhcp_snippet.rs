@@ -75,6 +75,7 @@ fn validate_snippet(state: &State, draft: &mut ObjectDraft) {
     } else if array_items(&draft.object["history"]).is_empty() {
         draft.reject("value", "Must be given a value");
     }
+
     if let Some(id) = draft.submitted_value("node") {
         let node = state.node_index(id).map(|at| state.nodes[at].system_id());
         if node.is_none() && !id.is_empty() {
@@ -84,6 +85,7 @@ fn validate_snippet(state: &State, draft: &mut ObjectDraft) {
             .map(|id| json!({ "system_id": id, "__incomplete__": true }))
             .into();
     }
+
     if draft
         .submitted_value("global_snippet")
         .is_some_and(crate::call::parse_checkbox)

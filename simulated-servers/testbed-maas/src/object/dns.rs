@@ -338,6 +338,7 @@ pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
         };
         found.retain(|resource| has_type(resource));
     }
+
     let mut found: Vec<Value> = found
         .into_iter()
         .map(|resource| render_object(state, &DNS_RESOURCE, resource, RenderContext::InList))
@@ -364,6 +365,7 @@ fn implicit_records(state: &State, call: &Call) -> Vec<Value> {
         asked("name").is_none_or(|name| name == label)
             && asked("domain").is_none_or(|wanted| wanted == domain)
     };
+
     let machines = state.nodes.iter().filter(|node| node.is_machine());
     let mut machines: Vec<_> = machines.collect();
     let mut names = Vec::new();
@@ -398,6 +400,7 @@ fn implicit_records(state: &State, call: &Call) -> Vec<Value> {
             }
         }
     }
+
     for resource in state.objects_of(&DNS_RESOURCE) {
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let domain = text(&resource["domain"]["name"]);
@@ -422,6 +425,7 @@ fn implicit_records(state: &State, call: &Call) -> Vec<Value> {
             }));
         }
     }
+
     names
 }
 
@@ -451,6 +455,7 @@ fn create_record(state: &mut State, call: &Call) -> HandlerResult {
             return Err(Reply::error(400, &format!("{field} must be provided.")));
         }
     }
+
     let submitted_value = |field: &str| call.form.get(field).map(str::to_owned);
     let (name, of_domain) = match (
         submitted_value("name"),
@@ -467,6 +472,7 @@ fn create_record(state: &mut State, call: &Call) -> HandlerResult {
         let text = "Either name and domain (or fqdn) must be specified";
         return Err(Reply::error(400, text));
     };
+
     let domain = state.objects_of(&DOMAIN)[find_domain_index(state, &of_domain)?]["id"].clone();
     let found = state.objects_of(&DNS_RESOURCE).iter().position(|resource| {
         resource["name"] == name.as_str() && resource["domain"]["id"] == domain
@@ -480,6 +486,7 @@ fn create_record(state: &mut State, call: &Call) -> HandlerResult {
             create_from_fields(state, &DNS_RESOURCE, call, fields)?
         }
     };
+
     let resource = state.objects_of(&DNS_RESOURCE)[at].clone();
     let mut fields = call.form.fields.clone();
     fields.push(("_resource".to_owned(), resource["id"].to_string()));
@@ -525,6 +532,7 @@ fn check_record(state: &State, draft: &mut ObjectDraft) {
         .iter()
         .find(|resource| resource["id"] == id);
     draft.object["fqdn"] = resource.map(fqdn).into();
+
     if draft.is_invalid("rrtype") || draft.is_invalid("rrdata") {
         return;
     }

@@ -46,6 +46,7 @@ pub(crate) fn name_errors(name: &str) -> Vec<String> {
     } else if !name.chars().all(|c| allowed(c) || c == '.') {
         validation_errors.push("Domain name contains invalid characters.".to_owned());
     }
+
     let labels: Vec<&str> = name.strip_suffix('.').unwrap_or(name).split('.').collect();
     let bad = |label: &&&str| !label.chars().all(allowed);
     let has_loose_end =
@@ -53,6 +54,7 @@ pub(crate) fn name_errors(name: &str) -> Vec<String> {
     if validation_errors.is_empty() && labels.iter().any(has_loose_end) {
         validation_errors.push(format!("Invalid domain name: {name}."));
     }
+
     if let Some(label) = labels.iter().find(bad) {
         validation_errors.push(format!("Label contains disallowed characters: '{label}'."));
     } else if let Some(label) = labels
@@ -67,6 +69,7 @@ pub(crate) fn name_errors(name: &str) -> Vec<String> {
     } else if labels.contains(&"") {
         validation_errors.push("DNS name contains an empty label.".to_owned());
     }
+
     validation_errors
 }
 

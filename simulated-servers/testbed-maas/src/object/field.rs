@@ -201,6 +201,7 @@ impl Field {
             FieldType::List => return Ok(Some(parse_list(texts).into())),
             _ => {}
         }
+
         if text.is_empty() {
             return match self.empty {
                 _ if self.required => Err(vec![REQUIRED_MESSAGE.to_owned()]),
@@ -209,6 +210,7 @@ impl Field {
                 EmptyValuePolicy::Unchanged => Ok(None),
             };
         }
+
         let value = self.parse_value(state, text).map_err(|fault| vec![fault])?;
         let validation_errors = (self.validation_errors)(text);
         if validation_errors.is_empty() {

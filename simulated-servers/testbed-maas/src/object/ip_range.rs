@@ -104,6 +104,7 @@ fn check_dynamic_range(state: &State, draft: &ObjectDraft) -> Result<(), Reply> 
             .submitted_value(field)
             .and_then(|text| text.parse::<IpAddr>().ok())
     };
+
     if let (None, Some(start)) = (
         draft.submitted_value("subnet"),
         draft.submitted_value("start_ip"),
@@ -113,6 +114,7 @@ fn check_dynamic_range(state: &State, draft: &ObjectDraft) -> Result<(), Reply> 
             "failed to detect a valid IP address from '{start}'"
         ));
     }
+
     if draft.submitted_value("type") != Some("dynamic") {
         return Ok(());
     }
@@ -135,6 +137,7 @@ pub(crate) fn validate_range(state: &State, draft: &mut ObjectDraft) {
     let reject = |draft: &mut ObjectDraft, fields: &[&str], message: &str| {
         fields.iter().for_each(|field| draft.reject(field, message));
     };
+
     if draft.is_invalid("type") {
         return;
     }
@@ -150,6 +153,7 @@ pub(crate) fn validate_range(state: &State, draft: &mut ObjectDraft) {
     let Some(network) = ranges::subnet_network(&subnet) else {
         return;
     };
+
     let (first, last) = (to_number(start), to_number(end));
     let kind = draft.text_field("type").to_owned();
     let holds_reserved = |reserved: &Value| {
@@ -162,6 +166,7 @@ pub(crate) fn validate_range(state: &State, draft: &mut ObjectDraft) {
             "The dynamic IP range cannot include reserved IPs.",
         );
     }
+
     let within = format!("must be within subnet: {network}.");
     let (has_start, has_end) = (network.contains(&start), network.contains(&end));
     if start.is_ipv4() != end.is_ipv4() {
@@ -216,6 +221,7 @@ fn check_route(state: &State, draft: &mut ObjectDraft) {
     if draft.is_invalid("source") || draft.is_invalid("destination") {
         return;
     }
+
     let (source, destination) = (&draft.object["source"], &draft.object["destination"]);
     let is_v6 =
         |subnet: &Value| ranges::subnet_network(subnet).map(|network| network.addr().is_ipv6());
@@ -230,6 +236,7 @@ fn check_route(state: &State, draft: &mut ObjectDraft) {
     let outside = ranges::subnet_network(source)
         .zip(gateway)
         .is_some_and(|(network, gateway)| !network.contains(&gateway));
+
     let mut refusals = Vec::new();
     if outside {
         let cidr = source["cidr"].as_str().unwrap_or_default();
@@ -247,6 +254,7 @@ fn check_route(state: &State, draft: &mut ObjectDraft) {
         None
     };
     refusals.extend(whole.map(|message| ("__all__", message.to_owned())));
+
     for (field, message) in refusals {
         draft.reject(field, &message);
     }

@@ -61,6 +61,7 @@ fn validate_license_key(state: &State, draft: &mut ObjectDraft) {
         .map(|_| "windows".to_owned())
         .into_iter()
         .collect();
+
     let mut is_valid = true;
     for (field, known) in [("osystem", &systems), ("distro_series", &series)] {
         let submitted_value = draft.text_field(field).to_owned();
@@ -73,17 +74,20 @@ fn validate_license_key(state: &State, draft: &mut ObjectDraft) {
             is_valid = false;
         }
     }
+
     let series = draft.text_field("distro_series").to_owned();
     let series = series
         .split_once('/')
         .map_or(series.as_str(), |(_, series)| series);
     draft.object["distro_series"] = json!(series);
+
     if !is_valid || draft.is_invalid("osystem") || draft.is_invalid("distro_series") {
         return;
     }
     if !draft.is_invalid("license_key") && !is_valid_license_key(draft.text_field("license_key")) {
         draft.reject("__all__", "Invalid license key.");
     }
+
     let same = |other: &&serde_json::Value| {
         other["osystem"] == draft.object["osystem"]
             && other["distro_series"] == draft.object["distro_series"]

@@ -75,6 +75,7 @@ fn parse_block(rest: &mut &[IndentedLine<'_>], indent: usize) -> Value {
             fields.insert(name.trim().trim_matches(['"', '\'']).to_owned(), value);
         }
     }
+
     if list.is_empty() {
         fields.into()
     } else {
@@ -103,6 +104,7 @@ fn parse_inline_value(text: &str) -> Value {
         });
         return Value::Object(fields.collect());
     }
+
     if let Some(text) = inner('"', '"').or_else(|| inner('\'', '\'')) {
         return text.into();
     }

@@ -186,6 +186,7 @@ pub(crate) fn dispatch(
     let Some(kind) = KINDS.iter().find(of_kind) else {
         return Err(not_simulated(path, method, op));
     };
+
     let of_one = kind.list != path;
     let operation = kind.operations.iter().find(|operation| {
         operation.method == method
@@ -204,6 +205,7 @@ pub(crate) fn dispatch(
             }
         };
     }
+
     match (method, op) {
         ("GET", None) if of_one => read(state, kind, call),
         ("GET", None) => list(state, kind, call),
@@ -370,6 +372,7 @@ pub(crate) fn create_from_fields(
     if kind.create == Permission::AdminAfterLookup {
         authorize_before_lookup(call, Permission::AdminNoMessage)?;
     }
+
     call.form.check_content_type()?;
     let mut draft = ObjectDraft {
         call,
@@ -380,6 +383,7 @@ pub(crate) fn create_from_fields(
         deferred_error: None,
     };
     validate_draft(state, kind, &mut draft)?;
+
     let mut object = draft.object;
     if kind.numbered {
         object["id"] = state.allocate_id(kind.store).into();

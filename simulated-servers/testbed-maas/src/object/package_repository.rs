@@ -63,6 +63,7 @@ fn validate_repository(_state: &State, draft: &mut ObjectDraft) {
         list.filter_map(|text| text.as_str().map(str::to_owned))
             .collect()
     };
+
     let arches = texts(draft, "arches");
     if arches.is_empty() {
         let is_ports = draft.text_field("name") == "ports_archive";
@@ -72,6 +73,7 @@ fn validate_repository(_state: &State, draft: &mut ObjectDraft) {
             json!(MAIN_ARCHITECTURES)
         };
     }
+
     let mut known = [
         MAIN_ARCHITECTURES.as_slice(),
         PORTS_ARCHITECTURES.as_slice(),
@@ -83,6 +85,7 @@ fn validate_repository(_state: &State, draft: &mut ObjectDraft) {
         let message = format!("'{arch}' is not a valid architecture. Known architectures: {known}");
         draft.reject("arches", &message);
     }
+
     for (field, noun, allowed) in [
         ("disabled_pockets", "pocket", POCKETS.as_slice()),
         ("disabled_components", "component", COMPONENTS.as_slice()),
@@ -107,6 +110,7 @@ fn validate_repository(_state: &State, draft: &mut ObjectDraft) {
             draft.reject(field, &message);
         }
     }
+
     if is_default && !texts(draft, "components").is_empty() {
         let message =
             "This is a default Ubuntu repository. Please update 'disabled_components' instead.";

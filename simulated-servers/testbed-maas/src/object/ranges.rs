@@ -121,6 +121,7 @@ pub(crate) fn used_ranges(
     let Some(network) = subnet_network(subnet) else {
         return Vec::new();
     };
+
     let mut ranges = ranges_of_type(state, subnet, "reserved", except);
     ranges.extend(ranges_of_type(state, subnet, "dynamic", except));
     if matches!(network, IpNet::V6(_)) {
@@ -132,6 +133,7 @@ pub(crate) fn used_ranges(
             ranges.push(Range::new(first, first, "rfc-4291-2.6.1"));
         }
     }
+
     if what != UsageScope::Ranges {
         let mut single = |ip: &Value, purpose| {
             let ip = ip.as_str().and_then(|ip| ip.parse::<IpAddr>().ok());
@@ -157,6 +159,7 @@ pub(crate) fn used_ranges(
             }
         }
     }
+
     merge(ranges)
 }
 

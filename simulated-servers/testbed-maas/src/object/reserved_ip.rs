@@ -42,12 +42,14 @@ pub(crate) fn validate_reserved_ip(state: &State, draft: &mut ObjectDraft) {
         }
         return;
     }
+
     if draft.object["mac_address"].is_null() && !draft.is_invalid("mac_address") {
         draft.reject("mac_address", "This field cannot be blank.");
     }
     if draft.is_invalid("ip") || draft.is_invalid("subnet") {
         return;
     }
+
     let ip = draft.text_field("ip").to_owned();
     let mac = draft.object["mac_address"].clone();
     let has_nic = |address: &Value| {
@@ -58,6 +60,7 @@ pub(crate) fn validate_reserved_ip(state: &State, draft: &mut ObjectDraft) {
         let message = format!("The ip {ip} is already in use by another machine.");
         draft.reject("ip", &message);
     }
+
     if draft.object["subnet"].is_null() {
         let Some(subnet) = subnet::subnet_containing(state, &ip) else {
             let message = format!("There is no subnet for {ip}. Create the subnet and try again.");
@@ -66,6 +69,7 @@ pub(crate) fn validate_reserved_ip(state: &State, draft: &mut ObjectDraft) {
         draft.object["subnet"] = render_embedded(state, &SUBNET, subnet);
     }
     check_host_address(state, draft, &ip);
+
     let taken = |other: &Value| {
         other["mac_address"] == mac && other["subnet"]["id"] == draft.object["subnet"]["id"]
     };

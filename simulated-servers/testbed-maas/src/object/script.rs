@@ -180,6 +180,7 @@ fn merge_embedded_metadata(_state: &State, draft: &mut ObjectDraft) -> Result<()
     if let Some(kind) = draft.submitted_value("script_type").map(str::to_owned) {
         draft.set_submitted("type", &kind);
     }
+
     let Some(script) = draft.submitted_value("script").map(str::to_owned) else {
         if draft.is_new() {
             draft.reject("script", "Must be given a value");
@@ -189,6 +190,7 @@ fn merge_embedded_metadata(_state: &State, draft: &mut ObjectDraft) -> Result<()
     if !script.starts_with("#!/") {
         draft.reject("script", "Must start with shebang.");
     }
+
     let metadata = match metadata::parse_metadata(&script) {
         Ok(metadata) => metadata,
         Err(fault) => {
@@ -196,6 +198,7 @@ fn merge_embedded_metadata(_state: &State, draft: &mut ObjectDraft) -> Result<()
             return Ok(());
         }
     };
+
     for (name, value) in metadata.as_object().into_iter().flatten() {
         let value_text = match value {
             Value::String(text) => text.clone(),
@@ -225,6 +228,7 @@ fn merge_embedded_metadata(_state: &State, draft: &mut ObjectDraft) -> Result<()
             }
         }
     }
+
     Ok(())
 }
 
@@ -246,6 +250,7 @@ fn validate_script(state: &State, draft: &mut ObjectDraft) {
             }
         }
     }
+
     if let Some(name) = draft.submitted_value("name").map(str::to_owned) {
         if name.eq_ignore_ascii_case("none") {
             draft.reject("name", "\"none\" is a reserved name.");
@@ -260,6 +265,7 @@ fn validate_script(state: &State, draft: &mut ObjectDraft) {
             draft.reject("name", &message);
         }
     }
+
     for code in &ENUM_FIELDS {
         if let Some(submitted_value) = draft
             .submitted_value(code.field)
@@ -279,12 +285,14 @@ fn validate_script(state: &State, draft: &mut ObjectDraft) {
         }
         draft.object[code.label] = code.display_name(&draft.object[code.field]).into();
     }
+
     if let Some(submitted_value) = draft.submitted_value("timeout") {
         match normalize_duration(submitted_value) {
             Some(timeout) => draft.object["timeout"] = timeout.into(),
             None => draft.reject("timeout", "Enter a valid duration."),
         }
     }
+
     for field in ["packages", "for_hardware"] {
         if let Some(submitted_value) = draft
             .submitted_value(field)
@@ -304,6 +312,7 @@ fn validate_script(state: &State, draft: &mut ObjectDraft) {
             draft.reject("for_hardware", &message);
         }
     }
+
     // A script is tagged with its own hardware type, and no other.
     let hardware = ENUM_FIELDS[1]
         .display_name(&draft.object["hardware_type"])
@@ -326,6 +335,7 @@ fn validate_script(state: &State, draft: &mut ObjectDraft) {
         tags.push(hardware.into());
     }
     draft.object["tags"] = tags.into();
+
     let number = draft
         .submitted_value(REVISION_ID_SEQUENCE)
         .map(str::to_owned);
@@ -407,6 +417,7 @@ fn list(state: &mut State, call: &Call) -> HandlerResult {
             wanted.map_err(|message| Reply::error(400, message))?,
         ));
     }
+
     let filters: Vec<&str> = last_value(&call.query, "filters")
         .into_iter()
         .flat_map(|filters| filters.split(','))
@@ -421,6 +432,7 @@ fn list(state: &mut State, call: &Call) -> HandlerResult {
             .all(|(field, wanted)| wanted.is_none_or(|wanted| script[*field] == wanted))
             && (filters.is_empty() || filters.iter().any(is_named))
     };
+
     let scripts = state.objects_of(&SCRIPT).iter().filter(is_wanted);
     let scripts: Vec<Value> = scripts
         .map(|script| render_script(state, call, script))

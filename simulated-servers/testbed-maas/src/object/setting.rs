@@ -136,6 +136,7 @@ fn setting_choices(state: &State, name: &str) -> Option<(&'static str, Vec<Strin
         known.sort_unstable();
         known.dedup();
     }
+
     let noun = match name {
         "default_osystem" => "osystem",
         "default_distro_series" => "release",
@@ -154,6 +155,7 @@ fn normalize_value(name: &str, text: &str) -> Result<String, String> {
         parts.filter(|part| !part.is_empty())
     };
     let is_address = |part: &str| part.parse::<IpAddr>().is_ok();
+
     match name {
         "upstream_dns" => {
             if let Some(bad) = parts().find(|part| !is_address(part)) {
@@ -181,6 +183,7 @@ fn normalize_value(name: &str, text: &str) -> Result<String, String> {
         }
         _ => return Ok(text.to_owned()),
     }
+
     Ok(parts().collect::<Vec<_>>().join(" "))
 }
 

@@ -178,6 +178,7 @@ impl State {
                             super::render_embedded(self, of, &self.objects_of(of)[at]);
                     }
                 }
+
                 for version in array_items(&object["history"]) {
                     let number = version["id"].as_u64().unwrap_or_default();
                     self.reserve_ids_through(REVISION_ID_SEQUENCE, number);
@@ -193,6 +194,7 @@ impl State {
                 self.objects_of_mut(kind).push(object);
             }
         }
+
         objects.keys().cloned().collect()
     }
 }

@@ -84,6 +84,7 @@ pub(crate) fn subnets_for_specifier<'s>(state: &'s State, specifier: &str) -> Ve
         _ if specifier.contains('/') => ("cidr", specifier),
         _ => ("id", specifier),
     };
+
     let cidr = wanted.parse::<IpNet>().ok();
     let ip = wanted.parse::<IpAddr>().ok();
     let mut found: Vec<&Value> = state
@@ -105,6 +106,7 @@ pub(crate) fn subnets_for_specifier<'s>(state: &'s State, specifier: &str) -> Ve
             _ => equals_parsed_integer(&subnet["id"], wanted) || subnet["name"] == wanted,
         })
         .collect();
+
     // An address belongs to the subnet with the longest matching prefix.
     found.sort_by_key(|subnet| Reverse(subnet_network(subnet).map(|network| network.prefix_len())));
     if kind == "ip" {
@@ -150,6 +152,7 @@ pub(crate) fn validate_subnet(state: &State, draft: &mut ObjectDraft) {
             .to_owned();
         draft.object["name"] = cidr.into();
     }
+
     if check_dns_servers(draft) && draft.is_new() {
         choose_vlan(state, draft);
     }
@@ -158,6 +161,7 @@ pub(crate) fn validate_subnet(state: &State, draft: &mut ObjectDraft) {
             "Spaces may no longer be set on subnets. Set the space on the underlying VLAN.";
         draft.reject("space", message);
     }
+
     for field in ["allow_dns", "allow_proxy"] {
         // These two flags accept different spellings from the other flags.
         if let Some(text) = draft.submitted_value(field).map(str::to_lowercase) {
@@ -166,17 +170,20 @@ pub(crate) fn validate_subnet(state: &State, draft: &mut ObjectDraft) {
     }
     check_boot_architectures(draft);
     draft.object["space"] = draft.object["vlan"]["space"].clone();
+
     let Some(cidr) = parse(draft.text_field("cidr")).filter(|_| !draft.is_invalid("cidr")) else {
         return;
     };
     let cidr = cidr.trunc();
     draft.object["cidr"] = cidr.to_string().into();
+
     let gateway = draft.text_field("gateway_ip").parse::<IpAddr>().ok();
     let is_local = |ip: &IpAddr| matches!(ip, IpAddr::V6(ip) if ip.is_unicast_link_local());
     if gateway.is_some_and(|ip| !cidr.contains(&ip) && !is_local(&ip)) {
         draft.reject("gateway_ip", "Gateway IP must be within CIDR range.");
         return;
     }
+
     let overlaps = |subnet: &Value| {
         draft.is_other_object(subnet)
             && subnet_network(subnet)
@@ -251,6 +258,7 @@ fn choose_vlan(state: &State, draft: &mut ObjectDraft) {
     if draft.is_invalid("vlan") {
         return;
     }
+
     if !draft.object["vlan"].is_null() {
         let Some(fabric) = submitted_value("fabric") else {
             return;
@@ -269,6 +277,7 @@ fn choose_vlan(state: &State, draft: &mut ObjectDraft) {
         }
         return;
     }
+
     let fabric =
         match submitted_value("fabric").map(|fabric| state.find_index_by(&FABRIC, "id", fabric)) {
             None => json!(0),
@@ -283,6 +292,7 @@ fn choose_vlan(state: &State, draft: &mut ObjectDraft) {
     } else {
         state.objects_of(&VLAN).iter().find(of_vid)
     };
+
     match (found, submitted_value("fabric")) {
         (Some(vlan), _) => draft.object["vlan"] = vlan.clone(),
         (None, None) => draft.reject("vid", &format!("No VLAN with vid {vid} in default fabric.")),
@@ -372,6 +382,7 @@ fn statistics(state: &mut State, call: &Call, place: usize) -> HandlerResult {
     let available: u128 = free.iter().map(ranges::Range::size).sum();
     let usage = (total - available) as f64 / total as f64;
     let percent = (usage * 100.0).round();
+
     let mut statistics = json!({
         "num_available": ranges::address_count_json(available),
         "largest_available": ranges::address_count_json(free.iter().map(ranges::Range::size).max().unwrap_or(0)),
@@ -384,6 +395,7 @@ fn statistics(state: &mut State, call: &Call, place: usize) -> HandlerResult {
         "last_address": to_ip(last, &network).to_string(),
         "ip_version": if matches!(network, IpNet::V4(_)) { 4 } else { 6 },
     });
+
     if call.query_flag("include_ranges")? {
         let mut all: Vec<ranges::Range> = taken.iter().chain(&free).cloned().collect();
         all.sort_by_key(|range| range.start);
@@ -399,6 +411,7 @@ fn statistics(state: &mut State, call: &Call, place: usize) -> HandlerResult {
             .map(|range| ranges::render(&network, &range, true))
             .into();
     }
+
     Ok(Reply::json(&statistics))
 }
 
@@ -411,6 +424,7 @@ fn suggest_gateway_and_range(
     let (first, last) = ranges::host_address_bounds(network);
     let has = |purpose: &str| taken.iter().any(|range| range.purpose.contains(purpose));
     let is_free = |ip: u128| free.iter().any(|range| range.contains_address(ip));
+
     let gateway = match network {
         _ if has("gateway-ip") => None,
         IpNet::V6(_) => (last - first > 1).then(|| first - 1),
@@ -418,6 +432,7 @@ fn suggest_gateway_and_range(
         IpNet::V4(_) if is_free(last) => Some(last),
         IpNet::V4(_) => free.first().map(|range| range.start),
     };
+
     // On a tie, the last range wins.
     let largest = free.iter().max_by_key(|range| range.size());
     let Some(largest) = largest.filter(|_| !has("dynamic")) else {
@@ -432,6 +447,7 @@ fn suggest_gateway_and_range(
     if start > end {
         return (gateway, None);
     }
+
     // Limit the range, to leave room for other uses.
     let (quarter, available) = (
         (last - first + 1) / 4,
@@ -443,6 +459,7 @@ fn suggest_gateway_and_range(
     } else if size >= available / 2 {
         start = end + 1 - available / 2;
     }
+
     let range = (start < end).then(|| ranges::Range::new(start, end, "proposed-dynamic"));
     (gateway, range)
 }

@@ -45,6 +45,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
             ));
         }
     };
+
     if username.is_empty() {
         return Err(Reply::error(500, "The given username must be set"));
     }
@@ -53,6 +54,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
         // MAAS retries the database's uniqueness violation, and finally returns 409.
         return Err(Reply::conflict());
     }
+
     let mut user = json!({
         "username": username, "email": email, "is_superuser": superuser, "is_local": true,
     });

@@ -93,6 +93,7 @@ impl VmSpec {
                 fields.reject_invalid_choice("pinned_cores", core);
             }
         }
+
         let architectures = array_items(&host["architectures"]);
         let architecture = fields
             .trimmed_text("architecture")
@@ -101,6 +102,7 @@ impl VmSpec {
         if !architectures.iter().any(|known| *known == *architecture) {
             fields.reject_invalid_choice("architecture", &architecture);
         }
+
         let hostname = fields.trimmed_text("hostname").map(str::to_owned);
         if let Some(name) = &hostname {
             if state.nodes.iter().any(|node| node.hostname() == name) {
@@ -110,6 +112,7 @@ impl VmSpec {
                 fields.reject("hostname", refusal);
             }
         }
+
         let disks = match fields.trimmed_text("storage") {
             None => Some(vec![DiskConstraint {
                 label: None,
@@ -125,10 +128,12 @@ impl VmSpec {
                 format!("Malformed storage constraint, \"{text}\"."),
             );
         }
+
         let domain = read_object_id(&mut fields, "domain", state.objects_of(&DOMAIN));
         let zone = read_object_id(&mut fields, "zone", state.objects_of(&ZONE));
         let pool = read_object_id(&mut fields, "pool", state.objects_of(&POOL));
         fields.finish()?;
+
         let pinned = u64::try_from(pinned.len()).ok().filter(|count| *count > 0);
         Ok(Self {
             hostname,
@@ -176,12 +181,14 @@ fn requested_nics(state: &State, form: &Form, host: &Value) -> Result<Vec<Nic>, 
     };
     let wanted =
         parse_interfaces(state, text).map_err(|refused| refused.into_reply("interfaces"))?;
+
     let system_id = host["host"]["system_id"].as_str().unwrap_or_default();
     let Some(at) = state.node_index(system_id) else {
         let message = "Pod must be on a known host if interfaces are specified.";
         return Err(Reply::error(400, message));
     };
     let machine = &state.nodes[at];
+
     let mut nics = Vec::new();
     for nic in wanted {
         // Prefer the newest interface, because bonds and bridges are newer than their parents.
@@ -194,6 +201,7 @@ fn requested_nics(state: &State, form: &Form, host: &Value) -> Result<Vec<Nic>, 
             let message = "This pod does not match the specified networks.";
             return Err(Reply::error(400, message));
         };
+
         let mut addresses = nic.conditions.iter();
         let address = addresses.find_map(|condition| condition.requested_address(state));
         nics.push(Nic {
@@ -206,6 +214,7 @@ fn requested_nics(state: &State, form: &Form, host: &Value) -> Result<Vec<Nic>, 
                 .any(InterfaceCondition::is_unconfigured),
         });
     }
+
     Ok(nics)
 }
 
@@ -264,6 +273,7 @@ pub(crate) fn compose_for_allocation(state: &mut State, form: &Form) -> Option<u
         true => text.to_owned(),
         false => format!("{text}/generic"),
     });
+
     // Other constraints, such as `name`, are not passed to the host.
     let wanted = [
         (
@@ -285,6 +295,7 @@ pub(crate) fn compose_for_allocation(state: &mut State, form: &Form) -> Option<u
             .collect(),
         ..form.clone()
     };
+
     let hosts = state.objects_of(&VM_HOST).iter().enumerate();
     let hosts = hosts.filter(|(_, host)| {
         host[COMPOSES_ON_DEMAND_FIELD] == true && host_matches_constraints(host, form)
@@ -293,6 +304,7 @@ pub(crate) fn compose_for_allocation(state: &mut State, form: &Form) -> Option<u
     let (at, skip) = hosts
         .into_iter()
         .find_map(|host| create_vm(state, &wanted, host).ok())?;
+
     make_ready(state, at, skip);
     state.nodes[at].is_dynamic = true;
     Some(at)
@@ -368,6 +380,7 @@ fn build_vm_node(
     if let Some(name) = &wanted.hostname {
         node.set("hostname", name.as_str());
     }
+
     let kind = host["type"].as_str().unwrap_or_default();
     let identifier = if kind == "lxd" {
         "instance_name"
@@ -377,9 +390,11 @@ fn build_vm_node(
     parameters[identifier] = node.hostname().into();
     node.power_parameters = parameters;
     node.set("power_type", kind);
+
     node.set("architecture", wanted.architecture.as_str());
     node.set("cpu_count", wanted.cores);
     node.set("memory", wanted.memory);
+
     let uri = format!("/MAAS/api/2.0/pods/{}/", host["id"]);
     let pod = json!({ "id": host["id"], "name": host["name"], "resource_uri": uri });
     node.set("pod", pod);
@@ -389,6 +404,7 @@ fn build_vm_node(
         let parent = json!({ "system_id": system_id, "resource_uri": uri, "__incomplete__": true });
         node.set("parent", parent);
     }
+
     let tags = array_items(&host["tags"]).iter();
     let known = tags.filter(|tag| {
         state
@@ -400,12 +416,14 @@ fn build_vm_node(
     node.zone = wanted.zone.unwrap_or(node.zone);
     node.pool = wanted.pool.or(node.pool);
     node.domain = wanted.domain.unwrap_or(node.domain);
+
     let disks = ('a'..='z').zip(&wanted.disks).map(|(letter, wanted)| {
         #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
         let size = (wanted.gigabytes * 1e9) as u64;
         new_disk(&format!("sd{letter}"), size, &[])
     });
     node.disks = disks.collect();
+
     node
 }
 

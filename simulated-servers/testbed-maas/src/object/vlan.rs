@@ -49,6 +49,7 @@ pub(crate) static VLAN: Kind = Kind {
 pub(crate) fn validate_vlan(state: &State, draft: &mut ObjectDraft) {
     let submitted_value =
         |draft: &ObjectDraft, field: &str| draft.submitted_value(field).map(str::to_owned);
+
     // A new VLAN has no previous VID to fall back on.
     let may_check = draft.is_new() || !draft.is_invalid("vid");
     if may_check && !(0..=4094).contains(&draft.object["vid"].as_i64().unwrap_or(-1)) {
@@ -57,6 +58,7 @@ pub(crate) fn validate_vlan(state: &State, draft: &mut ObjectDraft) {
     if !draft.is_invalid("mtu") && draft.object["mtu"].as_i64() > Some(65535) {
         draft.reject("mtu", "MTU must be between 552 and 65535.");
     }
+
     if let Some(fabric) = submitted_value(draft, "fabric").filter(|fabric| !fabric.is_empty()) {
         match state.find_index_by(&FABRIC, "", &fabric) {
             Some(at) => draft.object["fabric_id"] = state.objects_of(&FABRIC)[at]["id"].clone(),
@@ -66,6 +68,7 @@ pub(crate) fn validate_vlan(state: &State, draft: &mut ObjectDraft) {
     let of_fabric = |fabric: &&Value| fabric["id"] == draft.object["fabric_id"];
     let fabric = state.objects_of(&FABRIC).iter().find(of_fabric);
     draft.object["fabric"] = fabric.map(|fabric| fabric["name"].clone()).into();
+
     match submitted_value(draft, "space").as_deref() {
         None => {}
         Some("" | UNDEFINED_SPACE) => draft.object["space"] = UNDEFINED_SPACE.into(),
@@ -74,6 +77,7 @@ pub(crate) fn validate_vlan(state: &State, draft: &mut ObjectDraft) {
             None => draft.reject("space", &not_found_message(space)),
         },
     }
+
     if draft
         .submitted_value("relay_vlan")
         .is_some_and(|wanted| !wanted.is_empty())
@@ -85,12 +89,14 @@ pub(crate) fn validate_vlan(state: &State, draft: &mut ObjectDraft) {
             draft.reject("relay_vlan", INVALID_CHOICE);
         }
     }
+
     check_dhcp(state, draft);
     let id = &draft.object["id"];
     // A fabric's default VLAN is always named `untagged`.
     if untagged_vlan(state, &draft.object["fabric_id"]).is_some_and(|first| first["id"] == *id) {
         draft.object["name"] = "untagged".into();
     }
+
     let taken = |vlan: &Value| {
         ["fabric_id", "vid"]
             .iter()
@@ -125,6 +131,7 @@ fn check_dhcp(state: &State, draft: &mut ObjectDraft) {
         }
     }
     promote_secondary_rack(draft);
+
     if draft.object["dhcp_on"] != true {
         return;
     }

@@ -86,6 +86,7 @@ fn validate_vm_host(state: &State, draft: &mut ObjectDraft) {
         }
         _ => {}
     }
+
     if !draft.is_invalid("type") {
         let mut parameters = draft.object["_parameters"].clone();
         for field in power_type::parameters_in_scope(&kind, "bmc") {
@@ -99,12 +100,14 @@ fn validate_vm_host(state: &State, draft: &mut ObjectDraft) {
                 draft.reject(name, "This field is required.");
             }
         }
+
         let is_unknown = parameters["certificate"] == "" && parameters["key"] == "";
         if kind == "lxd" && is_unknown {
             let (certificate, key) = generate_client_certificate(draft.text_field("name"));
             parameters["certificate"] = certificate.into();
             parameters["key"] = key.into();
         }
+
         let same = |host: &&Value| {
             host["type"] == kind.as_str()
                 && without_secrets(&host["_parameters"]) == without_secrets(&parameters)
@@ -118,6 +121,7 @@ fn validate_vm_host(state: &State, draft: &mut ObjectDraft) {
         }
         draft.object["_parameters"] = parameters;
     }
+
     let storage_pool = draft.submitted_value("default_storage_pool");
     if let Some(wanted) = storage_pool.filter(|wanted| !wanted.is_empty()) {
         let is_known = !draft.is_new() && state.timings.has_racks && wanted == STORAGE_POOL;
@@ -125,6 +129,7 @@ fn validate_vm_host(state: &State, draft: &mut ObjectDraft) {
             draft.reject("default_storage_pool", INVALID_CHOICE);
         }
     }
+
     // The submitted tags replace all existing tags, except the console tag.
     let submitted_value = draft.submitted_value("tags").is_some();
     let mut tags = match submitted_value {
@@ -135,6 +140,7 @@ fn validate_vm_host(state: &State, draft: &mut ObjectDraft) {
         tags.push(CONSOLE_TAG.into());
     }
     draft.object["tags"] = tags.into();
+
     for (field, kind) in [("zone", &ZONE), ("pool", &POOL)] {
         if draft.object[field].is_null()
             && let Some(at) = state.find_index_by(kind, "name", "default")
@@ -160,6 +166,7 @@ fn after_save(state: &mut State, old: Option<&Value>, host: &Value) {
             new[COMPOSES_ON_DEMAND_FIELD] = true.into();
         }
     }
+
     if host["name"].as_str().is_none_or(str::is_empty) {
         let name = state.new_hostname();
         let hosts = state.objects_of_mut(&VM_HOST);
@@ -167,6 +174,7 @@ fn after_save(state: &mut State, old: Option<&Value>, host: &Value) {
             new["name"] = name.into();
         }
     }
+
     if old.is_none() && state.timings.has_racks && host["type"] == "lxd" {
         let system_id = find_host_machine(state, host).unwrap_or_else(|| {
             let rendered_host = render_embedded(state, &VM_HOST, host);
@@ -177,6 +185,7 @@ fn after_save(state: &mut State, old: Option<&Value>, host: &Value) {
             new["host"]["system_id"] = system_id.into();
         }
     }
+
     let name = host["name"].clone();
     let own = vms_on_host(state, host).map(|machine| machine.system_id().to_owned());
     for system_id in own.collect::<Vec<_>>() {
@@ -187,6 +196,7 @@ fn after_save(state: &mut State, old: Option<&Value>, host: &Value) {
             pod["name"] = name.clone();
         }
     }
+
     ensure_console_tag(state);
 }
 
@@ -256,6 +266,7 @@ fn render(state: &State, host: &mut Value, _render_context: RenderContext) {
             host["version"] = "5.21.3".into();
         }
     }
+
     for field in ["cores", "memory", "local_storage"] {
         let used: i64 = vms_on_host(state, host)
             .map(|machine| resource_usage(machine, field))
@@ -264,6 +275,7 @@ fn render(state: &State, host: &mut Value, _render_context: RenderContext) {
         host["used"][field] = used.into();
         host["available"][field] = (total - used).into();
     }
+
     if state.timings.has_racks {
         let storage = |part: &str| host[part]["local_storage"].clone();
         let (kind, path) = match is_lxd {
@@ -375,6 +387,7 @@ pub(crate) fn register_machine_as_host(state: &mut State, at: usize, kind: &str,
             json!({ "power_address": format!("qemu+ssh://virsh@{address}/system"), "power_pass": "" })
         }
     };
+
     let storage = node.storage.boot_disk().map_or(0, |disk| disk.size);
     let mut host: Value = serde_json::from_str(VM_HOST.fixed).unwrap_or_default();
     for (field, value) in [
@@ -394,6 +407,7 @@ pub(crate) fn register_machine_as_host(state: &mut State, at: usize, kind: &str,
     }
     host["host"]["system_id"] = node.system_id().into();
     host["total"] = json!({ "cores": node.own["cpu_count"], "memory": node.own["memory"], "local_storage": storage });
+
     host["id"] = state.allocate_id(VM_HOST.store).into();
     host["resource_uri"] = VM_HOST.uri(&host).into();
     state.objects_of_mut(&VM_HOST).push(host);

@@ -110,6 +110,7 @@ pub(crate) fn create(state: &mut State, call: &Call, at: usize) -> HandlerResult
         );
     }
     fields.finish()?;
+
     let node = &mut state.nodes[at];
     node.storage.check_name(&name, None)?;
     let id = state.sequences.next("blockdevice");
@@ -177,6 +178,7 @@ fn update_virtual_device(
     {
         *uuid = given;
     }
+
     let Some(size) = fields.read_byte_size("size", size::MIN_DEVICE_SIZE, u64::MAX) else {
         return;
     };
@@ -186,6 +188,7 @@ fn update_virtual_device(
         }
         return;
     }
+
     let others = storage
         .logical_volumes_size(group.id)
         .saturating_sub(changed.size);
@@ -212,6 +215,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
         let message = "Cannot update virtual block device because the machine is Deployed.";
         return Err(Reply::error(409, message));
     }
+
     let group = match device.backing {
         DeviceBacking::Group { group, .. } => storage.group(group).cloned(),
         DeviceBacking::Disk { .. } => None,
@@ -237,6 +241,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
     }
     fields.finish()?;
     storage.check_name(&changed.name, Some(id))?;
+
     if let Some(group) = group.filter(|group| group.kind != GroupKind::VolumeGroup) {
         // A RAID and its virtual block device share the same name.
         let name = changed.name.clone();
@@ -248,6 +253,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
     if let Some(device) = storage.device_mut(id) {
         *device = changed;
     }
+
     let groups: Vec<u64> = storage.groups.iter().map(|group| group.id).collect();
     for group in groups {
         storage.check_volumes_fit(group)?;
@@ -353,11 +359,13 @@ pub(crate) fn create_partition(state: &mut State, call: &Call, at: usize) -> Han
     let Some(device) = storage.device(id) else {
         return Err(Reply::not_found("BlockDevice"));
     };
+
     let mut fields = FormValidator::new(&call.form)?;
     let size = fields.read_byte_size("size", size::ALIGNMENT, device.size);
     let bootable = fields.trimmed_text("bootable").is_some_and(parse_checkbox);
     let uuid = fields.read_uuid("uuid");
     fields.finish()?;
+
     if let (DeviceBacking::Group { group, .. }, None) = (&device.backing, &device.table) {
         let kind = match storage.group(*group).map(|group| &group.kind) {
             Some(GroupKind::VolumeGroup) => Some("logical"),
@@ -369,6 +377,7 @@ pub(crate) fn create_partition(state: &mut State, call: &Call, at: usize) -> Han
             return Err(Reply::model_field_error("block_device", &message));
         }
     }
+
     let free = size::free_for_partitions(device, storage.firmware);
     let is_mbr = device.table.as_ref().is_some_and(|(kind, _)| kind == "MBR");
     let refusal = match size.map(size::align_down) {
@@ -384,6 +393,7 @@ pub(crate) fn create_partition(state: &mut State, call: &Call, at: usize) -> Han
     if !refusal.is_empty() {
         return Err(Reply::model_field_error("size", refusal));
     }
+
     let partition = storage.add_partition(id, size, bootable, &mut state.sequences);
     let tables = storage
         .devices

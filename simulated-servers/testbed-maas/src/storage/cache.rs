@@ -32,6 +32,7 @@ pub(crate) fn create_bcache(state: &mut State, call: &Call, at: usize) -> Handle
         .read_choice("cache_mode", &CACHE_MODES)
         .unwrap_or_default()
         .to_owned();
+
     let view = node.storage_view();
     let is_free = |volume| view.storage.is_free(volume);
     let device = fields.read_volume("backing_device", &view, is_free);
@@ -45,11 +46,13 @@ pub(crate) fn create_bcache(state: &mut State, call: &Call, at: usize) -> Handle
     if !refusal.is_empty() {
         fields.reject("__all__", refusal);
     }
+
     let name = fields.trimmed_text("name").unwrap_or_default().to_owned();
     let uuid = fields.read_uuid("uuid");
     fields.finish()?;
     check_group_name(&name)?;
     node.storage.check_name(&name, None)?;
+
     let backing = device.or(partition);
     let storage = &mut node.storage;
     let sequences = &mut state.sequences;
@@ -69,6 +72,7 @@ pub(crate) fn create_bcache(state: &mut State, call: &Call, at: usize) -> Handle
     let id = storage.add_group(&name, kind, &parts, sequences);
     storage.set_group_uuid(id, uuid);
     storage.check_backing_device(id)?;
+
     let rendered = node
         .storage
         .group(id)
@@ -185,6 +189,7 @@ pub(crate) fn create_cache_set(state: &mut State, call: &Call, at: usize) -> Han
 pub(crate) fn update_cache_set(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let id = cache_set_id(node, call)?;
+
     let mut fields = FormValidator::new(&call.form)?;
     let view = node.storage_view();
     let own = view.storage.first_member(Membership::CacheSet(id));
@@ -197,6 +202,7 @@ pub(crate) fn update_cache_set(state: &mut State, call: &Call, at: usize) -> Han
         }
     }
     fields.finish()?;
+
     if let Some(volume) = device.or(partition) {
         let new = prepare_member_volume(&mut node.storage, volume, &mut state.sequences);
         if new != volume && matches!(own, Some(Volume::Device(_))) {
@@ -212,6 +218,7 @@ pub(crate) fn update_cache_set(state: &mut State, call: &Call, at: usize) -> Han
             &mut state.sequences,
         );
     }
+
     Ok(Reply::json(&node.storage_view().render_cache_set(id)))
 }
 

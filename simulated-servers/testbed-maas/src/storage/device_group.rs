@@ -185,6 +185,7 @@ pub(crate) fn create_raid(state: &mut State, call: &Call, at: usize) -> HandlerR
     let name = fields.trimmed_text("name").unwrap_or_default().to_owned();
     let uuid = fields.read_uuid("uuid");
     fields.finish()?;
+
     check_group_name(&name)?;
     let sequences = &mut state.sequences;
     if let Err(refusal) = check_raid(level, active.len(), spares.len()) {
@@ -194,6 +195,7 @@ pub(crate) fn create_raid(state: &mut State, call: &Call, at: usize) -> HandlerR
     }
     let storage = &mut node.storage;
     storage.check_name(&name, None)?;
+
     let boots = active
         .iter()
         .chain(&spares)
@@ -294,6 +296,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> H
     let node = &mut state.nodes[at];
     let group = find_group(node, call, noun)?;
     let (id, mut kind) = (group.id, group.kind.clone());
+
     let mut fields = FormValidator::new(&call.form)?;
     let kinds: &[([&str; 2], &'static str)] = match &kind {
         GroupKind::Raid(_) => &[
@@ -305,6 +308,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> H
         GroupKind::Bcache { .. } => &[],
     };
     let (added, removed) = member_changes(node, &mut fields, id, kinds);
+
     let mut backing = None;
     if let GroupKind::Bcache {
         cache_mode,
@@ -319,9 +323,11 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> H
             *cache_set = set;
         }
     }
+
     let name = fields.trimmed_text("name");
     let uuid = fields.read_uuid("uuid");
     fields.finish()?;
+
     let storage = &mut node.storage;
     let sequences = &mut state.sequences;
     for volume in removed {
@@ -333,6 +339,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> H
             storage.check_group(id)?;
         }
     }
+
     for MemberChange { volumes, fstype } in added {
         for volume in volumes {
             let volume = if fstype == "vmfs6" {
@@ -348,6 +355,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> H
         let volume = prepare_member_volume(storage, volume, sequences);
         storage.add_member(volume, "bcache-backing", Membership::Group(id), sequences);
     }
+
     if let Some(group) = storage.groups.iter_mut().find(|group| group.id == id) {
         group.kind = kind;
         if let Some(name) = name {
@@ -355,6 +363,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> H
         }
     }
     storage.set_group_uuid(id, uuid);
+
     storage.check_group(id)?;
     let own = storage.virtual_devices(id).next().map(|device| device.id);
     if let Some(name) = name.filter(|_| noun != "VolumeGroup") {
@@ -436,6 +445,7 @@ pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -
         .group(id)
         .map_or(0, |group| storage.group_size(group))
         .saturating_sub(storage.logical_volumes_size(id));
+
     let mut fields = FormValidator::new(&call.form)?;
     let name = fields.required_text("name").unwrap_or_default().to_owned();
     let mut size = None;
@@ -449,6 +459,7 @@ pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -
     }
     let given = fields.read_uuid("uuid");
     fields.finish()?;
+
     storage.check_name(&name, None)?;
     let volume = storage.add_logical_volume(id, &name, size.unwrap_or(free), &mut state.sequences);
     if let (Some(given), Some(DeviceBacking::Group { uuid, .. })) = (
@@ -457,6 +468,7 @@ pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -
     ) {
         *uuid = given;
     }
+
     let view = node.storage_view();
     let rendered = node
         .storage

@@ -15,6 +15,7 @@ pub(crate) fn format(state: &mut State, call: &Call, at: usize) -> HandlerResult
     let node = &mut state.nodes[at];
     let volume = volume_from_path(node, call)?;
     let in_use = node.is_in_use();
+
     let mut fields = FormValidator::new(&call.form)?;
     fields.required_text("fstype");
     let fstype = fields
@@ -40,6 +41,7 @@ pub(crate) fn format(state: &mut State, call: &Call, at: usize) -> HandlerResult
         Volume::Partition(_) => {}
     }
     fields.finish()?;
+
     let old = storage
         .file_system_slots_mut(volume)
         .and_then(|formatted| formatted.slot_for_new_file_system(in_use).as_ref());
@@ -62,6 +64,7 @@ pub(crate) fn format(state: &mut State, call: &Call, at: usize) -> HandlerResult
     if matches!(fstype, "ramfs" | "tmpfs") {
         return Err(Reply::model_error("Virtual filesystems must be mounted."));
     }
+
     let mut made = FileSystem::new(fstype, uuid.unwrap_or_else(|| state.sequences.uuid()));
     made.label = Some(label);
     if let Some(formatted) = storage.file_system_slots_mut(volume) {
@@ -126,6 +129,7 @@ pub(crate) fn mount(state: &mut State, call: &Call, at: usize) -> HandlerResult 
     let node = &mut state.nodes[at];
     let volume = volume_from_path(node, call)?;
     let in_use = node.is_in_use();
+
     let mut fields = FormValidator::new(&call.form)?;
     let current = require_file_system(node, volume).ok();
     let mut point = None;
@@ -152,12 +156,14 @@ pub(crate) fn mount(state: &mut State, call: &Call, at: usize) -> HandlerResult 
     let options = fields.text_with_max_length("mount_options", MAX_FIELD_LENGTH);
     let options = options.unwrap_or_default().to_owned();
     fields.finish()?;
+
     // A disk can have become the boot disk after it was formatted.
     node.storage.check_boot_disk(volume)?;
     if let Some(point) = &point {
         node.storage
             .check_mount_point(point, Some(volume), in_use)?;
     }
+
     if let Some(own) = node
         .storage
         .file_system_slots_mut(volume)

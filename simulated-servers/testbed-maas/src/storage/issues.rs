@@ -65,6 +65,7 @@ impl Storage {
         if !["ubuntu", "centos", "rhel"].contains(&system) {
             return Vec::new();
         }
+
         let mounted = |place: &'static str| {
             self.file_systems(what.in_use)
                 .filter(move |(_, it)| it.mount_point.as_deref() == Some(place))
@@ -77,6 +78,7 @@ impl Storage {
         let has_boot = mounted("/boot").any(|on_bcache| !on_bcache);
         let needs_boot = what.is_arm64 && self.firmware != Firmware::Uefi;
         let is_red_hat = system != "ubuntu";
+
         let unsupported = |kind: &str| {
             format!(
                 "This node cannot be deployed because the selected deployment OS, {system}, does not support {kind}."
@@ -106,6 +108,7 @@ impl Storage {
             ),
             (has(&["vmfs6"]), unsupported("VMFS6")),
         ];
+
         issues
             .into_iter()
             .filter_map(|(applies, text)| applies.then_some(text))

@@ -96,6 +96,7 @@ impl LayoutOptions {
             errors.insert(field.to_owned(), json!([message]));
             None
         };
+
         let mut this = Self {
             boot_size: size(
                 "boot_size",
@@ -112,12 +113,14 @@ impl LayoutOptions {
             root_disk: None,
             cache_no_part: form.get("cache_no_part").is_some_and(parse_checkbox),
         };
+
         if this.cache_no_part && this.cache_size.is_some() {
             let message = "Cannot use cache_size and cache_no_part at the same time.";
             for field in ["cache_size", "cache_no_part"] {
                 errors.insert(field.to_owned(), json!([message]));
             }
         }
+
         if let Some(text) = form.get("root_device").filter(|text| !text.is_empty()) {
             this.root_disk = storage
                 .disks()
@@ -131,12 +134,14 @@ impl LayoutOptions {
                 );
             }
         }
+
         if let (Some(boot), Some(root)) = (this.boot_size, this.root_size)
             && boot + root > usable
         {
             let message = "Size of the boot partition and root partition are larger than the available space on the boot disk.";
             errors.insert("__all__".to_owned(), json!([message]));
         }
+
         if errors.is_empty() {
             Ok(this)
         } else {
@@ -178,6 +183,7 @@ pub(crate) fn apply_requested_layout(
             &invalid_choice_message("storage_layout", name, known),
         ));
     }
+
     let Some(boot_disk) = storage.boot_disk().map(|disk| disk.id) else {
         return Err(Reply::error(
             400,
@@ -185,6 +191,7 @@ pub(crate) fn apply_requested_layout(
         ));
     };
     let options = LayoutOptions::from_form(storage, form, boot_disk)?;
+
     let fails = |reason: &str| {
         Err(Reply::error(
             400,
@@ -369,6 +376,7 @@ impl Storage {
         let Some(root) = self.create_base_partitions(options, Some(boot_size), sequences) else {
             return;
         };
+
         let cache = if options.cache_no_part {
             Volume::Device(cache)
         } else {
@@ -378,6 +386,7 @@ impl Storage {
             }
         };
         let cache_set = self.add_cache_set(cache, sequences);
+
         let kind = GroupKind::Bcache {
             cache_mode,
             cache_set,
@@ -388,6 +397,7 @@ impl Storage {
             &[(Volume::Partition(root), "bcache-backing")],
             sequences,
         );
+
         let device = self.virtual_devices(group).next().map(|device| device.id);
         if let Some(device) = device {
             self.mount_root(device, sequences);
@@ -427,6 +437,7 @@ impl Storage {
         else {
             return;
         };
+
         self.clear();
         let mut datastore = None;
         for (index, size) in image.partitions {
@@ -439,6 +450,7 @@ impl Storage {
                 (partition.index, partition.size) = (*index, *size);
             }
         }
+
         let firmware = self.firmware;
         let rest = self
             .device(disk)
@@ -450,6 +462,7 @@ impl Storage {
                 .or(rest)
                 .unwrap_or(0);
         }
+
         self.esxi = Some(EsxiLayout {
             disk,
             partitions: image.partitions.len(),

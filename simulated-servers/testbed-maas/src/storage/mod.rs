@@ -516,6 +516,7 @@ impl Storage {
             self.next_partition_number(found),
             size::max_partition_size(found, self.firmware),
         );
+
         let device = self.device_mut(device)?;
         let partition = Partition {
             id: sequences.next("partition"),
@@ -561,6 +562,7 @@ impl Storage {
         if found.kind == GroupKind::VolumeGroup {
             return;
         }
+
         let (name, size) = (found.name.clone(), self.group_size(found));
         let block_size = match found.kind {
             GroupKind::Vmfs => 1024,
@@ -568,6 +570,7 @@ impl Storage {
             GroupKind::Bcache { .. } => self.first_member_block_size(group),
             _ => 512,
         };
+
         let virtual_devices = self.devices.iter_mut().find(
             |device| matches!(device.backing, DeviceBacking::Group { group: of, .. } if of == group),
         );
@@ -575,6 +578,7 @@ impl Storage {
             (device.name, device.size, device.block_size) = (name, size, block_size);
             return;
         }
+
         self.devices.push(BlockDevice {
             id: sequences.next("blockdevice"),
             name,

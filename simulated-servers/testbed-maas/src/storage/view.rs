@@ -89,6 +89,7 @@ impl<'a> StorageView<'a> {
                 file_system.fstype
             ));
         }
+
         let group = match file_system.part_of {
             Some(Membership::Group(id)) => self.storage.group(id),
             Some(Membership::CacheSet(id)) => {
@@ -105,6 +106,7 @@ impl<'a> StorageView<'a> {
                 file_system.fstype
             ));
         };
+
         let name = &group.name;
         Some(match &group.kind {
             GroupKind::VolumeGroup => format!("LVM volume for {name}"),
@@ -125,6 +127,7 @@ impl<'a> StorageView<'a> {
         let partition: &Partition = &device.partitions()[index];
         let filesystem = partition.formatted.effective_file_system(self.in_use);
         let number = partition.index;
+
         PartitionView {
             id: partition.id,
             uuid: &partition.uuid,
@@ -169,6 +172,7 @@ impl<'a> StorageView<'a> {
                 }
                 None => "Unused".to_owned(),
             });
+
         let name = self.device_name(device);
         let mut view = DeviceView {
             id: device.id,
@@ -194,6 +198,7 @@ impl<'a> StorageView<'a> {
             system_id: self.system_id,
             resource_uri: self.uri(&format!("blockdevices/{}/", device.id)),
         };
+
         match &device.backing {
             DeviceBacking::Disk {
                 model,
@@ -272,6 +277,7 @@ impl<'a> StorageView<'a> {
                 .map(|device| json!(self.render_device(device)))
                 .collect::<Vec<_>>()
         };
+
         let (path, more) = match &group.kind {
             GroupKind::Raid(level) => (
                 "raid",
@@ -317,6 +323,7 @@ impl<'a> StorageView<'a> {
                 )
             }
         };
+
         let mut rendered = json!({
             "id": id, "uuid": group.uuid, "name": group.name, "system_id": self.system_id, "size": size,
             "human_size": size::format_size(size), "resource_uri": self.uri(&format!("{path}/{id}/")),
@@ -363,6 +370,7 @@ impl<'a> StorageView<'a> {
             .iter()
             .map(|set| self.render_reference(set.id))
             .collect();
+
         map.serialize_entry("storage", &self.storage.total_megabytes())?;
         map.serialize_entry("blockdevice_set", &self.render_devices(|_| true))?;
         map.serialize_entry(
@@ -380,6 +388,7 @@ impl<'a> StorageView<'a> {
                 .boot_disk()
                 .map(|disk| self.render_device(disk)),
         )?;
+
         map.serialize_entry(
             "volume_groups",
             &groups(|kind| *kind == GroupKind::VolumeGroup),
