@@ -76,6 +76,7 @@ pub(crate) async fn handle_request(
     };
     let path = percent_decode_str(parts.uri.path()).decode_utf8_lossy();
     let names: Vec<&str> = path.split('/').skip(2).collect();
+
     let answer = match (method.as_str(), &*names) {
         ("GET", [""]) => Ok(index_response(shared)),
         ("GET", ["clock"]) => Ok(clock_response(shared)),
@@ -111,6 +112,7 @@ pub(crate) async fn handle_request(
         }),
         _ => Err(route_error(&names)),
     };
+
     answer.unwrap_or_else(|control_error| {
         let mut response = json_response(&json!({ "error": control_error.reason }));
         *response.status_mut() = control_error.status;

@@ -92,6 +92,7 @@ impl History {
                 )
             })
             .collect();
+
         let mut entries = self.lock_entries();
         entries.last_id += 1;
         let id = entries.last_id;

@@ -228,6 +228,7 @@ impl TestbedBuilder {
                 // Real time has passed since the clock was created, which would make runs differ.
                 clock.restart(start);
             }
+
             let (acceptor, ca_pem) = match self
                 .tls
                 .then(server::generate_tls_acceptor_and_ca)
@@ -266,6 +267,7 @@ impl TestbedBuilder {
                 tasks: tasks.clone(),
                 stop: stop.clone(),
             });
+
             let shared = ServerState {
                 clock,
                 start,

@@ -74,6 +74,7 @@ async fn main() -> ExitCode {
         .with(filter)
         .with(tracing_subscriber::fmt::layer().with_writer(std::io::stderr))
         .init();
+
     let mut builder = Testbed::builder()
         .port(arguments.port)
         .speed(arguments.speed)
@@ -87,6 +88,7 @@ async fn main() -> ExitCode {
     if let Some(start) = arguments.start {
         builder = builder.start_time(start);
     }
+
     if let Some(file) = &arguments.objects {
         let objects = read_objects(file).map_err(|error| error.to_string());
         let objects = objects.and_then(|text| {
@@ -104,6 +106,7 @@ async fn main() -> ExitCode {
             }
         }
     }
+
     let testbed = match builder.start().await {
         Ok(testbed) => testbed,
         Err(error) => {
@@ -111,9 +114,11 @@ async fn main() -> ExitCode {
             return ExitCode::FAILURE;
         }
     };
+
     let mut interrupted = Box::pin(tokio::signal::ctrl_c());
     // Poll once to install the signal handler, because a process that reads the output may interrupt immediately.
     let early = (&mut interrupted).now_or_never();
+
     println!("MAAS_URL={}", testbed.maas_url());
     println!("MAAS_API_KEY={}", testbed.maas_api_key());
     println!("MAAS_USER_API_KEY={}", testbed.maas_user_api_key());
@@ -146,6 +151,7 @@ async fn main() -> ExitCode {
         "Control: {}/_testbed/. Ctrl-C stops.",
         testbed.palette_url()
     );
+
     let ended = match early {
         Some(ended) => ended,
         None => tokio::select! {
@@ -157,6 +163,7 @@ async fn main() -> ExitCode {
         eprintln!("testbed: cannot wait for Ctrl-C: {error}");
         return ExitCode::FAILURE;
     }
+
     testbed.stop().await;
     ExitCode::SUCCESS
 }

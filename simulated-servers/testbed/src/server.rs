@@ -116,6 +116,7 @@ pub(crate) async fn accept_connections(
             tokio::time::sleep(Duration::from_millis(10)).await;
             continue;
         };
+
         let (tls, shared, stop) = (tls.clone(), shared.clone(), stop.clone());
         tasks.spawn(async move {
             let _nodelay_is_an_optimisation = stream.set_nodelay(true);
@@ -124,6 +125,7 @@ pub(crate) async fn accept_connections(
                 stream,
                 reset: Arc::clone(&reset),
             };
+
             let work = async {
                 match tls {
                     Some(tls) => {
@@ -205,11 +207,13 @@ async fn respond_with_faults(
         &parts,
         &body,
     );
+
     // Add the header that a region's reverse proxy sets.
     if shared.origin.starts_with("https") {
         let scheme = HeaderValue::from_static("https");
         parts.headers.entry("x-forwarded-proto").or_insert(scheme);
     }
+
     let fault = shared
         .faults
         .trigger_matching_fault(method.as_str(), &path, &query);
@@ -230,11 +234,13 @@ async fn respond_with_faults(
             .extensions
             .insert(InjectedTrouble { trouble, seconds });
     }
+
     let response = if handled {
         dispatch_by_path(shared, &parts, &body).await
     } else {
         Response::new(Bytes::new())
     };
+
     let power_cut = response.extensions().get::<PowerCut>().cloned();
     let Some(fault) = fault else {
         let status = response.status().as_u16();
@@ -244,6 +250,7 @@ async fn respond_with_faults(
         });
         return Ok(response.map(full_body));
     };
+
     let name = fault.kind.name();
     let broken = apply_fault(fault.kind, response, reset);
     let status = broken

@@ -15,6 +15,7 @@ pub(super) fn discovery_document(path: &[&str], version: &str) -> Result<Value, 
         json!({"name": name, "singularName": singular, "namespaced": is_namespaced, "kind": kind, "verbs": verbs})
     };
     let resources = |version: &str, resources: Value| json!({"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": version, "resources": resources});
+
     Ok(match path {
         ["version"] => {
             let mut numbers = version.split('.');

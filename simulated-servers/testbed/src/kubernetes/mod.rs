@@ -119,6 +119,7 @@ impl Cluster {
 
     fn route(&mut self, request: &Request<'_>) -> Result<(u16, Value), Failure> {
         self.authorize(request.method, request.path)?;
+
         let body = &request.body;
         match (request.method, request.path) {
             ("GET", ["api", "v1", path @ ..]) if !path.is_empty() => {

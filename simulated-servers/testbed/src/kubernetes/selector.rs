@@ -38,6 +38,7 @@ impl Selector {
                 );
                 return Err(Failure::new(400, "BadRequest", message));
             }
+
             for part in value.split(',').filter(|part| !part.is_empty()) {
                 let (key, value) = match part.split_once('=') {
                     Some((key, value)) => (key, Some(value.trim_start_matches('=').to_owned())),
@@ -51,6 +52,7 @@ impl Selector {
                 });
             }
         }
+
         Ok(Self(conditions))
     }
 

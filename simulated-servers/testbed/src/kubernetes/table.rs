@@ -65,6 +65,7 @@ fn node_cells(node: &Value, age: &str) -> Value {
     if node["spec"]["unschedulable"] == true {
         status.push_str(",SchedulingDisabled");
     }
+
     let labels = node["metadata"]["labels"].as_object();
     let names = labels.into_iter().flat_map(|labels| labels.keys());
     let roles: Vec<&str> = names
@@ -74,6 +75,7 @@ fn node_cells(node: &Value, age: &str) -> Value {
         [] => "<none>".to_owned(),
         roles => roles.join(","),
     };
+
     let info = &node["status"]["nodeInfo"];
     json!([
         node["metadata"]["name"],

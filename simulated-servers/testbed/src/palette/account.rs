@@ -250,6 +250,7 @@ pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> HandlerR
     });
     whole["metadata"]["name"] = account.name.clone().into();
     whole["spec"]["preferredSubnets"] = account.preferred_subnets.clone().into();
+
     for (at, change) in array_items(&call.body).iter().enumerate() {
         let path = string_field(change, "path");
         let (parent, field) = path.rsplit_once('/').unwrap_or_default();
@@ -268,6 +269,7 @@ pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> HandlerR
             }
         }
     }
+
     let whole = Call {
         body: whole,
         ..call.clone()
@@ -306,6 +308,7 @@ pub(crate) fn list_maas_resources(
         .unwrap_or_else(|| call.path_param("uid"));
     let account = find_account_in_scope(state, call, uid)?.clone();
     state.ensure_gateway_running(account.gateway())?;
+
     let (origin, nonce) = (std::sync::Arc::clone(&state.origin), state.uids.next());
     let maas = RegionClient::new(region, &origin, &account.endpoint, &account.api_key, nonce);
     let resource = match what {
@@ -314,6 +317,7 @@ pub(crate) fn list_maas_resources(
         other => &format!("{other}/"),
     };
     let found = maas.get(resource)?;
+
     let entry = |value: &Value| match what {
         "domains" => json!({"name": value["name"]}),
         "subnets" => json!({

@@ -57,6 +57,7 @@ impl State {
                 }
             }
         }
+
         acted
     }
 
@@ -94,6 +95,7 @@ impl State {
         ) {
             self.ensure_key_accepted(region, uid)?;
         }
+
         match &action.verb {
             Verb::Allocate {
                 node, system_id, ..
@@ -121,6 +123,7 @@ impl State {
                     region.disable_swap(system_id)?;
                     region.deploy(system_id, "")?;
                 }
+
                 let (version, inplace) =
                     self.versions_for_revision(uid, action.pool().unwrap_or_default(), revision);
                 let node = self.node_mut(uid, node)?;
@@ -192,6 +195,7 @@ impl State {
                         format!("machine '{}' is released to MAAS", machine.hostname)
                     }
                 };
+
                 let mut nodes = self.nodes.iter_mut();
                 let its = nodes.find(|n| n.cluster == uid && n.system_id == *system_id);
                 if let Some(node) = its.filter(|_| self.planner == Planner::ClusterApi) {
@@ -249,6 +253,7 @@ impl State {
             }
             Verb::Unknown => return Ok(false),
         }
+
         Ok(true)
     }
 
@@ -292,6 +297,7 @@ impl State {
             .any(|known| known.name == pool && known.is_control_plane);
         let account = self.account(&cluster.account_uid);
         let user = account.map(|account| account.user.clone());
+
         let owner_annotations = [
             (CLUSTER_ANNOTATION, uid),
             (POOL_ANNOTATION, pool),
@@ -308,6 +314,7 @@ impl State {
             region.allocate(system_id, &user.map_err(|_| ActionError::Missing)?, uid)?;
             region.annotate(system_id, owner_annotations)?
         };
+
         let node = Node {
             uid: self.uids.next(),
             cluster: uid.to_owned(),
@@ -325,6 +332,7 @@ impl State {
             machine_status_since_ms: now_ms,
             ..Node::default()
         };
+
         let what = if vm_host.is_some() {
             "composed on a VM host"
         } else {

@@ -55,9 +55,11 @@ pub(crate) fn change_tiers(state: &mut State, call: &Call) -> HandlerResult {
         uid => uid.to_owned(),
     };
     let fresh = build_tier(state, fresh_uid.clone(), &call.body);
+
     let mut profiles = state.objects.iter_mut();
     let profile = profiles.find(|it| it.kind_name == "appprofile" && it.uid == uid);
     let profile = profile.ok_or_else(|| ApiError::not_found("appprofile", uid))?;
+
     let mut tiers = array_items(&profile.spec["appTiers"]).to_vec();
     let at = tiers.iter().position(|tier| tier["uid"] == tier_uid);
     match (call.operation.method, at) {
@@ -76,6 +78,7 @@ pub(crate) fn change_tiers(state: &mut State, call: &Call) -> HandlerResult {
     }
     profile.spec["template"]["appTiers"] = tiers.clone().into();
     profile.spec["appTiers"] = tiers.into();
+
     match call.operation.method {
         "POST" => Ok(Reply::created(&fresh_uid)),
         _ => Ok(Reply::no_content()),

@@ -124,6 +124,7 @@ impl Call {
                 .ok_or_else(|| ApiError::invalid("continue: unknown token"))?,
             None => number("offset").unwrap_or(0),
         };
+
         let count = items.len();
         let page: Vec<Value> = items.into_iter().skip(start).take(limit).collect();
         let end = start + page.len();
@@ -132,6 +133,7 @@ impl Call {
         } else {
             String::new()
         };
+
         let mut list = serde_json::json!({
             "listmeta": {"continue": more, "count": count, "limit": limit, "offset": start},
         });
@@ -205,6 +207,7 @@ fn sort_items(items: &mut [Value], order: &str) -> Result<(), ApiError> {
             }
         }
     }
+
     items.sort_by(|a, b| {
         keys.iter()
             .map(|(path, is_descending)| {

@@ -254,6 +254,7 @@ impl Cluster {
             }
             None => self.conditions.push(fresh.clone()),
         }
+
         self.record_event(now_ms, "Normal", kind, fresh.message);
     }
 
@@ -317,10 +318,12 @@ impl Cluster {
             .iter()
             .filter_map(|name| Some(((*name).to_owned(), self.cluster_config.get(*name)?.clone())))
             .collect();
+
         config.insert(
             "machineHealthConfig".to_owned(),
             HealthCheck::default_config_json(),
         );
+
         let references = |list: &str| {
             let resources = self.resources.get(list).into_iter().flatten();
             let reference = |it: &Value| json!({"kind": list, "name": it["metadata"]["name"], "uid": it["metadata"]["uid"]});
@@ -377,6 +380,7 @@ impl Cluster {
             .provisioned_ms
             .map(|at| at + ADD_ON_DEPLOY_MS)
             .filter(|at| *at <= state.now_ms);
+
         let mut packs = Vec::new();
         for profile in &self.profiles {
             for pack in &profile.packs {
@@ -391,6 +395,7 @@ impl Cluster {
                     true => "the pack's pods are not ready: CrashLoopBackOff",
                     false => "",
                 };
+
                 let mut json = json!({
                     "name": pack.name, "version": pack.tag, "profileUid": profile.uid, "type": "spectro", "manifests": [], "services": [],
                     "condition": {
@@ -406,6 +411,7 @@ impl Cluster {
                 packs.push(json);
             }
         }
+
         packs
     }
 
@@ -459,6 +465,7 @@ impl Cluster {
         if state.now_ms < provisioned_ms + TIME_TO_HEALTHY_MS || self.is_deleted() {
             return None;
         }
+
         let silent_ms = self.trouble_started_ms(Trouble::SilentAgent, state.now_ms);
         let mut sick: Vec<Value> = state
             .nodes
@@ -477,6 +484,7 @@ impl Cluster {
                 "relatedObject": {"kind": "spectrocluster", "name": self.name, "uid": self.uid},
             }));
         }
+
         let heartbeat = format_time(silent_ms.unwrap_or(state.now_ms));
         let health = if sick.is_empty() {
             "Healthy"

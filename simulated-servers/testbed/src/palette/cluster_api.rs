@@ -150,12 +150,14 @@ impl<'s> Controllers<'s> {
         if cluster.is_deletion_started {
             return self.reconcile_deletion(cluster, &nodes);
         }
+
         for node in &nodes {
             self.reconcile_machine(cluster, node);
         }
         if self.state.now_ms < cluster.agent_sync_ms {
             return self.requeue_at(cluster.agent_sync_ms);
         }
+
         let pools = cluster.pools.iter().map(|pool| {
             let spec = pool.to_pool_spec(cluster);
             let nodes = nodes.iter().filter(|node| node.pool == pool.name);
@@ -176,6 +178,7 @@ impl<'s> Controllers<'s> {
                 .find(is_match)
                 .is_some_and(|known| known.is_control_plane)
         });
+
         let is_complete = control_plane
             .iter()
             .chain(&workers)
@@ -183,6 +186,7 @@ impl<'s> Controllers<'s> {
         if is_complete && cluster.provisioned_ms.is_none() {
             self.record_timestamp(cluster, None, RecordField::ProvisionedMs);
         }
+
         for pool in &control_plane {
             self.reconcile_control_plane(cluster, pool);
         }
@@ -195,6 +199,7 @@ impl<'s> Controllers<'s> {
             self.remediate_unhealthy_workers(cluster, pool);
             self.reconcile_workers(cluster, pool, is_ready);
         }
+
         let is_known = |node: &Node| cluster.pools.iter().any(|pool| pool.name == node.pool);
         for node in nodes
             .iter()
@@ -258,6 +263,7 @@ impl<'s> Controllers<'s> {
         if !pool.nodes.iter().all(is_stable) {
             return;
         }
+
         let (surge, _) = pool.max_surge_and_unavailable();
         let (node_count, outdated) = (
             pool.count_nodes(|_| true),
@@ -309,6 +315,7 @@ impl<'s> Controllers<'s> {
                 && node.is_ready()
                 && rested_ms(node) <= self.state.now_ms
         };
+
         let least = size.saturating_sub(unavailable);
         let leaving = node_count - pool.count_nodes(is_live);
         let old_leaving = pool.count_nodes(|node| !is_live(node) && !is_new(node));
@@ -323,6 +330,7 @@ impl<'s> Controllers<'s> {
         } else {
             spare
         };
+
         let is_stuck = leave == 0 && node_count > size && leaving == 0 && missing == 0;
         if is_stuck
             && pool
@@ -335,6 +343,7 @@ impl<'s> Controllers<'s> {
                 .count_nodes(|node| !is_new(node) && !is_available(node))
                 .min(1);
         }
+
         self.drain_matching_nodes(cluster, pool, leave, |node| !is_new(node));
         for node in pool
             .nodes
@@ -351,6 +360,7 @@ impl<'s> Controllers<'s> {
         let Some(known) = pools.find(|it| it.name == pool.spec.id) else {
             return;
         };
+
         let HealthCheck { silent_ms, most } = known.health_check();
         let is_healthy =
             |node: &Node| node.has_joined() && node.is_ready() && !node.is_being_removed();
@@ -359,6 +369,7 @@ impl<'s> Controllers<'s> {
         if too_many || !self.state.is_remediation_enabled(cluster) {
             return;
         }
+
         let is_silent =
             |node: &&&Node| node.has_joined() && !node.is_ready() && !node.is_being_removed();
         for node in pool.nodes.iter().filter(is_silent) {
@@ -367,6 +378,7 @@ impl<'s> Controllers<'s> {
                 self.requeue_at(fails_ms);
                 continue;
             }
+
             let args = [("node", &node.hostname), ("pool", &node.pool)];
             let args = args.map(|(name, value)| (name.to_owned(), value.as_str().into()));
             let code = "MachineUnhealthy".to_owned();
@@ -417,6 +429,7 @@ impl<'s> Controllers<'s> {
         for node in &pool.nodes {
             *zones.entry(&node.zone).or_default() += 1;
         }
+
         for number in (last + 1..).take(usize::try_from(count).unwrap_or(usize::MAX)) {
             let node = format!("{id}-{number}");
             if pool.spec.reservation.is_some() {
@@ -425,6 +438,7 @@ impl<'s> Controllers<'s> {
                 }
                 continue;
             }
+
             let candidates = self.free.iter().enumerate();
             let candidates =
                 candidates.filter(|(_, machine)| meets_constraints(machine, &pool.spec));
@@ -437,6 +451,7 @@ impl<'s> Controllers<'s> {
             let Some((at, _)) = candidates.min_by_key(|(_, machine)| order(machine)) else {
                 return self.report_shortage(cluster, id);
             };
+
             let machine = self.free.remove(at);
             *zones.entry(&machine.zone).or_default() += 1;
             let verb = Verb::Allocate {
@@ -462,6 +477,7 @@ impl<'s> Controllers<'s> {
         let spec = &pool.spec;
         let (cores, memory) = (u64::from(spec.min_cpu), u64::from(spec.min_mem_mib));
         let disk = u64::from(spec.min_disk_gb.max(VIRTUAL_DISK_GB)) * 1_000_000_000;
+
         let hosts = self.vm_hosts.iter_mut().filter(|host| {
             (spec.azs.is_empty() || spec.azs.contains(&host.zone))
                 && (spec.resource_pool.is_empty() || spec.resource_pool == host.pool)
@@ -478,6 +494,7 @@ impl<'s> Controllers<'s> {
         let Some(host) = hosts.min_by_key(order) else {
             return false;
         };
+
         host.cores -= cores;
         host.memory_mib -= memory;
         host.disk_bytes -= disk;

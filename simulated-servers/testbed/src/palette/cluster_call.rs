@@ -157,6 +157,7 @@ fn cluster_from_request(state: &mut State, call: &Call) -> Result<Cluster, ApiEr
         return Err(ApiError::invalid("spec: is required"));
     }
     check_name(state, call, string_field(&call.body["metadata"], "name"))?;
+
     let is_on_edge = call.operation.template.contains("/edge-native");
     let account_uid = string_field(spec, "cloudAccountUid");
     let mut gateway_uid = None;
@@ -169,6 +170,7 @@ fn cluster_from_request(state: &mut State, call: &Call) -> Result<Cluster, ApiEr
             ));
         }
     }
+
     let mut pools = Vec::new();
     for (at, pool) in array_items(&spec["machinepoolconfig"]).iter().enumerate() {
         pools.push(Pool::from_request_json(
@@ -177,6 +179,7 @@ fn cluster_from_request(state: &mut State, call: &Call) -> Result<Cluster, ApiEr
         )?);
     }
     pool::validate_cluster_pools(state, "", &pools)?;
+
     let template_uid = string_field(&spec["clusterTemplate"], "uid");
     let template = state
         .objects_of_kind("clusterTemplate")
@@ -192,11 +195,13 @@ fn cluster_from_request(state: &mut State, call: &Call) -> Result<Cluster, ApiEr
         }
         None => resolve_profiles(state, spec)?,
     };
+
     let policy = |name: &str| Some(spec["policies"][name].clone()).filter(|it| !it.is_null());
     let (backup, scan) = (policy("backupPolicy"), policy("scanPolicy"));
     if let Some(backup) = &backup {
         super::cluster_feature::check_backup_location(state, backup)?;
     }
+
     let template_uid = Some(template_uid.to_owned()).filter(|uid| !uid.is_empty());
     let config = &spec["clusterConfig"];
     let mut cluster = Cluster {
@@ -311,6 +316,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
             message,
         ))
     };
+
     match cluster.terminating_since_ms() {
         _ if cluster.is_deleted() => {}
         _ if cluster.is_gateway => {
@@ -383,6 +389,7 @@ pub(crate) fn get_overview(state: &State, call: &Call) -> HandlerResult {
         .infra_profile()
         .and_then(|profile| profile.pack_for_layer("k8s"))
         .map_or("", |pack| pack.tag.as_str());
+
     let mut status = json!({
         "state": cluster.state(), "conditions": cluster.conditions_json(), "apiEndpoints": cluster.api_endpoints(),
         "packs": cluster.packs_json(state), "upgrades": cluster.upgrades_json(), "services": [], "addOnServices": [], "workspaces": [],
@@ -399,6 +406,7 @@ pub(crate) fn get_overview(state: &State, call: &Call) -> HandlerResult {
     if let Some(aborted_ms) = cluster.abort_requested_ms {
         status["abortTimestamp"] = super::state::format_time(aborted_ms).into();
     }
+
     Ok(Reply::ok(json!({
         "metadata": cluster.metadata_json(state),
         "spec": {

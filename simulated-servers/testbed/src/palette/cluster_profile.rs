@@ -20,12 +20,14 @@ pub(crate) fn resolve_profile(
     profile.draft = None;
     profile.inherited.clone_from(&profile.packs);
     profile.repaves_only_for_node_values = state.rules.repaves_only_for_node_values;
+
     let named = array_items(&wanted["packValues"]);
     if state.rules.removes_unnamed_packs && !named.is_empty() {
         profile
             .packs
             .retain(|pack| named.iter().any(|it| it["name"] == *pack.name));
     }
+
     for (at, values) in array_items(&wanted["packValues"]).iter().enumerate() {
         let name = string_field(values, "name");
         let Some(pack) = profile.packs.iter_mut().find(|pack| pack.name == name) else {
@@ -48,6 +50,7 @@ pub(crate) fn resolve_profile(
         }
         pack.apply_values_and_manifests(values);
     }
+
     profile.variables = array_items(&wanted["variables"]).to_vec();
     profile::check_variables(&profile, &profile.variables, place)?;
     Ok(profile)
@@ -116,6 +119,7 @@ pub(crate) fn resolve_template_profiles(
         );
         return Err(ApiError::forbidden_by_rule("InvalidProfile", message));
     }
+
     let mut profiles = Vec::new();
     for (at, wanted) in wanted.iter().enumerate() {
         let mut wanted = wanted.clone();
@@ -132,6 +136,7 @@ pub(crate) fn resolve_template_profiles(
             &format!("spec.profiles[{at}]"),
         )?);
     }
+
     ensure_one_infra_profile(&profiles, "spec.profiles")?;
     Ok(profiles)
 }
@@ -337,6 +342,7 @@ pub(crate) fn apply_updates(state: &mut State, call: &Call) -> HandlerResult {
     {
         return Err(ApiError::not_found("notification", notice));
     }
+
     let mut profiles = cluster.profiles.clone();
     for fresh in state.republished_profiles(cluster) {
         let given = array_items(&call.body["profiles"])
@@ -356,6 +362,7 @@ pub(crate) fn apply_updates(state: &mut State, call: &Call) -> HandlerResult {
         }
     }
     check_kubernetes_upgrade(cluster, &profiles)?;
+
     let cluster = state.cluster_mut(uid)?;
     cluster.apply_profiles(profiles, now_ms);
     if cluster.is_gateway {
@@ -374,6 +381,7 @@ pub(crate) fn apply_template(state: &mut State, call: &Call) -> HandlerResult {
         .find(|template| template.uid == uid)
         .ok_or_else(|| ApiError::not_found("clusterTemplate", uid))?;
     let template = template.spec.clone();
+
     let named = array_items(&call.body["clusterUids"])
         .iter()
         .filter_map(Value::as_str);
@@ -384,6 +392,7 @@ pub(crate) fn apply_template(state: &mut State, call: &Call) -> HandlerResult {
             all.filter(|it| it.template_uid.as_deref() == Some(uid) && it.state() == "Running");
         clusters = made_of_it.map(|cluster| cluster.uid.clone()).collect();
     }
+
     for uid in clusters {
         let cluster = state.cluster(&uid)?;
         cluster.ensure_updatable()?;

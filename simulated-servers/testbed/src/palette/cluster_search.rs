@@ -101,11 +101,13 @@ fn matches_filter_item(
             "filter: the property '{name}' needs a condition.{kind}"
         )));
     }
+
     let found = property(name);
     if *kind == "bool" {
         // Go's JSON encoder omits `false`.
         return Ok(condition["value"].as_bool().unwrap_or_default() == found);
     }
+
     let fold = |text: &str| {
         if condition["ignoreCase"] == true {
             text.to_lowercase()
@@ -131,6 +133,7 @@ fn matches_filter_item(
                 })
         })
         .collect();
+
     let fits = combine_results(&results, &condition["match"]["conjunction"]);
     Ok(fits != (condition["negation"] == true))
 }
@@ -155,6 +158,7 @@ fn matching_clusters<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Cluste
             found.push(cluster);
         }
     }
+
     for key in array_items(&call.body["sort"]).iter().rev() {
         let field = string_field(key, "field");
         let number = |cluster: &Cluster| {
@@ -177,6 +181,7 @@ fn matching_clusters<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Cluste
             }
         });
     }
+
     Ok(found)
 }
 
@@ -191,6 +196,7 @@ fn cluster_summary_json(state: &State, cluster: &Cluster) -> Value {
         .iter()
         .map(Profile::template_meta)
         .collect();
+
     let mut status = json!({
         "state": cluster.state(), "notifications": {"isAvailable": !state.republished_profiles(cluster).is_empty(), "isTemplateVariableResolutionPending": false},
     });
@@ -200,6 +206,7 @@ fn cluster_summary_json(state: &State, cluster: &Cluster) -> Value {
     if let Some(repave) = cluster.repave.state() {
         status["repave"] = json!({"state": repave});
     }
+
     json!({
         "metadata": cluster.metadata_json(state),
         "specSummary": {

@@ -92,6 +92,7 @@ impl Entry<'_> {
             }
             options
         };
+
         for option in options.split_ascii_whitespace() {
             set_option(&mut schema, option)
                 .ok_or_else(|| self.error(&format!("invalid option `{option}`")))?;

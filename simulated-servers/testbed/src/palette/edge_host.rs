@@ -137,6 +137,7 @@ pub(crate) fn complete_registration(
     };
     let mut addresses = (2..u16::MAX).map(|at| format!("10.30.{}.{}", at >> 8, at & 255));
     let free = addresses.find(is_free);
+
     let known = state.edge_hosts.entry(host.uid.clone()).or_insert_with(|| {
         let mut fresh = EdgeHost::default();
         let machine = &mut fresh.machine;
@@ -148,6 +149,7 @@ pub(crate) fn complete_registration(
         fresh.start_transition("New", now_ms + PAIRING_MS, "Ready");
         fresh
     });
+
     let machine = &known.machine;
     let address = machine.ip_addresses.first();
     if call.url.ends_with("/tunnelConfig") {

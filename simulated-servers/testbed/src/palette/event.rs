@@ -52,6 +52,7 @@ impl Cluster {
         if is_repeated {
             return;
         }
+
         self.last_event += 1;
         self.events.push(Event {
             // Palette UIDs have 24 hexadecimal digits.

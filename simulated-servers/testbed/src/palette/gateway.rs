@@ -77,6 +77,7 @@ pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
         cluster_uid: cluster_uid.clone(),
         ..Gateway::default()
     });
+
     let host = machines
         .iter()
         .find(|machine| machine.hostname == BUILTIN_HOSTNAME);
@@ -87,6 +88,7 @@ pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
     let Ok(mut cluster) = build_gateway_cluster(state, &uid, &config) else {
         return;
     };
+
     let long_ago = state.started_ms - 86_400_000;
     cluster.uid.clone_from(&cluster_uid);
     cluster.account_uid = account_uid;
@@ -94,6 +96,7 @@ pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
     cluster.provisioned_ms = Some(long_ago);
     (cluster.is_started, cluster.is_initialized) = (true, true);
     cluster.is_dormant = true;
+
     if let Some(host) = host {
         let spec = cluster.pools[0].to_pool_spec(&cluster);
         state.nodes.push(Node {
@@ -124,6 +127,7 @@ pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
             ..Node::default()
         });
     }
+
     state.clusters.push(cluster);
 }
 
@@ -151,6 +155,7 @@ fn build_gateway_cluster(
     if string_field(&config["clusterConfig"], "domain").is_empty() {
         return Err(ApiError::invalid("clusterConfig.domain: must not be empty"));
     }
+
     let pool = Pool::from_request_json(&gateway_pool_json(config, size), "")?;
     let wanted = &config["clusterProfiles"][0];
     let mut profile = state.gateway_profile()?.clone();
@@ -158,6 +163,7 @@ fn build_gateway_cluster(
         let named = json!({"uid": profile.uid, "packValues": wanted["packValues"], "variables": wanted["variables"]});
         profile = cluster_profile::resolve_profile(state, &named, "clusterProfiles[0]")?;
     }
+
     let name = state.gateway(gateway)?.name.clone();
     Ok(Cluster {
         uid: state.uids.next(),
@@ -314,10 +320,12 @@ impl State {
         } else {
             "Healthy"
         };
+
         let created_ms = gateway.registers_ms.max(self.started_ms);
         let mut metadata =
             self.resource_metadata_json(None, &gateway.name, &gateway.uid, created_ms, created_ms);
         self.add_labels_and_annotations(&mut metadata, &gateway.metadata);
+
         let has_update = self
             .cluster(&gateway.cluster_uid)
             .is_ok_and(|cluster| !self.republished_profiles(cluster).is_empty());
@@ -327,6 +335,7 @@ impl State {
         let pools: Vec<Value> = pools
             .map(|pool| super::ip_pool::ip_pool_json(self, pool))
             .collect();
+
         json!({
             "kind": "overlord", "metadata": metadata,
             "spec": {
@@ -453,6 +462,7 @@ pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> Ha
         (false, false) => return Err(ApiError::not_found("cloudaccount", &gateway.uid)),
         _ => {}
     }
+
     let mut account_uid = gateway.account_uid.clone();
     if is_new {
         let name = match string_field(&call.body, "name") {
@@ -469,12 +479,14 @@ pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> Ha
         gateway.account_uid.clone_from(&account_uid);
         gateway.name = name;
     }
+
     let is_shared = call.body["shareWithProjects"] == true;
     let accounts = state.accounts.iter_mut();
     for account in accounts.filter(|account| account.uid == account_uid) {
         account.set_credentials(&call.body["account"], &user);
         account.is_shared = is_shared;
     }
+
     Ok(match is_new {
         true => Reply::created(&account_uid),
         false => Reply::no_content(),
@@ -497,6 +509,7 @@ pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> HandlerResult 
         );
         ApiError::forbidden_by_rule("InvalidOverlord", message)
     })?;
+
     let mut fresh = build_gateway_cluster(state, &gateway.uid, &call.body)?;
     let known = state.cluster(&gateway.cluster_uid);
     let known = known.ok().filter(|it| it.terminating_since_ms().is_none());
@@ -518,6 +531,7 @@ pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> HandlerResult 
         }
         let pool = fresh.pools.remove(0);
         check_resize(&state.rules, known, &pool)?;
+
         let now_ms = state.now_ms;
         let cluster = state.cluster_mut(&uid)?;
         cluster.pools = vec![pool];
@@ -525,6 +539,7 @@ pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> HandlerResult 
         cluster.is_dormant = false;
         return Ok(Reply::no_content());
     }
+
     let uid = fresh.uid.clone();
     fresh.record_event(
         state.now_ms,

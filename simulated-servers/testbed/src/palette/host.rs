@@ -34,6 +34,7 @@ impl State {
         self.start_pending_operations();
         self.run_schedules();
         self.prune_orphaned_accounts();
+
         let mut wakeup_ms = None;
         for _ in 0..MAX_ROUNDS {
             // Use one snapshot for both. Otherwise the controllers would act on changes that they have not observed.
@@ -45,6 +46,7 @@ impl State {
                 Vec::new()
             };
             machines.extend(self.edge_machines());
+
             let next_transition_ms = self.advance_nodes(&machines);
             let decision = self.plan_actions(region, &machines);
             let acted = self.execute_actions(region, &decision);
@@ -61,14 +63,17 @@ impl State {
             .into_iter()
             .flatten()
             .min();
+
             self.update_conditions(&decision);
             self.memory = decision.memory;
             if !acted {
                 break;
             }
         }
+
         self.update_api_dns_records(region);
         self.register_vm_hosts(region);
+
         let clusters = self
             .clusters
             .iter()
@@ -94,6 +99,7 @@ impl State {
             if !cluster.is_started || cluster.is_dormant || !is_in_maas {
                 continue;
             }
+
             let serves = |node: &&Node| {
                 node.cluster == cluster.uid
                     && node.is_control_plane
@@ -107,6 +113,7 @@ impl State {
             if cluster.api_addresses.as_ref() == Some(&addresses) {
                 continue;
             }
+
             if let Err(error) = region.name_addresses(&cluster.api_host(), &addresses) {
                 let message = format!(
                     "cannot create the DNS record {}: {error}",
@@ -153,6 +160,7 @@ impl State {
             .map(|cluster| cluster.uid.clone())
             .collect();
         let holds: Vec<String> = self.nodes.iter().map(|node| node.cluster.clone()).collect();
+
         for cluster in self
             .clusters
             .iter_mut()
@@ -237,6 +245,7 @@ impl State {
             .iter()
             .map(|machine| (machine.system_id.as_str(), machine))
             .collect();
+
         // Advance init nodes first, because other nodes need a running control plane to join.
         for founders in [true, false] {
             for node in self
@@ -251,6 +260,7 @@ impl State {
                 else {
                     continue;
                 };
+
                 let machine = by_id.get(node.system_id.as_str()).copied();
                 let (was_ready, was_status) = (node.is_ready(), node.machine_status.clone());
                 let due_ms = node.advance_to(machine, cluster.is_initialized, now_ms);
@@ -258,6 +268,7 @@ impl State {
                 if founders && node.is_ready() && !cluster.is_initialized {
                     cluster.is_initialized = true;
                 }
+
                 if node.machine_status != was_status && !node.machine_status.is_empty() {
                     let severity = if node.instance_state() == "Failed" {
                         "Error"
@@ -280,6 +291,7 @@ impl State {
                 }
             }
         }
+
         self.nodes.retain(|node| !node.is_fully_removed(now_ms));
         for cluster in &self.clusters {
             node::elect_etcd_leader(&mut self.nodes, &cluster.uid);
@@ -307,6 +319,7 @@ impl State {
                 ));
             }
         }
+
         for machine in machines {
             let uid = machine.annotations.get(CLUSTER_ANNOTATION);
             let cluster = self
@@ -325,6 +338,7 @@ impl State {
                 ));
             }
         }
+
         found
     }
 
@@ -362,6 +376,7 @@ impl State {
             .iter()
             .map(|node| (node.system_id.as_str(), node))
             .collect();
+
         let mut world = World::new(now_ms);
         world.desired = Desired {
             clusters: started().map(to_cluster_spec).collect(),
@@ -409,6 +424,7 @@ impl State {
             pool: machine.annotations.get(POOL_ANNOTATION).cloned(),
             node: machine.annotations.get(NODE_ANNOTATION).cloned(),
         });
+
         let number = |value: u64| u32::try_from(value).unwrap_or(u32::MAX);
         Machine {
             system_id: machine.system_id.clone(),

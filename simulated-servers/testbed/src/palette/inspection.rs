@@ -154,6 +154,7 @@ fn summarize_cluster(state: &State, cluster: &Cluster) -> ClusterSummary {
         node.drain_started_ms.is_none() && node.released_ms.is_none() && node.gone_ms.is_none()
     };
     let nodes = state.nodes.iter().filter(|it| it.cluster == cluster.uid);
+
     ClusterSummary {
         uid: cluster.uid.clone(),
         config_uid: cluster.config_uid.clone(),

@@ -24,6 +24,7 @@ fn pool_addresses(pool: &Value) -> Result<Vec<Ipv4Addr>, ApiError> {
             ApiError::invalid(message)
         })
     };
+
     let subnet = string_field(pool, "subnet");
     if !subnet.is_empty() {
         let subnet: Ipv4Net = subnet.parse().map_err(|_| {
@@ -33,6 +34,7 @@ fn pool_addresses(pool: &Value) -> Result<Vec<Ipv4Addr>, ApiError> {
         })?;
         return Ok(subnet.hosts().take(MAX_LISTED_ADDRESSES as usize).collect());
     }
+
     let (start, end) = (u32::from(field("start")?), u32::from(field("end")?));
     if end < start {
         return Err(ApiError::invalid(

@@ -133,6 +133,7 @@ pub(crate) fn backup_statuses_json(
     let backups = cluster.jobs.iter().rev().filter(|job| {
         job.task == JobKind::Backup && request.is_none_or(|request| job.request_uid == request)
     });
+
     backups
         .map(|job| {
             let (config, state_name) = (&job.config, job.state_name(state));
@@ -147,6 +148,7 @@ pub(crate) fn backup_statuses_json(
                     json!({"backupName": backup_name(job), "destinationClusterRef": target, "restoreState": restore.state_name(state)})
                 })
             });
+
             json!({
                 "actor": job.actor_json(), "backupRequestUid": job.request_uid, "state": state_name,
                 "backupConfig": {
@@ -280,6 +282,7 @@ fn scan_report_json(state: &State, cluster: &Cluster, job: &Job) -> Value {
         .nodes
         .iter()
         .filter(|node| node.cluster == cluster.uid && node.is_ready());
+
     match job.task {
         JobKind::KubeBench => nodes
             .map(|node| {

@@ -52,6 +52,7 @@ impl RateLimiter {
         if !self.is_on {
             return true;
         }
+
         if EXPORT_PATH_SUFFIXES.iter().any(|end| path.ends_with(end)) {
             let is_early = |at: Instant| now.duration_since(at) < EXPORT_EVERY;
             if self.exported.is_some_and(is_early) {
@@ -59,6 +60,7 @@ impl RateLimiter {
             }
             self.exported = Some(now);
         }
+
         let Some((prefix, rate)) = REQUESTS_PER_SECOND
             .iter()
             .filter(|(prefix, _)| has_path_prefix(path, prefix))
@@ -66,12 +68,14 @@ impl RateLimiter {
         else {
             return true;
         };
+
         let (left, since) = self
             .buckets
             .entry(prefix)
             .or_insert((rate * BURST_FACTOR, now));
         *left = (*left + now.duration_since(*since).as_secs_f64() * rate).min(rate * BURST_FACTOR);
         *since = now;
+
         if *left < 1.0 {
             return false;
         }

@@ -59,6 +59,7 @@ impl Node {
             .iter()
             .map(|ip| json!({"address": ip, "type": "InternalIP"}))
             .collect();
+
         let cluster = state.cluster(&self.cluster).ok();
         let mut metadata = state.resource_metadata_json(
             cluster.and_then(|cluster| cluster.project.as_deref()),
@@ -68,6 +69,7 @@ impl Node {
             self.machine_status_since_ms,
         );
         metadata["labels"] = json!({"machine-pool": self.pool});
+
         let mut machine = json!({
             "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": "MaasMachine", "metadata": metadata,
             "spec": {

@@ -189,6 +189,7 @@ impl Palette {
                 changed,
             }),
         };
+
         let background = palette.clone();
         tasks.spawn(async move {
             tokio::select! {
@@ -332,6 +333,7 @@ impl Palette {
                 };
                 Leftover::new("cluster", &cluster.uid, &cluster.name, &detail)
             });
+
         let rest =
             |kind: &str, uid: &str, name: &str| Leftover::new(kind, uid, name, "not deleted");
         let accounts = state.accounts.iter().filter(|it| !it.is_builtin);
@@ -343,6 +345,7 @@ impl Palette {
         let profiles = profiles.map(|it| rest("cluster_profile", &it.uid, &it.name));
         let objects = state.objects.iter().filter(|it| !it.is_builtin);
         let objects = objects.map(|it| rest(it.kind_name, &it.uid, it.name()));
+
         let all = clusters.chain(accounts).chain(gateways);
         all.chain(profiles).chain(objects).collect()
     }

@@ -134,11 +134,13 @@ impl Node {
             status.clone_into(&mut self.machine_status);
             self.machine_status_since_ms = now_ms;
         }
+
         let Some(machine) = machine else {
             self.gone_ms.get_or_insert(now_ms);
             self.set_ready(Tri::Unknown, now_ms);
             return self.gone_ms.map(|gone| gone + ORPHAN_NODE_TTL_MS);
         };
+
         self.addresses.clone_from(&machine.ip_addresses);
         if status != "Deployed" {
             let was_up = self.joined_ms.is_some() || self.has_object;
@@ -149,6 +151,7 @@ impl Node {
             }
             return Some(*self.gone_ms.get_or_insert(now_ms) + ORPHAN_NODE_TTL_MS);
         }
+
         let deployed_ms = *self.deployed_ms.get_or_insert(now_ms);
         // With manual power control the state is unknown. A deployed machine is assumed to be on.
         if !["on", "unknown"].contains(&machine.power_state.as_str()) {
@@ -159,6 +162,7 @@ impl Node {
             self.set_ready(Tri::False, now_ms);
             return Some(machine.started_ms);
         }
+
         let joins_ms = deployed_ms + JOIN_DELAY_MS;
         if !(self.is_init || is_initialized) {
             return None;
@@ -166,6 +170,7 @@ impl Node {
         if now_ms < joins_ms {
             return Some(joins_ms);
         }
+
         if !self.has_object && self.gone_ms.is_none() && self.drain_started_ms.is_none() {
             self.has_object = true;
             if self.is_control_plane && self.member.is_none() {
@@ -178,6 +183,7 @@ impl Node {
             }
         }
         self.set_ready(Tri::True, now_ms);
+
         let mut next = self.drain_ends_at_ms();
         if let Some(member) = self.member.as_mut().filter(|member| member.is_learner) {
             let promoted_ms = member.added_ms + LEARNER_PROMOTION_MS;
@@ -223,6 +229,7 @@ impl Node {
                     ..Drain::default()
                 }
             });
+
         let mut node = lifecycle_core::Node::new(&self.cluster, &self.pool, &self.id);
         node.system_id = Some(self.system_id.clone());
         node.revision.clone_from(&self.revision);
@@ -294,6 +301,7 @@ pub(crate) fn etcd_view(nodes: &[Node], cluster: &str, now_ms: i64) -> EtcdView 
             })
         })
         .collect();
+
     EtcdView {
         as_of_ms: now_ms,
         reachable: members.iter().any(|member| member.healthy.is_true()),

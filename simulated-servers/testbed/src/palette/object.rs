@@ -392,6 +392,7 @@ fn handle_item(state: &mut State, kind: &Kind, part: &str, call: &Call) -> Handl
             object.kind_name == kind.kind_name && (object.uid == uid || uid.is_empty()) && is_kind
         })
         .ok_or_else(|| ApiError::not_found(kind.kind_name, uid))?;
+
     let mut object = state.objects[place].clone();
     match (method, part) {
         ("GET", _) => return call.shaped_reply(state, &object.to_json(state, kind)),
@@ -427,6 +428,7 @@ fn handle_item(state: &mut State, kind: &Kind, part: &str, call: &Call) -> Handl
         }
         _ => merge_objects(&mut object.spec, &call.body),
     }
+
     validate_object(state, kind, call, &mut object)?;
     object.modified_ms = state.now_ms;
     state.objects[place] = object;
@@ -582,6 +584,7 @@ fn handle_document_request(
     let mut document = state.document_or_default(key, first);
     let below = below.trim_start_matches('/');
     let given = call.body.as_object().into_iter().flatten();
+
     match call.operation.method {
         "GET" => {
             if let Some(secret) = document.get_mut("clientSecret").filter(|it| **it != "") {
@@ -635,6 +638,7 @@ fn handle_document_request(
             }
         }
     }
+
     state.documents.insert(key.to_owned(), document);
     Ok(Reply::no_content())
 }

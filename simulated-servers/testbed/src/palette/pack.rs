@@ -90,6 +90,7 @@ impl State {
                 }));
             }
         }
+
         for pack in &self.imported_packs {
             let known = offers
                 .iter_mut()
@@ -110,6 +111,7 @@ impl State {
                 (None, None) => {}
             }
         }
+
         offers
     }
 
@@ -145,6 +147,7 @@ impl State {
                 manifests: Vec::new(),
                 tag,
             };
+
             let known = self
                 .available_packs()
                 .into_iter()
@@ -253,6 +256,7 @@ impl Pack {
             kind: kind.to_owned(),
             manifests: Vec::new(),
         };
+
         // A profile can include a pack twice by using a name such as `another--nginx`.
         let offered_name = name.rsplit("--").next().unwrap_or_default();
         let mut offers = state.available_packs();
@@ -282,6 +286,7 @@ impl Pack {
         } else if pack.uid.is_empty() {
             pack.uid = uid_from_name(&format!("pack/{}/{name}/{}", pack.registry_uid, pack.tag));
         }
+
         pack.apply_values_and_manifests(wanted);
         Ok(pack)
     }
@@ -396,6 +401,7 @@ pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
                 .iter()
                 .any(|wanted| wanted == found || wanted == "all")
     };
+
     let mut found: Vec<Value> = Vec::new();
     for offer in state.available_packs() {
         let Some(latest) = offer.versions.last() else {
@@ -412,6 +418,7 @@ pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
         if !fits {
             continue;
         }
+
         let known = found.iter_mut().find(|known| {
             let spec = &known["spec"];
             spec["name"] == latest.name.as_str() && spec["type"] == latest.kind.as_str()
@@ -424,6 +431,7 @@ pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
             found.push(json);
         }
     }
+
     call.list_reply(state, found)
 }
 

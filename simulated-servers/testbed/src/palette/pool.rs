@@ -34,6 +34,7 @@ impl Pool {
         let wrong = |message: String| {
             ApiError::new(400, "InvalidMachinePoolConfig", format!("{place}{message}"))
         };
+
         if config.is_null() {
             return Err(wrong("poolConfig: is required".to_owned()));
         }
@@ -43,6 +44,7 @@ impl Pool {
                 "poolConfig.name: '{name}' must contain only lowercase letters, digits and '-'"
             )));
         }
+
         let is_control_plane = config["isControlPlane"] == true;
         let size = u32::try_from(config["size"].as_i64().unwrap_or(-1))
             .map_err(|_| wrong("poolConfig.size: must not be negative".to_owned()))?;
@@ -51,6 +53,7 @@ impl Pool {
                 "poolConfig.size: control plane pool '{name}' cannot have {size} nodes: replicas cannot be an even number when etcd is stacked"
             )));
         }
+
         let label = if is_control_plane {
             "control-plane"
         } else {
@@ -67,6 +70,7 @@ impl Pool {
                 "poolConfig.nodeRepaveInterval: is for worker pools only".to_owned(),
             ));
         }
+
         let pool = Self {
             name: name.to_owned(),
             size,
@@ -75,6 +79,7 @@ impl Pool {
             cloud: cloud.clone(),
             held: None,
         };
+
         let strategy = pool.strategy().map_err(wrong)?;
         if is_control_plane && strategy == Strategy::ContractFirst && size < 3 {
             return Err(wrong(
@@ -87,6 +92,7 @@ impl Pool {
                 "poolConfig.updateStrategy: OverrideScaling is for worker pools only".to_owned(),
             ));
         }
+
         let bound = |name: &str| config[name].as_i64().filter(|bound| *bound > 0);
         if let (Some(least), Some(most)) = (bound("minSize"), bound("maxSize"))
             && !(least..=most).contains(&i64::from(size))
@@ -102,6 +108,7 @@ impl Pool {
                 format!("{place}cloudConfig.instanceType.minCPU: must be at least 1"),
             ));
         }
+
         Ok(pool)
     }
 
@@ -245,6 +252,7 @@ impl Pool {
         } else {
             PoolRole::Worker
         };
+
         let logins = json!([
             array_items(&cluster.cloud_config["sshKeys"]),
             array_items(&cluster.cloud_config["ntpServers"])
@@ -252,11 +260,13 @@ impl Pool {
         let logins = digest(&logins.to_string());
         let revision =
             |profile: &str| format!("{profile}-{}-{}", self.node_template_digest(), &logins[..8]);
+
         let infra = cluster.infra_profile();
         let profile = infra.map(Profile::node_revision).unwrap_or_default();
         let profile = profile.digest_for_role(self.is_control_plane).to_owned();
         let version = infra.and_then(|profile| profile.pack_for_layer("k8s")?.tag.parse().ok());
         let (profile, version) = self.held.clone().unwrap_or((profile, version));
+
         let mut spec = PoolSpec::new(&self.name, role, self.size)
             .revision(revision(&profile))
             .strategy(match cluster.is_on_edge {
@@ -279,6 +289,7 @@ impl Pool {
                 Some(revision(approved.digest_for_role(self.is_control_plane)));
             spec.approved_k8s_version = *version;
         }
+
         spec.arch = Some(format!("{}/generic", self.arch()));
         spec.reservation = reserved_for(&self.name, self.uses_vms());
         spec.tags = Self::string_list(&self.cloud["tags"]);
@@ -312,6 +323,7 @@ impl Pool {
             "instanceType": self.cloud["instanceType"], "resourcePool": string_field(&self.cloud, "resourcePool"),
             "machinePoolProperties": {"archType": self.arch()}, "hosts": edge_host::pool_hosts_json(state, self),
         });
+
         for (from, name) in [
             (&self.cloud, "azs"),
             (&self.cloud, "tags"),
@@ -325,6 +337,7 @@ impl Pool {
                 json[name] = value.clone();
             }
         }
+
         let network = &self.cloud["network"];
         if !network.is_null() {
             json["network"] = json!({
@@ -413,6 +426,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     let Some(at) = cluster.pools.iter().position(|pool| pool.name == name) else {
         return Err(ApiError::not_found("machinepool", name));
     };
+
     let mut fresh = Pool::from_request_json(&call.body, "")?;
     let old = &cluster.pools[at];
     fresh.held = old.held.clone().filter(|_| fresh.skips_upgrades());
@@ -432,10 +446,12 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
         );
         return Err(ApiError::new(400, "InvalidMachinePoolConfig", message));
     }
+
     let is_changed = fresh.node_template_digest() != old.node_template_digest();
     let (cluster_uid, mut pools) = (cluster.uid.clone(), cluster.pools.clone());
     pools[at] = fresh.clone();
     validate_cluster_pools(state, &cluster_uid, &pools)?;
+
     if !fresh.edge_hosts().is_empty() {
         let of_pool = |node: &&mut Node| node.cluster == cluster_uid && node.pool == fresh.name;
         for node in state.nodes.iter_mut().filter(of_pool) {
@@ -444,6 +460,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
             }
         }
     }
+
     let cluster = state.cluster_mut(&cluster_uid)?;
     if is_changed {
         cluster
@@ -512,6 +529,7 @@ pub(crate) fn update_config(state: &mut State, call: &Call) -> HandlerResult {
         .clone();
     let cluster = state.cluster_mut(&cluster_uid)?;
     cluster.ensure_updatable()?;
+
     let fresh = &call.body["clusterConfig"];
     if fresh["domain"] != cluster.cloud_config["domain"] {
         let message = "clusterConfig.domain: the DNS domain of a cluster cannot be changed";
@@ -520,6 +538,7 @@ pub(crate) fn update_config(state: &mut State, call: &Call) -> HandlerResult {
             message,
         ));
     }
+
     let revision = |cluster: &Cluster| {
         cluster
             .pools

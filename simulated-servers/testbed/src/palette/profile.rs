@@ -71,6 +71,7 @@ impl Profile {
                 ..Self::default()
             }
         };
+
         let mut profiles = vec![
             version(uids.next(), BUILTIN_NAME, "1.0.0", "cluster", "1.32.8"),
             version(uids.next(), BUILTIN_NAME, "1.1.0", "cluster", "1.33.4"),
@@ -165,6 +166,7 @@ impl Profile {
                 })
             })
             .collect();
+
         let is_published = self.revision > 0;
         let mut spec = json!({"version": self.version, "versions": versions});
         if is_published {
@@ -173,6 +175,7 @@ impl Profile {
         if let Some(draft) = &self.draft {
             spec["draft"] = self.template_json_with_packs(draft);
         }
+
         json!({
             "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": "ClusterProfile", "metadata": self.metadata_json(state), "spec": spec,
             "status": {
@@ -295,6 +298,7 @@ pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), ApiError> {
             );
         }
     }
+
     // Edge hosts do not need a storage layer.
     let is_on_edge = packs.iter().any(|pack| pack.name == "edge-native-byoi");
     let missing: Vec<&str> = CORE_LAYERS

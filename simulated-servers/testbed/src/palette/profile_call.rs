@@ -51,6 +51,7 @@ fn build_profile(state: &mut State, call: &Call, wanted: &Value) -> Result<Profi
         return Err(ApiError::invalid("metadata.name: is required"));
     }
     check_version(state, call, name, version_or_default(spec))?;
+
     let kind = match string_field(&spec["template"], "type") {
         "" => "cluster",
         kind => kind,
@@ -64,6 +65,7 @@ fn build_profile(state: &mut State, call: &Call, wanted: &Value) -> Result<Profi
     }
     let packs = parse_template_packs(state, &spec["template"])?;
     check_layers(kind, &packs)?;
+
     Ok(Profile {
         uid: state.uids.next(),
         name: name.to_owned(),
@@ -422,6 +424,7 @@ pub(crate) fn handle_variables_request(state: &mut State, call: &Call) -> Handle
         );
         return call.shaped_reply(state, &json!({"variables": all}));
     }
+
     let definitions = &mut state.profile_mut(uid)?.definitions;
     match call.operation.method {
         "PUT" => *definitions = given.to_vec(),

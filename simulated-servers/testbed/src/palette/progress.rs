@@ -51,6 +51,7 @@ impl State {
                 .iter()
                 .filter(|node| node.cluster == cluster.uid && node.gone_ms.is_none())
                 .collect();
+
             let name = cluster.name.clone();
             cluster.set_condition(
                 now_ms,
@@ -66,6 +67,7 @@ impl State {
                 "Bootstrapped",
                 "the gateway is prepared".to_owned(),
             );
+
             let shortages = machine_shortages(cluster, decision);
             let has_machines = !nodes.is_empty();
             if has_machines || cluster.is_initialized {
@@ -94,6 +96,7 @@ impl State {
                 let message = "the API server is responding".to_owned();
                 cluster.set_condition(now_ms, "KubeConfigReady", true, "KubeConfigReady", message);
             }
+
             for (is_control_plane, addition, deletion, what) in [
                 (
                     true,
@@ -130,6 +133,7 @@ impl State {
                     .iter()
                     .filter(|node| node.instance_state() == "Deleting")
                     .count();
+
                 if cluster.terminating_since_ms().is_none() {
                     let is_done = adding == 0 && u32::try_from(joined).unwrap_or(0) >= wanted;
                     let reason = if is_done { "NodesAdded" } else { "AddingNodes" };
@@ -139,6 +143,7 @@ impl State {
                     }
                     cluster.set_condition(now_ms, addition, is_done, reason, message);
                 }
+
                 let has_begun = leaving > 0
                     || cluster
                         .conditions
@@ -159,6 +164,7 @@ impl State {
                     );
                 }
             }
+
             if let Some(provisioned_ms) = cluster.provisioned_ms {
                 let failed = cluster.failed_pack(now_ms).cloned();
                 let is_done = now_ms >= provisioned_ms + ADD_ON_DEPLOY_MS && failed.is_none();

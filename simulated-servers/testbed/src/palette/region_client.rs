@@ -53,6 +53,7 @@ impl<'r> RegionClient<'r> {
             );
             return Err(invalid_account_error(&reason));
         }
+
         let now = jiff::Timestamp::now().as_second();
         let authorization = format!(
             "OAuth oauth_version=\"1.0\", oauth_signature_method=\"PLAINTEXT\", oauth_consumer_key=\"{consumer}\", \
@@ -64,6 +65,7 @@ impl<'r> RegionClient<'r> {
             .header(header::HOST, "127.0.0.1")
             .body(())
             .map_err(|_| invalid_account_error("the API key contains invalid characters"))?;
+
         let answer = self.region.answer(&request.into_parts().0, &Bytes::new());
         match answer.status().as_u16() {
             200 => serde_json::from_slice(answer.body()).map_err(|error| {

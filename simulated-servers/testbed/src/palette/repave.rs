@@ -91,6 +91,7 @@ fn changes_to_reasons_json(changes: &[PackChange]) -> Vec<Value> {
                 pack.as_ref()
                     .map_or_else(|| "nothing".to_owned(), |pack| pack.tag.clone())
             };
+
             let is_version = tag(from) != tag(to);
             let code = if is_version {
                 "PackVersionChange"
@@ -106,6 +107,7 @@ fn changes_to_reasons_json(changes: &[PackChange]) -> Vec<Value> {
             } else {
                 format!("the values of pack '{name}' changed: {replaced} are replaced")
             };
+
             let mut pack =
                 json!({"diffConfigKeys": [if is_version { "version" } else { "values" }]});
             for (name, side) in [("current", from), ("target", to)] {
@@ -133,6 +135,7 @@ impl Cluster {
                 .infra_profile()
                 .and_then(|profile| profile.pack_for_layer("k8s")?.tag.parse().ok())
         };
+
         let (old, old_version, old_infra) = (
             revision_of(self),
             version_of(self),
@@ -146,12 +149,14 @@ impl Cluster {
         for pool in &mut self.pools {
             pool.pin_if_skipping_upgrades(&held.workers, version);
         }
+
         self.profiles = profiles;
         self.modified_ms = now_ms;
         let fresh = revision_of(self);
         if fresh == old {
             return;
         }
+
         if self.repave.approved.is_none() {
             self.repave.approved_infra.clone_from(&old_infra);
         }
@@ -163,10 +168,12 @@ impl Cluster {
             &self.repave.approved_infra
         };
         let changes = repaving_pack_changes(base.as_ref(), self.infra_profile());
+
         self.repave.state = Some(if is_back { "Reverted" } else { "Pending" });
         self.repave.changed_ms = now_ms;
         self.repave.approved = (!is_back).then_some(approved);
         self.repave.changes = changes;
+
         let message = if is_back {
             "the change was reverted, so no node is replaced"
         } else {

@@ -31,12 +31,14 @@ pub(crate) fn handle_request(
         Ok(served) => served,
         Err(api_error) => return (api_error.into_response(&format!("ref-{reference}")), false),
     };
+
     let named = ["uid", "configUid"].map(|name| call.path_param(name));
     let named = named.into_iter().find(|uid| !uid.is_empty());
     let resource = reply.created_uid().or(named).unwrap_or_default().to_owned();
     if call.operation.method != "GET" {
         state.add_audit_record(&call, &reference, &resource);
     }
+
     let injected = parts.extensions.get::<InjectedTrouble>();
     if let Some(InjectedTrouble { trouble, seconds }) = injected {
         state.inject_trouble(&resource, *trouble, *seconds);
@@ -44,6 +46,7 @@ pub(crate) fn handle_request(
     if state.rules.null_lists {
         reply.replace_empty_lists_with_null();
     }
+
     let audit_uid = call
         .operation
         .has_audit_uid(reply.status)
@@ -80,6 +83,7 @@ fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Ca
             ));
         }
     };
+
     if !state
         .limits
         .try_take_token(path, tokio::time::Instant::now())
@@ -90,6 +94,7 @@ fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Ca
             "Too many requests, retry after a few moments",
         ));
     }
+
     let is_open = ["/v1/health/", "/v1/auth/"]
         .iter()
         .any(|open| path.starts_with(open));
@@ -97,6 +102,7 @@ fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Ca
         true => String::new(),
         false => state.authenticate_user(&parts.headers)?,
     };
+
     let query: Vec<(String, String)> =
         url::form_urlencoded::parse(parts.uri.query().unwrap_or_default().as_bytes())
             .into_owned()
@@ -112,10 +118,12 @@ fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Ca
         accepts_files: accepted.contains("octet-stream") || accepted.contains("*/*"),
         body: Value::Null,
     };
+
     if !is_open {
         state.check_permission(&call)?;
     }
     check_scope(state, &call)?;
+
     call.body = parse_body(operation, parts, body)?;
     check_projects_exist(state, &call)?;
     if let Some(wrong) = operation
@@ -124,6 +132,7 @@ fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Ca
     {
         return Err(ApiError::schema_violation(&wrong));
     }
+
     let wrong = published.check_body(operation, Some(&call.body).filter(|body| !body.is_null()));
     let ignores = state.rules.drops_unknown_fields;
     let mut wrong = wrong.iter();
@@ -222,6 +231,7 @@ fn check_scope(state: &State, call: &Call) -> Result<(), ApiError> {
     if is_anywhere {
         return Ok(());
     }
+
     let permission = super::user::required_permission(call);
     // Cloning a profile leaves the original unchanged.
     let is_read = call.operation.method == "GET"

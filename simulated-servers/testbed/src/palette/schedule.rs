@@ -50,6 +50,7 @@ pub fn next_run(expression: &str, after: Timestamp) -> Option<Timestamp> {
     let [minutes, hours, days, months, weekdays] = fields[..] else {
         return None;
     };
+
     let after = after.to_zoned(TimeZone::UTC).datetime();
     let is_day = |at: DateTime| {
         let weekday = at.weekday().to_sunday_zero_offset();
@@ -64,6 +65,7 @@ pub fn next_run(expression: &str, after: Timestamp) -> Option<Timestamp> {
                 by_day && by_weekday
             }
     };
+
     for day in 0..MAX_SEARCH_DAYS {
         let date = after.date().checked_add(day.days()).ok()?;
         if !is_day(date.at(0, 0, 0, 0)) {

@@ -103,6 +103,7 @@ impl Validator<'_> {
                 ),
             };
         }
+
         let types = schema["type"].as_array();
         let types = types.map_or(std::slice::from_ref(&schema["type"]), Vec::as_slice);
         let judged = types.iter().map(|kind| match kind.as_str() {
@@ -122,6 +123,7 @@ impl Validator<'_> {
                 &format!("must be {}", kinds.join(" or ")),
             );
         }
+
         if let Some(values) = schema["enum"].as_array()
             && !values.contains(value)
         {
@@ -129,6 +131,7 @@ impl Validator<'_> {
             let what = format!("must be one of {}", values.join(", "));
             self.add_violation(place, INVALID_ENUM_CODE, &what);
         }
+
         match value {
             Value::Object(fields) => self.validate_fields(place, schema, fields),
             Value::Array(items) => {
@@ -169,6 +172,7 @@ impl Validator<'_> {
                 );
             }
         }
+
         let (known, others) = (&schema["properties"], &schema["additionalProperties"]);
         for (name, value) in fields {
             match known.get(name) {
@@ -218,6 +222,7 @@ pub(super) fn conform_to_schema(
             None => Value::Null,
         };
     }
+
     let within =
         |schema: &Value, value: &Value| conform_to_schema(definitions, schema, value, name_of);
     match schema["type"].as_str() {
@@ -252,6 +257,7 @@ pub(super) fn conform_to_schema(
                     _ => Value::Object(fields),
                 };
             };
+
             let uid = value.as_str().filter(|_| known.contains_key("uid"));
             let named = uid.map(|uid| serde_json::json!({"uid": uid, "name": name_of(uid)}));
             let full = named.as_ref().unwrap_or(value);

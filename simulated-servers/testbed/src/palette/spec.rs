@@ -195,6 +195,7 @@ impl Spec {
                 },
             );
         }
+
         let RouteMatch::Found(operation, _) = self.route(method, path) else {
             return vec![format!("{method} {path} is not in the specification")];
         };
@@ -204,6 +205,7 @@ impl Spec {
                 operation.template
             )];
         };
+
         match (&answer.schema, body) {
             (Some(schema), _) if is_text(schema) => Vec::new(),
             (None, None) => Vec::new(),
@@ -246,6 +248,7 @@ pub(crate) fn match_path_template(
     if !path.ends_with(template.rsplit('}').next()?) {
         return None;
     }
+
     let (mut template, mut path) = (template.split('/'), path.split('/'));
     let (mut literal, mut parameters) = (Vec::new(), BTreeMap::new());
     loop {
@@ -288,6 +291,7 @@ impl Operation {
             .iter()
             .find(|parameter| parameter["in"] == "body")
             .map(|parameter| parameter["schema"].clone());
+
         let responses = object_entries(&operation["responses"])
             .filter_map(|(status, answer)| {
                 let schema = answer.get("schema").filter(|_| status != "204").cloned();
@@ -301,6 +305,7 @@ impl Operation {
                 ))
             })
             .collect();
+
         Self {
             id: operation["operationId"]
                 .as_str()
@@ -357,6 +362,7 @@ impl Operation {
                 return Some(wrong);
             }
         }
+
         self.query
             .iter()
             .find(|parameter| {

@@ -97,6 +97,7 @@ impl State {
             tenant,
             uids,
         };
+
         super::tenant::add_builtins(&mut state);
         gateway::add_builtins(&mut state, machines);
         state

@@ -56,6 +56,7 @@ fn to_operation(entry: &Entry<'_>, template: &str) -> Result<Value, String> {
         Some((id, "audited")) => (id, true),
         Some(_) => return Err(entry.error("the only option of an operation is `audited`")),
     };
+
     let mut parameters: Vec<Value> = template
         .split('/')
         .filter_map(|segment| segment.strip_prefix('{')?.strip_suffix('}'))
@@ -84,6 +85,7 @@ fn to_operation(entry: &Entry<'_>, template: &str) -> Result<Value, String> {
             _ => return Err(child.error("expected a parameter, `body` or a status code")),
         }
     }
+
     let mut operation = json!({"operationId": id});
     operation["parameters"] = parameters.into();
     operation["responses"] = responses.into();

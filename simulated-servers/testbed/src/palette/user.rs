@@ -200,12 +200,14 @@ pub(crate) fn add_builtins(state: &mut State) {
         let uid = uid_from_name(name);
         state.objects.push(Object::builtin("role", uid, name, spec));
     }
+
     for (name, scope, verbs) in ROLES {
         let role = state.uids.next();
         let spec = json!({"scope": scope, "type": "system", "permissions": permissions_for_scope(scope, verbs)});
         state
             .objects
             .push(Object::builtin("role", role.clone(), name, spec));
+
         let is_admin = scope == "tenant";
         let uid = match is_admin {
             true => state.tenant.user_uid.clone(),
@@ -223,6 +225,7 @@ pub(crate) fn add_builtins(state: &mut State) {
         state
             .objects
             .push(Object::builtin("user", uid.clone(), name, spec));
+
         if !is_admin {
             let projects = json!([{"projectUid": state.tenant.project_uid, "roles": [role]}]);
             state.documents.insert(
@@ -286,6 +289,7 @@ pub(crate) fn validate_user(
             "spec.emailId: an e-mail address is needed",
         ));
     }
+
     let unknown = array_items(&user.spec["roles"]).iter().find(|role| {
         !state
             .objects_of_kind("role")
@@ -296,11 +300,13 @@ pub(crate) fn validate_user(
             "spec.roles: there is no role with uid {role}"
         )));
     }
+
     let is_taken = |other: &Object| other.uid != user.uid && other.spec["emailId"] == address;
     if state.objects_of_kind("user").any(is_taken) {
         let message = format!("User with emailId '{address}' already exists");
         return Err(ApiError::new(409, "UserAlreadyExists", message));
     }
+
     let name = format!(
         "{} {}",
         string_field(&user.spec, "firstName"),

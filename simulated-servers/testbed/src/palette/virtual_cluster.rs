@@ -88,6 +88,7 @@ pub(crate) fn check_application(
     let profile = json!({
         "metadata": {"name": profile.name(), "uid": profile.uid, "version": profile.spec["version"]}, "template": profile.spec["template"],
     });
+
     let group = string_field(target, "clusterGroupUid");
     let uid = if group.is_empty() {
         state
@@ -107,11 +108,13 @@ pub(crate) fn check_application(
         state.clusters.push(cluster);
         uid
     };
+
     let cluster =
         json!({"deploymentClusterType": "virtual", "name": state.resource_name(&uid), "uid": uid});
     let place = json!({"type": "clusterGroup", "name": state.resource_name(group), "uid": group});
     application.spec =
         json!({"profile": profile, "config": {"target": {"clusterRef": cluster, "envRef": place}}});
+
     let ready = json!({"type": "Ready", "status": "True"});
     let tiers = array_items(&tiers)
         .iter()

@@ -37,10 +37,12 @@ fn add_vm_to_cluster(state: &mut State, call: &Call, mut machine: Value) -> Hand
     let (uid, now) = (state.uids.next(), state.formatted_now());
     let cluster = state.cluster_mut(call.path_param("uid"))?;
     cluster.ensure_updatable()?;
+
     let metadata = &mut machine["metadata"];
     metadata["namespace"] = call.query_param("namespace").unwrap_or("default").into();
     metadata["uid"] = uid.into();
     metadata["creationTimestamp"] = now.into();
+
     let key =
         |machine: &Value| ["namespace", "name"].map(|field| machine["metadata"][field].clone());
     if cluster
@@ -54,6 +56,7 @@ fn add_vm_to_cluster(state: &mut State, call: &Call, mut machine: Value) -> Hand
         );
         return Err(ApiError::new(409, "ResourceAlreadyExists", message));
     }
+
     let status = if should_run(&machine) {
         "Running"
     } else {
@@ -100,6 +103,7 @@ pub(crate) fn modify_or_delete_vm(state: &mut State, call: &Call) -> HandlerResu
     let machines = &mut state.cluster_mut(call.path_param("uid"))?.virtual_machines;
     let at = vm_index(machines, call)?;
     let machine = &mut machines[at];
+
     let action = call.operation.template.rsplit('/').next();
     match (call.operation.method, action.unwrap_or_default()) {
         ("DELETE", _) => {

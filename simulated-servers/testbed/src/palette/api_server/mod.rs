@@ -62,6 +62,7 @@ fn try_handle_request(
     let cluster = state.clusters.iter().position(|it| it.uid == uid);
     let cluster = cluster.filter(|at| state.clusters[*at].has_kubeconfig());
     let at = cluster.ok_or_else(|| Failure::unavailable("the cluster does not exist"))?;
+
     let cluster = &state.clusters[at];
     if !cluster.is_authenticated(&parts.headers, state.origin.starts_with("https")) {
         return Err(Failure::new(401, "Unauthorized", "Unauthorized"));
@@ -74,6 +75,7 @@ fn try_handle_request(
     if parts.method == Method::DELETE && path.starts_with("api/v1/nodes/") {
         return Err(Failure::not_simulated("DELETE", &[path]));
     }
+
     let mut api = cluster.api_server.clone();
     api.update_objects(cluster, &nodes, region, state.now_ms);
     let response = api.objects.respond(path, parts, body);

@@ -26,6 +26,7 @@ pub(super) fn node_object(node: &Node, cluster: &Cluster, region: &Region, now_m
     let architecture = machine.as_ref().map_or("amd64", |machine| {
         machine.architecture.split('/').next().unwrap_or("amd64")
     });
+
     let pool = cluster.pools.iter().find(|pool| pool.name == node.pool);
     let mut labels = Map::new();
     let mut label = |name: &str, value: &str| labels.insert(name.to_owned(), value.into());
@@ -42,6 +43,7 @@ pub(super) fn node_object(node: &Node, cluster: &Cluster, region: &Region, now_m
         }
     }
     labels.extend(pool.map_or_else(Map::new, |pool| pool.node_labels().clone()));
+
     let (status, reason, message) = if node.is_ready() {
         ("True", "KubeletReady", "kubelet is posting ready status")
     } else {
@@ -52,6 +54,7 @@ pub(super) fn node_object(node: &Node, cluster: &Cluster, region: &Region, now_m
         )
     };
     let since_ms = node.ready_since_ms.unwrap_or(node.created_ms);
+
     let mut addresses = vec![json!({"type": "Hostname", "address": node.hostname})];
     for address in &node.addresses {
         addresses.push(json!({"type": "InternalIP", "address": address}));
@@ -63,6 +66,7 @@ pub(super) fn node_object(node: &Node, cluster: &Cluster, region: &Region, now_m
         |it| json!({"cpu": it.cpu_count.to_string(), "memory": format!("{}Mi", it.memory_mib), "pods": "110"}),
     );
     let starts = machine.as_ref().map_or(0, |machine| machine.starts);
+
     json!({
         "apiVersion": "v1", "kind": "Node",
         "metadata": {

@@ -29,6 +29,7 @@ pub(super) fn reconcile(cluster: &mut Cluster) {
         pod["spec"]["nodeName"].is_null()
             || node.is_some_and(|node| started.is_none_or(|at| *created(node) <= *at))
     });
+
     for (name, node) in &nodes {
         for app in DAEMON_SETS {
             if count_pods(cluster, app, Some(name)) == 0 {
@@ -50,10 +51,12 @@ pub(super) fn reconcile(cluster: &mut Cluster) {
             }
         }
     }
+
     for _ in count_pods(cluster, DNS_APP, None)..DNS_REPLICAS {
         let pod = generate_name(cluster, DNS_APP);
         create_system_pod(cluster, DNS_APP, &pod, ("ReplicaSet", DNS_APP), None);
     }
+
     cluster.schedule_pods();
     for pod in cluster.pods.values_mut() {
         let node = nodes.get(string_field(&pod["spec"], "nodeName"));
