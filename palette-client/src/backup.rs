@@ -326,6 +326,7 @@ impl ClusterHandle {
                     state: "not started".to_owned(),
                 });
             };
+
             let backups = request.backups.iter();
             let messages =
                 backups.filter_map(|backup| Some(backup.status.as_ref()?.message.as_str()));
@@ -336,6 +337,7 @@ impl ClusterHandle {
                 request,
             ))
         };
+
         self.client
             .waiter(options, format!("backup {request_uid}"))
             .wait(poll)

@@ -231,12 +231,14 @@ impl Client {
                 "the call has no HTTP request defined",
             ));
         };
+
         let mut resolver = NameResolver::new(self, definition, args).await?;
         loop {
             let response = self.send_once(definition, operation, resolver.take()).await;
             if resolver.is_named(self, &response).await? {
                 continue;
             }
+
             return match response {
                 Err(error) => {
                     let error = resolver.explained(self, error).await;
@@ -406,6 +408,7 @@ impl Client {
                 next: None,
             });
         };
+
         let unreadable = |error| self.http.unreadable(definition.name, &error);
         let page = reading::parse_raw_page(response.body()).map_err(unreadable)?;
         let limits = self.http.limits();
@@ -417,6 +420,7 @@ impl Client {
             limits,
         )
         .map_err(unreadable)?;
+
         let mut items = Vec::with_capacity(page.items.len());
         for (index, item) in page.items.iter().enumerate() {
             let item = read(index, item.get().as_bytes()).map_err(unreadable);
@@ -424,6 +428,7 @@ impl Client {
                 .map_err(unreadable)?;
             items.push(item);
         }
+
         let next = page.next.map(|next| cursor.advance(next)).transpose();
         Ok(Page {
             items,
@@ -579,6 +584,7 @@ impl ClientBuilder {
         // An empty variable was probably meant to select another server, so do not fall back to its alias.
         let is_absent = |name: &str| var(name).is_none();
         let var = |name: &str| var(name).filter(|value| !value.trim().is_empty());
+
         let host = || {
             let host = var("SPECTROCLOUD_HOST").filter(|_| is_absent("PALETTE_URL"));
             host.map(|host| {
@@ -592,6 +598,7 @@ impl ClientBuilder {
         let url = var("PALETTE_URL").or_else(host);
         let fallback_key = || var("SPECTROCLOUD_APIKEY").filter(|_| is_absent("PALETTE_API_KEY"));
         let key = var("PALETTE_API_KEY").or_else(fallback_key);
+
         match (url, key) {
             (Some(url), Some(key)) => {
                 // A malformed address is reported when the client is built.
@@ -664,12 +671,14 @@ impl ClientBuilder {
                 )));
             }
         }
+
         let mut base = parse_base(&self.url)?;
         // API paths already start with `/v1`, so remove it from the base URL.
         if let Some(prefix) = base.path().strip_suffix("v1/") {
             let prefix = prefix.to_owned();
             base.set_path(&prefix);
         }
+
         let credentials = match &self.api_key {
             Some(key) => Credentials::from_api_key(api_key_header(key)?),
             None => Credentials::default(),
@@ -678,6 +687,7 @@ impl ClientBuilder {
         if self.project.as_deref().is_some_and(str::is_empty) {
             return Err(Error::invalid_input("the project name is empty"));
         }
+
         let redactor = Redactor::new();
         if let Some(key) = &self.api_key {
             redactor.learn(key.expose());
@@ -689,6 +699,7 @@ impl ClientBuilder {
             clock: self.options.wall_clock.clone(),
         };
         let http = HttpClient::new(Arc::new(service), &base, redactor, self.options)?;
+
         Ok(Client {
             http,
             base: Arc::new(base),

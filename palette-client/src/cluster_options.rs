@@ -373,6 +373,7 @@ fn build_search_filter(
     let text = |property: &str, operator: &str, name: &str| {
         given(name).map(|value| string_condition(property, operator, value, false))
     };
+
     let filters: Vec<Value> = [
         text("clusterName", "eq", "name"),
         text("clusterName", "contains", "name_contains"),
@@ -385,6 +386,7 @@ fn build_search_filter(
     .into_iter()
     .flatten()
     .collect();
+
     body.clear();
     if !filters.is_empty() {
         put(body, "filter/conjunction", "and".into());

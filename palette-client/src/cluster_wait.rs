@@ -92,6 +92,7 @@ fn observe_not_running<T>(cluster: &Cluster) -> Option<Observation<T>> {
             state: "no status yet".to_owned(),
         });
     };
+
     let repave = status
         .repave
         .as_ref()

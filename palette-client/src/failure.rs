@@ -43,6 +43,7 @@ pub(crate) fn classify<B: AsRef<[u8]>>(call: &Call, response: &Response<B>) -> F
         .is_some_and(|body| body.code.is_string())
         .then(|| code.clone())
         .flatten();
+
     let is_outage = matches!(status.as_u16(), 502..=504);
     let (kind, retry) = match &api_code {
         // An idempotent call is safe to retry after HTTP 502 to 504, regardless of the code that a proxy reports.
@@ -51,6 +52,7 @@ pub(crate) fn classify<B: AsRef<[u8]>>(call: &Call, response: &Response<B>) -> F
         }
         _ => classify_by_status(status),
     };
+
     let mut failure = Failure::new(
         kind,
         message.unwrap_or_else(|| describe_unknown_response(status, bytes)),
@@ -64,6 +66,7 @@ pub(crate) fn classify<B: AsRef<[u8]>>(call: &Call, response: &Response<B>) -> F
             let audit = response.headers().get(AUDIT_HEADER)?;
             Some(audit.to_str().ok()?.to_owned())
         });
+
     let in_project = call.request.headers().contains_key(PROJECT_HEADER);
     refine_scope_failure(&mut failure, api_code.as_deref(), in_project);
     if failure.hint.is_none() {
@@ -76,6 +79,7 @@ pub(crate) fn classify<B: AsRef<[u8]>>(call: &Call, response: &Response<B>) -> F
 fn classify_by_code(code: &str, message: &str, status: StatusCode) -> (ErrorKind, Retryability) {
     let lower = message.to_ascii_lowercase();
     let has = |parts: &[&str]| parts.iter().any(|part| lower.contains(part));
+
     let kind = match code {
         "UnAuthorizedAccess" | "Unauthorized" | "InvalidToken" | "TokenExpired" => {
             ErrorKind::Unauthorized
@@ -125,6 +129,7 @@ fn classify_by_code(code: &str, message: &str, status: StatusCode) -> (ErrorKind
         _ if status == StatusCode::INTERNAL_SERVER_ERROR => ErrorKind::BadRequest,
         _ => classify_by_status(status).0,
     };
+
     let retry = match kind {
         ErrorKind::RateLimited => Retryability::NotCarriedOut,
         ErrorKind::Unavailable if lower.contains("no subscriber found") => {

@@ -49,6 +49,7 @@ pub(crate) async fn check_gateway_size(handle: &GatewayHandle, size: u32) -> Res
     if cluster_uid.is_empty() {
         return Ok(());
     }
+
     let cluster = handle.client.tenant().cluster(cluster_uid);
     let current: u32 = cluster
         .node_pools()

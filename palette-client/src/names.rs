@@ -23,6 +23,7 @@ impl Client {
             let Some(name) = resolver.unknown_name_to_delete() else {
                 return error;
             };
+
             let all = self.tenant().projects().list().await.unwrap_or_default();
             let mut projects = Vec::new();
             for project in all {
@@ -33,6 +34,7 @@ impl Client {
                     projects.push(project.metadata.name);
                 }
             }
+
             let is_in_project = self.project_name_or_uid().is_some();
             let (kind, place, hint) = match &*projects {
                 [] if is_in_project && resolver.is_found_by(&self.tenant()).await => (
@@ -51,6 +53,7 @@ impl Client {
                     "select that project with PALETTE_PROJECT or the client's `project` setting",
                 ),
             };
+
             Error::new(
                 kind,
                 format!("\"{name}\" is not in the selected scope, but exists in {place}"),
@@ -115,6 +118,7 @@ impl Client {
                 Some((name, version)) => (name, Some(version)),
                 None => (input.as_str(), None),
             };
+
             let filter = ClusterProfileFilter::default().name(name);
             let found = self.cluster_profiles().list(&filter).collect_all().await?;
             for profile in found.complete()? {
@@ -132,6 +136,7 @@ impl Client {
                 }
             }
         }
+
         named.sort_by(|a, b| a.exact.cmp(&b.exact));
         named.dedup_by(|a, b| a.key == b.key && a.name == b.name);
         Ok(named)

@@ -413,6 +413,7 @@ impl NodePool {
             health_check_configuration: self.health_check_configuration.clone(),
             ..NodePoolOptions::default()
         };
+
         let properties = self
             .machine_pool_properties
             .as_ref()

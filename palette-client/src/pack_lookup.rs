@@ -29,6 +29,7 @@ impl Client {
             .collect_all()
             .await?
             .complete()?;
+
         let mut filter = PackVersionFilter::new();
         filter.cloud = Some(cloud.to_owned()).filter(|it| !matches!(&**it, "" | "all"));
         let (mut found, mut known_tags) = (Vec::<(&str, Pack)>::new(), Vec::new());
@@ -39,6 +40,7 @@ impl Client {
                 {
                     continue;
                 }
+
                 let versions = crate::feature::ignore_not_found(
                     packs.versions(registry_name, &registry.uid, &filter).await,
                 )?
@@ -60,6 +62,7 @@ impl Client {
                 }));
             }
         }
+
         if found.len() > 1 {
             let names = Vec::from_iter(found.iter().map(|(name, _)| *name)).join(", ");
             let registries = self.registries().list().await?.complete()?;
@@ -76,6 +79,7 @@ impl Client {
                     .with_hint("name the registry"));
             }
         }
+
         found
             .pop()
             .map(|(_, pack)| pack)
@@ -122,6 +126,7 @@ impl Client {
                     }
                     found => found?,
                 };
+
                 pack.pack_uid = Some(found.pack_uid);
                 pack.registry_uid = Some(found.registry_uid);
                 pack.kind = pack.kind.take().or(found.kind);

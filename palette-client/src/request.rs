@@ -46,6 +46,7 @@ pub(crate) fn build_call(
             body.map(|mut body| json_body(&body.remove("").unwrap_or(Value::Object(body))))
         }
     };
+
     let mut http_request =
         build_http_request(base, method, &request.path, &request.query, body, project)
             .map_err(|error| error.with_operation(definition.name))?;
@@ -57,6 +58,7 @@ pub(crate) fn build_call(
     if operation.right == Right::Anybody {
         http_request.extensions_mut().insert(Anonymous);
     }
+
     Ok(Call::new(definition.name, operation.path, http_request)
         .idempotent(operation.idempotent)
         .reads(operation.reads))
@@ -81,6 +83,7 @@ pub(crate) fn build_http_request(
             "the path `{path}` must start with `/`, as in `/v1/users/info`"
         )));
     }
+
     let mut url = base.clone();
     let prefix = base.path().trim_end_matches('/').to_owned();
     let (path, inline_query) = path.split_once('?').unwrap_or((path, ""));
@@ -89,6 +92,7 @@ pub(crate) fn build_http_request(
     if !query.is_empty() {
         url.query_pairs_mut().extend_pairs(query);
     }
+
     let mut request = http::Request::builder()
         .method(method)
         .uri(url.as_str())
@@ -101,6 +105,7 @@ pub(crate) fn build_http_request(
         })?;
         request = request.header(PROJECT_HEADER, value);
     }
+
     let bytes = match body {
         Some((content_type, bytes)) => {
             request = request.header(header::CONTENT_TYPE, content_type);

@@ -61,6 +61,7 @@ impl ScanReports {
             .chain(sonobuoy)
             .chain(syft)
             .collect();
+
         let incomplete = all
             .iter()
             .map(|(state, message)| state_to_observation(state, (*message).clone(), ()))

@@ -182,17 +182,20 @@ impl Client {
             let is_fresh = Some(&token.header) != rejected_token && self.now() < token.renew_at;
             is_fresh.then_some(token.header)
         };
+
         let Some(old) = self.credentials.token() else {
             return Ok(None);
         };
         if let Some(token) = fresh() {
             return Ok(Some(token));
         }
+
         let log_in = self.credentials.log_in.lock().await;
         // Another call may have renewed it meanwhile.
         if let Some(token) = fresh() {
             return Ok(Some(token));
         }
+
         let refreshed = match rejected_token {
             None => self
                 .refresh(old.secret.expose())
@@ -206,6 +209,7 @@ impl Client {
             (None, Some(log_in)) => self.begin_session(log_in).await?,
             (None, None) => old,
         };
+
         let header = token.header.clone();
         self.credentials.set_token(token);
         Ok(Some(header))

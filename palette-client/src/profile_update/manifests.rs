@@ -17,12 +17,14 @@ impl ClusterHandle {
         if pack.manifests.is_empty() {
             return Ok(Vec::new());
         }
+
         let uid = self.uid.resolve(&self.client).await?;
         let path = format!("/v1/spectroclusters/{uid}/profiles/packs/manifests");
         let response = self.client.call(Method::GET, &path, &[], None).await?;
         let packs =
             array_items(&response["profiles"]).flat_map(|it| array_items(&it["spec"]["packs"]));
         let all = Vec::from_iter(packs.flat_map(|it| array_items(&it["spec"]["manifests"])));
+
         let manifests = pack.manifests.iter().map(|manifest| {
             let found = all
                 .iter()

@@ -68,6 +68,7 @@ impl<'a> PendingUpdates<'a> {
         if request.profiles.is_empty() {
             request.profiles = self.accept_all_request().profiles;
         }
+
         // The caller may have identified the cluster by name.
         let cluster = &self.handle.client.cluster(&self.cluster.metadata.uid);
         let baselines = Baselines::from_annotations(&self.cluster.metadata.annotations);
@@ -77,9 +78,11 @@ impl<'a> PendingUpdates<'a> {
             else {
                 continue;
             };
+
             let mut omitted = profile.to_update().packs;
             omitted.retain(|pack| requested.packs.iter().all(|it| it.name != pack.name));
             requested.packs.append(&mut omitted);
+
             for pack in &mut requested.packs {
                 let Some((current, offered)) =
                     find_pack(attached, &pack.name).zip(find_pack(profile, &pack.name))

@@ -41,6 +41,7 @@ impl PackUpdate<'_> {
         if current == offered && !has_masked_value(current) {
             return Ok(Some(offered.clone()).filter(|it| !it.is_empty()));
         }
+
         let config = self.fetch_override_flags().await?;
         let is_overridden = any_has_flag_set(config.iter(), "isValuesOverridden");
         if current.is_empty() || offered.is_empty() {
@@ -49,6 +50,7 @@ impl PackUpdate<'_> {
                 _ => Ok(None),
             };
         }
+
         let defaults = match (&self.deviations, is_overridden) {
             (None, Some(false)) => current.clone(),
             _ => {
@@ -65,6 +67,7 @@ impl PackUpdate<'_> {
             }
             Err(error) => return Err(self.conflict_error(error)),
         };
+
         let may_have_own_password = is_overridden == Some(true) && has_masked_value(current);
         match has_masked_value(&merged) {
             false => Ok(Some(merged)),
@@ -98,6 +101,7 @@ impl PackUpdate<'_> {
         if current.is_empty() {
             return Ok(current);
         }
+
         let profile = self.cluster.client.cluster_profile(&self.profile.uid);
         let mut offered = profile.published_manifests(self.offered).await?;
         let config = self.fetch_override_flags().await?;
@@ -106,6 +110,7 @@ impl PackUpdate<'_> {
                 .as_ref()?
                 .had_manifest(&manifest.name, manifest.content.as_deref()?)
         };
+
         let mut own = Vec::new();
         for manifest in current {
             let references = config.iter().flat_map(|it| array_items(&it["manifests"]));
@@ -127,6 +132,7 @@ impl PackUpdate<'_> {
                 _ => own.push(manifest),
             }
         }
+
         offered.retain(|update| !own.is_empty() && own.iter().all(|it| it.name != update.name));
         Ok([offered, own].concat())
     }

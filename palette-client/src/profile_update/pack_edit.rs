@@ -18,6 +18,7 @@ pub(crate) async fn edit_pack(
         )
         .with_hint("pass the pack's complete text as `values`")
     };
+
     let mut pack = current.clone();
     if let Some(tag) = options.tag.as_ref().filter(|it| **it != current.tag) {
         let registry = Some(&*current.registry_uid).filter(|it| !it.is_empty());
@@ -30,6 +31,7 @@ pub(crate) async fn edit_pack(
                 .map_err(|it| failure(ErrorKind::StateConflict, it.to_string()))?;
         }
     }
+
     if let Some(values) = &options.values {
         pack.values.clone_from(values);
     }
@@ -40,6 +42,7 @@ pub(crate) async fn edit_pack(
         let patched = Values::parse(&pack.values).and_then(|it| it.patched(patch));
         pack.values = patched.map_err(|it| failure(ErrorKind::InvalidInput, it.to_string()))?;
     }
+
     if has_masked_value(&pack.values) {
         return Err(failure(
             ErrorKind::InvalidInput,
