@@ -71,6 +71,7 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
             return usage_error::print(&error, &words);
         }
     };
+
     let mut call = match ApiCall::from_command(&arguments.command) {
         Ok(call) => call,
         Err(error) => return usage_error::print(&error, &words),
@@ -81,6 +82,7 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
             .global_args
             .override_with_subcommand_args(&call.global_args);
     }
+
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
         .enable_all()
@@ -95,6 +97,7 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
             return 1;
         }
     };
+
     let log_args = arguments.command.logging_options();
     if log_args.log_format == LogFormat::Json {
         output::enable_json_logs();
@@ -106,6 +109,7 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
         .as_ref()
         .map(|call| call.options.clone())
         .unwrap_or_default();
+
     // The command runs on this thread, so the renderer applies to everything that it formats.
     let code = suggestion::sync_scope(
         move |suggestion| output::hints::render_suggestion(suggestion, &call_options, &servers),
@@ -118,6 +122,7 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
             )))
         },
     );
+
     // Do not wait for blocking tasks.
     runtime.shutdown_background();
     code
@@ -177,12 +182,14 @@ async fn dispatch_subcommand(
     if let Some(call) = call {
         return call.run(invocation).await;
     }
+
     if let Command::Simulate(arguments) = &command
         && !arguments.stop
     {
         simulate::print_command_to_unset_endpoint_variables(&invocation.output, arguments.shell)?;
     }
     reject_unsupported_plan_format(invocation.output.format, &command, is_dry_run)?;
+
     match command {
         Command::Init(arguments) => init::run(invocation, arguments).await,
         Command::Check(arguments) => plan::run_preflight_checks(invocation, arguments).await,

@@ -176,6 +176,7 @@ impl Metrics {
             waiting,
             self.waiting_for_window.clone(),
         );
+
         let failures = "Number of failures and warnings, by code";
         registry.register("failures", failures, self.failures.clone());
         let calls = "Number of API calls, by operation and outcome (ok or an error code)";
@@ -184,6 +185,7 @@ impl Metrics {
         registry.register("call_duration_seconds", durations, self.durations.clone());
         let age = "Seconds since the last successful API call";
         registry.register("last_good_answer_age_seconds", age, self.age.clone());
+
         let up = "1 if the last read of a source succeeded, otherwise 0";
         registry.register("source_up", up, self.source_up.clone());
         let age = "Seconds since the last successful read of a source";
@@ -240,6 +242,7 @@ impl Metrics {
             };
             self.machines.get_or_create(&labels).inc();
         }
+
         let pools = status.nodes.iter().map(|node| &node.pool);
         let pools = pools.chain(status.repairs.iter().map(|repair| &repair.pool));
         let pools: BTreeSet<&String> = pools.chain(document_pools).collect();
@@ -304,9 +307,11 @@ impl Metrics {
         ) else {
             return;
         };
+
         if operation == ANNOTATE_OPERATION {
             self.set_last_machine_count_time(None);
         }
+
         let code = text("code");
         let call = CallLabels {
             operation: operation.to_owned(),
@@ -315,6 +320,7 @@ impl Metrics {
         self.calls.get_or_create(&call).inc();
         self.durations.observe(duration_ms / 1000.0);
         self.record_source_read(operation, code.is_none());
+
         let mut last_call_at = self
             .last_call_at
             .lock()
@@ -359,6 +365,7 @@ impl Metrics {
             let counting = tokio::spawn(Arc::clone(&self).recount_machines());
             drop(tokio::time::timeout(RECOUNT_TIMEOUT, counting).await);
         }
+
         let (last_call_at, succeeded_at) = *self
             .last_call_at
             .lock()
@@ -392,6 +399,7 @@ impl Metrics {
                 "not found: use /metrics or /healthz\n".to_owned(),
             ),
         };
+
         let mut response = Response::new(Full::new(Bytes::from(text)));
         *response.status_mut() = status;
         let kind = header::HeaderValue::from_static(kind);

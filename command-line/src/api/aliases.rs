@@ -82,6 +82,7 @@ pub(crate) fn expand_top_level_aliases(mut words: Vec<OsString>) -> Vec<OsString
         }
         return words;
     };
+
     let text = |index: usize| {
         words
             .get(index)
@@ -92,6 +93,7 @@ pub(crate) fn expand_top_level_aliases(mut words: Vec<OsString>) -> Vec<OsString
     if first == "kubeconfig" {
         return rewrite_kubeconfig_output_flag(words);
     }
+
     // `help COMMAND` and `pools help COMMAND` print the same page as `--help`.
     let is_group = root
         .find_subcommand(&first)
@@ -101,6 +103,7 @@ pub(crate) fn expand_top_level_aliases(mut words: Vec<OsString>) -> Vec<OsString
         words.push("--help".into());
         return expand_top_level_aliases(words);
     }
+
     if let Some(command) = root.find_subcommand(&first) {
         return match command.get_name() {
             "describe" => rewrite_describe_kind(words, index, command),
@@ -108,6 +111,7 @@ pub(crate) fn expand_top_level_aliases(mut words: Vec<OsString>) -> Vec<OsString
             _ => rewrite_terraform_options(words),
         };
     }
+
     let maas = api::group_api_calls_by_resource::<maas_client::Client>();
     let is_call = |call: &str| {
         let named = vec![OsString::from("nodes"), OsString::from(call)];
@@ -119,15 +123,18 @@ pub(crate) fn expand_top_level_aliases(mut words: Vec<OsString>) -> Vec<OsString
         words[index] = "status".into();
         return words;
     }
+
     // `create -f FILE`, as in kubectl.
     if first == "create" && words.iter().any(|word| word == "-f") {
         words[index] = "apply".into();
         return words;
     }
+
     if first == "version" {
         words[index] = "--version".into();
         return words;
     }
+
     let is_verb = KUBECTL_VERBS.contains(&&*first) && !second.is_empty();
     let resource = if is_verb { &second } else { &first };
     if let Some(api) = find_api_offering_resource(resource, &maas) {
@@ -142,6 +149,7 @@ pub(crate) fn expand_top_level_aliases(mut words: Vec<OsString>) -> Vec<OsString
     } else if MACHINE_SHORTCUTS.contains(&&*first) {
         words.splice(index..index, ["maas".into(), "machine".into()]);
     }
+
     words
 }
 
@@ -271,11 +279,13 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
     if let Some(selector) = words.iter_mut().find(|word| *word == "-l") {
         *selector = "--tags".into();
     }
+
     if let Some(index) = words.iter().take(2).position(|word| word == "help") {
         words.remove(index);
         words.push("--help".into());
         return words;
     }
+
     let text = |index: usize| {
         words
             .get(index)
@@ -287,6 +297,7 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
     let Some(first) = found.first().filter(|_| !resource.is_empty()) else {
         return words;
     };
+
     let has_keyless_list = |name: &&str| {
         known[*name]
             .get("list")
@@ -298,6 +309,7 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
     {
         return words;
     }
+
     let is_call = |call: &str| {
         let named = vec![OsString::from(&resource), OsString::from(call)];
         canonicalize_subcommand_names(named, known).1.is_some()
@@ -310,6 +322,7 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
         }
         return words;
     }
+
     if let Some(phrase) = rewrite_shorthand_arguments(
         &singularize_resource_name(&resource.replace('-', "_")),
         &words[1..],
@@ -319,6 +332,7 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
     if is_call(&call) {
         return words;
     }
+
     // A call that was typed as two words, such as `power off`.
     let joined = format!("{call}-{}", text(2));
     if is_call(&joined) {
@@ -360,11 +374,13 @@ fn rewrite_shorthand_arguments(resource: &str, words: &[OsString]) -> Option<Vec
     let count = rest.iter().take_while(is_value).count();
     let (values, options) = rest.split_at(count);
     let values: Vec<&str> = values.iter().filter_map(|word| word.to_str()).collect();
+
     let nodes = |sign: &'static str, tag: &str, names: &[&str]| {
         let names = names.iter().flat_map(|name| [sign, name]);
         let words = ["tags", "update-nodes", tag].into_iter().chain(names);
         words.map(OsString::from).collect()
     };
+
     let mut expanded: Vec<OsString> = match (resource, &*call, &*values) {
         ("machine", "rename", [name, new]) => {
             to_os_strings(&["machine", "update", name, "--hostname", new])
@@ -422,6 +438,7 @@ fn rewrite_shorthand_arguments(resource: &str, words: &[OsString]) -> Option<Vec
         }
         _ => return None,
     };
+
     expanded.extend_from_slice(options);
     Some(expanded)
 }

@@ -60,6 +60,7 @@ pub(crate) fn parse_argument_values(field: &Field, texts: &[&str]) -> Result<Val
             None => with_option_name,
         }
     };
+
     let accepts_file = file_arguments::argument_usually_comes_from_file(field);
     if accepts_file {
         texts
@@ -67,12 +68,14 @@ pub(crate) fn parse_argument_values(field: &Field, texts: &[&str]) -> Result<Val
             .try_for_each(|text| file_arguments::reject_file_name_without_at_sign(text))
             .map_err(with_option_name)?;
     }
+
     // An object can be given by name where MAAS expects its numeric ID.
     let kind = match kind {
         Type::Integer | Type::Count if !field.of.is_empty() => &Type::Key,
         Type::List(Type::Integer | Type::Count) if !field.of.is_empty() => &Type::List(&Type::Key),
         kind => kind,
     };
+
     match kind {
         // Names and choices cannot contain commas.
         Type::List(element)
@@ -188,6 +191,7 @@ fn parse_key_value_pairs(element: &Type, texts: &[&str]) -> Result<Value, Error>
     {
         return parse_json_or_yaml(text);
     }
+
     let pairs = texts.iter().map(|text| {
         let holds_secrets = matches!(element, Type::Secrets);
         // In `power_pass:a=b`, the `=` is part of the password.
@@ -201,6 +205,7 @@ fn parse_key_value_pairs(element: &Type, texts: &[&str]) -> Result<Value, Error>
             };
             Error::invalid_input(format!("expected NAME=VALUE, found `{shown}`"))
         })?;
+
         let value = match element {
             Type::Secrets if value.starts_with("env:") || value.starts_with('@') => {
                 read_secret_from_env_or_file(value)?
@@ -210,6 +215,7 @@ fn parse_key_value_pairs(element: &Type, texts: &[&str]) -> Result<Value, Error>
         };
         Ok::<_, Error>((name, value))
     });
+
     let mut object = Map::new();
     for pair in pairs {
         let (name, value) = pair?;

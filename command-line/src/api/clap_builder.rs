@@ -69,6 +69,7 @@ pub(super) fn build_command_tree_for_resources<A: Api>(
     let mut command =
         build_resource_command(name.to_owned(), format!("Call the {api} API directly"))
             .after_help(help_examples::for_client(name));
+
     let all = group_api_calls_by_resource::<A>();
     for (resource, calls) in &all {
         // `subnet get` is an alias of `subnets get`, unless both resources exist.
@@ -78,6 +79,7 @@ pub(super) fn build_command_tree_for_resources<A: Api>(
             !all.contains_key(noun) && stem.is_some_and(|stem| resource.starts_with(stem))
         };
         let singular = nouns.find(|noun| is_singular(noun));
+
         let is_selected = resource.is_empty()
             || is_selected(resource)
             || singular.as_deref().is_some_and(is_selected);
@@ -85,6 +87,7 @@ pub(super) fn build_command_tree_for_resources<A: Api>(
         let calls = selected
             .iter()
             .map(|known| build_api_call_subcommand::<A>(name, resource, known));
+
         command = if resource.is_empty() {
             command.subcommands(calls)
         } else {
@@ -128,6 +131,7 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
         let others = options.iter().filter(|option| **option != own);
         hints::rustdoc_to_help_text::<A>(client, text, &others.copied().collect::<Vec<_>>())
     };
+
     let doc = help(&first_paragraph(known.call.doc), "");
     let (summary, description) = summarize_api_call(known, resource, &doc);
     let mut command = Command::new(known.call.function.replace('_', "-"))
@@ -139,6 +143,7 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
             .before_help(description)
             .help_template(TEMPLATE_WITH_DESCRIPTION);
     }
+
     let heading = takes_filter(known).then_some("Filter options");
     let takes_file = can_read_options_from_file(known);
     for (place, (field, is_positional)) in arguments.into_iter().enumerate() {
@@ -158,6 +163,7 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
         let text = help_arguments::describe_argument(known, field);
         command = command.arg(argument.help(help(&text, field.name)));
     }
+
     let filters = hardware_filter::build_client_side_filter_args(known.class, known.call);
     command = command.args(filters.into_iter().map(|arg| arg.help_heading(heading)));
     if takes_file {
@@ -177,6 +183,7 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
             .help("Exit with status 0 if the object does not exist");
         command = command.arg(ignore);
     }
+
     command = command.args(super::deletion_prompt::yes_option(known));
     use_short_help_for_both_help_flags(with_global_args(command, client, known.call))
 }
@@ -215,6 +222,7 @@ fn with_global_args(mut command: Command, client: &str, call: &Definition) -> Co
         false => "Output format: json or yaml",
     };
     let has_no_format = matches!(response, Type::Nothing | Type::Bytes);
+
     let show_secrets = Arg::new(SHOW_SECRETS)
         .long(SHOW_SECRETS)
         .action(ArgAction::SetTrue)
@@ -224,6 +232,7 @@ fn with_global_args(mut command: Command, client: &str, call: &Definition) -> Co
     // Headings appear in the order of their first option.
     options.sort_by_key(|option| ["profile", "project"].contains(&option.get_id().as_str()));
     options.retain(|option| option.get_id() != "project" || client == "palette");
+
     for option in options {
         let is_taken = |other: &Arg| {
             other.get_id() == option.get_id()
@@ -233,6 +242,7 @@ fn with_global_args(mut command: Command, client: &str, call: &Definition) -> Co
         if command.get_arguments().any(is_taken) {
             continue;
         }
+
         let option = option
             .clone()
             .global(false)
@@ -330,12 +340,14 @@ fn build_clap_arg_from_api_field(field: &'static Field, is_positional: bool) -> 
     if is_positional {
         return argument.required(true);
     }
+
     if matches!(kind, Type::Boolean) {
         argument = argument
             .num_args(0..=1)
             .require_equals(true)
             .default_missing_value("true");
     }
+
     let dashed = match (kind, field.name) {
         (Type::Wait, _) => "timeout".to_owned(),
         (_, name) => name.replace('_', "-"),

@@ -38,6 +38,7 @@ impl PartialCommand {
             .ignore_errors(true)
             .try_get_matches_from(typed);
         let matches = matches.unwrap_or_default();
+
         let path = |matches: &ArgMatches| {
             let (first, inner) = matches.subcommand()?;
             let second = inner.subcommand_name();
@@ -50,6 +51,7 @@ impl PartialCommand {
             )
         };
         let path = path(&matches).unwrap_or_default();
+
         let partial = find_selected_subcommand(&known, &matches).map(|(known, matches)| {
             let text = |name: &str| matches.try_get_one::<String>(name).ok().flatten();
             let fields = list_api_call_arguments(known).into_iter();

@@ -51,6 +51,7 @@ pub(super) fn build_client_side_filter_args(class: &str, call: &Definition) -> V
         };
         option("older-than", "TIME", help).value_parser(parse)
     };
+
     match &*format!("{class}.{}", call.function) {
         LIST_MACHINES => vec![
             option(
@@ -113,6 +114,7 @@ impl HardwareFilter {
             };
             return find_images_older_than_age(maas, age).await.map(Some);
         }
+
         let mut found: Option<BTreeMap<String, Value>> = None;
         let mut intersect = |matches: BTreeMap<String, Value>| {
             let before = found.take();
@@ -128,6 +130,7 @@ impl HardwareFilter {
                     .collect(),
             );
         };
+
         if let Some(serial) = &self.serial {
             intersect(find_matching_machines(maas, |machine| machine.has_serial(serial)).await?);
         }
@@ -143,6 +146,7 @@ impl HardwareFilter {
         if let Some(age) = self.older_than {
             intersect(find_machines_deployed_before(maas, age).await?);
         }
+
         // More IDs would make the URL too long.
         if let Some(found) = found.as_ref().filter(|found| found.len() <= 200) {
             given.insert("system_id".to_owned(), found.keys().cloned().collect());
@@ -178,6 +182,7 @@ pub(super) async fn find_system_id_by_serial_or_address(
     {
         return Ok(None);
     }
+
     let found = if is_mac {
         let machines = maas.machines();
         let found = machines
@@ -194,6 +199,7 @@ pub(super) async fn find_system_id_by_serial_or_address(
         })
         .await?
     };
+
     // Only admins can read power parameters, so errors are ignored.
     let found = match found.is_empty() && is_ip {
         true => find_machines_by_bmc_address(maas, text)
@@ -201,6 +207,7 @@ pub(super) async fn find_system_id_by_serial_or_address(
             .unwrap_or_default(),
         false => found,
     };
+
     let mut ids = found.into_keys();
     match (ids.next(), ids.next()) {
         (Some(id), None) => Ok(Some(id)),
@@ -309,6 +316,7 @@ async fn find_machines_deployed_before(
         .list_as::<MachineIdentity>(&deployed)
         .await?
         .complete()?;
+
     let installations = ScriptResultFilter::new().kind(ResultType::Installation);
     let times = stream::iter(machines).map(|machine| {
         let results = maas.script_results(&machine.system_id);
@@ -326,6 +334,7 @@ async fn find_machines_deployed_before(
         .buffer_unordered(MAX_CONCURRENT_REQUESTS)
         .try_collect()
         .await?;
+
     let old = times.into_iter().filter_map(|(id, ended)| {
         let ended = ended.filter(|ended| *ended < before)?;
         Some((id, json!(ended)))
@@ -352,6 +361,7 @@ async fn find_images_older_than_age(
         .buffer_unordered(MAX_CONCURRENT_REQUESTS)
         .try_collect()
         .await?;
+
     // A version starts with its date: `20260801` or `20260801.1`.
     let day: String = before
         .chars()

@@ -61,6 +61,7 @@ pub(crate) fn convert_key_value_pairs_to_options(
         None => (words, Vec::new()),
     };
     let first = find_first_key_value_argument(&words, call, arguments)?;
+
     let mut converted = Vec::with_capacity(words.len() + values.len());
     let mut rest = words.into_iter().enumerate().peekable();
     while let Some((index, word)) = rest.next() {
@@ -77,6 +78,7 @@ pub(crate) fn convert_key_value_pairs_to_options(
             _ => (typed, false),
         };
         let typed = typed.replace('-', "_");
+
         let found = find_argument_by_name(&typed, arguments);
         let is_option = text.starts_with("--") && !GLOBAL_OPTIONS.contains(&&*typed);
         let found = found.or_else(|| {
@@ -85,6 +87,7 @@ pub(crate) fn convert_key_value_pairs_to_options(
                 None,
             ))
         });
+
         let Some((field, part)) = found else {
             let has_next = value.is_none() && !["json", "yaml"].contains(&&*typed);
             let next = rest.peek().filter(|_| has_next);
@@ -97,6 +100,7 @@ pub(crate) fn convert_key_value_pairs_to_options(
                 has_next.then(|| rest.next());
                 continue;
             }
+
             let has_value = option_consumes_next_argument(text, arguments);
             converted.push(word);
             converted.extend(
@@ -107,6 +111,7 @@ pub(crate) fn convert_key_value_pairs_to_options(
             );
             continue;
         };
+
         let is_flag = matches!(field.kind.required().0, Type::Boolean);
         let is_boolean_literal = |word: &OsString| {
             let literal = ["true", "false"];
@@ -129,6 +134,7 @@ pub(crate) fn convert_key_value_pairs_to_options(
         {
             value = rest.next().map(|(_, next)| next);
         }
+
         let mut option = OsString::from(format!("--{}", field.name.replace('_', "-")));
         if let Some(value) = value {
             option.push("=");
@@ -141,6 +147,7 @@ pub(crate) fn convert_key_value_pairs_to_options(
         }
         converted.push(option);
     }
+
     converted.extend(values);
     Ok(converted)
 }
@@ -160,12 +167,14 @@ fn find_first_key_value_argument(
     {
         return Ok(None);
     }
+
     let path = call.call.operation.as_ref().map_or("", |call| call.path);
     let of_path = path.matches('{').count();
     let of_others = own.iter().take_while(|(field, _)| !field.of.is_empty());
     let names = of_path.max(call.keys.len() + of_others.count());
     let positions = arguments.iter().filter(|(_, is_positional)| *is_positional);
     let positions = positions.count();
+
     let positionals = find_positional_arguments(words, arguments);
     let is_pair = |text: &str| {
         let name = text.split_once('=').map(|(name, _)| name);
@@ -178,10 +187,12 @@ fn find_first_key_value_argument(
     if first > names && first < positions {
         return Ok(None);
     }
+
     let unknown = positionals[first..].iter().find(|(_, text)| !is_pair(text));
     let Some((_, unknown)) = unknown else {
         return Ok(Some(positionals[first].0));
     };
+
     let is_name = |name: &str| {
         name.chars()
             .all(|character| character.is_ascii_lowercase() || character == '_')
@@ -217,6 +228,7 @@ pub(crate) fn convert_extra_positional_to_option(
     if positionals.len() != positions.count() + 1 || has_pair {
         return words;
     }
+
     let is_size = text.starts_with(|character: char| character.is_ascii_digit())
         && text.ends_with(['K', 'M', 'G', 'T']);
     let is_text = text.contains(char::is_whitespace);
@@ -229,6 +241,7 @@ pub(crate) fn convert_extra_positional_to_option(
         ("comment", is_text),
         ("description", is_text),
     ];
+
     let has = |name: &str| {
         arguments
             .iter()
@@ -242,6 +255,7 @@ pub(crate) fn convert_extra_positional_to_option(
         Some((name, _)) => Some(*name),
         None => None,
     };
+
     if let Some(option) = option {
         words[index] = format!("--{}={text}", option.replace('_', "-")).into();
     }
@@ -313,6 +327,7 @@ fn find_argument_by_similar_name(
 ) -> Option<&'static Field> {
     let fields = || arguments.iter().map(|(field, _)| *field);
     let with_name = |wanted: &str| fields().find(|field| field.name == wanted);
+
     let one = name.strip_suffix('s').unwrap_or(name);
     let several = format!("{one}s");
     let mut others = OPTION_ALIASES
@@ -320,11 +335,13 @@ fn find_argument_by_similar_name(
         .filter(|(aliases, _)| aliases.contains(&name));
     let other = others
         .find_map(|(_, canonical)| canonical.iter().find_map(|canonical| with_name(canonical)));
+
     let only = |is_match: &dyn Fn(&str) -> bool| {
         let mut found =
             fields().filter(|field| !field.name.starts_with("not_") && is_match(field.name));
         found.next().filter(|_| found.next().is_none())
     };
+
     let names = [one, &several];
     with_name(&several)
         .or_else(|| with_name(one))

@@ -141,6 +141,7 @@ async fn execute_api_call<A: Api>(
     invocation.set_interrupt_message_callback(move || {
         Some(interrupted::<A>(&name, &changes)?.to_string())
     });
+
     let (keys, entry) = find::<A>(&call.name)?;
     let column = call.hardware.age_column_if_filtering_by_age(&call.name);
     let mut printer =
@@ -152,6 +153,7 @@ async fn execute_api_call<A: Api>(
         return printer.finish();
     }
     printer.row_filter = row_filter;
+
     let mut given = CallArgs::from(call.given?);
     let values = given.values().clone();
     // Resolve names here, so that the IDs in the response can be mapped back to them.
@@ -171,6 +173,7 @@ async fn execute_api_call<A: Api>(
         }
         Ok(_) => {}
     }
+
     let machine_names = MachineNames::new(&values, given.values());
     printer.machine_names = machine_names.clone();
 
@@ -197,6 +200,7 @@ async fn execute_api_call<A: Api>(
             machine_names: &machine_names,
             ignores_not_found: call.ignores_not_found,
         };
+
         match response {
             Ok(Answer::Value(text)) => {
                 let value: Value = serde_json::from_str(&text)
@@ -225,6 +229,7 @@ async fn execute_api_call<A: Api>(
                 } else {
                     failed.extend(unreadable.iter().map(Error::report));
                 }
+
                 if let Some(next) = next {
                     given.page = Some(next);
                     continue;
@@ -248,6 +253,7 @@ async fn execute_api_call<A: Api>(
                 if let Some(partial_response) = partial_response {
                     printer.print_value(partial_response.clone())?;
                 }
+
                 // The server sees only the content, so its message cannot name the file.
                 let error = match error.kind() {
                     ErrorKind::BadRequest => {
@@ -349,6 +355,7 @@ impl ApiCall {
         let program = format!("palette-maas {name}");
         let known = group_api_calls_by_resource::<A>();
         let words = normalize_args::normalize_api_arguments(words, &known);
+
         let named = words
             .as_ref()
             .unwrap_or_else(|usage_error| &usage_error.call);
@@ -367,6 +374,7 @@ impl ApiCall {
             let message = format!("{}\n", usage_error.message);
             named.error(clap::error::ErrorKind::MissingRequiredArgument, message)
         })?;
+
         let words = std::iter::once(OsString::from(program)).chain(words);
         let matches = command.try_get_matches_from_mut(words)?;
         let Some((known, matches)) = find_selected_subcommand(&known, &matches) else {
@@ -375,6 +383,7 @@ impl ApiCall {
                 "a subcommand is required",
             ));
         };
+
         let is_maas = name == "maas";
         let name = format!("{}.{}", known.class, known.call.function);
         Ok(Self {

@@ -87,11 +87,13 @@ pub(crate) fn normalize_api_arguments(
             ),
         });
     }
+
     let (mut normalized, call) =
         canonicalize_subcommand_names(aliases::expand_api_aliases(words, known), known);
     let Some((call, names)) = call else {
         return Ok(normalized);
     };
+
     let values = normalized.split_off(names);
     let arguments = list_api_call_arguments(call);
     // With `--help`, the other arguments are ignored.
@@ -99,6 +101,7 @@ pub(crate) fn normalize_api_arguments(
         normalized.push("--help".into());
         return Ok(normalized);
     }
+
     let values = maas_cli_syntax::convert_extra_positional_to_option(values, &arguments, call);
     let values = maas_cli_syntax::convert_key_value_pairs_to_options(values, call, &arguments);
     match values.and_then(|values| convert_options_to_positionals(values, &arguments)) {
@@ -133,6 +136,7 @@ pub(crate) fn canonicalize_subcommand_names(
     let mut next = || texts.next().unwrap_or_default().replace('-', "_");
     let (first, second) = (next(), next());
     let third = next();
+
     let mut named = CallName::from_user_spelling(known, &first, &second);
     // In the MAAS CLI, `files read` lists the files. With a file name or `--help`, it is our call of that name.
     let has_operand = !third.is_empty()
@@ -144,6 +148,7 @@ pub(crate) fn canonicalize_subcommand_names(
     if first == "files" && second == "read" && (has_operand || wants_help) {
         named.call = second;
     }
+
     let (resource, call) = (named.resource, named.call);
     let found = known.get(&*resource).and_then(|calls| calls.get(&*call));
     let Some(found) = found else {
@@ -154,6 +159,7 @@ pub(crate) fn canonicalize_subcommand_names(
         }
         return (words, None);
     };
+
     let names = [resource, call].into_iter().filter(|word| !word.is_empty());
     let names: Vec<OsString> = names.map(|word| word.replace('_', "-").into()).collect();
     let count = names.len();
@@ -176,6 +182,7 @@ impl CallName {
             call: call.to_owned(),
             words,
         };
+
         let mut others = MAAS_CLI_CALLS.iter();
         let is_match = |(alias, its, ..): &&(&str, &str, _, _)| (*alias, *its) == (resource, call);
         if let Some((_, _, resource, call)) = others.find(is_match) {
@@ -185,6 +192,7 @@ impl CallName {
         if of_client.is_some_and(|calls| calls.contains_key(resource)) {
             return named("", resource, 1);
         }
+
         let is_singular = !resource.ends_with('s');
         let similar = find_resources_matching_user_spelling(known, resource);
         let typed = match call {
@@ -192,6 +200,7 @@ impl CallName {
             "read" => "list",
             call => call,
         };
+
         let exact: Vec<_> = similar.iter().filter(|name| **name == resource).collect();
         for typed in [Some(typed), aliases::resolve_subcommand_alias(typed)]
             .into_iter()
@@ -202,6 +211,7 @@ impl CallName {
                     return named(name, call, 2);
                 }
             }
+
             // Try the calls of the client and of nodes, as in `users whoami`. Devices are nodes.
             for name in ["", "nodes"] {
                 if let Some(call) = known
@@ -215,6 +225,7 @@ impl CallName {
                 }
             }
         }
+
         // Accept a unique prefix, such as `rescue` for `rescue-mode`.
         let begin = format!("{typed}_");
         let mut longer = similar.iter().flat_map(|name| {
@@ -225,6 +236,7 @@ impl CallName {
         {
             return named(name, call, 2);
         }
+
         let exists = similar.contains(&resource);
         let nearest = similar.first().copied().filter(|_| !exists);
         named(nearest.unwrap_or(resource), typed, 2)
@@ -283,6 +295,7 @@ fn convert_options_to_positionals(
         .filter(|(_, is_positional)| *is_positional)
         .map(|(field, _)| *field)
         .collect();
+
     let mut named: BTreeMap<usize, Vec<OsString>> = BTreeMap::new();
     let (mut options, mut others) = (Vec::new(), Vec::new());
     let mut rest = words.iter().cloned();
@@ -296,6 +309,7 @@ fn convert_options_to_positionals(
             others.push(word);
             continue;
         };
+
         let (name, value) = match option.split_once('=') {
             Some((name, value)) => (name, Some(OsString::from(value))),
             None => (option, None),
@@ -316,6 +330,7 @@ fn convert_options_to_positionals(
     if named.is_empty() {
         return Ok(words);
     }
+
     let mut others = others.into_iter();
     let mut values = Vec::new();
     for (place, field) in positions.iter().enumerate() {
@@ -337,6 +352,7 @@ fn convert_options_to_positionals(
             }
         }
     }
+
     values.extend(others);
     options.push("--".into());
     options.extend(values);

@@ -55,6 +55,7 @@ impl CallRequest<'_> {
         if !response_has_per_machine_outcomes(&self.call.answer) {
             return missing.collect();
         }
+
         let failed = rows.iter().filter_map(|row| {
             let id = row["system_id"].as_str().unwrap_or_default();
             let name = row["hostname"].as_str();

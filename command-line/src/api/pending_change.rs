@@ -36,6 +36,7 @@ impl PendingChange {
                 command!("maas", "rack-controllers", "query-power-state", hostname)
             ),
         };
+
         let (action, hint) = match call.function {
             "power_on" => ("power-on", power_hint("on")),
             "power_off" => ("power-off", power_hint("off")),
@@ -56,6 +57,7 @@ impl PendingChange {
             }
             _ => return None,
         };
+
         let summary = format!("{hostname}: {action} requested");
         Some(Self { summary, hint })
     }

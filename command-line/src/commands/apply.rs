@@ -114,6 +114,7 @@ pub(crate) async fn apply_documents(
     if let Some(address) = arguments.listen {
         invocation.serve_metrics(address).await?;
     }
+
     let configure = |driver| {
         let driver = pools::add_shell_hooks_to_pool_driver(driver, &arguments.hooks)
             .with_limits(None, arguments.max_lost)
@@ -134,6 +135,7 @@ pub(crate) async fn apply_documents(
         report.record_document_start(job.document.name(), None);
         return pools::reconcile_continuously(invocation, &job.driver, &job.document, report).await;
     }
+
     loop {
         let mut applied =
             run_apply_jobs(invocation, &jobs, &approval_state, &arguments, &mut report).await;
@@ -169,6 +171,7 @@ async fn run_apply_jobs(
             driver: job.driver.clone().with_limits(limit, None),
         }
     });
+
     let mut run = match SetRun::apply(members.collect(), &options, manifest).await {
         Ok(run) => run,
         Err(refusals) => {
@@ -185,6 +188,7 @@ async fn run_apply_jobs(
         if jobs.len() > 1 {
             log_lines!("\n{}", job.document.heading());
         }
+
         let planned = approval_state.plans[step.index]
             .as_ref()
             .map_or(0, count_planned_replacements);
@@ -274,6 +278,7 @@ impl ApplyArguments {
             self.backend.first_given_backend_flag(),
         ];
         inapplicable_options::reject_inapplicable_options(&given, documents.iter().map(Some))?;
+
         if self.watch && self.plan.has_plan_file() {
             let error = Error::invalid_input("`--watch` cannot be combined with `--plan`");
             return Err(error.with_hint(
@@ -377,6 +382,7 @@ async fn show_plans_and_get_approval(
             preview.warnings.retain(|it| it.code != OUTSIDE_WINDOW);
         }
     }
+
     let mut shown_warnings = Vec::new();
     for (SetMember { document, driver }, preview) in jobs.iter().zip(&previews) {
         let preview = match preview {
@@ -386,6 +392,7 @@ async fn show_plans_and_get_approval(
                 continue;
             }
         };
+
         let mut view =
             build_view(invocation, &arguments.backend, driver, document, preview).await?;
         // The prompt asks for this approval too.
@@ -400,6 +407,7 @@ async fn show_plans_and_get_approval(
             log_document_warnings(document, view.problems_mut());
             shown_warnings.extend_from_slice(&document.warnings);
         }
+
         log_plan(&view);
         shown_warnings.extend_from_slice(match preview {
             AnyPreview::ClusterPreview(preview) => &preview.warnings,
@@ -409,6 +417,7 @@ async fn show_plans_and_get_approval(
         });
     }
     invocation.remember_printed_plan_warnings(&shown_warnings);
+
     let planned = || previews.iter().flatten();
     let is_feasible = planned().filter(|preview| preview.feasible()).count() == jobs.len();
     // `--ignore-blockers` and `--watch` wait for missing resources.
@@ -420,6 +429,7 @@ async fn show_plans_and_get_approval(
         }
         return Err(ExitReason::Exit(1));
     }
+
     let plans = previews.iter();
     let plans = plans
         .map(|preview| preview.as_ref().ok()?.agreement().cloned())
@@ -431,6 +441,7 @@ async fn show_plans_and_get_approval(
             ..Approval::default()
         });
     }
+
     let needs_approval = planned().any(AnyPreview::needs_approval);
     let prompt = match needs_approval {
         true => "Apply these changes and approve replacing nodes?",

@@ -49,6 +49,7 @@ async fn fetch_document(
             .document;
         Ok((profile.name.clone(), Described::Profile(Box::new(profile))))
     };
+
     if let Some((DocumentKind::Profile, name)) = split_kind_and_name(operand) {
         return describe_profile(name.into()).await;
     }
@@ -56,6 +57,7 @@ async fn fetch_document(
     if let Some(profile) = document.as_ref().and_then(|it| it.profile().ok()) {
         return describe_profile((&profile).into()).await;
     }
+
     let describe = async |driver: &AnyDriver| {
         Ok(match driver {
             driver if patches => Described::Cluster(Box::new(

@@ -12,6 +12,7 @@ const COLUMNS: &str = "SERVER:.server,CALL:.call,MS:.took_ms,RESULT:.answer,MESS
 pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
     let servers = invocation.resolve_api_config()?;
     let (mut rows, mut failed) = (Vec::new(), 0);
+
     if servers.has_maas_url() {
         let maas = servers.maas_client()?;
         log!(
@@ -33,6 +34,7 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
                 .map(|made| api_check_to_table_row("MAAS", made)),
         );
     }
+
     if servers.has_palette_url() {
         let palette = servers.palette_client()?;
         log!(
@@ -49,6 +51,7 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
                 .map(|made| api_check_to_table_row("Palette", made)),
         );
     }
+
     let count = rows.len();
     if count == 0 {
         let error = Error::invalid_input("neither MAAS nor Palette is configured");
@@ -58,6 +61,7 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
         );
         return Err(error.with_hint(hint).into());
     }
+
     let written = invocation.output.print_table(COLUMNS, rows);
     if failed == 0 {
         log!("All {count} API calls succeeded.");

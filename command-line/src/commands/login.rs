@@ -39,6 +39,7 @@ pub(crate) fn list_profiles(invocation: &Invocation) -> Result<(), ExitReason> {
         .profile
         .as_deref()
         .or(default_profile);
+
     let rows = profiles.names().into_iter().map(|name| {
         let stored = profiles.get(name)?.unwrap_or_default();
         Ok(json!({
@@ -50,6 +51,7 @@ pub(crate) fn list_profiles(invocation: &Invocation) -> Result<(), ExitReason> {
         }))
     });
     let rows = rows.collect::<Result<Vec<_>, Error>>()?;
+
     if rows.is_empty() && is_human_readable_format(invocation) {
         log!(
             "No profiles found. To create one, run `{}`.",
@@ -64,6 +66,7 @@ pub(crate) fn list_profiles(invocation: &Invocation) -> Result<(), ExitReason> {
 pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
     let name = invocation.global_args.profile.as_deref().unwrap_or(DEFAULT);
     let can_prompt = can_prompt();
+
     // Fail before prompting if the profile file is unreadable.
     let profiles_before = Profiles::read()?;
     let names = profiles_before.names();
@@ -73,6 +76,7 @@ pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
             .with_hint("pass `--profile NAME` to save under another name");
         log_lines!("{warning}");
     }
+
     let mut stored = Variables::new();
     let mut exported = Vec::new();
     for (variable, prompt) in VARIABLES.into_iter().zip(PROMPTS) {
@@ -91,6 +95,7 @@ pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
             }
             continue;
         }
+
         match non_empty_env_var(variable) {
             Some(value) => {
                 stored.insert(variable.to_owned(), value.trim().to_owned());
@@ -108,6 +113,7 @@ pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
             None => {}
         }
     }
+
     if stored.is_empty() {
         return Err(Error::invalid_input("no MAAS or Palette URL was given")
             .with_hint("enter a URL at the prompt in a terminal, or set MAAS_URL and MAAS_API_KEY")
@@ -126,6 +132,7 @@ pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
             );
         }
     }
+
     let servers = format_saved_profile_urls(&stored, &exported);
     let profiles = Profiles::save_or_delete_profile(name, Some(stored))?;
     let file = profiles.file_path().display();
@@ -169,6 +176,7 @@ async fn prompt_until_valid(
                 Error::invalid_input("input ended before all prompts were answered").into(),
             );
         }
+
         match reply.trim() {
             "" if is_secret => continue,
             "" => return Ok(()),
@@ -183,6 +191,7 @@ async fn prompt_until_valid(
         }
         stored.remove(variable);
     }
+
     let message = format!(
         "no valid {variable} after {MAX_PROMPT_ATTEMPTS} attempts, so the profile was not saved"
     );

@@ -18,6 +18,7 @@ pub(crate) async fn run(
     only_orphans: bool,
 ) -> Result<(), ExitReason> {
     backend.reject_conflicting_flags()?;
+
     let servers = invocation.resolve_api_config()?;
     let uses_palette = servers.has_palette_url() || backend.through == Some(BackendKind::Palette);
     let palette = uses_palette.then(|| servers.palette_driver()).transpose()?;
@@ -29,12 +30,14 @@ pub(crate) async fn run(
         Some(AnyDriver::ClusterApi(driver)) => Some(driver),
         _ => None,
     };
+
     let mut holders = machine_holders(
         &servers.maas_client()?,
         palette.as_ref(),
         cluster_api.as_deref(),
     )
     .await?;
+
     for warning in &holders.warnings {
         log_lines!("{}", warning.report());
     }
@@ -49,6 +52,7 @@ pub(crate) async fn run(
             command!("status", "--machines", "-o", "wide")
         );
     }
+
     holders.machines.retain(|it| it.orphan || !only_orphans);
     let is_table = is_human_readable_format(invocation);
     if holders.machines.is_empty() && is_table {
@@ -62,6 +66,7 @@ pub(crate) async fn run(
         );
         return Ok(());
     }
+
     let to_row = |machine: &HeldMachine| {
         let mut row = json!(machine);
         if is_table {

@@ -21,6 +21,7 @@ pub(crate) async fn run(
     if arguments.read {
         return convert_manifests_to_document(invocation, &arguments);
     }
+
     let file = arguments.file.display().to_string();
     let (name, document) = parse_name_or_document_file_argument(&file)?;
     let cluster = match &document {
@@ -36,6 +37,7 @@ pub(crate) async fn run(
             }
         }
     };
+
     let mut options = Options::new();
     options.namespace = arguments.namespace;
     if let Some(earlier) = &arguments.earlier {
@@ -46,6 +48,7 @@ pub(crate) async fn run(
     let manifests = manifests
         .map_err(|error| missing_cluster_api_fields_error(&cluster, &file).unwrap_or(error))?;
     log_validation_problems(&file, manifests.warnings.iter().cloned());
+
     if arguments.check {
         let maas = invocation.resolve_api_config()?.maas_client()?;
         let found = check(&maas, &cluster, &cluster.positions).await;
@@ -54,6 +57,7 @@ pub(crate) async fn run(
             return Err(ExitReason::Exit(1));
         }
     }
+
     match invocation.output.format {
         None | Some(Format::Table | Format::Yaml) => invocation.output.print_text(&manifests.yaml),
         Some(Format::Name) => invocation.output.print_text(&cluster.name),

@@ -111,11 +111,13 @@ pub(crate) async fn run(
     if let Some(from) = &arguments.from {
         return plan_offline(invocation, from, &arguments).await;
     }
+
     let out = arguments
         .out
         .as_deref()
         .map(saved_plan::PlanOutputFile::remove_previous_plan)
         .transpose()?;
+
     let documents = arguments.files.read_documents()?;
     let backend = &arguments.backend;
     inapplicable_options::reject_inapplicable_options(
@@ -131,6 +133,7 @@ pub(crate) async fn run(
     let members = invocation
         .create_set_members(backend, documents, limited)
         .await?;
+
     let (mut planned, mut sections, mut views) = (Vec::new(), Vec::new(), Vec::new());
     for (SetMember { document, driver }, preview) in
         members.iter().zip(preview_members(&members).await)
@@ -159,6 +162,7 @@ pub(crate) async fn run(
     if let Some(out) = out.filter(|_| is_feasible) {
         out.save(&planned)?;
     }
+
     match invocation.output.format {
         Some(Format::Html) if previews().all(|result| result.is_ok()) => {
             document_results::combine_print_result_with_exit_code(
@@ -189,10 +193,12 @@ async fn plan_offline(
             .with_hint("use `-o markdown`")
             .into());
     }
+
     let versions = arguments.files.read_versions(from)?;
     for it in versions.iter().filter(|it| !it.is_removed) {
         log_document_warnings(&it.document, &[]);
     }
+
     let spare_machines = arguments.spare_machines;
     let (versions, previews) = run_cancellable(move |is_cancelled| {
         let previews = preview_versions(&versions, spare_machines, is_cancelled);
@@ -218,6 +224,7 @@ async fn plan_offline(
         }
         planned.push(DocumentResult::new(document, preview));
     }
+
     print_plans(
         invocation,
         planned,

@@ -122,6 +122,7 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
     let maas = invocation.resolve_api_config()?.maas_client()?;
     let clock = maas.server_clock();
     let driver = PoolDriver::new(maas);
+
     match command {
         PoolsCommand::List { watch } => {
             list_pools(invocation, &driver, watch.then_some(&clock)).await?;
@@ -160,6 +161,7 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
                     .with_hint("pass a hostname, `--zone` or `--tag`")
                     .into());
             };
+
             let (names, label) = if end {
                 (
                     driver.end_maintenance(&set).await?,
@@ -168,6 +170,7 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
             } else {
                 (driver.begin_maintenance(&set).await?, "In maintenance mode")
             };
+
             let names = if names.is_empty() {
                 "none".to_owned()
             } else {
@@ -273,6 +276,7 @@ fn build_pool_table_rows(name: &str, snapshot: &Status) -> Vec<PoolRow> {
     for repair in &snapshot.repairs {
         pools.entry(&repair.pool).or_default();
     }
+
     let rows = pools.into_iter().map(|(pool, nodes)| {
         let repairs = || snapshot.repairs.iter().filter(|repair| repair.pool == pool);
         let healthy = || {
@@ -284,6 +288,7 @@ fn build_pool_table_rows(name: &str, snapshot: &Status) -> Vec<PoolRow> {
         let unready = healthy()
             .filter(|node| !node.ready)
             .map(|node| node.state.clone());
+
         let mut states: BTreeMap<String, usize> = BTreeMap::new();
         for state in unready.chain(repairs().map(|repair| repair.state.to_string())) {
             *states.entry(state).or_default() += 1;
@@ -291,6 +296,7 @@ fn build_pool_table_rows(name: &str, snapshot: &Status) -> Vec<PoolRow> {
         let states = states
             .into_iter()
             .map(|(state, count)| format!("{count} {state}"));
+
         let ready_text = (ready > 0).then(|| format!("{ready} ready"));
         let paused = snapshot.is("Paused").then(|| "paused".to_owned());
         let state = paused.into_iter().chain(ready_text).chain(states);

@@ -85,17 +85,20 @@ pub(crate) async fn run(
     if let Some(address) = arguments.listen {
         invocation.serve_metrics(address).await?;
     }
+
     let (name, document) = match may_be_hostname(&arguments.name) {
         true => (arguments.name, None),
         false => parse_name_or_document_file_argument(&arguments.name)?,
     };
     let document = document.as_ref();
+
     let mut options = RepairOptions::new().machines(arguments.machine);
     options.watch = arguments.watch;
     let mut allowed = Repair::new();
     allowed.restart_after_s = arguments.restart_after;
     allowed.power_cycle_after_s = arguments.power_cycle_after;
     options.allowed = (allowed != Repair::new() || arguments.on_request).then_some(allowed);
+
     let found = match document {
         Some(_) => None,
         None => find_pools_that_own_hostname(invocation, &name).await?,
@@ -133,6 +136,7 @@ pub(crate) async fn run(
             )),
             _ => error,
         })?;
+
         if let Some(metrics) = invocation.metrics() {
             metrics.select_machines_to_count(&driver, &name, document);
         }
@@ -144,6 +148,7 @@ pub(crate) async fn run(
             preview,
         )
     };
+
     let view = preview.view(shows_all(invocation));
     if arguments.dry_run {
         return print_plan(invocation, preview, view, 0);
@@ -152,6 +157,7 @@ pub(crate) async fn run(
         log_plan(&view);
         invocation.remember_printed_plan_warnings(&preview.warnings);
     }
+
     // Repairs that the policy allows need no confirmation; explicitly named machines do.
     if !options.machines.is_empty() && !arguments.yes {
         let names = options.machines.join(", ");
@@ -160,6 +166,7 @@ pub(crate) async fn run(
         ))
         .await?;
     }
+
     let repaired = run_with_progress(invocation, servers.repair(&options)).await?;
     invocation.output.print_value(&repaired.name, &repaired)
 }

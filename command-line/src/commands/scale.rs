@@ -87,6 +87,7 @@ pub(crate) async fn run(
     let name = arguments.name;
     let (pool, size) = arguments.size.parse(&["scale", &name])?;
     let (backend, pool) = (arguments.backend, pool.as_deref());
+
     let preview = async |driver: &AnyDriver| match driver {
         AnyDriver::Pools(_) => Err(Error::invalid_input(format!(
             "\"{name}\" refers to machine pools, not to a cluster"
@@ -101,6 +102,7 @@ pub(crate) async fn run(
     let (mut driver, preview) = invocation
         .run_with_matching_driver(&backend, (&name, None), preview)
         .await?;
+
     if let Some(preview) = preview.map(AnyPreview::from) {
         let mut view = preview.view(shows_all(invocation));
         set_target(&mut view, invocation, &backend, &driver, None)?;
@@ -108,10 +110,12 @@ pub(crate) async fn run(
         if !preview.feasible() {
             return Err(ExitReason::Exit(1));
         }
+
         if preview.has_work() && !arguments.yes {
             prompt_for_plan_approval("Apply these changes?", false).await?;
             driver = driver.with_limits(preview.agreement(), None);
         }
+
         let scaling = driver.palette("`scale`")?.scale(&name, pool, size);
         let scaled = AnyOutcome::from(run_with_progress(invocation, scaling).await?);
         invocation.output.print_value(&name, &scaled)?;
@@ -121,6 +125,7 @@ pub(crate) async fn run(
         let apply = ApplyArguments::for_generated_document(arguments.yes, backend);
         apply_documents(invocation, apply, documents).await?;
     }
+
     log!(
         "Set `size: {size}` for this pool in your cluster document, or the next `apply` will restore the old size."
     );

@@ -145,6 +145,7 @@ pub(crate) async fn run(
     let (name, document) = parse_name_or_document_file_argument(&arguments.name)?;
     let (backend, options) = (&arguments.backend, arguments.to_service_options());
     let document = document.as_ref();
+
     let preview = async |driver: &AnyDriver| {
         let servers = arguments.with_shutdown_hook(
             driver
@@ -158,6 +159,7 @@ pub(crate) async fn run(
         .run_with_matching_driver(backend, (&name, document), preview)
         .await?;
     let targets = resolve_target_endpoints(invocation, backend, &driver, &name).await?;
+
     let mut servers = arguments.with_shutdown_hook(
         driver
             .clone()
@@ -170,6 +172,7 @@ pub(crate) async fn run(
     if let Some(command) = arguments.after.clone() {
         servers = servers.after_service(move |machine| run_shell_hook(command.clone(), machine));
     }
+
     let on_targets = |mut view: PlanView| {
         view.endpoints = targets.names();
         view
@@ -182,6 +185,7 @@ pub(crate) async fn run(
         );
         return print_plan(invocation, preview, view, code);
     }
+
     if let Some(plans) = arguments.plan.read_saved_plans(&[&name])? {
         for saved in &plans {
             log_plan(&on_targets(PlanView::of_saved_plan(saved, shows_all)));
@@ -190,6 +194,7 @@ pub(crate) async fn run(
         let serviced = run_with_progress(invocation, servers.service(&options)).await?;
         return invocation.output.print_value(&serviced.name, &serviced);
     }
+
     let (mut preview, mut is_repeat) = (preview, false);
     loop {
         invocation.remember_printed_plan_warnings(&preview.warnings);
@@ -197,6 +202,7 @@ pub(crate) async fn run(
         if !preview.feasible() {
             return Err(ExitReason::Exit(1));
         }
+
         let needs_confirmation = !arguments.yes && !preview.machines.is_empty();
         let agreement = preview.agreement.iter().filter(|_| needs_confirmation);
         let agreed = agreement.fold(servers.clone(), Servers::plan);
@@ -209,6 +215,7 @@ pub(crate) async fn run(
             let prompt = format!("{action} {machines} {targets}?");
             prompt_for_plan_approval(&prompt, is_repeat).await?;
         }
+
         match run_with_progress(invocation, agreed.service(&options)).await {
             Err(error) if needs_confirmation && error.code() == PLAN_CHANGED => {
                 log_lines!("{}\n\nUpdated plan:", error.report());

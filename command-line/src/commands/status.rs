@@ -57,6 +57,7 @@ pub(crate) async fn run(
     let Some(name) = arguments.name else {
         return list_clusters(invocation, backend, arguments.watch).await;
     };
+
     let (name, document) = parse_name_or_document_file_argument(&name)?;
     if !arguments.watch
         && document
@@ -65,11 +66,13 @@ pub(crate) async fn run(
     {
         return gateway::print_gateway_status(invocation, false).await;
     }
+
     let status = async |driver: &AnyDriver| fetch_status(driver, &name, document.as_ref()).await;
     let named = (&*name, document.as_ref());
     let (driver, snapshot) = invocation
         .run_with_matching_driver(backend, named, status)
         .await?;
+
     if arguments.watch {
         let detail = match arguments.verbose {
             true => Detail::Verbose,
@@ -78,6 +81,7 @@ pub(crate) async fn run(
         let events = driver.follow(&name, document.as_ref());
         return print_events_until_stdout_closes(invocation, events, detail).await;
     }
+
     let nodes = NodeTable::new(&driver, &name, &snapshot);
     match invocation.output.format {
         None | Some(Format::Table | Format::Wide) => {
@@ -132,10 +136,12 @@ async fn list_clusters(
         let hint = format!("run `{list}` to list the clusters");
         return Err(Error::invalid_input(message).with_hint(hint).into());
     }
+
     let servers = invocation.resolve_api_config()?;
     if !servers.has_palette_url() && backend.through.is_none() {
         return pools::run(invocation, PoolsCommand::List { watch }).await;
     }
+
     let palette = servers.palette_client()?;
     let clusters = async || {
         let clusters = palette.clusters().list(&ClusterFilter::default());
@@ -147,6 +153,7 @@ async fn list_clusters(
                 .collect(),
         )
     };
+
     if watch {
         let lines = async || {
             Ok(clusters()
@@ -157,12 +164,14 @@ async fn list_clusters(
         };
         return watch_list_until_stdout_closes(invocation, palette.clock(), lines).await;
     }
+
     let rows: Vec<ClusterRow> = clusters().await?;
     let output = &invocation.output;
     let is_for_people = is_human_readable_format(invocation);
     if !rows.is_empty() || !is_for_people {
         output.print_table(COLUMNS, rows.iter().map(|row| json!(row)).collect())?;
     }
+
     // Scripts expect one kind of row, and `--sort-by` names a column of the clusters.
     let mut pools = Vec::new();
     if is_for_people
@@ -177,6 +186,7 @@ async fn list_clusters(
             Err(error) => log!("warning: cannot list machine pools: {}", error.message()),
         }
     }
+
     match (rows.is_empty(), pools.is_empty()) {
         (true, true) if is_for_people => log!("No clusters found."),
         (_, true) => {}

@@ -122,6 +122,7 @@ impl ApiConfig {
         if missing.is_empty() {
             return error;
         }
+
         let Some(profile) = &self.profile else {
             return match error.hint() {
                 Some(_) => error,

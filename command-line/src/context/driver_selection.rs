@@ -195,11 +195,13 @@ impl Invocation {
             &[backend.first_given_backend_flag()],
             [document],
         )?;
+
         if document.is_some() {
             let driver = self.create_driver_for_existing_resource(backend, document)?;
             let result = call(&driver).await?;
             return Ok((driver, result));
         }
+
         let (_, is_explicit, _) = backend.first_given_backend_flag();
         let servers = self.resolve_api_config()?;
         let error = if is_explicit || servers.has_palette_url() {
@@ -211,6 +213,7 @@ impl Invocation {
         } else {
             None
         };
+
         let pools = PoolDriver::new(servers.maas_client()?);
         if let Err(unknown) = pools.check_name(name).await {
             return Err(error.unwrap_or(unknown));

@@ -39,6 +39,7 @@ impl TargetEndpoints {
             "MAAS {}",
             format_url_without_credentials(maas.base_url())
         ));
+
         match driver {
             AnyDriver::Pools(_) => {}
             AnyDriver::ClusterApi(_) => {

@@ -28,6 +28,7 @@ pub(crate) fn print(error: &clap::Error, words: &[OsString]) -> u8 {
 fn build_report(error: &clap::Error, words: &[OsString]) -> Report {
     // Mask first: a secret no longer matches once it has been escaped.
     let text = mask_registered_secrets(&format_masked_usage_error(error));
+
     // clap's usage line shows the options that were typed or suggested as if they were required. Only its command
     // names are reliable, and they have the aliases of API commands resolved.
     let mut command = match text.rsplit_once("\n\nUsage: ") {
@@ -41,6 +42,7 @@ fn build_report(error: &clap::Error, words: &[OsString]) -> Report {
     };
     let name = command.get_bin_name().unwrap_or("palette-maas").to_owned();
     let usage = command.render_usage().to_string();
+
     let values = possible_values(error, &name);
     let hint = suggest_correction(error, &values).unwrap_or_else(|| {
         if !values.is_empty() {
@@ -53,6 +55,7 @@ fn build_report(error: &clap::Error, words: &[OsString]) -> Report {
         };
         format!("run `{name} --help` to list the {listed}")
     });
+
     Report::error("", extract_message(&text))
         .with_evidence("possible values", values.join(", "))
         .with_evidence("usage", usage.trim_start_matches("Usage: "))

@@ -163,6 +163,7 @@ pub(crate) fn read_requested_deletions(
             });
         }
     }
+
     paths.extend(files.filename.iter().cloned());
     let documents = read_documents(&paths, files.recursive)?.into_iter().rev();
     requested.extend(documents.map(|document| RequestedDeletion {
@@ -170,6 +171,7 @@ pub(crate) fn read_requested_deletions(
         kind: Some(document.kind().into()),
         document: Some(document),
     }));
+
     for RequestedDeletion {
         name, kind: own, ..
     } in &requested
@@ -186,6 +188,7 @@ pub(crate) fn read_requested_deletions(
             )));
         }
     }
+
     requested
         .sort_by_key(|it| matches!(it.kind, Some(DocumentKind::Gateway | DocumentKind::Profile)));
     Ok(requested)

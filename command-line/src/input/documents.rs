@@ -147,6 +147,7 @@ pub(crate) fn read_file_or_stdin(path: &Path) -> Result<(String, String), Error>
     } else {
         (file, read_at_most(path, MAX_FILE_BYTES))
     };
+
     let bytes = read.map_err(|error| {
         let message = format!("cannot read {file}: {error}");
         Error::invalid_input(message).with_hint(match error.kind() {

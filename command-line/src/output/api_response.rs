@@ -47,17 +47,20 @@ impl<'a> ResponsePrinter<'a> {
                 _ => *other,
             },
         };
+
         let is_streaming = is_streaming_call(call);
         let mut default_columns = columns::default_columns(&row)?;
         if let Some(extra_column) = extra_column {
             default_columns.extend(columns::parse_column_specs(extra_column)?);
         }
         let table_writer = TableWriter::new(&output.output_args, &default_columns, &row)?;
+
         let needs_all_fields =
             is_streaming || output.format.is_some_and(Format::includes_all_fields);
         let retained_fields = table_writer
             .fields_needed_to_render()
             .filter(|_| !needs_all_fields);
+
         Ok(Self {
             retained_fields: retained_fields.map(|fields| {
                 fields
@@ -102,6 +105,7 @@ impl<'a> ResponsePrinter<'a> {
                 .for_each(|row| self.add_row(row));
             return self.finish();
         }
+
         // Tables show the items of a page without its continuation token.
         if let Some((name, _)) = paginated_items_field(&self.kind)
             && !self.output.format.is_some_and(Format::includes_all_fields)
@@ -110,14 +114,17 @@ impl<'a> ResponsePrinter<'a> {
             rows.into_iter().for_each(|row| self.add_row(row));
             return self.finish();
         }
+
         if let Type::Bytes = self.kind.required().0 {
             return self.output.write(&decode_base64(&value)?);
         }
+
         // A response that is itself a secret was requested explicitly, so only nested secrets are masked.
         if !self.output.output_args.show_secrets && !matches!(self.kind.required().0, Type::Secret)
         {
             mask_secrets(&self.kind, &mut value);
         }
+
         match (self.output.format, &value) {
             (_, Value::Null) => Ok(()),
             (Some(Format::Json), value) => self.output.print_serialized(Format::Json, value),

@@ -96,6 +96,7 @@ impl TypedValueParser for FormatParser {
             Some((name, columns)) => (name, Some(columns.to_owned())),
             None => (&*text, None),
         };
+
         if let ("jsonpath", Some(template)) = (name, &columns) {
             return Ok(FormatChoice {
                 format: Format::CustomColumns,
@@ -103,6 +104,7 @@ impl TypedValueParser for FormatParser {
                 omits_headers: true,
             });
         }
+
         let parser = EnumValueParser::<Format>::new();
         let format = parser.parse_ref(command, argument, OsStr::new(name))?;
         let takes_columns = matches!(format, Format::Csv | Format::CustomColumns);
@@ -117,6 +119,7 @@ impl TypedValueParser for FormatParser {
             error.insert(ContextKind::ValidValue, ContextValue::Strings(examples));
             return Err(error);
         }
+
         Ok(FormatChoice {
             format,
             columns,

@@ -50,6 +50,7 @@ fn arguments_of_suggested_command(suggestion: &Suggestion) -> Option<Vec<String>
             .map(str::to_owned)
             .collect()
     };
+
     Some(match suggestion {
         Suggestion::LogIn => words("login", None),
         Suggestion::Apply | Suggestion::Update | Suggestion::InstallGateway => words("apply", None),
@@ -173,6 +174,7 @@ fn rust_path_to_cli_syntax<A: Api>(client: &str, code: &str) -> Option<String> {
             false => None,
         });
     }
+
     if let Some(code) = code.strip_suffix("()") {
         let (resource, name) = match code.rsplit_once('.') {
             Some((resource, name)) => (Some(resource.trim_end_matches("()")), name),
@@ -185,6 +187,7 @@ fn rust_path_to_cli_syntax<A: Api>(client: &str, code: &str) -> Option<String> {
         })
         .map(full_command);
     }
+
     None
 }
 

@@ -129,6 +129,7 @@ impl Timeline {
         let start = timeline.start_ms;
         let seconds = |at_ms: i64| at_ms.saturating_sub(start) as f64 / 1000.0;
         timeline.end = f64::from(plan.duration_p50_s);
+
         for (index, step) in plan.steps.iter().enumerate() {
             let now = seconds(step.at_ms);
             // A step ends when the next step starts.
@@ -157,6 +158,7 @@ impl Timeline {
                 }
             }
         }
+
         timeline.steps = described
             .steps
             .iter()
@@ -224,10 +226,12 @@ impl Timeline {
         const WIDTH: f64 = 800.0;
         const ROW: f64 = 22.0;
         const GRAPH: f64 = 60.0;
+
         let end = self.end.max(1.0);
         let x = |at: f64| LEFT + WIDTH * at.min(end) / end;
         let top = GRAPH + 30.0;
         let height = top + ROW * self.nodes.len() as f64 + 24.0;
+
         let mut svg = format!(
             "<svg viewBox=\"0 0 {:.0} {height:.0}\">",
             LEFT + WIDTH + 30.0
@@ -242,6 +246,7 @@ impl Timeline {
                 format_elapsed_time(at)
             );
         }
+
         let ready = self.ready_node_counts_over_time();
         let most = ready.iter().map(|(_, count)| *count).max().unwrap_or(0);
         let y = |count: usize| 10.0 + GRAPH * (1.0 - count as f64 / most.max(1) as f64);
@@ -268,6 +273,7 @@ impl Timeline {
             y(0) + 4.0,
             scale = LEFT - 8.0,
         );
+
         for (row, node) in self.nodes.iter().enumerate() {
             let y = top + ROW * row as f64;
             let name = escape_html(&format!("{} ({})", node.name, node.pool));
@@ -288,6 +294,7 @@ impl Timeline {
                 );
             }
         }
+
         svg + "</svg>"
     }
 }

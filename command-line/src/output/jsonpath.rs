@@ -33,6 +33,7 @@ impl FieldPath {
             Error::invalid_input(format!("invalid field path `{text}`: {what}"))
                 .with_hint("use a path such as `.hostname` or `.interface_set[*].mac_address`")
         };
+
         let trimmed = text.trim();
         let inner = match trimmed.strip_prefix('{') {
             Some(rest) => rest
@@ -41,6 +42,7 @@ impl FieldPath {
             None => trimmed,
         };
         let mut rest = inner.strip_prefix('$').unwrap_or(inner);
+
         let mut steps = Vec::new();
         while !rest.is_empty() {
             if let Some(after) = rest.strip_prefix('[') {
@@ -52,6 +54,7 @@ impl FieldPath {
                 rest = &after[end + 1..];
                 continue;
             }
+
             let after = rest.strip_prefix('.').unwrap_or(rest);
             let (name, after) = split_off_leading_field_name(after);
             match name.as_str() {
@@ -62,6 +65,7 @@ impl FieldPath {
             }
             rest = after;
         }
+
         if steps.is_empty() {
             return Err(invalid("it is empty"));
         }
@@ -210,6 +214,7 @@ fn parse_bracket_selector(text: &str) -> Option<Step> {
     if text == "*" || text.is_empty() {
         return Some(Step::Each);
     }
+
     if let Some(condition) = text.strip_prefix('?') {
         let condition = condition.trim();
         let condition = condition
@@ -231,6 +236,7 @@ fn parse_bracket_selector(text: &str) -> Option<Step> {
             value,
         });
     }
+
     match strip_quotes(text) {
         Some(name) => Some(Step::QuotedField(name.to_owned())),
         None => text.parse().ok().map(Step::Index),

@@ -32,6 +32,7 @@ impl NodeTable {
             .iter()
             .map(|node| node_to_table_row(node, snapshot, is_machine_pools))
             .collect();
+
         let headline = match is_machine_pools {
             false => Some(match &snapshot.kubernetes_version {
                 Some(version) => format!("{name}: {}, Kubernetes {version}", snapshot.describe()),
@@ -47,6 +48,7 @@ impl NodeTable {
                 command!("pools", "resume", name)
             )),
         };
+
         let columns = if is_machine_pools {
             POOL_COLUMNS
         } else {

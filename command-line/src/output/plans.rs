@@ -28,6 +28,7 @@ pub(crate) fn print_plans<T: Serialize + Display>(
     if !is_markdown && !is_text {
         return document_results::print_results(invocation, previews, code);
     }
+
     let mut views = views.iter();
     let plans = previews.iter().filter_map(|preview| match &preview.result {
         Ok(_) => views.next().map(Ok),
@@ -45,6 +46,7 @@ pub(crate) fn print_plans<T: Serialize + Display>(
         });
         mask_secrets(&Vec::from_iter(texts).join("\n"))
     };
+
     let written = invocation.output.write(text.as_bytes());
     document_results::combine_print_result_with_exit_code(written, code)
 }

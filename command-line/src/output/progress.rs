@@ -53,6 +53,7 @@ pub(crate) async fn run_with_progress_and_event_callback<T>(
 ) -> Result<T, Error> {
     let remainder = operation.remainder_handle();
     invocation.set_interrupt_message_callback(move || describe_leftover_resources(&remainder()));
+
     let is_json = output::are_json_logs_enabled();
     let bar = (supports_progress_bar() && !is_json).then(new_progress_bar);
     let metrics = invocation.metrics();
@@ -65,6 +66,7 @@ pub(crate) async fn run_with_progress_and_event_callback<T>(
         false => Detail::Normal,
     };
     let mut log = ProgressLog::new(detail).with_planned_replacements(planned_replacements);
+
     loop {
         let next = operation.next();
         let next = match &calls {
@@ -72,6 +74,7 @@ pub(crate) async fn run_with_progress_and_event_callback<T>(
             None => next.await,
         };
         let Some(event) = next else { break };
+
         if let Some(metrics) = metrics {
             metrics.record_event(&event);
         }
@@ -91,6 +94,7 @@ pub(crate) async fn run_with_progress_and_event_callback<T>(
         }
         on_event(event);
     }
+
     if let Some(bar) = bar {
         bar.finish_and_clear();
     }
@@ -165,6 +169,7 @@ fn hint_for_leftover_resource(resource: &Resource) -> String {
         ),
         None => command!(command, name),
     };
+
     match (resource.kind, uid) {
         (ResourceKind::Cluster, Some(_)) => {
             format!(

@@ -15,6 +15,7 @@ pub(crate) fn mask_secrets(kind: &Type, value: &mut Value) {
             }
         }
     };
+
     match (kind.required().0, value) {
         (_, Value::Null) => {}
         (Type::Secret, value) => *value = json!(MASK),

@@ -41,6 +41,7 @@ impl TableWriter {
             Some(chosen) => parse_custom_columns(chosen, defaults, row)?,
             None => defaults.to_vec(),
         };
+
         let sort_by = output_args
             .sort_by
             .iter()
@@ -54,6 +55,7 @@ impl TableWriter {
             Ok((find_column(name, known, row)?.path, is_descending))
         });
         let sort_by = sort_by.collect::<Result<_, Error>>()?;
+
         Ok(Self {
             format,
             columns,

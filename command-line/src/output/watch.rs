@@ -96,6 +96,7 @@ async fn poll_and_print_list_changes(
                     }
                     known.insert(name, value);
                 }
+
                 for (name, mut value) in before {
                     value["state"] = json!("Gone");
                     print_watched_change(
@@ -112,6 +113,7 @@ async fn poll_and_print_list_changes(
                 }
             }
         }
+
         clock.sleep(POLL_INTERVAL).await;
     }
 }

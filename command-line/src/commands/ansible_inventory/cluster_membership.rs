@@ -68,6 +68,7 @@ impl ClusterMembership {
                 "skipping a cluster that cannot be decoded: {error}"
             ));
         }
+
         let on_maas: Vec<ClusterSummary> = found.into_iter().filter(is_maas_cluster).collect();
         let pools = join_all(
             on_maas
@@ -173,6 +174,7 @@ async fn fetch_node_pools(
     let Some(config) = config.filter(|_| !is_pending) else {
         return Ok(Vec::new());
     };
+
     let config = palette.cloud_config(&config.uid);
     let pools = config.node_pools().await?.into_iter().map(|pool| {
         let machines = config

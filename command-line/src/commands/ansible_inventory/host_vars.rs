@@ -37,6 +37,7 @@ impl Host<'_> {
         );
         let domain = machine.domain.iter();
         groups.extend(domain.map(|domain| AnsibleGroup::for_domain(&domain.name)));
+
         if let Some(node) = node {
             groups.push(AnsibleGroup::for_cluster(&node.cluster));
             groups.push(AnsibleGroup::for_node_pool(&node.cluster, &node.pool));
@@ -67,6 +68,7 @@ impl Host<'_> {
             "maas_tags": machine.tag_names,
             "maas_zone": machine.zone.as_ref().map(|zone| &zone.name),
         });
+
         match addresses.first() {
             Some(address) => variables["ansible_host"] = json!(address),
             None if machine.status == NodeStatus::Deployed => {
@@ -75,6 +77,7 @@ impl Host<'_> {
             }
             None => {}
         }
+
         let default_user = || match node {
             Some(_) => Some(PALETTE_USER),
             None => default_ssh_user_for_image(&machine.osystem, &machine.distro_series),
@@ -82,6 +85,7 @@ impl Host<'_> {
         if let Some(user) = user.or_else(default_user) {
             variables["ansible_user"] = json!(user);
         }
+
         if let Some(node) = node {
             variables["cluster"] = json!(node.cluster);
             variables["node_pool"] = json!(node.pool);
@@ -124,6 +128,7 @@ fn sort_addresses_most_reachable_first(machine: &Machine) -> Vec<String> {
         .boot_interface
         .as_ref()
         .map(|interface| interface.id);
+
     let links = machine.interface_set.iter().flat_map(|interface| {
         let links = interface.links.iter();
         links.map(move |link| (interface, link))
@@ -148,6 +153,7 @@ fn sort_addresses_most_reachable_first(machine: &Machine) -> Vec<String> {
         })
         .collect();
     ranked.sort();
+
     let mut addresses: Vec<String> = ranked.into_iter().map(|(_, address)| address).collect();
     // An address that MAAS has released after a failed test has no link, so it cannot be ranked.
     for address in pools::addresses_of(machine) {

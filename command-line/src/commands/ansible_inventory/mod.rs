@@ -63,6 +63,7 @@ pub(crate) async fn run(
         let variables = fetch_host_variables(invocation, &arguments, host).await?;
         return print_inventory(invocation, format, variables);
     }
+
     let servers = invocation.resolve_api_config()?;
     let maas = servers.maas_client()?;
     let (list, filter) = (maas.machines(), arguments.selection.to_maas_filter());
@@ -72,10 +73,12 @@ pub(crate) async fn run(
         list.list(&filter),
     )
     .await;
+
     let names = names?;
     arguments
         .selection
         .reject_unknown_filter_values(&names, &clusters)?;
+
     let mut machines = skip_unparsable_machines_and_jinja_hostnames(machines?);
     pool_membership::strip_pool_annotations_from_non_members(&maas, &mut machines).await?;
     let hosts = machines.iter().map(|machine| Host {
@@ -87,6 +90,7 @@ pub(crate) async fn run(
         arguments.selection.matches_cluster_filter(cluster)
     };
     let hosts: Vec<Host> = hosts.filter(is_wanted).collect();
+
     let shared = GroupNamer::new(
         names
             .to_ansible_groups()
@@ -94,6 +98,7 @@ pub(crate) async fn run(
     );
     let namer = HostNamer::new(&machines, arguments.names);
     let user = arguments.user.as_deref();
+
     match invocation.output.format {
         Some(Format::Name) => {
             let names = hosts

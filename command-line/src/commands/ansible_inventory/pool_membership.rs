@@ -17,6 +17,7 @@ pub(super) async fn strip_pool_annotations_from_non_members(
     {
         return Ok(());
     }
+
     let caller = Some(maas.whoami().await?.username);
     let claims = machines
         .iter_mut()
@@ -26,6 +27,7 @@ pub(super) async fn strip_pool_annotations_from_non_members(
     if claims.is_empty() {
         return Ok(());
     }
+
     let known = PoolDriver::new(maas.clone()).list().await?;
     for (name, machine) in claims {
         let members = known.get(&name).map(|pools| &pools.nodes);

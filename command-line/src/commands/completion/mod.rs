@@ -98,6 +98,7 @@ fn complete_last_word(words: &[String]) -> Vec<CompletionCandidate> {
         return Vec::new();
     };
     let profile = matches.get_one::<String>("profile").cloned();
+
     let mut command = match matches.subcommand() {
         Some(("maas", call)) => build_command_with_api_completers::<maas_client::Client>(
             "maas",
@@ -129,16 +130,19 @@ fn complete_last_word(words: &[String]) -> Vec<CompletionCandidate> {
             value_completers::add_command_completers(help::build_cli(), "", &context)
         }
     };
+
     // Nothing can follow an unknown subcommand.
     let read = command.clone().try_get_matches_from(&before);
     if read.is_err_and(|error| error.kind() == ErrorKind::InvalidSubcommand) {
         return Vec::new();
     }
+
     let index = before.len();
     before.push(OsString::from(&current));
     let folder = std::env::current_dir().ok();
     let found = complete(&mut command, before, index, folder.as_deref());
     let mut found = found.unwrap_or_default();
+
     let is_option =
         |found: &CompletionCandidate| found.get_value().as_encoded_bytes().starts_with(b"-");
     // Offer options only after a dash, or if there are no other candidates.
@@ -161,6 +165,7 @@ fn build_command_with_api_completers<A: Api>(
     let words = before.split_off(before.len().saturating_sub(words));
     let (partial, words) = PartialCommand::parse::<A>(name, words);
     before.extend(words);
+
     let calls = api::build_api_command_tree::<A>(name);
     let calls = match partial {
         None => {
@@ -195,6 +200,7 @@ fn build_command_with_api_completers<A: Api>(
             })
         }
     };
+
     help::build_cli().mut_subcommand(name, |_| help::ensure_help_flag(calls))
 }
 

@@ -78,6 +78,7 @@ impl ObjectKind {
                 .filter(|cell| !cell.is_empty());
             cells.take(2).collect::<Vec<_>>().join(", ")
         };
+
         let listed = self.fetch_objects_ignoring_errors(context);
         let named = listed.iter().filter_map(|object| {
             let key = || {
@@ -95,6 +96,7 @@ impl ObjectKind {
             };
             Some(CompletionCandidate::new(name).help(Some(help(object).into())))
         });
+
         let mut named: Vec<CompletionCandidate> = named.collect();
         named.dedup_by(|one, other| one.get_value() == other.get_value());
         named

@@ -87,6 +87,7 @@ impl ValueSource {
                 plain(names.map(|name| format!("env:{name}")).collect()).collect()
             }
         };
+
         candidates.retain(|found| found.get_value().to_string_lossy().starts_with(current));
         candidates
     }
@@ -108,6 +109,7 @@ fn complete_output_format(
             .map(|column| CompletionCandidate::new(format!("{before}{column}")))
             .collect();
     }
+
     let formats = Format::value_variants().iter();
     let formats = formats.filter_map(|format| {
         let value = format.to_possible_value();
@@ -175,6 +177,7 @@ pub(super) fn add_api_argument_completer(
         Type::List(element) => element.required().0,
         kind => kind,
     };
+
     let sources = match (field.name, kind) {
         (_, Type::Choice(choices)) => vec![ValueSource::Choices(choices().values)],
         (_, kind) if !field.of.is_empty() => {
@@ -266,6 +269,7 @@ fn completion_sources_for_argument(command_path: &str, argument: &str) -> Vec<Va
             ApiScope::Palette,
         ))
     };
+
     match (command_path.trim_end(), argument) {
         ("describe" | "kubeconfig", "name") => vec![clusters()],
         ("manifests", "file") => vec![clusters(), ValueSource::Document],

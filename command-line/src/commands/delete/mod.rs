@@ -140,6 +140,7 @@ async fn delete_targets(
                 .await?,
         );
     }
+
     // After a changed plan or an interruption, an earlier attempt may have deleted some of the targets.
     let is_resumed = !is_single && (is_repeat || arguments.plan.has_plan_file());
     let skips_missing = arguments.ignore_not_found || is_resumed;
@@ -158,6 +159,7 @@ async fn delete_targets(
             .iter()
             .map(|it| it.as_ref()?.as_ref().ok()?.agreement.clone()),
     );
+
     if !is_single
         && arguments.force.is_none()
         && let Err(refusals) =

@@ -36,6 +36,7 @@ pub(super) async fn reject_unresolved_targets(
             _ => None,
         });
     }
+
     let ((culprit, _), cause) = found
         .iter()
         .zip(&errors)
@@ -44,6 +45,7 @@ pub(super) async fn reject_unresolved_targets(
         true => "correct that name, or add `--ignore-not-found` to skip it",
         false => "fix that error, or remove that target from the command",
     };
+
     let failures = found.iter().zip(errors).map(|((resource, _), error)| {
         to_document_result(
             resource,
@@ -89,6 +91,7 @@ impl DeleteArguments {
         }
         let operands = &self.name[usize::from(kind.is_some())..];
         let requested = read_requested_deletions(kind, operands, &self.filename_args)?;
+
         let given = [
             (
                 "--before-release",
@@ -124,6 +127,7 @@ impl DeleteArguments {
         if has_backend || target.document.is_some() {
             return error;
         }
+
         let name = &target.name;
         let exists = async |kind: DocumentKind| {
             let servers = invocation.resolve_api_config()?;
@@ -143,6 +147,7 @@ impl DeleteArguments {
                 DocumentKind::Cluster => servers.palette_driver()?.place_of(name).await.map(drop),
             }
         };
+
         let own = DocumentKind::from(target.kind);
         for kind in [
             DocumentKind::Pools,
@@ -153,6 +158,7 @@ impl DeleteArguments {
             if kind == own || exists(kind).await.is_err() {
                 continue;
             }
+
             let (is, is_not) = (kind.noun_phrase(), own.noun_phrase());
             let delete = command!("delete", kind.word(), name);
             return Error::invalid_input(format!(
@@ -186,6 +192,7 @@ impl DeleteArguments {
             }
             kind => kind,
         };
+
         let mut profile = None;
         let status =
             async |driver: &AnyDriver| fetch_status(driver, &name, document.as_ref()).await;
@@ -250,6 +257,7 @@ impl DeleteArguments {
                 }
             },
         };
+
         let hooks = HookArgs {
             before_release: self.before_release.clone(),
             after_deploy: None,

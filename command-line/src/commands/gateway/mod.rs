@@ -114,6 +114,7 @@ pub(crate) async fn print_gateway_status(
 ) -> Result<(), ExitReason> {
     let palette = invocation.resolve_api_config()?.palette_client()?.tenant();
     let gateways = async || palette.gateways().list().await?.complete();
+
     if watch {
         let lines = async || {
             Ok(gateways()
@@ -124,6 +125,7 @@ pub(crate) async fn print_gateway_status(
         };
         return watch_list_until_stdout_closes(invocation, palette.clock(), lines).await;
     }
+
     let gateways = gateways().await?;
     if gateways.is_empty() && is_human_readable_format(invocation) {
         log!(
@@ -132,6 +134,7 @@ pub(crate) async fn print_gateway_status(
         );
         return Ok(());
     }
+
     let columns = "NAME:.metadata.name,STATE:.status.state,CONNECTED:.status.is_active,READY:.status.is_ready,UID:.metadata.uid,UPGRADE:.upgrade";
     let mut rows = Vec::new();
     for gateway in &gateways {
@@ -182,6 +185,7 @@ async fn upgrade_gateway(
         log!("Gateway \"{name}\" is up to date.");
         return Ok(());
     }
+
     log!("Available updates for gateway \"{name}\":");
     if dry_run {
         return invocation.output.print_lines(updates.into_iter());
@@ -189,10 +193,12 @@ async fn upgrade_gateway(
     for line in &updates {
         log!("  {line}");
     }
+
     if !yes {
         prompt_for_confirmation("Upgrade the gateway? Palette may replace the gateway's nodes.")
             .await?;
     }
+
     handle.apply_updates().await?;
     invocation.set_interrupt_message_callback(|| {
         Some("Palette continues the upgrade in the background".to_owned())

@@ -18,6 +18,7 @@ pub(crate) async fn prompt_for_wizard_answer(question: GatewayQuestion) -> Resul
     for problem in &question.problems {
         log_lines!("{}", problem.report());
     }
+
     let is_numbered = can_select_choice_by_number(&question);
     for (number, choice) in (1..).zip(&question.choices) {
         let marker = if is_numbered {
@@ -31,6 +32,7 @@ pub(crate) async fn prompt_for_wizard_answer(question: GatewayQuestion) -> Resul
             choice.detail
         );
     }
+
     let prompt = format!(
         "[{}] > ",
         escape_control_chars(&format_value_as_user_input(&question.proposal))
@@ -64,6 +66,7 @@ fn parse_wizard_answer(question: &GatewayQuestion, answer: &str) -> Reply {
         "" => return Reply::Answer(question.proposal.clone()),
         _ => {}
     }
+
     let chosen = |word: &str| {
         let place = word
             .parse::<usize>()
@@ -78,6 +81,7 @@ fn parse_wizard_answer(question: &GatewayQuestion, answer: &str) -> Reply {
         };
         choice.map_or_else(|| json!(word), |choice| choice.value.clone())
     };
+
     Reply::Answer(match question.kind {
         AnswerKind::YesNo => match &*answer.to_lowercase() {
             "y" | "yes" => json!(true),

@@ -51,11 +51,13 @@ pub(super) async fn run(
     let servers = invocation.resolve_api_config()?;
     let existing = fetch_names_in_use(&servers, DocumentKind::Pools, name.unwrap_or("lab")).await?;
     let name = choose_unused_name(DocumentKind::Pools, name, "lab", &existing)?;
+
     let (machines, warnings) =
         Box::pin(adoptable_machines(&adoption_driver(&servers)?, selection)).await?;
     for warning in warnings {
         log_lines!("{}", warning.report());
     }
+
     let groups = group_machines(&machines);
     if groups.is_empty() {
         let error = Error::new(
@@ -69,6 +71,7 @@ pub(super) async fn run(
             ))
             .into());
     }
+
     let pools = Vec::from_iter(pool_names(&groups, selection).into_iter().zip(&groups));
     let mut text = format!("{HEADER}name: {}\n\npools:\n", quote_yaml(&name));
     text.extend(
@@ -78,6 +81,7 @@ pub(super) async fn run(
     );
     validate_document_name(&text)?;
     write_new_file(invocation, file, &text)?;
+
     let file = file.display().to_string();
     let file = if file == "-" {
         log!("Save and review the document, then adopt the machines:");
@@ -146,6 +150,7 @@ fn pool_names(groups: &BTreeMap<Group, Vec<&Machine>>, selection: &AdoptOptions)
                 .any(|it| it.series != group.series)
                 .then_some(&*group.series),
         ];
+
         let words = parts
             .into_iter()
             .flatten()
@@ -158,6 +163,7 @@ fn pool_names(groups: &BTreeMap<Group, Vec<&Machine>>, selection: &AdoptOptions)
         }
         name.truncate(MAX_POOL_NAME);
         let name = name.trim_end_matches('-');
+
         let mut candidates = std::iter::once(name.to_owned())
             .chain((2..=groups.len()).map(|number| format!("{name}-{number}")));
         names.extend(candidates.find(|it| !names.contains(it)));
@@ -184,6 +190,7 @@ fn render_pool(
             one_line(&Vec::from_iter(machines.iter().map(|it| &*it.hostname)).join(", "))
         )
     }));
+
     lines.extend([
         format!("  - name: {}", quote_yaml(name)),
         format!("    size: {}", machines.len()),
@@ -205,12 +212,14 @@ fn render_pool(
         )
     }));
     lines.extend(hardware_minimums(machines));
+
     lines.push("    # The image that the machines run. Changing it replaces them.".to_owned());
     lines.push(format!(
         "    image: {}",
         quote_yaml(&format!("{}/{}", group.os, group.series))
     ));
     lines.extend(group.in_memory.then(|| "    in_memory: true".to_owned()));
+
     format!(
         "{}\n{USER_DATA_HELP}{}",
         lines.join("\n"),
@@ -234,6 +243,7 @@ fn hardware_minimums(machines: &[&Machine]) -> Vec<String> {
         ("min_memory_mib", values(|it| it.memory)),
         ("min_disk_gb", values(boot_disk_gb)),
     ];
+
     let mut lines = Vec::new();
     for (field, values) in fields {
         if let Some((least, most)) = values.first().zip(values.last()) {
@@ -244,6 +254,7 @@ fn hardware_minimums(machines: &[&Machine]) -> Vec<String> {
             lines.push(format!("      {field}: {least}{range}"));
         }
     }
+
     let architectures = BTreeSet::from_iter(machines.iter().map(|it| &it.architecture));
     if let [arch] = *Vec::from_iter(architectures)
         && !arch.is_empty()
@@ -282,6 +293,7 @@ fn describe_data_disks(machines: &[&Machine]) -> String {
             );
         }
     }
+
     match names.is_empty() {
         true => comment,
         false => format!(

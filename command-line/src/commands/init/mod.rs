@@ -33,6 +33,7 @@ pub(crate) async fn run(
     };
     let file = arguments.write.unwrap_or_else(|| PathBuf::from(file));
     let given = arguments.name.as_deref();
+
     if arguments.from_deployed {
         if arguments.kind != DocumentKind::Pools {
             let error = Error::invalid_input("`--from-deployed` applies only to `init pools`");
@@ -46,6 +47,7 @@ pub(crate) async fn run(
         return from_deployed::run(invocation, given, &file, &arguments.filters.into_options())
             .await;
     }
+
     let wanted = given.unwrap_or(name);
     let known = match invocation.resolve_api_config() {
         Ok(servers) => {
@@ -82,11 +84,13 @@ pub(crate) async fn run(
             Default::default()
         }
     };
+
     let (mut values, existing) = known;
     let name = choose_unused_name(arguments.kind, given, name, &existing)?;
     values.insert("name", vec![name]);
     let text = render_template(template, &values);
     validate_document_name(&text)?;
+
     write_new_file(invocation, &file, &text)?;
     if file.as_os_str() != "-" {
         log!(
@@ -141,6 +145,7 @@ async fn fetch_template_values(
     if kind == DocumentKind::Profile {
         return palette_values::fetch_pack_versions(&servers.palette_client()?).await;
     }
+
     let maas = servers.maas_client()?;
     let images = BootResourceFilter::new();
     let (zones, pools, domains, subnets, images, keys) = tokio::try_join!(
@@ -151,6 +156,7 @@ async fn fetch_template_values(
         async { maas.boot_resources().list(&images).await?.complete() },
         async { maas.ssh_keys().list().await?.complete() },
     )?;
+
     let mut domains = domains;
     domains.sort_by_key(|domain| !domain.is_default);
     let mut subnets = subnets;
@@ -160,6 +166,7 @@ async fn fetch_template_values(
     images.sort_unstable_by_key(|image| (image.starts_with("ubuntu/"), image.clone()));
     images.reverse();
     images.dedup();
+
     let mut values = TemplateValues::from([
         ("zone", zones.into_iter().map(|zone| zone.name).collect()),
         ("pool", pools.into_iter().map(|pool| pool.name).collect()),
@@ -186,6 +193,7 @@ async fn fetch_template_values(
             ],
         ),
     ]);
+
     if kind != DocumentKind::Pools && servers.has_palette_url() {
         values.extend(
             palette_values::fetch_cluster_values(

@@ -45,6 +45,7 @@ pub(super) async fn fetch_cluster_values(
         },
         async { palette.tenant().gateways().list().await?.complete() },
     )?;
+
     let mut profiles = Vec::from_iter(profiles.into_iter().map(|it| it.metadata.name));
     profiles.dedup();
 
@@ -64,6 +65,7 @@ pub(super) async fn fetch_cluster_values(
             account_of(it).is_none(),
         )
     });
+
     let existing = gateways
         .first()
         .and_then(account_of)
@@ -72,6 +74,7 @@ pub(super) async fn fetch_cluster_values(
         std::iter::once("maas".to_owned()).chain((2..).map(|number| format!("maas-{number}")));
     let account = existing
         .or_else(|| new_names.find(|name| accounts.iter().all(|it| it.metadata.name != *name)));
+
     Ok(TemplateValues::from([
         ("profile", profiles),
         ("account", Vec::from_iter(account)),

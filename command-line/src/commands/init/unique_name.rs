@@ -24,6 +24,7 @@ pub(crate) async fn fetch_names_in_use(
     if !servers.has_palette_url() {
         return Ok(ExistingNames::new());
     }
+
     let palette = servers.palette_client()?;
     if kind == DocumentKind::Profile {
         let profiles = palette
@@ -41,6 +42,7 @@ pub(crate) async fn fetch_names_in_use(
             })
             .collect());
     }
+
     let filter = ClusterFilter::new().name_contains(name);
     let clusters = palette.clusters().list(&filter).collect_all().await?;
     let clusters = clusters.complete()?.into_iter().map(|cluster| {
@@ -55,11 +57,13 @@ pub(crate) async fn fetch_names_in_use(
         let description = format!("cluster \"{name}\" already exists{project}");
         (name, description)
     });
+
     let gateways = palette.tenant().gateways().list().await?.complete()?;
     let gateways = gateways.into_iter().map(|Gateway { metadata, .. }| {
         let description = format!("gateway \"{}\" already exists", metadata.name);
         (metadata.name, description)
     });
+
     Ok(clusters.chain(gateways).collect())
 }
 
@@ -102,6 +106,7 @@ pub(crate) fn choose_unused_name(
     let Some(description) = existing.get(name) else {
         return Ok(name.to_owned());
     };
+
     let mut others = (2..).map(|number| format!("{name}-{number}"));
     let free = others.find(|other| !existing.contains_key(other));
     let free = free.unwrap_or_default();

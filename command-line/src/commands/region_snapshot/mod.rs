@@ -66,6 +66,7 @@ pub(crate) async fn run(invocation: &Invocation, command: TwinCommand) -> Result
             .with_hint("remove the file, or pass another path")
             .into());
     }
+
     let maas = invocation.resolve_api_config()?.maas_client()?;
     let mut region = SavedRegion::default();
     for path in LIST_ENDPOINTS {
@@ -84,12 +85,14 @@ pub(crate) async fn run(invocation: &Invocation, command: TwinCommand) -> Result
         }
         region.insert(path, objects.into_iter().map(SavedObject::from).collect());
     }
+
     let machines = fetch_machines(&maas, &region).await?;
     let count = machines.len();
     region.insert("machines/", machines);
     if anonymous {
         region = anonymize::anonymize(&region);
     }
+
     write_new_file(invocation, &file, &region.write())?;
     let machines = if count == 1 { "machine" } else { "machines" };
     log!(
@@ -148,6 +151,7 @@ async fn fetch_machines(maas: &Client, region: &SavedRegion) -> Result<Vec<Saved
         });
         names.collect::<Vec<_>>()
     };
+
     let mut found = BTreeMap::new();
     for zone in names("zones/") {
         for pool in names("resourcepools/") {

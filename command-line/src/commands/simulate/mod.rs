@@ -100,6 +100,7 @@ pub(crate) async fn run(
     if arguments.background {
         return start_in_background(invocation, &arguments).await;
     }
+
     let started = start_simulator(&arguments).await;
     if let Some(file) = &arguments.answer {
         let startup: StartupResult = match &started {
@@ -117,11 +118,13 @@ pub(crate) async fn run(
             ))
         })?;
     }
+
     let (testbed, variables) = started?;
     let comment = "To stop the simulator, press Ctrl-C or run `palette-maas simulate --stop`";
     invocation
         .output
         .print_text(&format_shell_exports(arguments.shell, &variables, comment))?;
+
     testbed.asked_to_stop().await;
     testbed.stop().await;
     Ok(())
@@ -192,10 +195,12 @@ async fn start_in_background(
         .with_hint("remove `--background`")
         .into());
     };
+
     let failed =
         |reason: String| Error::invalid_input(format!("cannot start the simulator: {reason}"));
     let folder = tempfile::tempdir().map_err(|error| failed(error.to_string()))?;
     let file = folder.path().join("answer.json");
+
     let numbers = [
         format!("--speed={}", arguments.speed),
         format!("--port={}", arguments.port),
@@ -209,6 +214,7 @@ async fn start_in_background(
     if let Some(like) = &arguments.like {
         words.extend(["--like".into(), like.into()]);
     }
+
     let mut simulator =
         BackgroundProcess::new(program, &words).map_err(|error| failed(error.to_string()))?;
     let startup: StartupResult = loop {
@@ -224,6 +230,7 @@ async fn start_in_background(
         false => failed(reason).with_hint(hint),
     })?;
     simulator.detach();
+
     let comment = "To stop the simulator, run `palette-maas simulate --stop`";
     invocation
         .output
