@@ -200,6 +200,7 @@ impl PreparedCall {
         // Sending fails only if the caller is gone.
         let post = move |job| drop(to_caller.send(CallerMessage::Job(job)));
         self.progress.set_job_sender(Arc::new(post));
+
         let (future, interrupt) = (self.future, self.interrupt);
         let run = |job: CallerJob| match job(py)? {
             None => Ok(()),
@@ -211,11 +212,13 @@ impl PreparedCall {
                 .err()
                 .unwrap_or(error)
         };
+
         let task = runtime()?.spawn(async move {
             let ended = catch_panic(future).await;
             drop(sender.send(CallerMessage::Ended(ended)));
         });
         let _task = AbortOnDrop(task.abort_handle());
+
         loop {
             let message = py.detach(|| {
                 messages
@@ -352,6 +355,7 @@ impl AwaitedCall {
         else {
             return Err(PyRuntimeError::new_err("the call has already started"));
         };
+
         let post: Arc<PostJobFn> = Arc::new(move |job| {
             enter_python(|py| {
                 // The event loop may be closed.
@@ -360,6 +364,7 @@ impl AwaitedCall {
             });
         });
         prepared.progress.set_job_sender(Arc::clone(&post));
+
         let future = prepared.future;
         let _ = self.interrupt.set(prepared.interrupt);
         let task = runtime()?.spawn(async move {

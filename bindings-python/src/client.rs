@@ -136,6 +136,7 @@ impl Client {
                 interrupted::<palette_client::Client>(&called, changes)
             }
         };
+
         let logger = match server {
             ApiClient::Maas(_) => "palette_maas.maas",
             ApiClient::Palette(_) => "palette_maas.palette",
@@ -146,6 +147,7 @@ impl Client {
         });
         let call = PreparedCall::with_logging(py, logger, progress, call)?
             .with_change_tracking(changes, interrupted);
+
         if self.awaited {
             call.into_coroutine(py)
         } else {
@@ -326,6 +328,7 @@ impl Client {
             .map(|name| extract_string("project", name))
             .transpose()?;
         let (settings, clock) = self::parse_settings(settings, clock, server.is_none())?;
+
         let client = || {
             let mut builder = match server {
                 Some((url, Some(key))) => palette_client::Client::builder(url).api_key(key),
@@ -341,6 +344,7 @@ impl Client {
             }
             build!(builder, settings, clock)
         };
+
         let client = client().map_err(|error| to_py_err(&error))?;
         Ok(Self::open(ApiClient::Palette(client), awaited))
     }
@@ -362,6 +366,7 @@ impl Client {
         on_progress: Option<Bound<'_, PyAny>>,
     ) -> PyResult<Py<PyAny>> {
         let mut given = CallArgs::from(self::kwargs_to_json(arguments)?);
+
         let progress = ProgressChannel::default();
         if let Some(callback) = on_progress {
             if !callback.is_callable() {
@@ -376,11 +381,13 @@ impl Client {
                     "`on_progress` is a coroutine function, which requires an `AsyncClient`",
                 )));
             }
+
             let (progress, callback) = (progress.clone(), Arc::new(callback.unbind()));
             given.progress = Some(Arc::new(move |look| {
                 progress.report_wait_progress(&callback, look);
             }));
         }
+
         let server = self.api_client_with_timeout(timeout)?;
         let kind = with_client!(&server, client => response_type(client, &name))
             .map_err(|error| to_py_err(&error))?;
@@ -444,6 +451,7 @@ impl Client {
         let server = slf.get().api_client_with_timeout(timeout)?;
         let kind = with_client!(&server, client => response_type(client, &name))
             .map_err(|error| to_py_err(&error))?;
+
         let pager_server = server.clone();
         let pager = move |page| {
             let (server, name, mut given) = (pager_server.clone(), name.clone(), given.clone());
@@ -469,6 +477,7 @@ impl Client {
                 }
             }
         };
+
         Ok(Pages::new(
             slf.clone().unbind(),
             server,
@@ -490,12 +499,14 @@ impl Client {
             extract_string("method", method)?,
             extract_string("path", path)?,
         );
+
         let Value::Object(mut content) = python_to_json(content, "")? else {
             return Err(to_py_err(&Error::invalid_input(
                 "arguments must be passed by keyword",
             )));
         };
         content.retain(|_, value| !value.is_null());
+
         let server = self.api_client_with_timeout(timeout)?;
         let method = Method::from_bytes(method.as_bytes()).map_err(|_| {
             to_py_err(
@@ -503,6 +514,7 @@ impl Client {
                     .with_operation("call"),
             )
         })?;
+
         let named = |error: Error| error.with_operation("call");
         match server.clone() {
             ApiClient::Maas(client) => {
@@ -510,6 +522,7 @@ impl Client {
                     let content: AnyCall =
                         sdk_transport::input::from_value("", &content.into(), Quoting::Never)?;
                     let (query, body) = content.into_parts()?;
+
                     let log = sdk_transport::ResponseLog::default();
                     let client = client
                         .with_response_log(log.clone())
@@ -529,6 +542,7 @@ impl Client {
                         .iter()
                         .map(|(name, value)| (&**name, &**value))
                         .collect();
+
                     let client = client.with_change_log(changes);
                     client.call(method, &path, &query, content.body).await
                 };

@@ -90,9 +90,11 @@ fn convert_to_json(
         };
         to_py_err(&Error::invalid_input(format!("{place}{what}")))
     };
+
     if depth > MAX_DEPTH {
         return Err(refuse("the value is nested too deeply or contains itself"));
     }
+
     if value.is_none() {
         return Ok(Value::Null);
     }
@@ -113,12 +115,14 @@ fn convert_to_json(
     if let Ok(bytes) = value.cast::<PyByteArray>() {
         return Ok(bytes_to_base64_json(&bytes.to_vec()));
     }
+
     if let Ok(found) = value.cast::<Model>() {
         return model(found.get());
     }
     if let Ok(secret) = value.cast::<Secret>() {
         return convert_to_json(secret.get().value(value.py()), place, depth + 1, model);
     }
+
     if let Ok(mapping) = value.cast::<PyMapping>() {
         let mut object = Map::new();
         for pair in mapping.items()? {
@@ -132,6 +136,7 @@ fn convert_to_json(
                     type_name(&name)
                 )));
             };
+
             let within = if place.is_empty() {
                 name.clone()
             } else {
@@ -142,6 +147,7 @@ fn convert_to_json(
         }
         return Ok(object.into());
     }
+
     // Accept any iterable, such as a list, set or generator.
     if let Ok(elements) = value.try_iter() {
         let mut list = Vec::new();
@@ -151,6 +157,7 @@ fn convert_to_json(
         }
         return Ok(list.into());
     }
+
     if value.cast::<PyDateTime>().is_ok() {
         return Ok(value.call_method0("isoformat")?.extract::<String>()?.into());
     }
@@ -161,6 +168,7 @@ fn convert_to_json(
     if value.hasattr("__fspath__")? {
         return convert_to_json(&value.call_method0("__fspath__")?, place, depth + 1, model);
     }
+
     // This includes other numeric types, such as NumPy's.
     if let Ok(number) = value.extract::<i64>() {
         return Ok(number.into());

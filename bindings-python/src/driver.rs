@@ -110,6 +110,7 @@ impl Driver {
         key: Option<String>,
     ) -> PyResult<Self> {
         let watch: WatchOptions = from_python("", watch, Quoting::Plain)?;
+
         let palette = palette.map(Client::api_client).transpose()?;
         let (maas, palette) = match (maas.api_client()?, palette) {
             (ApiClient::Maas(maas), None) => {
@@ -131,6 +132,7 @@ impl Driver {
                 "expected a MAAS client and a Palette client, in this order",
             )));
         };
+
         let driver = lifecycle_driver::Driver::new(maas, palette).watch(watch);
         let driver = match (endpoint, key) {
             (Some(endpoint), Some(key)) => driver.account_credentials(endpoint, key),

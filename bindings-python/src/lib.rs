@@ -42,8 +42,10 @@ fn _native(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.add("__version__", env!("CARGO_PKG_VERSION"))?;
     module.add("ANY", data::Unsaid("ANY"))?;
     module.add("KEEP", data::Unsaid("KEEP"))?;
+
     lifecycle::register(module)?;
     testbed::register(module)?;
+
     module.add_class::<client::Client>()?;
     module.add_class::<pages::Pages>()?;
     module.add_class::<model::Model>()?;
@@ -55,6 +57,7 @@ fn _native(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.add_class::<response::ResponseMeta>()?;
     module.add_class::<driver::Driver>()?;
     module.add_class::<driver::Operation>()?;
+
     module.add_function(wrap_pyfunction!(run_command, module)?)?;
     module.add_function(wrap_pyfunction!(driver::document_text, module)?)?;
     module.add_function(wrap_pyfunction!(driver::read_document, module)?)?;
@@ -63,9 +66,11 @@ fn _native(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.add_function(wrap_pyfunction!(driver::in_words, module)?)?;
     module.add_function(wrap_pyfunction!(error::unknown, module)?)?;
     module.add_function(wrap_pyfunction!(model::node_pool_options, module)?)?;
+
     let end_visits = wrap_pyfunction!(runtime::end_visits, module)?;
     let at_exit = module.py().import("atexit")?;
     at_exit.call_method1("register", (end_visits,))?;
+
     // The Python modules define the public names.
     module.dict().del_item("__all__")
 }

@@ -41,6 +41,7 @@ pub(crate) fn forward_traces<T: Send + 'static>(
     {
         return Ok(call);
     }
+
     let logger = Arc::new(logger.unbind());
     let progress = progress.clone();
     let dispatch = record::tell(move |record| {

@@ -340,6 +340,7 @@ impl Model {
                 .map_err(|error| to_py_err(&error))?;
             return JsonSlice::from(value.into_boxed_str()).to_python_object(py, &property.kind);
         };
+
         let read = || {
             self.field_json(index)?
                 .to_python_object(py, &known[index].kind)
@@ -347,6 +348,7 @@ impl Model {
         if !should_cache(&known[index].kind) {
             return read();
         }
+
         let value = match self.cached_field(py, index) {
             Some(cached) => cached,
             None => {
@@ -356,6 +358,7 @@ impl Model {
                 value
             }
         };
+
         // Return a copy, so that the caller cannot modify the cached list.
         match value.cast::<PyList>() {
             Ok(list) => Ok(list.get_slice(0, list.len()).into_any()),

@@ -84,6 +84,7 @@ fn start(py: Python<'_>, options: Option<&Bound<'_, PyDict>>) -> PyResult<Testbe
         None => None,
     };
     let start: Start = from_python("", options, Quoting::Never)?;
+
     let mut builder = testbed::Testbed::builder()
         .speed(start.speed)
         .seed(start.seed)
@@ -97,6 +98,7 @@ fn start(py: Python<'_>, options: Option<&Bound<'_, PyDict>>) -> PyResult<Testbe
     if start.tls {
         builder = builder.tls();
     }
+
     let runtime = runtime()?;
     let running = py
         .detach(|| runtime.block_on(builder.start()))
