@@ -251,6 +251,7 @@ where
         tell,
         elements: handle.elements.clone(),
     };
+
     env.spawn_future(async move {
         let call = async move {
             tokio::select! {
@@ -260,6 +261,7 @@ where
                 answer = operation(context) => answer,
             }
         };
+
         let call = warning::heard(move |message| warnings.send_message("warning", &message), call);
         let call = suggestion::scope(render_suggestion, call);
         let answer = match records {

@@ -203,8 +203,10 @@ fn build_client(
         (Some(_), None) => return Err(Error::invalid_input("`apiKey` is missing")),
         (None, Some(_)) => return Err(Error::invalid_input("`url` is missing")),
     };
+
     let clock = testbed.map(NativeTestbed::client_clock).transpose()?;
     let mut known = vec!["url", "apiKey", "clock"];
+
     macro_rules! build {
         ($builder:expr) => {{
             let builder = $builder.language("node");
@@ -221,6 +223,7 @@ fn build_client(
             .build()?
         }};
     }
+
     Ok(if api == "maas" {
         use maas_client::{Client as Maas, ClientBuilder};
         Client::Maas(build!(match given {
@@ -240,6 +243,7 @@ fn build_client(
             Some(project) => builder.project(project),
             None => builder,
         };
+
         // The simulator needs no rate limit.
         let is_simulated = clock.is_some();
         Client::Palette(build!(if is_simulated {
@@ -268,11 +272,13 @@ async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Json
     } else if let Some(timeout) = settings::parse_call_timeout(&context.options)? {
         client = map_client!(client, client => client.with_timeout(timeout));
     }
+
     let log = ResponseLog::default();
     let is_raw_call = name == "Client.call";
     if is_raw_call || context.wanted.heads.is_some() {
         client = map_client!(client, client => client.with_response_log(log.clone()));
     }
+
     let answer = if is_raw_call {
         let arguments = arguments.into_iter();
         let arguments = arguments
@@ -291,6 +297,7 @@ async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Json
                     .definition
             }
         };
+
         settings::convert_durations_to_seconds(definition, &mut arguments)?;
         let mut given = CallArgs::from(arguments);
         given.page.clone_from(&context.wanted.page);
@@ -298,12 +305,14 @@ async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Json
             let tell = context.tell.clone();
             given.progress = Some(Arc::new(move |look| tell.send_message("progress", look)));
         }
+
         let response = match client {
             Client::Maas(client) => definition::invoke(client, name, given).await,
             Client::Palette(client) => definition::invoke(client, name, given).await,
         };
         response.and_then(|response| response_to_json(response, context))
     };
+
     let heads = context.wanted.heads.map(|_| log.all());
     for head in heads.into_iter().flatten() {
         context.tell.send_message(

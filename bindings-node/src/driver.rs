@@ -246,6 +246,7 @@ impl NativeOperation {
             move |context| async move {
                 let (mut operation, environment) = prepared
                     .ok_or_else(|| Error::invalid_input("the operation has already started"))?;
+
                 let forward_events = async {
                     while let Some(item) = operation.next().await {
                         match item {

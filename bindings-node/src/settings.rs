@@ -144,11 +144,13 @@ pub(crate) fn convert_durations_to_seconds(
         if let Some(misspelt) = given.keys().find(is_misspelt) {
             return Err(input::unknown(misspelt, &[in_milliseconds.as_str()]));
         }
+
         let refused = |what: String| {
             Error::invalid_input(what)
                 .with_hint(format!("use `{in_milliseconds}`, which is in milliseconds"))
                 .with_operation(definition.name)
         };
+
         let seconds = given.get(*name).and_then(Value::as_f64);
         if let Some(time) = given.remove(&in_milliseconds) {
             if given.contains_key(*name) {

@@ -138,6 +138,7 @@ impl NativeTestbed {
         let operate = move |context: CallContext| async move {
             settings::parse_call_timeout(&context.options)?;
             let mut running = running.lock().await;
+
             if operation == "start" {
                 let options: StartOptions = context.parse_arguments()?;
                 let testbed =
@@ -158,12 +159,14 @@ impl NativeTestbed {
                 *running = Some(testbed);
                 return to_json_result(&urls);
             }
+
             if operation == "stop" {
                 if let Some(testbed) = running.take() {
                     testbed.stop().await;
                 }
                 return to_json_result(&());
             }
+
             let testbed = running.as_ref().ok_or_else(not_running_error)?;
             match operation.as_str() {
                 "clock.advance" => {
@@ -255,6 +258,7 @@ impl NativeTestbed {
                 _ => Err(unknown_operation_error(&operation)),
             }
         };
+
         spawn_call(env, arguments, options, handle, listener, operate)
     }
 
