@@ -16,6 +16,7 @@ pub(crate) fn parse_api_base_url(text: &str) -> Result<Url, Error> {
         .filter(|segment| !segment.is_empty())
         .map(str::to_owned)
         .collect();
+
     let after_maas = |name: &str| {
         segments
             .windows(2)
@@ -45,6 +46,7 @@ pub(crate) fn parse_api_base_url(text: &str) -> Result<Url, Error> {
     } else if let Some(position) = after_maas("r").or_else(|| after_maas("l")) {
         segments.truncate(position);
     }
+
     if segments.is_empty() {
         segments.push("MAAS".to_owned());
     }

@@ -135,6 +135,7 @@ impl Client {
             .with("password", password.expose())
             .with("consumer", name.unwrap_or("palette-maas"));
         let answer = self.send_login_request(form).await;
+
         let explained = |error: Error| {
             let error = error.with_operation("api_key.log_in");
             match error.status() {
@@ -148,6 +149,7 @@ impl Client {
         };
         let token: BTreeMap<String, String> =
             serde_json::from_slice(&answer.map_err(explained)?).unwrap_or_default();
+
         let key = format_api_key(&token).ok_or_else(|| {
             Error::decode("the MAAS response does not contain a complete API key")
                 .with_operation("api_key.log_in")

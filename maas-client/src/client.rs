@@ -269,12 +269,14 @@ impl Client {
                 "the call has no HTTP request defined",
             ));
         };
+
         let limits =
             definition.limits(|name| given.values().get(name).is_some_and(|v| !v.is_null()));
         let several = version::find_multi_value_filter(definition, given.values());
         let Some(mut request) = definition.request(operation, given)? else {
             return Ok(None);
         };
+
         if (!limits.is_empty() || several.is_some())
             && let Some(server) = self.known_version().await
         {
@@ -287,6 +289,7 @@ impl Client {
                 .map_err(|error| error.with_operation(definition.name))?;
             version::warn_of_upcoming_removal(definition.name, &limits, server);
         }
+
         for secret in request.secrets.drain(..) {
             self.http.learn_secret(&secret);
         }
@@ -294,6 +297,7 @@ impl Client {
             Some(secret) => self.http.knowing(secret.expose()),
             None => self.http.clone(),
         };
+
         let call = request::build_call(&self.base, definition, operation, request)?;
         Ok(Some((http, call)))
     }
@@ -386,6 +390,7 @@ impl Client {
             }
             Err(error) => return Err(error),
         };
+
         let body = match (answer, operation.already) {
             // A delete call returns whether the object existed.
             (Ok(_), _) if operation.method == "DELETE" => Bytes::from_static(b"true"),
@@ -408,6 +413,7 @@ impl Client {
             // Register the secrets for redaction, because a later error may quote them.
             self.register_response_secrets(&serde_json::from_slice(&body).unwrap_or_default());
         }
+
         let selected = match operation.answer {
             Some(selected) => part(&body, selected).map(|part| part.unwrap_or(b"null")),
             None => Ok(&body[..]),
@@ -749,10 +755,12 @@ impl ClientBuilder {
                 .filter(|value| !value.trim().is_empty())
                 .map(|value| (name, value))
         };
+
         // An empty `MAAS_URL` was probably meant to select another server, so do not fall back to `MAAS_API_URL`.
         let second = || read("MAAS_API_URL").filter(|_| lookup("MAAS_URL").is_none());
         let url = read("MAAS_URL").or_else(second);
         let key = read("MAAS_API_KEY");
+
         let missing: Vec<_> = [("MAAS_URL", url.is_none()), ("MAAS_API_KEY", key.is_none())]
             .into_iter()
             .filter_map(|(name, missing)| missing.then_some(name))
@@ -764,6 +772,7 @@ impl ClientBuilder {
                 missing.join(" and ")
             )));
         };
+
         let named = |name: &str, error: Error| {
             let message = format!("{name}: {}", error.message());
             let renamed = Error::invalid_input(message);
@@ -774,6 +783,7 @@ impl ClientBuilder {
         };
         let base = parse_api_base_url(&url).map_err(|error| named(url_name, error))?;
         let key = key.parse().map_err(|error| named(key_name, error))?;
+
         let builder = Client::builder(url).api_key(key);
         Ok(match sdk_transport::simulated_clock(&base, lookup)? {
             Some(clock) => builder.clock(clock),

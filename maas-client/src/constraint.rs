@@ -146,6 +146,7 @@ fn format_interface(value: &Value) -> Result<String, String> {
         "tag",
         "link_speed",
     ];
+
     for name in fields {
         let text = match &value[name] {
             Value::Null => continue,
@@ -158,6 +159,7 @@ fn format_interface(value: &Value) -> Result<String, String> {
         }
         conditions.push(format!("{name}={text}"));
     }
+
     if conditions.is_empty() {
         return Err(format!("has no constraints for interface \"{label}\""));
     }
@@ -252,6 +254,7 @@ impl FromStr for InterfaceConstraint {
             .map(|pair| pair.split_once('='))
             .collect::<Option<BTreeMap<_, _>>>()
             .ok_or_else(wrong)?;
+
         let mut take = |name: &str| pairs.remove(name).map(str::to_owned);
         let number = |text: Option<String>| text.map(|text| text.parse()).transpose();
         let interface = Self {
@@ -269,6 +272,7 @@ impl FromStr for InterfaceConstraint {
             min_link_speed: number(take("link_speed")).map_err(|_| wrong())?,
             ..Self::default()
         };
+
         match pairs.keys().next() {
             None => Ok(interface),
             Some(name) => Err(wrong().with_hint(format!("remove the unknown key `{name}`"))),

@@ -18,6 +18,7 @@ pub(crate) fn classify(call: &Call, response: &Response<Bytes>) -> Failure {
     let body = ErrorBody::from_response(response);
     let status = response.status();
     let has_retry_after = response.headers().contains_key(header::RETRY_AFTER);
+
     match status.as_u16() {
         400 => classify_bad_request(&body),
         401 => classify_unauthorized(&body),
@@ -158,6 +159,7 @@ impl ErrorBody {
                 }
             }
         };
+
         let mut failure = Failure::new(kind, message);
         if let Self::Form(fields) = self {
             failure.fields.clone_from(fields);
@@ -257,6 +259,7 @@ fn classify_unauthorized(body: &ErrorBody) -> Failure {
             "copy the complete key again from the MAAS web UI",
         )
     };
+
     let mut failure = with_hint(Failure::new(ErrorKind::Unauthorized, message), hint);
     failure.keep_body = false;
     failure
@@ -286,6 +289,7 @@ fn classify_not_found(call: &Call, headers: &HeaderMap, body: &ErrorBody) -> Fai
     if is_duplicate_message(body.text()) {
         return body.to_failure(ErrorKind::AlreadyExists, "the object already exists");
     }
+
     let text = body.text();
     let is_endpoint = text.starts_with(UNKNOWN_ENDPOINT_PREFIX);
     // List and version endpoints always exist, unlike a caller-supplied path. MAAS reports a missing object as `No Zone
@@ -302,6 +306,7 @@ fn classify_not_found(call: &Call, headers: &HeaderMap, body: &ErrorBody) -> Fai
         ErrorBody::Empty => headers.contains_key(header::CONTENT_TYPE),
         ErrorBody::Html(_) | ErrorBody::Form(_) => false,
     };
+
     if !is_from_maas || always_there && !is_endpoint && !names_object {
         let url = call.request.uri().to_string();
         let server = url.split("/api/2.0").next().unwrap_or_default();
@@ -311,6 +316,7 @@ fn classify_not_found(call: &Call, headers: &HeaderMap, body: &ErrorBody) -> Fai
         let message = format!("{NOT_MAAS_MESSAGE_PREFIX}{server}{separator}{said}");
         return with_hint(Failure::new(ErrorKind::NotFound, message), URL_HINT);
     }
+
     let failure = body.to_failure(ErrorKind::NotFound, "object not found");
     match is_endpoint {
         true if call.request.uri().path().ends_with('/') => with_hint(failure, URL_HINT),
@@ -345,6 +351,7 @@ fn classify_conflict(body: &ErrorBody, has_retry_after: bool) -> Failure {
             Retryability::NotCarriedOut,
         );
     }
+
     let text = body.text();
     let none = text.starts_with("No available machine")
         || text.starts_with("No machine") && text.contains("available");
@@ -359,6 +366,7 @@ fn classify_conflict(body: &ErrorBody, has_retry_after: bool) -> Failure {
         }
         return with_hint(failure, "relax the constraints, or add a matching machine");
     }
+
     body.to_failure(
         ErrorKind::StateConflict,
         "the object's current state does not allow this action",
@@ -377,6 +385,7 @@ fn classify_server_error(body: &ErrorBody) -> Failure {
         ErrorKind::ServerError
     };
     let failure = body.to_failure(kind, "MAAS reported an internal error");
+
     for (part, hint) in [
         (
             "Unconfigured power type",

@@ -53,6 +53,7 @@ impl StatusChangeFeed {
                                 .limit(MAX_EVENTS_PER_PAGE),
                         )
                         .await?;
+
                     for event in page.events.iter().rev() {
                         state.newest = state.newest.max(event.id);
                         if event.kind == "Node changed status" {
@@ -76,6 +77,7 @@ impl StatusChangeFeed {
                 })
             }
         };
+
         Ok(choose(state.newest, &state.changes))
     }
 }

@@ -148,6 +148,7 @@ impl<'de> Deserialize<'de> for FieldValue {
                 Ok(FieldValue(number.to_string()))
             }
         }
+
         deserializer.deserialize_any(Scalar)
     }
 }
@@ -249,6 +250,7 @@ where
             Vec::deserialize(serde::de::value::SeqAccessDeserializer::new(list))
         }
     }
+
     deserializer.deserialize_any(OneOrMany(std::marker::PhantomData))
 }
 

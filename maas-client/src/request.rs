@@ -30,6 +30,7 @@ pub(crate) fn build_call(
     let method = Method::from_bytes(operation.method.as_bytes()).unwrap_or_default();
     let op = operation.op.map(|op| ("op".to_owned(), op.to_owned()));
     let query: Fields = op.into_iter().chain(request.query).collect();
+
     let form = request.body.map(|body| Fields::from_values(&body));
     let body = match (form, request.files) {
         (_, Some(files)) if operation.bytes == BytesAs::Body => {
@@ -48,6 +49,7 @@ pub(crate) fn build_call(
         }
         (form, _) => form.map(Body::Form),
     };
+
     let mut sent = build_http_request(base, &method, &request.path, &query, body)
         .map_err(|error| error.with_operation(definition.name))?;
     if operation.right == Right::Anybody {
@@ -99,6 +101,7 @@ pub(crate) fn build_http_request(
         uri.push(if uri.contains('?') { '&' } else { '?' });
         uri.push_str(&query.encode());
     }
+
     let mut request = http::Request::builder().method(method.clone()).uri(&uri);
     let bytes = match body {
         None => Bytes::new(),
@@ -118,6 +121,7 @@ pub(crate) fn build_http_request(
             bytes
         }
     };
+
     request
         .body(bytes)
         .map_err(|error| Error::invalid_input(format!("invalid request path `{path}`: {error}")))

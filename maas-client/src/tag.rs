@@ -151,6 +151,7 @@ impl Tags {
         let Some(error) = missing.to_error() else {
             return Ok(update);
         };
+
         let error = match update.added {
             1.. => error.with_evidence("note", "the other nodes were tagged"),
             _ => error,

@@ -231,6 +231,7 @@ impl BootResources {
         let mut part = Vec::with_capacity(CHUNK_BYTES);
         let mut image = image;
         let (mut max_offset, mut stalled_attempts, mut refused) = (0, 0, None::<Error>);
+
         while let Some(file) = incomplete_file(&image, &sha256) {
             let start = progress.received_bytes(file);
             if start == size && progress != ProgressFormat::Copies(1) {
@@ -244,6 +245,7 @@ impl BootResources {
                     "delete this image and upload it again; another image has the same content",
                 ));
             }
+
             stalled_attempts = if start > max_offset {
                 0
             } else {
@@ -257,12 +259,14 @@ impl BootResources {
                     .with_hint("delete the image and upload it again")
                     .with_operation("boot_resource.upload"));
             }
+
             let upload = file.upload_uri.as_deref().unwrap_or_default();
             let number = upload.trim_end_matches('/').rsplit('/').next();
             let Some(number) = number.and_then(|number| number.parse().ok()) else {
                 return Err(Error::decode("the MAAS response contains no upload URL")
                     .with_operation("boot_resource.upload"));
             };
+
             content
                 .seek(SeekFrom::Start(start))
                 .map_err(|error| read_error(&error))?;
@@ -287,6 +291,7 @@ impl BootResources {
                     Err(error) => return Err(error),
                 }
             }
+
             image = self.get(image.id).await?;
         }
         Ok(image)

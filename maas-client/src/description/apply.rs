@@ -59,6 +59,7 @@ impl MachineHandle {
         let before = snapshot.clone();
         let mut seen = ChangeTracker::new(snapshot.machine());
         let (mut rounds, mut replans) = (0, 0);
+
         loop {
             let steps = match snapshot.plan_steps(description) {
                 Ok(steps) => steps,
@@ -71,6 +72,7 @@ impl MachineHandle {
             let Some(step) = steps.first() else {
                 return Ok(());
             };
+
             if rounds == MAX_ROUNDS || replans == MAX_REPLANS {
                 let message = format!(
                     "MAAS accepted the step `{}`, but the machine still does not match the description",
@@ -85,6 +87,7 @@ impl MachineHandle {
                     .roll_back_and_report(error, &before, &mut seen, done)
                     .await);
             }
+
             snapshot.record_deletions(&steps);
             match self.run_steps(&mut snapshot, &mut seen, steps, done).await {
                 StepsOutcome::Done => rounds += 1,
@@ -111,6 +114,7 @@ impl MachineHandle {
                         .await);
                 }
             }
+
             let mut next = Snapshot::read(self, description).await?;
             seen.detect_external_changes(next.machine());
             next.inherit_deletions(snapshot);
@@ -177,8 +181,10 @@ impl MachineHandle {
         if done.is_empty() && had_no_effect(&error) {
             return error.with_details(json!({ "done": done, "put_back": [], "different": [] }));
         }
+
         let mut put_back = Vec::new();
         let different = self.roll_back(before, seen, &mut put_back).await;
+
         let names = |different: &[Difference]| {
             let names: Vec<_> = different.iter().map(|it| it.name.as_str()).collect();
             names.join(", ")
@@ -201,6 +207,7 @@ impl MachineHandle {
                 }
             ),
         };
+
         let (own, external_changes) = different.unwrap_or_default();
         let different: Vec<Value> = own
             .iter()

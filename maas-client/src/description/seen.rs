@@ -86,6 +86,7 @@ fn machine_fingerprints(machine: &Machine) -> BTreeMap<Component, String> {
     let groups = groups.chain(machine.bcaches.iter().map(|bcache| bcache.id));
     let tags = machine.tag_names.iter();
     let boot_disk = machine.boot_disk.as_ref().map(|disk| disk.id.to_string());
+
     setting_values(machine)
         .into_iter()
         .chain(tags.map(|tag| (Component::Tag(tag.clone()), String::new())))

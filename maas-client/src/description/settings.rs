@@ -31,6 +31,7 @@ fn changed_settings(
     let domain = machine.domain.as_ref().map(|domain| domain.name.clone());
     let zone = machine.zone.as_ref().map(|zone| zone.name.clone());
     let pool = machine.pool.as_ref().map(|pool| pool.name.clone());
+
     // The hostname may include a domain.
     let full = wanted
         .hostname
@@ -40,6 +41,7 @@ fn changed_settings(
     let hostname = hostname.or_else(|| wanted.hostname.clone());
     let own_domain = full.map(|(_, domain)| domain.to_owned());
     let wanted_domain = wanted.domain.clone().or(own_domain);
+
     [
         ("hostname", Some(machine.hostname.clone()), &hostname),
         ("domain", domain, &wanted_domain),
@@ -111,6 +113,7 @@ impl RegionObjects {
                 _ => {}
             }
         }
+
         if wanted.tags.is_some() || wanted.kernel_opts.is_some() || !wanted.remove_tags.is_empty() {
             let tags = client.tags().list().await?.complete()?;
             let tags = tags
@@ -118,6 +121,7 @@ impl RegionObjects {
                 .map(|tag| (tag.name, !tag.definition.is_empty()));
             region.tags = tags.collect();
         }
+
         if wanted.power_parameters.is_some() {
             let handle = client.machine(&machine.system_id);
             region.power = Some(handle.power_parameters().await?);
@@ -186,6 +190,7 @@ fn desired_tags(
             format!(" both contain \"{tag}\"")
         ]));
     }
+
     let is_kernel = |tag: &String| tag.starts_with(KERNEL_TAG_PREFIX);
     // MAAS reapplies automatic tags, which have a definition.
     let is_automatic = |tag: &String| region.tags.get(tag).copied().unwrap_or_default();
@@ -194,6 +199,7 @@ fn desired_tags(
         tags.retain(|tag| is_kernel(tag) && !names_kernel || is_automatic(tag));
     }
     tags.retain(|tag| !wanted.remove_tags.contains(tag));
+
     if let Some(options) = wanted.kernel_opts.as_deref() {
         tags.retain(|tag| !is_kernel(tag));
         if !options.is_empty() {
@@ -201,6 +207,7 @@ fn desired_tags(
         }
     }
     tags.extend(given.iter().cloned());
+
     let is_fine = |letter: char| letter.is_ascii_alphanumeric() || "_-".contains(letter);
     let odd = |tag: &&String| tag.is_empty() || !tag.chars().all(is_fine);
     if let Some(tag) = given
@@ -247,6 +254,7 @@ pub(super) fn plan_setting_steps(
             _ => update.min_hwe_kernel = Patch::Set(should),
         }
     }
+
     let has_type = update.power_type.is_none();
     if !power_parameters_match(region, wanted) {
         let power_type = wanted.power_type.as_ref().unwrap_or(&machine.power_type);
@@ -261,6 +269,7 @@ pub(super) fn plan_setting_steps(
         // A new power type needs all of its parameters.
         update.power_parameters.clone_from(&wanted.power_parameters);
     }
+
     if !differences.is_empty() {
         let names: Vec<_> = differences.iter().map(|it| it.name.clone()).collect();
         steps.push(Step {
@@ -281,6 +290,7 @@ pub(super) fn plan_tag_steps(
     let mut steps = Vec::new();
     let has: BTreeSet<String> = machine.tag_names.iter().cloned().collect();
     let tags = desired_tags(region, machine, wanted)?;
+
     let shown = |tags: &BTreeSet<String>| Some(tags.iter().cloned().collect::<Vec<_>>().join(", "));
     let mut push = |what: String, action| {
         steps.push(Step {
@@ -289,6 +299,7 @@ pub(super) fn plan_tag_steps(
             differences: vec![Difference::new("tags", shown(&has), shown(&tags))],
         });
     };
+
     for tag in tags.difference(&has) {
         if !region.tags.contains_key(tag) {
             let kernel_opts = if tag.starts_with(KERNEL_TAG_PREFIX) {
@@ -304,6 +315,7 @@ pub(super) fn plan_tag_steps(
         }
         push(format!("add tag {tag}"), Action::AddTag(tag.clone()));
     }
+
     for tag in has.difference(&tags) {
         push(format!("remove tag {tag}"), Action::RemoveTag(tag.clone()));
     }

@@ -103,12 +103,14 @@ impl Snapshot {
     ) -> MachineDescription {
         let (mut wanted, mut is) = (self.rollback_description(), now.to_description());
         settings::preserve_external_changes(&mut wanted, &now.machine, external_changes);
+
         if let (Some(before), Some(now)) = (&self.storage, &now.storage) {
             let mut dependents = before.hardware_dependents(external_changes);
             dependents.extend(now.hardware_dependents(external_changes));
             let disks = externally_changed_hardware(&dependents);
             before.retain_devices_on_disks(&mut wanted, |disk| !disks.contains(disk));
             now.retain_devices_on_disks(&mut is, |disk| disks.contains(disk));
+
             let boots = if external_changes.contains(&Component::BootDisk) {
                 now.boot_disk()
             } else {
@@ -122,18 +124,21 @@ impl Snapshot {
             wanted.volume_groups.append(&mut is.volume_groups);
             wanted.bcaches.append(&mut is.bcaches);
         }
+
         if let (Some(before), Some(now)) = (&self.network, &now.network) {
             let mut dependents = before.hardware_dependents(external_changes);
             dependents.extend(now.hardware_dependents(external_changes));
             let nics = externally_changed_hardware(&dependents);
             before.retain_interfaces_on_nics(&mut wanted, |nic| !nics.contains(nic));
             now.retain_interfaces_on_nics(&mut is, |nic| nics.contains(nic));
+
             let all = wanted.interfaces.get_or_insert_default();
             all.append(is.interfaces.get_or_insert_default());
             wanted.bonds.append(&mut is.bonds);
             wanted.vlans.append(&mut is.vlans);
             wanted.bridges.append(&mut is.bridges);
         }
+
         wanted
     }
 
@@ -259,6 +264,7 @@ impl Snapshot {
                 ),
                 _ => continue,
             };
+
             if !allowed.contains(status) {
                 let allowed: Vec<_> = allowed.iter().map(ToString::to_string).collect();
                 return Err(Error::new(
@@ -285,6 +291,7 @@ impl Snapshot {
         let system_id = self.machine.system_id.as_str();
         let tagged =
             |tag: &String, state| WriteEffect::for_component(Component::Tag(tag.clone()), state);
+
         match &step.action {
             Action::Update(update) => {
                 let changed = client.machine(system_id).update(update).await?;

@@ -124,6 +124,7 @@ impl<'a> Batch<'a> {
                 "`attempts` ({attempts}) must be at least the number of machines to deploy ({count})"
             )));
         }
+
         let client = &machines.client;
         let mut ready = options.machines.clone();
         ready.status = Some(vec![NodeStatus::Ready]);
@@ -131,6 +132,7 @@ impl<'a> Batch<'a> {
         let mut deployment = options.deployment.clone().agent_name(&mark.agent_name);
         // The batch waits for all deployments together.
         deployment.wait = None;
+
         // Read the event position before listing machines, so that no change is missed.
         let position = match EventCursor::at_latest_event(client).await {
             // Some users lack permission to read events.
@@ -144,6 +146,7 @@ impl<'a> Batch<'a> {
             [] => None,
             some => Facts::gather(client, some).await.ok(),
         };
+
         let mut batch = Self {
             machines,
             options,
@@ -186,6 +189,7 @@ impl<'a> Batch<'a> {
         // Disable the overall timeout, because each deployment has its own.
         options.timeout = Some(Duration::from_secs(u64::from(u32::MAX)));
         options.max_delay = options.max_delay.min(MAX_POLL_DELAY).max(options.min_delay);
+
         let subject = match self.count {
             1 => "1 machine deployed".to_owned(),
             count => format!("{count} machines deployed"),
@@ -196,6 +200,7 @@ impl<'a> Batch<'a> {
         let poll = || async { batch.lock().await.poll_progress().await };
         let waiter = client.waiter(&options, subject);
         let waiter = waiter.waiting_for("the deployment");
+
         let stopped = async {
             stop.cancelled().await;
             // A round holds the lock until all its responses have arrived.
@@ -206,6 +211,7 @@ impl<'a> Batch<'a> {
             () = stopped => Err(Error::new(ErrorKind::Cancelled, "the deployment was cancelled")),
             ended = waiter.wait(poll) => ended,
         };
+
         let mut batch = batch.into_inner();
         let ended = match ended {
             Ok(()) if batch.deployed.len() == batch.count => Ok(()),
@@ -254,9 +260,11 @@ impl<'a> Batch<'a> {
                 return Err(error.with_retryable(passes));
             }
         }
+
         if self.deployed.len() == self.count || self.active.is_empty() && !self.can_continue() {
             return Ok(Observation::Reached(()));
         }
+
         let mut state = format!("{} Deployed", self.deployed.len());
         for (count, what) in [
             (self.active.len(), "Deploying"),
@@ -373,6 +381,7 @@ impl<'a> Batch<'a> {
                 None => self.candidates.push_back(machine),
             }
         }
+
         self.candidates
             .make_contiguous()
             .sort_by_key(|machine| (machine.cpu_count, machine.memory));
@@ -522,6 +531,7 @@ impl<'a> Batch<'a> {
                 };
             }
         };
+
         if let Some(tag) = self.options.machines.reserving_tag(&machine) {
             return match self.machines.release_reserved(&machine, tag).await {
                 Ok(()) => {
@@ -531,6 +541,7 @@ impl<'a> Batch<'a> {
                 Err(error) => AttemptOutcome::Fatal(error),
             };
         }
+
         if let Err(error) = self.mark.annotate(&machine).await {
             return self.release_after_fatal_error(machine, error).await;
         }
@@ -550,6 +561,7 @@ impl<'a> Batch<'a> {
             // MAAS never returns an agent name. The event lets an adoption tell this one from another tool's.
             wanted = wanted.comment(format!("{OPERATION_ANNOTATION}={}", self.mark.agent_name));
         }
+
         for is_last in [false, true] {
             match self.machines.allocate_unchecked(&wanted).await {
                 Ok(machine) => return Ok(Some(machine)),
@@ -589,6 +601,7 @@ impl<'a> Batch<'a> {
             }
             Err(error) => error,
         };
+
         let is_own = error
             .fields()
             .keys()
@@ -650,6 +663,7 @@ impl<'a> Batch<'a> {
         let is_due = |active: &&ActiveDeployment| {
             is_late(active) || !active.seen_deploying || has_changed(&active.machine)
         };
+
         let active = self.active.iter().filter(is_due).map(|it| &it.machine);
         // While the last machines are deploying, another process may release and reallocate the first ones.
         let deployed = self.deployed.iter().filter(|it| has_changed(it));
@@ -658,6 +672,7 @@ impl<'a> Batch<'a> {
             .map(|machine| machine.system_id.clone())
             .collect();
         let mut seen = self.mark.owned_machines(&due).await?;
+
         let (mut lost, mut ended) = (Vec::new(), Vec::new());
         for machine in std::mem::take(&mut self.deployed) {
             // MAAS keeps the agent name while it erases disks during a release.
@@ -674,6 +689,7 @@ impl<'a> Batch<'a> {
                 self.deployed.push(machine);
             }
         }
+
         for mut active in std::mem::take(&mut self.active) {
             let Some(now) = seen.remove(&active.machine.system_id) else {
                 if due.contains(&active.machine.system_id) {
@@ -683,6 +699,7 @@ impl<'a> Batch<'a> {
                 }
                 continue;
             };
+
             let is_late = clock.since(active.since) >= self.deploy_timeout();
             match now.status {
                 NodeStatus::Deployed => self.deployed.push(now),
@@ -701,6 +718,7 @@ impl<'a> Batch<'a> {
                 _ => ended.push((now, FailureCause::OwnershipLost)),
             }
         }
+
         // Resend lost deploy requests first, while their state is fresh, because diagnosing failures takes time.
         let again = join_all(lost.into_iter().map(|active| self.send_deploy(active))).await;
         let given_up = ended
@@ -731,6 +749,7 @@ impl<'a> Batch<'a> {
             },
             _ => handle.collect_diagnosis(&machine).await,
         };
+
         let mut after = Ok(());
         if !matches!(cause, FailureCause::OwnershipLost) {
             match (self.mark.get_if_owned(&machine).await, &cause) {
@@ -760,6 +779,7 @@ impl<'a> Batch<'a> {
                 (Err(error), _) => after = Err(error),
             }
         }
+
         match &cause {
             FailureCause::Failed if machine.status == NodeStatus::Allocated => {
                 "the deployment was aborted".clone_into(&mut diagnosis.reason);
@@ -783,6 +803,7 @@ impl<'a> Batch<'a> {
                     .clone_into(&mut diagnosis.reason);
             }
         }
+
         let comment = format!("deployment failed: {diagnosis}");
         let is_broken = machine.status == NodeStatus::FailedDeployment;
         let after_failure = self.options.after_failure.clone().unwrap_or_default();
@@ -805,6 +826,7 @@ impl<'a> Batch<'a> {
                 diagnosis.reason = format!("{}; cleanup also failed: {error}", diagnosis.reason);
             }
         }
+
         AttemptOutcome::Failed(Failure {
             diagnosis,
             timed_out: matches!(cause, FailureCause::TimedOut),
@@ -816,6 +838,7 @@ impl<'a> Batch<'a> {
         if let Some(fatal_error) = self.fatal_error.take() {
             return fatal_error;
         }
+
         let there = match self.count {
             1 => String::new(),
             count => format!(
@@ -823,6 +846,7 @@ impl<'a> Batch<'a> {
                 self.deployed.len()
             ),
         };
+
         if let Some(Failure { diagnosis, .. }) = self.failures.last() {
             let took_too_long = self.failures.iter().all(|failure| failure.timed_out);
             let (kind, what) = if took_too_long {
@@ -839,12 +863,14 @@ impl<'a> Batch<'a> {
             };
             return Error::new(kind, message);
         }
+
         if !self.skipped.is_empty() {
             let reasons: Vec<_> = self.skipped.iter().map(format_fatal_problems).collect();
             let reasons = format_names(reasons.iter().map(String::as_str));
             let message = format!("{there}no other free machine can be deployed: {reasons}");
             return Error::new(self.error_kind_for_skipped(), message);
         }
+
         let waited = self.options.free_timeout.or(self.wait.timeout);
         let message = match waited
             .filter(|_| self.searching_since.is_some() && self.candidates_exhausted != Some(true))
@@ -856,6 +882,7 @@ impl<'a> Batch<'a> {
             None => format!("{there}no available machine matches the constraints"),
         };
         let error = Error::new(ErrorKind::NoMatchingMachine, message);
+
         let named = match &self.options.deployment.agent_name {
             Some(name) => {
                 let own: Vec<_> = self.tried.values().map(String::as_str).collect();

@@ -98,6 +98,7 @@ impl Machines {
         let batch = Batch::new(self, count, options, wait).await?;
         let (batch, ended) = batch.run().await;
         let ended = ended.map_err(|error| error.with_operation("machine.deploy"));
+
         let missing = count as usize - batch.deployed.len();
         let (failed, skipped) = (batch.diagnoses(), batch.skipped);
         let machines = batch.deployed;

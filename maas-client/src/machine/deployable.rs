@@ -115,6 +115,7 @@ fn check_image(
             format!("MAAS has no image \"{series}\" for {wanted}; available images: {known}");
         return problems.add(true, "image", message);
     }
+
     let kernels = available_kernels(fitting.iter().map(|image| **image), &wanted);
     let is_ubuntu = fitting
         .iter()
@@ -125,6 +126,7 @@ fn check_image(
         );
         return problems.add(true, "kernel", message);
     }
+
     // MAAS chooses the kernel if the name is not a specific kernel, such as `generic`.
     let is_kernel = |name: &&String| name.split('-').any(|part| ["ga", "hwe"].contains(&part));
     let named = options.hwe_kernel.as_ref().filter(is_kernel);
@@ -147,6 +149,7 @@ fn check_image(
             format!("image \"{series}\" has no kernel \"{kernel}\"; available kernels: {offered}");
         problems.add(true, "kernel", message);
     }
+
     let oldest = machine
         .min_hwe_kernel
         .as_deref()
@@ -191,6 +194,7 @@ fn check_network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems
             ),
         );
     }
+
     match &machine.boot_interface {
         Some(boot) if boot.vlan.is_some() => {}
         _ => problems.add(
@@ -199,6 +203,7 @@ fn check_network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems
             "the boot interface is not connected to a VLAN",
         ),
     }
+
     for subnet in auto_assign_subnets(machine).collect::<BTreeSet<_>>() {
         if facts.free.get(&subnet).is_some_and(|free| *free < 1.0) {
             let message = format!("subnet {subnet} has no free IP addresses");
@@ -266,6 +271,7 @@ pub(super) fn check_deployable(
     check_power(machine, &mut problems);
     check_image(machine, options, facts, &mut problems);
     check_network(machine, facts, &mut problems);
+
     // MAAS always deploys a diskless machine in memory.
     let from_memory = options.ephemeral == Some(true) || machine.physicalblockdevice_set.is_empty();
     let series = options.distro_series.as_deref();
@@ -285,6 +291,7 @@ pub(super) fn check_deployable(
             problems.add(found.fatal, found.code, found.message);
         }
     }
+
     let plain = options.user_data.as_ref().map(|data| data.expose().into());
     let encoded = || {
         let encoded = options.user_data_base64.as_ref()?;
@@ -294,6 +301,7 @@ pub(super) fn check_deployable(
     for problem in user_data.map(user_data_problems).unwrap_or_default() {
         problems.add(false, "user_data", format!("the user data {problem}"));
     }
+
     let disks = machine.physicalblockdevice_set.iter();
     let wiped = disks.filter(|_| !from_memory).map(|disk| disk.name.clone());
     let as_host = [options.install_kvm, options.register_vmhost].contains(&Some(true));
@@ -304,6 +312,7 @@ pub(super) fn check_deployable(
             "only administrators can deploy a machine as a VM host",
         );
     }
+
     DeployCheck {
         system_id: machine.system_id.clone(),
         hostname: machine.hostname.clone(),

@@ -58,6 +58,7 @@ impl fmt::Display for Diagnosis {
         if !self.reason.is_empty() {
             reported.push(self.reason.clone());
         }
+
         for script in &self.failed_scripts {
             let exit = match script.exit_status {
                 Some(status) => format!("exit {status}"),
@@ -75,6 +76,7 @@ impl fmt::Display for Diagnosis {
                 reported.push(line);
             }
         }
+
         if reported.is_empty() {
             reported.extend(self.events.iter().map(ToString::to_string));
         }
@@ -128,12 +130,14 @@ impl MachineHandle {
         let results = self.client.script_results(&machine.system_id);
         let output = ScriptResultFilter::new().include_output(true);
         let (events, results) = (events.query(&latest).await, results.list(&output).await);
+
         // Installers and BMCs may echo secrets from their input.
         let clean = |text: &str| self.client.redact(text);
         let mut events = events.unwrap_or_default().events;
         for event in &mut events {
             event.description = clean(&event.description);
         }
+
         let current = [
             machine.current_commissioning_result_id,
             machine.current_installation_result_id,
@@ -159,6 +163,7 @@ impl MachineHandle {
                 ..FailedScript::default()
             })
             .collect();
+
         Diagnosis {
             system_id: machine.system_id.clone(),
             hostname: machine.hostname.clone(),

@@ -141,6 +141,7 @@ pub(super) fn find_layout_problems(
     if !SYSTEMS_WITH_MANAGED_STORAGE.contains(&system) {
         return Vec::new();
     }
+
     let mut problems = Vec::new();
     let mounted_at = |place: &'static str| {
         let all = filesystems(machine);
@@ -157,6 +158,7 @@ pub(super) fn find_layout_problems(
             )
         });
     }
+
     let boots_elsewhere = mounted_at("/boot").any(|on_bcache| on_bcache != Some(true));
     if !boots_elsewhere && root_on_bcache.is_some_and(|on_bcache| on_bcache != Some(false)) {
         problems.push(LayoutProblem::new(
@@ -164,6 +166,7 @@ pub(super) fn find_layout_problems(
             "the machine cannot boot from a bcache device; mount `/boot` on another device",
         ));
     }
+
     let is_arm = machine.architecture.starts_with("arm64/");
     let boot_method = machine.bios_boot_method.as_deref().unwrap_or_default();
     if !boots_elsewhere && is_arm && boot_method != "uefi" {
@@ -174,6 +177,7 @@ pub(super) fn find_layout_problems(
             "an ARM machine without UEFI needs a `/boot` partition; set a storage layout",
         ));
     }
+
     let has = |kinds: &[&str]| {
         let mut all = filesystems(machine);
         all.any(|(_, filesystem)| kinds.contains(&&*filesystem.fstype))

@@ -357,6 +357,7 @@ impl Machines {
             // Commissioning restarts the machine, even if it has come into use since.
             found = handle.get().await?;
         }
+
         if needs_commissioning(&found) {
             let mut options = CommissionOptions::new();
             options
@@ -367,12 +368,14 @@ impl Machines {
             let Err(error) = handle.commission(&options).await else {
                 return handle.wait_ready(wait).await;
             };
+
             // Another process may have done this first.
             found = handle.get().await?;
             if needs_commissioning(&found) {
                 return Err(error);
             }
         }
+
         match found.status {
             NodeStatus::Commissioning | NodeStatus::Testing if !is_in_use(&found) => {
                 handle.wait_ready(wait).await
@@ -389,6 +392,7 @@ impl Machines {
     ) -> Result<Machine, Error> {
         let handle = self.client.machine(&found.system_id);
         let (mut update, mut names) = required_update(&found, wanted);
+
         if let Some(parameters) = &wanted.power_parameters {
             let present = handle.power_parameters().await?;
             let differs = |(name, value): (&String, &Value)| {
@@ -410,12 +414,14 @@ impl Machines {
                 update.power_parameters = Some(parameters.clone());
             }
         }
+
         if names.is_empty() {
             return Ok(Machine {
                 unchanged: true,
                 ..found
             });
         }
+
         let hostname = &found.hostname;
         handle.update(&update).await.map_err(|error| {
             let step = format!("update {} of {hostname}", names.join(", "));
@@ -474,6 +480,7 @@ impl Machines {
         else {
             return Ok(BmcLookup::NoMatch);
         };
+
         let all = self.power_parameters(None).await?;
         let (mut same, mut unclear) = (Vec::new(), Vec::new());
         let mut has_name_there = false;
@@ -492,11 +499,13 @@ impl Machines {
                 AddressMatch::Other => {}
             }
         }
+
         let is_certain = !same.is_empty();
         let ids = if is_certain { same } else { unclear };
         if ids.is_empty() {
             return Ok(BmcLookup::NoMatch);
         }
+
         let filter = MachineFilter::new().system_id(ids);
         let mut found = self.list(&filter).await?.complete()?;
         if found.len() > 1 {
@@ -506,6 +515,7 @@ impl Machines {
                 |it: &Machine| it.status == NodeStatus::New && Some(&it.hostname) == lock.as_ref();
             found.retain(|it| !is_lock(it));
         }
+
         let names = format_machines(&found);
         if is_certain
             && found.len() == 1
@@ -523,6 +533,7 @@ impl Machines {
             .with_operation("machine.ensure")
             .with_hint(message![format!("for a different machine, correct `power_address` or add an identifier such as `power_id`; if {} has a new NIC, set `hostname` to {} or omit ", only.hostname, only.hostname), Suggestion::argument("mac_addresses")]));
         }
+
         Ok(match (is_certain, found.len()) {
             (_, 0) => BmcLookup::NoMatch,
             (false, _) => BmcLookup::Ambiguous(
@@ -559,6 +570,7 @@ impl Machines {
         if !wanted.has_compatible_macs(found) {
             return Ok(false);
         }
+
         let present = self
             .client
             .machine(&found.system_id)
@@ -573,6 +585,7 @@ impl Machines {
         if present.compare_with(&bmc_address) != AddressMatch::Other {
             return Ok(true);
         }
+
         let names = format_machines(std::slice::from_ref(found));
         Err(Error::invalid_input(format!(
             "`serial` matches {names}, which has a different BMC"
@@ -590,12 +603,14 @@ impl Machines {
         if PLACEHOLDER_SERIALS.contains(&&*serial.to_lowercase()) {
             return Ok(None);
         }
+
         let all = self.list_as::<Serial>(&MachineFilter::new()).await?;
         let is_it = |it: &&Serial| {
             let present = it.hardware_info.system_serial.trim();
             present.eq_ignore_ascii_case(serial)
         };
         let found: Vec<_> = all.iter().filter(is_it).collect();
+
         match &found[..] {
             [] => Ok(None),
             [one] => {
@@ -636,6 +651,7 @@ fn match_power_parameters(
     else {
         return (AddressMatch::Other, false);
     };
+
     let (mut likeness, mut is_named) = (address.compare_with(&there), false);
     for name in MACHINE_SELECTOR_PARAMETERS {
         if let (Some(present), Some(wanted)) = (of(present, name), of(wanted, name)) {

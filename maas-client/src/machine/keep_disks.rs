@@ -20,9 +20,11 @@ impl MachineHandle {
         if options.ephemeral == Some(true) {
             return self.begin_deployment(&options).await;
         }
+
         let machine = self.get().await?;
         let kept = resolve_kept_disks(&machine, disks)?;
         self.forget_disks(&kept).await?;
+
         // MAAS would also deploy a machine that another process of the same user has since allocated. Only one
         // allocation can succeed.
         if let Err(error) = self
@@ -33,10 +35,12 @@ impl MachineHandle {
         {
             return Err(self.list_disks_again(&kept, error).await);
         }
+
         let error = match self.begin_deployment(&options).await {
             Err(error) if had_no_effect(&error) => error,
             begun => return begun,
         };
+
         // Disks can be added back only after the machine is released.
         let released = match self.release(&ReleaseOptions::new()).await {
             Ok(_) => self.wait_released(&WaitOptions::new()).await.map(drop),
@@ -137,6 +141,7 @@ fn resolve_kept_disks(machine: &Machine, names: &[String]) -> Result<Vec<BlockDe
         )
         .with_hint("deploy the machine without allocating it first"));
     }
+
     let mut kept: Vec<BlockDevice> = Vec::new();
     for name in names {
         let is_it = |disk: &&BlockDevice| disk.name == *name || disk.id.to_string() == *name;
@@ -154,6 +159,7 @@ fn resolve_kept_disks(machine: &Machine, names: &[String]) -> Result<Vec<BlockDe
             kept.push(disk.clone());
         }
     }
+
     let is_kept = |disk: &BlockDevice| kept.iter().any(|other| other.id == disk.id);
     let cleared = machine.physicalblockdevice_set.iter();
     for cleared in cleared.filter(|disk| !is_kept(disk)) {
@@ -208,6 +214,7 @@ fn check_disk_can_be_kept(machine: &Machine, disk: &BlockDevice) -> Result<(), E
             .with_hint("delete that device in MAAS first, which does not erase its disks"));
         }
     }
+
     if machine
         .boot_disk
         .as_ref()

@@ -103,6 +103,7 @@ async fn run_batch(
         let message = "before MAAS 3.0, borrowed machines cannot be told from others with the same `agent_name`";
         return Err(Error::invalid_input(message).with_hint("omit `agent_name`"));
     }
+
     let (mut batch, ended) = batch.stop_on(stop).run().await;
     let failed = batch.diagnoses();
     if options.after_failure == Some(AfterFailure::Keep) {
@@ -110,6 +111,7 @@ async fn run_batch(
             .requested
             .retain(|id| failed.iter().all(|it| it.system_id != *id));
     }
+
     let deployed = match ended {
         Ok(()) => Ok(batch.deployed),
         Err(error) => Err(error.with_details(json!({"failed": failed, "skipped": batch.skipped}))),

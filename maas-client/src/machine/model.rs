@@ -417,6 +417,7 @@ impl PowerParameters {
             "uuid",
             "workaround_flags",
         ];
+
         !NON_SECRET_PARAMETERS.contains(&name)
     }
 

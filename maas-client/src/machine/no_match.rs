@@ -82,6 +82,7 @@ fn explain_strictest(per_constraint: &BTreeMap<String, BTreeSet<String>>) -> Str
             named(&by_now)
         );
     }
+
     let mut counted: Vec<_> = per_constraint
         .iter()
         .map(|(name, machines)| (machines.len(), name))
@@ -94,6 +95,7 @@ fn explain_strictest(per_constraint: &BTreeMap<String, BTreeSet<String>>) -> Str
         }
         [(_, name), ..] => name,
     };
+
     let without = counted.iter().map(|(_, left_out)| {
         let others = per_constraint.iter().filter(|(name, _)| name != left_out);
         (
@@ -118,6 +120,7 @@ fn explain_strictest(per_constraint: &BTreeMap<String, BTreeSet<String>>) -> Str
         ),
         some => some.join("; "),
     };
+
     let counts: Vec<_> = counted
         .iter()
         .map(|(count, name)| format!("{} {count}", Suggestion::argument(name)))
@@ -198,9 +201,11 @@ impl Machines {
                 return Ok(Some(format_names(states.iter().map(String::as_str))));
             }
         }
+
         if per_constraint.is_empty() {
             return Ok(None);
         }
+
         let tags = constraints["tags"].as_array().into_iter().flatten();
         let named: Vec<&str> = tags.filter_map(Value::as_str).collect();
         let named = &named;

@@ -114,6 +114,7 @@ impl Machines {
         if options.system_id.is_some() || options.hostname.is_some() {
             return self.allocate_unchecked(options).await;
         }
+
         let named = tag_strs(options.tags.as_ref());
         let mut known = self.client.reserved_tags().lock_tags().clone();
         loop {
@@ -123,6 +124,7 @@ impl Machines {
                 let not_tags = wanted.not_tags.get_or_insert_default();
                 not_tags.extend(known.iter().cloned());
             }
+
             let machine = match self.allocate_unchecked(&wanted).await {
                 Ok(machine) => machine,
                 // A cached tag was deleted along with its pool.
@@ -140,6 +142,7 @@ impl Machines {
                 }
                 Err(error) => return Err(error),
             };
+
             let Some(tag) = reserved_by(&machine.tag_names, &named) else {
                 return Ok(machine);
             };
@@ -156,6 +159,7 @@ impl Machines {
                 )
                 .with_operation("machine.allocate"));
             }
+
             known = self.refresh_reserved_tags(tag).await;
         }
     }

@@ -43,6 +43,7 @@ pub(super) fn validate_in_options(
             ),
         ));
     }
+
     let plain = plain.and_then(|value| UserData::deserialize(value).ok());
     let encoded = encoded.and_then(|value| STANDARD.decode(value.as_str()?.trim()).ok());
     for (name, data) in [

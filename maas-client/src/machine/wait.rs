@@ -172,6 +172,7 @@ impl MachineHandle {
         // Polls are cheap, so cap the backoff.
         let slowest = options.max_delay.min(Duration::from_secs(8));
         let options = options.clone().delays(options.min_delay, slowest);
+
         let seen: Mutex<Option<CachedMachine>> = Mutex::new(None);
         let diagnosis: Mutex<Option<Diagnosis>> = Mutex::new(None);
         let poll = || async {
@@ -188,9 +189,11 @@ impl MachineHandle {
                 }
             })
         };
+
         let goal = format!("{} to be {goal}", self.system_id.describe());
         let waiter = self.client.waiter(&options, subject).waiting_for(goal);
         let ended = with_wait_operation(waiter.wait(poll)).await;
+
         match (ended, diagnosis.into_inner()) {
             (Err(error), Some(found)) => Err(error
                 .with_evidence("cause", self.client.redact(&found.to_string()))

@@ -129,6 +129,7 @@ impl WatchState {
             [] => asked.clone(),
             _ => HashSet::new(),
         };
+
         for machine in machines {
             gone.remove(&machine.system_id);
             let now = fingerprint(&machine);
@@ -146,6 +147,7 @@ impl WatchState {
                 ..MachineChange::default()
             });
         }
+
         for system_id in gone {
             if let Some((_, hostname)) = self.known.remove(&system_id) {
                 changes.push(MachineChange {
@@ -208,6 +210,7 @@ impl Machines {
                             seen?
                         }
                     };
+
                     polls += 1;
                     if !changes.is_empty() || polls == MAX_IDLE_POLLS {
                         break (changes, watched);
@@ -216,6 +219,7 @@ impl Machines {
                 }
             }
         };
+
         Ok(Page {
             items: changes.into_iter().map(Ok).collect(),
             next: Some(self.client.store_watch(watched)),

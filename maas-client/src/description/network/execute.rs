@@ -35,6 +35,7 @@ impl Network {
     ) -> Result<WriteEffect, Error> {
         let interfaces = client.interfaces(system_id);
         let number = |name: &String| self.interface_ids.get(name).copied().unwrap_or_default();
+
         if let Action::Create(kind, vlan) = action {
             let made = match kind {
                 Kind::Physical => {
@@ -61,6 +62,7 @@ impl Network {
                     interfaces.create_bridge(number(parent), &options).await?
                 }
             };
+
             let below = kind.parent_names().into_iter();
             let side_effects = below
                 .flat_map(|parent| self.affected_interfaces(parent))
@@ -71,6 +73,7 @@ impl Network {
                 ..interface_write_effect(&made)
             });
         }
+
         let interface = number(&name.to_owned());
         let side_effects = self.interfaces_sharing_nics(name);
         let changed = match action {
@@ -101,6 +104,7 @@ impl Network {
                     .await?
             }
         };
+
         Ok(WriteEffect {
             side_effects,
             ..interface_write_effect(&changed)

@@ -87,6 +87,7 @@ impl Network {
         if subnets.is_empty() {
             return Ok(());
         }
+
         let ip = |text: &str| text.parse::<IpAddr>().ok();
         let ranges = client.ip_ranges().list().await?;
         let dynamic = ranges
@@ -95,6 +96,7 @@ impl Network {
         self.dynamic = dynamic
             .filter_map(|range| Some((ip(&range.start_ip)?, ip(&range.end_ip)?)))
             .collect();
+
         for subnet in subnets {
             let options = UsedAddressOptions::new();
             for address in &client.subnets().ip_addresses(subnet, &options).await? {
@@ -159,6 +161,7 @@ impl Network {
             let is_it = |interface: &Interface| matches!(interface_kind(interface), Kind::Vlan { parent, vlan } if parent == it.parent && vlan == it.vlan);
             it.mtu = self.explicit_mtu(is_it);
         }
+
         let tag = |number: i64| {
             let vid = self.vlan_by_id(number).map(|vlan| vlan.vid);
             vid.filter(|vid| self.vlan_by_id(*vid).is_none())
@@ -173,6 +176,7 @@ impl Network {
         for vlan in &mut description.vlans {
             vlan.vlan = tag(vlan.vlan);
         }
+
         for links in description.links_mut() {
             if links.is_empty() {
                 links.push(LinkDescription::new().mode(LinkMode::LinkUp));
@@ -229,6 +233,7 @@ impl Network {
                 ..LinkDescription::default()
             });
             let links = Some(addresses.collect());
+
             match interface_kind(interface) {
                 Kind::Physical => nics.push(InterfaceDescription {
                     name,
@@ -262,6 +267,7 @@ impl Network {
                 }),
             }
         }
+
         description.interfaces = Some(nics);
     }
 }

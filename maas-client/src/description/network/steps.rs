@@ -74,6 +74,7 @@ impl Network {
             .map(|it| (it, interface_kind(it)))
             .collect();
         let made = made.iter().filter(|(_, kind)| *kind != Kind::Physical);
+
         let mut to_delete: BTreeSet<&str> = BTreeSet::new();
         for (interface, is) in made.clone() {
             let is_right = match wanted.get(interface.name.as_str()) {
@@ -87,6 +88,7 @@ impl Network {
                 to_delete.insert(&interface.name);
             }
         }
+
         loop {
             let more: Vec<_> = made
                 .clone()
@@ -104,6 +106,7 @@ impl Network {
             }
             to_delete.extend(more);
         }
+
         for interface in wanted.values() {
             let goes = |name: &&String| {
                 to_delete.contains(name.as_str()) && !wanted.contains_key(name.as_str())
@@ -112,6 +115,7 @@ impl Network {
                 return Err(deleted_dependency_error(&interface.name, below));
             }
         }
+
         let lost: Vec<_> = to_delete
             .iter()
             .filter(|name| !wanted.contains_key(**name) && !is_unwanted(&(**name).to_owned()))
@@ -119,6 +123,7 @@ impl Network {
         if lost.is_empty() {
             return Ok(to_delete);
         }
+
         let list = |quote: char| {
             let names: Vec<_> = lost
                 .iter()
@@ -148,6 +153,7 @@ impl Network {
             .map(|it| (it.name.clone(), it.vlan.as_ref().map(|vlan| vlan.id)));
         let mut vlans: BTreeMap<String, Option<i64>> = there.collect();
         let mut chosen: BTreeSet<&str> = BTreeSet::new();
+
         for interface in wanted {
             let name = interface.name.as_str();
             let parents = interface.kind.parent_names();
@@ -163,6 +169,7 @@ impl Network {
                 chosen.insert(name);
             }
             vlans.insert(name.to_owned(), vlan);
+
             for parent in parents {
                 let below = vlans.get(parent).copied().flatten();
                 let refuse = |what: String| {
@@ -170,6 +177,7 @@ impl Network {
                         "interface \"{name}\": {what}"
                     )))
                 };
+
                 let parent_kind = wanted
                     .iter()
                     .find(|it| it.name == *parent)
@@ -192,6 +200,7 @@ impl Network {
                     }
                     _ => {}
                 }
+
                 if let Kind::Vlan { vlan, .. } = &interface.kind {
                     let fabric = |number| self.vlan_by_id(number).map(|vlan| vlan.fabric_id);
                     let tagged = self.vlan_by_id(*vlan).is_some_and(|vlan| vlan.vid != 0);
@@ -226,6 +235,7 @@ impl Network {
                     }
                     vlans.insert(parent.clone(), vlan);
                 }
+
                 let has_links = wanted
                     .iter()
                     .find(|it| it.name == *parent)
@@ -239,6 +249,7 @@ impl Network {
                 }
             }
         }
+
         // Members of an interface that is kept follow its VLAN.
         for interface in wanted {
             let name = interface.name.as_str();
@@ -382,12 +393,14 @@ impl Planner<'_> {
             .network
             .find_interface(name)
             .filter(|_| !self.to_delete.contains(name));
+
         for parent in wanted.kind.parent_names() {
             let is_new = is.is_none() && wanted.kind.uses_parents_exclusively();
             if is_new && !self.wanted.contains_key(parent.as_str()) {
                 self.move_member_to_vlan(parent, name);
             }
         }
+
         let vlan = self.vlans.get(name).copied().flatten();
         let before = self.network.find_interface(name);
         let mut present: Vec<(Address, i64)> = is.map(address_assignments).unwrap_or_default();
@@ -416,6 +429,7 @@ impl Planner<'_> {
                 format!("move {name} to VLAN {vlan}"),
             );
         }
+
         // A recreated interface keeps the settings that the description omits.
         let old = before.filter(|_| is.is_none());
         let old_mtu = old.and_then(configured_mtu);
@@ -431,6 +445,7 @@ impl Planner<'_> {
                 format!("set the MTU of {name} to {mtu}"),
                 Action::Mtu(mtu),
             );
+
             // MAAS keeps the MTU of an interface at or below that of its parent.
             let mtu = i64::from(mtu);
             let related = self.network.interfaces.iter().filter(|other| {
@@ -441,6 +456,7 @@ impl Planner<'_> {
             });
             self.record_side_effects(related, &format!("MTU {mtu}, same as {name}"));
         }
+
         let old_links = old.map(|old| {
             address_assignments(old)
                 .into_iter()
@@ -450,6 +466,7 @@ impl Planner<'_> {
         let Some(addresses) = wanted.links.clone().or(old_links) else {
             return;
         };
+
         // Match explicit addresses to existing links before less specific ones.
         let mut in_order: Vec<_> = addresses.iter().enumerate().collect();
         in_order.sort_by_key(|(_, address)| (address.ip.is_none(), address.subnet.is_none()));
@@ -461,6 +478,7 @@ impl Planner<'_> {
                 None => drop(missing.insert(place, address.clone())),
             }
         }
+
         for (address, link) in present {
             self.push_step(
                 name,

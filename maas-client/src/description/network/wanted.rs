@@ -39,10 +39,12 @@ impl Network {
         let Some(links) = links.filter(|links| is_exact || !links.is_empty()) else {
             return Ok((None, None));
         };
+
         let odd = |what: String| {
             Error::invalid_input(format!("invalid `links` for interface \"{name}\": {what}"))
         };
         let refuse = |what: String| Err(odd(what));
+
         let (mut addresses, mut vlan) = (Vec::new(), None);
         for link in links {
             let subnet = link
@@ -57,6 +59,7 @@ impl Network {
                 return refuse("its subnets are on different VLANs".to_owned());
             }
             vlan = vlan.or(own);
+
             if link.mode == LinkMode::LinkUp {
                 continue;
             }
@@ -73,6 +76,7 @@ impl Network {
                 let network = subnet.and_then(|subnet| subnet.cidr.parse::<IpNet>().ok());
                 self.check_address(ip, network).map_err(odd)?;
             }
+
             addresses.push(Address {
                 mode: link.mode.clone(),
                 subnet: subnet.map(|subnet| subnet.id),
@@ -80,6 +84,7 @@ impl Network {
                 is_discovered: false,
             });
         }
+
         if !self.allows_dhcp(&addresses) {
             return refuse(
                 "a `dhcp` link cannot be combined with another `dhcp` link or an address of the same IP family"
@@ -140,6 +145,7 @@ impl Network {
         if let Some(found) = self.vlan_by_id(given) {
             return Ok(found);
         }
+
         let own = |name: &str| self.find_interface(name)?.vlan.as_ref().map(|vlan| vlan.id);
         let below = described
             .map(|it| it.kind.parent_names())
@@ -151,11 +157,13 @@ impl Network {
         let fabric = beside
             .and_then(|number| self.vlan_by_id(number))
             .map(|vlan| vlan.fabric_id);
+
         let tagged: Vec<_> = self.vlans.iter().filter(|vlan| vlan.vid == given).collect();
         let in_fabric = tagged.iter().find(|vlan| Some(vlan.fabric_id) == fabric);
         if let Some(found) = in_fabric.or(tagged.first().filter(|_| tagged.len() == 1)) {
             return Ok(found);
         }
+
         let known = self.vlans.iter().filter(|vlan| vlan.vid != 0);
         let known: Vec<_> = known
             .map(|it| format!("{} (ID {}, {} in {})", it.vid, it.id, it.name, it.fabric))
@@ -182,6 +190,7 @@ impl Network {
         // Match unique selectors first, so that a broader one cannot claim their NIC.
         let mut in_order: Vec<_> = wanted.iter().collect();
         in_order.sort_by_key(|nic| (has_condition(nic), nic.mac_address.is_none()));
+
         for nic in in_order {
             let mac = nic.mac_address.as_deref().map(mac_address);
             let fits = |found: &&Interface| {
@@ -210,6 +219,7 @@ impl Network {
                 ))
                 .with_evidence("interfaces", there.join(", ")));
             };
+
             taken.insert(found.name.clone());
             chosen.insert(nic.name.clone(), found.name.clone());
         }
@@ -225,6 +235,7 @@ impl Network {
         let chosen = self.select_nics(nics)?;
         let real = |name: &String| chosen.get(name).unwrap_or(name).clone();
         let is_exact = description.only;
+
         let mut wanted = Vec::new();
         for nic in nics {
             let (links, vlan) = self.resolve_addresses(&nic.name, nic.links.as_ref(), is_exact)?;
@@ -241,6 +252,7 @@ impl Network {
                 links,
             });
         }
+
         for bond in &description.bonds {
             let (links, vlan) =
                 self.resolve_addresses(&bond.name, bond.links.as_ref(), is_exact)?;
@@ -255,6 +267,7 @@ impl Network {
                 links,
             });
         }
+
         for vlan in &description.vlans {
             let parent = real(&vlan.parent);
             let below = wanted.iter().find(|other| other.name == parent);
@@ -273,6 +286,7 @@ impl Network {
                 links,
             });
         }
+
         for bridge in &description.bridges {
             let (links, vlan) =
                 self.resolve_addresses(&bridge.name, bridge.links.as_ref(), is_exact)?;
@@ -287,6 +301,7 @@ impl Network {
                 links,
             });
         }
+
         self.sort_by_dependency(wanted)
     }
 
@@ -303,6 +318,7 @@ impl Network {
                     interface.name
                 )));
             }
+
             let there = self.find_interface(&interface.name).map(interface_kind);
             let is_card = there == Some(Kind::Physical);
             if is_card != (interface.kind == Kind::Physical) && there.is_some() {
@@ -312,6 +328,7 @@ impl Network {
                 )));
             }
         }
+
         for interface in &wanted {
             let is_known =
                 |name: &&String| names.contains(*name) || self.find_interface(name).is_some();
@@ -327,6 +344,7 @@ impl Network {
                 )));
             }
         }
+
         let mut ordered: Vec<DesiredInterface> = Vec::new();
         while !wanted.is_empty() {
             let waits = |interface: &DesiredInterface| {

@@ -110,6 +110,7 @@ impl<'a> Capacity<'a> {
                         "RAID \"{name}\": {level} requires at least {needed} devices{without}, found {members}"
                     )));
                 }
+
                 let sizes = devices
                     .iter()
                     .chain(spares)
@@ -126,6 +127,7 @@ impl<'a> Capacity<'a> {
                 usable.saturating_sub(RAID_METADATA_BYTES * headers)
             }
         };
+
         self.add_existing(name, kind, size);
         Ok(())
     }
@@ -144,6 +146,7 @@ impl<'a> Capacity<'a> {
     ) -> Result<u64, Error> {
         let free = self.aligned_free_bytes(parent, is_group);
         let size = wanted.map_or(free.min(largest), |size| size / ALIGNMENT * ALIGNMENT);
+
         if size < ALIGNMENT {
             let message = match wanted {
                 Some(size) => {
@@ -153,6 +156,7 @@ impl<'a> Capacity<'a> {
             };
             return Err(Error::invalid_input(message));
         }
+
         if size > free || size > largest {
             let parts = if is_group { "volumes" } else { "partitions" };
             let free = free.min(largest);

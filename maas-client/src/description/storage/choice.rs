@@ -82,6 +82,7 @@ impl Storage {
         };
         let mut in_order: Vec<_> = wanted.iter().collect();
         in_order.sort_by_key(|disk| selector_kind(disk));
+
         let mut taken = BTreeSet::new();
         let mut chosen = BTreeMap::new();
         for disk in in_order {
@@ -99,6 +100,7 @@ impl Storage {
                 ))
                 .with_evidence("disks", there.collect::<Vec<_>>().join(", ")));
             };
+
             // Reject a duplicate even if another entry has claimed it, because the installer uses the same identifiers.
             let mut others = self.physical_disks().filter(|it| it.name != found.name);
             if selector_kind(disk) == SelectorKind::UniqueId
@@ -110,6 +112,7 @@ impl Storage {
                 ))
                 .with_hint("identify the disk by `serial`, `model` or `id_path`"));
             }
+
             taken.insert(found.name.clone());
             chosen.insert(disk.name.clone(), found.name.clone());
         }
@@ -141,6 +144,7 @@ impl Storage {
                 None => missing = Some((disk, identity)),
             }
         }
+
         match missing {
             Some((disk, identity)) if !known.is_empty() => Err(Error::invalid_input(format!(
                 "`disks`: disk \"{}\" with {identity} is no longer in the machine",
@@ -160,6 +164,7 @@ impl Storage {
         if self.physical_disks().nth(1).is_none() {
             return Ok(Vec::new());
         }
+
         let described = description.disks.as_deref().unwrap_or_default();
         let known = self.match_by_identity(described)?;
         let is_sure = |disk: &&DiskDescription| {
@@ -170,6 +175,7 @@ impl Storage {
             .filter(is_sure)
             .map(|disk| &disk.name)
             .collect();
+
         let raids = description.raids.iter();
         let raids = raids.flat_map(|raid| raid.devices.iter().chain(&raid.spare_devices));
         let groups = description
@@ -190,6 +196,7 @@ impl Storage {
             .map(disk_of)
             .chain(described.iter().map(|disk| disk.name.clone()));
         let named: BTreeSet<_> = named.filter(|name| !sure.contains(name)).collect();
+
         let found = self
             .physical_disks()
             .filter(|disk| named.contains(&disk.name));

@@ -45,6 +45,7 @@ impl Storage {
                 .flat_map(|below| self.device_and_ancestors(below))
                 .collect()
         };
+
         if let Action::Create(kind) = action {
             let (device, filesystem) = self.create_device(client, system_id, name, kind).await?;
             let components = device.components().into_iter();
@@ -57,6 +58,7 @@ impl Storage {
             self.devices.insert(name.to_owned(), device);
             return Ok(written);
         }
+
         let Some(device) = self.devices.get(name) else {
             return Err(Error::invalid_input(format!(
                 "storage device \"{name}\" not found"
@@ -65,6 +67,7 @@ impl Storage {
         let (id, carrier) = (device.id, device.block_device);
         let partitions = client.partitions(system_id, carrier);
         let devices = client.block_devices(system_id);
+
         if let Action::Delete = action {
             match &device.kind {
                 Kind::Partition { .. } => partitions.delete(id).await?,
@@ -85,6 +88,7 @@ impl Storage {
             self.devices.remove(name);
             return Ok(written);
         }
+
         if let Action::BootFrom = action {
             devices.set_boot_disk(carrier).await?;
             return Ok(WriteEffect::for_component(
@@ -92,6 +96,7 @@ impl Storage {
                 Some(carrier.to_string()),
             ));
         }
+
         let (component, filesystem) = if matches!(device.kind, Kind::Partition { .. }) {
             let changed = match action {
                 Action::Unmount => partitions.unmount(id).await?,
@@ -123,6 +128,7 @@ impl Storage {
             };
             (Component::Device(carrier), changed.filesystem)
         };
+
         let (component, state) = component_fingerprint(component, filesystem.as_ref());
         Ok(WriteEffect::for_component(component, state))
     }
@@ -214,6 +220,7 @@ impl Storage {
                 (created.id, carrier.id)
             }
         };
+
         let device = Device {
             id,
             block_device,

@@ -151,6 +151,7 @@ impl Storage {
     ) -> Self {
         let disks = sorted_by_id(&machine.blockdevice_set);
         let names = MemberNames(&disks);
+
         let mut devices = BTreeMap::new();
         for disk in &disks {
             if disk.kind == crate::BlockDeviceType::Physical {
@@ -163,6 +164,7 @@ impl Storage {
                 };
                 devices.insert(disk.name.clone(), device);
             }
+
             for (index, partition) in disk.partitions.iter().enumerate() {
                 let kind = Kind::Partition {
                     disk: disk.name.clone(),
@@ -180,6 +182,7 @@ impl Storage {
                 devices.insert(format!("{}-part{}", disk.name, index + 1), device);
             }
         }
+
         // The filesystem of a composite device is on its virtual block device.
         let mut add = |name: &str, kind, id, carrier: Option<&BlockDevice>, size| {
             let carrier = carrier.map_or(0, |device| device.id);
@@ -193,6 +196,7 @@ impl Storage {
             };
             devices.insert(name.to_owned(), device);
         };
+
         for group in groups {
             let members = names.names_of(&group.devices);
             let kind = Kind::VolumeGroup { devices: members };
@@ -205,6 +209,7 @@ impl Storage {
                 add(&volume.name, kind, volume.id, Some(volume), volume.size);
             }
         }
+
         for raid in raids {
             let kind = Kind::Raid {
                 level: raid.level.clone(),
@@ -214,11 +219,13 @@ impl Storage {
             let carrier = raid.virtual_device.as_ref();
             add(&raid.name, kind, raid.id, carrier, raid.size);
         }
+
         for cache in caches {
             let device = names.name_or_empty(cache.cache_device.as_ref());
             let name = cache_set_name(&device);
             add(&name, Kind::CacheSet { device }, cache.id, None, 0);
         }
+
         for bcache in bcaches {
             let set = bcache.cache_set.as_ref();
             let set = set.and_then(|set| caches.iter().find(|known| known.id == set.id));
@@ -231,6 +238,7 @@ impl Storage {
             let carrier = bcache.virtual_device.as_ref();
             add(&bcache.name, kind, bcache.id, carrier, bcache.size);
         }
+
         let special = machine.special_filesystems.iter();
         Self {
             devices,
@@ -306,6 +314,7 @@ impl Storage {
                 Kind::Partition { .. } | Kind::Volume { .. } | Kind::CacheSet { .. } => {}
             }
         }
+
         description.disks = Some(disks);
     }
 

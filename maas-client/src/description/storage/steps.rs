@@ -104,6 +104,7 @@ impl Storage {
         if description.only && describes_storage(description) {
             return Ok(names.collect());
         }
+
         let chosen = self.select_disks(description.disks.as_deref().unwrap_or_default())?;
         let named: BTreeSet<_> = description
             .remove
@@ -122,6 +123,7 @@ impl Storage {
                 "list the disk \"{disk}\" instead, and describe the partitions that it should have"
             )));
         }
+
         let mut unwanted: BTreeSet<&str> = names.filter(|name| named.contains(*name)).collect();
         unwanted.extend(self.replaced_devices(wanted));
         let pending_deletions = self
@@ -129,6 +131,7 @@ impl Storage {
             .iter()
             .filter(|(_, it)| self.is_marked_for_deletion(it));
         unwanted.extend(pending_deletions.map(|(name, _)| name.as_str()));
+
         loop {
             let before = unwanted.len();
             for (name, device) in &self.devices {
@@ -153,6 +156,7 @@ impl Storage {
         let below = wanted.iter().flat_map(|(_, it)| it.kind.parent_names());
         let formatted = wanted.iter().filter(|(_, it)| it.filesystem.is_some());
         let divided: BTreeSet<_> = below.chain(formatted.map(|(name, _)| name)).collect();
+
         let is_replaced = |name: &str, device: &Device| {
             let is_described = wanted.iter().any(|(described, _)| described == name);
             let place = place(device).filter(|place| place != "none");
@@ -166,6 +170,7 @@ impl Storage {
         let devices = self.devices.iter();
         let replaced = devices.filter(|(name, device)| is_replaced(name, device));
         let replaced: BTreeSet<&str> = replaced.map(|(name, _)| name.as_str()).collect();
+
         // A volume group is deleted with its last volume.
         let emptied = self.devices.keys().filter(|group| {
             let mut volumes = self.devices.iter().filter(|(_, device)| {
@@ -210,6 +215,7 @@ fn usage_by_device(wanted: &[(String, Device)]) -> Result<BTreeMap<&str, DeviceU
             };
             (below.as_str(), used)
         });
+
         for (carrier, used) in filesystem.chain(below) {
             let describe_use = |used: &DeviceUsage<'_>| match used {
                 DeviceUsage::Filesystem => "a filesystem".to_owned(),
@@ -245,6 +251,7 @@ impl<'a> Planner<'a> {
                 self.to_delete.insert(name);
             }
         }
+
         loop {
             let before = self.to_delete.len();
             for (name, device) in &storage.devices {
@@ -347,6 +354,7 @@ impl<'a> Planner<'a> {
                 return Err(deleted_dependency_error(name, below));
             }
         }
+
         let is_silent =
             |name: &str| !self.described.contains_key(name) && !self.unwanted.contains(name);
         let carries = |name: &str, device: &Device| {
@@ -368,6 +376,7 @@ impl<'a> Planner<'a> {
         if lost.is_empty() {
             return Ok(());
         }
+
         let shown: Vec<_> = lost
             .iter()
             .map(|(name, it)| format!("`{name}` ({it})"))
@@ -398,6 +407,7 @@ impl<'a> Planner<'a> {
             .filter(|_| !self.to_delete.contains(name));
         let is = is.and_then(|device| device.filesystem.as_ref());
         let is_exact = self.unwanted.contains(name);
+
         let described = self
             .described
             .get(name)
@@ -406,6 +416,7 @@ impl<'a> Planner<'a> {
             let stays = !is_exact && !self.uses.contains_key(name);
             return is.filter(|_| stays).cloned();
         };
+
         let mut filesystem = should.clone();
         if let Some(is) = is.filter(|is| !is_exact && is.fstype == should.fstype) {
             filesystem.label = should.label.clone().or_else(|| is.label.clone());
@@ -416,6 +427,7 @@ impl<'a> Planner<'a> {
                 filesystem.mount_options.clone_from(&is.mount_options);
             }
         }
+
         // An empty string in the description clears the value.
         for text in [
             &mut filesystem.label,
@@ -458,6 +470,7 @@ impl<'a> Planner<'a> {
             let Some(place) = place.filter(|place| place != "none") else {
                 continue;
             };
+
             let special = self
                 .storage
                 .mount_points
@@ -591,6 +604,7 @@ impl<'a> Planner<'a> {
                 capacity.add_existing(name, &device.kind, device.size);
             }
         }
+
         for (name, device) in self.wanted {
             let is = self
                 .storage
@@ -602,6 +616,7 @@ impl<'a> Planner<'a> {
                 let what = format!("create {name}: {}", device.kind);
                 steps.push(self.build_step(name, &what, Action::Create(device.kind.clone())));
             }
+
             let Some(should) = self.final_filesystem(name) else {
                 continue;
             };
@@ -611,6 +626,7 @@ impl<'a> Planner<'a> {
                 let what = format!("format {name} as {}", should.fstype);
                 steps.push(self.build_step(name, &what, Action::Format(should.clone())));
             }
+
             let place = |found: &FilesystemDescription| {
                 (found.mount_point.clone(), found.mount_options.clone())
             };

@@ -25,6 +25,7 @@ impl Storage {
             Ok::<_, Error>(())
         };
         let resolve_name = |name: &String| resolve_name(&chosen, name);
+
         for disk in disks {
             let name = resolve_name(&disk.name);
             add(name.clone(), Kind::Disk, &disk.filesystem)?;
@@ -39,6 +40,7 @@ impl Storage {
                 add(name, kind, &partition.filesystem)?;
             }
         }
+
         for raid in &description.raids {
             let kind = Kind::Raid {
                 level: raid.level.clone(),
@@ -47,6 +49,7 @@ impl Storage {
             };
             add(raid.name.clone(), kind, &raid.filesystem)?;
         }
+
         for bcache in &description.bcaches {
             let device = resolve_name(&bcache.cache_device);
             let cache = cache_set_name(&device);
@@ -59,6 +62,7 @@ impl Storage {
             };
             add(bcache.name.clone(), kind, &bcache.filesystem)?;
         }
+
         for group in &description.volume_groups {
             let kind = Kind::VolumeGroup {
                 devices: group.devices.iter().map(resolve_name).collect(),
@@ -73,6 +77,7 @@ impl Storage {
                 add(name, kind, &volume.filesystem)?;
             }
         }
+
         self.sort_by_dependency(wanted)
     }
 
@@ -84,6 +89,7 @@ impl Storage {
         let mut names = BTreeSet::new();
         let is_cache = |device: &Device| matches!(device.kind, Kind::CacheSet { .. });
         wanted.retain(|(name, device)| !is_cache(device) || names.insert(name.clone()));
+
         let mut names = BTreeSet::new();
         for (name, device) in &wanted {
             if !names.insert(name.clone()) {
@@ -91,6 +97,7 @@ impl Storage {
                     "storage device \"{name}\" appears twice in the description"
                 )));
             }
+
             let there = self.devices.get(name).map(|found| &found.kind);
             let differs = |found: &Kind| {
                 std::mem::discriminant(found) != std::mem::discriminant(&device.kind)
@@ -103,6 +110,7 @@ impl Storage {
                 .with_hint("choose another name"));
             }
         }
+
         for (name, device) in &wanted {
             let is_known =
                 |below: &&String| names.contains(*below) || self.devices.contains_key(*below);
@@ -124,6 +132,7 @@ impl Storage {
                 .with_hint(format!("use one of: {known}")));
             }
         }
+
         let mut ordered: Vec<(String, Device)> = Vec::new();
         while !wanted.is_empty() {
             let waits = |device: &Device| {
