@@ -3,7 +3,9 @@ use serde::Serialize;
 
 use crate::model::json_name;
 use crate::prelude::*;
-use crate::{Drain, DrainBy, EtcdMember, Machine, MachineStatus, Millis, Node, Power, Tri, ms_of};
+use crate::{
+    Drain, DrainBy, EtcdMember, Machine, MachineStatus, Millis, Node, NodeFacts, Power, Tri, ms_of,
+};
 
 use crate::fleet::WorldIndex;
 
@@ -161,6 +163,18 @@ impl<'a> NodeView<'a> {
 
     pub(crate) fn ready(&self) -> Tri {
         self.observed.map_or(Tri::Unknown, |n| n.ready)
+    }
+
+    pub(crate) fn facts(&self) -> NodeFacts {
+        self.observed.map(|node| node.facts).unwrap_or_default()
+    }
+
+    /// Returns whether the machine's status is the result of the caller's tests, and not the work of an operator.
+    pub(crate) fn has_failed_callers_tests(&self) -> bool {
+        self.facts().failed_tests
+            && self
+                .machine
+                .is_some_and(|m| m.status == MachineStatus::FailedTesting)
     }
 
     pub(crate) fn is_joined(&self) -> bool {

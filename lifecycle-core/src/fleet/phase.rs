@@ -119,7 +119,7 @@ fn compute_node_phase(
 }
 
 /// Returns whether the engine's drain has finished, or has passed its deadline with `on_drain_deadline: force`.
-fn is_drained(index: &WorldIndex<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> bool {
+pub(crate) fn is_drained(index: &WorldIndex<'_>, pool: &PoolSpec, node: &NodeView<'_>) -> bool {
     let may_force = pool.on_drain_deadline == OnDrainDeadline::Force;
     let is_late = |t: Millis| index.now.saturating_sub(t) >= ms_of(pool.drain_deadline_s);
     node.engine_drain()
@@ -170,13 +170,16 @@ pub(crate) fn find_node_override<'a>(
     // A node that is no longer Ready is assumed to be powered off already.
     let pool = || cluster.pool(&node.pool);
     let is_empty = || !view.ready().is_true() || pool().is_some_and(|p| is_drained(index, p, view));
+    let must_leave = || node.must_go.is_some() || pool().is_none_or(|p| p.size == 0);
+    let leaves_after_failed_tests = || view.has_failed_callers_tests() && must_leave();
+
     Some(if node.maintenance == Maintenance::Cordoned {
         out_of_service_override("in maintenance", "take the node out of maintenance")
     } else if node.drain.by == DrainBy::Operator {
         out_of_service_override("drained by an operator", "uncordon the node")
     } else if let Some(why) = &node.out_of_service {
         NodeOverride::new(why, "wait until the machine is back in service", false)
-    } else if machine.is_some_and(|m| m.status.is_maintenance()) {
+    } else if machine.is_some_and(|m| m.status.is_maintenance()) && !leaves_after_failed_tests() {
         out_of_service_override(
             "in maintenance in MAAS",
             "return the machine to the Deployed state in MAAS",

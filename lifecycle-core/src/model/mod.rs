@@ -26,6 +26,7 @@ mod machine;
 mod machine_status;
 mod memory;
 mod network;
+mod node_facts;
 mod observed;
 mod opening;
 mod plan;
@@ -65,6 +66,7 @@ pub use memory::{
     ClusterMemory, MachineMemory, MassFailure, Memory, NodeMemory, PoolMemory, RolloutMemory,
 };
 pub use network::{NetSpec, NetworkInput, NetworkOwner, NetworkPlan, Subnet, SubnetUse};
+pub use node_facts::NodeFacts;
 pub(crate) use observed::is_deleted;
 pub use observed::{
     ClusterObs, Drain, DrainBy, DrainState, EtcdMember, EtcdView, Maintenance, Node, Observed,

@@ -6,7 +6,7 @@ use serde::Deserialize;
 
 use super::defaults::{default_true, equals_true};
 use crate::prelude::*;
-use crate::{Id, Machine, Millis, PendingAction, Rev, Subnet, Tri, Version};
+use crate::{Id, Machine, Millis, NodeFacts, PendingAction, Rev, Subnet, Tri, Version};
 
 /// A snapshot of all machines, nodes, etcd members and subnets, which the caller collects before each decision.
 #[data(Default, Eq)]
@@ -145,6 +145,9 @@ pub struct Node {
     /// State of the node's drain, if one has started.
     #[or_default]
     pub drain: Drain,
+    /// Claims, hooks and other facts that only the caller can know.
+    #[or_default]
+    pub facts: NodeFacts,
 }
 
 impl Node {

@@ -42,6 +42,10 @@ pub struct Policy {
     pub queue_while_resizing: bool,
     /// Whether a machine keeps its IP address until its release has finished. Default: `false`.
     pub lease_held_while_returning: bool,
+    /// Whether a paused cluster gets no action except the cancellation of drains. Otherwise its machines are still
+    /// powered on, and failed new nodes are still released. Default: `false`.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub strict_pause: bool,
     /// Maximum numbers of clusters, nodes and machines.
     pub limits: Limits,
     /// Expected durations and deadlines of steps such as deploying and draining.
@@ -88,6 +92,7 @@ impl Default for Policy {
             remediation: true,
             queue_while_resizing: true,
             lease_held_while_returning: false,
+            strict_pause: false,
             limits: Limits::default(),
             timings: Timings::default(),
         }

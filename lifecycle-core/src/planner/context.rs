@@ -1,8 +1,8 @@
 //! The input of every rule: one pool, with its cluster and the fleet.
 use crate::prelude::*;
-use crate::{Args, ConditionCode};
+use crate::{Action, Args, ConditionCode};
 
-use crate::fleet::{Cluster, Fleet, Phase, Pool};
+use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool};
 use crate::model::DisplayNames;
 use crate::planner::{DecisionDraft, Demand, Rule};
 
@@ -42,6 +42,20 @@ impl<'r, 'a> RuleContext<'r, 'a> {
     /// Returns the context of the pool and rule that made a demand.
     pub(crate) fn for_demand(fleet: &'r Fleet<'a>, demand: &Demand) -> Self {
         Self::new(fleet, demand.cluster_at, demand.pool_at).with_rule(demand.rule)
+    }
+
+    /// Returns the node that an action concerns, and the context of its pool.
+    pub(crate) fn for_action(
+        fleet: &'r Fleet<'a>,
+        action: &Action,
+    ) -> Option<(Self, &'r NodeView<'a>)> {
+        let cluster = fleet.find_cluster(action.cluster()?)?;
+        let pool = cluster.pool(action.pool()?)?;
+        let pool_at = pool.number - cluster.pools.first()?.number;
+        Some((
+            Self::new(fleet, cluster.number, pool_at),
+            pool.find_node(action.node()?)?,
+        ))
     }
 
     /// Returns this context with a different rule.

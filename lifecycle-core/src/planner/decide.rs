@@ -12,8 +12,8 @@ use crate::planner::engine::{allocation, control_plane, guards, unexplained, wor
 use crate::planner::explain::build_explanation;
 use crate::planner::permit::PermittedActions;
 use crate::planner::{
-    DecisionDraft, Rule, cluster_api, deletion, housekeeping, memory, palette, quarantine, status,
-    suspension, waits, wakeup,
+    DecisionDraft, Rule, caller_facts, cluster_api, deletion, housekeeping, memory, palette,
+    quarantine, status, suspension, waits, wakeup,
 };
 
 /// Returns the actions to execute now, the reasons for them, and the time at which to call again.
@@ -168,6 +168,7 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
             .retain(|a| !fleet.index.pending_ids.contains(a.id.as_str()));
         quarantine::record_failed_machines(fleet, &mut self.out);
         self.out.sort_and_dedup_actions();
+        caller_facts::defer_actions(fleet, &mut self.out);
         memory::remember_actions(fleet, &mut self.out);
         if self.explain_level == ExplainLevel::Everything {
             unexplained::explain_remaining_waits(fleet, &self.states, &mut self.out);
@@ -234,6 +235,7 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
                 control_plane::apply_control_plane_rules(fleet, cluster_at, out);
                 workers::apply_worker_rules(fleet, cluster_at, out);
             }
+            caller_facts::power_on_joining_nodes(fleet, c, out);
             waits::explain_unapproved(fleet, c, out);
             record_lifecycle_timestamps(fleet, c, state, out);
             wakeup::schedule_cluster_wakeups(fleet, c, out);

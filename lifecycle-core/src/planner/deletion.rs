@@ -17,9 +17,16 @@ use crate::planner::permit::PermittedActions;
 use crate::planner::{DecisionDraft, Rule, RuleContext, actions, housekeeping};
 
 /// Returns whether the machine still has to be released.
-fn needs_release(m: &Machine) -> bool {
-    use MachineStatus::{Deployed, Deploying, FailedDeployment};
-    m.status.is_allocated() || matches!(m.status, Deploying | Deployed | FailedDeployment)
+fn needs_release(cluster: &Cluster<'_>, m: &Machine) -> bool {
+    match m.status {
+        MachineStatus::Deploying | MachineStatus::Deployed | MachineStatus::FailedDeployment => {
+            true
+        }
+        MachineStatus::FailedTesting => cluster
+            .nodes()
+            .any(|node| node.has_failed_callers_tests() && node.system_id() == Some(&m.system_id)),
+        status => status.is_allocated(),
+    }
 }
 
 pub(crate) fn plan_deletion(
@@ -174,7 +181,7 @@ pub(crate) fn release_late_machines(
     let machines = cluster.machines.iter();
     for m in machines.filter(|m| !fleet.index.is_releasing(m)) {
         let is_given_back = !matches!(out.permit, PermittedActions::CancelledDrains);
-        if is_given_back && !m.status.is_returning() && needs_release(m) {
+        if is_given_back && !m.status.is_returning() && needs_release(cluster, m) {
             let text = "releasing {machine}, which was found after the cluster was deleted";
             let facts = facts! {"machine": m.system_id.as_str()};
             out.explain_action((cluster.id, Rule::FollowLifeCycle), text, facts);
@@ -199,12 +206,15 @@ fn release_in_order(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Decision
         let node = joined_cp.iter().find(is_on_it);
         node.map_or(0, |node| 1 + u8::from(Some(node.id) == leader))
     };
-    let left = cluster.machines.iter().filter(|m| needs_release(m));
+    let left = cluster
+        .machines
+        .iter()
+        .filter(|m| needs_release(cluster, m));
     let first = left.map(|m| rank(m)).min();
     let nodes = node_names_by_machine(cluster);
     let machines = cluster.machines.iter();
     for m in machines.filter(|m| !fleet.index.is_releasing(m)) {
-        if m.status.is_returning() || (needs_release(m) && Some(rank(m)) == first) {
+        if m.status.is_returning() || (needs_release(cluster, m) && Some(rank(m)) == first) {
             start_or_monitor_release(fleet, cluster, m, &nodes, out);
         } else if m.status.is_maintenance() {
             let text = "cannot release {machine}: it is in maintenance in MAAS";
@@ -247,9 +257,9 @@ fn start_or_monitor_release(
     let again = || actions::release(id, pool.unwrap_or(""), node, m, erase);
     if m.status.is_returning() {
         housekeeping::monitor_release(index, id, m, erase, id.to_owned(), again, out);
-    } else if needs_release(m) && m.locked {
+    } else if needs_release(cluster, m) && m.locked {
         housekeeping::report_locked_machine(index, id, id, m, out);
-    } else if needs_release(m) {
+    } else if needs_release(cluster, m) {
         out.add_action(again());
     }
 }

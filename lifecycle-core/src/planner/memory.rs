@@ -7,9 +7,9 @@ use crate::{
 
 use crate::fleet::index::is_free_status;
 use crate::fleet::{Cluster, Fleet, NodeView, Pool, WorldIndex, returning};
-use crate::planner::DecisionDraft;
 use crate::planner::quarantine::{DAY_MS, lift_quarantines, remember_exclusion};
 use crate::planner::suspension::remember_rollout;
+use crate::planner::{DecisionDraft, RuleContext};
 
 /// Builds the next memory: drops obsolete entries, adds new ones, and counts each failure once.
 pub(crate) fn build_next_memory(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
@@ -224,6 +224,10 @@ pub(crate) fn remember_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
     for a in &actions {
         let key = || cluster_pool_key(a.cluster().unwrap_or(""), a.node().unwrap_or(""));
         match &a.verb {
+            // Only a repair step counts, so that a node can be powered on again soon after it has joined.
+            Verb::PowerOn { .. }
+                if RuleContext::for_action(fleet, a).is_some_and(|(_, node)| !node.is_joined()) => {
+            }
             Verb::PowerOn { .. } => {
                 out.memory.nodes.entry(key()).or_default().power_on_ms = now;
             }

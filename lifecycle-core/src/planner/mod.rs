@@ -8,11 +8,12 @@
 //! | `decide` | Entry point, and the order of the rules |
 //! | `engine` | The engine's own rules |
 //! | `cluster_api`, `rolling_update` | Model of Cluster API's rules, which Palette follows |
-//! | `housekeeping`, `deletion`, `removal`, `creation`, `memory`, `quarantine`, `suspension`, `palette` | Rules that both planners share |
+//! | `housekeeping`, `deletion`, `removal`, `creation`, `memory`, `quarantine`, `suspension`, `palette`, `caller_facts` | Rules that both planners share |
 //! | `permit`, `draft`, `context`, `actions`, `guard_check`, `demand`, `allocator`, `reservation` | Rule inputs and outputs, guards, and machine allocation |
 //! | `rule`, `explain`, `shortage`, `waits`, `windows`, `wakeup`, `status` | Explanations, wake-up times and status |
 pub(crate) mod actions;
 pub(crate) mod allocator;
+mod caller_facts;
 pub mod cluster_api;
 pub(crate) mod context;
 pub(crate) mod creation;

@@ -66,6 +66,8 @@ rules! {
     RespectOperatorOverride "M-2" "respect-operator-override"
     WaitUntilMachineIsOff "M-3" "wait-until-machine-is-off"
     WaitForStorage "M-4" "wait-for-storage"
+    WaitForCaller "M-5" "wait-for-caller"
+    DrainBeforeRelease "M-6" "drain-before-release"
     KcpFoundControlPlane "KCP-init" "kcp-found-control-plane"
     KcpWaitForMachine "KCP-preflight" "kcp-wait-for-machine"
     KcpRemediate "KCP-remediate" "kcp-remediate"

@@ -15,7 +15,7 @@ use crate::model::count_with_noun;
 use crate::planner::decide::ExplainLevel;
 use crate::prelude::*;
 use crate::{
-    ClusterSpec, Code, ConditionCode, Decision, Finding, ManagedBy, Millis, Plan, Planner,
+    ClusterSpec, Code, ConditionCode, Decision, Finding, ManagedBy, Millis, Node, Plan, Planner,
     PreviewOptions, Refusal, Request, State, Step, Verdict, World, admit,
 };
 
@@ -187,6 +187,15 @@ fn too_many_steps_finding(max_steps: u32) -> Finding {
     .arg("max_steps", max_steps)
 }
 
+/// Ends the claims and hooks on a node, because a preview assumes that nothing fails.
+fn end_callers_work(node: &mut Node) {
+    let facts = &mut node.facts;
+    (facts.changing, facts.hook_running, facts.hook_due) = (false, false, false);
+    if core::mem::take(&mut facts.claimed) {
+        node.out_of_service = None;
+    }
+}
+
 impl PreviewInputs {
     fn new(w: &World, request: Option<&Request>, options: &PreviewOptions) -> Self {
         let mut world = w.clone();
@@ -238,6 +247,7 @@ impl PreviewInputs {
         if !by_controllers {
             completion::infer_unreported_state(&mut world, &before);
         }
+        world.observed.nodes.iter_mut().for_each(end_callers_work);
         world.observed.sort();
         if !by_controllers {
             let clusters = world.desired.clusters.iter().map(|c| c.id.clone());

@@ -416,6 +416,7 @@ fn group_if_idle(
         && !view.pending
         && !view.is_maintenance_requested
         && node.must_go.is_none()
+        && !node.facts.release_held
         && node.endpoint_attached != Some(false)
         && (spec.inplace_revision.is_none() || spec.inplace_revision == node.inplace_revision)
         && view

@@ -199,6 +199,8 @@ pub enum Blocker {
     NoStepLeft,
     /// No maintenance window is open. Holds the next opening.
     OutsideWindow(Option<Millis>),
+    /// The machine's ready check gave no result.
+    HealthUnknown,
 }
 
 impl Step {
@@ -261,7 +263,8 @@ impl fmt::Display for Blocker {
             Self::RunsFromMemory => "the machine is deployed in memory, and a restart would wipe its operating system",
             Self::Cluster(reason) | Self::NotReleasable(reason) => reason,
             Self::Cordoned => "the machine's node is cordoned",
-            Self::NotInService => "the machine is being deployed or released",
+            Self::HealthUnknown => "the machine's ready check gave no result",
+Self::NotInService => "the machine is being deployed or released",
             Self::NoPowerControl => "MAAS has no power control for this machine",
             Self::NoGracefulShutdown => {
                 "the machine cannot be shut down gracefully, and the repair policy does not allow a power cycle"

@@ -70,6 +70,12 @@ pub struct Machine {
     pub installation: Option<i64>,
     /// The reason why the latest health check failed. Absent if the machine is healthy.
     pub health_failure: Option<String>,
+    /// Whether that check gave no result. The machine counts as unavailable, but its clock stops and it gets no automatic
+    /// step.
+    pub is_health_unknown: bool,
+    /// Whether this controller only observes the machine. It counts towards the limits, but gets no action and keeps its
+    /// incident.
+    pub is_out_of_scope: bool,
     /// Whether a port, a hook or a Kubernetes node shows when the machine has booted.
     pub has_readiness_check: bool,
     /// The power state. It must come from the BMC if [`Incident::needs_power_query`] is true.
@@ -269,6 +275,7 @@ impl Machine {
     pub(super) fn reason_not_to_repair(&self, is_requested: bool) -> Option<Blocker> {
         let is_cordoned = self.is_cordoned_by_user && !is_requested;
         let cordon = is_cordoned.then_some(Blocker::Cordoned);
-        self.protection.clone().or(cordon)
+        let unknown = (self.is_health_unknown && !is_requested).then_some(Blocker::HealthUnknown);
+        self.protection.clone().or(cordon).or(unknown)
     }
 }

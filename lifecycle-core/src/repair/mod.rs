@@ -83,6 +83,12 @@ pub fn decide(pool: &Pool) -> Decision {
         machines[index].removes_fence =
             !pool.are_nodes_unknown && fence::must_remove_taint(machine);
         machines[index].is_pending |= machines[index].removes_fence;
+
+        if machine.is_out_of_scope {
+            let decision = &mut machines[index];
+            (decision.incident, decision.action) = (machine.incident.clone(), None);
+            (decision.is_pending, decision.next, decision.ended) = (false, None, None);
+        }
     }
     Decision {
         machines,

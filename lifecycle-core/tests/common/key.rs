@@ -367,7 +367,11 @@ impl<'w> KeyBuilder<'w> {
             endpoint_attached,
             inplace_revision,
             drain,
+            facts,
         } = n;
+        if *facts != Default::default() {
+            format!("{facts:?}").hash(to);
+        }
         (cluster, pool, self.node_name_rank(cluster, id)).hash(to);
         (revision, zone, object, *ready as u8, cordoned).hash(to);
         k8s_version.map(|v| (v.major, v.minor, v.patch)).hash(to);

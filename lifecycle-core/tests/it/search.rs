@@ -2,6 +2,8 @@
 //! small scope of each kind, and `PROVE=1` (`make prove`) runs all scopes. `SCOPE=text` filters scopes by title.
 #![allow(clippy::unwrap_used)]
 
+mod caller_facts;
+
 use std::io::Write;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;

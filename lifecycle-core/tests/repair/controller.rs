@@ -12,6 +12,7 @@ use lifecycle_core::repair::{
 use crate::history::UnhealthyTimeEvidence;
 use crate::invariants::{self, Violation};
 use crate::server::{Condition, Stage};
+use crate::unknown_sources;
 use crate::world::World;
 
 #[derive(Clone, Debug, Default)]
@@ -137,6 +138,9 @@ pub(crate) fn plan_tasks(world: &World<'_>, index: usize) -> Result<Vec<Task>, V
     let (pool, indices) = observe(world, &world.controllers[index]);
     let decision = decide(&pool);
     invariants::check_pool(world, &pool, &decision)?;
+    if world.scope.checks_unknown_sources {
+        unknown_sources::check(&pool);
+    }
     let runs_rollouts =
         !pool.policy.is_managed && pool.policy.service_step.is_none() && !pool.is_paused;
     let mut tasks = Vec::with_capacity(3);

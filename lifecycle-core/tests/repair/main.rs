@@ -16,6 +16,7 @@ mod search;
 mod server;
 mod state_key;
 mod stored_history;
+mod unknown_sources;
 mod world;
 
 const MINUTE_MS: lifecycle_core::Millis = 60_000;

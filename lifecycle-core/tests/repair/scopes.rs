@@ -29,6 +29,8 @@ pub(crate) struct Scope {
     pub(crate) initial_faults: Vec<Fault>,
     /// The faults that may occur at any time, in any order and repeatedly.
     pub(crate) faults: Vec<Fault>,
+    /// Whether each decision is also made with an unknown source, which triples the cost.
+    pub(crate) checks_unknown_sources: bool,
 }
 
 impl Scope {
@@ -126,6 +128,7 @@ impl Scope {
             service_steps: [None; 2],
             initial_faults: initial_faults.to_vec(),
             faults: faults.concat(),
+            checks_unknown_sources: false,
         }
     }
 
@@ -654,5 +657,27 @@ fn closed_window_blocks_planned_drains_but_allows_repair_and_power_on() {
         let mut scope = Scope::new(&[Step::Restart], &[initial], &[&faults, CRASH_FAULTS]);
         scope.service_steps[0] = (initial == rolling_restart_fault(0, 0)).then_some(Step::Restart);
         scope.verify(2, 3);
+    }
+}
+
+#[test]
+fn unknown_source_stops_disruptions_and_clocks_but_no_power_on() {
+    let faults = [
+        Pause,
+        Begin(0, SlowShutdown),
+        Begin(0, DeadBmc),
+        Gap { minutes: 20 },
+    ];
+    for initial in [
+        Break(0, Frozen),
+        Break(0, CorruptSystem),
+        Request(0),
+        rolling_restart_fault(0, 0),
+    ] {
+        let steps = [Step::Restart, Step::PowerCycle, Step::Replace];
+        let mut scope = Scope::new(&steps, &[initial], &[&faults, CRASH_FAULTS]).with_fencing();
+        scope.service_steps[0] = (initial == rolling_restart_fault(0, 0)).then_some(Step::Restart);
+        scope.checks_unknown_sources = true;
+        scope.verify(1, 2);
     }
 }

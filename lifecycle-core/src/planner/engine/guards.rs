@@ -9,9 +9,12 @@ use crate::{
 use crate::fleet::etcd::QuorumState;
 use crate::fleet::evidence::ObservationSource;
 use crate::fleet::node::filter_nodes;
-use crate::fleet::{Cluster, Fleet};
+use crate::fleet::{Cluster, Fleet, NodeView};
 use crate::planner::permit::PermittedActions;
 use crate::planner::{DecisionDraft, Reason, Rule, RuleContext, actions};
+
+/// Fewer failed nodes than this are never a mass failure.
+const MIN_MASS_FAILURE: u32 = 3;
 
 /// Rule 3.5.2a: returns whether the observation is too old. If so, the only allowed action is `CancelDrain`.
 pub(crate) fn is_observation_stale(fleet: &Fleet<'_>) -> bool {
@@ -52,7 +55,7 @@ pub(crate) fn permitted_actions(
     cluster: &Cluster<'_>,
     is_breaker_open: bool,
 ) -> PermittedActions {
-    if is_observation_stale(fleet) {
+    if is_observation_stale(fleet) || cluster.spec.paused && fleet.index.policy.strict_pause {
         PermittedActions::CancelledDrains
     } else if cluster.invalid.is_some() {
         PermittedActions::non_destructive_only(cluster, false, false)
@@ -94,26 +97,33 @@ pub(crate) fn explain_untrusted_sources(
     out.schedule_poll();
 }
 
+/// Omits the nodes that a rollout is releasing. They are not Ready either, and must not stop that rollout.
+fn nodes_in_service<'c, 'a>(cluster: &'c Cluster<'a>) -> impl Iterator<Item = &'c NodeView<'a>> {
+    cluster
+        .nodes()
+        .filter(|node| node.is_joined() && !node.is_taken_out_of_service() && node.phase.is_live())
+}
+
+/// Returns whether the circuit breaker would open only because of nodes that have no system left to boot.
+fn is_outage_permanent(cluster: &Cluster<'_>) -> bool {
+    let may_recover =
+        |node: &&NodeView<'_>| !node.ready().is_true() && !node.facts().can_boot.is_false();
+    to_u32(nodes_in_service(cluster).filter(may_recover).count()) < MIN_MASS_FAILURE
+}
+
 /// Rule 3.5.2b: returns the number of in-service nodes, how many are not Ready, and whether a whole zone is down.
 fn count_failed_nodes(cluster: &Cluster<'_>) -> (u32, u32, bool) {
-    // Nodes that a rollout is releasing are not Ready either, and must not stop that rollout.
-    let joined = || {
-        let all = cluster.nodes();
-        all.filter(|node| {
-            node.is_joined() && !node.is_taken_out_of_service() && node.phase.is_live()
-        })
-    };
-    let (n, u) = joined().fold((0, 0), |(n, u), node| {
+    let (n, u) = nodes_in_service(cluster).fold((0, 0), |(n, u), node| {
         (
             n + node.represented_node_count(),
             u + u32::from(!node.ready().is_true()),
         )
     });
-    if u < 3 {
+    if u < MIN_MASS_FAILURE {
         return (n, u, false);
     }
     let mut zones: BTreeMap<&str, (u32, u32)> = BTreeMap::new();
-    for node in joined() {
+    for node in nodes_in_service(cluster) {
         let z = zones.entry(node.zone()).or_default();
         *z = (
             z.0 + node.represented_node_count(),
@@ -121,7 +131,11 @@ fn count_failed_nodes(cluster: &Cluster<'_>) -> (u32, u32, bool) {
         );
     }
     let mut zones = zones.values();
-    (n, u, zones.any(|(all, down)| *all >= 3 && all == down))
+    (
+        n,
+        u,
+        zones.any(|(all, down)| *all >= MIN_MASS_FAILURE && all == down),
+    )
 }
 
 /// Updates the circuit breaker in memory, and returns whether it is open.
@@ -131,14 +145,20 @@ pub(crate) fn update_mass_failure_breaker(
     out: &mut DecisionDraft<'_>,
 ) -> bool {
     let (n, u, zone_down) = count_failed_nodes(cluster);
-    let failing = (u >= 3 && u.saturating_mul(3) > n) || zone_down;
+    let failing = (u >= MIN_MASS_FAILURE && u.saturating_mul(3) > n) || zone_down;
     let as_of_ms = fleet.index.observed.as_of_ms;
     let remembered = out.memory.clusters.get_mut(cluster.id);
     let old = remembered.and_then(|m| m.mass_failure.take());
     let is_resumed = |since_ms| cluster.spec.resumed_ms.is_some_and(|r| r >= since_ms);
+    // A blocked plan stores no open circuit breaker, so `resume` would have none to override.
+    let opens_ms = || match cluster.spec.resumed_ms {
+        Some(resumed_ms) if is_outage_permanent(cluster) => resumed_ms,
+        _ => fleet.index.now,
+    };
+
     let next = match (failing, old) {
         (true, old) => Some(MassFailure {
-            since_ms: old.map_or(fleet.index.now, |m| m.since_ms),
+            since_ms: old.map_or_else(opens_ms, |m| m.since_ms),
             clear: 0,
             as_of_ms,
         }),

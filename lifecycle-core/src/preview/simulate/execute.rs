@@ -35,6 +35,7 @@ impl Simulation {
             }
             Verb::Release { system_id, erase } => self.start_release(action, system_id, *erase),
             Verb::PowerOn { .. } | Verb::PowerCycle { .. } => {
+                self.power_on_if_joining(cluster_and_node_names(action));
                 let on = |cluster, node| Effect::PoweredOn { cluster, node };
                 self.schedule_for_node(
                     self.step_duration_ms(t.power),
@@ -43,6 +44,16 @@ impl Simulation {
                 );
             }
             _ => self.apply_finished_action(action),
+        }
+    }
+
+    /// The engine does not remember the power-on of a node that has not joined, and repeats it while the machine is off.
+    fn power_on_if_joining(&mut self, (cluster, node): (&str, &str)) {
+        let is_joining = self
+            .node_mut(cluster, node)
+            .is_some_and(|it| it.joined_ms.is_none());
+        if is_joining && let Some(machine) = self.node_machine_mut(cluster, node) {
+            machine.power = Power::On;
         }
     }
 
@@ -263,7 +274,7 @@ impl Simulation {
                 self.update_node(cluster, node, |n| n.endpoint_attached = Some(attached));
             }
             Verb::CancelDrain { node } => self.update_node(cluster, node, |n| {
-                n.cordoned = false;
+                n.cordoned = n.facts.cordoned_by_operator;
                 n.drain = Drain::default();
             }),
             Verb::MoveEtcdLeader { to, .. } => {

@@ -196,3 +196,38 @@ fn a_reserved_machine_serves_only_the_pools_that_it_is_reserved_for() {
         assert!(text.contains(why), "{text}");
     }
 }
+
+#[test]
+fn preview_assumes_that_claims_and_hooks_end() {
+    let mut w = worker_world(2, 1);
+    start_rollout(&mut w, "w", EXPAND);
+    let expected = preview(&w, None, &PreviewOptions::default());
+
+    let node = node_mut(&mut w, "c", "w-1");
+    node.out_of_service = Some("being restarted".into());
+    (node.facts.claimed, node.facts.changing) = (true, true);
+    (node.facts.hook_running, node.facts.hook_due) = (true, true);
+    node.facts.has_workloads = true;
+    assert_eq!(preview(&w, None, &PreviewOptions::default()), expected);
+}
+
+#[test]
+fn resumed_cluster_opens_no_circuit_breaker_for_nodes_that_cannot_boot() {
+    for (can_boot, resumed_ms, is_open) in [
+        (Tri::False, Some(T0 - HOUR_MS), false),
+        (Tri::False, None, true),
+        (Tri::Unknown, Some(T0 - HOUR_MS), true),
+    ] {
+        let mut w = worker_world(3, 0);
+        w.desired.clusters[0].resumed_ms = resumed_ms;
+        for node in &mut w.observed.nodes {
+            (node.ready, node.facts.can_boot) = (Tri::False, can_boot);
+        }
+        let decision = decide(&w);
+        assert_eq!(
+            decision.explain.iter().any(|it| it.rule == "3.5.2b"),
+            is_open,
+            "{decision}"
+        );
+    }
+}
