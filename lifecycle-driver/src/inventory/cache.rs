@@ -1,6 +1,7 @@
 //! Keeps machine lists current from the MAAS event log. A region spends about 25 ms on each machine that it lists, and
 //! 10 ms on a page of events.
 
+use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -68,10 +69,10 @@ pub(crate) fn restrict_filter(
 }
 
 /// Updates a list with the response to a request for the machines in `requested`, or for all machines.
-pub(crate) fn merge_machines(
-    list: &mut Vec<Machine>,
+pub(crate) fn merge_machines<M: Borrow<Machine>>(
+    list: &mut Vec<M>,
     requested: Option<&BTreeSet<String>>,
-    response: Vec<Machine>,
+    response: Vec<M>,
 ) {
     let Some(requested) = requested else {
         *list = response;
@@ -82,15 +83,17 @@ pub(crate) fn merge_machines(
         response
             .into_iter()
             .rev()
-            .map(|it| (it.system_id.clone(), it)),
+            .map(|it| (it.borrow().system_id.clone(), it)),
     );
-    list.retain_mut(|machine| match fresh.remove(&machine.system_id) {
-        Some(now) => {
-            *machine = now;
-            true
-        }
-        None => !requested.contains(&machine.system_id),
-    });
+    list.retain_mut(
+        |machine| match fresh.remove(&M::borrow(machine).system_id) {
+            Some(now) => {
+                *machine = now;
+                true
+            }
+            None => !requested.contains(&M::borrow(machine).system_id),
+        },
+    );
     list.extend(fresh.into_values());
 }
 

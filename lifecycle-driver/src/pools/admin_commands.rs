@@ -3,7 +3,7 @@
 use futures_util::future::try_join_all;
 use lifecycle_core::{MachineSet, Millis};
 use maas_client::{
-    AllocateOptions, Machine, MachineFilter, NodeStatus, PowerState, ReleaseOptions, UpdateTagNodes,
+    AllocateOptions, MachineFilter, NodeStatus, PowerState, ReleaseOptions, UpdateTagNodes,
 };
 use sdk_transport::{Error, ErrorKind};
 
@@ -16,11 +16,11 @@ use super::status_queries::check_pools_exist;
 use super::store::annotations::{
     BROKEN, EXCLUSION_MS, PAUSED, READMITTED, REMOVED, REPAIR, RESUMED,
 };
+use super::store::member::Member;
 use super::store::ownership::check_unlocked;
 use super::store::settings_tags::Setting;
-use super::store::{annotate_machines, remove_from_tag, update_tag};
+use super::store::{annotate_machines, list_members, remove_from_tag, update_tag};
 use crate::problem::ignore_error_kinds;
-use crate::status::repairs::repair_incident;
 
 /// Identifies the maintenance tag, and the free machines that were marked broken, as the driver's work. Every release
 /// compares this exact text, so it must not be reworded.
@@ -28,14 +28,16 @@ const MAINTENANCE_COMMENT: &str = "Somebody works on these machines: they are le
 /// The agent name under which a free machine is allocated until it is marked broken.
 const MAINTENANCE_AGENT: &str = "palette-maas-maintenance";
 
-pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
+pub(crate) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
     // The members are read last, so that the write follows directly on the read that decides it.
-    let system_id = find_machine(ctx, machine).await?.map(|it| it.system_id);
+    let system_id = find_machine(ctx, machine)
+        .await?
+        .map(|it| it.system_id.clone());
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     let failure = format!("cannot remove {machine}");
     snapshot.check_owner(&failure)?;
 
-    let is_match = |it: &Machine| system_id.as_ref() == Some(&it.system_id);
+    let is_match = |it: &Member| system_id.as_ref() == Some(&it.system_id);
     let Some(found) = snapshot.member_machines().find(|it| is_match(it)) else {
         let names: Vec<&str> = snapshot.members().map(|(it, _)| &*it.hostname).collect();
         let message = format!("machine {machine} not found in machine pools \"{name}\"");
@@ -46,23 +48,21 @@ pub(super) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> 
     check_unlocked([found], &failure)?;
     let mut updates = vec![(REMOVED, ctx.now_ms().to_string())];
     // A repair would cancel its own replacement, and with it this removal, if the machine recovered.
-    if repair_incident(found).leaving_step().is_some() {
+    if found.repair.leaving_step().is_some() {
         updates.push((REPAIR, String::new()));
     }
     ctx.annotate_machine(&found.system_id, updates).await
 }
 
-pub(super) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
+pub(crate) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) -> Result<(), Error> {
     let selector = MachineSet::Machine(machine.to_owned());
     let found = select_machines(ctx, &selector).await?;
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     let failure = format!("cannot readmit {machine}");
     snapshot.check_owner(&failure)?;
     snapshot.member_hostnames_or_error()?;
-    let is_leaving = |machine: &&Machine| {
-        found.contains(machine) && machine.workload_annotations.contains_key(REMOVED)
-    };
-    let leaving: Vec<&Machine> = snapshot.member_machines().filter(is_leaving).collect();
+    let is_leaving = |machine: &&Member| found.contains(machine) && machine.removed.is_set();
+    let leaving: Vec<&Member> = snapshot.member_machines().filter(is_leaving).collect();
     check_unlocked(leaving.iter().copied(), &failure)?;
     let targets = snapshot.annotatable_members(&failure)?;
     let now = ctx.now_ms();
@@ -76,7 +76,7 @@ pub(super) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) ->
     annotate_machines(ctx, &leaving, &cleared).await.map(drop)
 }
 
-pub(super) async fn begin_maintenance(
+pub(crate) async fn begin_maintenance(
     ctx: &Context,
     machines: &MachineSet,
 ) -> Result<Vec<String>, Error> {
@@ -89,18 +89,18 @@ pub(super) async fn begin_maintenance(
     let free = found.iter().filter(|it| it.status == NodeStatus::Ready);
     let mark_broken = |machine| mark_free_machine_broken(ctx, machine, MAINTENANCE_COMMENT);
     try_join_all(interrupted.iter().chain(free).map(mark_broken)).await?;
-    Ok(found.into_iter().map(|machine| machine.hostname).collect())
+    Ok(found.iter().map(|it| it.hostname.clone()).collect())
 }
 
-pub(super) async fn end_maintenance(
+pub(crate) async fn end_maintenance(
     ctx: &Context,
     machines: &MachineSet,
 ) -> Result<Vec<String>, Error> {
     let tag = &ctx.policy.maintenance_tag;
     let mut found = select_machines(ctx, machines).await?;
-    found.retain(|machine| machine.tag_names.contains(tag));
+    found.retain(|machine| machine.is_in_maintenance);
     // Remove the tag last, so that a repeated call finds the machines after an interruption.
-    let is_marked = |it: &&Machine| {
+    let is_marked = |it: &&Member| {
         it.status == NodeStatus::Broken && it.error_description == MAINTENANCE_COMMENT
     };
     let fixed = found.iter().filter(is_marked).map(async |machine| {
@@ -126,7 +126,7 @@ pub(super) async fn end_maintenance(
             tags.delete(tag).await?;
         }
     }
-    Ok(found.into_iter().map(|machine| machine.hostname).collect())
+    Ok(found.iter().map(|it| it.hostname.clone()).collect())
 }
 
 /// Marks a free machine broken, so that no MAAS client allocates it.
@@ -135,7 +135,7 @@ pub(super) async fn end_maintenance(
 /// may be running is skipped, because MAAS would power it off and keep its owner until then.
 async fn mark_free_machine_broken(
     ctx: &Context,
-    machine: &Machine,
+    machine: &Member,
     reason: &str,
 ) -> Result<(), Error> {
     if machine.power_state != PowerState::Off {
@@ -160,30 +160,30 @@ async fn mark_free_machine_broken(
 /// Returns the machines that an interrupted call allocated but did not mark broken.
 async fn list_machines_in_unfinished_maintenance_setup(
     ctx: &Context,
-    machines: &[Machine],
-) -> Result<Vec<Machine>, Error> {
-    let is_allocated = |it: &Machine| it.status == NodeStatus::Allocated;
+    machines: &[Member],
+) -> Result<Vec<Member>, Error> {
+    let is_allocated = |it: &Member| it.status == NodeStatus::Allocated;
     if !machines.iter().any(is_allocated) {
         return Ok(Vec::new());
     }
     let allocated = MachineFilter::new()
         .agent_name([MAINTENANCE_AGENT])
         .status([NodeStatus::Allocated]);
-    let mut allocated = ctx.list_machines(&allocated).await?;
+    let mut allocated = list_members(ctx, &allocated).await?;
     allocated.retain(|it| machines.iter().any(|other| other.system_id == it.system_id));
     let caller = ctx.identity.resolve_caller(&allocated).await?;
     allocated.retain(|machine| caller.owns(machine));
     Ok(allocated)
 }
 
-async fn select_machines(ctx: &Context, machines: &MachineSet) -> Result<Vec<Machine>, Error> {
+async fn select_machines(ctx: &Context, machines: &MachineSet) -> Result<Vec<Member>, Error> {
     let all = MachineFilter::new();
     let filter = match machines {
         MachineSet::Zone(zone) => all.zone([zone.clone()]),
         MachineSet::Tag(tag) => all.tags([tag.clone()]),
         MachineSet::Machine(name) => return find_machines(ctx, std::slice::from_ref(name)).await,
     };
-    let found = ctx.list_machines(&filter).await?;
+    let found = list_members(ctx, &filter).await?;
     if !found.is_empty() {
         return Ok(found);
     }
@@ -191,12 +191,12 @@ async fn select_machines(ctx: &Context, machines: &MachineSet) -> Result<Vec<Mac
     Err(Error::new(ErrorKind::NotFound, message))
 }
 
-pub(super) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> {
+pub(crate) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> {
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     let targets = snapshot.annotatable_members("cannot pause the machine pools")?;
     // An older annotation would count as resumed, and the clocks of two hosts can differ.
     let paused_ms = snapshot
-        .annotation_timestamps(RESUMED)
+        .stored_times(|it| it.resumed)
         .fold(ctx.now_ms(), Millis::max);
     let updates = [(PAUSED, paused_ms.to_string())];
     let is_annotated = annotate_machines(ctx, &targets, &updates).await?;
@@ -219,9 +219,9 @@ pub(super) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
     annotate_machines(ctx, &targets, &updates).await.map(drop)
 }
 
-pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error> {
+pub(crate) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error> {
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
-    let is_paused = |machine: &&Machine| machine.workload_annotations.contains_key(PAUSED);
+    let is_paused = |machine: &&Member| machine.paused.is_set();
     let paused = snapshot.member_machines().filter(is_paused);
     let failure = "cannot resume the machine pools";
     check_unlocked(paused, failure)?;
@@ -232,7 +232,7 @@ pub(super) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error>
     annotate_machines(ctx, &targets, &updates).await.map(drop)
 }
 
-pub(super) async fn scale_pool(
+pub(crate) async fn scale_pool(
     ctx: &Context,
     name: &str,
     pool: Option<&str>,

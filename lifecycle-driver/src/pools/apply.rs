@@ -15,6 +15,7 @@ use super::observe::read_snapshot;
 use super::preflight::{check_preconditions, resolve_images_and_sizes};
 use super::preview::preview_with_options;
 use super::preview_view::PoolsPreview;
+use super::purpose::Purpose;
 use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
 use super::release_limit::plan_without_repairs;
@@ -24,7 +25,7 @@ use super::user_data::check_user_data_size;
 use crate::plan::render::{append_reports, format_count};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, retry};
-use crate::{Problem, Purpose, Status, TOO_MANY_LOST};
+use crate::{Problem, Purpose as PlanPurpose, Status, TOO_MANY_LOST};
 
 /// The result of applying a machine pools document.
 #[data]
@@ -50,20 +51,16 @@ impl fmt::Display for AppliedPools {
     }
 }
 
-pub(super) async fn run_apply(
+pub(crate) async fn run_apply(
     ctx: &Context,
     file: &PoolsFile,
-    purpose: Purpose,
+    purpose: &Purpose,
     report: &Reporter,
 ) -> Result<AppliedPools, Error> {
     let ctx = &ctx.for_command();
     let file = &*resolve_images_and_sizes(ctx, file).await?;
     check_user_data_size(file)?;
-    let mut desired = DesiredState::from_file(file)?;
-    desired.is_deletion = purpose == Purpose::Delete;
-    if purpose == Purpose::Apply {
-        desired.protection.replace_stored();
-    }
+    let desired = DesiredState::from_file(file, purpose.clone())?;
     let name = &desired.spec.id;
     report.report_step(format!("{name}: reading machines from MAAS"));
     // A controller that starts after this time with a different document takes precedence.
@@ -76,9 +73,7 @@ pub(super) async fn run_apply(
     state.observer.set_initial_machines(&snapshot);
     state.candidates.follow_plan(name, &preview.plan);
     state.drift = check_limits(ctx, file, purpose, &preview, &snapshot)?;
-    if purpose != Purpose::Apply {
-        state.limiter.ignore_document_max_lost();
-    }
+
     // The limit has been checked above, as it applies to this purpose. A pause or a closed window ends the run with
     // its own error.
     let warnings = preview.warnings.into_iter();
@@ -111,18 +106,24 @@ pub(super) async fn run_apply(
 fn check_limits(
     ctx: &Context,
     file: &PoolsFile,
-    purpose: Purpose,
+    purpose: &Purpose,
     preview: &PoolsPreview,
     snapshot: &Snapshot,
 ) -> Result<SavedPlanDrift, Error> {
     let Some(needed) = preview.agreement.clone().filter(|_| preview.feasible) else {
         return Err(problems_to_error(&preview.blockers));
     };
-    let needed = needed.with_operation_kind(purpose);
+    let needed = needed.with_operation_kind(match purpose {
+        Purpose::Delete => PlanPurpose::Delete,
+        _ => PlanPurpose::Apply,
+    });
     ctx.limits.check_saved_plan(&needed)?;
 
     // A deletion releases all machines, so the document's limit does not apply.
-    let limit = file.document.max_lost.filter(|_| purpose == Purpose::Apply);
+    let limit = file
+        .document
+        .max_lost
+        .filter(|_| purpose.applies_document());
     let counted = plan_without_repairs(&needed, snapshot);
     ctx.limits.check_max_lost(&counted, preview.in_use, limit)?;
     Ok(SavedPlanDrift::compare(
@@ -133,14 +134,14 @@ fn check_limits(
 }
 
 /// Fails if [`run_apply`] would refuse to start, or would fail with `PLAN_CHANGED`. Makes no writes.
-pub(super) async fn authorize_apply(
+pub(crate) async fn authorize_apply(
     ctx: &Context,
     file: &PoolsFile,
     preview: &PoolsPreview,
 ) -> Result<(), Error> {
     let name = &file.document.name;
     let snapshot = read_snapshot(ctx, name, None).await?;
-    let drift = check_limits(ctx, file, Purpose::Apply, preview, &snapshot)?;
+    let drift = check_limits(ctx, file, &Purpose::Apply, preview, &snapshot)?;
     drift.to_error(name).map_or(Ok(()), Err)
 }
 
@@ -148,7 +149,7 @@ pub(super) async fn authorize_apply(
 async fn preflight_and_preview(
     ctx: &Context,
     file: &PoolsFile,
-    purpose: Purpose,
+    purpose: &Purpose,
     report: &Reporter,
 ) -> Result<(PoolsPreview, Snapshot), Error> {
     let is_unavailable = |result: &Result<_, Error>| {

@@ -6,85 +6,58 @@
 use std::collections::BTreeSet;
 
 use maas_client::{
-    IpAddressFilter, Link, LinkMode, Machine, NodeStatus, ReleaseIpAddress, ReserveIpAddress,
+    IpAddressFilter, Link, LinkMode, NodeStatus, ReleaseIpAddress, ReserveIpAddress,
 };
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
 use super::context::Context;
 use super::error_codes::ADDRESS_RESERVED;
 use super::store::annotations::{ADDRESSES, RESERVED_ADDRESSES};
+use super::store::machine_queries::addresses_of;
+use super::store::member::Member;
 use crate::Problem;
 use crate::reconcile::{Reporter, is_transient};
 
-fn read_ip_annotation<'a>(machine: &'a Machine, key: &str) -> BTreeSet<&'a str> {
-    let value = machine.workload_annotations.get(key);
-    value.iter().flat_map(|it| it.split_whitespace()).collect()
-}
-
-async fn write_ip_annotation(
-    ctx: &Context,
-    machine: &Machine,
-    key: &str,
-    addresses: BTreeSet<&str>,
-) -> Result<(), Error> {
-    if addresses == read_ip_annotation(machine, key) {
-        return Ok(());
-    }
-    let value = Vec::from_iter(addresses).join(" ");
-    ctx.annotate_machine(&machine.system_id, vec![(key, value)])
-        .await
-}
-
-/// Returns the IP addresses that a machine's installed system uses.
-///
-/// These are its addresses in MAAS, and any that its pool reserved after MAAS released them in a failed test.
-#[must_use]
-pub fn addresses_of(machine: &Machine) -> Vec<String> {
-    let reserved = read_ip_annotation(machine, RESERVED_ADDRESSES).into_iter();
-    let assigned = machine.ip_addresses.iter().cloned();
-    reserved.map(str::to_owned).chain(assigned).collect()
-}
-
-fn auto_assign_ip_links(machine: &Machine) -> impl Iterator<Item = &Link> {
+fn auto_assign_ip_links(machine: &Member) -> impl Iterator<Item = &Link> {
     let links = machine.interface_set.iter().flat_map(|it| &it.links);
     links.filter(|link| link.mode == LinkMode::Auto)
 }
 
 /// Whether an automatic link has no address. MAAS then shows old DHCP leases, which the installed system does not use.
-pub(super) fn lacks_auto_address(machine: &Machine) -> bool {
+pub(crate) fn lacks_auto_address(machine: &Member) -> bool {
     auto_assign_ip_links(machine).any(|link| link.ip_address.is_none())
 }
 
-fn auto_assigned_addresses(machine: &Machine) -> BTreeSet<&str> {
-    let mut addresses = read_ip_annotation(machine, ADDRESSES);
+fn auto_assigned_addresses(machine: &Member) -> BTreeSet<&str> {
+    let mut addresses = BTreeSet::from_iter(machine.auto_addresses.iter().map(String::as_str));
     addresses.extend(auto_assign_ip_links(machine).filter_map(|link| link.ip_address.as_deref()));
     addresses
 }
 
 /// Returns the annotation that records a new member's automatic addresses, so that any process can detect their loss.
-pub(super) fn auto_addresses_annotation(machine: &Machine) -> Option<(&'static str, String)> {
+pub(crate) fn auto_addresses_annotation(machine: &Member) -> Option<(&'static str, String)> {
     let addresses = Vec::from_iter(auto_assigned_addresses(machine));
     (!addresses.is_empty()).then(|| (ADDRESSES, addresses.join(" ")))
 }
 
 /// Records the automatic addresses before a test starts. Members that older versions deployed have no record yet.
-pub(super) async fn annotate_auto_ips(ctx: &Context, machine: &Machine) -> Result<(), Error> {
-    write_ip_annotation(ctx, machine, ADDRESSES, auto_assigned_addresses(machine)).await
-}
-
-pub(super) fn has_ip_annotation(machine: &Machine) -> bool {
-    machine.workload_annotations.contains_key(ADDRESSES)
+pub(crate) async fn annotate_auto_ips(ctx: &Context, machine: &Member) -> Result<(), Error> {
+    if auto_assigned_addresses(machine).len() == machine.auto_addresses.len() {
+        return Ok(());
+    }
+    let updates = Vec::from_iter(auto_addresses_annotation(machine));
+    ctx.annotate_machine(&machine.system_id, updates).await
 }
 
 /// Returns the recorded addresses that MAAS has released and that are not reserved yet.
 ///
 /// If every automatic link has an address, the network configuration was changed on purpose.
-pub(super) fn unassigned_ips_to_reserve(machine: &Machine) -> Vec<&str> {
+pub(crate) fn unassigned_ips_to_reserve(machine: &Member) -> Vec<&str> {
     if !lacks_auto_address(machine) {
         return Vec::new();
     }
     let current = addresses_of(machine);
-    let tracked = read_ip_annotation(machine, ADDRESSES).into_iter();
+    let tracked = machine.auto_addresses.iter().map(String::as_str);
     let is_lost = |address: &&str| !current.iter().any(|it| it == address);
     tracked.filter(is_lost).collect()
 }
@@ -93,17 +66,22 @@ pub(super) fn unassigned_ips_to_reserve(machine: &Machine) -> Vec<&str> {
 ///
 /// # Errors
 /// [`StateConflict`](ErrorKind::StateConflict) if an address cannot be reserved. The machine must then stay off.
-pub(super) async fn reserve_unassigned_ips(
+pub(crate) async fn reserve_unassigned_ips(
     ctx: &Context,
-    machine: &Machine,
+    machine: &Member,
     report: &Reporter,
 ) -> Result<(), Error> {
     let name = &machine.hostname;
-    let mut reserved = read_ip_annotation(machine, RESERVED_ADDRESSES);
+    let mut reserved = machine.reserved_addresses.clone();
     for address in unassigned_ips_to_reserve(machine) {
         reserve_ip(ctx, machine, address).await?;
-        reserved.insert(address);
-        write_ip_annotation(ctx, machine, RESERVED_ADDRESSES, reserved.clone()).await?;
+        reserved.insert(address.to_owned());
+        let updates = vec![(
+            RESERVED_ADDRESSES,
+            Vec::from_iter(reserved.clone()).join(" "),
+        )];
+        ctx.annotate_machine(&machine.system_id, updates).await?;
+
         let message = format!("IP address {address} is now reserved, because {name} still uses it");
         let warning = Problem::warning(ADDRESS_RESERVED, message)
             .with_evidence("cause", cause_of_lost_address(machine))
@@ -116,14 +94,14 @@ pub(super) async fn reserve_unassigned_ips(
 }
 
 /// MAAS also releases the addresses of a Broken machine, and a Deployed machine shows neither cause.
-fn cause_of_lost_address(machine: &Machine) -> &'static str {
+fn cause_of_lost_address(machine: &Member) -> &'static str {
     match machine.status {
         NodeStatus::FailedTesting => "MAAS released the address after a failed test",
         _ => "MAAS released the address while the machine was off and not Deployed",
     }
 }
 
-async fn reserve_ip(ctx: &Context, machine: &Machine, address: &str) -> Result<(), Error> {
+async fn reserve_ip(ctx: &Context, machine: &Member, address: &str) -> Result<(), Error> {
     let api = ctx.maas.ip_addresses();
     let Err(error) = api.reserve(&ReserveIpAddress::new().ip(address)).await else {
         return Ok(());
@@ -153,9 +131,9 @@ async fn reserve_ip(ctx: &Context, machine: &Machine, address: &str) -> Result<(
 }
 
 /// Frees the addresses that were reserved for a machine that has left its pool. A failure is reported as a warning.
-pub(super) async fn free_reserved_ips(ctx: &Context, machine: &Machine, report: &Reporter) {
+pub(crate) async fn free_reserved_ips(ctx: &Context, machine: &Member, report: &Reporter) {
     let api = ctx.maas.ip_addresses();
-    for address in read_ip_annotation(machine, RESERVED_ADDRESSES) {
+    for address in &machine.reserved_addresses {
         if let Err(error) = api.release(address, &ReleaseIpAddress::new()).await {
             let name = &*machine.hostname;
             let message = format!("cannot release the reserved IP address {address} of {name}");

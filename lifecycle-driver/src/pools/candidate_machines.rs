@@ -6,19 +6,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use lifecycle_core::{
-    Action, ClusterSpec, Code, Erase, Millis, Plan, PlannedAllocation, Rev, Verb, World,
-};
-use maas_client::{DeployFacts, DeployOptions, Machine, NodeStatus, reserved_by};
+use lifecycle_core::spec::MachinePool;
+use lifecycle_core::{Action, Code, Erase, Millis, Plan, PlannedAllocation, Verb, World};
+use maas_client::{DeployFacts, DeployOptions, Machine, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::desired_state::deploy_options;
+use super::desired_state::{DesiredState, deploy_options};
 use super::protection::obstacles::{has_unreported_hardware, is_uncommissioned_vm};
 use super::protection::state::Protections;
+use super::revision::has_desired_revision;
 use super::snapshot::Snapshot;
-use super::store::annotations::{LEAVING, REMOVED, REVISION, pool_tag};
+use super::store::annotations::pool_tag;
+use super::store::member::Member;
 use super::test_scripts::list_test_scripts;
 use crate::Problem;
 use crate::inventory::to_engine_machine;
@@ -34,11 +34,11 @@ const CLEARED_BY_RELEASE: [&str; 4] = ["status", "owner", "locked", "addresses"]
 const LAYOUT_PROBLEMS: [&str; 2] = ["root_filesystem", "storage"];
 
 /// The hostnames of unusable machines, by reason.
-pub(super) type UnusableMachines = BTreeMap<String, BTreeSet<String>>;
+pub(crate) type UnusableMachines = BTreeMap<String, BTreeSet<String>>;
 
 /// The data about free and outdated machines that is kept between ticks.
 #[derive(Default)]
-pub(super) struct Candidates {
+pub(crate) struct Candidates {
     /// Images and free addresses, with the time when they were read.
     facts: Option<(Millis, DeployFacts)>,
     unusable: UnusableMachines,
@@ -52,7 +52,7 @@ pub(super) struct Candidates {
 
 impl Candidates {
     /// Makes the run allocate the machines that its plan has named, as long as they are free.
-    pub(super) fn follow_plan(&mut self, name: &str, plan: &Plan) {
+    pub(crate) fn follow_plan(&mut self, name: &str, plan: &Plan) {
         let actions = plan.steps.iter().flat_map(|step| &step.actions);
         for (position, action) in (0..).zip(actions) {
             if let (Verb::Allocate { system_id, .. }, Some(pool)) = (&action.verb, action.pool()) {
@@ -64,7 +64,7 @@ impl Candidates {
     }
 
     /// Ends the precedence of the machines that are about to be deployed, so that one that fails is not tried first again.
-    pub(super) fn forget_planned_allocations(&mut self, actions: &[Action]) {
+    pub(crate) fn forget_planned_allocations(&mut self, actions: &[Action]) {
         for action in actions {
             if let Verb::Deploy { system_id, .. } = &action.verb {
                 self.planned.remove(system_id);
@@ -72,11 +72,11 @@ impl Candidates {
         }
     }
 
-    pub(super) fn planned_allocation(&self, system_id: &str) -> Option<PlannedAllocation> {
+    pub(crate) fn planned_allocation(&self, system_id: &str) -> Option<PlannedAllocation> {
         self.planned.get(system_id).cloned()
     }
 
-    pub(super) fn unusable_reasons(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn unusable_reasons(&self) -> impl Iterator<Item = String> {
         self.unusable.iter().map(|(reason, hostnames)| {
             let names = Vec::from_iter(hostnames.iter().cloned());
             let names = join_names_truncated(&names, MAX_LISTED_NAMES);
@@ -84,7 +84,7 @@ impl Candidates {
         })
     }
 
-    pub(super) fn add_unusable_reasons(&self, blockers: &mut [Problem]) {
+    pub(crate) fn add_unusable_reasons(&self, blockers: &mut [Problem]) {
         let capacity_codes = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
         for problem in &mut *blockers {
             if problem.args.contains_key("unusable_reason") {
@@ -100,7 +100,7 @@ impl Candidates {
         }
     }
 
-    pub(super) fn record_deploy_error(&mut self, system_id: &str, error: &Error) {
+    pub(crate) fn record_deploy_error(&mut self, system_id: &str, error: &Error) {
         let deploy_errors = self.deploy_errors.entry(system_id.to_owned()).or_default();
         *deploy_errors = if is_permanent_error(error) {
             MAX_DEPLOY_ERRORS
@@ -109,26 +109,31 @@ impl Candidates {
         };
     }
 
-    pub(super) fn has_given_up_deploying(&self, system_id: &str) -> bool {
+    pub(crate) fn has_given_up_deploying(&self, system_id: &str) -> bool {
         let deploy_errors = self.deploy_errors.get(system_id);
         deploy_errors.is_some_and(|deploy_errors| *deploy_errors >= MAX_DEPLOY_ERRORS)
     }
 
-    pub(super) fn forget_former_members(&mut self, is_member: impl Fn(&str) -> bool) {
+    pub(crate) fn forget_former_members(&mut self, is_member: impl Fn(&str) -> bool) {
         self.deploy_errors.retain(|id, _| is_member(id));
     }
 
     /// Reads the data for [`Self::hide_unusable_machines`]. Makes no request unless a pool may need another machine.
-    pub(super) async fn load_deploy_requirements(
+    pub(crate) async fn load_deploy_requirements(
         &mut self,
         ctx: &Context,
-        document: &PoolsDocument,
-        spec: &ClusterSpec,
+        desired: &DesiredState,
         snapshot: &Snapshot,
     ) -> Result<(), Error> {
-        let machines = candidate_machines(spec, snapshot);
-        let mut pools = document.pools.iter();
-        let is_short = pools.any(|pool| pool_needs_machine(pool, snapshot, spec));
+        let Some(document) = &desired.document else {
+            return Ok(());
+        };
+
+        let machines = candidate_machines(desired, snapshot);
+        let is_short = document
+            .pools
+            .iter()
+            .any(|pool| pool_needs_machine(pool, snapshot, desired));
         let is_stale = |(at_ms, _): &(Millis, _)| snapshot.at_ms - at_ms > FACTS_TTL_MS;
         if is_short && !machines.is_empty() && self.facts.as_ref().is_none_or(is_stale) {
             for pool in &document.pools {
@@ -143,23 +148,27 @@ impl Candidates {
                 }
             }
 
-            let all: Vec<&Machine> = machines.iter().map(|(machine, _)| *machine).collect();
+            let all: Vec<&Machine> = machines.iter().map(|(machine, _)| &***machine).collect();
             self.facts = Some((snapshot.at_ms, DeployFacts::gather(&ctx.maas, all).await?));
         }
         Ok(())
     }
 
-    pub(super) fn set_unusable(&mut self, unusable: UnusableMachines) {
+    pub(crate) fn set_unusable(&mut self, unusable: UnusableMachines) {
         self.unusable = unusable;
     }
 
-    pub(super) fn hide_unusable_machines(
+    pub(crate) fn hide_unusable_machines(
         &self,
-        document: &PoolsDocument,
+        desired: &DesiredState,
         snapshot: &Snapshot,
         protections: &Protections,
         world: &mut World,
     ) -> UnusableMachines {
+        let Some(document) = &desired.document else {
+            return UnusableMachines::new();
+        };
+
         let mut requirements: Vec<PoolRequirements<'_>> = Vec::new();
         for pool in &document.pools {
             let (tag, deployment) = (pool_tag(&document.name, &pool.name), deploy_options(pool));
@@ -172,8 +181,8 @@ impl Candidates {
                 tag,
             });
         }
-        let specs = world.desired.clusters.iter();
-        let machines = specs.flat_map(|spec| candidate_machines(spec, snapshot));
+
+        let machines = candidate_machines(desired, snapshot).into_iter();
         let machines = machines.map(|(machine, leaving_pool)| {
             let candidate = Candidate {
                 machine,
@@ -205,7 +214,7 @@ impl Candidates {
 }
 
 /// Whether MAAS cannot deploy this particular machine, for example because it is locked or has no root filesystem.
-pub(super) fn is_deploy_rejected(verb: &Verb, error: &Error) -> bool {
+pub(crate) fn is_deploy_rejected(verb: &Verb, error: &Error) -> bool {
     matches!(verb, Verb::Deploy { .. }) && is_permanent_error(error)
 }
 
@@ -215,16 +224,15 @@ fn is_permanent_error(error: &Error) -> bool {
 
 /// Returns the free machines, and the outdated members with the pool that they are about to leave.
 fn candidate_machines<'a>(
-    spec: &ClusterSpec,
+    desired: &DesiredState,
     snapshot: &'a Snapshot,
-) -> Vec<(&'a Machine, Option<&'a str>)> {
-    let free = snapshot.machines.iter().filter(|machine| {
+) -> Vec<(&'a Member, Option<&'a str>)> {
+    let free = snapshot.machines().iter().filter(|machine| {
         machine.status == NodeStatus::Ready && !snapshot.owners.contains_key(&machine.system_id)
     });
     let outdated = snapshot.members().filter_map(|(machine, owner)| {
         let pool = owner.pool.as_deref()?;
-        let is_outdated =
-            machine.workload_annotations.get(REVISION) != desired_revision(pool, spec);
+        let is_outdated = !has_desired_revision(machine, desired);
         (machine.status == NodeStatus::Deployed && is_outdated).then_some((machine, Some(pool)))
     });
     let free = free.map(|machine| (machine, None));
@@ -261,7 +269,7 @@ impl PoolRequirements<'_> {
             Some(_) => return None,
             None => {}
         }
-        if let Some(other) = reserved_by(&machine.tag_names, &[&self.tag]) {
+        if let Some(other) = machine.reservation_other_than(&self.tag) {
             return Some(format!("reserved for another pool by tag \"{other}\""));
         }
         if let Some(reason) = candidate.unusable_reason(self) {
@@ -282,7 +290,7 @@ impl PoolRequirements<'_> {
 
 /// A machine with its cached deployment checks. Many pools have the same deployment options.
 struct Candidate<'a> {
-    machine: &'a Machine,
+    machine: &'a Member,
     /// The pool that is about to release the machine. Absent for a free machine.
     leaving_pool: Option<&'a str>,
     facts: Option<&'a DeployFacts>,
@@ -312,7 +320,7 @@ impl Candidate<'_> {
 
 /// Whether a Deployed machine has a storage layout whose filesystems MAAS shows again only after the next release. That
 /// follows a failed release and `mark_fixed`. A machine that was enlisted as deployed has no layout at all.
-fn hides_filesystems(machine: &Machine) -> bool {
+fn hides_filesystems(machine: &Member) -> bool {
     let mut disks = machine.physicalblockdevice_set.iter();
     let has_layout = machine.current_installation_result_id.is_some()
         || !machine.virtualblockdevice_set.is_empty()
@@ -320,18 +328,12 @@ fn hides_filesystems(machine: &Machine) -> bool {
     machine.osystem.is_empty() && has_layout
 }
 
-fn desired_revision<'a>(pool: &str, spec: &'a ClusterSpec) -> Option<&'a Rev> {
-    Some(&spec.pool(pool)?.revision)
-}
-
-fn pool_needs_machine(pool: &MachinePool, snapshot: &Snapshot, spec: &ClusterSpec) -> bool {
-    let revision = desired_revision(&pool.name, spec);
-    let is_settled = |machine: &Machine| {
-        let annotations = &machine.workload_annotations;
+fn pool_needs_machine(pool: &MachinePool, snapshot: &Snapshot, desired: &DesiredState) -> bool {
+    let is_settled = |machine: &Member| {
         machine.status == NodeStatus::Deployed
-            && annotations.get(REVISION) == revision
-            && !annotations.contains_key(LEAVING)
-            && !annotations.contains_key(REMOVED)
+            && has_desired_revision(machine, desired)
+            && !machine.leaving.is_set()
+            && !machine.removed.is_set()
             && !snapshot.unready.contains_key(&machine.system_id)
     };
     let members = snapshot.pool_members(&pool.name);
@@ -392,7 +394,7 @@ fn exclude_machines_with_kept_disks(
         return;
     };
 
-    for machine in &snapshot.machines {
+    for machine in snapshot.machines() {
         let Some(disks) = protections.kept_by_others(machine, pool, snapshot) else {
             continue;
         };

@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{Millis, Policy};
-use maas_client::{Client, Machine, MachineFilter};
+use maas_client::{Client, Machine};
 use sdk_transport::{Clock, Error, ErrorKind};
 
 use super::hooks::Hooks;
 use super::store::adopted_members::AdoptedMembers;
+use super::store::identity::Identity;
 use super::store::known_members::KnownMembers;
-use super::store::ownership::Identity;
 use crate::calendar::Calendar;
 use crate::holders::ClaimSource;
 use crate::inventory::forecast::Forecast;
@@ -19,25 +19,19 @@ use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Reporter;
 use crate::{Endpoints, IN_MAINTENANCE, Problem, WatchOptions};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Mode {
-    Once,
-    Continuous,
-}
-
 /// The clients and settings of a driver. They do not change during an operation.
 #[derive(Clone, Debug)]
 pub(crate) struct Context {
     pub(crate) maas: Client,
-    pub(super) identity: Identity,
-    pub(super) adopted: AdoptedMembers,
-    pub(super) known_members: KnownMembers,
-    pub(super) clock: Clock,
-    pub(super) policy: Policy,
+    pub(crate) identity: Identity,
+    pub(crate) adopted: AdoptedMembers,
+    pub(crate) known_members: KnownMembers,
+    pub(crate) clock: Clock,
+    pub(crate) policy: Policy,
     pub(crate) watch: WatchOptions,
-    pub(super) hooks: Hooks,
+    pub(crate) hooks: Hooks,
     pub(crate) limits: OperationLimits,
-    pub(super) mode: Mode,
+
     pub(crate) ignores_windows: bool,
     pub(crate) forecast: Forecast,
     /// A back end whose machines an adoption must refuse.
@@ -45,11 +39,7 @@ pub(crate) struct Context {
 }
 
 impl Context {
-    pub(super) fn is_continuous(&self) -> bool {
-        self.mode == Mode::Continuous
-    }
-
-    pub(super) fn new(maas: Client) -> Self {
+    pub(crate) fn new(maas: Client) -> Self {
         Self {
             clock: maas.server_clock(),
             identity: Identity::new(maas.clone()),
@@ -60,7 +50,7 @@ impl Context {
             watch: WatchOptions::default(),
             hooks: Hooks::default(),
             limits: OperationLimits::default(),
-            mode: Mode::Once,
+
             ignores_windows: false,
             forecast: Forecast::default(),
             clusters: None,
@@ -68,7 +58,7 @@ impl Context {
     }
 
     /// Returns the context of one command, which searches the region for its members only once.
-    pub(super) fn for_command(&self) -> Self {
+    pub(crate) fn for_command(&self) -> Self {
         Self {
             known_members: self.known_members.for_command(),
             ..self.clone()
@@ -76,26 +66,19 @@ impl Context {
     }
 
     /// Returns the maintenance windows that apply to an operation with this document.
-    pub(super) fn calendar<'d>(&self, document: Option<&'d PoolsDocument>) -> Option<Calendar<'d>> {
+    pub(crate) fn calendar<'d>(&self, document: Option<&'d PoolsDocument>) -> Option<Calendar<'d>> {
         Calendar::of(document.filter(|_| !self.ignores_windows)?)
     }
 
-    pub(super) fn now_ms(&self) -> Millis {
+    pub(crate) fn now_ms(&self) -> Millis {
         self.clock.now().as_millisecond()
     }
 
-    pub(super) async fn list_machines(
-        &self,
-        filter: &MachineFilter,
-    ) -> Result<Vec<Machine>, Error> {
-        self.forecast.list(&self.maas, filter).await
-    }
-
-    pub(super) fn endpoints(&self) -> Endpoints {
+    pub(crate) fn endpoints(&self) -> Endpoints {
         Endpoints::for_maas(&self.maas)
     }
 
-    pub(super) async fn annotate_machine(
+    pub(crate) async fn annotate_machine(
         &self,
         system_id: &str,
         updates: Vec<(&str, String)>,
@@ -114,28 +97,28 @@ impl Context {
 }
 
 #[derive(Default)]
-pub(super) struct ReportOnce {
+pub(crate) struct ReportOnce {
     messages: BTreeSet<String>,
 }
 
 impl ReportOnce {
-    pub(super) fn warn(&mut self, problem: Problem, report: &Reporter) {
+    pub(crate) fn warn(&mut self, problem: Problem, report: &Reporter) {
         if self.messages.insert(problem.message.clone()) {
             report.warn(problem);
         }
     }
 
-    pub(super) fn insert_if_new(&mut self, message: String) -> bool {
+    pub(crate) fn insert_if_new(&mut self, message: String) -> bool {
         self.messages.insert(message)
     }
 
-    pub(super) fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.messages.clear();
     }
 }
 
 /// Whether an error may come from a lost race or a temporary condition, so that the next tick should plan again.
-pub(super) fn is_worth_retrying(error: &Error) -> bool {
+pub(crate) fn is_worth_retrying(error: &Error) -> bool {
     error.is_retryable()
         || error.code() == IN_MAINTENANCE
         || matches!(

@@ -8,7 +8,7 @@ use lifecycle_core::spec::MachinePool;
 use maas_client::user_data_problems;
 use sdk_transport::{Clock, Error, ErrorKind};
 
-use super::context::{Context, Mode};
+use super::context::Context;
 use super::desired_state::{DesiredState, PoolsFile};
 use super::nodes::check_cluster_access;
 use super::observation::{Observation, observe_and_sync};
@@ -19,6 +19,7 @@ use super::preflight::{
     check_preconditions, missing_images, resolve_images_and_sizes, undeclared_pools_error,
 };
 use super::preview::preview_apply;
+use super::purpose::Purpose;
 use super::reconcile_state::ReconcileState;
 use super::reconciler::{cancel_vetoed_drains, execute_plan, persist_state, sleep_until_next_poll};
 use super::release_limit::plan_without_repairs;
@@ -31,7 +32,7 @@ use super::windows::AwaitedWindow;
 use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
-use crate::{Problem, Purpose, WatchOptions};
+use crate::{Problem, WatchOptions};
 
 const IDLE_INTERVAL: Duration = Duration::from_secs(30);
 /// The number of event polls between full reads, if a pool can be repaired or scaled. MAAS has no events for
@@ -89,20 +90,19 @@ impl From<PathBuf> for PoolsSource {
 /// A document with its user data by pool name.
 type LoadedDocument = (PoolsFile, BTreeMap<String, String>);
 
-/// Reconciles until the operation is stopped. `repairs` can restrict it to repairs.
-pub(super) async fn run_continuously(
+/// Reconciles until the operation is stopped.
+pub(crate) async fn run_continuously(
     ctx: &Context,
     source: &PoolsSource,
+    purpose: Purpose,
     repairs: Repairs,
     report: &Reporter,
 ) -> Result<(), Error> {
-    let ctx = &Context {
-        mode: Mode::Continuous,
-        ..ctx.for_command()
-    };
+    let ctx = &ctx.for_command();
     let mut reconciler = ContinuousReconciler {
         ctx,
         source,
+        purpose,
         loaded: source.load()?,
         state: ReconcileState::with_repairs(repairs),
         reported: BTreeSet::new(),
@@ -121,6 +121,7 @@ pub(super) async fn run_continuously(
 struct ContinuousReconciler<'a> {
     ctx: &'a Context,
     source: &'a PoolsSource,
+    purpose: Purpose,
     loaded: LoadedDocument,
     state: ReconcileState,
     /// The errors and waiting reasons that have been reported since the last progress.
@@ -150,10 +151,9 @@ impl ContinuousReconciler<'_> {
     /// Continues the steps that need only MAAS, while the document cannot be validated against Kubernetes.
     async fn restore_service_after(&mut self, error: &Error, report: &Reporter) {
         if is_kubernetes_error(error)
-            && let Ok(desired) = DesiredState::from_file(&self.loaded.0)
+            && let Ok(desired) = DesiredState::from_file(&self.loaded.0, self.purpose.clone())
         {
             let repairs = &mut self.state.repairs;
-            repairs.load_policies(&desired);
             repairs
                 .restore_service_after(error, self.ctx, &desired, report)
                 .await;
@@ -172,7 +172,7 @@ impl ContinuousReconciler<'_> {
             .await?
             .into_owned();
         check_user_data_size(file)?;
-        let mut snapshot = check_preconditions(ctx, file, Purpose::Apply).await?;
+        let mut snapshot = check_preconditions(ctx, file, &self.purpose).await?;
         let mut problems = missing_images(ctx, file).await?;
         problems.extend(undeclared_pools_error(file, &snapshot));
         problems.extend(check_cluster_access(file, &mut snapshot).await?);
@@ -182,9 +182,8 @@ impl ContinuousReconciler<'_> {
         if !problems.is_empty() {
             return Err(problems_to_error(&problems));
         }
-        let mut desired = DesiredState::from_file(file)?;
-        if !self.state.repairs.is_repair_only() {
-            desired.protection.replace_stored();
+        let desired = DesiredState::from_file(file, self.purpose.clone())?;
+        if self.purpose.applies_document() {
             self.check_release_limit(file, &snapshot, desired.fingerprint.clone())
                 .await?;
         }
@@ -216,9 +215,12 @@ impl ContinuousReconciler<'_> {
 
     /// Sleeps until MAAS or the document changes, or a full poll is due.
     async fn wait_for_change(&mut self, plan: &TickPlan) {
-        let repairs = &self.state.repairs;
-        let lacks_events =
-            |pool: &MachinePool| repairs.has_policy_for(&pool.name) || pool.bounds().is_some();
+        let has_policy = |pool: &str| {
+            self.desired
+                .as_ref()
+                .is_some_and(|it| it.has_policy_for(pool))
+        };
+        let lacks_events = |pool: &MachinePool| has_policy(&pool.name) || pool.bounds().is_some();
         let polls = match self.loaded.0.document.pools.iter().any(lacks_events) {
             true => ANNOTATION_POLL_INTERVAL,
             false => FULL_POLL_INTERVAL,
@@ -258,7 +260,7 @@ impl ContinuousReconciler<'_> {
                 ));
                 // The state belongs to the pools with the previous name.
                 if now.0.document.name != self.loaded.0.document.name {
-                    self.state = ReconcileState::with_repairs(self.state.repairs.clone_settings());
+                    self.state = ReconcileState::default();
                     self.within_limit = None;
                 }
                 self.state.lease.reset_controller_id();

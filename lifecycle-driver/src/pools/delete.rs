@@ -13,22 +13,22 @@ use super::desired_state::{DesiredState, PoolsFile};
 use super::error_codes::STUCK;
 use super::guarded_requests::{SavedPlanDrift, add_members_to_saved_plan};
 use super::observe::read_snapshot;
-use super::planning_input::build_planning_input;
+use super::planning_input::{Horizon, build_planning_input};
 use super::preview::preview_with_options;
 use super::protection::checks::{erase_conflict_error, region_erases_disks};
 use super::protection::settings::Settings;
 use super::protection::tags::delete_pool_tags;
+use super::purpose::Purpose;
 use super::reconcile_state::ReconcileState;
 use super::reconciler::PoolsReconciler;
 use super::snapshot::Snapshot;
 use super::status_queries::has_leftover_tags;
-use super::store::annotations::annotated_pool;
 use super::store::lease::DELETION_FINGERPRINT;
 use super::store::ownership::check_unlocked;
 use crate::plan::render::format_count;
 use crate::problem::problems_to_error;
 use crate::reconcile::Reporter;
-use crate::{DeletionPreview, Problem, Purpose, SavedPlan};
+use crate::{DeletionPreview, Problem, Purpose as PlanPurpose, SavedPlan};
 
 /// The first clause of errors that stop a deletion before it starts.
 const NOT_RELEASED: &str = "cannot delete the machine pools";
@@ -71,7 +71,7 @@ impl fmt::Display for ReleasedPools {
     }
 }
 
-pub(super) async fn release_pool_machines(
+pub(crate) async fn release_pool_machines(
     ctx: &Context,
     file: &PoolsFile,
     report: &Reporter,
@@ -83,7 +83,7 @@ pub(super) async fn release_pool_machines(
     }
 }
 
-pub(super) async fn preview_delete(
+pub(crate) async fn preview_delete(
     ctx: &Context,
     name: &str,
     file: Option<&PoolsFile>,
@@ -110,7 +110,7 @@ pub(super) async fn preview_delete(
         file.filter(|file| file.document.kubernetes.is_some() && protected.is_empty())
     {
         let file = zero_pool_sizes(file);
-        let preview = preview_with_options(ctx, &file, Purpose::Delete, true, &[]);
+        let preview = preview_with_options(ctx, &file, &Purpose::Delete, true, &[]);
         blockers.extend(preview.await?.blockers);
     }
     blockers.extend(protected);
@@ -126,26 +126,18 @@ async fn protection_blockers(
     snapshot: &Snapshot,
     settings: &Settings,
 ) -> Result<Vec<Problem>, Error> {
-    let spec = snapshot.to_spec_with_empty_pools();
+    let desired = desired_deletion(snapshot, settings);
     let mut state = ReconcileState::default();
-    state
-        .protections
-        .observe(ctx, settings, &spec, snapshot)
-        .await?;
+    state.protections.observe(ctx, &desired, snapshot).await?;
     let mut members = snapshot.member_machines();
-    let keeping = members.find(|it| {
-        state
-            .protections
-            .of(it, &annotated_pool(it))
-            .forbids_erasing(it)
-    });
+    let keeping = members.find(|it| state.protections.of(it, it.pool_name()).forbids_erasing(it));
     if let Some(machine) = keeping
         && region_erases_disks(ctx).await?
     {
-        let error = erase_conflict_error(&annotated_pool(machine));
+        let error = erase_conflict_error(machine.pool_name());
         return Ok(vec![Problem::from_error(&error)]);
     }
-    let input = build_planning_input(ctx, None, spec, snapshot, &state);
+    let input = build_planning_input(ctx, &desired, snapshot, &state, Horizon::Now);
     input.restrictions.apply(&mut state);
     let held = state.protections.held();
     if held.len() == snapshot.owners.len() {
@@ -159,13 +151,21 @@ async fn protection_blockers(
     Ok(Vec::new())
 }
 
+fn desired_deletion(snapshot: &Snapshot, settings: &Settings) -> DesiredState {
+    DesiredState {
+        fingerprint: DELETION_FINGERPRINT.to_owned(),
+        protection: settings.clone(),
+        ..DesiredState::from_cluster_spec(snapshot.to_spec_with_empty_pools(), Purpose::Delete)
+    }
+}
+
 fn saved_plan_for_deletion(ctx: &Context, snapshot: &Snapshot) -> SavedPlan {
     let (name, endpoints) = (&snapshot.name, ctx.endpoints());
-    let agreement = SavedPlan::new(Purpose::Delete, name, endpoints, String::new());
+    let agreement = SavedPlan::new(PlanPurpose::Delete, name, endpoints, String::new());
     add_members_to_saved_plan(agreement, snapshot, |_| true)
 }
 
-pub(super) async fn release_all_machines(
+pub(crate) async fn release_all_machines(
     ctx: &Context,
     settings: Settings,
     report: &Reporter,
@@ -181,8 +181,7 @@ pub(super) async fn release_all_machines(
     let needed = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
     ctx.limits.check(&needed, needed.machines_lost(), None)?;
     let drift = SavedPlanDrift::compare(ctx.limits.agreement.as_deref(), &needed, &snapshot);
-    let mut spec = snapshot.to_spec_with_empty_pools();
-    spec.delete_requested_ms = Some(started);
+
     let step = format!("{name}: releasing machines");
     report.announce_step(step).await;
     report.set_resume_hint(format!(
@@ -192,13 +191,9 @@ pub(super) async fn release_all_machines(
     let mut state = ReconcileState::default();
     state.memory.set_provisioned_time(started);
     state.drift = drift;
-    state.limiter.ignore_document_max_lost();
-    let desired = DesiredState {
-        fingerprint: DELETION_FINGERPRINT.to_owned(),
-        protection: settings.clone(),
-        is_deletion: true,
-        ..DesiredState::from_cluster_spec(spec)
-    };
+
+    let mut desired = desired_deletion(&snapshot, &settings);
+    desired.spec.delete_requested_ms = Some(started);
     let mut reconciler = PoolsReconciler::new(ctx, &desired, state);
     reconciler.run(report).await?;
     delete_pool_tags(ctx, &settings, report).await?;
@@ -244,7 +239,7 @@ async fn drain_and_release(
         "move or stop the pods that block the drain, then repeat ",
         Retry
     ];
-    let applied = match run_apply(ctx, file, Purpose::Delete, report).await {
+    let applied = match run_apply(ctx, file, &Purpose::Delete, report).await {
         Err(error) if error.code() == STUCK => return Err(error.with_hint(hint)),
         applied => applied?,
     };

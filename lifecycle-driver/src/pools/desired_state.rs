@@ -6,14 +6,16 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::spec::{MachinePool, PoolsDocument, user_data};
+use lifecycle_core::spec::{MachinePool, PoolsDocument, Repair, user_data};
 use lifecycle_core::{ClusterSpec, Owner, Rev, Severity, WorldSource};
-use maas_client::{DeployOptions, Machine};
+use maas_client::DeployOptions;
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
 use super::protection::settings::Settings;
+use super::purpose::Purpose;
 use super::store::annotations::pool_tag;
+use super::store::member::Member;
 use crate::Problem;
 use crate::cluster_worker_access::ClusterManager;
 use crate::document::{ReferencedFiles, read_checked_pools, read_file};
@@ -21,7 +23,7 @@ use crate::kubernetes::ApiServer;
 use crate::problem::problems_to_input_error;
 
 /// The `size` that the document gives each pool, by pool name, before any `scale` override.
-pub(super) type DocumentSizes = BTreeMap<String, u32>;
+pub(crate) type DocumentSizes = BTreeMap<String, u32>;
 
 /// A machine pools document, with its source positions and the folder of the files that it refers to.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,10 +35,10 @@ pub struct PoolsFile {
     /// Warnings from parsing the document.
     pub warnings: Vec<Problem>,
     /// The base of relative paths in the document.
-    pub(super) folder: PathBuf,
+    pub(crate) folder: PathBuf,
     /// The name of the document in errors.
     file_name: String,
-    pub(super) document_sizes: DocumentSizes,
+    pub(crate) document_sizes: DocumentSizes,
 }
 
 impl PoolsFile {
@@ -81,7 +83,7 @@ impl PoolsFile {
     }
 
     /// Returns each pool's user data by pool name, read from its file if necessary and normalized for cloud-init.
-    pub(super) fn user_data(&self) -> Result<BTreeMap<String, String>, Error> {
+    pub(crate) fn user_data(&self) -> Result<BTreeMap<String, String>, Error> {
         let sources = self.document.pools.iter().enumerate();
         let sources = sources
             .filter_map(|(index, pool)| Some((index, pool.name.clone(), pool.user_data.as_ref()?)));
@@ -127,7 +129,7 @@ impl PoolsFile {
     }
 
     /// Validates the document again, because the caller may have modified it after parsing.
-    pub(super) fn validate(&self) -> Result<(), Error> {
+    pub(crate) fn validate(&self) -> Result<(), Error> {
         let findings = crate::calendar::check_document(&self.document).into_iter();
         let errors = findings.filter(|finding| finding.severity == Severity::Error);
         let problems = errors.map(|finding| Problem {
@@ -141,7 +143,7 @@ impl PoolsFile {
         Err(problems_to_input_error(&problems))
     }
 
-    pub(super) fn to_spec(&self) -> Result<ClusterSpec, Error> {
+    pub(crate) fn to_spec(&self) -> Result<ClusterSpec, Error> {
         self.validate()?;
         Ok(self.document.plan(&self.user_data()?))
     }
@@ -172,7 +174,7 @@ impl From<&PoolsFile> for WorldSource {
 }
 
 /// Whether the value of `user_data` is the content, and not the name of a file.
-pub(super) fn is_inline_user_data(text: &str) -> bool {
+pub(crate) fn is_inline_user_data(text: &str) -> bool {
     text.trim_end().contains('\n') || text.starts_with('#') && text.ends_with('\n')
 }
 
@@ -184,30 +186,63 @@ impl From<PoolsDocument> for PoolsFile {
 }
 
 #[derive(Clone)]
-pub(super) struct DesiredState {
-    pub(super) spec: ClusterSpec,
+pub(crate) struct DesiredState {
+    pub(crate) spec: ClusterSpec,
     /// Lets concurrent controllers check that they apply the same document.
-    pub(super) fingerprint: String,
+    pub(crate) fingerprint: String,
     /// Maps equivalent revisions to the current one.
-    pub(super) revisions: BTreeMap<Rev, Rev>,
+    pub(crate) revisions: BTreeMap<Rev, Rev>,
     /// Absent for a deletion, for a cluster's workers, and for a repair without a document.
-    pub(super) document: Option<PoolsDocument>,
-    pub(super) document_sizes: DocumentSizes,
-    pub(super) templates: BTreeMap<String, Template>,
-    pub(super) protection: Settings,
+    pub(crate) document: Option<PoolsDocument>,
+    pub(crate) document_sizes: DocumentSizes,
+    pub(crate) templates: BTreeMap<String, Template>,
+    pub(crate) protection: Settings,
     /// The cluster that the machines join as workers.
-    pub(super) kubernetes: Option<ApiServer>,
+    pub(crate) kubernetes: Option<ApiServer>,
     /// Present if Palette or Cluster API manages the machines.
-    pub(super) manager: Option<Arc<dyn ClusterManager>>,
-    pub(super) is_deletion: bool,
+    pub(crate) manager: Option<Arc<dyn ClusterManager>>,
+    pub(crate) purpose: Purpose,
 }
 
 impl DesiredState {
-    pub(super) fn pool_template(&self, owner: &Owner) -> Option<&Template> {
+    pub(crate) fn pool_template(&self, owner: &Owner) -> Option<&Template> {
         self.templates.get(owner.pool.as_ref()?)
     }
 
-    pub(super) fn from_cluster_spec(spec: ClusterSpec) -> Self {
+    /// Returns the policy under which the operation starts repair steps in a pool.
+    pub(crate) fn repair_policy(&self, pool: &str) -> Option<&Repair> {
+        let written = self.templates.get(pool).and_then(|it| it.repair.as_ref());
+        match &self.purpose {
+            Purpose::Apply | Purpose::Delete | Purpose::Service | Purpose::Adopt => None,
+            Purpose::Watch | Purpose::Status => written,
+            Purpose::Repair { default_policy, .. } => {
+                written.or_else(|| self.spec.pool(pool).and(default_policy.as_deref()))
+            }
+        }
+    }
+
+    pub(crate) fn has_policy_for(&self, pool: &str) -> bool {
+        self.repair_policy(pool).is_some()
+    }
+
+    /// Whether repairs also handle powered-off machines, which the engine would otherwise power on or replace.
+    pub(crate) fn repairs_powered_off_machines(&self, pool: &str) -> bool {
+        let powers_on = |it: &Repair| it.restart_after_s.or(it.power_cycle_after_s).is_some();
+        self.repair_policy(pool)
+            .is_some_and(|it| self.purpose.is_repair() || powers_on(it))
+    }
+
+    /// Whether the operation covers a pool. A repair skips the pools that have no policy. A machine without a pool may be
+    /// a replacement that an interrupted repair allocated.
+    pub(crate) fn is_pool_in_scope(&self, pool: Option<&String>) -> bool {
+        match pool {
+            _ if !self.purpose.is_repair() => true,
+            Some(pool) => self.has_policy_for(pool),
+            None => self.spec.pools().any(|it| self.has_policy_for(&it.id)),
+        }
+    }
+
+    pub(crate) fn from_cluster_spec(spec: ClusterSpec, purpose: Purpose) -> Self {
         Self {
             protection: Settings::without_document(&spec.id),
             spec,
@@ -218,11 +253,11 @@ impl DesiredState {
             templates: BTreeMap::new(),
             kubernetes: None,
             manager: None,
-            is_deletion: false,
+            purpose,
         }
     }
 
-    pub(super) fn from_file(file: &PoolsFile) -> Result<Self, Error> {
+    pub(crate) fn from_file(file: &PoolsFile, purpose: Purpose) -> Result<Self, Error> {
         file.validate()?;
         let texts = file.user_data()?;
         let spec = file.document.plan(&texts);
@@ -239,12 +274,15 @@ impl DesiredState {
         });
         Ok(Self {
             templates: pools.collect(),
-            protection: Settings::from_document(&file.document),
+            protection: Settings {
+                replaces_stored: purpose.applies_document(),
+                ..Settings::from_document(&file.document)
+            },
             document: Some(file.document.clone()),
             document_sizes: file.document_sizes.clone(),
             kubernetes: load_kubernetes_client(file)?,
             manager: None,
-            is_deletion: false,
+            purpose,
             fingerprint: file.document.fingerprint(&texts),
             revisions: file.document.revisions(&texts),
             spec,
@@ -252,7 +290,7 @@ impl DesiredState {
     }
 }
 
-pub(super) fn load_kubernetes_client(file: &PoolsFile) -> Result<Option<ApiServer>, Error> {
+pub(crate) fn load_kubernetes_client(file: &PoolsFile) -> Result<Option<ApiServer>, Error> {
     let Some(kubernetes) = &file.document.kubernetes else {
         return Ok(None);
     };
@@ -262,17 +300,17 @@ pub(super) fn load_kubernetes_client(file: &PoolsFile) -> Result<Option<ApiServe
 
 /// A pool of the document, with the derived values that a deployment needs.
 #[derive(Clone)]
-pub(super) struct Template {
-    pub(super) pool: MachinePool,
+pub(crate) struct Template {
+    pub(crate) pool: MachinePool,
     /// The content, not the file name.
-    pub(super) user_data: Option<String>,
-    pub(super) revision: String,
+    pub(crate) user_data: Option<String>,
+    pub(crate) revision: String,
     /// The tag that reserves machines for a `same_machine` pool.
-    pub(super) pool_tag: Option<String>,
+    pub(crate) pool_tag: Option<String>,
 }
 
 impl Template {
-    pub(super) fn deploy_options(&self) -> DeployOptions {
+    pub(crate) fn deploy_options(&self) -> DeployOptions {
         match &self.user_data {
             Some(text) => deploy_options(self).user_data(text.as_str()),
             None => deploy_options(self),
@@ -280,8 +318,8 @@ impl Template {
     }
 
     /// Returns the tests that an allocated machine must pass. A returning member has passed them before.
-    pub(super) fn required_tests(&self, machine: &Machine) -> &[String] {
-        let is_returning = |tag: &String| machine.tag_names.contains(tag);
+    pub(crate) fn required_tests(&self, machine: &Member) -> &[String] {
+        let is_returning = |tag: &String| machine.has_pool_tag(tag);
         match self.pool_tag.as_ref().is_some_and(is_returning) {
             true => &[],
             false => &self.tests,
@@ -298,7 +336,7 @@ impl Deref for Template {
 }
 
 /// Returns a pool's deployment options without user data. Free machines are validated against these options.
-pub(super) fn deploy_options(pool: &MachinePool) -> DeployOptions {
+pub(crate) fn deploy_options(pool: &MachinePool) -> DeployOptions {
     let mut options = DeployOptions::new().distro_series(&pool.image);
     if pool.in_memory {
         options = options.ephemeral(true);
@@ -307,7 +345,7 @@ pub(super) fn deploy_options(pool: &MachinePool) -> DeployOptions {
 }
 
 /// The inverse of [`deploy_options`]: returns the pool fields that can be read from a deployed machine.
-pub(super) fn pool_fields_from_machine(machine: &Machine) -> Value {
+pub(crate) fn pool_fields_from_machine(machine: &Member) -> Value {
     json!({
         "image": format!("{}/{}", machine.osystem, machine.distro_series),
         "in_memory": machine.ephemeral_deploy,

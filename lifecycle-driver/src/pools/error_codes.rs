@@ -1,33 +1,33 @@
 //! Error and warning codes that are specific to machine pools.
 
-pub(super) const ADDRESS_RESERVED: &str = "W_ADDRESS_RESERVED";
-pub(super) const ADOPTION_REPLACES: &str = "E_ADOPTION_REPLACES";
-pub(super) const ADOPTION_UNVERIFIED: &str = "W_ADOPTION_UNVERIFIED";
-pub(super) const DATA_NOT_KEPT: &str = "W_DATA_NOT_KEPT";
-pub(super) const ERASING: &str = "W_ERASING";
-pub(super) const DISKS_EXPOSED: &str = "W_DISKS_EXPOSED";
-pub(super) const HOOK_FAILED: &str = "E_HOOK_FAILED";
-pub(super) const LEFT_ALONE: &str = "W_LEFT_ALONE";
-pub(super) const MOUNT_LOST: &str = "W_MOUNT_LOST";
-pub(super) const NOT_ADOPTABLE: &str = "E_NOT_ADOPTABLE";
-pub(super) const NOT_MENTIONED: &str = "E_NOT_MENTIONED";
-pub(super) const NOT_RELEASABLE: &str = "E_NOT_RELEASABLE";
-pub(super) const OTHER_CLUSTER: &str = "E_OTHER_CLUSTER";
-pub(super) const OTHER_DOCUMENT: &str = "E_OTHER_DOCUMENT";
-pub(super) const OTHER_PROGRAM: &str = "W_OTHER_PROGRAM";
-pub(super) const OTHER_USER: &str = "W_OTHER_USER";
-pub(super) const NOT_SERVICED: &str = "E_NOT_SERVICED";
+pub(crate) const ADDRESS_RESERVED: &str = "W_ADDRESS_RESERVED";
+pub(crate) const ADOPTION_REPLACES: &str = "E_ADOPTION_REPLACES";
+pub(crate) const ADOPTION_UNVERIFIED: &str = "W_ADOPTION_UNVERIFIED";
+pub(crate) const DATA_NOT_KEPT: &str = "W_DATA_NOT_KEPT";
+pub(crate) const ERASING: &str = "W_ERASING";
+pub(crate) const DISKS_EXPOSED: &str = "W_DISKS_EXPOSED";
+pub(crate) const HOOK_FAILED: &str = "E_HOOK_FAILED";
+pub(crate) const LEFT_ALONE: &str = "W_LEFT_ALONE";
+pub(crate) const MOUNT_LOST: &str = "W_MOUNT_LOST";
+pub(crate) const NOT_ADOPTABLE: &str = "E_NOT_ADOPTABLE";
+pub(crate) const NOT_MENTIONED: &str = "E_NOT_MENTIONED";
+pub(crate) const NOT_RELEASABLE: &str = "E_NOT_RELEASABLE";
+pub(crate) const OTHER_CLUSTER: &str = "E_OTHER_CLUSTER";
+pub(crate) const OTHER_DOCUMENT: &str = "E_OTHER_DOCUMENT";
+pub(crate) const OTHER_PROGRAM: &str = "W_OTHER_PROGRAM";
+pub(crate) const OTHER_USER: &str = "W_OTHER_USER";
+pub(crate) const NOT_SERVICED: &str = "E_NOT_SERVICED";
 /// The code of the error with which a run ends if its remaining work needs a maintenance window.
 pub const OUTSIDE_WINDOW: &str = "E_OUTSIDE_WINDOW";
-pub(super) const FENCE_INCOMPLETE: &str = "W_FENCE_INCOMPLETE";
-pub(super) const PODS_END: &str = "W_PODS_END";
-pub(super) const POWER_CUT: &str = "W_POWER_CUT";
-pub(super) const PROTECTION_REMOVED: &str = "W_PROTECTION_REMOVED";
-pub(super) const REPLACED: &str = "W_REPLACED";
-pub(super) const TESTED_FIRST: &str = "W_TESTED_FIRST";
-pub(super) const TESTS_FAILED: &str = "W_TESTS_FAILED";
-pub(super) const UNCLEAR_MACHINE: &str = "W_UNCLEAR_MACHINE";
-pub(super) const UPDATE_BLOCKED: &str = "W_UPDATE_BLOCKED";
+pub(crate) const FENCE_INCOMPLETE: &str = "W_FENCE_INCOMPLETE";
+pub(crate) const PODS_END: &str = "W_PODS_END";
+pub(crate) const POWER_CUT: &str = "W_POWER_CUT";
+pub(crate) const PROTECTION_REMOVED: &str = "W_PROTECTION_REMOVED";
+pub(crate) const REPLACED: &str = "W_REPLACED";
+pub(crate) const TESTED_FIRST: &str = "W_TESTED_FIRST";
+pub(crate) const TESTS_FAILED: &str = "W_TESTS_FAILED";
+pub(crate) const UNCLEAR_MACHINE: &str = "W_UNCLEAR_MACHINE";
+pub(crate) const UPDATE_BLOCKED: &str = "W_UPDATE_BLOCKED";
 
 /// The error and warning codes that are specific to machine pools, each with its description.
 pub const CODES: [(&str, &str); 27] = [
@@ -142,4 +142,4 @@ pub const CODES: [(&str, &str); 27] = [
 ];
 
 /// The operation is waiting for something that requires intervention.
-pub(super) const STUCK: &str = "E_STUCK";
+pub(crate) const STUCK: &str = "E_STUCK";

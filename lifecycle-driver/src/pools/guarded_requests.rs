@@ -14,22 +14,20 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::context::{Context, locked_error};
 use super::snapshot::Snapshot;
-use super::store::annotations::{
-    CREATED, JOINED, LEAVING, SAVED_PLAN_ID, parse_owner, parse_timestamp,
-};
-use super::store::incident::has_failed_repair_tests;
-use super::store::ownership::{Identity, RELEASE_STATUSES, is_retiring, power_on_obstacle};
+use super::store::identity::Identity;
+use super::store::member::Member;
+use super::store::ownership::{RELEASE_STATUSES, is_retiring, power_on_obstacle};
 use crate::ResourceKind;
 use crate::plan::saved_plan::{AffectedResource, SavedPlan, plan_changed_error};
 
 /// The only way to make destructive MAAS calls. Clippy's `disallowed-methods` enforces this.
 #[derive(Clone, Copy)]
-pub(super) struct Guard<'a> {
+pub(crate) struct Guard<'a> {
     maas: &'a Client,
     identity: &'a Identity,
     approved: Option<&'a SavedPlan>,
-    /// Absent for the commands that begin and end maintenance.
-    maintenance_tag: Option<&'a String>,
+    /// Set for the commands that begin and end maintenance.
+    ignores_maintenance: bool,
 }
 
 #[expect(
@@ -37,18 +35,18 @@ pub(super) struct Guard<'a> {
     reason = "all other code calls these methods through this type"
 )]
 impl<'a> Guard<'a> {
-    pub(super) fn new(ctx: &'a Context) -> Self {
+    pub(crate) fn new(ctx: &'a Context) -> Self {
         Self {
             maas: &ctx.maas,
             identity: &ctx.identity,
             approved: ctx.limits.agreement.as_deref(),
-            maintenance_tag: Some(&ctx.policy.maintenance_tag),
+            ignores_maintenance: false,
         }
     }
 
-    pub(super) fn ignoring_maintenance(ctx: &'a Context) -> Self {
+    pub(crate) fn ignoring_maintenance(ctx: &'a Context) -> Self {
         Self {
-            maintenance_tag: None,
+            ignores_maintenance: true,
             ..Self::new(ctx)
         }
     }
@@ -56,7 +54,7 @@ impl<'a> Guard<'a> {
     /// Whether the saved plan, if there is one, allows deploying, releasing or powering off this machine.
     ///
     /// A machine allocated under the plan is covered only until it has been ready: the plan lists no loss for it.
-    fn is_in_saved_plan(&self, machine: &Machine, has_been_ready: bool) -> bool {
+    fn is_in_saved_plan(&self, machine: &Member, has_been_ready: bool) -> bool {
         let Some(approved) = self.approved else {
             return true;
         };
@@ -64,15 +62,15 @@ impl<'a> Guard<'a> {
             return approved.allows_releasing(&to_saved_plan_entry(machine, None));
         }
         // The process that allocated it stopped before it named its pool. A pending release names only the document.
-        let pool = parse_owner(&machine.workload_annotations).and_then(|it| it.pool);
+        let pool = machine.assignment.clone().and_then(|it| it.pool);
         let is_unassigned = machine.status == NodeStatus::Allocated && pool.is_none();
         is_unassigned
             || was_allocated_by_saved_plan(machine, approved)
             || approved.lists_affected_resource(&to_saved_plan_entry(machine, None))
     }
 
-    async fn reload_and_check_owner(&self, machine: &Machine) -> Result<Machine, Error> {
-        let now = self.maas.machine(&machine.system_id).get().await?;
+    async fn reload_and_check_owner(&self, machine: &Member) -> Result<Member, Error> {
+        let now = Member::parse(self.maas.machine(&machine.system_id).get().await?);
         if self.identity.owns(&now).await? {
             return Ok(now);
         }
@@ -84,11 +82,8 @@ impl<'a> Guard<'a> {
         Err(Error::new(ErrorKind::StateConflict, message))
     }
 
-    fn check_not_in_maintenance(&self, machine: &Machine) -> Result<(), Error> {
-        if self
-            .maintenance_tag
-            .is_some_and(|tag| machine.tag_names.contains(tag))
-        {
+    fn check_not_in_maintenance(&self, machine: &Member) -> Result<(), Error> {
+        if machine.is_in_maintenance && !self.ignores_maintenance {
             let message = format!("skipping {}: it is in maintenance", machine.hostname);
             return Err(Error::new(ErrorKind::StateConflict, message));
         }
@@ -96,13 +91,13 @@ impl<'a> Guard<'a> {
     }
 
     /// Returns the handle of a machine that passes every check of this module.
-    pub(crate) async fn check_may_change(&self, machine: &Machine) -> Result<MachineHandle, Error> {
+    pub(crate) async fn check_may_change(&self, machine: &Member) -> Result<MachineHandle, Error> {
         let now = self.reload_and_check_owner(machine).await?;
         if now.locked {
             return Err(locked_error(&now));
         }
         self.check_not_in_maintenance(&now)?;
-        let has_joined = now.workload_annotations.contains_key(JOINED) && !is_retiring(machine);
+        let has_joined = now.joined.is_set() && !is_retiring(machine);
         match self.approved {
             Some(approved) if !self.is_in_saved_plan(machine, has_joined) => {
                 let excess = [to_saved_plan_entry(machine, None).describe_removal()];
@@ -116,7 +111,7 @@ impl<'a> Guard<'a> {
     /// Powers a machine on if its BMC reports that it is off. Returns whether it was off.
     ///
     /// The power state that MAAS stores can be five minutes old, and IPMI power-cycles a machine that is already on.
-    pub(super) async fn power_on_if_off(&self, machine: &Machine) -> Result<bool, Error> {
+    pub(crate) async fn power_on_if_off(&self, machine: &Member) -> Result<bool, Error> {
         let now = self.reload_and_check_owner(machine).await?;
         self.check_not_in_maintenance(&now)?;
         if let Some(reason) = power_on_obstacle(&now) {
@@ -131,52 +126,49 @@ impl<'a> Guard<'a> {
         Ok(is_off)
     }
 
-    pub(super) async fn override_failed_testing(
-        &self,
-        machine: &Machine,
-    ) -> Result<Machine, Error> {
+    pub(crate) async fn override_failed_testing(&self, machine: &Member) -> Result<Machine, Error> {
         self.reload_and_check_owner(machine).await?;
         let handle = self.maas.machine(&machine.system_id);
         handle.override_failed_testing(None).await
     }
 
     /// Allocates without a check: [`SavedPlanDrift::drop_unapproved_actions`] limits the number of allocations.
-    pub(super) async fn allocate(&self, options: &AllocateOptions) -> Result<Machine, Error> {
+    pub(crate) async fn allocate(&self, options: &AllocateOptions) -> Result<Machine, Error> {
         self.maas.machines().allocate(options).await
     }
 
-    pub(super) async fn deploy(
+    pub(crate) async fn deploy(
         &self,
-        machine: &Machine,
+        machine: &Member,
         options: &DeployOptions,
     ) -> Result<Machine, Error> {
         self.check_may_change(machine).await?.deploy(options).await
     }
 
-    pub(super) async fn release(
+    pub(crate) async fn release(
         &self,
-        machine: &Machine,
+        machine: &Member,
         options: &ReleaseOptions,
     ) -> Result<Machine, Error> {
         let handle = self.check_may_change(machine).await?;
         // MAAS cannot release a machine in the status Failed testing.
-        if has_failed_repair_tests(machine) {
+        if machine.has_failed_repair_tests() {
             handle.override_failed_testing(None).await?;
         }
         handle.release(options).await
     }
 
-    pub(super) async fn run_tests(
+    pub(crate) async fn run_tests(
         &self,
-        machine: &Machine,
+        machine: &Member,
         options: &TestOptions,
     ) -> Result<Machine, Error> {
         self.check_may_change(machine).await?.test(options).await
     }
 
-    pub(super) async fn power_off(
+    pub(crate) async fn power_off(
         &self,
-        machine: &Machine,
+        machine: &Member,
         options: &PowerOffOptions,
     ) -> Result<Option<Machine>, Error> {
         self.check_may_change(machine)
@@ -185,9 +177,9 @@ impl<'a> Guard<'a> {
             .await
     }
 
-    pub(super) async fn mark_broken(
+    pub(crate) async fn mark_broken(
         &self,
-        machine: &Machine,
+        machine: &Member,
         reason: &str,
     ) -> Result<Machine, Error> {
         let handle = self.check_may_change(machine).await?;
@@ -195,7 +187,7 @@ impl<'a> Guard<'a> {
     }
 }
 
-pub(super) fn ids_to_release<'a>(
+pub(crate) fn ids_to_release<'a>(
     actions: impl IntoIterator<Item = &'a Action>,
 ) -> BTreeSet<&'a str> {
     let ids = actions.into_iter().filter_map(|action| match &action.verb {
@@ -205,41 +197,40 @@ pub(super) fn ids_to_release<'a>(
     ids.collect()
 }
 
-fn was_allocated_by_saved_plan(machine: &Machine, approved: &SavedPlan) -> bool {
-    machine.workload_annotations.get(SAVED_PLAN_ID) == Some(&approved.id)
+fn was_allocated_by_saved_plan(machine: &Member, approved: &SavedPlan) -> bool {
+    machine.saved_plan_id.as_ref() == Some(&approved.id)
 }
 
 /// Whether a member has ever been ready. A deployed machine counts unless its ready check is failing, because it may
 /// have been in use while no controller was running to record that.
-fn has_been_ready(machine: &Machine, snapshot: &Snapshot) -> bool {
+fn has_been_ready(machine: &Member, snapshot: &Snapshot) -> bool {
     let unready = snapshot.unready.get(&machine.system_id);
     let is_failing = unready.is_some_and(|it| !it.has_no_timeout());
-    machine.workload_annotations.contains_key(JOINED)
-        || machine.status == NodeStatus::Deployed && !is_failing
+    machine.joined.is_set() || machine.status == NodeStatus::Deployed && !is_failing
 }
 
 /// Whether the machine is deployed, or has joined and is not being released.
-pub(super) fn is_in_service(machine: &Machine) -> bool {
-    let has_joined = machine.workload_annotations.contains_key(JOINED);
+pub(crate) fn is_in_service(machine: &Member) -> bool {
+    let has_joined = machine.joined.is_set();
     machine.status == NodeStatus::Deployed
         || has_joined && !RELEASE_STATUSES.contains(&machine.status)
 }
 
-fn to_saved_plan_entry(machine: &Machine, pool: Option<&String>) -> AffectedResource {
+fn to_saved_plan_entry(machine: &Member, pool: Option<&String>) -> AffectedResource {
     let (name, uid) = (&machine.hostname, &machine.system_id);
     AffectedResource {
         pool: pool.cloned(),
-        taken_ms: parse_timestamp(&machine.workload_annotations, CREATED),
+        taken_ms: machine.created.at_ms(),
         installation: machine.current_installation_result_id,
         ..AffectedResource::new(ResourceKind::Machine, name, uid)
     }
 }
 
 /// Adds members to a saved plan: in-service machines for which `is_affected` holds, and all that are not in service.
-pub(super) fn add_members_to_saved_plan(
+pub(crate) fn add_members_to_saved_plan(
     mut agreement: SavedPlan,
     snapshot: &Snapshot,
-    is_affected: impl Fn(&Machine) -> bool,
+    is_affected: impl Fn(&Member) -> bool,
 ) -> SavedPlan {
     for (machine, owner) in snapshot.members() {
         let resource = to_saved_plan_entry(machine, owner.pool.as_ref());
@@ -264,7 +255,7 @@ pub(super) fn add_members_to_saved_plan(
     agreement
 }
 
-pub(super) fn add_allocations_to_saved_plan(mut agreement: SavedPlan, plan: &Plan) -> SavedPlan {
+pub(crate) fn add_allocations_to_saved_plan(mut agreement: SavedPlan, plan: &Plan) -> SavedPlan {
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
         if let (Verb::Allocate { .. }, Some(pool)) = (&action.verb, action.pool()) {
             *agreement.taken.entry(pool.to_owned()).or_default() += 1;
@@ -274,7 +265,7 @@ pub(super) fn add_allocations_to_saved_plan(mut agreement: SavedPlan, plan: &Pla
 }
 
 #[derive(Clone, Default)]
-pub(super) struct SavedPlanDrift {
+pub(crate) struct SavedPlanDrift {
     /// According to the initial preview.
     initial: Vec<String>,
     /// According to the engine's last decision.
@@ -307,7 +298,7 @@ impl PoolCounts {
 }
 
 impl SavedPlanDrift {
-    pub(super) fn compare(
+    pub(crate) fn compare(
         approved: Option<&SavedPlan>,
         needed: &SavedPlan,
         snapshot: &Snapshot,
@@ -327,7 +318,7 @@ impl SavedPlanDrift {
     }
 
     /// Removes the actions that the saved plan does not cover. After any drift, only started replacements continue.
-    pub(super) fn drop_unapproved_actions(
+    pub(crate) fn drop_unapproved_actions(
         &mut self,
         actions: &mut Vec<Action>,
         guard: Guard<'_>,
@@ -385,7 +376,7 @@ impl SavedPlanDrift {
                     is_needed
                 }
                 (Verb::Drain { .. } | Verb::Release { .. }, Some(machine)) => {
-                    let is_draining = machine.workload_annotations.contains_key(LEAVING);
+                    let is_draining = machine.leaving.is_set();
                     is_draining || !is_in_service(machine) || count.has_surplus_machine()
                 }
                 _ => true,
@@ -393,12 +384,12 @@ impl SavedPlanDrift {
         });
     }
 
-    pub(super) fn mark_action_executed(&mut self) {
+    pub(crate) fn mark_action_executed(&mut self) {
         self.has_acted = true;
     }
 
     /// Returns the error that ends the operation once the work in progress is finished.
-    pub(super) fn to_error(&self, name: &str) -> Option<Error> {
+    pub(crate) fn to_error(&self, name: &str) -> Option<Error> {
         let new = self.latest.iter().filter(|it| !self.initial.contains(it));
         let excess: Vec<String> = self.initial.iter().chain(new).cloned().collect();
         let consequence = match self.has_acted {

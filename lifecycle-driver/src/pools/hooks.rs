@@ -25,7 +25,7 @@ const MAX_BACKOFF_MS: Millis = 30 * 60_000;
 type HookFn = Arc<dyn Fn(ObservedNode) -> BoxFuture<'static, Result<bool, Error>> + Send + Sync>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Hook {
+pub(crate) enum Hook {
     IsReady,
     BeforeRelease,
     AfterDeploy,
@@ -35,7 +35,7 @@ pub(super) enum Hook {
 }
 
 impl Hook {
-    pub(super) const NAMES: [(Self, &'static str); 6] = [
+    pub(crate) const NAMES: [(Self, &'static str); 6] = [
         (Self::IsReady, "is_ready"),
         (Self::BeforeRelease, "before_release"),
         (Self::AfterDeploy, "after_deploy"),
@@ -54,10 +54,10 @@ impl fmt::Display for Hook {
 
 /// The registered hooks. The boolean result matters only for `is_ready`.
 #[derive(Clone, Default)]
-pub(super) struct Hooks(BTreeMap<Hook, HookFn>);
+pub(crate) struct Hooks(BTreeMap<Hook, HookFn>);
 
 impl Hooks {
-    pub(super) fn set<W>(
+    pub(crate) fn set<W>(
         &mut self,
         hook: Hook,
         hook_fn: impl Fn(ObservedNode) -> W + Send + Sync + 'static,
@@ -69,12 +69,12 @@ impl Hooks {
         self.0.insert(hook, hook_fn);
     }
 
-    pub(super) fn is_registered(&self, hook: Hook) -> bool {
+    pub(crate) fn is_registered(&self, hook: Hook) -> bool {
         self.0.contains_key(&hook)
     }
 
     /// Runs a hook to completion. An unregistered hook succeeds.
-    pub(super) async fn call(&self, hook: Hook, machine: &ObservedNode) -> Result<bool, Error> {
+    pub(crate) async fn call(&self, hook: Hook, machine: &ObservedNode) -> Result<bool, Error> {
         match self.0.get(&hook) {
             Some(hook_fn) => hook_fn(machine.clone()).await,
             None => Ok(true),
@@ -82,7 +82,7 @@ impl Hooks {
     }
 
     /// Registers the named hooks so that each call sends a request to the returned channel.
-    pub(super) fn forward_to_channel(
+    pub(crate) fn forward_to_channel(
         &mut self,
         hooks: &[String],
     ) -> Result<(mpsc::UnboundedReceiver<HookRequest>, HookReplies), Error> {
@@ -138,7 +138,7 @@ macro_rules! hook_setters {
     )*};
 }
 
-pub(super) use hook_setters;
+pub(crate) use hook_setters;
 
 #[derive(Clone, Copy, Debug)]
 enum HookState {
@@ -166,7 +166,7 @@ type HookResult = (HookKey, String, Result<bool, Error>);
 
 /// The hook calls of one operation. If this state is lost, a hook runs twice at worst.
 #[derive(Default)]
-pub(super) struct HookRuns {
+pub(crate) struct HookRuns {
     running: FuturesUnordered<BoxFuture<'static, HookResult>>,
     runs: BTreeMap<HookKey, HookState>,
     /// System IDs of the machines whose `before_release` hook has failed. Their drains must be cancelled.
@@ -174,7 +174,7 @@ pub(super) struct HookRuns {
 }
 
 impl HookRuns {
-    pub(super) fn is_due(&self, hook: Hook, hooks: &Hooks, system_id: &str, now: Millis) -> bool {
+    pub(crate) fn is_due(&self, hook: Hook, hooks: &Hooks, system_id: &str, now: Millis) -> bool {
         hooks.is_registered(hook)
             && match self.runs.get(&(hook, system_id.to_owned())) {
                 Some(HookState::Done | HookState::Running { .. }) => false,
@@ -184,7 +184,7 @@ impl HookRuns {
     }
 
     /// Returns whether the hook has succeeded for this machine. Starts the hook if it is due.
-    pub(super) fn start_hook_unless_succeeded(
+    pub(crate) fn start_hook_unless_succeeded(
         &mut self,
         hook: Hook,
         hooks: &Hooks,
@@ -211,7 +211,7 @@ impl HookRuns {
         false
     }
 
-    pub(super) fn is_release_blocked(&self, system_id: &str, now: Millis) -> bool {
+    pub(crate) fn is_release_blocked(&self, system_id: &str, now: Millis) -> bool {
         let run = self.runs.get(&(Hook::BeforeRelease, system_id.to_owned()));
         matches!(run, Some(HookState::Failed { retry_ms, .. }) if now < *retry_ms)
     }
@@ -224,32 +224,32 @@ impl HookRuns {
     }
 
     /// Whether the hook has failed for this machine, and has not succeeded since.
-    pub(super) fn has_failed(&self, hook: Hook, system_id: &str) -> bool {
+    pub(crate) fn has_failed(&self, hook: Hook, system_id: &str) -> bool {
         matches!(
             self.runs.get(&(hook, system_id.to_owned())),
             Some(HookState::Failed { .. } | HookState::Running { failures: 1.. })
         )
     }
 
-    pub(super) fn has_pending_hooks(&self, now: Millis) -> bool {
+    pub(crate) fn has_pending_hooks(&self, now: Millis) -> bool {
         self.runs.values().any(|run| run.is_pending(now))
     }
 
-    pub(super) fn clear_machine_results(&mut self, system_id: &str) {
+    pub(crate) fn clear_machine_results(&mut self, system_id: &str) {
         self.runs.retain(|(_, id), _| id != system_id);
     }
 
-    pub(super) fn forget_former_members(&mut self, is_member: impl Fn(&str) -> bool) {
+    pub(crate) fn forget_former_members(&mut self, is_member: impl Fn(&str) -> bool) {
         self.runs.retain(|(_, system_id), run| {
             is_member(system_id) || matches!(run, HookState::Running { .. })
         });
     }
 
-    pub(super) fn take_releases_vetoed_by_hooks(&mut self) -> Vec<String> {
+    pub(crate) fn take_releases_vetoed_by_hooks(&mut self) -> Vec<String> {
         std::mem::take(&mut self.refused)
     }
 
-    pub(super) async fn run_hooks_during_sleep(
+    pub(crate) async fn run_hooks_during_sleep(
         &mut self,
         sleep: impl Future<Output = ()>,
         report: &Reporter,

@@ -6,16 +6,17 @@
 use std::collections::BTreeSet;
 
 use lifecycle_core::{ClusterSpec, Millis};
-use maas_client::{Client, Machine, MachineFilter, NodeStatus};
+use maas_client::{Client, MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::store::annotations::{
-    ADOPTED, CREATED, SIZES, adoption_tag, agent_name, disowned_by, parse_owner, parse_timestamp,
-};
+use super::store::annotations::{adoption_tag, agent_name};
+use super::store::list_members;
+use super::store::member::Member;
 use super::store::ownership::{
     INSTALLED_STATUSES, RELEASE_STATUSES, UNINSTALLED_STATUSES, is_modifiable_and_staying_in_pool,
 };
+use super::store::sizes::SizeOverrides;
 use crate::inventory::cache::{EventCursor, merge_machines, restrict_filter};
 use crate::problem::ignore_error_kinds;
 
@@ -28,7 +29,7 @@ const MAX_RELIST_MS: Millis = 30 * 60_000;
 
 type Ids = BTreeSet<String>;
 
-fn ids_of(machines: &[Machine]) -> Ids {
+fn ids_of(machines: &[Member]) -> Ids {
     machines.iter().map(|it| it.system_id.clone()).collect()
 }
 
@@ -36,33 +37,36 @@ async fn list(
     ctx: &Context,
     filter: MachineFilter,
     only: Option<&Ids>,
-) -> Result<Vec<Machine>, Error> {
+) -> Result<Vec<Member>, Error> {
     let mut machines = Vec::new();
     for request in restrict_filter(filter, only) {
-        machines.extend(ctx.list_machines(&request).await?);
+        machines.extend(list_members(ctx, &request).await?);
     }
     Ok(machines)
 }
 
-fn is_annotated(machine: &Machine, name: &str) -> bool {
-    parse_owner(&machine.workload_annotations).is_some_and(|owner| owner.cluster == name)
+fn is_annotated(machine: &Member, name: &str) -> bool {
+    machine
+        .assignment
+        .as_ref()
+        .is_some_and(|owner| owner.cluster == name)
 }
 
-fn is_adopted(machine: &Machine) -> bool {
-    machine.workload_annotations.contains_key(ADOPTED)
+fn is_adopted(machine: &Member) -> bool {
+    machine.adopted.is_set()
 }
 
 /// The machines that claim to be members of one document's pools, and the free machines in their resource pools.
 #[derive(Clone, Default)]
-pub(super) struct MachineLists {
-    pub(super) at_ms: Millis,
-    pub(super) claimed: Vec<Machine>,
-    pub(super) free: Vec<Machine>,
+pub(crate) struct MachineLists {
+    pub(crate) at_ms: Millis,
+    pub(crate) claimed: Vec<Member>,
+    pub(crate) free: Vec<Member>,
 }
 
 impl MachineLists {
     /// Reads the members and, given a spec, the free machines.
-    pub(super) async fn read(
+    pub(crate) async fn read(
         ctx: &Context,
         name: &str,
         spec: Option<&ClusterSpec>,
@@ -97,9 +101,9 @@ impl MachineLists {
         // The first response reveals the skew of the local clock.
         let at_ms = ctx.clock.put_right(started).as_millisecond();
         let mut found = ids_of(&claimed);
-        let mut add = |machines: Vec<Machine>, found: &mut Ids| {
+        let mut add = |machines: Vec<Member>, found: &mut Ids| {
             claimed.extend(machines.into_iter().filter(|it| {
-                (is_annotated(it, name) || disowned_by(it) == Some(name))
+                (is_annotated(it, name) || it.disowned_by() == Some(name))
                     && !RELEASE_STATUSES.contains(&it.status)
                     && found.insert(it.system_id.clone())
             }));
@@ -165,32 +169,24 @@ impl MachineLists {
     }
 
     /// Returns the member that stores the engine's memory. Settings for the whole document are on it too.
-    fn oldest_stable_member(&self) -> Option<&Machine> {
+    fn oldest_stable_member(&self) -> Option<&Member> {
         let stable = self
             .claimed
             .iter()
-            .filter(|it| is_modifiable_and_staying_in_pool(it) && disowned_by(it).is_none());
-        stable.min_by_key(|it| {
-            (
-                parse_timestamp(&it.workload_annotations, CREATED),
-                &it.system_id,
-            )
-        })
+            .filter(|it| is_modifiable_and_staying_in_pool(it) && it.disowned_by().is_none());
+        stable.min_by_key(|it| (it.created.at_ms(), &it.system_id))
     }
 
-    fn stored_sizes(&self) -> Option<String> {
-        self.oldest_stable_member()?
-            .workload_annotations
-            .get(SIZES)
-            .cloned()
+    fn stored_sizes(&self) -> Option<SizeOverrides> {
+        self.oldest_stable_member()?.sizes.clone()
     }
 }
 
-async fn list_free_machines(ctx: &Context, spec: &ClusterSpec) -> Result<Vec<Machine>, Error> {
+async fn list_free_machines(ctx: &Context, spec: &ClusterSpec) -> Result<Vec<Member>, Error> {
     let pools = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
     if let Some(mut machines) = ctx.forecast.list_resource_pools(&ctx.maas, &pools).await? {
         machines.retain(|it| it.status == NodeStatus::Ready);
-        return Ok(machines);
+        return Ok(machines.into_iter().map(Member::parse).collect());
     }
     match free_machine_filter(spec) {
         Some(filter) => list(ctx, filter, None).await,
@@ -210,7 +206,7 @@ fn free_machine_filter(spec: &ClusterSpec) -> Option<MachineFilter> {
 
 /// What the pools were doing at the last tick.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Activity {
+pub(crate) enum Activity {
     /// The last tick failed, or there was none.
     #[default]
     Unknown,
@@ -224,7 +220,7 @@ pub(super) enum Activity {
 ///
 /// Tags and annotations change without an event, so [`confirm`](Self::confirm) must precede every action.
 #[derive(Default)]
-pub(super) struct MachineCache {
+pub(crate) struct MachineCache {
     lists: MachineLists,
     events: EventCursor,
     /// The machines to read again.
@@ -240,7 +236,7 @@ pub(super) struct MachineCache {
 
 impl MachineCache {
     /// Returns the system IDs in the new events, and remembers them for the next read.
-    pub(super) async fn poll_events(&mut self, maas: &Client) -> Result<Ids, Error> {
+    pub(crate) async fn poll_events(&mut self, maas: &Client) -> Result<Ids, Error> {
         if !self.events.is_started() && self.lists.at_ms != 0 {
             self.invalidate();
         }
@@ -250,7 +246,7 @@ impl MachineCache {
     }
 
     /// Records the outcome of a tick. `changing` are the machines to read again at the next one.
-    pub(super) fn set_activity(
+    pub(crate) fn set_activity(
         &mut self,
         activity: Activity,
         changing: impl Iterator<Item = String>,
@@ -260,17 +256,17 @@ impl MachineCache {
     }
 
     /// Makes the next read complete.
-    pub(super) fn invalidate(&mut self) {
+    pub(crate) fn invalidate(&mut self) {
         (self.members_listed_ms, self.free_listed) = (None, None);
     }
 
     /// Makes the next read include these machines, which have changed without an event.
-    pub(super) fn mark_changed(&mut self, system_ids: impl Iterator<Item = String>) {
+    pub(crate) fn mark_changed(&mut self, system_ids: impl Iterator<Item = String>) {
         self.changed.extend(system_ids);
     }
 
     /// Returns the current lists.
-    pub(super) async fn read(
+    pub(crate) async fn read(
         &mut self,
         ctx: &Context,
         spec: &ClusterSpec,
@@ -381,21 +377,19 @@ impl MachineCache {
     }
 
     /// Returns whether an action may rely on the last read of this machine. If not, the next read is up to date.
-    pub(super) async fn confirm(&mut self, ctx: &Context, system_id: &str) -> Result<bool, Error> {
+    pub(crate) async fn confirm(&mut self, ctx: &Context, system_id: &str) -> Result<bool, Error> {
         if !self.unconfirmed.contains(system_id) {
             return Ok(true);
         }
         self.changed.insert(system_id.to_owned());
-        let now = ctx
-            .list_machines(&MachineFilter::new().system_id([system_id]))
-            .await?;
+        let now = list_members(ctx, &MachineFilter::new().system_id([system_id])).await?;
         let mut cached = self.lists.claimed.iter().chain(&self.lists.free);
         Ok(cached.find(|it| it.system_id == system_id) == now.first())
     }
 
     /// Returns whether the members were read recently enough to take one out of service. If not, the next read is
     /// complete. Whether a drain is safe depends on all members, so this is the best time for that read.
-    pub(super) fn confirm_availability(&mut self) -> bool {
+    pub(crate) fn confirm_availability(&mut self) -> bool {
         self.members_listed_ms = self
             .members_listed_ms
             .filter(|at_ms| self.lists.at_ms - at_ms < MIN_RELIST_MS);

@@ -29,11 +29,13 @@ mod preflight;
 mod preview;
 mod preview_view;
 mod protection;
+mod purpose;
 mod readiness;
 mod reconcile_state;
 mod reconciler;
 mod release_limit;
 mod repair;
+mod revision;
 mod rolling_restart;
 mod service_targets;
 mod size_overrides;
@@ -51,7 +53,7 @@ pub use self::windows::WAITING_FOR_WINDOW;
 pub use self::adoption::disown::{DisownPreview, DisownedMachines};
 pub use self::adoption::options::{AdoptOptions, AdoptedMachines, AdoptionPreview};
 pub use self::apply::AppliedPools;
-pub use self::auto_ips::addresses_of;
+
 pub use self::continuous::PoolsSource;
 pub use self::delete::ReleasedPools;
 pub use self::desired_state::{PoolsFile, PoolsFile as PoolsDocument};
@@ -62,7 +64,7 @@ pub use self::repair::options::{RepairOptions, RepairPreview, RepairedMachines, 
 pub use self::rolling_restart::options::{ServiceOptions, ServicePreview, ServicedPools};
 pub use self::service_targets::ServiceTargets;
 pub use self::store::annotations::{rename_annotations, snapshot_annotations};
-pub use self::store::ownership::{agent_name_of, owner_of};
+pub use self::store::machine_queries::{addresses_of, agent_name_of, owner_of};
 
 // Former names. The reference of the `palette-maas` crate omits hidden aliases, but would list hidden re-exports.
 #[doc(hidden)]
@@ -90,9 +92,10 @@ use self::admin_commands::{
     begin_maintenance, end_maintenance, pause_pools, readmit_machine, remove_machine, resume_pools,
     scale_pool,
 };
+use self::adoption::adopt_machines;
 use self::adoption::candidates::find_adoptable_machines;
 use self::adoption::disown::{disown_machines, preview_disown};
-use self::adoption::{adopt_machines, plan_adoption};
+use self::adoption::plan::plan_adoption;
 use self::apply::{authorize_apply, run_apply};
 use self::context::Context;
 use self::continuous::run_continuously;
@@ -100,6 +103,7 @@ use self::delete::{preview_delete, release_all_machines, release_pool_machines};
 use self::hooks::{Hook, Hooks, hook_setters};
 use self::preview::{check_document, preview_apply};
 use self::protection::settings::Settings;
+use self::purpose::Purpose;
 use self::repair::state::Repairs;
 use self::service_targets::find_pools_or_cluster_of_machine;
 use self::status_queries::{
@@ -108,9 +112,7 @@ use self::status_queries::{
 };
 use crate::deletion::DeletionPreview;
 use crate::driver_methods::polling_setters;
-use crate::{
-    ObservedNode, Operation, Preflight, Problem, Purpose, SavedPlan, Status, WatchOptions,
-};
+use crate::{ObservedNode, Operation, Preflight, Problem, SavedPlan, Status, WatchOptions};
 
 /// Manages machine pools in one MAAS region, without Palette.
 ///
@@ -257,7 +259,7 @@ impl PoolDriver {
     pub fn apply(&self, file: &PoolsFile) -> Operation<AppliedPools> {
         let (ctx, file) = (self.context.clone(), file.clone());
         Operation::start("apply", ctx.clock.clone(), |report| async move {
-            run_apply(&ctx, &file, Purpose::Apply, &report).await
+            run_apply(&ctx, &file, &Purpose::Apply, &report).await
         })
     }
 
@@ -270,7 +272,7 @@ impl PoolDriver {
     pub fn reconcile(&self, source: impl Into<PoolsSource>) -> Operation<()> {
         let (ctx, source) = (self.context.clone(), source.into());
         Operation::start("reconcile", ctx.clock.clone(), |report| async move {
-            run_continuously(&ctx, &source, Repairs::enabled(), &report).await
+            run_continuously(&ctx, &source, Purpose::Watch, Repairs::default(), &report).await
         })
     }
 

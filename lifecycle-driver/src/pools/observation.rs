@@ -2,10 +2,6 @@
 //!
 //! The order of requests matters to concurrent controllers: change it only with `make prove`.
 
-use std::collections::BTreeMap;
-
-use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{ClusterSpec, Rev};
 use sdk_transport::Error;
 
 use super::context::Context;
@@ -25,14 +21,14 @@ use super::store::state_recovery::restore_member_records;
 use crate::reconcile::Reporter;
 
 /// Everything that one tick has read. Only [`observe_and_sync`] creates it, so no plan is made from a partial snapshot.
-pub(super) struct Observation {
+pub(crate) struct Observation {
     /// It has the Kubernetes Nodes and the results of the ready checks.
     snapshot: Snapshot,
     repairs: RepairInputs,
 }
 
 impl Observation {
-    pub(super) fn into_parts(self) -> (Snapshot, RepairInputs) {
+    pub(crate) fn into_parts(self) -> (Snapshot, RepairInputs) {
         (self.snapshot, self.repairs)
     }
 }
@@ -40,7 +36,7 @@ impl Observation {
 /// Reads a snapshot, renews leases and restores annotations, then reads what the snapshot lacks.
 ///
 /// A failure stops the clocks of unready machines. If Kubernetes has failed, the steps that need only MAAS continue.
-pub(super) async fn observe_and_sync(
+pub(crate) async fn observe_and_sync(
     ctx: &Context,
     desired: &DesiredState,
     state: &mut ReconcileState,
@@ -76,29 +72,6 @@ async fn observe_all_sources(
     Box::pin(sync.complete_observation()).await
 }
 
-/// Restores lost annotations, and makes the members' revisions comparable with the document. Previews and runs share
-/// it, and only runs set `writes`.
-pub(super) async fn restore_members(
-    ctx: &Context,
-    (document, spec, revisions): (&PoolsDocument, &ClusterSpec, &BTreeMap<Rev, Rev>),
-    snapshot: &mut Snapshot,
-    state: &mut ReconcileState,
-    writes: bool,
-) -> Result<(), Error> {
-    Box::pin(
-        state
-            .recovery
-            .restore_annotations(ctx, snapshot, spec, writes),
-    )
-    .await?;
-    snapshot.unify_equivalent_revisions(revisions);
-    snapshot.mark_machines_with_wrong_image_outdated(document);
-    if state.repairs.is_repair_only() {
-        snapshot.treat_members_as_up_to_date(spec);
-    }
-    Ok(())
-}
-
 struct Sync<'a> {
     ctx: &'a Context,
     desired: &'a DesiredState,
@@ -110,9 +83,14 @@ struct Sync<'a> {
 impl Sync<'_> {
     async fn restore_members(&mut self) -> Result<(), Error> {
         let desired = self.desired;
-        if let Some(document) = &desired.document {
-            let target = (document, &desired.spec, &desired.revisions);
-            restore_members(self.ctx, target, &mut self.snapshot, self.state, true).await?;
+        if desired.document.is_some() {
+            Box::pin(self.state.recovery.restore_annotations(
+                self.ctx,
+                &mut self.snapshot,
+                &desired.spec,
+                true,
+            ))
+            .await?;
         }
         self.state.lease.track_unannotated_machines(&self.snapshot);
         Ok(())
@@ -133,7 +111,7 @@ impl Sync<'_> {
             state.reported.warn(warning, report);
         }
         if desired.document.is_some() {
-            if !desired.is_deletion {
+            if !desired.purpose.is_deletion() {
                 observe_pause_tag(ctx, snapshot).await?;
                 observe_sizes_tag(ctx, snapshot, &desired.document_sizes).await?;
             }
@@ -168,17 +146,12 @@ impl Sync<'_> {
         state.candidates.forget_former_members(is_member);
         state.releases.forget_former_members(is_member);
         state.memory.load_provisioned_time(&snapshot);
-        if let Some(document) = &desired.document {
-            let mut spec = desired.spec.clone();
-            spec.workers
-                .retain(|pool| state.repairs.is_pool_in_scope(Some(&pool.id)));
-            Box::pin(
-                state
-                    .candidates
-                    .load_deploy_requirements(ctx, document, &spec, &snapshot),
-            )
-            .await?;
-        }
+        Box::pin(
+            state
+                .candidates
+                .load_deploy_requirements(ctx, desired, &snapshot),
+        )
+        .await?;
         Ok(Box::new(Observation { snapshot, repairs }))
     }
 
@@ -192,9 +165,7 @@ impl Sync<'_> {
         } = *self;
         let (snapshot, state) = (&mut *self.snapshot, &mut *self.state);
         let protections = &mut state.protections;
-        protections
-            .observe(ctx, &desired.protection, &desired.spec, snapshot)
-            .await?;
+        protections.observe(ctx, desired, snapshot).await?;
         let mut changed = Vec::new();
         if let Some(document) = desired
             .document
@@ -205,7 +176,7 @@ impl Sync<'_> {
                 state.reported.warn(warning, report);
             }
             changed = protections.store(ctx, snapshot).await?;
-            if !state.repairs.is_repair_only() {
+            if !desired.purpose.is_repair() {
                 changed.extend(restore_member_records(ctx, snapshot, document).await?);
             }
         }
@@ -249,10 +220,8 @@ impl Sync<'_> {
         let checks_started_ms = report.now_ms();
         let tick = Tick::new(ctx, desired, &self.snapshot, report);
         let state = &mut *self.state;
-        let repaired_pools = state.repairs.policies.keys().cloned().collect();
-        let checks = state
-            .readiness
-            .find_unready_members(tick, &mut state.hooks, &repaired_pools);
+
+        let checks = state.readiness.find_unready_members(tick, &mut state.hooks);
         let mut unready = checks.await;
         let is_held = is_paused(desired, &self.snapshot)
             || state.memory.is_circuit_breaker_open(&self.snapshot);

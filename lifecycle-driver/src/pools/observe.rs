@@ -2,7 +2,7 @@
 
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{ClusterSpec, Decision, Owner, Verb};
-use maas_client::{Machine, MachineFilter};
+use maas_client::MachineFilter;
 use sdk_transport::warning::warn;
 use sdk_transport::{Error, ErrorKind};
 
@@ -12,26 +12,27 @@ use super::machine_lists::{MachineCache, MachineLists};
 use super::nodes::read_worker_nodes;
 use super::pause::observe_pause_tag;
 use super::snapshot::Snapshot;
-use super::store::annotations::{JOINED, agent_name, pool_tag};
-use super::store::ownership::deduplicate_node_names;
+use super::store::annotations::{agent_name, pool_tag};
+use super::store::list_members;
+use super::store::member::Member;
 use crate::cluster_worker_access::ClusterManager;
 use crate::reconcile::Reporter;
 use crate::status::count;
 use crate::{EventKind, NodeEventState, Status};
 
 /// The number of event polls after which the machines are read anyway, because some changes produce no event.
-pub(super) const FULL_POLL_INTERVAL: u32 = 10;
+pub(crate) const FULL_POLL_INTERVAL: u32 = 10;
 
 #[derive(Clone, Copy)]
-pub(super) struct Tick<'a> {
-    pub(super) ctx: &'a Context,
-    pub(super) desired: &'a DesiredState,
-    pub(super) snapshot: &'a Snapshot,
-    pub(super) report: &'a Reporter,
+pub(crate) struct Tick<'a> {
+    pub(crate) ctx: &'a Context,
+    pub(crate) desired: &'a DesiredState,
+    pub(crate) snapshot: &'a Snapshot,
+    pub(crate) report: &'a Reporter,
 }
 
 impl<'a> Tick<'a> {
-    pub(super) fn new(
+    pub(crate) fn new(
         ctx: &'a Context,
         desired: &'a DesiredState,
         snapshot: &'a Snapshot,
@@ -47,7 +48,7 @@ impl<'a> Tick<'a> {
 }
 
 /// Reads the members and, given a spec, the free machines.
-pub(super) async fn read_snapshot(
+pub(crate) async fn read_snapshot(
     ctx: &Context,
     name: &str,
     spec: Option<&ClusterSpec>,
@@ -60,7 +61,7 @@ async fn build_snapshot(ctx: &Context, name: &str, lists: MachineLists) -> Resul
     snapshot.at_ms = lists.at_ms;
     let caller = ctx.identity.resolve_caller(&lists.claimed).await?;
     snapshot.classify_annotated_machines(lists.claimed, &caller);
-    deduplicate_node_names(&snapshot.machines, &mut snapshot.owners);
+    snapshot.deduplicate_node_names();
     for machine in lists.free {
         snapshot.add_machine(machine, None);
     }
@@ -68,7 +69,7 @@ async fn build_snapshot(ctx: &Context, name: &str, lists: MachineLists) -> Resul
 }
 
 /// Reads the members for a call that has no event stream, and logs a warning about foreign machines.
-pub(super) async fn read_members_and_log_other_owners(
+pub(crate) async fn read_members_and_log_other_owners(
     ctx: &Context,
     name: &str,
 ) -> Result<Snapshot, Error> {
@@ -81,15 +82,15 @@ pub(super) async fn read_members_and_log_other_owners(
 
 /// Adds members of `same_machine` pools that another controller allocated between the snapshot's list requests.
 /// Otherwise an unrelated free machine would take their place.
-pub(super) async fn add_just_allocated_members(
+pub(crate) async fn add_just_allocated_members(
     ctx: &Context,
     document: &PoolsDocument,
     snapshot: &mut Snapshot,
 ) -> Result<(), Error> {
     for pool in document.pools.iter().filter(|pool| pool.same_machine) {
         let tag = pool_tag(&document.name, &pool.name);
-        let machines = snapshot.machines.iter();
-        if machines.filter(|it| it.tag_names.contains(&tag)).count() >= pool.size as usize {
+        let machines = snapshot.machines().iter();
+        if machines.filter(|it| it.has_pool_tag(&tag)).count() >= pool.size as usize {
             continue;
         }
         let own = MachineFilter::new()
@@ -99,7 +100,7 @@ pub(super) async fn add_just_allocated_members(
             // The tag does not exist yet.
             Err(error) if error.kind() == ErrorKind::BadRequest => {}
             listed => {
-                let claimed = listed?.complete()?;
+                let claimed = Vec::from_iter(listed?.complete()?.into_iter().map(Member::parse));
                 let caller = ctx.identity.resolve_caller(&claimed).await?;
                 snapshot.classify_annotated_machines(claimed, &caller);
             }
@@ -108,7 +109,7 @@ pub(super) async fn add_just_allocated_members(
     Ok(())
 }
 
-pub(super) async fn read_snapshot_with_nodes(
+pub(crate) async fn read_snapshot_with_nodes(
     ctx: &Context,
     desired: &DesiredState,
 ) -> Result<Snapshot, Error> {
@@ -120,7 +121,7 @@ pub(super) async fn read_snapshot_with_nodes(
     Ok(snapshot)
 }
 
-pub(super) async fn read_snapshot_without_nodes(
+pub(crate) async fn read_snapshot_without_nodes(
     ctx: &Context,
     desired: &DesiredState,
 ) -> Result<Snapshot, Error> {
@@ -129,7 +130,7 @@ pub(super) async fn read_snapshot_without_nodes(
         Some(manager) => read_cluster_workers(ctx, name, &**manager).await?,
         None => read_snapshot(ctx, name, None).await?,
     };
-    if desired.manager.is_none() && !desired.is_deletion {
+    if desired.manager.is_none() && !desired.purpose.is_deletion() {
         observe_pause_tag(ctx, &mut snapshot).await?;
     }
     Ok(snapshot)
@@ -148,18 +149,18 @@ async fn read_cluster_workers(
     let mut machines = Vec::new();
     if !ids.is_empty() {
         let filter = MachineFilter::new().system_id(ids);
-        machines = ctx.list_machines(&filter).await?;
+        machines = list_members(ctx, &filter).await?;
     }
     let is_known = |system_id: &str| machines.iter().any(|it| it.system_id == system_id);
     found.workers.retain(|worker| is_known(&worker.system_id));
     for worker in found.workers.iter().filter(|worker| !worker.is_stranded) {
-        let is_match = |it: &Machine| it.system_id == worker.system_id;
+        let is_match = |it: &Member| it.system_id == worker.system_id;
         let Some(index) = machines.iter().position(is_match) else {
             continue;
         };
-        let mut machine = machines.swap_remove(index);
-        let annotations = &mut machine.workload_annotations;
-        annotations.insert(JOINED.to_owned(), snapshot.at_ms.to_string());
+        let machine = machines
+            .swap_remove(index)
+            .into_cluster_worker(snapshot.at_ms);
         let owner = Owner {
             cluster: cluster.to_owned(),
             pool: Some(worker.pool.clone()),
@@ -172,17 +173,17 @@ async fn read_cluster_workers(
 }
 
 /// Pairs of system ID and hostname.
-pub(super) type Hosts = Vec<(String, String)>;
+pub(crate) type Hosts = Vec<(String, String)>;
 
-pub(super) fn to_progress(done: u32, total: u32) -> (u8, u32, u32) {
+pub(crate) fn to_progress(done: u32, total: u32) -> (u8, u32, u32) {
     let percent = done.saturating_mul(100) / total.max(1);
     (u8::try_from(percent).unwrap_or(100), done, total)
 }
 
 /// The results of earlier ticks, used to detect changes and to decide when to poll again.
 #[derive(Default)]
-pub(super) struct Observer {
-    pub(super) cache: MachineCache,
+pub(crate) struct Observer {
+    pub(crate) cache: MachineCache,
     initial_machines: Hosts,
     last_status: Status,
     /// The largest number of members at any tick.
@@ -196,14 +197,14 @@ pub(super) struct Observer {
 }
 
 impl Observer {
-    pub(super) fn set_initial_machines(&mut self, snapshot: &Snapshot) {
+    pub(crate) fn set_initial_machines(&mut self, snapshot: &Snapshot) {
         let machines = snapshot.member_machines();
         let machines = machines.map(|it| (it.system_id.clone(), it.hostname.clone()));
         self.initial_machines = machines.collect();
     }
 
     /// Reads the members and the free machines that the pools could allocate.
-    pub(super) async fn read_snapshot(
+    pub(crate) async fn read_snapshot(
         &mut self,
         ctx: &Context,
         desired: &DesiredState,
@@ -216,7 +217,7 @@ impl Observer {
         Ok(snapshot)
     }
 
-    pub(super) fn take_machines_that_left_pools(&mut self, snapshot: &Snapshot) -> Hosts {
+    pub(crate) fn take_machines_that_left_pools(&mut self, snapshot: &Snapshot) -> Hosts {
         let previous = self.last_status.machines.iter();
         let mut departed = std::mem::take(&mut self.initial_machines);
         departed.extend(previous.map(|it| (it.system_id.clone(), it.hostname.clone())));
@@ -224,27 +225,27 @@ impl Observer {
         departed
     }
 
-    pub(super) fn update_has_had_members(&mut self, snapshot: &Snapshot) {
+    pub(crate) fn update_has_had_members(&mut self, snapshot: &Snapshot) {
         self.has_had_members |= !snapshot.owners.is_empty();
     }
 
-    pub(super) const fn has_had_members(&self) -> bool {
+    pub(crate) const fn has_had_members(&self) -> bool {
         self.has_had_members
     }
 
-    pub(super) fn set_plan_summary(&mut self, up_to_date: u32, awaits_redeploy: bool) {
+    pub(crate) fn set_plan_summary(&mut self, up_to_date: u32, awaits_redeploy: bool) {
         (self.up_to_date, self.awaits_redeploy) = (up_to_date, awaits_redeploy);
     }
 
-    pub(super) const fn awaits_redeploy(&self) -> bool {
+    pub(crate) const fn awaits_redeploy(&self) -> bool {
         self.awaits_redeploy
     }
 
-    pub(super) const fn last_status(&self) -> &Status {
+    pub(crate) const fn last_status(&self) -> &Status {
         &self.last_status
     }
 
-    pub(super) fn report_changes(
+    pub(crate) fn report_changes(
         &mut self,
         status: &Status,
         decision: &Decision,
@@ -281,7 +282,7 @@ impl Observer {
     }
 
     /// Returns the progress in up-to-date machines or, if no machine is to remain, in released machines.
-    pub(super) fn progress(&self, spec: &ClusterSpec) -> Option<(u8, u32, u32)> {
+    pub(crate) fn progress(&self, spec: &ClusterSpec) -> Option<(u8, u32, u32)> {
         let size: u32 = spec.pools().map(|pool| pool.size).sum();
         let remaining = count(self.last_status.machines.iter());
         let (done, total) = match size {

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::repair::Membership;
 use lifecycle_core::{Action, Decision, State, Verb, World, decide, guard_holds};
-use maas_client::{Machine, NodeStatus};
+use maas_client::NodeStatus;
 use sdk_transport::Error;
 
 use super::context::Context;
@@ -16,13 +16,14 @@ use super::hooks::{Hook, HookRuns};
 use super::nodes::drain::NodePlan;
 use super::observation::Observation;
 use super::pause::{is_paused, paused_error};
-use super::planning_input::{PlanningInput, Restrictions, build_planning_input};
+use super::planning_input::{Horizon, PlanningInput, Restrictions, build_planning_input};
 use super::reconcile_state::ReconcileState;
 use super::release_limit::ReleaseLimiter;
 use super::repair::plan::RepairPlan;
 use super::repair::state::count_missing_machines;
 use super::size_overrides::apply_size_overrides;
 use super::snapshot::Snapshot;
+use super::store::member::Member;
 use super::store::ownership::{is_running, power_on_obstacle};
 use super::user_data::skip_bad_user_data_actions;
 use super::windows::{AwaitedWindow, end_of_wait};
@@ -31,37 +32,37 @@ use crate::inventory::convert_machine_status;
 use crate::problem::problems_to_error;
 use crate::status::count;
 
-pub(super) struct TickPlan {
-    pub(super) snapshot: Snapshot,
+pub(crate) struct TickPlan {
+    pub(crate) snapshot: Snapshot,
     /// The engine's decision, with the reasons for waiting.
-    pub(super) decision: Decision,
+    pub(crate) decision: Decision,
     /// The actions of that decision which this tick executes.
-    pub(super) actions: Vec<Action>,
-    pub(super) nodes: NodePlan,
-    pub(super) status: Status,
-    pub(super) is_done: bool,
+    pub(crate) actions: Vec<Action>,
+    pub(crate) nodes: NodePlan,
+    pub(crate) status: Status,
+    pub(crate) is_done: bool,
     /// If set, the tick only returns machines to service.
-    pub(super) is_paused: bool,
-    pub(super) is_progressing: bool,
+    pub(crate) is_paused: bool,
+    pub(crate) is_progressing: bool,
     /// Whether pods are leaving a node. MAAS has no events for that.
-    pub(super) is_draining: bool,
+    pub(crate) is_draining: bool,
     /// The reason why a repair could not replace a machine in this tick.
-    pub(super) user_data_error: Option<Error>,
-    pub(super) awaited_window: Option<AwaitedWindow>,
+    pub(crate) user_data_error: Option<Error>,
+    pub(crate) awaited_window: Option<AwaitedWindow>,
 }
 
 impl TickPlan {
-    pub(super) fn is_waiting_for_maas(&self) -> bool {
+    pub(crate) fn is_waiting_for_maas(&self) -> bool {
         self.is_progressing && !self.is_draining && self.actions.is_empty()
     }
 
-    pub(super) fn has_pool_size_changed(&self, desired: &DesiredState) -> bool {
+    pub(crate) fn has_pool_size_changed(&self, desired: &DesiredState) -> bool {
         desired.document.clone().is_some_and(|mut document| {
             apply_size_overrides(&self.snapshot, &mut document, &desired.document_sizes)
         })
     }
 
-    pub(super) fn take_blocking_error(&mut self, state: &mut ReconcileState) -> Option<Error> {
+    pub(crate) fn take_blocking_error(&mut self, state: &mut ReconcileState) -> Option<Error> {
         if self.is_paused {
             return Some(paused_error(&self.snapshot));
         }
@@ -74,7 +75,7 @@ impl TickPlan {
 
 /// The parts of the state that a plan replaces.
 #[must_use]
-pub(super) struct StateChanges {
+pub(crate) struct StateChanges {
     repairs: RepairPlan,
     restrictions: Restrictions,
     limiter: ReleaseLimiter,
@@ -85,7 +86,7 @@ pub(super) struct StateChanges {
 }
 
 impl StateChanges {
-    pub(super) fn apply(self, plan: &TickPlan, state: &mut ReconcileState) {
+    pub(crate) fn apply(self, plan: &TickPlan, state: &mut ReconcileState) {
         state.repairs.latest = self.repairs;
         self.restrictions.apply(state);
         state.candidates.forget_planned_allocations(&plan.actions);
@@ -98,7 +99,7 @@ impl StateChanges {
     }
 }
 
-pub(super) fn plan_tick(
+pub(crate) fn plan_tick(
     ctx: &Context,
     desired: &DesiredState,
     observation: Observation,
@@ -107,13 +108,12 @@ pub(super) fn plan_tick(
     let (snapshot, repair_inputs) = observation.into_parts();
     let repairs = state.repairs.plan(desired, &snapshot, repair_inputs);
     let is_paused = is_paused(desired, &snapshot);
-    let is_repair_only = state.repairs.is_repair_only();
-    let mut spec = desired.spec.clone();
-    spec.paused = is_paused;
+    let is_repair_only = desired.purpose.is_repair();
+
     let PlanningInput {
         mut world,
         restrictions,
-    } = build_planning_input(ctx, desired.document.as_ref(), spec, &snapshot, state);
+    } = build_planning_input(ctx, desired, &snapshot, state, Horizon::Now);
     let up_to_date = count_up_to_date_machines(desired, &world);
     let mut limiter = state.limiter.for_next_plan();
     let decision = match is_repair_only || is_paused {
@@ -137,16 +137,19 @@ pub(super) fn plan_tick(
                 .map(|_| end_of_wait()),
         ),
     }
-    let claimed_pools = match desired.document.is_none() || desired.is_deletion || is_repair_only {
-        true => BTreeSet::new(),
-        false => pools_with_service_claims(&snapshot),
-    };
+    let claimed_pools =
+        match desired.document.is_none() || desired.purpose.is_deletion() || is_repair_only {
+            true => BTreeSet::new(),
+            false => pools_with_service_claims(&snapshot),
+        };
     let is_converged = || {
-        are_pools_converged(&snapshot, state) && !repairs.is_pending() && claimed_pools.is_empty()
+        are_pools_converged(desired, &snapshot, state)
+            && !repairs.is_pending()
+            && claimed_pools.is_empty()
     };
     let is_reached = match &desired.document {
         Some(_) if is_repair_only => {
-            count_missing_machines(desired, &snapshot, &state.repairs) == 0 && is_converged()
+            count_missing_machines(desired, &snapshot) == 0 && is_converged()
         }
         Some(_) => {
             cluster.is_some_and(|it| it.state == State::Running)
@@ -161,7 +164,9 @@ pub(super) fn plan_tick(
         && !restrictions.holds.blocks_a_release();
     let is_busy = || {
         let mut machines = snapshot.member_machines();
-        state.has_pending_work(ctx, &repairs, snapshot.at_ms)
+        state.has_pending_work(snapshot.at_ms)
+            || repairs.is_step_in_progress()
+            || !desired.purpose.is_continuous() && repairs.is_pending()
             || !claimed_pools.is_empty()
             || machines.any(|it| is_transitional_status(it.status))
     };
@@ -217,7 +222,7 @@ pub(super) fn plan_tick(
 fn pools_with_service_claims(snapshot: &Snapshot) -> BTreeSet<String> {
     let claimed = snapshot
         .members()
-        .filter(|(it, _)| it.status == NodeStatus::Deployed && snapshot.has_service_claim(it));
+        .filter(|(it, _)| it.status == NodeStatus::Deployed && it.has_service_claim());
     claimed
         .filter_map(|(_, owner)| owner.pool.clone())
         .collect()
@@ -229,7 +234,7 @@ fn power_on_unjoined_members(
     world: &World,
     planned: &[Action],
 ) -> Vec<Action> {
-    let is_off = |it: &Machine| {
+    let is_off = |it: &Member| {
         it.status == NodeStatus::Deployed
             && !is_running(it)
             && !it.locked
@@ -290,7 +295,8 @@ fn drop_drains_of_rejoining_machines(
         .iter()
         .filter(|it| it.rejoining && it.must_go.is_none());
     // No machine returns to a pool that is being deleted.
-    let nodes = nodes.filter(|it| !desired.is_deletion && desired.templates.contains_key(&it.pool));
+    let nodes = nodes
+        .filter(|it| !desired.purpose.is_deletion() && desired.templates.contains_key(&it.pool));
     let ids = nodes.filter_map(|it| it.system_id.as_ref());
     let rejoining = BTreeSet::from_iter(ids.filter(|id| !hooks.has_failed(Hook::AfterDeploy, id)));
     actions.retain(|action| {
@@ -324,16 +330,18 @@ fn is_protected_member_being_released(
 }
 
 /// Whether all members are ready, and no hook or Node deletion is outstanding.
-fn are_pools_converged(snapshot: &Snapshot, state: &ReconcileState) -> bool {
+fn are_pools_converged(
+    desired: &DesiredState,
+    snapshot: &Snapshot,
+    state: &ReconcileState,
+) -> bool {
     let is_ready = snapshot.members().all(|(machine, owner)| {
-        let is_settled = match state.repairs.is_repair_only() {
+        let is_settled = match desired.purpose.is_repair() {
             // The repair state machine decides whether an unhealthy machine is worth waiting for.
             true => snapshot.pool_membership_state(machine) == Membership::InService,
             false => snapshot.to_node_status(machine, owner).ready,
         };
-        is_settled
-            || snapshot.is_in_maintenance(machine)
-            || !state.repairs.is_pool_in_scope(owner.pool.as_ref())
+        is_settled || machine.is_out_of_service() || !desired.is_pool_in_scope(owner.pool.as_ref())
     });
     is_ready && !state.hooks.has_pending_hooks(snapshot.at_ms) && !snapshot.has_orphaned_nodes()
 }

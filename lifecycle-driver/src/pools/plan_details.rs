@@ -5,17 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::spec::change_rules::{Deployment, replacement_causes};
 use lifecycle_core::{Code, Erase, Plan, Verb};
-use maas_client::Machine;
 use maas_client::NodeStatus;
 
+use super::desired_state::DesiredState;
 use super::error_codes::ERASING;
 use super::power::has_power_control;
+use super::revision::effective_revision;
 use super::snapshot::Snapshot;
-use super::store::annotations::{REVISION, UNMATCHED_REVISION};
+use super::store::annotations::UNMATCHED_REVISION;
+use super::store::member::Member;
 use crate::Problem;
 
 /// Names the settings that make the released members outdated. `user_data` has each pool's text.
-pub(super) fn add_replacement_causes(
+pub(crate) fn add_replacement_causes(
     plan: &mut Plan,
     document: &PoolsDocument,
     user_data: &BTreeMap<String, String>,
@@ -54,19 +56,24 @@ pub(super) fn add_replacement_causes(
     }
 }
 
-/// Returns how each member was deployed, by system ID. Call it before the snapshot's revisions are adjusted.
-pub(super) fn read_deployments(snapshot: &Snapshot) -> BTreeMap<String, Deployment> {
+/// Returns how each member was deployed, by system ID.
+pub(crate) fn read_deployments(
+    desired: &DesiredState,
+    snapshot: &Snapshot,
+) -> BTreeMap<String, Deployment> {
     snapshot
         .member_machines()
-        .filter_map(|it| Some((it.system_id.clone(), to_deployment(it)?)))
+        .filter(|it| effective_revision(it, desired).is_some())
+        .map(|it| (it.system_id.clone(), to_deployment(it)))
         .collect()
 }
 
-fn to_deployment(machine: &Machine) -> Option<Deployment> {
-    let revision = machine.workload_annotations.get(REVISION)?;
-    Some(Deployment {
-        revision: (!revision.is_empty() && revision != UNMATCHED_REVISION)
-            .then(|| revision.clone()),
+fn to_deployment(machine: &Member) -> Deployment {
+    Deployment {
+        revision: machine
+            .revision
+            .clone()
+            .filter(|it| !it.is_empty() && it != UNMATCHED_REVISION),
         image: match &*machine.osystem {
             "" => String::new(),
             system => format!("{system}/{}", machine.distro_series),
@@ -77,12 +84,15 @@ fn to_deployment(machine: &Machine) -> Option<Deployment> {
             .as_ref()
             .map(|it| it.name.clone())
             .unwrap_or_default(),
-    })
+    }
 }
 
 /// Returns a warning for each step that needs a person at the machine.
-pub(super) fn manual_power_warnings(plan: &Plan, snapshot: &Snapshot) -> Vec<Problem> {
-    let manual = snapshot.machines.iter().filter(|it| !has_power_control(it));
+pub(crate) fn manual_power_warnings(plan: &Plan, snapshot: &Snapshot) -> Vec<Problem> {
+    let manual = snapshot
+        .machines()
+        .iter()
+        .filter(|it| !has_power_control(it));
     let manual = BTreeMap::from_iter(manual.map(|it| (&*it.system_id, &*it.hostname)));
     let steps = plan
         .steps
@@ -109,7 +119,7 @@ pub(super) fn manual_power_warnings(plan: &Plan, snapshot: &Snapshot) -> Vec<Pro
 }
 
 /// Returns a warning for each member whose disks are being erased. That can take hours, and is no step of the plan.
-pub(super) fn erasing_warnings(snapshot: &Snapshot) -> impl Iterator<Item = Problem> {
+pub(crate) fn erasing_warnings(snapshot: &Snapshot) -> impl Iterator<Item = Problem> {
     let erasing = snapshot
         .member_machines()
         .filter(|it| it.status == NodeStatus::DiskErasing);

@@ -1,6 +1,6 @@
 //! What MAAS can do with a machine's power, and the request for a graceful shutdown.
 
-use maas_client::{Machine, PowerOffOptions, PowerState};
+use maas_client::{PowerOffOptions, PowerState};
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 
 use super::context::Context;
@@ -9,28 +9,29 @@ use super::error_codes::{NOT_SERVICED, POWER_CUT};
 use super::guarded_requests::Guard;
 use super::hooks::Hook;
 use super::readiness::call_hook_if_machine_owned;
+use super::store::member::Member;
 use super::store::ownership::is_running;
 use crate::Problem;
 use crate::reconcile::Reporter;
 
 const POWER_CUT_REASON: &str = "MAAS supports graceful shutdown only for the power type ipmi";
 
-pub(super) fn has_power_control(machine: &Machine) -> bool {
+pub(crate) fn has_power_control(machine: &Member) -> bool {
     !["", "manual"].contains(&&*machine.power_type)
 }
 
 /// IPMI is the only power type with a graceful shutdown in MAAS 3.7.3 (`_power_control_node` in `models/node.py`).
-pub(super) fn supports_graceful_shutdown(machine: &Machine) -> bool {
+pub(crate) fn supports_graceful_shutdown(machine: &Member) -> bool {
     machine.power_type == "ipmi"
 }
 
 /// Whether the machine is running and MAAS can only stop it by cutting its power.
-pub(super) fn needs_hard_power_off(machine: &Machine) -> bool {
+pub(crate) fn needs_hard_power_off(machine: &Member) -> bool {
     is_running(machine) && !supports_graceful_shutdown(machine)
 }
 
 /// Requests a shutdown through MAAS, or through the `shut_down` hook if MAAS could only cut the power.
-pub(super) async fn request_shutdown(
+pub(crate) async fn request_shutdown(
     ctx: &Context,
     desired: &DesiredState,
     system_id: &str,
@@ -41,7 +42,7 @@ pub(super) async fn request_shutdown(
     // The power state that MAAS stores can be five minutes old.
     let handle = ctx.maas.machine(system_id);
     handle.query_power_state().await?;
-    let machine = handle.get().await?;
+    let machine = Member::parse(handle.get().await?);
     if machine.power_state == PowerState::Off {
         return Ok(());
     }
@@ -89,7 +90,7 @@ fn shutdown_hook_hint() -> Message {
     ]
 }
 
-pub(super) fn hard_power_off_error(names: &str) -> Error {
+pub(crate) fn hard_power_off_error(names: &str) -> Error {
     let allow = Suggestion::Option("allow_power_cut");
     Error::refused(NOT_SERVICED, format!("cannot shut down {names} gracefully"))
         .with_evidence("cause", POWER_CUT_REASON)
@@ -101,7 +102,7 @@ pub(super) fn hard_power_off_error(names: &str) -> Error {
         ])
 }
 
-pub(super) fn hard_power_off_warning(names: &str) -> Problem {
+pub(crate) fn hard_power_off_warning(names: &str) -> Problem {
     let message = format!("{names} will be powered off without a graceful shutdown");
     Problem::warning(POWER_CUT, message)
         .with_evidence("cause", POWER_CUT_REASON)

@@ -13,13 +13,14 @@ use super::error_codes::{NOT_MENTIONED, NOT_SERVICED};
 use super::observe::read_snapshot;
 use super::pause::{check_may_start, observe_pause_tag};
 use super::protection::checks::{erase_conflict_error, region_erases_disks};
+use super::purpose::Purpose;
 use super::rolling_restart::preflight::check_repair_tests;
 use super::size_overrides::load_size_overrides;
 use super::snapshot::Snapshot;
 use super::test_scripts::{list_test_scripts, unknown_test_error, unknown_test_names};
+use crate::Problem;
 use crate::deletion::ERASE_ON_RELEASE_SETTING;
-use crate::inventory::list_images;
-use crate::{Problem, Purpose, inventory};
+use crate::inventory::{self, list_images};
 
 /// The settings that `erase: secure` requires if the region erases every released machine.
 const SECURE_ERASE_SETTINGS: [(&str, bool); 2] = [
@@ -29,15 +30,15 @@ const SECURE_ERASE_SETTINGS: [(&str, bool); 2] = [
 
 /// Checks that the region supports the document and that the pools are not paused, unless they are being
 /// deleted. Returns the members.
-pub(super) async fn check_preconditions(
+pub(crate) async fn check_preconditions(
     ctx: &Context,
     file: &PoolsFile,
-    purpose: Purpose,
+    purpose: &Purpose,
 ) -> Result<Snapshot, Error> {
     let name = &file.document.name;
     check_maas_support(ctx, &file.document).await?;
     let mut snapshot = read_snapshot(ctx, name, None).await?;
-    if purpose != Purpose::Delete {
+    if !purpose.is_deletion() {
         observe_pause_tag(ctx, &mut snapshot).await?;
         check_may_start(&snapshot)?;
     }
@@ -45,7 +46,7 @@ pub(super) async fn check_preconditions(
 }
 
 /// Returns the document with the image names that MAAS uses and the sizes that `scale` has set.
-pub(super) async fn resolve_images_and_sizes<'a>(
+pub(crate) async fn resolve_images_and_sizes<'a>(
     ctx: &Context,
     file: &'a PoolsFile,
 ) -> Result<Cow<'a, PoolsFile>, Error> {
@@ -75,7 +76,7 @@ async fn resolve_image_names<'a>(
     Ok(Cow::Owned(file))
 }
 
-pub(super) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
+pub(crate) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
     let known = list_images(&ctx.maas).await?;
     let pools = file.document.pools.iter().enumerate();
     let missing = pools.filter(|(_, pool)| !known.iter().any(|image| image.has_name(&pool.image)));
@@ -98,7 +99,7 @@ pub(super) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Ve
 /// # Errors
 /// [`Refused`](ErrorKind::Refused) for an unsupported setting. [`Forbidden`](ErrorKind::Forbidden) if a setting
 /// requires an administrator.
-pub(super) async fn check_maas_support(
+pub(crate) async fn check_maas_support(
     ctx: &Context,
     document: &PoolsDocument,
 ) -> Result<(), Error> {
@@ -121,7 +122,7 @@ fn field_requiring_admin(pool: &MachinePool) -> Option<&'static str> {
 }
 
 /// Runs [`check_maas_support`] for a preview, which reports its error as a blocker.
-pub(super) async fn unsupported_maas_feature_error(
+pub(crate) async fn unsupported_maas_feature_error(
     ctx: &Context,
     document: &PoolsDocument,
 ) -> Result<Option<Problem>, Error> {
@@ -209,7 +210,7 @@ async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(
 }
 
 /// Reports pools with members that the document lacks. They may belong to another document with the same name.
-pub(super) fn undeclared_pools_error(file: &PoolsFile, snapshot: &Snapshot) -> Option<Problem> {
+pub(crate) fn undeclared_pools_error(file: &PoolsFile, snapshot: &Snapshot) -> Option<Problem> {
     let name = &file.document.name;
     let is_listed = |pool: &String| file.document.pools.iter().any(|it| it.name == *pool);
     let members = snapshot.members();

@@ -7,11 +7,11 @@ use lifecycle_core::{
     Code, Plan, PreviewOptions, Verb, World, cluster_pool_key, decide, moment_text, preview,
     preview_cancellable,
 };
-use maas_client::{Machine, MachineFilter, NodeStatus};
+use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::desired_state::PoolsFile;
+use super::desired_state::{DesiredState, PoolsFile};
 use super::error_codes::LEFT_ALONE;
 use super::execute::hardware_tests::test_duration_warning;
 use super::guarded_requests::{
@@ -22,13 +22,12 @@ use super::nodes::check_cluster_access;
 use super::nodes::drain_warnings::{drain_permission_warnings, unmanaged_pods_warning};
 use super::nodes::former_members::keep_nodes_of_protected_machines;
 use super::nodes::local_volumes::local_volume_warnings;
-use super::observation::restore_members;
 use super::observe::{add_just_allocated_members, read_snapshot};
 use super::pause::{observe_pause_tag, pause_warning};
 use super::plan_details::{
     add_replacement_causes, erasing_warnings, manual_power_warnings, read_deployments,
 };
-use super::planning_input::{PlanningInput, build_planning_input, restore_user_cordons};
+use super::planning_input::{Horizon, PlanningInput, build_planning_input, restore_user_cordons};
 use super::preflight::{
     missing_images, resolve_images_and_sizes, undeclared_pools_error,
     unsupported_maas_feature_error,
@@ -36,13 +35,14 @@ use super::preflight::{
 use super::preview_view::PoolsPreview;
 use super::protection::outlook::reallocation_race_risk;
 use super::protection::plan::protection_problems;
-use super::protection::settings::Settings;
+use super::purpose::Purpose;
 use super::reconcile_state::ReconcileState;
 use super::release_limit::plan_without_repairs;
 use super::skipped_machines::{exclusion_warnings, pending_step_warning, skipped_machine_warnings};
 use super::snapshot::Snapshot;
-use super::store::annotations::{ADOPTED, BY, CREATED, parse_timestamp};
-use super::store::lease::{ControllerId, is_lease_alive};
+use super::store::lease::ControllerId;
+use super::store::list_members;
+use super::store::member::Member;
 use super::store::ownership::RELEASE_STATUSES;
 use super::user_data::check_user_data;
 use super::windows::{AwaitedWindow, schedule_of_plan};
@@ -53,7 +53,7 @@ use crate::plan::settings::PlannedSettings;
 use crate::preflight::failed_login_checks;
 use crate::problem::problems_from_error;
 use crate::status::count;
-use crate::{Check, CheckName, Preflight, Problem, Purpose, SavedPlan};
+use crate::{Check, CheckName, Preflight, Problem, Purpose as PlanPurpose, SavedPlan};
 
 /// Adapts the engine's plan to machine pools. `hostnames` is keyed by system ID.
 fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, String>) {
@@ -98,27 +98,29 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
     }
 }
 
-pub(super) fn preview_apply<'a>(
+pub(crate) fn preview_apply<'a>(
     ctx: &'a Context,
     file: &'a PoolsFile,
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
-    preview_with_options(ctx, file, Purpose::Apply, true, &[])
+    preview_with_options(ctx, file, &Purpose::Apply, true, &[])
 }
 
 /// `adopted` are machines with the annotations that an adoption would write. They count as members.
-pub(super) fn preview_with_options<'a>(
+pub(crate) fn preview_with_options<'a>(
     ctx: &'a Context,
     file: &'a PoolsFile,
-    purpose: Purpose,
+    purpose: &Purpose,
     alternatives: bool,
-    adopted: &'a [Machine],
+    adopted: &'a [Member],
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
+    let purpose = purpose.clone();
     Box::pin(async move {
         let file = &*resolve_images_and_sizes(ctx, file).await?;
-        let spec = file.to_spec()?;
+        let desired = &DesiredState::from_file(file, purpose.clone())?;
+        let spec = &desired.spec;
         let texts = file.user_data()?;
         let missing = missing_images(ctx, file).await?;
-        let mut snapshot = read_snapshot(ctx, &spec.id, Some(&spec)).await?;
+        let mut snapshot = read_snapshot(ctx, &spec.id, Some(spec)).await?;
         add_just_allocated_members(ctx, &file.document, &mut snapshot).await?;
         let mut snapshot = snapshot.or_other_users_pools();
         snapshot.add_annotated_members(adopted);
@@ -126,35 +128,27 @@ pub(super) fn preview_with_options<'a>(
         keep_nodes_of_protected_machines(ctx, &mut snapshot).await?;
         let foreign = snapshot.other_owner_error();
         let unsupported = unsupported_maas_feature_error(ctx, &file.document).await?;
-        if purpose == Purpose::Apply {
+        if purpose.applies_document() {
             observe_pause_tag(ctx, &mut snapshot).await?;
         }
         let before = snapshot.to_status(None);
-        let pending_steps = snapshot.assume_pending_steps_end(is_lease_alive);
+
         let mut state = ReconcileState::default();
-        let target = (&file.document, &spec, &file.document.revisions(&texts));
-        let stored = read_deployments(&snapshot);
-        restore_members(ctx, target, &mut snapshot, &mut state, false).await?;
-        // Lost annotations are known only now.
-        let mut deployments = read_deployments(&snapshot);
-        deployments.extend(stored);
+        state
+            .recovery
+            .restore_annotations(ctx, &mut snapshot, spec, false)
+            .await?;
+        let deployments = read_deployments(desired, &snapshot);
         state.memory.load(&snapshot);
-        let (document, candidates) = (&file.document, &mut state.candidates);
-        candidates
-            .load_deploy_requirements(ctx, document, &spec, &snapshot)
+        state
+            .candidates
+            .load_deploy_requirements(ctx, desired, &snapshot)
             .await?;
-        let mut settings = Settings::from_document(document);
-        if purpose == Purpose::Apply {
-            settings.replace_stored();
-        }
-        let protections = &mut state.protections;
-        protections
-            .observe(ctx, &settings, &spec, &snapshot)
-            .await?;
+        state.protections.observe(ctx, desired, &snapshot).await?;
         let PlanningInput {
             world,
             restrictions,
-        } = build_planning_input(ctx, Some(document), spec, &snapshot, &state);
+        } = build_planning_input(ctx, desired, &snapshot, &state, Horizon::Preview);
         restrictions.apply(&mut state);
         let (mut world, mut plan) = simulate(world, alternatives).await?;
         if restore_user_cordons(&snapshot, &plan, &mut world) {
@@ -170,16 +164,16 @@ pub(super) fn preview_with_options<'a>(
         releases.sort();
         let document = file.document.fingerprint(&texts);
         let name = &file.document.name;
-        let agreement = SavedPlan::new(Purpose::Apply, name, ctx.endpoints(), document)
+        let agreement = SavedPlan::new(PlanPurpose::Apply, name, ctx.endpoints(), document)
             .with_document_sizes(&file.document_sizes);
-        let is_released = |machine: &Machine| released.contains(&*machine.system_id);
+        let is_released = |machine: &Member| released.contains(&*machine.system_id);
         let agreement = add_members_to_saved_plan(agreement, &snapshot, is_released);
         let mut agreement = add_allocations_to_saved_plan(agreement, &plan);
         agreement.add_settings(deployed_images(file, &agreement));
         agreement.add_settings(state.protections.removed_settings(&snapshot));
         let mut warnings: Vec<Problem> = snapshot.unknown_pool_warnings().collect();
         warnings.extend(snapshot.other_user_warnings());
-        warnings.extend(pause_warning(&snapshot).filter(|_| purpose == Purpose::Apply));
+        warnings.extend(pause_warning(&snapshot).filter(|_| purpose.applies_document()));
         let calendar = ctx.calendar(Some(&file.document));
         if let Some((calendar, openings)) =
             calendar.zip(world.desired.clusters[0].maintenance_windows.as_ref())
@@ -196,7 +190,11 @@ pub(super) fn preview_with_options<'a>(
         warnings.extend(AwaitedWindow::new(calendar, opens_ms).map(|it| it.to_warning()));
         warnings.extend(skipped_machine_warnings(&decision));
         warnings.extend(exclusion_warnings(&plan, &world, name));
-        warnings.extend(pending_steps.into_iter().map(pending_step_warning));
+        warnings.extend(
+            snapshot
+                .member_machines()
+                .filter_map(|it| pending_step_warning(it, snapshot.at_ms)),
+        );
         warnings.extend(ambiguity_warnings(&snapshot));
         warnings.extend(test_duration_warning(&file.document, &plan));
         let ignored = check_user_data(file, &texts, &plan, &world).into_iter();
@@ -222,7 +220,7 @@ pub(super) fn preview_with_options<'a>(
         // An empty plan releases no machine, so it has no such risk.
         let risk = reallocation_race_risk(&file.document);
         plan.risks.extend(risk.filter(|_| !plan.steps.is_empty()));
-        let hostnames = snapshot.machines.iter();
+        let hostnames = snapshot.machines().iter();
         let hostnames = hostnames.map(|it| (it.system_id.clone(), it.hostname.clone()));
         let members = snapshot.members();
         let nodes =
@@ -316,9 +314,7 @@ async fn count_machines_in_other_resource_pools(
     if shortages.is_empty() {
         return Ok(());
     }
-    let ready = ctx
-        .list_machines(&MachineFilter::new().status([NodeStatus::Ready]))
-        .await?;
+    let ready = list_members(ctx, &MachineFilter::new().status([NodeStatus::Ready])).await?;
     let is_omitted = |id: &str| snapshot.machine(id).is_none() && !ctx.forecast.is_allocated(id);
     let omitted = count(ready.iter().filter(|it| is_omitted(&it.system_id)));
     for shortage in shortages.into_iter().filter(|_| omitted > 0) {
@@ -330,7 +326,7 @@ async fn count_machines_in_other_resource_pools(
     Ok(())
 }
 
-pub(super) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight {
+pub(crate) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight {
     let checks = match preview_apply(ctx, file).await {
         Ok(preview) => {
             let got_by = preview.got_by.iter().map(|got_by| format!("; {got_by}"));
@@ -350,19 +346,22 @@ pub(super) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight
 
 /// Describes who allocated the oldest member, in case the user does not know that pools with this name exist.
 fn describe_existing_machines(snapshot: &Snapshot) -> Option<String> {
-    let annotation = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
-    let created = |machine: &&Machine| parse_timestamp(&machine.workload_annotations, CREATED);
-    let is_staying = |machine: &&Machine| !RELEASE_STATUSES.contains(&machine.status);
-    let members: Vec<&Machine> = snapshot.member_machines().filter(is_staying).collect();
-    let age = |machine: &&Machine| (created(machine), machine.system_id.clone());
+    let created = |machine: &&Member| machine.created.at_ms();
+    let is_staying = |machine: &&Member| !RELEASE_STATUSES.contains(&machine.status);
+    let members: Vec<&Member> = snapshot.member_machines().filter(is_staying).collect();
+    let age = |machine: &&Member| (created(machine), machine.system_id.clone());
     let first = members.iter().copied().min_by_key(age)?;
     let machines = format_count(members.len(), "machine");
-    let verb = annotation(first, ADOPTED).map_or("allocated", |_| "adopted");
+    let verb = if first.adopted.is_set() {
+        "adopted"
+    } else {
+        "allocated"
+    };
     let mut text = format!("{} already has {machines}, {verb}", snapshot.name);
     if let Some(owner) = &first.owner {
         text.push_str(&format!(" by {owner}"));
     }
-    let controller = annotation(first, BY).and_then(|text| ControllerId::parse(&text));
+    let controller = first.controller.as_deref().and_then(ControllerId::parse);
     let host = controller.and_then(|it| Some(it.instance.split_once('/')?.0.to_owned()));
     if let Some(host) = host.filter(|host| !host.is_empty()) {
         text.push_str(&format!(" from {host}"));

@@ -1,12 +1,11 @@
 //! Ready checks of deployed machines, and the hooks that run before a release and after a deployment.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use futures_util::future::{join_all, select_ok};
 use lifecycle_core::repair::Incident;
 use lifecycle_core::{Millis, Owner};
-use maas_client::Machine;
 use sdk_transport::Error;
 use tokio::net::TcpStream;
 
@@ -16,7 +15,8 @@ use super::guarded_requests::Guard;
 use super::hooks::{Hook, HookRuns};
 use super::observe::{Tick, read_snapshot_with_nodes};
 use super::snapshot::{Snapshot, TimeoutAction, Unready};
-use super::store::annotations::{JOINED, REJOINING};
+use super::store::annotations::REJOINING;
+use super::store::member::Member;
 use super::store::ownership::{is_rejoining, is_running};
 use super::store::{annotate_if_owned, reload_if_owned};
 use crate::status::machine_label;
@@ -26,10 +26,10 @@ pub(crate) const AWAITS_HOOK: &str = "the `after_deploy` hook has not succeeded 
 const MAX_CLOCK_POLL_INTERVAL: Duration = Duration::from_secs(120);
 const PORT_TIMEOUT: Duration = Duration::from_secs(5);
 /// MAAS and Kubernetes are read again if the ready checks take longer than this.
-pub(super) const STALE_SNAPSHOT_MS: Millis = 60_000;
+pub(crate) const STALE_SNAPSHOT_MS: Millis = 60_000;
 
 #[derive(Default)]
-pub(super) struct Readiness {
+pub(crate) struct Readiness {
     /// Deployed machines that are not ready, by system ID.
     unready: BTreeMap<String, Unready>,
     /// The clocks of those that `replace_after_s` applies to. They count by the rules of a repair's clock.
@@ -39,12 +39,12 @@ pub(super) struct Readiness {
 }
 
 impl Readiness {
-    pub(super) fn is_waiting_for_any_machine(&self, now: Millis) -> bool {
+    pub(crate) fn is_waiting_for_any_machine(&self, now: Millis) -> bool {
         self.is_counting || self.unready.values().any(|it| !it.is_overdue(now))
     }
 
     /// Counts the time since the last check towards each machine's replacement, unless the pools are held.
-    pub(super) fn advance_clocks(
+    pub(crate) fn advance_clocks(
         &mut self,
         unready: &mut BTreeMap<String, Unready>,
         is_held: bool,
@@ -66,30 +66,28 @@ impl Readiness {
     }
 
     /// Stops the clocks until the next check, because one has been missed.
-    pub(super) fn pause_clocks(&mut self) {
+    pub(crate) fn pause_clocks(&mut self) {
         self.clocks.values_mut().for_each(Incident::pause_clock);
     }
 
     /// Shortens a poll interval that would restart the clocks at every check.
-    pub(super) fn limit_poll_interval(&self, interval: Duration) -> Duration {
+    pub(crate) fn limit_poll_interval(&self, interval: Duration) -> Duration {
         match self.clocks.is_empty() {
             true => interval,
             false => interval.min(MAX_CLOCK_POLL_INTERVAL),
         }
     }
 
-    /// Runs the ready checks, and returns the deployed machines that are not ready. `repaired_pools` are the pools for
-    /// which the operation has a repair policy.
-    pub(super) async fn find_unready_members(
+    /// Runs the ready checks, and returns the deployed machines that are not ready.
+    pub(crate) async fn find_unready_members(
         &mut self,
         tick: Tick<'_>,
         hooks: &mut HookRuns,
-        repaired_pools: &BTreeSet<String>,
     ) -> BTreeMap<String, Unready> {
         let (desired, snapshot, report) = (tick.desired, tick.snapshot, tick.report);
         let deployed = snapshot.members().filter_map(|(machine, owner)| {
             let template = desired.pool_template(owner)?;
-            let has_joined = machine.workload_annotations.contains_key(JOINED);
+            let has_joined = machine.joined.is_set();
             let machine = is_running(machine).then(|| snapshot.to_node_status(machine, owner))?;
             Some((machine, template, has_joined))
         });
@@ -110,7 +108,7 @@ impl Readiness {
                 }
                 // If the pool has a repair policy, only a repair may replace the machine.
                 let is_repaired =
-                    template.repair.is_some() || repaired_pools.contains(&machine.pool);
+                    template.repair.is_some() || desired.has_policy_for(&machine.pool);
                 let replace_after_s = template
                     .ready
                     .replace_after_s
@@ -160,7 +158,7 @@ async fn rejoin_if_due(tick: Tick<'_>, runs: &mut HookRuns, system_id: &str) {
 }
 
 /// Starts a member's hook if it is due and the caller still owns the machine. Returns whether it has succeeded.
-pub(super) async fn run_hook_if_due(
+pub(crate) async fn run_hook_if_due(
     tick: Tick<'_>,
     runs: &mut HookRuns,
     hook: Hook,
@@ -185,7 +183,7 @@ pub(super) async fn run_hook_if_due(
 }
 
 /// Calls a hook with the machine's current status, unless the machine now has another owner.
-pub(super) async fn call_hook_if_machine_owned(
+pub(crate) async fn call_hook_if_machine_owned(
     ctx: &Context,
     desired: &DesiredState,
     system_id: &str,
@@ -248,7 +246,7 @@ async fn machine_unready_reason(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &Snapshot,
-    machine: &Machine,
+    machine: &Member,
     owner: &Owner,
 ) -> Option<String> {
     if !is_running(machine) {
@@ -265,7 +263,7 @@ async fn machine_unready_reason(
 }
 
 /// Runs the ready checks of all members, for an operation that does not wait for new machines.
-pub(super) async fn run_ready_checks_once(
+pub(crate) async fn run_ready_checks_once(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &mut Snapshot,
@@ -289,7 +287,7 @@ pub(super) async fn run_ready_checks_once(
 }
 
 /// Runs the ready checks for a decision. If they are slow, reads the snapshot again and adds their results.
-pub(super) async fn run_ready_checks_and_refresh(
+pub(crate) async fn run_ready_checks_and_refresh(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &mut Snapshot,
@@ -320,7 +318,7 @@ pub(super) async fn run_ready_checks_and_refresh(
     Ok(())
 }
 
-pub(super) fn has_readiness_check(
+pub(crate) fn has_readiness_check(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &Snapshot,

@@ -33,14 +33,13 @@ const MAX_QUIET_INTERVALS: u32 = 6;
 const EVENT_CHECKS_PER_INTERVAL: u32 = 20;
 
 /// Starts a tick. Cancels the drains whose `before_release` hook has failed, before the machines are read.
-pub(super) async fn cancel_vetoed_drains(
+pub(crate) async fn cancel_vetoed_drains(
     ctx: &Context,
     desired: &DesiredState,
     state: &mut ReconcileState,
     report: &Reporter,
 ) {
     state.lease.set_document_hash(&desired.fingerprint);
-    state.repairs.load_policies(desired);
     for system_id in state.hooks.take_releases_vetoed_by_hooks() {
         // If this fails, the engine checks again whether the machine may be released.
         drop(
@@ -57,7 +56,7 @@ pub(super) async fn cancel_vetoed_drains(
 }
 
 /// Stores the engine's memory and the pool sizes in MAAS, then reports the changes since the last tick.
-pub(super) async fn persist_state(
+pub(crate) async fn persist_state(
     ctx: &Context,
     desired: &DesiredState,
     plan: &TickPlan,
@@ -69,7 +68,7 @@ pub(super) async fn persist_state(
         save_size_overrides(ctx, desired, &plan.snapshot).await?;
     }
     // A continuous operation is always interrupted eventually, so its machines are not reported as leftovers.
-    if !ctx.is_continuous() {
+    if !desired.purpose.is_continuous() {
         let machines = plan.snapshot.members().map(|(machine, owner)| {
             let id = Some(machine.system_id.clone());
             Resource::machine(&machine.hostname, id).with_owner(to_resource_owner(owner))
@@ -83,7 +82,7 @@ pub(super) async fn persist_state(
 }
 
 /// The `execute` phase: runs repairs and the engine's actions, and drains Kubernetes Nodes.
-pub(super) async fn execute_plan(
+pub(crate) async fn execute_plan(
     ctx: &Context,
     desired: &DesiredState,
     plan: &mut TickPlan,
@@ -137,7 +136,7 @@ pub(super) async fn execute_plan(
 }
 
 /// Sleeps until the next tick, while hooks and repairs run. If only MAAS has work to do, its events end the sleep.
-pub(super) async fn sleep_until_next_poll(
+pub(crate) async fn sleep_until_next_poll(
     ctx: &Context,
     is_waiting_for_maas: bool,
     state: &mut ReconcileState,
@@ -151,8 +150,7 @@ pub(super) async fn sleep_until_next_poll(
     };
     for _ in 0..MAX_QUIET_INTERVALS {
         let repairs = &state.repairs.latest;
-        let has_work =
-            state.has_pending_work(ctx, repairs, report.now_ms()) || repairs.is_pending();
+        let has_work = state.has_pending_work(report.now_ms()) || repairs.is_pending();
         let must_poll = has_work || !is_waiting_for_maas;
         for _ in 0..checks {
             let interval = state
@@ -177,7 +175,7 @@ pub(super) async fn sleep_until_next_poll(
 }
 
 /// Reconciles machine pools with a fixed desired state, for `apply`, `delete` and a single `repair`.
-pub(super) struct PoolsReconciler<'a> {
+pub(crate) struct PoolsReconciler<'a> {
     ctx: &'a Context,
     desired: &'a DesiredState,
     state: ReconcileState,
@@ -186,7 +184,7 @@ pub(super) struct PoolsReconciler<'a> {
 }
 
 impl<'a> PoolsReconciler<'a> {
-    pub(super) fn new(ctx: &'a Context, desired: &'a DesiredState, state: ReconcileState) -> Self {
+    pub(crate) fn new(ctx: &'a Context, desired: &'a DesiredState, state: ReconcileState) -> Self {
         Self {
             ctx,
             desired,
@@ -197,7 +195,7 @@ impl<'a> PoolsReconciler<'a> {
     }
 
     /// Runs until the desired state is reached, and returns the last plan.
-    pub(super) async fn run(&mut self, report: &Reporter) -> Result<Box<TickPlan>, Error> {
+    pub(crate) async fn run(&mut self, report: &Reporter) -> Result<Box<TickPlan>, Error> {
         let (ctx, desired) = (self.ctx, self.desired);
         let outcome = Box::pin(reconcile(self, &ctx.clock, &ctx.watch, report)).await;
         let outcome = outcome.map_err(|it| self.state.repairs.add_machines_out_of_service(it));
@@ -223,7 +221,7 @@ impl<'a> PoolsReconciler<'a> {
         Ok(plan)
     }
 
-    pub(super) async fn repair(mut self, report: &Reporter) -> Result<Repairs, Error> {
+    pub(crate) async fn repair(mut self, report: &Reporter) -> Result<Repairs, Error> {
         self.run(report).await?;
         Ok(self.state.repairs)
     }

@@ -6,13 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{Action, ClusterSpec, Decision, Millis, Node, Verb, World, decide};
-use maas_client::Machine;
 use sdk_transport::Error;
 
 use super::desired_state::DesiredState;
 use super::guarded_requests::is_in_service;
 use super::snapshot::Snapshot;
-use super::store::annotations::{CREATED, JOINED, LEAVING, REMOVED, parse_timestamp};
+use super::store::member::Member;
 use super::store::ownership::RELEASE_STATUSES;
 use crate::plan::safety_limits::OperationLimits;
 use crate::plan::saved_plan::SavedPlan;
@@ -38,14 +37,14 @@ impl Change {
 /// A system ID with the time of allocation, because a released machine can join its pool again.
 type Allocation = (String, Option<Millis>);
 
-fn allocation_key(machine: &Machine) -> Allocation {
-    let allocated_ms = parse_timestamp(&machine.workload_annotations, CREATED);
+fn allocation_key(machine: &Member) -> Allocation {
+    let allocated_ms = machine.created.at_ms();
     (machine.system_id.clone(), allocated_ms)
 }
 
 /// Returns a plan without the machines that a repair or an operator has removed. They do not count as losses.
-pub(super) fn plan_without_repairs(plan: &SavedPlan, snapshot: &Snapshot) -> SavedPlan {
-    let is_marked = |machine: &Machine| machine.workload_annotations.contains_key(REMOVED);
+pub(crate) fn plan_without_repairs(plan: &SavedPlan, snapshot: &Snapshot) -> SavedPlan {
+    let is_marked = |machine: &Member| machine.removed.is_set();
     let mut plan = plan.clone();
     plan.lost
         .retain(|lost| !snapshot.machine(&lost.uid).is_some_and(is_marked));
@@ -53,7 +52,7 @@ pub(super) fn plan_without_repairs(plan: &SavedPlan, snapshot: &Snapshot) -> Sav
 }
 
 /// A member that has not been released.
-struct Member<'a> {
+struct LimitedMember<'a> {
     allocation: Allocation,
     pool: &'a str,
     /// The machine is or has been ready, or was deployed when the change began.
@@ -69,8 +68,7 @@ struct Member<'a> {
 }
 
 #[derive(Default)]
-pub(super) struct ReleaseLimiter {
-    ignores_document_limit: bool,
+pub(crate) struct ReleaseLimiter {
     change: Option<Change>,
     /// The machines that were in use when the change began.
     baseline: BTreeSet<Allocation>,
@@ -82,15 +80,9 @@ pub(super) struct ReleaseLimiter {
 }
 
 impl ReleaseLimiter {
-    /// For deletions, to which the limit of a document does not apply.
-    pub(super) fn ignore_document_max_lost(&mut self) {
-        self.ignores_document_limit = true;
-    }
-
     /// Returns a copy for the next plan, which finds its own error.
-    pub(super) fn for_next_plan(&self) -> Self {
+    pub(crate) fn for_next_plan(&self) -> Self {
         Self {
-            ignores_document_limit: self.ignores_document_limit,
             change: self.change.clone(),
             baseline: self.baseline.clone(),
             admitted: self.admitted.clone(),
@@ -99,17 +91,17 @@ impl ReleaseLimiter {
         }
     }
 
-    pub(super) fn take_blocking_error(&mut self) -> Option<Error> {
+    pub(crate) fn take_blocking_error(&mut self) -> Option<Error> {
         self.error.take()
     }
 
-    pub(super) const fn is_exceeded(&self) -> bool {
+    pub(crate) const fn is_exceeded(&self) -> bool {
         self.error.is_some()
     }
 
     /// Runs the engine. If the change as a whole exceeds the limit, `world` is changed so that the engine decides only
     /// about repairs and about replacements that have started.
-    pub(super) fn plan_within_limit(
+    pub(crate) fn plan_within_limit(
         &mut self,
         limits: &OperationLimits,
         desired: &DesiredState,
@@ -138,7 +130,7 @@ impl ReleaseLimiter {
             machine.is_some_and(|machine| {
                 snapshot.owners.contains_key(&machine.system_id)
                     && !RELEASE_STATUSES.contains(&machine.status)
-                    && !machine.workload_annotations.contains_key(LEAVING)
+                    && !machine.leaving.is_set()
                     && !self.admitted.contains_key(&allocation_key(machine))
             }) && node.must_go.is_none()
                 && node.failed.is_none()
@@ -176,11 +168,12 @@ impl ReleaseLimiter {
         let pools: BTreeSet<&str> = members.iter().map(|member| member.pool).collect();
         for pool in pools {
             let size = desired.spec.pool(pool).map_or(0, |pool| pool.size);
-            let of_pool: Vec<&Member<'_>> = members.iter().filter(|it| it.pool == pool).collect();
+            let of_pool: Vec<&LimitedMember<'_>> =
+                members.iter().filter(|it| it.pool == pool).collect();
             self.count_pool_releases(&of_pool, size, &mut pending);
         }
         let max_lost = desired.document.as_ref().and_then(|it| it.max_lost);
-        let limit = limits.effective_max_lost(max_lost.filter(|_| !self.ignores_document_limit));
+        let limit = limits.effective_max_lost(max_lost.filter(|_| !desired.purpose.is_deletion()));
         self.error = limit.filter(|_| pending.count > 0).and_then(|limit| {
             let lost = count(self.admitted.values().filter(|counts| **counts)) + pending.count;
             // A change that created the pools began without any machine.
@@ -212,7 +205,6 @@ impl ReleaseLimiter {
         }
         let in_use = snapshot.member_machines().filter(|it| is_in_service(it));
         *self = Self {
-            ignores_document_limit: self.ignores_document_limit,
             change: Some(change),
             baseline: in_use.map(allocation_key).collect(),
             ..Self::default()
@@ -225,7 +217,7 @@ impl ReleaseLimiter {
         snapshot: &'a Snapshot,
         world: &World,
         actions: &[Action],
-    ) -> Vec<Member<'a>> {
+    ) -> Vec<LimitedMember<'a>> {
         let nodes = world.observed.nodes.iter();
         let nodes = nodes.filter_map(|node| Some((node.system_id.as_deref()?, node)));
         let nodes: BTreeMap<&str, &Node> = nodes.collect();
@@ -236,19 +228,18 @@ impl ReleaseLimiter {
         let members = snapshot.members();
         let present = members.filter(|(it, _)| !RELEASE_STATUSES.contains(&it.status));
         let members = present.map(|(machine, owner)| {
-            let (allocation, annotations) =
-                (allocation_key(machine), &machine.workload_annotations);
+            let allocation = allocation_key(machine);
             let pool = owner.pool.as_deref().unwrap_or_default();
             let node = nodes.get(&*machine.system_id);
             let is = |test: fn(&Node) -> bool| node.is_some_and(|node| test(node));
             let is_ready = is(|node| node.ready.is_true());
             // A lock or maintenance stops a drain, even if MAAS still has its annotation.
-            let is_protected = machine.locked || snapshot.is_in_maintenance(machine);
-            let is_draining = annotations.contains_key(LEAVING) && !is_protected;
+            let is_protected = machine.locked || machine.is_out_of_service();
+            let is_draining = machine.leaving.is_set() && !is_protected;
             let revision = node.and_then(|node| node.revision.as_ref());
-            Member {
+            LimitedMember {
                 is_in_use: is_ready
-                    || annotations.contains_key(JOINED)
+                    || machine.joined.is_set()
                     || self.baseline.contains(&allocation),
                 is_ready,
                 is_outdated: spec
@@ -266,18 +257,24 @@ impl ReleaseLimiter {
         members.collect()
     }
 
-    fn forget_cancelled_drains(&mut self, members: &[Member<'_>]) {
+    fn forget_cancelled_drains(&mut self, members: &[LimitedMember<'_>]) {
         for member in members.iter().filter(|member| !member.is_leaving) {
             self.admitted.remove(&member.allocation);
         }
     }
 
     /// Adds the losses that one pool still faces, and admits the machines that leave for a repair.
-    fn count_pool_releases(&mut self, members: &[&Member<'_>], size: u32, pending: &mut Pending) {
+    fn count_pool_releases(
+        &mut self,
+        members: &[&LimitedMember<'_>],
+        size: u32,
+        pending: &mut Pending,
+    ) {
         let mut members = members.to_vec();
         members.retain(|member| !self.admitted.contains_key(&member.allocation));
-        let is_failing =
-            |it: &Member<'_>| it.needs_replacing || it.is_in_use && !it.is_ready && !it.is_outdated;
+        let is_failing = |it: &LimitedMember<'_>| {
+            it.needs_replacing || it.is_in_use && !it.is_ready && !it.is_outdated
+        };
         let mut usable = count(members.iter().filter(|it| !is_failing(it)));
         if let Some(first) = members.first().filter(|_| usable >= size) {
             pending.full_pools.insert(first.pool.to_owned());
@@ -322,7 +319,7 @@ impl ReleaseLimiter {
     }
 
     /// How many up-to-date machines must leave because the pool is smaller than it was when the change began.
-    fn count_scale_down(&self, members: &[&Member<'_>], size: u32) -> u32 {
+    fn count_scale_down(&self, members: &[&LimitedMember<'_>], size: u32) -> u32 {
         let current = members.iter().filter(|member| {
             !member.is_outdated
                 && !member.needs_replacing
@@ -333,7 +330,7 @@ impl ReleaseLimiter {
     }
 
     /// Whether a member has recovered, which excuses one surplus machine.
-    fn excuse_surplus_from_recovery(&mut self, members: &[&Member<'_>]) -> bool {
+    fn excuse_surplus_from_recovery(&mut self, members: &[&LimitedMember<'_>]) -> bool {
         let mut ready = members.iter().filter(|member| member.is_ready);
         ready.any(|member| self.were_unhealthy.remove(&member.allocation))
     }
@@ -349,7 +346,7 @@ struct Pending {
     full_pools: BTreeSet<String>,
 }
 
-fn machine_removed_by_action<'a>(action: &Action, snapshot: &'a Snapshot) -> Option<&'a Machine> {
+fn machine_removed_by_action<'a>(action: &Action, snapshot: &'a Snapshot) -> Option<&'a Member> {
     match action.verb {
         Verb::Drain { .. } | Verb::Release { .. } => snapshot.machine_for_action(action),
         _ => None,

@@ -8,21 +8,21 @@ use maas_client::Client;
 use sdk_transport::{Error, ErrorKind};
 use tokio::sync::mpsc::UnboundedReceiver;
 
+use super::context::Context;
+use super::desired_state::{DesiredState, PoolsFile};
+use super::hooks::{HookReplies, HookRequest, Hooks, hook_setters};
+use super::machine_names::{find_machine, to_hostnames};
+use super::observe::read_snapshot;
+use super::preflight::resolve_images_and_sizes;
+use super::purpose::Purpose;
+use super::repair::options::{RepairOptions, RepairPreview, RepairedMachines};
+use super::repair::{preview_repairs, run_repair};
 use super::rolling_restart::options::{ServiceOptions, ServicePreview, ServicedPools};
 use super::rolling_restart::preflight::plan_restarts_or_tests;
 use super::rolling_restart::run_restarts_or_tests;
 use crate::cluster_worker_access::ClusterManager;
 use crate::kubernetes::ApiServer;
 use crate::plan::safety_limits::OperationLimits;
-use crate::pools::context::Context;
-use crate::pools::desired_state::{DesiredState, PoolsFile};
-use crate::pools::hooks::{HookReplies, HookRequest, Hooks, hook_setters};
-use crate::pools::machine_names::{find_machine, to_hostnames};
-use crate::pools::observe::read_snapshot;
-use crate::pools::preflight::resolve_images_and_sizes;
-use crate::pools::repair::options::{RepairOptions, RepairPreview, RepairedMachines};
-use crate::pools::repair::{preview_repairs, run_repair};
-use crate::pools::store::ownership::owner_of;
 use crate::{Operation, SavedPlan, WatchOptions};
 
 /// The target of a rolling restart or rolling MAAS hardware tests: the machines in machine pools, or the workers of a
@@ -111,7 +111,7 @@ impl ServiceTargets {
         options: &'a ServiceOptions,
     ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
         Box::pin(async move {
-            let desired = self.desired_state().await?;
+            let desired = self.desired_state(Purpose::Service).await?;
             Ok(plan_restarts_or_tests(&self.ctx, &desired, options)
                 .await?
                 .preview)
@@ -134,15 +134,18 @@ impl ServiceTargets {
     pub fn service(&self, options: &ServiceOptions) -> Operation<ServicedPools> {
         let (targets, options) = (self.clone(), options.clone());
         Operation::start("service", self.ctx.clock.clone(), |report| async move {
-            let desired = targets.desired_state().await?;
+            let desired = targets.desired_state(Purpose::Service).await?;
             run_restarts_or_tests(&targets.ctx, &desired, &options, &report).await
         })
     }
 
-    async fn desired_state(&self) -> Result<DesiredState, Error> {
+    async fn desired_state(&self, purpose: Purpose) -> Result<DesiredState, Error> {
         let (cluster, manager) = match &self.kind {
             TargetKind::Pools(file) => {
-                return DesiredState::from_file(&*resolve_images_and_sizes(&self.ctx, file).await?);
+                return DesiredState::from_file(
+                    &*resolve_images_and_sizes(&self.ctx, file).await?,
+                    purpose,
+                );
             }
             TargetKind::Cluster(cluster, manager) => (cluster, manager),
             TargetKind::PoolsByName(name) => {
@@ -151,6 +154,7 @@ impl ServiceTargets {
                     .or_other_users_pools();
                 return Ok(DesiredState::from_cluster_spec(
                     snapshot.to_spec_with_empty_pools(),
+                    purpose,
                 ));
             }
         };
@@ -162,7 +166,7 @@ impl ServiceTargets {
         Ok(DesiredState {
             kubernetes: Some(api_server),
             manager: Some(manager.clone()),
-            ..DesiredState::from_cluster_spec(spec)
+            ..DesiredState::from_cluster_spec(spec, purpose)
         })
     }
 
@@ -176,7 +180,7 @@ impl ServiceTargets {
         options: &'a RepairOptions,
     ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
         Box::pin(async move {
-            let desired = self.desired_state().await?;
+            let desired = self.desired_state(options.to_purpose()).await?;
             preview_repairs(&self.ctx, &desired, &self.with_hostnames(options).await?).await
         })
     }
@@ -207,7 +211,7 @@ impl ServiceTargets {
     pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedMachines> {
         let (targets, options) = (self.clone(), options.clone());
         Operation::start("repair", self.ctx.clock.clone(), |report| async move {
-            let desired = targets.desired_state().await?;
+            let desired = targets.desired_state(options.to_purpose()).await?;
             let file = match &targets.kind {
                 TargetKind::Pools(file) => Some(&**file),
                 _ => None,
@@ -223,7 +227,7 @@ pub(crate) async fn find_pools_or_cluster_of_machine(
     hostname: &str,
 ) -> Result<ServiceTargets, Error> {
     let found = find_machine(ctx, hostname).await?;
-    let Some(owner) = found.as_ref().and_then(owner_of) else {
+    let Some(owner) = found.and_then(|it| it.assignment) else {
         let message = format!("{hostname} is not a member of any machine pool");
         return Err(Error::new(ErrorKind::NotFound, message));
     };

@@ -2,58 +2,34 @@
 //! and in a tag.
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use lifecycle_core::Millis;
 use lifecycle_core::spec::PoolsDocument;
-use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
-use serde::{Deserialize, Serialize};
 
 use super::context::{Context, is_worth_retrying};
 use super::desired_state::{DesiredState, DocumentSizes, PoolsFile};
 use super::observe::{read_members_and_log_other_owners, read_snapshot};
 use super::snapshot::Snapshot;
-use super::store::annotations::LEAVING;
 use super::store::annotations::SIZES;
+use super::store::member::Member;
 use super::store::settings_tags::Setting;
+use super::store::sizes::{
+    SizeOverride, SizeOverrides, parse_size_overrides, serialize_size_overrides,
+};
 use super::store::{annotate_if_owned, annotate_machines};
 use crate::problem::ignore_error_kinds;
 
 const ADD_BOUNDS_HINT: &str =
     "add both fields to the pool, or change its `size`, then apply the document";
 
-/// The bounds of a pool, and the size that `scale` has set.
-#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
-struct SizeOverride {
-    min: u32,
-    max: u32,
-    /// The `size` in the document. Changing it there cancels the override.
-    #[serde(rename = "said")]
-    document_size: u32,
-    /// Absent if the document's size applies.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    size: Option<u32>,
-    at_ms: Millis,
-}
-
-/// By pool name.
-type SizeOverrides = BTreeMap<String, SizeOverride>;
-
-fn serialize_size_overrides(sizes: &SizeOverrides) -> String {
-    match sizes.is_empty() {
-        true => String::new(),
-        false => serde_json::to_string(sizes).unwrap_or_default(),
-    }
-}
-
 /// Reads the tag if the pools can be scaled, or could be before. `document_sizes` is empty if no pool has bounds.
-pub(super) async fn observe_sizes_tag(
+pub(crate) async fn observe_sizes_tag(
     ctx: &Context,
     snapshot: &mut Snapshot,
     document_sizes: &DocumentSizes,
 ) -> Result<(), Error> {
-    let has_annotation = |it: &Machine| it.workload_annotations.contains_key(SIZES);
+    let has_annotation = |it: &Member| it.sizes.is_some();
     if !document_sizes.is_empty() || snapshot.member_machines().any(has_annotation) {
         let stored = Setting::Sizes.read(ctx, &snapshot.name).await?;
         snapshot.tagged_sizes = stored.map(|it| it.value);
@@ -63,10 +39,10 @@ pub(super) async fn observe_sizes_tag(
 
 /// Returns the most recent entry for each pool from the tag and the annotations of all members.
 fn size_overrides(snapshot: &Snapshot) -> SizeOverrides {
-    let entries = snapshot.member_machines();
-    let entries = entries.filter_map(|machine| machine.workload_annotations.get(SIZES));
-    let entries = snapshot.tagged_sizes.iter().chain(entries);
-    let entries = entries.filter_map(|text| serde_json::from_str::<SizeOverrides>(text).ok());
+    let tagged = snapshot.tagged_sizes.as_deref().map(parse_size_overrides);
+    let annotated = snapshot.member_machines().filter_map(|it| it.sizes.clone());
+    let entries = tagged.into_iter().chain(annotated);
+
     let mut latest = SizeOverrides::new();
     for (pool, entry) in entries.flatten() {
         let known = latest.entry(pool).or_insert(entry);
@@ -77,13 +53,13 @@ fn size_overrides(snapshot: &Snapshot) -> SizeOverrides {
     latest
 }
 
-pub(super) fn pool_min_and_max_size(snapshot: &Snapshot, pool: &str) -> Option<(u32, u32)> {
+pub(crate) fn pool_min_and_max_size(snapshot: &Snapshot, pool: &str) -> Option<(u32, u32)> {
     let entry = size_overrides(snapshot).remove(pool)?;
     Some((entry.min, entry.max))
 }
 
 /// Applies the stored sizes to a document, within its bounds. Returns whether any size has changed.
-pub(super) fn apply_size_overrides(
+pub(crate) fn apply_size_overrides(
     snapshot: &Snapshot,
     document: &mut PoolsDocument,
     document_sizes: &DocumentSizes,
@@ -105,7 +81,7 @@ pub(super) fn apply_size_overrides(
     is_scaled
 }
 
-pub(super) async fn write_size_override(
+pub(crate) async fn write_size_override(
     ctx: &Context,
     name: &str,
     pool: Option<&str>,
@@ -143,7 +119,7 @@ pub(super) async fn write_size_override(
     Err(Error::new(ErrorKind::StateConflict, message).with_hint("apply the document first"))
 }
 
-pub(super) async fn load_size_overrides<'a>(
+pub(crate) async fn load_size_overrides<'a>(
     ctx: &Context,
     file: Cow<'a, PoolsFile>,
 ) -> Result<Cow<'a, PoolsFile>, Error> {
@@ -163,12 +139,16 @@ pub(super) async fn load_size_overrides<'a>(
 }
 
 /// Writes the bounds and sizes to every stable member whose annotation is outdated.
-pub(super) async fn save_size_overrides(
+pub(crate) async fn save_size_overrides(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &Snapshot,
 ) -> Result<(), Error> {
-    let Some(document) = desired.document.as_ref().filter(|_| !desired.is_deletion) else {
+    let Some(document) = desired
+        .document
+        .as_ref()
+        .filter(|_| !desired.purpose.is_deletion())
+    else {
         return Ok(());
     };
     let known = size_overrides(snapshot);
@@ -191,9 +171,8 @@ pub(super) async fn save_size_overrides(
     let wanted: SizeOverrides = wanted.collect();
     // If a user has deleted the tag, the sizes would be lost with the annotations of the last member.
     let needs_tag = wanted.values().any(|it| it.size.is_some())
-        && snapshot
-            .member_machines()
-            .all(|it| it.workload_annotations.contains_key(LEAVING));
+        && snapshot.member_machines().all(|it| it.leaving.is_set());
+    let sizes = (!wanted.is_empty()).then(|| wanted.clone());
     let wanted = serialize_size_overrides(&wanted);
     let tagged = snapshot.tagged_sizes.as_deref().or(needs_tag.then_some(""));
     match tagged.filter(|it| *it != wanted) {
@@ -205,8 +184,7 @@ pub(super) async fn save_size_overrides(
         None => {}
     }
     for machine in snapshot.modifiable_member_machines() {
-        let stored = machine.workload_annotations.get(SIZES);
-        if stored.map_or("", |text| text) != wanted {
+        if machine.sizes != sizes {
             let updates = vec![(SIZES, wanted.clone())];
             match annotate_if_owned(ctx, snapshot, machine, updates).await {
                 Err(error) if !is_worth_retrying(&error) => return Err(error),

@@ -6,10 +6,12 @@ use lifecycle_core::{Decision, Millis, Plan, Verb, Verdict, World, moment_text};
 use sdk_transport::{Suggestion, message};
 
 use super::error_codes::LEFT_ALONE;
+use super::store::lease::is_lease_alive;
+use super::store::member::Member;
 use crate::Problem;
 
 /// Returns a warning for each outdated machine that the engine skips because it is locked or in maintenance.
-pub(super) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
+pub(crate) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
     let skipped = decision.explain.iter().filter(|entry| {
         entry.verdict == Verdict::Blocked
             && entry.facts.contains_key("why")
@@ -27,8 +29,28 @@ pub(super) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
     warnings.collect()
 }
 
-pub(super) fn pending_step_warning((hostname, is_abandoned): (String, bool)) -> Problem {
-    let message = match is_abandoned {
+fn is_step_abandoned(machine: &Member, now_ms: Millis) -> bool {
+    let step = machine.incident.attempt.as_ref();
+    step.is_some_and(|it| !is_lease_alive(&it.holder, it.renewed_ms, now_ms))
+}
+
+/// Whether a run first ends the machine's step or waits for it: the repair of a process that has stopped, or the claim of
+/// a rolling restart.
+pub(crate) fn has_pending_step(machine: &Member, now_ms: Millis) -> bool {
+    // Once its step has begun, only a rolling restart resumes the work of another.
+    let is_repair = machine.repair.is_out_of_service()
+        && !machine.is_being_serviced()
+        && !machine.is_in_maintenance;
+    is_repair && is_step_abandoned(machine, now_ms) || machine.has_service_claim()
+}
+
+pub(crate) fn pending_step_warning(machine: &Member, now_ms: Millis) -> Option<Problem> {
+    if !has_pending_step(machine, now_ms) {
+        return None;
+    }
+
+    let hostname = &*machine.hostname;
+    let message = match is_step_abandoned(machine, now_ms) {
         true => format!(
             "{hostname} was being repaired or restarted by a process that has stopped, so the run finishes that step first"
         ),
@@ -36,11 +58,11 @@ pub(super) fn pending_step_warning((hostname, is_abandoned): (String, bool)) -> 
             "a `service` run has claimed {hostname}, so the run waits until that step begins or the claim expires"
         ),
     };
-    Problem::warning(LEFT_ALONE, message).arg("machine", hostname)
+    Some(Problem::warning(LEFT_ALONE, message).arg("machine", hostname))
 }
 
 /// Returns a warning for each excluded machine that the plan needs. A run may time out before the exclusion ends.
-pub(super) fn exclusion_warnings(plan: &Plan, world: &World, name: &str) -> Vec<Problem> {
+pub(crate) fn exclusion_warnings(plan: &Plan, world: &World, name: &str) -> Vec<Problem> {
     const LONG_WAIT_MS: Millis = 3_600_000;
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
     let allocated = BTreeSet::from_iter(actions.filter_map(|action| match &action.verb {

@@ -3,11 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 
-use lifecycle_core::Millis;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use lifecycle_core::{Owner, Rev};
-use maas_client::{Machine, MachineFilter, NodeStatus};
+use lifecycle_core::{Millis, Owner, Rev};
+use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::warning::warn;
 use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Value, json};
@@ -22,21 +21,23 @@ use super::protection::Protection;
 use super::protection::disk_list::DiskLists;
 use super::protection::settings::Settings;
 use super::protection::tags::list_pool_tags;
+use super::purpose::Purpose;
 use super::readiness::run_ready_checks_once;
 use super::repair::state::{Repairs, observe_and_plan};
 use super::size_overrides::pool_min_and_max_size;
 use super::snapshot::Snapshot;
-use super::store::annotations::{ERASE, LEAVING, REVISION, parse_owner, pool_tag};
+use super::store::annotations::pool_tag;
+use super::store::list_members;
+use super::store::member::Member;
 use super::store::ownership::{INSTALLED_STATUSES, RELEASE_STATUSES, has_left_pool};
 use super::windows::AwaitedWindow;
-use crate::Purpose;
 use crate::document::pools_of;
 use crate::inventory::cache::EventCursor;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
-use crate::status::repairs::{repair_incident, with_fence_state};
+use crate::status::repairs::with_fence_state;
 use crate::{Status, WatchOptions};
 
-pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Status, Error> {
+pub(crate) async fn read_status(ctx: &Context, name: &str) -> Result<Status, Error> {
     let mut snapshot = read_members_and_log_other_owners(ctx, name)
         .await?
         .or_other_users_pools();
@@ -45,19 +46,18 @@ pub(super) async fn read_status(ctx: &Context, name: &str) -> Result<Status, Err
 }
 
 /// Reads the status, and runs the document's ready checks. A failure that another process has recorded counts too.
-pub(super) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Result<Status, Error> {
+pub(crate) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Result<Status, Error> {
     let mut snapshot = read_members_and_log_other_owners(ctx, &file.document.name)
         .await?
         .or_other_users_pools();
     observe_pause_tag(ctx, &mut snapshot).await?;
-    let mut repairs = Repairs::enabled();
+    let mut repairs = Repairs::default();
     let checks = async {
-        let desired = DesiredState::from_file(file)?;
+        let desired = DesiredState::from_file(file, Purpose::Status)?;
         if let Some(api) = &desired.kubernetes {
             snapshot.workers = Some(read_worker_nodes(api, &snapshot, Some(&file.document)).await?);
         }
         if has_windows_or_fencing(file) {
-            repairs.load_policies(&desired);
             Box::pin(observe_and_plan(ctx, &desired, &mut snapshot, &mut repairs)).await?;
         } else {
             run_ready_checks_once(ctx, &desired, &mut snapshot).await;
@@ -83,7 +83,7 @@ pub(super) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Resu
             && snapshot.is_stored_failure_refuted(machine)
         {
             let reason = "its node is Ready, but the repair has not ended".to_owned();
-            repair.reason = with_fence_state(reason, &repair_incident(machine).fence);
+            repair.reason = with_fence_state(reason, &machine.repair.fence);
         }
     }
     let opens_ms = match repairs.latest.awaited_window_ms() {
@@ -115,7 +115,7 @@ async fn window_awaited_by_apply(ctx: &Context, file: &PoolsFile) -> Option<Mill
     {
         return None;
     }
-    let preview = preview_with_options(ctx, file, Purpose::Apply, false, &[]).await;
+    let preview = preview_with_options(ctx, file, &Purpose::Apply, false, &[]).await;
     let preview = preview.inspect_err(|error| {
         warn(&format!(
             "cannot tell whether work is waiting for a window: {}",
@@ -125,7 +125,7 @@ async fn window_awaited_by_apply(ctx: &Context, file: &PoolsFile) -> Option<Mill
     preview.ok()?.plan.schedule?.waits_until_ms
 }
 
-pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Status>, Error> {
+pub(crate) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Status>, Error> {
     let deploying = [
         NodeStatus::Allocated,
         NodeStatus::Deploying,
@@ -133,12 +133,12 @@ pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Status>
     ];
     let statuses = [&deploying[..], &INSTALLED_STATUSES, &RELEASE_STATUSES].concat();
     let in_use = MachineFilter::new().status(statuses);
-    let mut machines = ctx.list_machines(&in_use).await?;
-    machines.retain(|it| parse_owner(&it.workload_annotations).is_some() && !has_left_pool(it));
+    let mut machines = list_members(ctx, &in_use).await?;
+    machines.retain(|it| it.assignment.is_some() && !has_left_pool(it));
     let caller = ctx.identity.resolve_caller(&machines).await?;
-    let mut by_name: BTreeMap<String, Vec<Machine>> = BTreeMap::new();
+    let mut by_name: BTreeMap<String, Vec<Member>> = BTreeMap::new();
     for machine in machines {
-        if let Some(owner) = parse_owner(&machine.workload_annotations) {
+        if let Some(owner) = machine.assignment.clone() {
             by_name.entry(owner.cluster).or_default().push(machine);
         }
     }
@@ -150,18 +150,18 @@ pub(super) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Status>
     Ok(statuses.collect())
 }
 
-pub(super) async fn read_existing_status(ctx: &Context, name: &str) -> Result<Status, Error> {
+pub(crate) async fn read_existing_status(ctx: &Context, name: &str) -> Result<Status, Error> {
     check_pools_exist(ctx, name).await?;
     read_status(ctx, name).await
 }
 
 /// Whether pools without members still have tags to delete, as after an interrupted deletion.
-pub(super) async fn has_leftover_tags(ctx: &Context, name: &str) -> Result<bool, Error> {
+pub(crate) async fn has_leftover_tags(ctx: &Context, name: &str) -> Result<bool, Error> {
     Ok(!list_pool_tags(ctx, name).await?.is_empty()
         || has_pause_tag(ctx, name).await.unwrap_or(false))
 }
 
-pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), Error> {
+pub(crate) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), Error> {
     let snapshot = read_snapshot(ctx, name, None).await?.or_other_users_pools();
     if snapshot.member_hostnames_or_error().is_ok() || has_leftover_tags(ctx, name).await? {
         return Ok(());
@@ -175,14 +175,13 @@ pub(super) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), E
     Err(Error::new(ErrorKind::NotFound, message).with_evidence("available", available))
 }
 
-pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDocument, Error> {
+pub(crate) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDocument, Error> {
     let snapshot = read_members_and_log_other_owners(ctx, name)
         .await?
         .or_other_users_pools();
-    let mut pools: BTreeMap<&str, Vec<&Machine>> = BTreeMap::new();
+    let mut pools: BTreeMap<&str, Vec<&Member>> = BTreeMap::new();
     for (machine, Owner { pool, .. }) in snapshot.members() {
-        let is_staying = !machine.workload_annotations.contains_key(LEAVING)
-            && !RELEASE_STATUSES.contains(&machine.status);
+        let is_staying = !machine.leaving.is_set() && !RELEASE_STATUSES.contains(&machine.status);
         if let Some(pool) = pool.as_deref().filter(|_| is_staying) {
             pools.entry(pool).or_default().push(machine);
         }
@@ -217,7 +216,7 @@ async fn preserved_disk_names(
     ctx: &Context,
     name: &str,
     pool: &str,
-    machines: &[&Machine],
+    machines: &[&Member],
 ) -> Result<Option<Vec<String>>, Error> {
     let settings = Settings::without_document(name);
     let mut lists = DiskLists::default();
@@ -236,12 +235,11 @@ async fn preserved_disk_names(
 }
 
 /// Reconstructs a pool's fields from its machines. `preserved` is present for a `same_machine` pool.
-fn infer_pool_fields(name: &str, machines: &[&Machine], preserved: Option<Vec<String>>) -> Value {
-    let annotations = &machines[0].workload_annotations;
+fn infer_pool_fields(name: &str, machines: &[&Member], preserved: Option<Vec<String>>) -> Value {
     let mut fields = pool_fields_from_machine(machines[0]);
     fields["name"] = name.into();
     fields["size"] = machines.len().into();
-    fields["erase"] = annotations.get(ERASE).map_or("none", |erase| erase).into();
+    fields["erase"] = json!(machines[0].erase);
     if let Some(pool) = &machines[0].pool {
         fields["machines"] = json!({"resource_pool": pool.name});
     }
@@ -254,8 +252,8 @@ fn infer_pool_fields(name: &str, machines: &[&Machine], preserved: Option<Vec<St
 }
 
 /// Adjusts the image's spelling or adds a `user_data` file, so that the machine does not become outdated.
-fn match_pool_spec_to_deployed_machine(pool: &mut MachinePool, machine: &Machine) {
-    let annotated = machine.workload_annotations.get(REVISION);
+fn match_pool_spec_to_deployed_machine(pool: &mut MachinePool, machine: &Member) {
+    let annotated = machine.revision.as_ref();
     let found = pool.image.clone();
     for image in [&found, &machine.distro_series] {
         pool.image.clone_from(image);
@@ -277,7 +275,7 @@ fn revision_without_user_data(pool: &MachinePool) -> Rev {
     document.plan(&BTreeMap::new()).workers[0].revision.clone()
 }
 
-pub(super) async fn follow_status(
+pub(crate) async fn follow_status(
     ctx: &Context,
     name: &str,
     report: &Reporter,

@@ -13,7 +13,7 @@ use crate::plan::render::plan_has_action;
 use crate::problem::{Problem, problems_to_error};
 
 /// Returns the problems in each pool's user data. Unusable data is an error if a machine may be deployed with it.
-pub(super) fn check_user_data(
+pub(crate) fn check_user_data(
     file: &PoolsFile,
     texts: &BTreeMap<String, String>,
     plan: &Plan,
@@ -44,7 +44,7 @@ pub(super) fn check_user_data(
 ///
 /// # Errors
 /// [`Refused`](sdk_transport::ErrorKind::Refused) for each pool that would deploy such data.
-pub(super) fn check_user_data_size(file: &PoolsFile) -> Result<(), Error> {
+pub(crate) fn check_user_data_size(file: &PoolsFile) -> Result<(), Error> {
     let texts = file.user_data()?;
     let pools = file.document.pools.iter().enumerate();
     let problems = pools
@@ -62,7 +62,7 @@ pub(super) fn check_user_data_size(file: &PoolsFile) -> Result<(), Error> {
 /// Removes the actions that would replace a machine with one that has unusable user data, and returns the reason.
 ///
 /// This is for repairs, which make no plan first and can still restart machines.
-pub(super) fn skip_bad_user_data_actions(
+pub(crate) fn skip_bad_user_data_actions(
     desired: &DesiredState,
     actions: &mut Vec<Action>,
 ) -> Option<Error> {

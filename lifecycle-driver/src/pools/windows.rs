@@ -20,13 +20,13 @@ const HALF_YEAR_MS: Millis = 182 * 86_400_000;
 /// The maintenance window that work is waiting for.
 #[derive(Clone)]
 pub(crate) struct AwaitedWindow {
-    pub(super) opens_ms: Millis,
+    pub(crate) opens_ms: Millis,
     /// The opening in the window's time zone.
     text: String,
 }
 
 impl AwaitedWindow {
-    pub(super) fn new(calendar: Option<Calendar<'_>>, opens_ms: Option<Millis>) -> Option<Self> {
+    pub(crate) fn new(calendar: Option<Calendar<'_>>, opens_ms: Option<Millis>) -> Option<Self> {
         let (calendar, opens_ms) = calendar.zip(opens_ms)?;
         Some(Self {
             opens_ms,
@@ -34,11 +34,11 @@ impl AwaitedWindow {
         })
     }
 
-    pub(super) fn describe(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         format!("the next maintenance window opens {}", self.text)
     }
 
-    pub(super) fn add_to_status(&self, status: &mut Status) {
+    pub(crate) fn add_to_status(&self, status: &mut Status) {
         status.next_window_ms = Some(self.opens_ms);
         status.conditions.push(condition(
             "True",
@@ -47,7 +47,7 @@ impl AwaitedWindow {
     }
 
     /// Returns the error that ends a one-shot run.
-    pub(super) fn to_error(&self, name: &str) -> Error {
+    pub(crate) fn to_error(&self, name: &str) -> Error {
         Error::refused(
             OUTSIDE_WINDOW,
             format!("the remaining work on \"{name}\" must wait for a maintenance window"),
@@ -63,7 +63,7 @@ impl AwaitedWindow {
     }
 
     /// Returns the warning for a plan that a one-shot run is not expected to finish.
-    pub(super) fn to_warning(&self) -> Problem {
+    pub(crate) fn to_warning(&self) -> Problem {
         Problem::warning(
             OUTSIDE_WINDOW,
             "a single run stops while the maintenance window is closed",
@@ -77,7 +77,7 @@ impl AwaitedWindow {
 }
 
 /// Returns the condition that tells the reader of a watch's events that a wait has ended.
-pub(super) fn end_of_wait() -> ObservedCondition {
+pub(crate) fn end_of_wait() -> ObservedCondition {
     condition(
         "False",
         "no work is waiting for a maintenance window".to_owned(),
@@ -121,7 +121,7 @@ pub(crate) fn schedule_of_plan(
 }
 
 /// Returns how a rolling restart uses the windows, if each of its rounds takes `round_s`.
-pub(super) fn schedule_of_rounds(
+pub(crate) fn schedule_of_rounds(
     calendar: Calendar<'_>,
     rounds: usize,
     round_s: u32,

@@ -33,15 +33,10 @@ fn parse_incident(text: Option<&String>) -> Incident {
         .unwrap_or_default()
 }
 
-/// Returns the result of the last recorded health check, for a caller that cannot run the checks itself.
-pub(crate) fn last_stored_health_check_failure(machine: &Machine) -> Option<String> {
-    let incident = repair_incident(machine);
-    incident.is_open().then_some(incident.reason)
-}
-
 /// Returns the state that the repair state machine gives a machine of a machine pool, unless it is healthy.
 pub(crate) fn repair_status(
-    (machine, pool): (&Machine, &str),
+    (hostname, pool): (&str, &str),
+    incident: Incident,
     membership: Membership,
     health_failure: Option<String>,
     now_ms: Millis,
@@ -49,10 +44,10 @@ pub(crate) fn repair_status(
     let observed = repair::Machine {
         membership,
         health_failure,
-        incident: repair_incident(machine),
+        incident,
         ..Default::default()
     };
-    decide_repair_status((&machine.hostname, pool), observed, false, now_ms)
+    decide_repair_status((hostname, pool), observed, false, now_ms)
 }
 
 /// Adds to a health failure whether the machine's node is fenced, or why it is not.

@@ -16,17 +16,18 @@ use crate::inventory::events::ALLOCATION_EVENT;
 use crate::pools::context::Context;
 use crate::pools::error_codes::{LEFT_ALONE, NOT_ADOPTABLE};
 use crate::pools::machine_names::find_machines;
-use crate::pools::store::annotations::{disowned_by, parse_event_comment, parse_owner};
-use crate::pools::store::last_event_by_current_user;
+use crate::pools::store::annotations::parse_event_comment;
+use crate::pools::store::member::Member;
+use crate::pools::store::{last_event_by_current_user, list_members};
 
 /// The key under which a batch deployment logs its generated agent name.
 const BATCH_AGENT_KEY: &str = "palette-maas.operation";
 
 /// Returns the selected machines, and a warning if the filters also match machines that are not Deployed.
-pub(super) async fn select_machines(
+pub(crate) async fn select_machines(
     ctx: &Context,
     options: &AdoptOptions,
-) -> Result<(Vec<Machine>, Option<Problem>), Error> {
+) -> Result<(Vec<Member>, Option<Problem>), Error> {
     let filters = [
         ("tag", &*options.tags),
         ("zone", options.zone.as_slice()),
@@ -41,8 +42,8 @@ pub(super) async fn select_machines(
                 .with_hint("give it a value, or omit it"),
         );
     }
-    let matches = |it: &Machine| {
-        options.tags.iter().all(|tag| it.tag_names.contains(tag))
+    let matches = |it: &Member| {
+        it.matches_tag_filter(&options.tags)
             && options
                 .zone
                 .iter()
@@ -69,7 +70,7 @@ pub(super) async fn select_machines(
     if filter == MachineFilter::new() {
         filter = filter.status([NodeStatus::Deployed]);
     }
-    let mut machines = ctx.list_machines(&filter).await?;
+    let mut machines = list_members(ctx, &filter).await?;
     // MAAS before 3.3 ignores some filters.
     machines.retain(matches);
     machines.sort_by(|a, b| a.hostname.cmp(&b.hostname));
@@ -90,7 +91,7 @@ pub(super) async fn select_machines(
     Ok((machines, (!others.is_empty()).then_some(warning)))
 }
 
-pub(super) fn not_adoptable(machine: &Machine, reason: &str, hint: impl Into<Message>) -> Problem {
+pub(crate) fn not_adoptable(machine: &Member, reason: &str, hint: impl Into<Message>) -> Problem {
     let error = Error::refused(
         NOT_ADOPTABLE,
         format!("cannot adopt {}: {reason}", machine.hostname),
@@ -101,10 +102,8 @@ pub(super) fn not_adoptable(machine: &Machine, reason: &str, hint: impl Into<Mes
 }
 
 /// Checks everything that the machine's own fields show.
-pub(super) fn check_machine(machine: &Machine, username: &str) -> Option<Problem> {
-    let (reason, hint): (String, Message) = if let Some(owner) =
-        parse_owner(&machine.workload_annotations)
-    {
+pub(crate) fn check_machine(machine: &Member, username: &str) -> Option<Problem> {
+    let (reason, hint): (String, Message) = if let Some(owner) = machine.assignment.clone() {
         (
             format!(
                 "it belongs to machine pool {}/{}",
@@ -124,11 +123,7 @@ pub(super) fn check_machine(machine: &Machine, username: &str) -> Option<Problem
             format!("its owner in MAAS is {owner}, not {username}"),
             "use the owner's API key, and make the owner a MAAS administrator".into(),
         )
-    } else if machine
-        .workload_annotations
-        .keys()
-        .any(|key| key.starts_with("juju-"))
-    {
+    } else if machine.is_managed_by_juju() {
         ("Juju manages it".to_owned(), "run `juju remove-machine --keep-instance`, then delete its `juju-` workload annotations".into())
     } else if machine.locked {
         (
@@ -145,7 +140,7 @@ pub(super) fn check_machine(machine: &Machine, username: &str) -> Option<Problem
     Some(not_adoptable(machine, &reason, hint))
 }
 
-async fn read_claims(ctx: &Context, machines: &[Machine]) -> Result<Claims, Error> {
+async fn read_claims(ctx: &Context, machines: &[Member]) -> Result<Claims, Error> {
     let (mut listed, mut claims) = (Claims::default(), Claims::default());
     if let Some(clusters) = &ctx.clusters {
         clusters.add_claims(&mut listed).await;
@@ -159,11 +154,10 @@ async fn read_claims(ctx: &Context, machines: &[Machine]) -> Result<Claims, Erro
         None => claims.clusters.append(&mut listed.clusters),
     }
     // A worker is recognized by its control plane, which need not be selected.
-    let all = match machines.iter().any(has_provider_swap_size) {
-        true => Some(list_held_machines(&ctx.maas).await?),
-        false => None,
+    let all = &match machines.iter().any(|it| has_provider_swap_size(it)) {
+        true => list_held_machines(&ctx.maas).await?,
+        false => machines.iter().cloned().map(Member::into_machine).collect(),
     };
-    let all = all.as_deref().unwrap_or(machines);
     claims.match_nodes(all);
     add_provider_claims(&ctx.maas, all, &mut claims).await?;
     claims.clusters.append(&mut listed.clusters);
@@ -171,7 +165,7 @@ async fn read_claims(ctx: &Context, machines: &[Machine]) -> Result<Claims, Erro
     Ok(claims)
 }
 
-fn cluster_node_error(machine: &Machine, claim: Claim) -> Problem {
+fn cluster_node_error(machine: &Member, claim: Claim) -> Problem {
     if let Some(name) = claim.name {
         return not_adoptable(
             machine,
@@ -189,11 +183,11 @@ fn cluster_node_error(machine: &Machine, claim: Claim) -> Problem {
 }
 
 /// Separates the machines that are free to adopt from the reasons why the others are not.
-pub(super) async fn check_holders(
+pub(crate) async fn check_holders(
     ctx: &Context,
-    machines: Vec<Machine>,
+    machines: Vec<Member>,
     options: &AdoptOptions,
-) -> Result<(Vec<Machine>, Vec<Problem>), Error> {
+) -> Result<(Vec<Member>, Vec<Problem>), Error> {
     let (username, claims) = (
         ctx.identity.username().await?,
         read_claims(ctx, &machines).await?,
@@ -204,7 +198,7 @@ pub(super) async fn check_holders(
     for machine in machines {
         if let Some(problem) = check_machine(&machine, &username) {
             problems.push(problem);
-        } else if disowned_by(&machine).is_some() {
+        } else if machine.disowned_by().is_some() {
             free.push(machine);
         } else if let Some(claim) = claims.of(&machine) {
             problems.push(cluster_node_error(&machine, claim));
@@ -229,7 +223,7 @@ pub(super) async fn check_holders(
 }
 
 /// Whether the machine's agent name is one that the MAAS client generated for a batch deployment.
-async fn was_deployed_in_batch(ctx: &Context, machine: &Machine) -> Result<bool, Error> {
+async fn was_deployed_in_batch(ctx: &Context, machine: &Member) -> Result<bool, Error> {
     let event = last_event_by_current_user(ctx, &machine.system_id, &[ALLOCATION_EVENT]).await?;
     let Some(agent_name) =
         event.and_then(|it| parse_event_comment(&it.description, BATCH_AGENT_KEY))
@@ -246,14 +240,14 @@ async fn was_deployed_in_batch(ctx: &Context, machine: &Machine) -> Result<bool,
 }
 
 /// Returns the selected machines that a pool could adopt, and warnings about the others. Empty options select all.
-pub(in crate::pools) async fn find_adoptable_machines(
+pub(crate) async fn find_adoptable_machines(
     ctx: &Context,
     options: &AdoptOptions,
 ) -> Result<(Vec<Machine>, Vec<Problem>), Error> {
     let (selected, skipped) = select_machines(ctx, options).await?;
     let (machines, problems) = check_holders(ctx, selected, options).await?;
     Ok((
-        machines,
+        machines.into_iter().map(Member::into_machine).collect(),
         problems
             .into_iter()
             .map(Problem::into_warning)

@@ -4,7 +4,7 @@ use std::fmt;
 
 use call_definitions::data;
 use lifecycle_core::Millis;
-use maas_client::{Machine, NodeStatus};
+use maas_client::NodeStatus;
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use crate::Problem;
@@ -17,16 +17,14 @@ use crate::pools::machine_names::find_machines;
 use crate::pools::observe::read_snapshot;
 use crate::pools::protection::store::forget_disowned_machine;
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::annotations::{
-    ADDRESSES, BY, DISOWNED, LEAVING, MEMORY, NODE_ANNOTATION, PREFIX, RENEWED, RESERVED_ADDRESSES,
-    WORKER, adoption_tag, disowned_by, parse_owner, parse_timestamp, pool_tag,
-};
+use crate::pools::store::adoption::disowning_updates;
+use crate::pools::store::annotations::{adoption_tag, memory_annotation};
+use crate::pools::store::identity::Caller;
 use crate::pools::store::lease::is_lease_alive;
-use crate::pools::store::ownership::{Caller, check_unlocked, has_failed_release};
-use crate::pools::store::service_annotation::{JobProgress, is_restart_or_test_running};
+use crate::pools::store::member::Member;
+use crate::pools::store::ownership::{check_unlocked, has_failed_release};
 use crate::pools::store::{annotate_if_owned, reload_if_owned, remove_from_tag};
 use crate::problem::problems_to_error;
-use crate::status::repairs::repair_incident;
 
 const EFFECT: &str = "The next `apply` will allocate a replacement for each machine, unless you lower the pool's `size`.";
 
@@ -109,7 +107,7 @@ async fn plan_disown(
     ctx: &Context,
     name: &str,
     machines: &[String],
-) -> Result<(DisownPreview, Vec<Machine>, Snapshot), Error> {
+) -> Result<(DisownPreview, Vec<Member>, Snapshot), Error> {
     if machines.is_empty() {
         return Err(Error::invalid_input("no machines were selected")
             .with_hint("pass their hostnames or system IDs"));
@@ -117,7 +115,7 @@ async fn plan_disown(
     let machines = find_machines(ctx, machines).await?;
     let snapshot = read_snapshot(ctx, name, None).await?;
     snapshot.check_owner("cannot disown machines")?;
-    let members = machines.iter().filter(|it| disowned_by(it) != Some(name));
+    let members = machines.iter().filter(|it| it.disowned_by() != Some(name));
     let caller = ctx.identity.resolve_caller(&machines).await?;
     let errors = members
         .clone()
@@ -149,13 +147,15 @@ async fn plan_disown(
 
 /// Accepts every machine that still has a record of the pools, whatever its status. That includes a machine that is no
 /// longer a member, such as a Broken one, which would otherwise return when it is marked fixed.
-fn check_member(machine: &Machine, snapshot: &Snapshot, caller: &Caller) -> Result<(), Error> {
+fn check_member(machine: &Member, snapshot: &Snapshot, caller: &Caller) -> Result<(), Error> {
     let (name, failure) = (
         &snapshot.name,
         format!("cannot disown {}", machine.hostname),
     );
-    let is_annotated =
-        parse_owner(&machine.workload_annotations).is_some_and(|it| it.cluster == *name);
+    let is_annotated = machine
+        .assignment
+        .as_ref()
+        .is_some_and(|it| it.cluster == *name);
     let is_recorded = match machine.owner {
         Some(_) => {
             caller.owns(machine) && (is_annotated || snapshot.member(&machine.system_id).is_some())
@@ -187,32 +187,30 @@ fn check_member(machine: &Machine, snapshot: &Snapshot, caller: &Caller) -> Resu
 }
 
 /// Whether a running process holds the lease on a drain, restart or repair step of this machine.
-fn has_active_controller(machine: &Machine, now_ms: Millis) -> bool {
-    let annotations = &machine.workload_annotations;
-    let drain = parse_timestamp(annotations, LEAVING).and_then(|since| {
-        let renewed_ms = parse_timestamp(annotations, RENEWED).unwrap_or(since);
-        Some((annotations.get(BY)?.clone(), renewed_ms))
+fn has_active_controller(machine: &Member, now_ms: Millis) -> bool {
+    let drain = machine.leaving.at_ms().and_then(|since| {
+        let renewed_ms = machine.renewed.at_ms().unwrap_or(since);
+        Some((machine.controller.as_ref()?.clone(), renewed_ms))
     });
-    let job = JobProgress::parse(annotations).filter(|_| is_restart_or_test_running(annotations));
-    let incident = repair_incident(machine);
+    let job = machine.job.as_ref().filter(|_| machine.is_being_serviced());
+    let incident = &machine.repair;
     let step = incident
         .attempt
         .clone()
         .filter(|_| incident.is_out_of_service());
     let leases = [
         drain,
-        job.map(|it| (it.holder, it.renewed_ms)),
+        job.map(|it| (it.holder.clone(), it.renewed_ms)),
         step.map(|it| (it.holder, it.renewed_ms)),
     ];
     let mut leases = leases.into_iter().flatten();
     leases.any(|(holder, renewed_ms)| is_lease_alive(&holder, renewed_ms, now_ms))
 }
 
-fn unfinished_work_warning(machine: &Machine) -> Option<Problem> {
-    let annotations = &machine.workload_annotations;
-    let is_interrupted = annotations.contains_key(LEAVING)
-        || is_restart_or_test_running(annotations)
-        || repair_incident(machine).is_out_of_service();
+fn unfinished_work_warning(machine: &Member) -> Option<Problem> {
+    let is_interrupted = machine.leaving.is_set()
+        || machine.is_being_serviced()
+        || machine.repair.is_out_of_service();
     let (reason, hint) = if is_interrupted {
         (
             "its release, restart or repair stays unfinished".to_owned(),
@@ -236,15 +234,10 @@ fn unfinished_work_warning(machine: &Machine) -> Option<Problem> {
 }
 
 /// A Kubernetes worker keeps its adoption tag. The pools then still find its marker, and never delete its Node.
-fn tags_to_remove<'a>(machine: &'a Machine, name: &str) -> Vec<&'a String> {
-    let is_worker = machine.workload_annotations.contains_key(WORKER);
-    machine
-        .tag_names
-        .iter()
-        .filter(|tag| {
-            tag.starts_with(&pool_tag(name, "")) || **tag == adoption_tag(name) && !is_worker
-        })
-        .collect()
+fn tags_to_remove<'a>(machine: &'a Member, name: &str) -> Vec<&'a String> {
+    let mut tags = machine.tags_of_document(name);
+    tags.retain(|tag| !machine.is_worker || **tag != adoption_tag(name));
+    tags
 }
 
 pub(crate) async fn disown_machines(
@@ -256,19 +249,25 @@ pub(crate) async fn disown_machines(
     if !preview.feasible {
         return Err(problems_to_error(&preview.blockers));
     }
-    // The latest copy of the engine's memory may be on one of these machines. Each copy starts with its timestamp.
+    // The latest copy of the engine's memory may be on one of these machines.
     let memory = snapshot
         .member_machines()
-        .filter_map(|it| it.workload_annotations.get(MEMORY))
+        .filter_map(Member::stored_memory)
         .max();
     let staying = snapshot
         .modifiable_member_machines()
         .find(|it| !preview.machines.contains(&it.hostname));
-    if let Some((memory, staying)) = memory.zip(staying) {
-        annotate_if_owned(ctx, &snapshot, staying, vec![(MEMORY, memory.clone())]).await?;
+    if let Some(((at_ms, json), staying)) = memory.zip(staying) {
+        annotate_if_owned(
+            ctx,
+            &snapshot,
+            staying,
+            vec![memory_annotation(at_ms, json)],
+        )
+        .await?;
     }
     for machine in &machines {
-        if disowned_by(machine).is_none() && machine.owner.is_some() {
+        if machine.disowned_by().is_none() && machine.owner.is_some() {
             write_marker(ctx, machine, &snapshot).await?;
         }
         for tag in tags_to_remove(machine, name) {
@@ -297,7 +296,7 @@ async fn delete_tag_if_unused(ctx: &Context, tag: &str) -> Result<(), Error> {
 }
 
 /// Replaces the annotations of a member with the marker, in one request.
-async fn write_marker(ctx: &Context, machine: &Machine, snapshot: &Snapshot) -> Result<(), Error> {
+async fn write_marker(ctx: &Context, machine: &Member, snapshot: &Snapshot) -> Result<(), Error> {
     let now = reload_if_owned(ctx, snapshot, machine)
         .await?
         .ok_or_else(|| {
@@ -314,18 +313,7 @@ async fn write_marker(ctx: &Context, machine: &Machine, snapshot: &Snapshot) -> 
         .resolve_caller(std::slice::from_ref(&now))
         .await?;
     check_member(&now, snapshot, &caller)?;
-    let annotations = &now.workload_annotations;
-    let describes_system = |key: &str| [ADDRESSES, RESERVED_ADDRESSES, WORKER].contains(&key);
-    let cleared = annotations
-        .keys()
-        .filter(|key| key.starts_with(PREFIX) && !describes_system(key));
-    let mut updates = Vec::from_iter(cleared.map(|key| (&**key, String::new())));
-    updates.push((
-        DISOWNED,
-        annotations
-            .get(NODE_ANNOTATION)
-            .unwrap_or(&snapshot.name)
-            .clone(),
-    ));
-    ctx.annotate_machine(&now.system_id, updates).await
+
+    ctx.annotate_machine(&now.system_id, disowning_updates(&now, &snapshot.name))
+        .await
 }

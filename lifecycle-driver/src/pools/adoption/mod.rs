@@ -3,30 +3,30 @@
 //! MAAS sets an agent name only at allocation. So a tag finds an adopted machine, and its annotations prove membership.
 //! The tag is written first, and all annotations of a machine in one request, so an adoption can stop at any point.
 
-pub(super) mod candidates;
-pub(super) mod disown;
-pub(super) mod options;
-mod plan;
+pub(crate) mod candidates;
+pub(crate) mod disown;
+pub(crate) mod options;
+pub(crate) mod plan;
 
-use maas_client::{Machine, UpdateTagNodes};
+use maas_client::UpdateTagNodes;
 use sdk_transport::{Error, ErrorKind, Suggestion::Retry, message};
 
 use self::candidates::check_machine;
 use self::options::{AdoptOptions, AdoptedMachines};
-pub(super) use self::plan::plan_adoption;
+use self::plan::plan_adoption;
 use super::context::Context;
 use super::desired_state::PoolsFile;
 use super::observe::read_snapshot;
 use super::protection::settings::Settings;
 use super::protection::state::Protections;
-use super::store::annotations::{
-    ADOPTION_COMMENT, DISOWNED, NODE_ANNOTATION, PREFIX, adoption_tag,
-};
-use super::store::update_tag;
+use super::store::adoption::adoption_updates;
+use super::store::annotations::{ADOPTION_COMMENT, adoption_tag};
+use super::store::member::Member;
+use super::store::{read_member, update_tag};
 use crate::inventory::cache::MAX_FILTER_VALUES;
 use crate::problem::problems_to_error;
 
-pub(super) async fn adopt_machines(
+pub(crate) async fn adopt_machines(
     ctx: &Context,
     file: &PoolsFile,
     options: &AdoptOptions,
@@ -73,11 +73,9 @@ pub(super) async fn adopt_machines(
 }
 
 /// Writes the annotations of `member`, unless the machine has changed since it was checked.
-async fn write_membership(ctx: &Context, member: &Machine) -> Result<(), Error> {
-    let now = ctx.maas.machine(&member.system_id).get().await?;
-    if now.workload_annotations.get(NODE_ANNOTATION)
-        == member.workload_annotations.get(NODE_ANNOTATION)
-    {
+async fn write_membership(ctx: &Context, member: &Member) -> Result<(), Error> {
+    let now = read_member(ctx, &member.system_id).await?;
+    if now.node_path.as_ref() == member.node_path.as_ref() {
         return Ok(());
     }
     if let Some(problem) = check_machine(&now, &ctx.identity.username().await?) {
@@ -89,20 +87,7 @@ async fn write_membership(ctx: &Context, member: &Machine) -> Result<(), Error> 
             format!("cannot adopt {}: it has just been redeployed", now.hostname),
         ));
     }
-    let own = member
-        .workload_annotations
-        .iter()
-        .filter(|(key, _)| key.starts_with(PREFIX));
-    let updates = own.map(|(key, value)| {
-        (
-            &**key,
-            if key == DISOWNED {
-                String::new()
-            } else {
-                value.clone()
-            },
-        )
-    });
-    ctx.annotate_machine(&member.system_id, updates.collect())
+
+    ctx.annotate_machine(&member.system_id, adoption_updates(member))
         .await
 }

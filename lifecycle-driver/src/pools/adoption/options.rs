@@ -10,7 +10,7 @@ use crate::Problem;
 use crate::plan::render::{
     LineKind, PlanView, append_reports, display_as_plan, format_count, format_names,
 };
-use crate::pools::PoolsPreview;
+use crate::pools::preview_view::PoolsPreview;
 
 /// Selects the deployed machines to adopt. A machine must match every filter that is set.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]

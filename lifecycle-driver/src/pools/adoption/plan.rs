@@ -2,11 +2,11 @@
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::Erase;
-use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::candidates::{check_holders, not_adoptable, select_machines};
 use super::options::{AdoptOptions, AdoptionPreview};
+use crate::Problem;
 use crate::holders::provider_evidence::has_provider_swap_size;
 use crate::inventory::to_engine_machine;
 use crate::plan::render::format_names;
@@ -25,24 +25,25 @@ use crate::pools::protection::Protection;
 use crate::pools::protection::disk_list::DiskLists;
 use crate::pools::protection::obstacles::{Obstacle, has_unreported_hardware, list_vm_host_ids};
 use crate::pools::protection::outlook::{Fate, data_warnings, obstacle_warning};
+use crate::pools::purpose::Purpose;
 use crate::pools::readiness::run_ready_checks_once;
 use crate::pools::snapshot::Snapshot;
+use crate::pools::store::adoption::document_settings;
 use crate::pools::store::annotations::{
-    ADOPTED, COMPLETE, CREATED, ERASE, JOINED, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, READMITTED,
-    REMOVED, REVISION, SIZES, STARTED, UNMATCHED_REVISION, WORKER, adoption_tag, annotated_pool,
-    erase_annotation,
+    ADOPTED, COMPLETE, CREATED, ERASE, JOINED, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, REVISION,
+    STARTED, UNMATCHED_REVISION, WORKER, erase_annotation,
 };
+use crate::pools::store::member::Member;
 use crate::pools::store::ownership::{RELEASE_STATUSES, node_name, runs_other_image};
-use crate::{Problem, Purpose};
 
 pub(crate) struct AdoptionPlan {
     pub(crate) preview: AdoptionPreview,
     /// The machines to adopt, with the annotations that they will have.
-    pub(super) new_members: Vec<Machine>,
+    pub(crate) new_members: Vec<Member>,
     /// System IDs of the machines that need the adoption tag.
-    pub(super) untagged: Vec<String>,
+    pub(crate) untagged: Vec<String>,
     /// The Nodes of the members, including the new ones.
-    pub(super) workers: Option<Workers>,
+    pub(crate) workers: Option<Workers>,
 }
 
 pub(crate) fn plan_adoption<'a>(
@@ -53,13 +54,13 @@ pub(crate) fn plan_adoption<'a>(
     Box::pin(async move {
         check_selection_and_rights(ctx, options).await?;
         let file = &*resolve_images_and_sizes(ctx, written).await?;
-        let desired = &DesiredState::from_file(file)?;
+        let desired = &DesiredState::from_file(file, Purpose::Adopt)?;
         let pool = TargetPool::find(desired, options.pool.as_deref())?;
         let mut snapshot = read_snapshot(ctx, &file.name, None).await?;
         snapshot.check_owner("cannot adopt machines into these pools")?;
         let (selected, skipped) = select_machines(ctx, options).await?;
         let (members, others): (Vec<_>, Vec<_>) = selected.into_iter().partition(|it| {
-            snapshot.member(&it.system_id).is_some() && annotated_pool(it) == pool.template.name
+            snapshot.member(&it.system_id).is_some() && it.pool_name() == pool.template.name
         });
         let (mut new_members, mut blockers) = check_holders(ctx, others, options).await?;
         let is_paused = has_pause_tag(ctx, &file.name).await?;
@@ -75,7 +76,7 @@ pub(crate) fn plan_adoption<'a>(
         blockers.extend(missing_node_errors(&new_members, &snapshot));
         blockers.extend(unprotected);
         let hostnames =
-            |machines: &[Machine]| machines.iter().map(|it| it.hostname.clone()).collect();
+            |machines: &[Member]| machines.iter().map(|it| it.hostname.clone()).collect();
         let mut preview = AdoptionPreview {
             name: file.name.clone(),
             pool: pool.template.name.clone(),
@@ -99,7 +100,7 @@ pub(crate) fn plan_adoption<'a>(
         if preview.blockers.is_empty() {
             run_ready_checks_once(ctx, desired, &mut snapshot).await;
             let next =
-                preview_with_options(ctx, written, Purpose::Apply, false, &new_members).await?;
+                preview_with_options(ctx, written, &Purpose::Apply, false, &new_members).await?;
             for (problem, fix) in pool.replacements(&new_members, &snapshot, &next.releases) {
                 match options.allow_replacement || new_members.is_empty() {
                     true => preview.warnings.push(problem.into_warning()),
@@ -123,10 +124,11 @@ pub(crate) fn plan_adoption<'a>(
             preview.next_apply = Some(next);
         }
         preview.feasible = preview.blockers.is_empty();
-        let tag = adoption_tag(&file.name);
-        let untagged = members.iter().chain(&new_members).filter(|it| {
-            it.workload_annotations.contains_key(ADOPTED) && !it.tag_names.contains(&tag)
-        });
+
+        let untagged = members
+            .iter()
+            .chain(&new_members)
+            .filter(|it| it.adopted.is_set() && !it.has_adoption_tag(&file.name));
         Ok(AdoptionPlan {
             preview,
             untagged: untagged.map(|it| it.system_id.clone()).collect(),
@@ -155,7 +157,7 @@ async fn check_selection_and_rights(ctx: &Context, options: &AdoptOptions) -> Re
     Ok(())
 }
 
-fn unverified_warnings(machine: &Machine) -> impl Iterator<Item = Problem> {
+fn unverified_warnings(machine: &Member) -> impl Iterator<Item = Problem> {
     let doubts = [
         (
             machine.distro_series.is_empty(),
@@ -188,8 +190,8 @@ fn unverified_warnings(machine: &Machine) -> impl Iterator<Item = Problem> {
         })
 }
 
-fn missing_node_errors(machines: &[Machine], snapshot: &Snapshot) -> Vec<Problem> {
-    let lacks_node = |it: &&Machine| {
+fn missing_node_errors(machines: &[Member], snapshot: &Snapshot) -> Vec<Problem> {
+    let lacks_node = |it: &&Member| {
         snapshot
             .workers
             .as_ref()
@@ -250,7 +252,7 @@ impl<'a> TargetPool<'a> {
     }
 
     /// Describes how a machine differs from one that the pool would deploy.
-    fn mismatch(&self, machine: &Machine) -> Option<String> {
+    fn mismatch(&self, machine: &Member) -> Option<String> {
         let (image, os) = (&self.template.image, &machine.osystem);
         let has_other_os = image
             .split_once('/')
@@ -283,7 +285,7 @@ impl<'a> TargetPool<'a> {
     }
 
     /// Adds the annotations of a member that has just become ready.
-    fn annotate(&self, machine: &mut Machine, snapshot: &Snapshot, is_paused: bool) {
+    fn annotate(&self, machine: &mut Member, snapshot: &Snapshot, is_paused: bool) {
         let (pool, now) = (&self.template.name, snapshot.at_ms.to_string());
         let revision = self
             .mismatch(machine)
@@ -314,28 +316,16 @@ impl<'a> TargetPool<'a> {
         if self.template.erase != Erase::None {
             updates.push((ERASE, erase_annotation(self.template.erase).to_owned()));
         }
-        // Every member has the settings of the whole document.
-        for key in [PAUSED, READMITTED, SIZES] {
-            updates.extend(
-                snapshot
-                    .member_machines()
-                    .find_map(|it| Some((key, it.workload_annotations.get(key)?.clone()))),
-            );
-        }
-        machine.workload_annotations.extend(
-            updates
-                .into_iter()
-                .map(|(key, value)| (key.to_owned(), value)),
-        );
+        updates.extend(document_settings(&Vec::from_iter(
+            snapshot.member_machines(),
+        )));
+
+        *machine = machine.with_annotations(updates);
     }
 
     /// Adds each machine's protection to its annotations. Returns warnings about what the first update would do to the
     /// machines, and an error for each machine that lacks a disk to keep.
-    async fn protect(
-        &self,
-        ctx: &Context,
-        machines: &mut [Machine],
-    ) -> Result<Vec<Problem>, Error> {
+    async fn protect(&self, ctx: &Context, machines: &mut [Member]) -> Result<Vec<Problem>, Error> {
         let mut lists = DiskLists::default();
         if let Some(tag) = &self.template.pool_tag {
             lists.read(ctx, tag).await?;
@@ -364,8 +354,8 @@ impl<'a> TargetPool<'a> {
             };
             problems.extend(data_warnings(machine, &protection, fate));
             if protection.same_machine {
-                let (key, value) = protection.to_disk_list(machine).to_annotation();
-                machine.workload_annotations.insert(key.to_owned(), value);
+                *machine =
+                    machine.with_annotations([protection.to_disk_list(machine).to_annotation()]);
             }
         }
         Ok(problems)
@@ -375,7 +365,7 @@ impl<'a> TargetPool<'a> {
     /// if that `apply` is blocked for now, and therefore plans no release.
     fn replacements(
         &self,
-        machines: &[Machine],
+        machines: &[Member],
         snapshot: &Snapshot,
         planned: &[String],
     ) -> Vec<(Problem, &'static str)> {
@@ -408,9 +398,8 @@ impl<'a> TargetPool<'a> {
             ))
         }));
         let (name, size) = (&self.template.name, self.template.size);
-        let is_staying = |it: &&Machine| {
-            !it.workload_annotations.contains_key(REMOVED) && !RELEASE_STATUSES.contains(&it.status)
-        };
+        let is_staying =
+            |it: &&Member| !it.removed.is_set() && !RELEASE_STATUSES.contains(&it.status);
         let count = snapshot.pool_members(name).filter(is_staying).count();
         if count > size as usize {
             found.push((

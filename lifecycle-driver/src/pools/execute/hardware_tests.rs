@@ -3,7 +3,7 @@
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
 use lifecycle_core::{Millis, Plan, Verb};
 use maas_client::{
-    Machine, NodeStatus, ResultType, ScriptResultFilter, ScriptSet, ScriptStatus, TestOptions,
+    NodeStatus, ResultType, ScriptResultFilter, ScriptSet, ScriptStatus, TestOptions,
 };
 use sdk_transport::{Error, ErrorKind, WaitOptions};
 
@@ -14,17 +14,18 @@ use crate::pools::desired_state::Template;
 use crate::pools::error_codes::TESTED_FIRST;
 use crate::pools::guarded_requests::Guard;
 use crate::pools::observe::Tick;
-use crate::pools::store::annotations::{STARTED, TESTED, parse_timestamp};
+use crate::pools::store::annotations::TESTED;
+use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_same_allocation;
+use crate::pools::store::read_member;
 
 /// How long another controller may take to start tests after writing the annotation.
 const TEST_START_TIMEOUT_MS: Millis = 120_000;
 
-pub(super) fn has_failed_predeploy_tests(machine: &Machine) -> bool {
-    let annotations = &machine.workload_annotations;
+pub(crate) fn has_failed_predeploy_tests(machine: &Member) -> bool {
     machine.status == NodeStatus::FailedTesting
-        && annotations.contains_key(TESTED)
-        && !annotations.contains_key(STARTED)
+        && machine.tested.is_set()
+        && !machine.started.is_set()
 }
 
 pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Option<Problem> {
@@ -40,9 +41,9 @@ pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Op
 }
 
 /// Returns whether an allocated machine has passed its tests. Starts them if they are not running.
-pub(super) async fn ensure_tests_passed(
+pub(crate) async fn ensure_tests_passed(
     tick: Tick<'_>,
-    machine: &Machine,
+    machine: &Member,
     template: &Template,
 ) -> Result<bool, Error> {
     let ctx = tick.ctx;
@@ -51,7 +52,7 @@ pub(super) async fn ensure_tests_passed(
         return Ok(true);
     }
     let (id, now_ms) = (&machine.system_id, ctx.now_ms());
-    if let Some(since_ms) = parse_timestamp(&machine.workload_annotations, TESTED) {
+    if let Some(since_ms) = machine.tested.at_ms() {
         if has_passed_tests_since(ctx, id, since_ms).await? {
             return Ok(true);
         }
@@ -66,7 +67,7 @@ pub(super) async fn ensure_tests_passed(
     );
     tick.report.announce_step(message).await;
     // The machine may have changed its owner in the meantime.
-    let now = ctx.maas.machine(id).get().await?;
+    let now = read_member(ctx, id).await?;
     if now.status != NodeStatus::Allocated || !is_same_allocation(machine, &now) {
         return Ok(false);
     }
@@ -105,7 +106,7 @@ pub(crate) async fn test_results(ctx: &Context, system_id: &str) -> Result<Vec<S
 
 pub(crate) async fn describe_test_failure(
     ctx: &Context,
-    machine: &Machine,
+    machine: &Member,
 ) -> Result<String, Error> {
     let handle = ctx.maas.machine(&machine.system_id);
     match handle.wait_tested(&WaitOptions::new()).await {

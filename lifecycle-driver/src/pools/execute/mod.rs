@@ -1,19 +1,21 @@
 //! Executes the engine's actions on MAAS.
 
-pub(super) mod hardware_tests;
-pub(super) mod release;
+pub(crate) mod hardware_tests;
+pub(crate) mod release;
 
 use std::collections::BTreeSet;
 
 use lifecycle_core::{Action, Erase, Millis, RecordField, Verb};
-use maas_client::{AllocateOptions, Machine, MachineFilter, NodeStatus, PowerState};
+use maas_client::{AllocateOptions, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use self::hardware_tests::{
     describe_test_failure, ensure_tests_passed, has_failed_predeploy_tests,
 };
 use self::release::{Departure, acquire_drain_lease, cancel_drain, release_machine};
-use super::auto_ips;
+use super::auto_ips::{
+    auto_addresses_annotation, reserve_unassigned_ips, unassigned_ips_to_reserve,
+};
 use super::candidate_machines::is_deploy_rejected;
 use super::context::{Context, is_worth_retrying};
 use super::desired_state::Template;
@@ -27,18 +29,20 @@ use super::protection::state::Protections;
 use super::readiness::run_hook_if_due;
 use super::reconcile_state::ReconcileState;
 use super::store::annotations::{
-    BROKEN, BY, COMPLETE, CREATED, DeployComment, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION,
-    NOTHING_KEPT, RENEWED, REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name,
-    erase_annotation,
+    COMPLETE, CREATED, DeployComment, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, NOTHING_KEPT,
+    RENEWED, REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name, erase_annotation,
 };
 use super::store::lease::must_wait_for_lease;
+use super::store::member::Member;
 use super::store::ownership::node_name;
-use super::store::{annotate_if_owned, is_lost_race, reload_if_owned, remove_annotations};
+use super::store::{
+    annotate_if_owned, is_lost_race, list_members, reload_if_owned, remove_annotations,
+};
 use crate::Problem;
 use crate::problem::ignore_error_kinds;
 use crate::status::machine_label;
 
-pub(super) struct Executor<'a> {
+pub(crate) struct Executor<'a> {
     tick: Tick<'a>,
     state: &'a mut ReconcileState,
     /// The system IDs of the machines whose drain this tick has recorded in MAAS.
@@ -46,7 +50,7 @@ pub(super) struct Executor<'a> {
 }
 
 impl<'a> Executor<'a> {
-    pub(super) fn new(tick: Tick<'a>, state: &'a mut ReconcileState) -> Self {
+    pub(crate) fn new(tick: Tick<'a>, state: &'a mut ReconcileState) -> Self {
         Self {
             tick,
             state,
@@ -54,7 +58,7 @@ impl<'a> Executor<'a> {
         }
     }
 
-    pub(super) fn into_started_drains(self) -> BTreeSet<String> {
+    pub(crate) fn into_started_drains(self) -> BTreeSet<String> {
         self.started_drains
     }
 
@@ -63,7 +67,7 @@ impl<'a> Executor<'a> {
     }
 
     /// Handles members that have failed hardware tests, which the engine skips.
-    pub(super) async fn handle_failed_tests(&mut self) -> Result<(), Error> {
+    pub(crate) async fn handle_failed_tests(&mut self) -> Result<(), Error> {
         self.mark_test_failures_broken().await?;
         Box::pin(self.reserve_unassigned_member_ips()).await
     }
@@ -75,16 +79,15 @@ impl<'a> Executor<'a> {
                 machine.status,
                 NodeStatus::Deployed | NodeStatus::FailedTesting
             ) && !machine.locked
-                && !auto_ips::unassigned_ips_to_reserve(machine).is_empty()
+                && !unassigned_ips_to_reserve(machine).is_empty()
         });
         self.state.address_conflicts.clear();
         for machine in at_risk {
             if let Some(now) = reload_if_owned(ctx, snapshot, machine).await?
-                && let Err(error) =
-                    auto_ips::reserve_unassigned_ips(ctx, &now, self.tick.report).await
+                && let Err(error) = reserve_unassigned_ips(ctx, &now, self.tick.report).await
             {
                 if error.kind() == ErrorKind::StateConflict {
-                    self.state.address_conflicts.insert(now.system_id);
+                    self.state.address_conflicts.insert(now.system_id.clone());
                 }
                 self.warn(Problem::from_error(&error));
             }
@@ -93,7 +96,7 @@ impl<'a> Executor<'a> {
     }
 
     /// Marks machines broken that failed their tests before deployment, so that no pool allocates them again.
-    pub(super) async fn mark_test_failures_broken(&mut self) -> Result<(), Error> {
+    pub(crate) async fn mark_test_failures_broken(&mut self) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         let members = snapshot.member_machines();
         for machine in members.filter(|machine| has_failed_predeploy_tests(machine)) {
@@ -123,7 +126,7 @@ impl<'a> Executor<'a> {
     }
 
     /// Executes the engine's actions. Returns whether any of them was more than bookkeeping.
-    pub(super) async fn execute_actions(&mut self, actions: &[Action]) -> Result<bool, Error> {
+    pub(crate) async fn execute_actions(&mut self, actions: &[Action]) -> Result<bool, Error> {
         let (snapshot, report) = (self.tick.snapshot, self.tick.report);
         let mut acted = false;
         for action in actions {
@@ -139,11 +142,11 @@ impl<'a> Executor<'a> {
                 continue;
             }
             if let Verb::Release { system_id, .. } = &action.verb {
-                let (ctx, now) = (self.tick.ctx, report.now_ms());
+                let (purpose, now) = (&self.tick.desired.purpose, report.now_ms());
                 // After its first release request, a replaced machine is retried by the repair.
-                let is_replaced =
-                    target.is_some_and(|it| it.workload_annotations.contains_key(BROKEN));
-                let is_due = is_replaced || self.state.releases.is_attempt_due(system_id, ctx, now);
+                let is_replaced = target.is_some_and(|it| it.broken_reason.is_some());
+                let is_due =
+                    is_replaced || self.state.releases.is_attempt_due(system_id, purpose, now);
                 if !is_due {
                     continue;
                 }
@@ -182,7 +185,7 @@ impl<'a> Executor<'a> {
     async fn confirm_target(
         &mut self,
         action: &Action,
-        target: Option<&Machine>,
+        target: Option<&Member>,
     ) -> Result<bool, Error> {
         let cache = &mut self.state.observer.cache;
         match target {
@@ -195,20 +198,19 @@ impl<'a> Executor<'a> {
     }
 
     /// Whether the `before_release` hook must wait until a snapshot shows this controller's lease on the machine.
-    fn needs_lease_for_hook(&mut self, machine: &Machine) -> bool {
-        let annotations = &machine.workload_annotations;
+    fn needs_lease_for_hook(&mut self, machine: &Member) -> bool {
         let own = self.state.lease.controller_id(self.tick.report).to_string();
-        let is_leased = annotations.contains_key(LEAVING) && annotations.get(BY) == Some(&own);
+        let is_leased = machine.leaving.is_set() && machine.controller.as_ref() == Some(&own);
         self.tick.ctx.hooks.is_registered(Hook::BeforeRelease)
-            && annotations.contains_key(JOINED)
+            && machine.joined.is_set()
             && !is_leased
     }
 
     /// Starts the `before_release` hook if necessary, and returns whether the machine may be released.
-    pub(super) async fn run_before_release_hook(&mut self, system_id: &str) -> bool {
+    pub(crate) async fn run_before_release_hook(&mut self, system_id: &str) -> bool {
         let snapshot = self.tick.snapshot;
         // The hook is only for machines that have been in use.
-        let has_joined = |it: &Machine| it.workload_annotations.contains_key(JOINED);
+        let has_joined = |it: &Member| it.joined.is_set();
         if !snapshot.machine(system_id).is_some_and(has_joined) {
             return true;
         }
@@ -217,7 +219,7 @@ impl<'a> Executor<'a> {
     }
 
     /// Executes one action. An error that another machine or a later tick may resolve becomes a warning.
-    pub(super) async fn execute_action(&mut self, action: &Action) -> Result<(), Error> {
+    pub(crate) async fn execute_action(&mut self, action: &Action) -> Result<(), Error> {
         // Without boxing, the future would contain every action's future and overflow the stack in unoptimised builds.
         let result = Box::pin(self.dispatch_action(action)).await;
         if let Err(error) = &result
@@ -306,7 +308,7 @@ impl<'a> Executor<'a> {
     }
 
     /// Powers on a member that MAAS shows as off, unless its BMC reports otherwise.
-    async fn power_on(&mut self, machine: &Machine) -> Result<(), Error> {
+    async fn power_on(&mut self, machine: &Member) -> Result<(), Error> {
         let ctx = self.tick.ctx;
         let Some(now) = reload_if_owned(ctx, self.tick.snapshot, machine).await? else {
             return Ok(());
@@ -315,7 +317,7 @@ impl<'a> Executor<'a> {
         if handle.query_power_state().await? != PowerState::Off {
             return Ok(());
         }
-        auto_ips::reserve_unassigned_ips(ctx, &now, self.tick.report).await?;
+        reserve_unassigned_ips(ctx, &now, self.tick.report).await?;
         let step = format!("{}: powering on", self.tick.snapshot.label(&now));
         self.tick.report.announce_step(step).await;
         self.state.drift.mark_action_executed();
@@ -334,10 +336,10 @@ impl<'a> Executor<'a> {
             RecordField::JoinedMs => {
                 if let Some(machine) = node.and_then(|node| snapshot.machine_for_node(node)) {
                     let mut updates = vec![(JOINED, at_ms.to_string())];
-                    updates.extend(auto_ips::auto_addresses_annotation(machine));
+                    updates.extend(auto_addresses_annotation(machine));
                     // The engine knows only the drains of members that have joined. It would take this one for its own,
                     // outside `max_parallel` and the plan.
-                    if machine.workload_annotations.contains_key(LEAVING) {
+                    if machine.leaving.is_set() {
                         updates.extend([LEAVING, RENEWED].map(|key| (key, String::new())));
                     }
                     if self.tick.desired.kubernetes.is_some() {
@@ -363,7 +365,7 @@ impl<'a> Executor<'a> {
     async fn allocate(
         &mut self,
         action: &Action,
-        machine: &Machine,
+        machine: &Member,
         template: Option<&Template>,
     ) -> Result<(), Error> {
         let (ctx, report) = (self.tick.ctx, self.tick.report);
@@ -410,7 +412,7 @@ impl<'a> Executor<'a> {
             });
         }
         if let Some(list) = hidden.map(|it| it.selection.list) {
-            if !machine.tag_names.contains(&list.pool) {
+            if !machine.has_pool_tag(&list.pool) {
                 updates.push((NEW, "yes".to_owned()));
             }
             if list.keeps.is_empty() {
@@ -425,10 +427,10 @@ impl<'a> Executor<'a> {
 
     /// Deploys an allocated machine. Writes its revision only afterwards, because another controller may deploy it
     /// first.
-    async fn deploy(&mut self, machine: &Machine, template: &Template) -> Result<(), Error> {
+    async fn deploy(&mut self, machine: &Member, template: &Template) -> Result<(), Error> {
         let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
         // If the machine is no longer Allocated, another controller has started its deployment.
-        let is_allocated = |now: &Machine| now.status == NodeStatus::Allocated;
+        let is_allocated = |now: &Member| now.status == NodeStatus::Allocated;
         let now = reload_if_owned(ctx, snapshot, machine).await?;
         let Some(now) = now.filter(is_allocated) else {
             return Ok(());
@@ -445,7 +447,7 @@ impl<'a> Executor<'a> {
         };
         let settings = &self.tick.desired.protection;
         prepare_deployment(ctx, &now, &template.name, settings).await?;
-        let node = now.workload_annotations.get(NODE_ANNOTATION);
+        let node = now.node_path.as_ref();
         let record = DeployComment {
             node: node.cloned().unwrap_or_default(),
             revision: template.revision.clone(),
@@ -475,8 +477,8 @@ async fn did_allocation_succeed(
     let filter = MachineFilter::new()
         .system_id([system_id.to_owned()])
         .agent_name([agent_name]);
-    let found = ctx.list_machines(&filter).await?;
-    let is_marked = |it: &Machine| it.workload_annotations.contains_key(NODE_ANNOTATION);
+    let found = list_members(ctx, &filter).await?;
+    let is_marked = |it: &Member| it.node_path.is_some();
     let caller = ctx.identity.resolve_caller(&found).await?;
     Ok(found.iter().any(|it| caller.owns(it) && !is_marked(it)))
 }

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{Erase, Millis};
-use maas_client::{Machine, NodeStatus, ReleaseOptions};
+use maas_client::{NodeStatus, ReleaseOptions};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::inventory::{self, convert_machine_status};
-use crate::pools::auto_ips;
+use crate::pools::auto_ips::free_reserved_ips;
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::guarded_requests::Guard;
@@ -16,16 +16,16 @@ use crate::pools::nodes::cordon::Cordon;
 use crate::pools::nodes::user_settings::UserSettings;
 use crate::pools::observe::{Tick, read_snapshot, read_snapshot_with_nodes};
 use crate::pools::protection::checks::{erase_conflict_error, prepare_release};
+use crate::pools::purpose::Purpose;
 use crate::pools::repair::annotation::encode_repair_history_comment;
 use crate::pools::repair::replaced_machines::Intent;
 use crate::pools::store::annotations::{
-    BROKEN, BY, LEAVING, NODE_ANNOTATION, REJOINING, RENEWED, RETIRING, WORKER, adoption_tag,
-    annotated_erase, annotated_pool, disowned_by, encode_event_comment, parse_timestamp,
+    LEAVING, NODE_ANNOTATION, REJOINING, RENEWED, RETIRING, adoption_tag, encode_event_comment,
 };
-use crate::pools::store::incident::read_incident;
 use crate::pools::store::lease::{Lease, RENEW_INTERVAL_MS, other_lease_holder};
+use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_same_allocation;
-use crate::pools::store::{reload_if_owned, remove_from_tag};
+use crate::pools::store::{read_member, reload_if_owned, remove_from_tag};
 use crate::reconcile::Reporter;
 
 /// The delay after the first failure. It doubles with each further failure.
@@ -44,7 +44,7 @@ pub(crate) struct Releases {
 }
 
 impl Releases {
-    pub(super) fn mark_released(&mut self, system_id: &str) {
+    pub(crate) fn mark_released(&mut self, system_id: &str) {
         self.released.insert(system_id.to_owned());
     }
 
@@ -57,16 +57,16 @@ impl Releases {
         self.pending.retain(|id, _| is_member(id));
     }
 
-    pub(crate) fn is_attempt_due(&self, system_id: &str, ctx: &Context, now: Millis) -> bool {
+    pub(crate) fn is_attempt_due(&self, system_id: &str, purpose: &Purpose, now: Millis) -> bool {
         let pending = self.pending.get(system_id);
-        pending.is_none_or(|it| it.is_attempt_due(ctx.is_continuous(), now))
+        pending.is_none_or(|it| it.is_attempt_due(purpose.is_continuous(), now))
     }
 
     pub(crate) fn has_pending_retry(&self, now: Millis) -> bool {
         self.pending.values().any(|it| it.will_retry(now))
     }
 
-    pub(crate) fn record_attempt(&mut self, machine: &Machine, error: Option<&Error>, now: Millis) {
+    pub(crate) fn record_attempt(&mut self, machine: &Member, error: Option<&Error>, now: Millis) {
         let pending = self.pending.entry(machine.system_id.clone());
         let pending = pending.or_insert_with(|| PendingRelease::new(machine, now));
         pending.record_attempt(machine, error, now);
@@ -87,7 +87,7 @@ struct PendingRelease {
 }
 
 impl PendingRelease {
-    fn new(machine: &Machine, now: Millis) -> Self {
+    fn new(machine: &Member, now: Millis) -> Self {
         Self {
             hostname: machine.hostname.clone(),
             since_ms: now,
@@ -97,7 +97,7 @@ impl PendingRelease {
         }
     }
 
-    fn record_attempt(&mut self, machine: &Machine, error: Option<&Error>, now: Millis) {
+    fn record_attempt(&mut self, machine: &Member, error: Option<&Error>, now: Millis) {
         self.attempts += 1;
         self.error = match error {
             Some(error) => Some(error.message().to_owned()),
@@ -137,10 +137,10 @@ impl PendingRelease {
 ///
 /// # Errors
 /// [`Refused`](ErrorKind::Refused) if the machine is in maintenance.
-pub(super) async fn acquire_drain_lease(
+pub(crate) async fn acquire_drain_lease(
     tick: Tick<'_>,
     lease: &mut Lease,
-    machine: &Machine,
+    machine: &Member,
 ) -> Result<bool, Error> {
     let (ctx, report) = (tick.ctx, tick.report);
     let Some(now) = reload_if_owned(ctx, tick.snapshot, machine).await? else {
@@ -149,7 +149,12 @@ pub(super) async fn acquire_drain_lease(
     let own = lease.controller_id(report).clone();
     let now_ms = report.now_ms();
     // Another controller may have started or cancelled a repair step since the snapshot.
-    let step = |it: &Machine| read_incident(it).attempt.map(|it| (it.step, it.phase));
+    let step = |it: &Member| {
+        it.incident
+            .attempt
+            .as_ref()
+            .map(|it| (it.step, it.phase.clone()))
+    };
     if now.locked
         || is_releasing(&now)
         || step(&now) != step(machine)
@@ -157,22 +162,21 @@ pub(super) async fn acquire_drain_lease(
     {
         return Ok(false);
     }
-    if now.tag_names.contains(&ctx.policy.maintenance_tag) {
+    if now.is_in_maintenance {
         inventory::reject_machines_in_maintenance(vec![&now.hostname], "cannot release it")?;
     }
-    let since = parse_timestamp(&now.workload_annotations, LEAVING).unwrap_or(now_ms);
-    let renewed_ms = parse_timestamp(&now.workload_annotations, RENEWED).unwrap_or(since);
+    let since = now.leaving.at_ms().unwrap_or(now_ms);
+    let renewed_ms = now.renewed.at_ms().unwrap_or(since);
     let is_renewed = renewed_ms.saturating_add(RENEW_INTERVAL_MS) > now_ms;
     let identity = lease.holder_annotations(report);
-    let has = |(key, value): &(&str, String)| now.workload_annotations.get(*key) == Some(value);
-    let is_holder = identity.iter().all(has);
-    if is_holder && is_renewed && now.workload_annotations.contains_key(LEAVING) {
+    let is_holder = lease.is_recorded_on(&now, report);
+    if is_holder && is_renewed && now.leaving.is_set() {
         return Ok(true);
     }
     let mut updates = vec![(LEAVING, since.to_string()), (RENEWED, now_ms.to_string())];
     updates.extend(identity);
     // A failed release clears the agent name, which is the only mark of a machine whose allocation was interrupted.
-    if !now.workload_annotations.contains_key(NODE_ANNOTATION) {
+    if now.node_path.is_none() {
         updates.push((NODE_ANNOTATION, tick.snapshot.name.clone()));
     }
     ctx.annotate_machine(&machine.system_id, updates).await?;
@@ -182,22 +186,21 @@ pub(super) async fn acquire_drain_lease(
 pub(crate) async fn renew_drain_leases(tick: Tick<'_>, lease: &mut Lease) -> Result<(), Error> {
     let own = lease.controller_id(tick.report).clone();
     for machine in tick.snapshot.member_machines() {
-        let annotations = &machine.workload_annotations;
-        let is_own = annotations.get(BY) == Some(&own.to_string());
-        let is_leaving = annotations.contains_key(LEAVING)
-            && !convert_machine_status(machine.status).is_returning();
-        if is_own && is_leaving && !tick.snapshot.is_in_maintenance(machine) {
+        let is_own = machine.controller.as_ref() == Some(&own.to_string());
+        let is_leaving =
+            machine.leaving.is_set() && !convert_machine_status(machine.status).is_returning();
+        if is_own && is_leaving && !machine.is_out_of_service() {
             acquire_drain_lease(tick, lease, machine).await?;
         }
     }
     Ok(())
 }
 
-pub(super) async fn cancel_drain(
+pub(crate) async fn cancel_drain(
     tick: Tick<'_>,
     lease: &mut Lease,
     hooks: &mut HookRuns,
-    machine: &Machine,
+    machine: &Member,
 ) -> Result<(), Error> {
     let own = lease.controller_id(tick.report).clone();
     let now = reload_if_owned(tick.ctx, tick.snapshot, machine).await?;
@@ -215,26 +218,24 @@ pub(super) async fn cancel_drain(
 
 /// How a member leaves its pool.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Departure {
+pub(crate) struct Departure {
     /// Absent if the pool is being deleted or is not in the document, so that the machine's annotation decides.
-    pub(super) erase: Option<Erase>,
+    pub(crate) erase: Option<Erase>,
     /// Whether the pool expects to deploy the machine again.
-    pub(super) must_return: bool,
+    pub(crate) must_return: bool,
 }
 
 /// Releases a member.
-pub(super) async fn release_machine(
+pub(crate) async fn release_machine(
     tick: Tick<'_>,
     lease: &mut Lease,
     releases: &mut Releases,
-    machine: &Machine,
+    machine: &Member,
     departure: Departure,
 ) -> Result<(), Error> {
     let (ctx, report) = (tick.ctx, tick.report);
-    let annotations = &machine.workload_annotations;
     // Another controller may have just allocated the machine, and be about to annotate it.
-    if !annotations.contains_key(NODE_ANNOTATION)
-        && lease.is_newly_allocated(&machine.system_id, report.now_ms())
+    if machine.node_path.is_none() && lease.is_newly_allocated(&machine.system_id, report.now_ms())
     {
         return Ok(());
     }
@@ -262,16 +263,13 @@ pub(super) async fn release_machine(
 /// Returns the labels and taints for the next installation of a worker. `None` keeps those of an earlier release.
 fn node_settings_to_keep(
     tick: Tick<'_>,
-    machine: &Machine,
+    machine: &Member,
     departure: Departure,
 ) -> Option<UserSettings> {
     if !departure.must_return {
-        return machine
-            .workload_annotations
-            .contains_key(WORKER)
-            .then(UserSettings::default);
+        return machine.is_worker.then(UserSettings::default);
     }
-    let template = tick.desired.templates.get(&annotated_pool(machine));
+    let template = tick.desired.templates.get(machine.pool_name());
     let policy = template
         .and_then(|it| it.repair.clone())
         .unwrap_or_default();
@@ -281,10 +279,10 @@ fn node_settings_to_keep(
 pub(crate) async fn repeat_release_of_replaced_machine(
     ctx: &Context,
     desired: &DesiredState,
-    machine: &Machine,
+    machine: &Member,
     report: &Reporter,
 ) -> Result<(), Error> {
-    let template = desired.templates.get(&annotated_pool(machine));
+    let template = desired.templates.get(machine.pool_name());
     let departure = Departure {
         erase: template.map(|template| template.erase),
         must_return: false,
@@ -298,16 +296,16 @@ pub(crate) async fn repeat_release_of_replaced_machine(
 async fn send_release_request(
     ctx: &Context,
     desired: &DesiredState,
-    machine: &Machine,
+    machine: &Member,
     departure: Departure,
     mut comment: Vec<(&str, String)>,
     report: &Reporter,
 ) -> Result<bool, Error> {
-    let now = ctx.maas.machine(&machine.system_id).get().await?;
-    if !is_same_allocation(machine, &now) || disowned_by(&now).is_some() {
+    let now = read_member(ctx, &machine.system_id).await?;
+    if !is_same_allocation(machine, &now) || now.disowned_by().is_some() {
         return Ok(false);
     }
-    let (name, annotations) = (&desired.spec.id, &machine.workload_annotations);
+    let name = &desired.spec.id;
     let check = prepare_release(ctx, &now, &desired.protection, departure.must_return);
     let protection = Box::pin(check).await?;
     let must_preserve = protection.forbids_erasing(&now) || protection.kept_by_others.is_some();
@@ -317,7 +315,7 @@ async fn send_release_request(
     let requested = departure.erase.or(desired.protection.erase_of(&pool));
     let erase = match must_preserve {
         true => Erase::None,
-        false => requested.unwrap_or_else(|| annotated_erase(&now)),
+        false => requested.unwrap_or(now.erase),
     };
     let options = match erase {
         Erase::None => ReleaseOptions::new(),
@@ -328,9 +326,9 @@ async fn send_release_request(
             // Before MAAS 3.5, a setting supplies any option that the request omits.
             .quick_erase(false),
     };
-    if annotations.contains_key(BROKEN) || annotations.contains_key(RETIRING) {
+    if machine.broken_reason.is_some() || machine.retiring_from.is_some() {
         comment.extend(Intent::from_annotations(machine, name).to_annotations());
-        if !annotations.contains_key(RETIRING) {
+        if machine.retiring_from.is_none() {
             ctx.annotate_machine(&machine.system_id, vec![(RETIRING, pool.clone())])
                 .await?;
         }
@@ -345,8 +343,8 @@ async fn send_release_request(
         handle.abort(None).await?;
         return Err(erase_conflict_error(&pool));
     }
-    auto_ips::free_reserved_ips(ctx, machine, report).await;
-    if machine.tag_names.contains(&adoption_tag(name)) {
+    free_reserved_ips(ctx, machine, report).await;
+    if machine.has_adoption_tag(name) {
         // A tag that stays behind has no effect without the annotations.
         drop(remove_from_tag(ctx, &adoption_tag(name), vec![machine.system_id.clone()]).await);
     }
@@ -362,8 +360,8 @@ pub(crate) async fn cancel_vetoed_drain(
     report: &Reporter,
 ) -> Result<(), Error> {
     let own = lease.controller_id(report).to_string();
-    let now = ctx.maas.machine(system_id).get().await?;
-    if now.workload_annotations.get(BY) != Some(&own) {
+    let now = read_member(ctx, system_id).await?;
+    if now.controller.as_ref() != Some(&own) {
         return Ok(());
     }
     // The annotation shows whose cordon it is, so the cordon is removed first.
@@ -380,7 +378,7 @@ pub(crate) async fn cancel_vetoed_drain(
 }
 
 /// Whether MAAS is releasing the machine. A failed release needs a new request.
-fn is_releasing(machine: &Machine) -> bool {
+fn is_releasing(machine: &Member) -> bool {
     matches!(
         machine.status,
         NodeStatus::Releasing | NodeStatus::DiskErasing
@@ -403,7 +401,7 @@ pub(crate) async fn release_machines_of_deleted_pools(
             machine.status,
             NodeStatus::Allocated | NodeStatus::Deploying
         );
-        let by = machine.workload_annotations.get(BY);
+        let by = machine.controller.as_ref();
         if is_new && by == Some(&own) {
             release_machine(tick, lease, releases, machine, Departure::default()).await?;
         }

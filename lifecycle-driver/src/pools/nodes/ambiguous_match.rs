@@ -1,30 +1,30 @@
 //! A member that may run any of several Kubernetes Nodes.
 
-use maas_client::Machine;
 use sdk_transport::Error;
 
-use super::matching::has_joined;
 use crate::Problem;
 use crate::kubernetes::core_v1::Node;
 use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED};
+use crate::pools::store::member::Member;
 
 /// The Nodes that may run on one member.
 pub(crate) struct Ambiguity {
     hostname: String,
     system_id: String,
-    pub(super) candidates: Vec<Node>,
+    pub(crate) candidates: Vec<Node>,
     /// Whether the member counts as available, so that it does not delay changes to other members.
-    pub(super) is_serving: bool,
+    pub(crate) is_serving: bool,
 }
 
 impl Ambiguity {
-    pub(super) fn new(machine: &Machine, candidates: &[&Node]) -> Self {
+    pub(crate) fn new(machine: &Member, candidates: &[&Node]) -> Self {
         let mut candidates = Vec::from_iter(candidates.iter().copied().cloned());
         candidates.sort_unstable_by(|a, b| a.metadata.name.cmp(&b.metadata.name));
         Self {
             hostname: machine.hostname.clone(),
             system_id: machine.system_id.clone(),
-            is_serving: has_joined(machine) && candidates.iter().any(|it| it.is_ready().is_true()),
+            is_serving: machine.joined.is_set()
+                && candidates.iter().any(|it| it.is_ready().is_true()),
             candidates,
         }
     }
@@ -52,7 +52,7 @@ impl Ambiguity {
         Error::refused(NOT_SERVICED, message).with_hint(self.hint())
     }
 
-    pub(super) fn to_warning(&self) -> Problem {
+    pub(crate) fn to_warning(&self) -> Problem {
         let (hostname, reason) = (&*self.hostname, self.reason());
         let message = format!("{hostname} will not be drained, restarted or released: {reason}");
         let warning = Problem::warning(LEFT_ALONE, message).hint(self.hint());

@@ -5,12 +5,11 @@
 
 use lifecycle_core::Millis;
 use lifecycle_core::repair::Phase;
-use maas_client::Machine;
 use serde_json::{Map, Value, json};
 
 use crate::kubernetes::core_v1::{Field, Node};
-use crate::pools::store::annotations::{JOINED, LEAVING, parse_timestamp};
-use crate::pools::store::incident::{has_unreadable_service_annotation, read_incident};
+use crate::pools::store::annotations::{LEAVING, parse_timestamp};
+use crate::pools::store::member::Member;
 use crate::pools::store::service_annotation::SERVICE;
 
 /// A marker of this age needs no record in MAAS, because MAAS and Kubernetes are not read at the same time.
@@ -30,7 +29,7 @@ impl Cordon {
     ///
     /// The cordon is the driver's only if the operation that marked it is still in progress, and no other client has
     /// cordoned the Node since.
-    pub(super) fn find(node: &Node, machine: &Machine, now_ms: Millis) -> Option<Self> {
+    pub(crate) fn find(node: &Node, machine: &Member, now_ms: Millis) -> Option<Self> {
         if !node.spec.unschedulable {
             return None;
         }
@@ -59,24 +58,20 @@ impl Cordon {
         }
     }
 
-    fn is_in_progress(self, machine: &Machine) -> bool {
-        let annotations = &machine.workload_annotations;
+    fn is_in_progress(self, machine: &Member) -> bool {
         match self {
             Self::ByUser => false,
             // A redeployed machine can find the Node of its earlier installation.
-            Self::ForRelease => {
-                annotations.contains_key(LEAVING) || !annotations.contains_key(JOINED)
-            }
+            Self::ForRelease => machine.leaving.is_set() || !machine.joined.is_set(),
             Self::ForRestart => {
-                let attempt = read_incident(machine).attempt;
-                attempt.is_some_and(|it| it.phase != Phase::Claimed)
-                    || has_unreadable_service_annotation(machine)
+                let attempt = machine.incident.attempt.as_ref();
+                attempt.is_some_and(|it| it.phase != Phase::Claimed) || machine.has_unreadable_job
             }
         }
     }
 
     /// Returns the patch that cordons a schedulable Node for this cause.
-    pub(super) fn to_patch(self, now_ms: Millis) -> Value {
+    pub(crate) fn to_patch(self, now_ms: Millis) -> Value {
         let marker = self
             .marker()
             .map(|key| (key.to_owned(), now_ms.to_string().into()));
@@ -84,7 +79,7 @@ impl Cordon {
     }
 
     /// Returns the patch that removes this cause's marker, and the cordon if its `actual` cause is this one.
-    pub(super) fn removal_patch(self, node: &Node, actual: Option<Self>) -> Option<Value> {
+    pub(crate) fn removal_patch(self, node: &Node, actual: Option<Self>) -> Option<Value> {
         let marker = self
             .marker()
             .filter(|it| node.metadata.annotations.contains_key(*it))?;
@@ -97,7 +92,7 @@ impl Cordon {
 }
 
 /// Returns the patch that removes the markers which belong to no cordon, so that they claim no later cordon of a user.
-pub(super) fn stale_marker_patch(node: &Node, actual: Option<Cordon>) -> Option<Value> {
+pub(crate) fn stale_marker_patch(node: &Node, actual: Option<Cordon>) -> Option<Value> {
     let stale = [Cordon::ForRelease, Cordon::ForRestart].into_iter();
     let stale = stale
         .filter(|it| Some(*it) != actual)
@@ -119,12 +114,17 @@ fn is_cordoned_by_other_client(node: &Node, marker: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::pools::store::annotations::JOINED;
 
     const NOW_MS: Millis = 1_800_000_000_000;
 
-    fn machine(annotations: &Value) -> Machine {
-        serde_json::from_value(json!({"system_id": "abc123", "workload_annotations": annotations}))
-            .unwrap()
+    fn machine(annotations: &Value) -> Member {
+        Member::parse(
+            serde_json::from_value(
+                json!({"system_id": "abc123", "workload_annotations": annotations}),
+            )
+            .unwrap(),
+        )
     }
 
     fn cordoned_node(marked_ms: Millis, managed_fields: &Value) -> Node {

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{Action, Millis, Owner, Verb, World};
-use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
@@ -17,10 +16,9 @@ use crate::pools::context::ReportOnce;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::observe::Tick;
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::annotations::{
-    JOINED, LEAVING, NEW, NODE_ANNOTATION, REMOVED, parse_timestamp,
-};
+use crate::pools::store::annotations::NODE_ANNOTATION;
 use crate::pools::store::lease::{ControllerId, other_lease_holder};
+use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_released;
 use crate::pools::store::reload_if_owned;
 use crate::problem::ignore_error_kinds;
@@ -70,7 +68,7 @@ impl NodePlan {
                 let mut actions = actions.iter();
                 actions.position(|it| it.node() == Some(node) && is_wanted(&it.verb))
             };
-            let is_leaving = machine.workload_annotations.contains_key(LEAVING);
+            let is_leaving = machine.leaving.is_set();
             let release = position(actions, |it| matches!(it, Verb::Release { .. }));
             if let Some(index) = release {
                 let deadline = Deadline::new(desired, machine, owner, snapshot.at_ms);
@@ -90,10 +88,8 @@ impl NodePlan {
             }
             let is_cancelled =
                 position(actions, |it| matches!(it, Verb::CancelDrain { .. })).is_some();
-            let is_unwanted =
-                release.is_some() || machine.workload_annotations.contains_key(JOINED);
-            let is_held =
-                is_paused || machine.locked || snapshot.tagged_for_maintenance.contains(id);
+            let is_unwanted = release.is_some() || machine.joined.is_set();
+            let is_held = is_paused || machine.locked || machine.is_in_maintenance;
             let may_continue = checked.contains(node)
                 || release.is_some()
                 || position(actions, |it| matches!(it, Verb::Drain { .. })).is_some();
@@ -121,8 +117,8 @@ struct Deadline {
 }
 
 impl Deadline {
-    fn new(desired: &DesiredState, machine: &Machine, owner: &Owner, now_ms: Millis) -> Self {
-        let since_ms = parse_timestamp(&machine.workload_annotations, LEAVING);
+    fn new(desired: &DesiredState, machine: &Member, owner: &Owner, now_ms: Millis) -> Self {
+        let since_ms = machine.leaving.at_ms();
         let pool = owner.pool.as_deref().and_then(|it| desired.spec.pool(it));
         let duration_ms = drain_deadline_ms(pool.map(|it| it.drain_deadline_s));
         let at_ms = since_ms.unwrap_or(now_ms).saturating_add(duration_ms);
@@ -153,9 +149,7 @@ impl Drains {
         snapshot: &'a Snapshot,
     ) -> impl Iterator<Item = String> {
         self.blocked.iter().filter_map(|(id, blocker)| {
-            let machine = snapshot
-                .machine(id)
-                .filter(|it| !it.workload_annotations.contains_key(JOINED))?;
+            let machine = snapshot.machine(id).filter(|it| !it.joined.is_set())?;
             Some(format!(
                 "cannot drain {}: {}",
                 machine.hostname,
@@ -183,7 +177,7 @@ impl Drains {
             let has_policy = desired
                 .pool_template(owner)
                 .is_some_and(|it| it.repair.is_some());
-            let is_removed = machine.workload_annotations.contains_key(REMOVED);
+            let is_removed = machine.removed.is_set();
             let is_skipped =
                 !has_policy && !is_removed && workers.is_cordoned_by_user(&machine.system_id);
             let label = snapshot.label(machine);
@@ -266,8 +260,7 @@ impl Drains {
             };
 
             // If the machine has become off limits since the snapshot, the next tick cancels the drain.
-            let is_held =
-                |it: &Machine| it.locked || it.tag_names.contains(&tick.ctx.policy.maintenance_tag);
+            let is_held = |it: &Member| it.locked || it.is_in_maintenance;
             let has_work = worker.cordon.is_none() || !worker.pods.is_empty();
             if has_work
                 && reload_if_owned(tick.ctx, snapshot, machine)
@@ -293,7 +286,7 @@ impl Drains {
             }
             let deadline = Deadline::new(desired, machine, owner, snapshot.at_ms);
             let is_forced = deadline.is_forced;
-            is_progressing |= !deadline.has_passed || is_forced || tick.ctx.is_continuous();
+            is_progressing |= !deadline.has_passed || is_forced || desired.purpose.is_continuous();
             if worker.pods.is_empty() && worker.volumes > 0 {
                 let waiting = drain::describe_attached_volumes(worker.volumes);
                 if reported.insert_if_new(format!("{label}: {waiting}")) {
@@ -332,7 +325,7 @@ async fn annotate_node(
     tick: Tick<'_>,
     workers: &Workers,
     worker: &Worker,
-    machine: &Machine,
+    machine: &Member,
     owner: &Owner,
 ) -> Result<(), Error> {
     let (Some(pool), Some(name)) = (&owner.pool, &owner.node) else {
@@ -343,13 +336,15 @@ async fn annotate_node(
     if annotated == Some(&path) {
         return Ok(());
     }
-    let has = |key| machine.workload_annotations.contains_key(key);
     let is_same_machine = tick
         .desired
         .pool_template(owner)
         .is_some_and(|it| it.same_machine);
     let mut restored = None;
-    let is_redeployed = is_same_machine && annotated.is_none() && !has(JOINED) && !has(NEW);
+    let is_redeployed = is_same_machine
+        && annotated.is_none()
+        && !machine.joined.is_set()
+        && !machine.is_new_to_pool;
     if is_redeployed {
         restored = UserSettings::read(tick.ctx, &machine.system_id)
             .await?

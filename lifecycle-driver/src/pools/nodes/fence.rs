@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 use lifecycle_core::repair::Fence;
-use maas_client::{Machine, PowerState};
+use maas_client::PowerState;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
@@ -16,6 +16,7 @@ use crate::kubernetes::drain::{count_attached_volumes, describe_attached_volumes
 use crate::pools::context::Context;
 use crate::pools::error_codes::NOT_SERVICED;
 use crate::pools::guarded_requests::Guard;
+use crate::pools::store::member::Member;
 use crate::problem::ignore_error_kinds;
 
 /// A merge patch replaces all taints, so it fails whenever the Node has changed since it was read.
@@ -31,7 +32,7 @@ fn find_fenced<'w>(workers: &'w Workers, system_id: &str) -> Option<(&'w Node, M
         .find_map(|node| Some((node, Marker::of(node)?)))
 }
 
-pub(crate) fn observe(workers: &Workers, system_id: &str) -> Fence {
+pub(crate) fn observe_fence(workers: &Workers, system_id: &str) -> Fence {
     match (
         find_fenced(workers, system_id),
         workers.by_machine.get(system_id),
@@ -79,7 +80,11 @@ pub(crate) async fn list_remaining_workloads(
 }
 
 /// Taints a member's Node. The last request before each patch asks the BMC whether the machine is off.
-pub(crate) async fn set(ctx: &Context, workers: &Workers, machine: &Machine) -> Result<(), Error> {
+pub(crate) async fn fence_node(
+    ctx: &Context,
+    workers: &Workers,
+    machine: &Member,
+) -> Result<(), Error> {
     let refused = |reason: &str| Err(Error::refused(NOT_SERVICED, reason.to_owned()));
     let Some(worker) = workers.by_machine.get(&machine.system_id) else {
         return refused("the machine's node is missing or uncertain");
@@ -112,7 +117,7 @@ pub(crate) async fn set(ctx: &Context, workers: &Workers, machine: &Machine) -> 
 }
 
 /// Removes the driver's taint from a member's Node, and leaves every other taint.
-pub(crate) async fn remove(workers: &Workers, system_id: &str) -> Result<(), Error> {
+pub(crate) async fn unfence_node(workers: &Workers, system_id: &str) -> Result<(), Error> {
     let Some((observed, marker)) = find_fenced(workers, system_id) else {
         return Ok(());
     };

@@ -11,23 +11,23 @@ use crate::kubernetes::core_v1::{Node, Taint};
 /// Declares a node shut down, so that Kubernetes moves its pods and volumes.
 const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 /// Holds a [`Marker`], as JSON.
-pub(super) const FENCED: &str = "palette-maas.fenced";
+pub(crate) const FENCED: &str = "palette-maas.fenced";
 
 #[derive(Serialize, Deserialize)]
-pub(super) struct Marker {
+pub(crate) struct Marker {
     /// In whole seconds, as Kubernetes stores the time of a taint.
-    pub(super) at: Timestamp,
-    pub(super) boot_id: String,
+    pub(crate) at: Timestamp,
+    pub(crate) boot_id: String,
 }
 
 impl Marker {
     /// Returns the marker of a Node that has the driver's taint.
-    pub(super) fn of(node: &Node) -> Option<Self> {
+    pub(crate) fn of(node: &Node) -> Option<Self> {
         let marker: Self = serde_json::from_str(node.metadata.annotations.get(FENCED)?).ok()?;
         node.spec.taints.contains(&marker.taint()).then_some(marker)
     }
 
-    pub(super) fn taint(&self) -> Taint {
+    pub(crate) fn taint(&self) -> Taint {
         Taint {
             key: OUT_OF_SERVICE.to_owned(),
             value: "nodeshutdown".to_owned(),
@@ -37,7 +37,7 @@ impl Marker {
     }
 }
 
-pub(super) fn has_foreign_taint(node: &Node) -> bool {
+pub(crate) fn has_foreign_taint(node: &Node) -> bool {
     let mut taints = node
         .spec
         .taints

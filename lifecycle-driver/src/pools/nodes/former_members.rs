@@ -6,6 +6,7 @@ use sdk_transport::{Error, ErrorKind};
 use crate::pools::context::Context;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::ownership::node_name;
+use crate::pools::store::read_member;
 use crate::problem::ignore_error_kinds;
 
 /// Keeps the leftover Node of each machine that is still deployed, and is locked or in maintenance.
@@ -28,12 +29,10 @@ pub(crate) async fn keep_nodes_of_protected_machines(
         };
         let machine = ignore_error_kinds(
             &[ErrorKind::NotFound, ErrorKind::Forbidden],
-            ctx.maas.machine(id).get().await,
+            read_member(ctx, id).await,
         )?;
         let deployed = machine.filter(|it| it.status == NodeStatus::Deployed);
-        if deployed
-            .is_some_and(|it| it.locked || it.tag_names.contains(&ctx.policy.maintenance_tag))
-        {
+        if deployed.is_some_and(|it| it.locked || it.is_in_maintenance) {
             kept.push(node.id.clone());
         }
     }

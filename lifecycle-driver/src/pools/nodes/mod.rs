@@ -3,20 +3,20 @@
 //! The driver annotates each Node with its pool and with the time when it cordoned the Node. Every tick compares these
 //! annotations with MAAS, and corrects whatever an interrupted controller has left.
 
-pub(super) mod ambiguity;
-pub(super) mod ambiguous_match;
-pub(super) mod cordon;
-pub(super) mod drain;
-pub(super) mod drain_warnings;
-pub(super) mod events;
-pub(super) mod fence;
+pub(crate) mod ambiguity;
+pub(crate) mod ambiguous_match;
+pub(crate) mod cordon;
+pub(crate) mod drain;
+pub(crate) mod drain_warnings;
+pub(crate) mod events;
+pub(crate) mod fence;
 mod fence_marker;
-pub(super) mod former_members;
-pub(super) mod local_volumes;
+pub(crate) mod former_members;
+pub(crate) mod local_volumes;
 mod matching;
-pub(super) mod restart_drain;
-pub(super) mod user_settings;
-pub(super) mod workers;
+pub(crate) mod restart_drain;
+pub(crate) mod user_settings;
+pub(crate) mod workers;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,7 +24,6 @@ use futures_util::future::try_join_all;
 use lifecycle_core::repair::Phase;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
 use lifecycle_core::{Millis, OnDrainDeadline, Owner, PoolSpec, Tri, ms_of};
-use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 
 use self::ambiguous_match::Ambiguity;
@@ -34,10 +33,8 @@ use self::workers::{Worker, Workers};
 use super::desired_state::{PoolsFile, load_kubernetes_client};
 use super::error_codes::OTHER_CLUSTER;
 use super::snapshot::Snapshot;
-use super::store::annotations::{
-    JOINED, LEAVING, NODE_ANNOTATION, REMOVED, parse_owner, parse_timestamp,
-};
-use super::store::incident::read_incident;
+use super::store::annotations::{NODE_ANNOTATION, parse_owner};
+use super::store::member::Member;
 use super::store::ownership::{is_released, is_running};
 use crate::Problem;
 use crate::kubernetes::ApiServer;
@@ -53,7 +50,7 @@ const REQUIRED_PERMISSIONS: [(&str, &str); 6] = [
     ("create", "pods/eviction"),
     ("delete", "pods"),
 ];
-pub(super) const GRANT_HINT: &str =
+pub(crate) const GRANT_HINT: &str =
     "bind a ClusterRole with these permissions to the kubeconfig's user";
 
 const CONTROL_PLANE_LABELS: [&str; 2] = [
@@ -70,16 +67,16 @@ fn find_pool_in_document<'d>(
 }
 
 /// Returns the time that a drain may take. A pool that the document no longer lists has the default.
-pub(super) fn drain_deadline_ms(configured_s: Option<u32>) -> Millis {
+pub(crate) fn drain_deadline_ms(configured_s: Option<u32>) -> Millis {
     ms_of(configured_s.unwrap_or_else(|| PoolSpec::worker("", 0).drain_deadline_s))
 }
 
-pub(super) fn forces_drain_after_timeout(document: Option<&PoolsDocument>, owner: &Owner) -> bool {
+pub(crate) fn forces_drain_after_timeout(document: Option<&PoolsDocument>, owner: &Owner) -> bool {
     find_pool_in_document(document, owner)
         .is_some_and(|pool| pool.on_drain_deadline == OnDrainDeadline::Force)
 }
 
-pub(super) async fn read_worker_nodes(
+pub(crate) async fn read_worker_nodes(
     api: &ApiServer,
     snapshot: &Snapshot,
     document: Option<&PoolsDocument>,
@@ -113,7 +110,7 @@ pub(super) async fn read_worker_nodes(
     let workers = member_nodes
         .into_iter()
         .map(|(machine, owner, node)| async move {
-            let since = parse_timestamp(&machine.workload_annotations, LEAVING);
+            let since = machine.leaving.at_ms();
             let is_leaving = since.is_some() && !is_released(machine);
             let pods = match is_leaving {
                 true => api.list_pods_on_node(&node).await?,
@@ -146,7 +143,7 @@ pub(super) async fn read_worker_nodes(
         });
     let by_machine = try_join_all(workers).await?.into_iter().collect();
     // A machine that was renamed registers a new Node when it is redeployed.
-    let is_redeployed = |it: &Machine| !it.workload_annotations.contains_key(JOINED);
+    let is_redeployed = |it: &Member| !it.joined.is_set();
     let free = found.into_iter().map(|(id, node)| (Some(id), node));
     let others = others.into_iter().map(|node| (None, node));
     // The engine deletes a Node by this name, so the name must not also select a member's Node.
@@ -159,7 +156,7 @@ pub(super) async fn read_worker_nodes(
         let mut foreign = snapshot.foreign.machines().chain(unreleased);
         let is_member = owner.cluster == snapshot.name
             && !snapshot.disowned_nodes.contains(annotation?)
-            && !foreign.any(|it| it.workload_annotations.get(NODE_ANNOTATION) == annotation);
+            && !foreign.any(|it| it.node_path.as_ref() == annotation);
         // A Ready Node without a known machine runs on a machine that has a new owner.
         let is_expired = system_id.is_some() || !node.is_ready().is_true();
         let mut engine_node = lifecycle_core::Node::new(&owner.cluster, owner.pool?, owner.node?);
@@ -185,7 +182,7 @@ pub(super) async fn read_worker_nodes(
 }
 
 /// Adds the Nodes of the document's cluster to a snapshot. Returns a blocker for missing rights or a wrong cluster.
-pub(super) async fn check_cluster_access(
+pub(crate) async fn check_cluster_access(
     file: &PoolsFile,
     snapshot: &mut Snapshot,
 ) -> Result<Option<Problem>, Error> {
@@ -208,7 +205,7 @@ pub(super) async fn check_cluster_access(
 }
 
 /// Returns an error that lists the permissions for a drain which the Kubernetes user lacks.
-pub(super) async fn find_missing_permissions(
+pub(crate) async fn find_missing_permissions(
     api: &ApiServer,
     document: Option<&PoolsDocument>,
     deletes_nodes: bool,
@@ -257,7 +254,7 @@ impl NodeMatches {
         let retiring = snapshot.retiring.values().map(|it| &it.machine);
         let outside = snapshot.foreign.machines().chain(retiring);
         let outside = outside.chain(snapshot.unassigned.values());
-        let machines = Vec::from_iter(snapshot.machines.iter().chain(outside));
+        let machines = Vec::from_iter(snapshot.machines().iter().chain(outside));
         let mut matched = Self::default();
         let (mut hosts, mut protected) = (BTreeMap::new(), BTreeSet::new());
         for (system_id, found) in match_nodes(&machines, &nodes) {
@@ -291,21 +288,22 @@ impl NodeMatches {
     /// # Errors
     /// [`Refused`](ErrorKind::Refused) if a Node with a member's name runs on another machine, or no member has a Node.
     fn check_cluster_identity(&self, snapshot: &Snapshot, kubeconfig: &str) -> Result<(), Error> {
-        let has_joined = |it: &&Machine| {
-            let annotations = &it.workload_annotations;
-            let is_leaving = annotations.contains_key(LEAVING) || annotations.contains_key(REMOVED);
+        let has_joined = |it: &&Member| {
+            let is_leaving = it.leaving.is_set() || it.removed.is_set();
             // A machine whose Node is missing registers one only after its boot.
-            let is_registering = read_incident(it)
+            let is_registering = it
+                .incident
                 .attempt
+                .as_ref()
                 .is_some_and(|it| matches!(it.phase, Phase::PoweringOn | Phase::Booting));
-            is_running(it) && annotations.contains_key(JOINED) && !is_leaving && !is_registering
+            is_running(it) && it.joined.is_set() && !is_leaving && !is_registering
         };
-        let joined: Vec<&Machine> = snapshot.member_machines().filter(has_joined).collect();
-        let lacks_node = |it: &&&Machine| {
+        let joined: Vec<&Member> = snapshot.member_machines().filter(has_joined).collect();
+        let lacks_node = |it: &&&Member| {
             !self.by_machine.contains_key(&it.system_id)
                 && !self.ambiguous.contains_key(&it.system_id)
         };
-        let missing: Vec<&&Machine> = joined.iter().filter(lacks_node).collect();
+        let missing: Vec<&&Member> = joined.iter().filter(lacks_node).collect();
         let mismatch = missing.iter().find_map(|machine| {
             let mut others = self.others.iter().chain(&self.protected);
             let node = others.find(|node| is_named_after(node, machine))?;

@@ -28,7 +28,7 @@ pub(crate) struct DrainWait {
     pub(crate) is_blocked: bool,
 }
 
-pub(super) async fn load_drain_rules(
+pub(crate) async fn load_drain_rules(
     snapshot: &Snapshot,
     workers: &Workers,
     system_id: &str,

@@ -82,7 +82,7 @@ impl UserSettings {
     }
 
     /// Reads the settings from the caller's latest release that has any. That of a failed deployment has none.
-    pub(super) async fn read(ctx: &Context, system_id: &str) -> Result<Self, Error> {
+    pub(crate) async fn read(ctx: &Context, system_id: &str) -> Result<Self, Error> {
         for event in list_machine_events(&ctx.maas, system_id).await? {
             if RELEASE_EVENTS.contains(&&*event.kind)
                 && let Some(text) = parse_event_comment(&event.description, NODE_SETTINGS)
@@ -95,7 +95,7 @@ impl UserSettings {
     }
 
     /// Returns the patch that adds the settings which a Node lacks. A value that the new Node already has stays.
-    pub(super) fn into_patch(mut self, node: &Node) -> Option<Value> {
+    pub(crate) fn into_patch(mut self, node: &Node) -> Option<Value> {
         self.labels
             .retain(|key, _| !node.metadata.labels.contains_key(key));
         self.taints.retain(|saved| {

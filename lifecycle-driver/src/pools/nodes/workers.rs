@@ -4,18 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::join_all;
 use lifecycle_core::{Drain, DrainBy, DrainState, Millis, Node, Tri};
-use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
 use super::ambiguous_match::Ambiguity;
 use super::cordon::{Cordon, stale_marker_patch};
 use super::fence_marker::has_foreign_taint;
-use super::matching::has_joined;
-use crate::kubernetes::core_v1::{Metadata, Pod};
+use crate::kubernetes::ApiServer;
+use crate::kubernetes::core_v1::{self, Metadata, Pod};
 use crate::kubernetes::drain::{PodAction, PodRules};
-use crate::kubernetes::{ApiServer, core_v1};
 use crate::pools::store::annotations::NODE_ANNOTATION;
+use crate::pools::store::member::Member;
 
 /// If `true`, the cluster autoscaler does not remove the Node.
 const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
@@ -25,18 +24,18 @@ const PREVIOUS_SCALE_DOWN: &str = "palette-maas.scale-down-disabled";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct DrainBlocker {
     /// `pdb namespace/name`, or an error message.
-    pub(super) cause: String,
-    pub(super) pods: Vec<String>,
+    pub(crate) cause: String,
+    pub(crate) pods: Vec<String>,
     /// Whether the kubelet is unreachable, so that pod termination is never confirmed.
     pub(crate) is_unreachable: bool,
 }
 
 impl DrainBlocker {
-    pub(super) fn is_disruption_budget(&self) -> bool {
+    pub(crate) fn is_disruption_budget(&self) -> bool {
         self.cause.starts_with("pdb ")
     }
 
-    pub(super) fn describe(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         let pods = self.pods.join(", ");
         match self.cause.strip_prefix("pdb ") {
             Some(budget) => format!("disruption budget {budget} blocks the eviction of {pods}"),
@@ -46,10 +45,10 @@ impl DrainBlocker {
 }
 
 pub(crate) struct Workers {
-    pub(super) api: ApiServer,
-    pub(super) by_machine: BTreeMap<String, Worker>,
+    pub(crate) api: ApiServer,
+    pub(crate) by_machine: BTreeMap<String, Worker>,
     /// The members whose Node is uncertain, by system ID. They are not in `by_machine`.
-    pub(super) ambiguous: BTreeMap<String, Ambiguity>,
+    pub(crate) ambiguous: BTreeMap<String, Ambiguity>,
     /// Nodes whose machines have been released, in the engine's form and in that of Kubernetes.
     pub(crate) left_over: Vec<(Node, core_v1::Node)>,
 }
@@ -60,7 +59,7 @@ fn not_ready_text(node_name: &str) -> String {
 
 impl Workers {
     /// Ignores pods that were scheduled after the cordon. They tolerate it, so they would return after every eviction.
-    pub(super) fn ignore_pods_scheduled_after_cordon(
+    pub(crate) fn ignore_pods_scheduled_after_cordon(
         &mut self,
         initial_pods: &mut BTreeMap<String, BTreeSet<String>>,
     ) {
@@ -97,7 +96,7 @@ impl Workers {
     }
 
     /// Returns a member's Node, or all candidates if the match is ambiguous.
-    pub(super) fn possible_nodes(&self, system_id: &str) -> &[core_v1::Node] {
+    pub(crate) fn possible_nodes(&self, system_id: &str) -> &[core_v1::Node] {
         match (
             self.by_machine.get(system_id),
             self.ambiguous.get(system_id),
@@ -203,7 +202,7 @@ impl Workers {
         self.left_over.iter().map(|(node, _)| node.clone())
     }
 
-    pub(super) fn find_node(&self, id: &str) -> Option<&core_v1::Node> {
+    pub(crate) fn find_node(&self, id: &str) -> Option<&core_v1::Node> {
         let left_over = self.left_over.iter().map(|(it, node)| (&it.id, node));
         let workers = self.by_machine.values().map(|it| (&it.id, &it.node));
         let mut all = workers.chain(left_over);
@@ -223,7 +222,7 @@ impl Workers {
     }
 
     /// Evicts the next batch of pods, or deletes them if `is_forced`. Returns the first blocker.
-    pub(super) async fn evict_pods(
+    pub(crate) async fn evict_pods(
         &self,
         worker: &Worker,
         is_forced: bool,
@@ -290,7 +289,7 @@ impl Workers {
     /// Reverts [`Self::cordon_for_restart`].
     pub(crate) async fn uncordon_after_restart(
         &self,
-        machine: &Machine,
+        machine: &Member,
         now_ms: Millis,
     ) -> Result<(), Error> {
         self.set_scale_down_disabled(&machine.system_id, false)
@@ -301,7 +300,7 @@ impl Workers {
     /// Removes the driver's cordon for this cause. A cordon that a user has set is never removed.
     pub(crate) async fn uncordon(
         &self,
-        machine: &Machine,
+        machine: &Member,
         cause: Cordon,
         now_ms: Millis,
     ) -> Result<(), Error> {
@@ -316,12 +315,12 @@ impl Workers {
     /// Copies a member's owner annotation to its Node, so that the two still match if the machine is renamed.
     ///
     /// The Node of a machine that is still joining is left to `apply`, which may have labels to restore first.
-    pub(crate) async fn record_match(&self, machine: &Machine) -> Result<(), Error> {
+    pub(crate) async fn record_match(&self, machine: &Member) -> Result<(), Error> {
         let Some(Worker { node, .. }) = self.by_machine.get(&machine.system_id) else {
             return Ok(());
         };
-        let owner = machine.workload_annotations.get(NODE_ANNOTATION);
-        if !has_joined(machine)
+        let owner = machine.node_path.as_ref();
+        if !machine.joined.is_set()
             || owner.is_none()
             || owner == node.metadata.annotations.get(NODE_ANNOTATION)
         {
@@ -380,18 +379,18 @@ impl Workers {
     }
 }
 
-pub(super) struct Worker {
+pub(crate) struct Worker {
     /// The engine's name for the node.
-    pub(super) id: String,
-    pub(super) node: core_v1::Node,
-    pub(super) cordon: Option<Cordon>,
+    pub(crate) id: String,
+    pub(crate) node: core_v1::Node,
+    pub(crate) cordon: Option<Cordon>,
     /// Whether the machine is being drained. Pods are read only then.
-    pub(super) is_leaving: bool,
+    pub(crate) is_leaving: bool,
     /// The pods that must leave before the release.
-    pub(super) pods: Vec<Pod>,
-    pub(super) rules: PodRules,
+    pub(crate) pods: Vec<Pod>,
+    pub(crate) rules: PodRules,
     /// The number of volumes that must then be detached.
-    pub(super) volumes: usize,
+    pub(crate) volumes: usize,
 }
 
 fn autoscaler_annotations(metadata: &Metadata, is_disabled: bool) -> Option<Value> {

@@ -1,6 +1,5 @@
 //! The last checks before a member is released or deployed. Each reads the protection from MAAS again.
 
-use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 
 use super::disk_list::save_list;
@@ -11,7 +10,7 @@ use super::store::{add_to_pool_tag, needs_stored_list};
 use super::{Protection, is_new};
 use crate::deletion::ERASE_ON_RELEASE_SETTING;
 use crate::pools::context::Context;
-use crate::pools::store::annotations::annotated_pool;
+use crate::pools::store::member::Member;
 use crate::pools::store::remove_from_tag;
 
 /// Checks that a release loses nothing that the pool keeps, and stores what must outlive the machine's annotations.
@@ -22,12 +21,12 @@ use crate::pools::store::remove_from_tag;
 /// would erase kept disks.
 pub(crate) async fn prepare_release(
     ctx: &Context,
-    machine: &Machine,
+    machine: &Member,
     settings: &Settings,
     must_return: bool,
 ) -> Result<Protection, Error> {
     let protection =
-        Protection::read_for_release(ctx, machine, &annotated_pool(machine), settings).await?;
+        Protection::read_for_release(ctx, machine, machine.pool_name(), settings).await?;
     if let Some(disks) = protection.endangered_disks() {
         return Err(disks.release_error(machine));
     }
@@ -55,7 +54,7 @@ pub(crate) async fn prepare_release(
         save_list(ctx, &list).await?;
     }
     let (tag, system_id) = (&protection.tag, machine.system_id.clone());
-    match (needs_tag, machine.tag_names.contains(tag)) {
+    match (needs_tag, machine.has_pool_tag(tag)) {
         (true, false) => add_to_pool_tag(ctx, tag, &[system_id]).await?,
         (false, true) => remove_from_tag(ctx, tag, vec![system_id]).await?,
         _ => {}
@@ -70,7 +69,7 @@ pub(crate) async fn prepare_release(
 /// [`StateConflict`](ErrorKind::StateConflict) if the deployment would wipe a kept disk.
 pub(crate) async fn prepare_deployment(
     ctx: &Context,
-    machine: &Machine,
+    machine: &Member,
     pool: &str,
     settings: &Settings,
 ) -> Result<(), Error> {
@@ -86,7 +85,7 @@ pub(crate) async fn prepare_deployment(
         let cause = format!("MAAS would wipe {disks}, which `keep_disks` preserves");
         return Err(blocked(Error::invalid_input(cause)));
     }
-    if !machine.tag_names.contains(&protection.tag) {
+    if !machine.has_pool_tag(&protection.tag) {
         add_to_pool_tag(
             ctx,
             &protection.tag,

@@ -6,12 +6,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Not, Range};
 
-use maas_client::{CreateTag, Machine, MachineUpdate, UpdateTag};
+use maas_client::{CreateTag, MachineUpdate, UpdateTag};
 use sdk_transport::{Error, ErrorKind, Patch};
 use serde::{Deserialize, Serialize};
 
 use crate::pools::context::Context;
 use crate::pools::store::annotations::{POOL_COMMENT, PROTECTION};
+use crate::pools::store::member::Member;
 use crate::pools::store::read_tag_comment;
 use crate::problem::ignore_error_kinds;
 
@@ -52,7 +53,7 @@ pub(crate) enum DiskId {
 }
 
 impl DiskList {
-    pub(super) fn without_kept_disks(machine: &Machine, tag: &str) -> Self {
+    pub(crate) fn without_kept_disks(machine: &Member, tag: &str) -> Self {
         let disks = machine.physicalblockdevice_set.iter();
         Self {
             machine: machine.system_id.clone(),
@@ -62,12 +63,12 @@ impl DiskList {
         }
     }
 
-    pub(super) fn from_annotation(machine: &Machine, tag: &str) -> Option<Self> {
-        find_in_text(machine.workload_annotations.get(PROTECTION)?, machine, tag)
+    pub(crate) fn from_annotation(machine: &Member, tag: &str) -> Option<Self> {
+        find_in_text(machine.disk_list_json.as_ref()?, machine, tag)
     }
 
     /// Reads the list that was moved to the machine's description when its pool was deleted.
-    pub(super) fn from_description(machine: &Machine, tag: &str) -> Option<Self> {
+    pub(crate) fn from_description(machine: &Member, tag: &str) -> Option<Self> {
         find_in_text(&machine.description, machine, tag)
     }
 
@@ -80,7 +81,7 @@ impl DiskList {
     }
 
     /// Returns `keep_disks` as it was when the list was stored.
-    pub(super) fn kept_names(&self) -> BTreeSet<String> {
+    pub(crate) fn kept_names(&self) -> BTreeSet<String> {
         self.keeps
             .keys()
             .chain(&self.unidentified)
@@ -89,7 +90,7 @@ impl DiskList {
     }
 
     /// Changes the kept names, without identifying any disk.
-    pub(super) fn set_kept_names(&mut self, names: &BTreeSet<String>) {
+    pub(crate) fn set_kept_names(&mut self, names: &BTreeSet<String>) {
         let mut known = std::mem::take(&mut self.former);
         known.append(&mut self.keeps);
         (self.keeps, self.former) = known.into_iter().partition(|(it, _)| names.contains(it));
@@ -98,13 +99,13 @@ impl DiskList {
         self.unidentified = names.iter().filter(is_unidentified).cloned().collect();
     }
 
-    pub(super) fn has_assumed_disks(&self) -> bool {
+    pub(crate) fn has_assumed_disks(&self) -> bool {
         let mut names = self.unidentified.iter();
         names.any(|name| self.keeps.contains_key(name))
     }
 
     /// Whether the list names any disk, kept or formerly kept.
-    pub(super) fn names_disks(&self) -> bool {
+    pub(crate) fn names_disks(&self) -> bool {
         !(self.keeps.is_empty() && self.unidentified.is_empty() && self.former.is_empty())
     }
 }
@@ -129,21 +130,21 @@ impl DiskLists {
         self.0.insert(tag.to_owned(), lists.collect());
     }
 
-    pub(super) fn has_read(&self, tag: &str) -> bool {
+    pub(crate) fn has_read(&self, tag: &str) -> bool {
         self.0.contains_key(tag)
     }
 
-    pub(super) fn find(&self, tag: &str, system_id: &str) -> Option<&DiskList> {
+    pub(crate) fn find(&self, tag: &str, system_id: &str) -> Option<&DiskList> {
         self.0.get(tag)?.get(system_id)
     }
 
-    pub(super) fn of_tag(&self, tag: &str) -> impl Iterator<Item = &DiskList> {
+    pub(crate) fn of_tag(&self, tag: &str) -> impl Iterator<Item = &DiskList> {
         self.0.get(tag).into_iter().flat_map(BTreeMap::values)
     }
 
     /// Applies changes to a tag's comment and verifies them, because the last of two concurrent writes wins. Creates
     /// the tag if necessary.
-    pub(super) async fn write(
+    pub(crate) async fn write(
         &mut self,
         ctx: &Context,
         tag: &str,
@@ -178,22 +179,22 @@ impl DiskLists {
 }
 
 /// New disk lists by system ID. `None` deletes a machine's list.
-pub(super) type Changes = BTreeMap<String, Option<DiskList>>;
+pub(crate) type Changes = BTreeMap<String, Option<DiskList>>;
 
-pub(super) async fn save_list(ctx: &Context, list: &DiskList) -> Result<(), Error> {
+pub(crate) async fn save_list(ctx: &Context, list: &DiskList) -> Result<(), Error> {
     let changes = Changes::from([(list.machine.clone(), Some(list.clone()))]);
     DiskLists::default().write(ctx, &list.pool, &changes).await
 }
 
-pub(super) async fn delete_list(ctx: &Context, tag: &str, system_id: &str) -> Result<(), Error> {
+pub(crate) async fn delete_list(ctx: &Context, tag: &str, system_id: &str) -> Result<(), Error> {
     let changes = Changes::from([(system_id.to_owned(), None)]);
     DiskLists::default().write(ctx, tag, &changes).await
 }
 
 /// Puts a list into the machine's description or, given `None`, removes it from there.
-pub(super) async fn write_description(
+pub(crate) async fn write_description(
     ctx: &Context,
-    machine: &Machine,
+    machine: &Member,
     tag: &str,
     list: Option<DiskList>,
 ) -> Result<(), Error> {
@@ -224,7 +225,7 @@ fn locate_lists(text: &str) -> Vec<(Range<usize>, DiskList)> {
     lists.collect()
 }
 
-fn find_in_text(text: &str, machine: &Machine, tag: &str) -> Option<DiskList> {
+fn find_in_text(text: &str, machine: &Member, tag: &str) -> Option<DiskList> {
     let mut lists = locate_lists(text).into_iter().map(|(_, list)| list);
     lists.find(|list| list.pool == tag && list.machine == machine.system_id)
 }

@@ -6,10 +6,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use maas_client::{BlockDevice, DiskIdentity, Machine, NodeStatus};
+use maas_client::{BlockDevice, DiskIdentity, NodeStatus};
 use sdk_transport::{Error, ErrorKind, message};
 
 use super::disk_list::{DiskId, DiskList};
+use crate::pools::store::member::Member;
 
 #[derive(Debug)]
 pub(crate) struct DiskSelection {
@@ -24,8 +25,8 @@ pub(crate) struct DiskSelection {
 ///
 /// # Errors
 /// [`InvalidInput`](ErrorKind::InvalidInput) if a disk is missing, is needed for the deployment, or is ambiguous.
-pub(super) fn identify_kept_disks(
-    machine: &Machine,
+pub(crate) fn identify_kept_disks(
+    machine: &Member,
     tag: &str,
     names: &BTreeSet<String>,
     stored: Option<&DiskList>,
@@ -107,7 +108,7 @@ pub(super) fn identify_kept_disks(
     Ok(DiskSelection { listed, list })
 }
 
-fn to_disk_id(disk: &BlockDevice, machine: &Machine) -> Result<DiskId, Error> {
+fn to_disk_id(disk: &BlockDevice, machine: &Member) -> Result<DiskId, Error> {
     let Some(identity) = disk.identity() else {
         return Ok(DiskId::Entry(disk.id));
     };
@@ -115,9 +116,9 @@ fn to_disk_id(disk: &BlockDevice, machine: &Machine) -> Result<DiskId, Error> {
     Ok(DiskId::Identity(identity.to_string()))
 }
 
-pub(super) fn find_block_device<'a>(
+pub(crate) fn find_block_device<'a>(
     id: &DiskId,
-    machine: &'a Machine,
+    machine: &'a Member,
 ) -> Result<Option<&'a BlockDevice>, Error> {
     let mut disks = machine.physicalblockdevice_set.iter();
     match id {
@@ -129,14 +130,14 @@ pub(super) fn find_block_device<'a>(
 
 fn find_disk_by_identity<'a>(
     identity: &DiskIdentity,
-    machine: &'a Machine,
+    machine: &'a Member,
 ) -> Result<Option<&'a BlockDevice>, Error> {
     let found = identity.find(&machine.physicalblockdevice_set);
     found.map_err(|error| Error::invalid_input(format!("`keep_disks`: {}", error.message())))
 }
 
 /// The client's hints change the machine's storage, which MAAS allows only while the machine is Ready.
-fn check_can_be_kept(machine: &Machine, disk: &BlockDevice) -> Result<(), Error> {
+fn check_can_be_kept(machine: &Member, disk: &BlockDevice) -> Result<(), Error> {
     machine.check_kept_disk(disk).map_err(|error| {
         if machine.status == NodeStatus::Ready {
             return error;
@@ -148,14 +149,14 @@ fn check_can_be_kept(machine: &Machine, disk: &BlockDevice) -> Result<(), Error>
     })
 }
 
-pub(super) fn format_disk_names<'a>(disks: impl IntoIterator<Item = &'a BlockDevice>) -> String {
+pub(crate) fn format_disk_names<'a>(disks: impl IntoIterator<Item = &'a BlockDevice>) -> String {
     let names: Vec<&str> = disks.into_iter().map(|disk| &*disk.name).collect();
     names.join(", ")
 }
 
 /// Puts `failure` before an error of [`identify_kept_disks`], which omits the machine so that equal errors can be
 /// grouped.
-pub(super) fn explain_failure(kind: ErrorKind, failure: &str, cause: &Error) -> Error {
+pub(crate) fn explain_failure(kind: ErrorKind, failure: &str, cause: &Error) -> Error {
     let failure = format!("{failure}: ");
     let mut error = Error::new(kind, message![failure, cause.typed_message().clone()]);
     for (label, value) in cause.evidence() {
@@ -167,7 +168,7 @@ pub(super) fn explain_failure(kind: ErrorKind, failure: &str, cause: &Error) -> 
     }
 }
 
-fn missing_disk_error(machine: &Machine, name: &str) -> Error {
+fn missing_disk_error(machine: &Member, name: &str) -> Error {
     let hint = match machine.status {
         NodeStatus::Ready => {
             "correct the name, or commission the machine so that MAAS detects the disk"
@@ -180,7 +181,7 @@ fn missing_disk_error(machine: &Machine, name: &str) -> Error {
 }
 
 fn ambiguous_disks_error(
-    machine: &Machine,
+    machine: &Member,
     tag: &str,
     missing: &[&String],
     new: &[BlockDevice],

@@ -5,13 +5,14 @@
 use std::collections::BTreeSet;
 
 use lifecycle_core::Erase;
-use maas_client::{DiskRecords, HiddenDisks, Machine, region_may_erase};
+use maas_client::{DiskRecords, HiddenDisks, region_may_erase};
 use sdk_transport::Error;
 
 use super::disk_list::{DiskLists, save_list};
 use super::settings::Settings;
 use crate::pools::context::Context;
-use crate::pools::store::annotations::{JOINED, annotated_erase, annotated_pool, pool_tag};
+use crate::pools::store::annotations::pool_tag;
+use crate::pools::store::member::Member;
 
 /// The hidden disks of all pools in the region, and whether MAAS would erase them.
 #[derive(Default)]
@@ -22,7 +23,7 @@ pub(crate) struct Erasure {
 }
 
 impl Erasure {
-    pub(super) async fn read(ctx: &Context, machines: &[Machine]) -> Result<Self, Error> {
+    pub(crate) async fn read(ctx: &Context, machines: &[Member]) -> Result<Self, Error> {
         let records = DiskRecords::read(&ctx.maas).await?;
         let has_hidden_disks = machines.iter().any(|it| !records.hidden_on(it).is_empty());
         let region_erases = has_hidden_disks && region_may_erase(&ctx.maas).await?;
@@ -32,14 +33,14 @@ impl Erasure {
         })
     }
 
-    pub(super) const fn region_erases(&self) -> bool {
+    pub(crate) const fn region_erases(&self) -> bool {
         self.region_erases
     }
 
     /// Returns the hidden disks that a pool other than `pool` keeps on the machine.
-    pub(super) fn kept_by_others(
+    pub(crate) fn kept_by_others(
         &self,
-        machine: &Machine,
+        machine: &Member,
         pool: &str,
         settings: &Settings,
     ) -> Option<HiddenDisks> {
@@ -53,7 +54,7 @@ impl Erasure {
 
     fn hidden_by_others(
         &self,
-        machine: &Machine,
+        machine: &Member,
         pool: &str,
         settings: &Settings,
     ) -> Vec<HiddenDisks> {
@@ -63,24 +64,24 @@ impl Erasure {
     }
 
     /// Whether a member's release must erase its disks. A machine that was never in use has none of the pool's data.
-    pub(super) fn is_required(&self, machine: &Machine, pool: &str, settings: &Settings) -> bool {
-        let is_annotated = annotated_erase(machine) != Erase::None;
+    pub(crate) fn is_required(&self, machine: &Member, pool: &str, settings: &Settings) -> bool {
+        let is_annotated = machine.erase != Erase::None;
         let pool_erases = match settings.pools.get(pool) {
             Some(written) => written.erases() || is_annotated && !settings.replaces_stored,
             None => is_annotated,
         };
-        self.region_erases || pool_erases && machine.workload_annotations.contains_key(JOINED)
+        self.region_erases || pool_erases && machine.joined.is_set()
     }
 
     /// Stores changes to `keep_disks` in the lists that a member's former pools have of it, so that commands without
     /// the document honour them.
-    pub(super) async fn store_changes(
+    pub(crate) async fn store_changes(
         &self,
         ctx: &Context,
-        member: &Machine,
+        member: &Member,
         settings: &Settings,
     ) -> Result<(), Error> {
-        for disks in self.hidden_by_others(member, &annotated_pool(member), settings) {
+        for disks in self.hidden_by_others(member, member.pool_name(), settings) {
             let kept = still_kept(&disks, settings);
             if kept == disks.kept {
                 continue;

@@ -3,7 +3,7 @@
 //!
 //! A released machine keeps its pool's tag until its disks are hidden, so any later run can finish the work.
 
-use maas_client::{Machine, MachineFilter, NodeStatus};
+use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
 use super::Protection;
@@ -14,13 +14,14 @@ use crate::Problem;
 use crate::inventory::cache::restrict_filter;
 use crate::pools::context::Context;
 use crate::pools::error_codes::DISKS_EXPOSED;
-use crate::pools::store::annotations::{parse_owner, pool_tag};
+use crate::pools::store::annotations::pool_tag;
+use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
-use crate::pools::store::remove_from_tag;
+use crate::pools::store::{list_members, remove_from_tag};
 use crate::problem::ignore_error_kinds;
 
 /// The disks that were hidden for an allocation.
-pub(crate) struct HiddenDisks {
+pub(crate) struct NewlyHiddenDisks {
     pub(crate) selection: DiskSelection,
     /// Whether the machine had no disk list before.
     is_first_list: bool,
@@ -33,15 +34,15 @@ pub(crate) struct HiddenDisks {
 /// [`StateConflict`](ErrorKind::StateConflict) if the machine is no longer Ready, or a disk cannot be identified.
 pub(crate) async fn hide_before_allocation(
     ctx: &Context,
-    machine: &Machine,
+    machine: &Member,
     pool: &str,
     settings: &Settings,
-) -> Result<Option<HiddenDisks>, Error> {
+) -> Result<Option<NewlyHiddenDisks>, Error> {
     if !Protection::is_possible(machine, pool, settings) {
         return Ok(None);
     }
     let handle = ctx.maas.machine(&machine.system_id);
-    let machine = handle.get().await?;
+    let machine = Member::parse(handle.get().await?);
     if machine.status != NodeStatus::Ready {
         let (name, status) = (&machine.hostname, &machine.status_name);
         let message = format!("cannot allocate {name}: its status changed to {status}");
@@ -68,7 +69,7 @@ pub(crate) async fn hide_before_allocation(
         // The list is now the only identification of the disks, and a slow controller may have overwritten it.
         save_list(ctx, &selection.list).await?;
     }
-    Ok(Some(HiddenDisks {
+    Ok(Some(NewlyHiddenDisks {
         selection,
         is_first_list,
     }))
@@ -78,7 +79,7 @@ pub(crate) async fn hide_before_allocation(
 /// that has belonged to the pool stay hidden, which protects them from being wiped.
 pub(crate) async fn restore_after_failed_allocation(
     ctx: &Context,
-    hidden: &HiddenDisks,
+    hidden: &NewlyHiddenDisks,
     agent_name: &str,
     error: Error,
 ) -> Error {
@@ -88,12 +89,14 @@ pub(crate) async fn restore_after_failed_allocation(
     }
     let now = MachineFilter::new().system_id([list.machine.clone()]);
     let allocated = now.clone().agent_name([agent_name]);
-    let machines = ctx.maas.machines();
-    let (Ok(now), Ok(allocated)) = (machines.list(&now).await, machines.list(&allocated).await)
-    else {
+
+    let (Ok(now), Ok(allocated)) = (
+        list_members(ctx, &now).await,
+        list_members(ctx, &allocated).await,
+    ) else {
         return error;
     };
-    let is_member = now.iter().any(|it| it.tag_names.contains(&list.pool));
+    let is_member = now.iter().any(|it| it.has_pool_tag(&list.pool));
     let Ok(caller) = ctx.identity.resolve_caller(&allocated).await else {
         return error;
     };
@@ -113,7 +116,7 @@ pub(crate) async fn restore_after_failed_allocation(
 #[derive(Default)]
 pub(crate) struct FinishedReleases {
     /// System IDs of the machines that no longer have the pool's tag.
-    pub(super) untagged: Vec<String>,
+    pub(crate) untagged: Vec<String>,
     pub(crate) warnings: Vec<Problem>,
 }
 
@@ -125,19 +128,19 @@ pub(crate) async fn finish_releases(
     pool: &str,
     settings: &Settings,
     lists: &DiskLists,
-    may_return: impl Fn(&Machine) -> bool,
+    may_return: impl Fn(&Member) -> bool,
 ) -> Result<FinishedReleases, Error> {
     let tag = pool_tag(&settings.name, pool);
     let mut finished = FinishedReleases::default();
     for mut machine in list_released_machines(ctx, &tag, lists).await? {
         // A leaving machine has lost the tag if someone deleted the tag while its list was being stored.
-        if machine.status == NodeStatus::Ready && !machine.tag_names.contains(&tag) {
-            machine.tag_names.push(tag.clone());
+        if machine.status == NodeStatus::Ready && !machine.has_pool_tag(&tag) {
+            machine = machine.with_pool_tag(&tag);
         }
         let protection = Protection::derive(&machine, pool, settings, lists);
-        let is_tagged = machine.tag_names.contains(&tag);
+        let is_tagged = machine.has_pool_tag(&tag);
         let is_leaving = protection.stored.as_ref().is_some_and(|it| it.leaving);
-        let is_member = parse_owner(&machine.workload_annotations).is_some_and(|owner| {
+        let is_member = machine.assignment.as_ref().is_some_and(|owner| {
             owner.cluster == settings.name && owner.pool.as_deref() == Some(pool)
         });
         if machine.status == NodeStatus::Ready && is_tagged {
@@ -176,16 +179,16 @@ async fn list_released_machines(
     ctx: &Context,
     tag: &str,
     lists: &DiskLists,
-) -> Result<Vec<Machine>, Error> {
+) -> Result<Vec<Member>, Error> {
     let ready = MachineFilter::new().status([NodeStatus::Ready]);
-    let ready = ctx.list_machines(&ready.tags([tag.to_owned()])).await;
+    let ready = list_members(ctx, &ready.tags([tag.to_owned()])).await;
     // MAAS rejects a filter by a tag that does not exist.
     let mut machines = ignore_error_kinds(&[ErrorKind::BadRequest], ready)?.unwrap_or_default();
     let leaving = lists.of_tag(tag).filter(|list| list.leaving);
     let leaving = leaving.filter(|list| machines.iter().all(|it| it.system_id != list.machine));
     let leaving = leaving.map(|list| list.machine.clone()).collect();
     for filter in restrict_filter(MachineFilter::new(), Some(&leaving)) {
-        machines.extend(ctx.list_machines(&filter).await?);
+        machines.extend(list_members(ctx, &filter).await?);
     }
     Ok(machines)
 }
@@ -193,17 +196,17 @@ async fn list_released_machines(
 /// Hides the kept disks of a Ready machine that is about to be marked Broken, and removes its pool's tag.
 pub(crate) async fn finish_release(
     ctx: &Context,
-    machine: &Machine,
+    machine: &Member,
     pool: &str,
     settings: &Settings,
 ) -> Result<(), Error> {
     let tag = pool_tag(&settings.name, pool);
-    if !machine.tag_names.contains(&tag) {
+    if !machine.has_pool_tag(&tag) {
         return Ok(());
     }
     let mut lists = DiskLists::default();
     lists.read(ctx, &tag).await?;
-    let is_other = |it: &Machine| it.system_id != machine.system_id;
+    let is_other = |it: &Member| it.system_id != machine.system_id;
     let finished = finish_releases(ctx, pool, settings, &lists, is_other);
     finished.await.map(drop)
 }
@@ -211,7 +214,7 @@ pub(crate) async fn finish_release(
 /// Returns whether no kept disk of a Ready machine is listed any more. If not, the machine must keep its tag.
 async fn hide_disks(
     ctx: &Context,
-    machine: &Machine,
+    machine: &Member,
     protection: &Protection,
 ) -> Result<bool, Error> {
     let Ok(mut selection) = protection.identify_disks(machine) else {
@@ -236,7 +239,7 @@ async fn hide_disks(
 }
 
 /// Warns if MAAS lists kept disks of a machine that the pool can no longer change.
-pub(super) fn exposed_disks_warning(machine: &Machine, list: &DiskList) -> Option<Problem> {
+pub(crate) fn exposed_disks_warning(machine: &Member, list: &DiskList) -> Option<Problem> {
     let disks = list.keeps.values();
     let disks = disks.filter_map(|id| find_block_device(id, machine).ok().flatten());
     let disks = format_disk_names(disks);

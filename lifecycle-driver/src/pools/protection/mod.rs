@@ -24,22 +24,23 @@
 //! | `plan` | The problems that a plan reports |
 //! | `tags` | Lists and deletes the tags of a document |
 
-pub(super) mod checks;
-pub(super) mod disk_list;
-pub(super) mod disks;
+pub(crate) mod checks;
+pub(crate) mod disk_list;
+pub(crate) mod disks;
 mod erasure;
-pub(super) mod hiding;
-pub(super) mod obstacles;
-pub(super) mod outlook;
-pub(super) mod plan;
-pub(super) mod settings;
-pub(super) mod state;
-pub(super) mod store;
-pub(super) mod tags;
+pub(crate) mod hiding;
+pub(crate) mod obstacles;
+pub(crate) mod outlook;
+pub(crate) mod plan;
+pub(crate) mod settings;
+pub(crate) mod state;
+pub(crate) mod store;
+pub(crate) mod tags;
 
 use std::collections::BTreeSet;
 
-use maas_client::{HiddenDisks, Machine, NodeStatus};
+use lifecycle_core::Erase;
+use maas_client::{HiddenDisks, NodeStatus};
 use sdk_transport::Error;
 
 use self::disk_list::{DiskList, DiskLists};
@@ -47,58 +48,59 @@ use self::disks::{DiskSelection, identify_kept_disks};
 use self::erasure::Erasure;
 use self::settings::Settings;
 use super::context::Context;
-use super::store::annotations::{ERASE, JOINED, NEW, NOTHING_KEPT, PROTECTION, REMOVED, pool_tag};
+use super::store::annotations::pool_tag;
+use super::store::member::Member;
 
 /// The protection of one machine in one pool.
 #[derive(Clone, Debug)]
-pub(super) struct Protection {
-    pub(super) pool: String,
+pub(crate) struct Protection {
+    pub(crate) pool: String,
     /// The tag that reserves machines for the pool.
-    pub(super) tag: String,
+    pub(crate) tag: String,
     /// Whether the pool redeploys its own machines.
-    pub(super) same_machine: bool,
+    pub(crate) same_machine: bool,
     /// Whether this machine returns to the pool after a release, unless the pool shrinks.
-    pub(super) stays: bool,
+    pub(crate) stays: bool,
     /// The kept disks, by their names in the document.
-    pub(super) keep_disks: BTreeSet<String>,
+    pub(crate) keep_disks: BTreeSet<String>,
     /// The stored protection that the document no longer asks for.
-    pub(super) removed: Removed,
+    pub(crate) removed: Removed,
     /// The identities of the machine's disks, if they were recorded.
-    pub(super) stored: Option<DiskList>,
+    pub(crate) stored: Option<DiskList>,
     /// Whether an older version may have hidden disks without recording them.
     may_have_unrecorded_disks: bool,
     /// Whether only a document could tell if that version did.
     needs_document: bool,
     /// The hidden disks that another pool keeps on this member.
-    pub(super) kept_by_others: Option<HiddenDisks>,
+    pub(crate) kept_by_others: Option<HiddenDisks>,
     /// Whether a release would erase those disks.
     endangers_others: bool,
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Removed {
-    pub(super) same_machine: bool,
-    pub(super) keep_disks: BTreeSet<String>,
+pub(crate) struct Removed {
+    pub(crate) same_machine: bool,
+    pub(crate) keep_disks: BTreeSet<String>,
 }
 
 impl Protection {
     /// Derives the protection of a member of `pool`, or of a free machine that `pool` is about to allocate.
-    pub(super) fn derive(
-        machine: &Machine,
+    pub(crate) fn derive(
+        machine: &Member,
         pool: &str,
         settings: &Settings,
         lists: &DiskLists,
     ) -> Self {
         let tag = pool_tag(&settings.name, pool);
-        let has = |key| machine.workload_annotations.contains_key(key);
-        let is_tagged = machine.tag_names.contains(&tag);
+        let is_tagged = machine.has_pool_tag(&tag);
         let copy = DiskList::from_annotation(machine, &tag);
         // While the tag exists, its comment decides: users delete an entry there to accept the current disks.
         let stored = lists.find(&tag, &machine.system_id).cloned();
         let stored = stored.or_else(|| copy.clone().filter(|_| !is_tagged));
         let stored = stored.or_else(|| DiskList::from_description(machine, &tag));
         // Older versions removed the tag from a machine as soon as its removal was requested.
-        let was_protected = is_tagged || copy.is_some() || has(REMOVED) && stored.is_some();
+        let was_protected =
+            is_tagged || copy.is_some() || machine.removed.is_set() && stored.is_some();
         let recorded = stored.as_ref().or(copy.as_ref()).filter(|_| was_protected);
         let recorded_names = recorded.map(DiskList::kept_names).unwrap_or_default();
 
@@ -118,16 +120,19 @@ impl Protection {
             keep_disks.extend(recorded_names);
         }
 
-        let has_no_list = is_tagged && stored.is_none() && !has(NOTHING_KEPT);
+        let has_no_list = is_tagged && stored.is_none() && !machine.hides_no_disks;
         Self {
             pool: pool.to_owned(),
             same_machine,
-            stays: same_machine && !has(REMOVED) && !is_new(machine),
+            stays: same_machine && !machine.removed.is_set() && !is_new(machine),
             keep_disks,
             removed,
             may_have_unrecorded_disks: has_no_list
                 || stored.as_ref().is_some_and(DiskList::has_assumed_disks),
-            needs_document: has_no_list && written.is_none() && copy.is_none() && !has(ERASE),
+            needs_document: has_no_list
+                && written.is_none()
+                && copy.is_none()
+                && machine.erase == Erase::None,
             kept_by_others: None,
             endangers_others: false,
             stored,
@@ -136,9 +141,9 @@ impl Protection {
     }
 
     /// Derives the protection from what MAAS stores now.
-    pub(super) async fn read(
+    pub(crate) async fn read(
         ctx: &Context,
-        machine: &Machine,
+        machine: &Member,
         pool: &str,
         settings: &Settings,
     ) -> Result<Self, Error> {
@@ -150,9 +155,9 @@ impl Protection {
     }
 
     /// Like [`Self::read`], including the disks that other pools keep on the member.
-    pub(super) async fn read_for_release(
+    pub(crate) async fn read_for_release(
         ctx: &Context,
-        machine: &Machine,
+        machine: &Member,
         pool: &str,
         settings: &Settings,
     ) -> Result<Self, Error> {
@@ -163,7 +168,7 @@ impl Protection {
 
     fn with_other_pools(
         mut self,
-        machine: &Machine,
+        machine: &Member,
         settings: &Settings,
         erasure: &Erasure,
     ) -> Self {
@@ -174,7 +179,7 @@ impl Protection {
     }
 
     /// Returns the disks of another pool that this member's release would erase.
-    pub(super) const fn endangered_disks(&self) -> Option<&HiddenDisks> {
+    pub(crate) const fn endangered_disks(&self) -> Option<&HiddenDisks> {
         if self.endangers_others {
             self.kept_by_others.as_ref()
         } else {
@@ -183,16 +188,15 @@ impl Protection {
     }
 
     /// Whether the machine could have any protection, so that its pool's disk lists must be read.
-    pub(super) fn is_possible(machine: &Machine, pool: &str, settings: &Settings) -> bool {
-        let has = |key| machine.workload_annotations.contains_key(key);
+    pub(crate) fn is_possible(machine: &Member, pool: &str, settings: &Settings) -> bool {
         settings.pools.get(pool).is_some_and(|it| it.same_machine)
-            || machine.tag_names.contains(&pool_tag(&settings.name, pool))
-            || has(PROTECTION)
-            || has(REMOVED) && !settings.replaces_stored
+            || machine.has_pool_tag(&pool_tag(&settings.name, pool))
+            || machine.disk_list_json.is_some()
+            || machine.removed.is_set() && !settings.replaces_stored
     }
 
     /// Whether erasing the machine's disks would destroy data that the pool keeps.
-    pub(super) fn forbids_erasing(&self, machine: &Machine) -> bool {
+    pub(crate) fn forbids_erasing(&self, machine: &Member) -> bool {
         let was_never_installed = is_new(machine) && machine.status != NodeStatus::Deployed;
         (!self.keep_disks.is_empty() || self.needs_document) && !was_never_installed
     }
@@ -201,7 +205,7 @@ impl Protection {
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if a disk is missing, ambiguous or cannot be kept.
-    pub(super) fn identify_disks(&self, machine: &Machine) -> Result<DiskSelection, Error> {
+    pub(crate) fn identify_disks(&self, machine: &Member) -> Result<DiskSelection, Error> {
         let list = self.stored.as_ref();
         let may_be_hidden = self.may_have_unrecorded_disks;
         identify_kept_disks(machine, &self.tag, &self.keep_disks, list, may_be_hidden)
@@ -209,7 +213,7 @@ impl Protection {
 
     /// Returns the disk list to store. If the disks cannot be identified, it has their names, so that commands without
     /// the document still know that the machine has data to keep.
-    pub(super) fn to_disk_list(&self, machine: &Machine) -> DiskList {
+    pub(crate) fn to_disk_list(&self, machine: &Member) -> DiskList {
         if let Ok(selection) = self.identify_disks(machine) {
             return selection.list;
         }
@@ -221,7 +225,6 @@ impl Protection {
 }
 
 /// Whether the machine has not belonged to its pool before, and has not become ready yet.
-pub(super) fn is_new(machine: &Machine) -> bool {
-    let annotations = &machine.workload_annotations;
-    annotations.contains_key(NEW) && !annotations.contains_key(JOINED)
+pub(crate) fn is_new(machine: &Member) -> bool {
+    machine.is_new_to_pool && !machine.joined.is_set()
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use maas_client::{HiddenDisks, Machine, ScriptStatus};
+use maas_client::{HiddenDisks, ScriptStatus};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::disks::explain_failure;
@@ -10,6 +10,7 @@ use super::{Protection, is_new};
 use crate::Problem;
 use crate::pools::context::Context;
 use crate::pools::error_codes::NOT_RELEASABLE;
+use crate::pools::store::member::Member;
 
 #[derive(Debug)]
 pub(crate) enum Obstacle {
@@ -28,7 +29,7 @@ pub(crate) enum Obstacle {
 impl Obstacle {
     /// `must_return` tells whether the pool expects to deploy the machine again.
     pub(crate) fn find(
-        machine: &Machine,
+        machine: &Member,
         protection: &Protection,
         is_vm_host: bool,
         must_return: bool,
@@ -68,7 +69,7 @@ impl Obstacle {
         }
     }
 
-    pub(crate) fn to_error(&self, machine: &Machine) -> Error {
+    pub(crate) fn to_error(&self, machine: &Member) -> Error {
         let name = &machine.hostname;
         let disown = Suggestion::call_on("driver", "disown");
         match self {
@@ -109,7 +110,7 @@ impl Obstacle {
         }
     }
 
-    pub(crate) fn to_problem(&self, machine: &Machine) -> Problem {
+    pub(crate) fn to_problem(&self, machine: &Member) -> Problem {
         let reason = match self {
             Self::UnidentifiedDisks(cause) => cause.message(),
             _ => self.describe(),
@@ -125,7 +126,7 @@ impl Obstacle {
 ///
 /// MAAS makes a released machine Ready only if its commissioning scripts have passed (`_finalize_release` in
 /// `models/node.py`).
-pub(crate) fn has_unreported_hardware(machine: &Machine) -> bool {
+pub(crate) fn has_unreported_hardware(machine: &Member) -> bool {
     match machine.commissioning_status {
         ScriptStatus::Passed => false,
         ScriptStatus::Unknown => machine.cpu_count == 0,
@@ -134,7 +135,7 @@ pub(crate) fn has_unreported_hardware(machine: &Machine) -> bool {
 }
 
 /// Whether MAAS composed the machine for an allocation, or with `skip_commissioning`.
-pub(crate) const fn is_uncommissioned_vm(machine: &Machine) -> bool {
+pub(crate) fn is_uncommissioned_vm(machine: &Member) -> bool {
     machine.pod.is_some() && matches!(machine.commissioning_status, ScriptStatus::Unknown)
 }
 

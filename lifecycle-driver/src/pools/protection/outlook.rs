@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{Code, Finding};
-use maas_client::{BlockDevice, Filesystem, Machine};
+use maas_client::{BlockDevice, Filesystem};
 
 use super::Protection;
 use super::disks::{DiskSelection, format_disk_names};
@@ -12,7 +12,7 @@ use super::obstacles::Obstacle;
 use crate::Problem;
 use crate::plan::render::format_names;
 use crate::pools::error_codes::{DATA_NOT_KEPT, MOUNT_LOST, PROTECTION_REMOVED, UPDATE_BLOCKED};
-use crate::pools::store::annotations::ADOPTED;
+use crate::pools::store::member::Member;
 
 /// The types of the filesystems with which MAAS marks the parts of a RAID, volume group, bcache or datastore.
 const COMPONENT_TYPES: [&str; 4] = ["raid", "lvm-pv", "bcache", "vmfs"];
@@ -28,11 +28,7 @@ pub(crate) enum Fate {
 ///
 /// MAAS lists a kept disk only until that release, and only an adopted machine can have data that its pool has never
 /// been told about. So each warning appears for one update at most.
-pub(crate) fn data_warnings(
-    machine: &Machine,
-    protection: &Protection,
-    fate: Fate,
-) -> Vec<Problem> {
+pub(crate) fn data_warnings(machine: &Member, protection: &Protection, fate: Fate) -> Vec<Problem> {
     let Ok(selection) = protection.identify_disks(machine) else {
         return Vec::new();
     };
@@ -41,7 +37,7 @@ pub(crate) fn data_warnings(
         warnings.extend(lost_mount_warning(machine, &selection));
         warnings.extend(assumed_disks_warning(machine, &selection));
     }
-    if machine.workload_annotations.contains_key(ADOPTED) {
+    if machine.adopted.is_set() {
         warnings.extend(unkept_disks_warning(machine, &selection));
         warnings.extend(unkeepable_data_warning(machine));
     }
@@ -49,13 +45,13 @@ pub(crate) fn data_warnings(
 }
 
 /// Warns about an obstacle that no planned release has met yet.
-pub(crate) fn obstacle_warning(machine: &Machine, obstacle: &Obstacle) -> Problem {
+pub(crate) fn obstacle_warning(machine: &Member, obstacle: &Obstacle) -> Problem {
     let mut warning = obstacle.to_problem(machine).into_warning();
     UPDATE_BLOCKED.clone_into(&mut warning.code);
     warning.with_evidence("effect", "an update stops for this machine")
 }
 
-fn machine_warning(code: &'static str, machine: &Machine, reason: &str) -> Problem {
+fn machine_warning(code: &'static str, machine: &Member, reason: &str) -> Problem {
     let name = &*machine.hostname;
     let warning = Problem::warning(code, format!("{name}: {reason}"));
     warning.arg("machine", name).arg("reason", reason)
@@ -76,7 +72,7 @@ fn is_system_path(path: &str) -> bool {
     ["/", "/boot", "/tmp", "/usr"].contains(&path) || path.starts_with("/boot/")
 }
 
-fn holds_system(machine: &Machine, device: &BlockDevice) -> bool {
+fn holds_system(machine: &Member, device: &BlockDevice) -> bool {
     machine
         .boot_disk
         .as_ref()
@@ -100,7 +96,7 @@ fn describe_devices<'a>(devices: impl Iterator<Item = &'a BlockDevice>) -> Optio
 }
 
 /// Hiding a disk deletes its filesystems from MAAS too, so the next installation does not mount them.
-fn lost_mount_warning(machine: &Machine, selection: &DiskSelection) -> Option<Problem> {
+fn lost_mount_warning(machine: &Member, selection: &DiskSelection) -> Option<Problem> {
     let mounted = selection
         .listed
         .iter()
@@ -112,7 +108,7 @@ fn lost_mount_warning(machine: &Machine, selection: &DiskSelection) -> Option<Pr
 }
 
 /// Warns about names that are assumed to be hidden disks. If such a name is a typo, the intended disk is wiped.
-fn assumed_disks_warning(machine: &Machine, selection: &DiskSelection) -> Option<Problem> {
+fn assumed_disks_warning(machine: &Member, selection: &DiskSelection) -> Option<Problem> {
     let list = &selection.list;
     let unknown = Vec::from_iter(list.unidentified.iter().cloned());
     if unknown.is_empty() {
@@ -126,7 +122,7 @@ fn assumed_disks_warning(machine: &Machine, selection: &DiskSelection) -> Option
     Some(warning.hint("if `keep_disks` has a typo, correct it before you apply"))
 }
 
-fn unkept_disks_warning(machine: &Machine, selection: &DiskSelection) -> Option<Problem> {
+fn unkept_disks_warning(machine: &Member, selection: &DiskSelection) -> Option<Problem> {
     let is_component = |it: &Filesystem| {
         COMPONENT_TYPES
             .iter()
@@ -146,7 +142,7 @@ fn unkept_disks_warning(machine: &Machine, selection: &DiskSelection) -> Option<
 }
 
 /// Warns about data on the devices that every deployment recreates: RAIDs, logical volumes and the system disk.
-fn unkeepable_data_warning(machine: &Machine) -> Option<Problem> {
+fn unkeepable_data_warning(machine: &Member) -> Option<Problem> {
     let has_data_path = |it: &BlockDevice| mount_points(it).any(|path| !is_system_path(path));
     let is_component = |it: &Filesystem| {
         COMPONENT_TYPES
@@ -166,8 +162,8 @@ fn unkeepable_data_warning(machine: &Machine) -> Option<Problem> {
 }
 
 /// Returns a warning for each pool whose members lose protection when the document is applied.
-pub(super) fn removal_warnings<'a>(
-    members: impl Iterator<Item = (&'a Machine, Protection)>,
+pub(crate) fn removal_warnings<'a>(
+    members: impl Iterator<Item = (&'a Member, Protection)>,
 ) -> BTreeMap<String, Problem> {
     let mut pools: BTreeMap<String, (bool, BTreeSet<String>, Vec<String>)> = BTreeMap::new();
     for (machine, Protection { pool, removed, .. }) in members {

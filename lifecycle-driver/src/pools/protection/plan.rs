@@ -9,7 +9,6 @@ use crate::Problem;
 use crate::pools::desired_state::PoolsFile;
 use crate::pools::error_codes::{DATA_NOT_KEPT, NOT_RELEASABLE};
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::annotations::JOINED;
 use crate::pools::store::ownership::RELEASE_STATUSES;
 
 /// Returns the errors and warnings of a plan that releases the machines in `released`.
@@ -26,9 +25,9 @@ pub(crate) fn protection_problems(
     let mut problems = Vec::new();
     for (index, pool) in file.document.pools.iter().enumerate() {
         let mut found = Vec::from_iter(removals.remove(&pool.name));
-        let members = snapshot.pool_members(&pool.name).filter(|it| {
-            it.workload_annotations.contains_key(JOINED) && !RELEASE_STATUSES.contains(&it.status)
-        });
+        let members = snapshot
+            .pool_members(&pool.name)
+            .filter(|it| it.joined.is_set() && !RELEASE_STATUSES.contains(&it.status));
         for machine in members {
             let protection = protections.of(machine, &pool.name);
             let mut held = protections.held().iter();

@@ -8,23 +8,23 @@ use lifecycle_core::spec::PoolsDocument;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Settings {
     /// The name of the document.
-    pub(super) name: String,
+    pub(crate) name: String,
     /// Empty if the operation has no document.
-    pub(super) pools: BTreeMap<String, PoolSettings>,
+    pub(crate) pools: BTreeMap<String, PoolSettings>,
     /// Whether a setting that the document lacks is removed. Only `apply` does that, and its plan warns first. For all
     /// other operations, the document adds to the stored protection.
-    pub(super) replaces_stored: bool,
+    pub(crate) replaces_stored: bool,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct PoolSettings {
-    pub(super) same_machine: bool,
-    pub(super) erase: Erase,
-    pub(super) keep_disks: BTreeSet<String>,
+pub(crate) struct PoolSettings {
+    pub(crate) same_machine: bool,
+    pub(crate) erase: Erase,
+    pub(crate) keep_disks: BTreeSet<String>,
 }
 
 impl PoolSettings {
-    pub(super) fn erases(&self) -> bool {
+    pub(crate) fn erases(&self) -> bool {
         self.erase != Erase::None
     }
 }
@@ -59,10 +59,5 @@ impl Settings {
     /// Returns a pool's `erase`, or `None` if the document does not have the pool.
     pub(crate) fn erase_of(&self, pool: &str) -> Option<Erase> {
         self.pools.get(pool).map(|it| it.erase)
-    }
-
-    /// Makes the document replace the stored protection.
-    pub(crate) fn replace_stored(&mut self) {
-        self.replaces_stored = true;
     }
 }

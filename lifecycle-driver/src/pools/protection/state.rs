@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::planner::reserve_own_machines;
 use lifecycle_core::{ClusterSpec, Millis, Node, PoolSpec, Power, World, cluster_pool_key};
-use maas_client::{HiddenDisks, Machine, NodeStatus};
+use maas_client::{HiddenDisks, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
 use super::disk_list::DiskLists;
@@ -20,10 +20,11 @@ use crate::inventory::to_engine_machine;
 use crate::plan::pointer::escape_pointer;
 use crate::plan::settings::{self, PlannedSettings};
 use crate::pools::context::Context;
+use crate::pools::desired_state::DesiredState;
+use crate::pools::revision::has_desired_revision;
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::annotations::{
-    JOINED, LEAVING, REMOVED, REVISION, annotated_pool, pool_tag,
-};
+use crate::pools::store::annotations::pool_tag;
+use crate::pools::store::member::Member;
 use crate::pools::store::ownership::{RELEASE_STATUSES, is_running};
 
 const VM_HOSTS_TTL_MS: Millis = 300_000;
@@ -63,10 +64,10 @@ impl Protections {
     pub(crate) async fn observe(
         &mut self,
         ctx: &Context,
-        settings: &Settings,
-        spec: &ClusterSpec,
+        desired: &DesiredState,
         snapshot: &Snapshot,
     ) -> Result<(), Error> {
+        let (settings, spec) = (&desired.protection, &desired.spec);
         self.read_lists(ctx, settings, spec, snapshot).await?;
 
         let may_erase = |pool: &PoolSpec| {
@@ -75,19 +76,21 @@ impl Protections {
                 .filter(|it| it.status == NodeStatus::Deployed)
                 .count();
             deployed < pool.size as usize
-                || may_release_member(pool, snapshot)
+                || may_release_member(pool, desired, snapshot)
                 || settings
                     .pools
                     .get(&pool.id)
                     .is_some_and(PoolSettings::erases)
         };
         self.erasure = match spec.pools().any(may_erase) {
-            true => Erasure::read(ctx, &snapshot.machines).await?,
+            true => Erasure::read(ctx, snapshot.machines()).await?,
             false => Erasure::default(),
         };
 
         let is_stale = |(at_ms, _): &(Millis, _)| snapshot.at_ms - at_ms > VM_HOSTS_TTL_MS;
-        if spec.pools().any(|pool| may_release_member(pool, snapshot))
+        if spec
+            .pools()
+            .any(|pool| may_release_member(pool, desired, snapshot))
             && self.vm_hosts.as_ref().is_none_or(is_stale)
         {
             self.vm_hosts = Some((snapshot.at_ms, list_vm_host_ids(ctx).await?));
@@ -109,11 +112,11 @@ impl Protections {
             let tag = pool_tag(&settings.name, pool);
             let mut members = snapshot.pool_members(pool);
             let retiring = snapshot.retiring.values().map(|it| &it.machine);
-            let mut machines = snapshot.machines.iter().chain(retiring);
+            let mut machines = snapshot.machines().iter().chain(retiring);
             let is_needed = self.tagged_pools.contains(pool)
                 || settings.pools.get(pool).is_some_and(|it| it.same_machine)
                 || members.any(|it| Protection::is_possible(it, pool, settings))
-                || machines.any(|it| it.tag_names.contains(&tag));
+                || machines.any(|it| it.has_pool_tag(&tag));
             if is_needed && self.lists.read(ctx, &tag).await? {
                 self.tagged_pools.insert(pool.clone());
             }
@@ -159,24 +162,21 @@ impl Protections {
             let settings = &self.settings;
             let members = snapshot.pool_members(&pool.id);
             let in_place = members.filter(|it| {
-                let annotations = &it.workload_annotations;
-                !annotations.contains_key(LEAVING)
-                    && !annotations.contains_key(REMOVED)
+                !it.leaving.is_set()
+                    && !it.removed.is_set()
                     && !RELEASE_STATUSES.contains(&it.status)
             });
             let has_room = in_place.count() < pool.size as usize;
             // Another controller may have released a member since the snapshot, in order to redeploy it.
-            let may_return = |it: &Machine| {
+            let may_return = |it: &Member| {
                 snapshot.owners.contains_key(&it.system_id)
                     || has_room && self.of(it, &pool.id).stays
             };
             let finished =
                 finish_releases(ctx, &pool.id, settings, &self.lists, may_return).await?;
             let tag = pool_tag(&settings.name, &pool.id);
-            for machine in &mut snapshot.machines {
-                if finished.untagged.contains(&machine.system_id) {
-                    machine.tag_names.retain(|it| *it != tag);
-                }
+            for system_id in &finished.untagged {
+                snapshot.update_machine(system_id, |it| it.without_pool_tag(&tag));
             }
             changed.extend(finished.untagged);
             warnings.extend(finished.warnings);
@@ -185,7 +185,7 @@ impl Protections {
     }
 
     /// Returns the protection of a member of `pool`, or of a free machine that `pool` could allocate.
-    pub(crate) fn of(&self, machine: &Machine, pool: &str) -> Protection {
+    pub(crate) fn of(&self, machine: &Member, pool: &str) -> Protection {
         Protection::derive(machine, pool, &self.settings, &self.lists).with_other_pools(
             machine,
             &self.settings,
@@ -201,7 +201,7 @@ impl Protections {
     /// Returns the disks that other pools would keep on a machine by the time that `pool` could allocate it.
     pub(crate) fn kept_by_others(
         &self,
-        machine: &Machine,
+        machine: &Member,
         pool: &str,
         snapshot: &Snapshot,
     ) -> Option<HiddenDisks> {
@@ -220,7 +220,7 @@ impl Protections {
     pub(crate) fn removal_warnings(&self, snapshot: &Snapshot) -> BTreeMap<String, Problem> {
         let members = snapshot.member_machines();
         let members = members.filter(|it| !RELEASE_STATUSES.contains(&it.status));
-        removal_warnings(members.map(|it| (it, self.of(it, &annotated_pool(it)))))
+        removal_warnings(members.map(|it| (it, self.of(it, it.pool_name()))))
     }
 
     /// Returns the stored protection that the document removes, for the saved plan.
@@ -228,8 +228,8 @@ impl Protections {
         let mut settings = PlannedSettings::default();
         let members = snapshot.member_machines();
         for machine in members.filter(|it| !RELEASE_STATUSES.contains(&it.status)) {
-            let pool = annotated_pool(machine);
-            let removed = Protection::derive(machine, &pool, &self.settings, &self.lists).removed;
+            let pool = machine.pool_name();
+            let removed = Protection::derive(machine, pool, &self.settings, &self.lists).removed;
             if removed.same_machine {
                 settings.set(format!("pools/{pool}/same_machine"), "false");
             }
@@ -242,12 +242,12 @@ impl Protections {
     }
 
     /// Whether a member returns to its pool after its release.
-    pub(crate) fn will_be_redeployed(&self, machine: &Machine) -> bool {
+    pub(crate) fn will_be_redeployed(&self, machine: &Member) -> bool {
         self.holds.staying.contains(&machine.system_id)
-            && self.of(machine, &annotated_pool(machine)).stays
+            && self.of(machine, machine.pool_name()).stays
     }
 
-    pub(crate) fn is_vm_host(&self, machine: &Machine) -> bool {
+    pub(crate) fn is_vm_host(&self, machine: &Member) -> bool {
         let hosts = self.vm_hosts.as_ref();
         hosts.is_some_and(|(_, ids)| ids.contains(&machine.system_id))
     }
@@ -293,18 +293,18 @@ impl Protections {
         let mut held = Vec::new();
         let members = snapshot.pool_members(&pool.id);
         let members = members.filter(|it| !RELEASE_STATUSES.contains(&it.status));
-        let members: BTreeMap<&str, &Machine> = members.map(|it| (&*it.system_id, it)).collect();
+        let members: BTreeMap<&str, &Member> = members.map(|it| (&*it.system_id, it)).collect();
         let has_surplus = members.len() > pool.size as usize;
         let (mut optional, mut skipped) = (Vec::new(), 0);
         for node in &mut world.observed.nodes {
             let Some(machine) = node.system_id.as_deref().and_then(|id| members.get(id)) else {
                 continue;
             };
-            if machine.locked || snapshot.is_in_maintenance(machine) {
+            if machine.locked || machine.is_in_maintenance || node.out_of_service.is_some() {
                 skipped += 1;
                 continue;
             }
-            if !machine.workload_annotations.contains_key(JOINED) {
+            if !machine.joined.is_set() {
                 // `keep_disks` may have changed since the allocation, and MAAS can hide a disk only on a Ready machine.
                 let has_exposed_disks = || {
                     self.of(machine, &pool.id)
@@ -358,9 +358,9 @@ impl Protections {
         let tag = pool_tag(&self.settings.name, pool);
         let failed = world.observed.nodes.iter().filter(|it| it.failed.is_some());
         let failed: BTreeSet<&String> = failed.filter_map(|it| it.system_id.as_ref()).collect();
-        let is_own = |machine: &&Machine| {
+        let is_own = |machine: &&Member| {
             let owner = snapshot.owners.get(&machine.system_id);
-            let is_tagged = machine.tag_names.contains(&tag);
+            let is_tagged = machine.has_pool_tag(&tag);
             // A controller may have stopped between allocating a tagged machine and annotating it.
             let is_in_pool = match owner.and_then(|it| it.pool.as_deref()) {
                 Some(name) => name == pool,
@@ -376,10 +376,10 @@ impl Protections {
             }
             let has_failed = failed.contains(&machine.system_id)
                 || machine.status == NodeStatus::FailedDeployment
-                || machine.workload_annotations.contains_key(LEAVING);
+                || machine.leaving.is_set();
             protection.stays || protection.same_machine && is_new(machine) && !has_failed
         };
-        let own = snapshot.machines.iter().filter(is_own);
+        let own = snapshot.machines().iter().filter(is_own);
         own.map(|it| it.system_id.clone()).collect()
     }
 }
@@ -396,8 +396,8 @@ fn must_leave(node: &Node, pool: &PoolSpec) -> bool {
         || node.zone.as_ref().is_some_and(is_in_other_zone)
 }
 
-fn may_release_member(pool: &PoolSpec, snapshot: &Snapshot) -> bool {
-    let is_in_zone = |it: &Machine| {
+fn may_release_member(pool: &PoolSpec, desired: &DesiredState, snapshot: &Snapshot) -> bool {
+    let is_in_zone = |it: &Member| {
         pool.azs.is_empty()
             || it
                 .zone
@@ -405,11 +405,11 @@ fn may_release_member(pool: &PoolSpec, snapshot: &Snapshot) -> bool {
                 .is_some_and(|zone| pool.azs.contains(&zone.name))
     };
     let members = snapshot.pool_members(&pool.id);
-    let mut members = members.filter(|it| it.workload_annotations.contains_key(JOINED));
+    let mut members = members.filter(|it| it.joined.is_set());
     snapshot.pool_members(&pool.id).count() > pool.size as usize
         || members.any(|it| {
-            it.workload_annotations.get(REVISION) != Some(&pool.revision)
-                || it.workload_annotations.contains_key(REMOVED)
+            !has_desired_revision(it, desired)
+                || it.removed.is_set()
                 || snapshot.health_failure(it).is_some()
                 || !is_in_zone(it)
         })

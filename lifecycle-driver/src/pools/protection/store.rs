@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use maas_client::{Machine, UpdateTagNodes};
+use maas_client::UpdateTagNodes;
 use sdk_transport::{Error, ErrorKind};
 
 use super::disk_list::{Changes, DiskList, DiskLists, delete_list};
@@ -12,9 +12,8 @@ use super::{Protection, is_new};
 use crate::inventory::cache::MAX_FILTER_VALUES;
 use crate::pools::context::Context;
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::annotations::{
-    JOINED, NOTHING_KEPT, POOL_COMMENT, PROTECTION, REMOVED, STARTED, annotated_pool,
-};
+use crate::pools::store::annotations::{POOL_COMMENT, PROTECTION};
+use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
 use crate::pools::store::{reload_if_owned, remove_from_tag, update_tag};
 use crate::problem::ignore_error_kinds;
@@ -31,12 +30,10 @@ struct Writes {
 }
 
 impl Writes {
-    fn find(machine: &Machine, protection: &Protection, lists: &DiskLists) -> Self {
-        let annotations = &machine.workload_annotations;
-        let has = |key| annotations.contains_key(key);
-        let is_tagged = machine.tag_names.contains(&protection.tag);
+    fn find(machine: &Member, protection: &Protection, lists: &DiskLists) -> Self {
+        let is_tagged = machine.has_pool_tag(&protection.tag);
         // Allocations, deployments and releases store the protection themselves.
-        let is_settled = (has(STARTED) || has(JOINED))
+        let is_settled = (machine.started.is_set() || machine.joined.is_set())
             && !RELEASE_STATUSES.contains(&machine.status)
             && (is_tagged || !is_new(machine));
         if !is_settled || !(protection.same_machine || protection.removed.same_machine) {
@@ -44,13 +41,14 @@ impl Writes {
         }
         let list = protection.to_disk_list(machine);
         let annotation = protection.same_machine.then(|| list.to_annotation().1);
-        let is_annotated = annotations.get(PROTECTION) == annotation.as_ref();
+        let is_annotated = machine.disk_list_json.as_ref() == annotation.as_ref();
         let current = lists.find(&protection.tag, &machine.system_id);
         // A release that has failed or is still to be requested has the last word on `leaving`.
         let leaving = current.is_some_and(|it| it.leaving) && protection.same_machine;
         let list =
             needs_stored_list(machine, protection, &list).then_some(DiskList { leaving, ..list });
-        let changes_tag = is_tagged != protection.same_machine && (is_tagged || !has(REMOVED));
+        let changes_tag =
+            is_tagged != protection.same_machine && (is_tagged || !machine.removed.is_set());
         Self {
             list: (current != list.as_ref()).then_some(list),
             is_tagged: changes_tag.then_some(protection.same_machine),
@@ -60,13 +58,12 @@ impl Writes {
 }
 
 /// Whether the tag's comment needs the list. A tagged machine without one could have disks that an older version hid.
-pub(super) fn needs_stored_list(
-    machine: &Machine,
+pub(crate) fn needs_stored_list(
+    machine: &Member,
     protection: &Protection,
     list: &DiskList,
 ) -> bool {
-    let is_known_to_hide_nothing =
-        machine.workload_annotations.contains_key(NOTHING_KEPT) && protection.stored.is_none();
+    let is_known_to_hide_nothing = machine.hides_no_disks && protection.stored.is_none();
     list.names_disks() || protection.same_machine && !is_known_to_hide_nothing
 }
 
@@ -82,8 +79,8 @@ pub(crate) async fn store_protection(
 ) -> Result<Vec<String>, Error> {
     let mut by_tag: BTreeMap<String, Vec<(String, Writes)>> = BTreeMap::new();
     for machine in snapshot.member_machines() {
-        let find = |machine: &Machine| {
-            let protection = Protection::derive(machine, &annotated_pool(machine), settings, lists);
+        let find = |machine: &Member| {
+            let protection = Protection::derive(machine, machine.pool_name(), settings, lists);
             let writes = Writes::find(machine, &protection, lists);
             (writes != Writes::default()).then_some((protection.tag, writes))
         };
@@ -91,7 +88,10 @@ pub(crate) async fn store_protection(
             && let Some(now) = reload_if_owned(ctx, snapshot, machine).await?
             && let Some((tag, writes)) = find(&now)
         {
-            by_tag.entry(tag).or_default().push((now.system_id, writes));
+            by_tag
+                .entry(tag)
+                .or_default()
+                .push((now.system_id.clone(), writes));
         }
     }
     for (tag, writes) in &by_tag {
@@ -125,7 +125,7 @@ pub(crate) async fn store_protection(
     Ok(by_tag.into_values().flatten().map(|(id, _)| id).collect())
 }
 
-pub(super) async fn add_to_pool_tag(
+pub(crate) async fn add_to_pool_tag(
     ctx: &Context,
     tag: &str,
     system_ids: &[String],
@@ -140,7 +140,7 @@ pub(super) async fn add_to_pool_tag(
 /// Deletes a disowned machine's disk list, unless it is the only identification of a hidden disk.
 pub(crate) async fn forget_disowned_machine(
     ctx: &Context,
-    machine: &Machine,
+    machine: &Member,
     tag: &str,
 ) -> Result<(), Error> {
     let mut lists = DiskLists::default();

@@ -8,7 +8,8 @@ use super::settings::Settings;
 use crate::Problem;
 use crate::pools::context::Context;
 use crate::pools::observe::read_snapshot;
-use crate::pools::store::annotations::{adoption_tag, disowned_by, pool_tag};
+use crate::pools::store::annotations::{adoption_tag, pool_tag};
+use crate::pools::store::read_member;
 use crate::pools::store::settings_tags::Setting;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::reconcile::Reporter;
@@ -35,7 +36,7 @@ pub(crate) async fn delete_pool_tags(
     if !tags.is_empty() {
         // Another user's machine pools of the same name depend on their tags.
         let foreign = read_snapshot(ctx, name, None).await?.foreign;
-        tags.retain(|tag| !foreign.machines().any(|it| it.tag_names.contains(tag)));
+        tags.retain(|tag| !foreign.machines().any(|it| it.has_pool_tag(tag)));
     }
     for tag in tags {
         let deleted = async {
@@ -69,14 +70,14 @@ async fn move_lists_to_machines(
     let mut warnings = finished.warnings;
     lists.read(ctx, &tag).await?;
     for list in lists.of_tag(&tag).filter(|it| it.names_disks()) {
-        let Some(machine) = none_if_not_found(ctx.maas.machine(&list.machine).get().await)? else {
+        let Some(machine) = none_if_not_found(read_member(ctx, &list.machine).await)? else {
             continue;
         };
-        if machine.tag_names.contains(&tag) {
+        if machine.has_pool_tag(&tag) {
             warnings.extend(exposed_disks_warning(&machine, list));
         }
         let is_someone_elses = machine.owner.is_some() && !ctx.identity.owns(&machine).await?;
-        if machine.locked || is_someone_elses || disowned_by(&machine).is_some() {
+        if machine.locked || is_someone_elses || machine.disowned_by().is_some() {
             continue;
         }
         let list = DiskList {

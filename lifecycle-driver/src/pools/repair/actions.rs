@@ -5,14 +5,14 @@ use std::sync::Arc;
 use lifecycle_core::Millis;
 use lifecycle_core::repair::{self, Action, Attempt, Outcome, Retirement, Step, Trigger};
 use lifecycle_core::spec::{Repair, label_of};
-use maas_client::{AllocateOptions, Machine, NodeStatus, PowerOffOptions, PowerState, TestOptions};
+use maas_client::{AllocateOptions, NodeStatus, PowerOffOptions, PowerState, TestOptions};
 use sdk_transport::Error;
 
 use super::options::ServiceSettings;
 use super::plan::MachinePlan;
 use super::replaced_machines::{Intent, move_into_quarantine, move_out_of_quarantine};
 use crate::Problem;
-use crate::pools::auto_ips;
+use crate::pools::auto_ips::{annotate_auto_ips, reserve_unassigned_ips};
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::{LEFT_ALONE, NOT_SERVICED};
@@ -20,7 +20,7 @@ use crate::pools::execute::release::repeat_release_of_replaced_machine;
 use crate::pools::guarded_requests::Guard;
 use crate::pools::hooks::Hook;
 use crate::pools::nodes::events::NodeEvent;
-use crate::pools::nodes::fence;
+use crate::pools::nodes::fence::fence_node;
 use crate::pools::nodes::read_worker_nodes;
 use crate::pools::nodes::restart_drain::{DrainWait, InitialPods, RestartDrain};
 use crate::pools::observe::{Tick, read_snapshot, read_snapshot_with_nodes};
@@ -31,6 +31,7 @@ use crate::pools::readiness::call_hook_if_machine_owned;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::annotations::encode_event_comment;
 use crate::pools::store::is_lost_race;
+use crate::pools::store::member::Member;
 use crate::pools::store::ownership::annotated_owner;
 use crate::reconcile::Reporter;
 use crate::status::machine_label;
@@ -40,45 +41,45 @@ const RETIREMENT_AGENT: &str = "palette-maas-repair";
 
 /// The state that one action of an attempt passes to the next.
 #[derive(Default)]
-pub(super) struct ActionMemory {
-    pub(super) transient_errors: u32,
+pub(crate) struct ActionMemory {
+    pub(crate) transient_errors: u32,
     /// The error that has made the step fail.
-    pub(super) error: Option<Error>,
+    pub(crate) error: Option<Error>,
     /// Whether the action has just run the `before_service` hook, so that the next decision is due.
-    pub(super) has_run_hook: bool,
+    pub(crate) has_run_hook: bool,
     has_hook_failed: bool,
     is_out_of_service: bool,
     /// The end of the `before_service` hook. Its time does not count towards the drain deadline.
     hook_ended_ms: Option<Millis>,
-    pub(super) initial_pods: Option<InitialPods>,
+    pub(crate) initial_pods: Option<InitialPods>,
     last_message: String,
     is_drain_blocked: bool,
 }
 
 /// A machine, with all that an action needs in order to outlive the tick.
-pub(super) struct ActionTarget {
+pub(crate) struct ActionTarget {
     ctx: Context,
     desired: DesiredState,
-    pub(super) report: Reporter,
-    pub(super) machine: Machine,
+    pub(crate) report: Reporter,
+    pub(crate) machine: Member,
     /// The pool of the machine and, once it is retiring, the reason.
-    pub(super) intent: Intent,
+    pub(crate) intent: Intent,
     stage: Option<Retirement>,
     policy: Repair,
     controller: String,
-    pub(super) attempt: Option<Attempt>,
+    pub(crate) attempt: Option<Attempt>,
     /// Present if the action belongs to the step of a rolling restart.
     service: Option<Arc<ServiceSettings>>,
     is_healthy: bool,
     /// Whether the maintenance window has closed during the drain.
     is_overrunning: bool,
-    pub(super) memory: ActionMemory,
+    pub(crate) memory: ActionMemory,
 }
 
 impl ActionTarget {
-    pub(super) fn new(
+    pub(crate) fn new(
         tick: Tick<'_>,
-        machine: &Machine,
+        machine: &Member,
         plan: &MachinePlan,
         input: &repair::Pool,
         service: Option<Arc<ServiceSettings>>,
@@ -111,7 +112,7 @@ impl ActionTarget {
         })
     }
 
-    pub(super) fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         &self.machine.hostname
     }
 
@@ -119,7 +120,7 @@ impl ActionTarget {
         machine_label(self.name(), &self.intent.pool)
     }
 
-    pub(super) async fn run(&mut self, action: Action) -> Result<Outcome, Error> {
+    pub(crate) async fn run(&mut self, action: Action) -> Result<Outcome, Error> {
         let result = Box::pin(self.execute(action)).await;
         // No lease covers the actions outside a step, so another controller may have been faster.
         if let Err(error) = &result
@@ -171,7 +172,7 @@ impl ActionTarget {
             Action::Fence => Box::pin(self.fence()).await?,
             Action::StartTests => Box::pin(self.start_tests()).await?,
             Action::PowerOn => {
-                auto_ips::reserve_unassigned_ips(ctx, machine, report).await?;
+                reserve_unassigned_ips(ctx, machine, report).await?;
                 report.announce_step(format!("{label}: powering on")).await;
                 guard.power_on_if_off(machine).await?;
             }
@@ -235,13 +236,12 @@ impl ActionTarget {
             return Ok(Outcome::Done);
         }
         let snapshot = read_snapshot_with_nodes(&self.ctx, &self.desired).await?;
-        // The decision did not see a lock or a maintenance tag that has been added since. A snapshot gives every machine
-        // in a step that tag, so the machine's own tags do not show it.
-        let id = &self.machine.system_id;
-        let has_same_lock = snapshot
-            .machine(id)
-            .is_some_and(|it| it.locked == self.machine.locked);
-        if !has_same_lock || snapshot.tagged_for_maintenance.contains(id) {
+        // The decision did not see a lock or a maintenance tag that has been added since.
+        let is_unchanged = |it: &Member| it.locked == self.machine.locked && !it.is_in_maintenance;
+        if !snapshot
+            .machine(&self.machine.system_id)
+            .is_some_and(is_unchanged)
+        {
             return Ok(Outcome::Incomplete);
         }
         let phase_ms = self.attempt.as_ref().map(|attempt| attempt.phase_ms);
@@ -338,10 +338,7 @@ impl ActionTarget {
             let Some(machine) = snapshot.retiring.remove(id).map(|it| it.machine) else {
                 return Ok(Outcome::Incomplete);
             };
-            if is_paused(&self.desired, &snapshot)
-                || machine.locked
-                || snapshot.is_in_maintenance(&machine)
-            {
+            if is_paused(&self.desired, &snapshot) || machine.locked || machine.is_in_maintenance {
                 return Ok(Outcome::Incomplete);
             }
             snapshot.add_machine(machine, Some(annotated_owner(name, &self.machine)));
@@ -366,7 +363,7 @@ impl ActionTarget {
         self.report
             .announce_minor_step(format!("{}: fencing", self.label()))
             .await;
-        fence::set(&self.ctx, workers, &self.machine).await?;
+        fence_node(&self.ctx, workers, &self.machine).await?;
         self.report.report_step(format!(
             "{}: fenced, so that its pods and volumes move",
             self.label()
@@ -391,10 +388,10 @@ impl ActionTarget {
         self.override_failed_tests().await?;
         let mut options = TestOptions::new().testing_scripts(tests.clone());
         if let Some(service) = &self.service {
-            auto_ips::reserve_unassigned_ips(ctx, &self.machine, &self.report).await?;
+            reserve_unassigned_ips(ctx, &self.machine, &self.report).await?;
             options.parameters.extend(service.test_parameters.clone());
         }
-        auto_ips::annotate_auto_ips(ctx, &self.machine).await?;
+        annotate_auto_ips(ctx, &self.machine).await?;
         Guard::new(ctx)
             .run_tests(&self.machine, &options)
             .await
@@ -407,7 +404,7 @@ impl ActionTarget {
         if matches!(step, Some(Step::Redeploy | Step::Replace)) {
             return Ok(Outcome::Done);
         }
-        if let Err(error) = auto_ips::reserve_unassigned_ips(ctx, machine, &self.report).await {
+        if let Err(error) = reserve_unassigned_ips(ctx, machine, &self.report).await {
             self.report.warn(Problem::from_error(&error));
         }
         if desired.kubernetes.is_some() {

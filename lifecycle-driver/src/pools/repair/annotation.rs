@@ -2,20 +2,20 @@
 
 use lifecycle_core::Millis;
 use lifecycle_core::repair::{Attempt, Ending, Incident, Phase, Step};
-use maas_client::Machine;
 use sdk_transport::{Error, ErrorKind};
 
 use super::plan::MachinePlan;
 use crate::pools::context::Context;
 use crate::pools::observe::Tick;
 use crate::pools::store::annotations::{BROKEN, REMOVED, RETIRING, parse_event_comment};
-use crate::pools::store::incident::{
-    has_old_format_repair_annotation, read_incident, to_job_progress, to_repair_annotation,
-};
+use crate::pools::store::incident::{to_job_progress, to_repair_annotation};
+use crate::pools::store::member::Member;
 use crate::pools::store::service_annotation::{JobSpec, SERVICE};
-use crate::pools::store::{RELEASE_EVENTS, last_event_by_current_user, reload_if_owned};
+use crate::pools::store::{
+    RELEASE_EVENTS, last_event_by_current_user, read_member, reload_if_owned,
+};
 use crate::problem::{ignore_error_kinds, none_if_not_found};
-use crate::status::repairs::{REPAIR, repair_incident};
+use crate::status::repairs::REPAIR;
 
 /// The reason for a replacement must fit into the text that MAAS stores.
 const MAX_REASON_CHARS: usize = 200;
@@ -24,9 +24,9 @@ const MAX_REASON_CHARS: usize = 200;
 ///
 /// The annotations that have the machine replaced are set and removed in the same request. `job` is that of a
 /// rolling restart.
-pub(super) async fn store_incident(
+pub(crate) async fn store_incident(
     tick: Tick<'_>,
-    machine: &Machine,
+    machine: &Member,
     plan: &MachinePlan,
     job: Option<&JobSpec>,
 ) -> Result<bool, Error> {
@@ -35,12 +35,11 @@ pub(super) async fn store_incident(
     let (ctx, is_managed) = (tick.ctx, tick.desired.manager.is_some());
     // The workers of a cluster have no owner annotation, so their ownership is not checked.
     let current = match is_managed {
-        true => none_if_not_found(ctx.maas.machine(&machine.system_id).get().await)?,
+        true => none_if_not_found(read_member(ctx, &machine.system_id).await)?,
         false => reload_if_owned(ctx, tick.snapshot, machine).await?,
     };
-    let stored =
-        |it: &Machine| [REPAIR, SERVICE].map(|key| it.workload_annotations.get(key).cloned());
-    if current.is_none_or(|current| current.locked || stored(&current) != stored(machine)) {
+
+    if current.is_none_or(|current| current.locked || !current.has_same_incident(machine)) {
         return Ok(false);
     }
     let timestamped = timestamp_new_repair_claim(incident, machine, ctx.now_ms());
@@ -59,11 +58,15 @@ pub(super) async fn store_incident(
                     .to_annotation(),
             ),
             (_, None, Some(_)) => Some((SERVICE, String::new())),
-            _ => has_old_format_repair_annotation(machine).then(|| (SERVICE, String::new())),
+            _ => machine
+                .job
+                .as_ref()
+                .is_some_and(|it| it.job.repair.is_some())
+                .then(|| (SERVICE, String::new())),
         },
     );
     let is_replaced = |incident: &Incident| incident.leaving_step() == Some(Step::Replace);
-    let was_replaced = is_replaced(&repair_incident(machine));
+    let was_replaced = is_replaced(&machine.repair);
     match (was_replaced, is_replaced(incident)) {
         (false, true) if is_managed => {
             updates.extend([(BROKEN, reason), (RETIRING, plan.pool.clone())]);
@@ -78,8 +81,8 @@ pub(super) async fn store_incident(
 }
 
 /// Dates a new claim at its write, so that its settling time is not shortened by the requests since the decision.
-fn timestamp_new_repair_claim(incident: &Incident, machine: &Machine, now_ms: Millis) -> Incident {
-    let (mut incident, stored) = (incident.clone(), read_incident(machine).attempt);
+fn timestamp_new_repair_claim(incident: &Incident, machine: &Member, now_ms: Millis) -> Incident {
+    let (mut incident, stored) = (incident.clone(), machine.incident.attempt.as_ref());
     let stored_claim_ms = stored.as_ref().map(|stored| stored.claimed_ms);
     let is_new = |it: &&mut Attempt| stored_claim_ms != Some(it.claimed_ms);
     if let Some(attempt) = incident.attempt.as_mut().filter(is_new) {
@@ -94,16 +97,16 @@ fn timestamp_new_repair_claim(incident: &Incident, machine: &Machine, now_ms: Mi
 
 /// Returns the history to put into the comment of a release, so that it applies to the next installation.
 pub(crate) fn encode_repair_history_comment(
-    machine: &Machine,
+    machine: &Member,
     now_ms: Millis,
 ) -> Option<(&'static str, String)> {
-    let history = repair_incident(machine).history_after_release(now_ms);
+    let history = machine.repair.history_after_release(now_ms);
     (history != Incident::default()).then(|| to_repair_annotation(&history))
 }
 
-pub(super) async fn read_repair_history_from_release_event(
+pub(crate) async fn read_repair_history_from_release_event(
     ctx: &Context,
-    machine: &Machine,
+    machine: &Member,
 ) -> Result<Incident, Error> {
     let event = last_event_by_current_user(ctx, &machine.system_id, &RELEASE_EVENTS).await?;
     let text = event.and_then(|event| parse_event_comment(&event.description, REPAIR));

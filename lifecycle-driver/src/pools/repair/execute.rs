@@ -39,7 +39,7 @@ pub(crate) async fn execute_repairs(
         if !store_decision(tick, plan, repairs.service.as_deref()).await? {
             continue;
         }
-        let has_policy = repairs.policies.contains_key(&plan.pool);
+        let has_policy = tick.desired.has_policy_for(&plan.pool);
         let progress = &mut repairs.progress;
         progress.report_changes(tick, plan, has_policy).await;
         progress.report_blocker(tick, plan).await;

@@ -3,18 +3,18 @@
 //! The rollout engine takes part in one step: it drains and releases a machine that is redeployed or replaced.
 
 mod actions;
-pub(super) mod annotation;
-pub(super) mod execute;
+pub(crate) mod annotation;
+pub(crate) mod execute;
 mod node_changes;
-pub(super) mod observation;
-pub(super) mod options;
-pub(super) mod outage;
-pub(super) mod plan;
+pub(crate) mod observation;
+pub(crate) mod options;
+pub(crate) mod outage;
+pub(crate) mod plan;
 mod preview;
-pub(super) mod reconciler;
-pub(super) mod replaced_machines;
+pub(crate) mod reconciler;
+pub(crate) mod replaced_machines;
 mod running_actions;
-pub(super) mod state;
+pub(crate) mod state;
 
 use lifecycle_core::Severity;
 use lifecycle_core::repair::{Membership, State};
@@ -37,7 +37,7 @@ use crate::calendar::Calendar;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, reconcile, without_timeout};
 
-pub(super) async fn preview_repairs(
+pub(crate) async fn preview_repairs(
     ctx: &Context,
     desired: &DesiredState,
     options: &RepairOptions,
@@ -50,7 +50,7 @@ pub(super) async fn preview_repairs(
 }
 
 /// Repairs once, or continuously with [`RepairOptions::watch`]. `file` is absent if no document describes the machines.
-pub(super) async fn run_repair(
+pub(crate) async fn run_repair(
     ctx: &Context,
     desired: &DesiredState,
     file: Option<&PoolsFile>,
@@ -60,8 +60,15 @@ pub(super) async fn run_repair(
     let ctx = &ctx.for_command();
     if let Some(file) = file.filter(|_| options.watch) {
         report.set_resume_hint(resume_hint(desired));
-        let repairs = Repairs::from_options(options);
-        run_continuously(ctx, &file.clone().into(), repairs, report).await?;
+        let repairs = Repairs::with_requests(&options.machines);
+        run_continuously(
+            ctx,
+            &file.clone().into(),
+            desired.purpose.clone(),
+            repairs,
+            report,
+        )
+        .await?;
         return summarize_repairs_or_fail(desired, &Repairs::default(), report);
     }
     report.report_step(format!("{}: checking machine health", desired.spec.id));
@@ -102,7 +109,6 @@ pub(super) async fn run_repair(
             desired: desired.clone(),
             repairs,
             reported,
-            is_continuous: options.watch,
         };
         let watch = if options.watch {
             without_timeout(&ctx.watch)
@@ -124,8 +130,7 @@ async fn give_up_after_restoring(
     options: &RepairOptions,
     report: &Reporter,
 ) -> Error {
-    let mut repairs = Repairs::from_options(options);
-    repairs.load_policies(desired);
+    let mut repairs = Repairs::with_requests(&options.machines);
     loop {
         repairs
             .restore_service_after(&error, ctx, desired, report)
@@ -186,7 +191,7 @@ fn summarize_repairs_or_fail(
     })
 }
 
-pub(super) fn resume_hint(desired: &DesiredState) -> String {
+pub(crate) fn resume_hint(desired: &DesiredState) -> String {
     let name = &desired.spec.id;
     format!("machines of \"{name}\" may still be out of service: repeat {Retry} to resume")
 }

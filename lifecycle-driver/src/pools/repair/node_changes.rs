@@ -8,18 +8,18 @@ use crate::Problem;
 use crate::plan::render::join_names_truncated;
 use crate::pools::error_codes::FENCE_INCOMPLETE;
 use crate::pools::nodes::events::NodeEvent;
-use crate::pools::nodes::fence;
+use crate::pools::nodes::fence::{list_remaining_workloads, unfence_node};
 use crate::pools::observe::Tick;
 use crate::status::machine_label;
 
 const MAX_LISTED_WORKLOADS: usize = 5;
 
-pub(super) async fn remove_fence(tick: Tick<'_>, plan: &MachinePlan) -> Result<(), Error> {
+pub(crate) async fn remove_fence(tick: Tick<'_>, plan: &MachinePlan) -> Result<(), Error> {
     let Some(workers) = &tick.snapshot.workers else {
         return Ok(());
     };
     let id = &plan.input.system_id;
-    let stuck = fence::list_remaining_workloads(workers, id)
+    let stuck = list_remaining_workloads(workers, id)
         .await
         .unwrap_or_default();
     tick.report
@@ -28,13 +28,13 @@ pub(super) async fn remove_fence(tick: Tick<'_>, plan: &MachinePlan) -> Result<(
             machine_label(&plan.hostname, &plan.pool)
         ))
         .await;
-    fence::remove(workers, id).await?;
+    unfence_node(workers, id).await?;
     warn_of_stuck_workloads(tick, plan, "has rebooted", &stuck);
     Ok(())
 }
 
 /// Reports the change of phase in a decision that has been stored.
-pub(super) async fn report_transition(tick: Tick<'_>, plan: &MachinePlan) {
+pub(crate) async fn report_transition(tick: Tick<'_>, plan: &MachinePlan) {
     let (before, after) = (&plan.input.incident, &plan.decision.incident);
     let (id, name) = (&plan.input.system_id, &plan.hostname);
     if phase(before) == Some(&Phase::Fencing) && phase(after) != phase(before) {

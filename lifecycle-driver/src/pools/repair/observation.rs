@@ -6,7 +6,7 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use lifecycle_core::repair::{self, Blocker, Fence, Label, Membership, Phase, Policy, Step, Tests};
 use lifecycle_core::spec::{Repair, label_of};
-use maas_client::{Machine, NodeStatus, PowerState};
+use maas_client::{NodeStatus, PowerState};
 use sdk_transport::Error;
 
 use super::annotation::read_repair_history_from_release_event;
@@ -18,17 +18,16 @@ use crate::pools::execute::hardware_tests::{
 };
 use crate::pools::hooks::Hook;
 use crate::pools::nodes::ambiguity::find_ambiguity;
+use crate::pools::nodes::drain_deadline_ms;
+use crate::pools::nodes::fence::{list_remaining_workloads, observe_fence};
 use crate::pools::nodes::restart_drain::{InitialPods, RestartDrain};
-use crate::pools::nodes::{drain_deadline_ms, fence};
 use crate::pools::power::{has_power_control, supports_graceful_shutdown};
 use crate::pools::protection::Protection;
 use crate::pools::protection::checks::region_erases_disks;
 use crate::pools::protection::obstacles::{Obstacle, list_vm_host_ids};
 use crate::pools::readiness::has_readiness_check;
 use crate::pools::snapshot::{Retiring, Snapshot};
-use crate::pools::store::annotations::{LEAVING, REMOVED, parse_timestamp};
-use crate::pools::store::incident::{has_unreadable_service_annotation, read_incident};
-use crate::status::repairs::{REPAIR, last_stored_health_check_failure};
+use crate::pools::store::member::Member;
 
 /// An unreachable BMC must not delay the health checks of other machines for longer than this.
 const BMC_QUERY_TIMEOUT: Duration = Duration::from_secs(30);
@@ -39,8 +38,8 @@ pub(crate) async fn refresh_power_states(
     snapshot: &mut Snapshot,
     runs_service: bool,
 ) {
-    let machines = snapshot.machines.iter_mut().filter(|machine| {
-        let incident = read_incident(machine);
+    let machines = snapshot.machines().iter().filter(|machine| {
+        let incident = &machine.incident;
         match incident.service_attempt() {
             // MAAS releases a machine's addresses if a query finds it off after failed tests.
             Some(_) => runs_service && machine.status == NodeStatus::Deployed,
@@ -48,11 +47,16 @@ pub(crate) async fn refresh_power_states(
         }
     });
     let queries = machines.map(async |machine| {
-        if let Some(state) = query_bmc(ctx, &machine.system_id).await {
-            machine.power_state = state;
-        }
+        Some((
+            machine.system_id.clone(),
+            query_bmc(ctx, &machine.system_id).await?,
+        ))
     });
-    join_all(queries.collect::<Vec<_>>()).await;
+    let states = join_all(queries.collect::<Vec<_>>()).await;
+
+    for (system_id, state) in states.into_iter().flatten() {
+        snapshot.update_machine(&system_id, |it| it.with_power_state(state));
+    }
 }
 
 async fn query_bmc(ctx: &Context, system_id: &str) -> Option<PowerState> {
@@ -63,7 +67,7 @@ async fn query_bmc(ctx: &Context, system_id: &str) -> Option<PowerState> {
         .ok()
 }
 
-pub(super) fn pool_policy(desired: &DesiredState, pool: &str, repair: Option<Repair>) -> Policy {
+pub(crate) fn pool_policy(desired: &DesiredState, pool: &str, repair: Option<Repair>) -> Policy {
     let template = desired.templates.get(pool);
     Policy {
         repair,
@@ -77,7 +81,7 @@ pub(super) fn pool_policy(desired: &DesiredState, pool: &str, repair: Option<Rep
 }
 
 /// Returns the reason why neither a repair nor a rolling restart can restart a member.
-pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
+pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Member) -> Option<String> {
     let worker = snapshot.cluster.find_worker(&machine.system_id);
     if let Some(reason) = worker.and_then(|it| it.skip_reason.as_ref()) {
         Some(reason.clone())
@@ -91,7 +95,7 @@ pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Machine) -> Opt
 }
 
 /// Observes the members of pools. Region-wide facts are read only if a machine needs a repair.
-pub(super) struct MemberObserver<'a> {
+pub(crate) struct MemberObserver<'a> {
     ctx: &'a Context,
     desired: &'a DesiredState,
     snapshot: &'a Snapshot,
@@ -99,7 +103,7 @@ pub(super) struct MemberObserver<'a> {
 }
 
 impl<'a> MemberObserver<'a> {
-    pub(super) const fn new(
+    pub(crate) const fn new(
         ctx: &'a Context,
         desired: &'a DesiredState,
         snapshot: &'a Snapshot,
@@ -113,7 +117,7 @@ impl<'a> MemberObserver<'a> {
     }
 
     /// Reads the facts that matter only if a member needs a step. `initial_pods` are those of this controller's drain.
-    pub(super) async fn add_details(
+    pub(crate) async fn add_details(
         &mut self,
         observed: &mut repair::Machine,
         policy: &Policy,
@@ -137,7 +141,7 @@ impl<'a> MemberObserver<'a> {
         if is_due_for_repair
             && !policy.is_managed
             && !is_in_service_step
-            && !machine.workload_annotations.contains_key(REPAIR)
+            && !machine.has_repair_record
         {
             observed.incident = read_repair_history_from_release_event(ctx, machine).await?;
         }
@@ -177,7 +181,7 @@ impl<'a> MemberObserver<'a> {
             .as_ref()
             .filter(|_| phase == Phase::Fencing)
         {
-            observed.fenced_workloads = fence::list_remaining_workloads(workers, id).await?;
+            observed.fenced_workloads = list_remaining_workloads(workers, id).await?;
             observed.is_confirmed_off = observed.fence == Fence::Absent
                 && query_bmc(ctx, id).await == Some(PowerState::Off);
         }
@@ -200,12 +204,12 @@ impl<'a> MemberObserver<'a> {
         Ok(())
     }
 
-    pub(super) async fn observe_replaced_machine(
+    pub(crate) async fn observe_replaced_machine(
         &self,
         retiring: &Retiring,
     ) -> Result<repair::Machine, Error> {
         let machine = &retiring.machine;
-        let in_maintenance = self.snapshot.is_in_maintenance(machine);
+        let in_maintenance = machine.is_in_maintenance;
         Ok(repair::Machine {
             system_id: machine.system_id.clone(),
             membership: Membership::Retiring(retiring.stage),
@@ -216,7 +220,7 @@ impl<'a> MemberObserver<'a> {
                 .or(in_maintenance.then_some(Blocker::InMaintenance)),
             restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
             replace_blocker: self.release_blocker(machine, &retiring.pool, false).await?,
-            incident: read_incident(machine),
+            incident: machine.incident.clone(),
             ..repair::Machine::default()
         })
     }
@@ -224,7 +228,7 @@ impl<'a> MemberObserver<'a> {
     /// Returns why a release would lose a machine or data that the pool keeps.
     async fn release_blocker(
         &self,
-        machine: &Machine,
+        machine: &Member,
         pool: &str,
         must_return: bool,
     ) -> Result<Option<Blocker>, Error> {
@@ -237,7 +241,7 @@ impl<'a> MemberObserver<'a> {
         Ok(obstacle.map(|it| Blocker::NotReleasable(format!("the machine is {}", it.describe()))))
     }
 
-    pub(super) fn to_input(&self, machine: &Machine, policy: &Policy) -> repair::Machine {
+    pub(crate) fn to_input(&self, machine: &Member, policy: &Policy) -> repair::Machine {
         let (snapshot, id) = (self.snapshot, &*machine.system_id);
         let node = snapshot.workers.as_ref().filter(|it| it.has_node(id));
         let has_label = |label: &str| {
@@ -251,20 +255,20 @@ impl<'a> MemberObserver<'a> {
         let cluster = &snapshot.cluster;
         let unsupported_reason = cluster.tests_unsupported_reason.clone();
         let cluster_blocker = unsupported_reason.map(Blocker::Cluster);
-        let (annotations, incident) = (&machine.workload_annotations, read_incident(machine));
+        let incident = machine.incident.clone();
         let attempt = incident.attempt.as_ref();
         let leaving = attempt.filter(|it| it.phase == Phase::Leaving);
-        let marked_ms = parse_timestamp(annotations, REMOVED).or(leaving.map(|it| it.phase_ms));
+        let marked_ms = machine.removed.at_ms().or(leaving.map(|it| it.phase_ms));
         // Without a readiness check, only the BMC can show that a machine has recovered.
         let has_readiness_check = has_readiness_check(self.ctx, self.desired, snapshot, id);
         let is_unknown = !has_readiness_check
             && machine.power_state != PowerState::On
             && has_power_control(machine);
-        let unrefuted_failure = last_stored_health_check_failure(machine).filter(|_| is_unknown);
+        let unrefuted_failure = machine.stored_health_failure().filter(|_| is_unknown);
         repair::Machine {
             system_id: id.to_owned(),
             membership: snapshot.pool_membership_state(machine),
-            awaiting_drain_ms: marked_ms.filter(|_| !annotations.contains_key(LEAVING)),
+            awaiting_drain_ms: marked_ms.filter(|_| !machine.leaving.is_set()),
             installation: machine.current_installation_result_id,
             health_failure: snapshot.health_failure(machine).or(unrefuted_failure),
             has_readiness_check,
@@ -291,7 +295,7 @@ impl<'a> MemberObserver<'a> {
             fence: snapshot
                 .workers
                 .as_ref()
-                .map_or(Fence::NoNode, |it| fence::observe(it, id)),
+                .map_or(Fence::NoNode, |it| observe_fence(it, id)),
             label: match policy.repair.as_ref().filter(|_| node.is_some()) {
                 Some(repair) if has_label(&repair.replace_label) => Label::Replace,
                 Some(repair) if has_label(&repair.restart_label) => Label::Restart,
@@ -303,16 +307,16 @@ impl<'a> MemberObserver<'a> {
         }
     }
 
-    fn find_reason_not_to_repair(&self, machine: &Machine) -> Option<Blocker> {
+    fn find_reason_not_to_repair(&self, machine: &Member) -> Option<Blocker> {
         use NodeStatus::{Deployed, FailedTesting, Testing};
         let (snapshot, id) = (self.snapshot, &machine.system_id);
         let worker = snapshot.cluster.find_worker(id);
         let is_in_service = snapshot.pool_membership_state(machine) == Membership::InService;
         Some(if machine.locked {
             Blocker::Locked
-        } else if snapshot.tagged_for_maintenance.contains(id) {
+        } else if machine.is_in_maintenance {
             Blocker::InMaintenance
-        } else if has_unreadable_service_annotation(machine) {
+        } else if machine.has_unreadable_job {
             Blocker::BeingServiced
         } else if is_in_service && !matches!(machine.status, Deployed | Testing | FailedTesting) {
             Blocker::Status(machine.status_name.clone())

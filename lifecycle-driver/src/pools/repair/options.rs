@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::Problem;
 use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
+use crate::pools::purpose::Purpose;
 use crate::pools::store::service_annotation::JobSpec;
 
 /// Options for repairing unhealthy machines.
@@ -26,6 +27,15 @@ pub struct RepairOptions {
     pub allowed: Option<Repair>,
     /// Whether to keep repairing until the operation is stopped.
     pub watch: bool,
+}
+
+impl RepairOptions {
+    pub(crate) fn to_purpose(&self) -> Purpose {
+        Purpose::Repair {
+            default_policy: self.allowed.clone().map(Box::new),
+            is_continuous: self.watch,
+        }
+    }
 }
 
 /// The settings with which a rolling restart runs the state machine.

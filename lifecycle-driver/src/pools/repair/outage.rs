@@ -14,7 +14,6 @@ use crate::pools::context::{Context, ReportOnce};
 use crate::pools::desired_state::DesiredState;
 use crate::pools::observe::{Tick, read_snapshot_without_nodes};
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::annotations::LEAVING;
 use crate::reconcile::Reporter;
 
 pub(crate) fn is_kubernetes_error(error: &Error) -> bool {
@@ -101,9 +100,9 @@ impl Repairs {
                 .attempt
                 .as_ref()
                 .is_some_and(|it| it.phase != Phase::Claimed);
-            let is_drained = snapshot.machine(&plan.input.system_id).is_some_and(|it| {
-                it.status == NodeStatus::Deployed && it.workload_annotations.contains_key(LEAVING)
-            });
+            let is_drained = snapshot
+                .machine(&plan.input.system_id)
+                .is_some_and(|it| it.status == NodeStatus::Deployed && it.leaving.is_set());
 
             if plan.input.power == Power::Off && (has_begun_step || incident.shutdown.is_some()) {
                 found.off.push(plan.hostname.clone());

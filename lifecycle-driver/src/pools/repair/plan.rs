@@ -11,19 +11,19 @@ pub(crate) type RepairInputs = BTreeMap<String, repair::Pool>;
 
 #[derive(Default)]
 pub(crate) struct RepairPlan {
-    pub(super) inputs: RepairInputs,
+    pub(crate) inputs: RepairInputs,
     pub(crate) machines: Vec<MachinePlan>,
     /// The system IDs of the unhealthy machines in each pool that exceeds `max_unhealthy`.
-    pub(super) too_many_unhealthy: BTreeMap<String, Vec<String>>,
+    pub(crate) too_many_unhealthy: BTreeMap<String, Vec<String>>,
     /// Present if the plan was made while Kubernetes could not be read.
-    pub(super) outage: Option<OutOfService>,
+    pub(crate) outage: Option<OutOfService>,
 }
 
 /// The hostnames of the machines that an operation could not return to service.
 #[derive(Default)]
-pub(super) struct OutOfService {
-    pub(super) off: Vec<String>,
-    pub(super) cordoned: Vec<String>,
+pub(crate) struct OutOfService {
+    pub(crate) off: Vec<String>,
+    pub(crate) cordoned: Vec<String>,
 }
 
 impl RepairPlan {
@@ -112,7 +112,7 @@ pub(crate) struct MachinePlan {
     pub(crate) hostname: String,
     pub(crate) pool: String,
     /// The key of its input in [`RepairInputs`].
-    pub(super) scope: String,
+    pub(crate) scope: String,
     pub(crate) input: repair::Machine,
     pub(crate) decision: MachineDecision,
 }

@@ -16,10 +16,9 @@ use crate::pools::error_codes::{LEFT_ALONE, REPLACED};
 use crate::pools::pause::check_may_start;
 use crate::pools::preflight::check_maas_support;
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::annotations::WORKER;
 
 /// Checks that the repair is possible, and makes its first decision without executing it.
-pub(super) async fn plan_next_repair_steps(
+pub(crate) async fn plan_next_repair_steps(
     ctx: &Context,
     desired: &DesiredState,
     snapshot: &mut Snapshot,
@@ -32,8 +31,7 @@ pub(super) async fn plan_next_repair_steps(
     if let Some(document) = &desired.document {
         check_maas_support(ctx, document).await?;
     }
-    let mut repairs = Repairs::from_options(options);
-    repairs.load_policies(desired);
+    let mut repairs = Repairs::with_requests(&options.machines);
     observe_and_plan(ctx, desired, snapshot, &mut repairs).await?;
     let known = snapshot.member_hostnames_or_error()?;
     for name in &options.machines {
@@ -43,7 +41,7 @@ pub(super) async fn plan_next_repair_steps(
                 .with_evidence("machines", format_names(&known, false))
                 .with_hint("pass the hostname of one of these machines"));
         };
-        if desired.kubernetes.is_none() && machine.workload_annotations.contains_key(WORKER) {
+        if desired.kubernetes.is_none() && machine.is_worker {
             let message = format!("cannot drain Kubernetes worker {name} without a kubeconfig");
             let hint = "repair the machine through its machine pools document, which has the `kubernetes` section";
             return Err(Error::invalid_input(message).with_hint(hint));
@@ -52,7 +50,7 @@ pub(super) async fn plan_next_repair_steps(
     Ok(repairs)
 }
 
-pub(super) fn to_preview(
+pub(crate) fn to_preview(
     desired: &DesiredState,
     snapshot: &Snapshot,
     repairs: &Repairs,
@@ -63,7 +61,7 @@ pub(super) fn to_preview(
         .latest
         .machines
         .iter()
-        .filter(|it| repairs.has_policy_for(&it.pool) || it.input.requested_ms.is_some());
+        .filter(|it| desired.has_policy_for(&it.pool) || it.input.requested_ms.is_some());
     for machine in covered.filter_map(|plan| snapshot.machine(&plan.input.system_id)) {
         let reason = machine_skip_reason(snapshot, machine);
         warnings.extend(reason.map(|reason| {
@@ -80,7 +78,7 @@ pub(super) fn to_preview(
     RepairPreview {
         name: snapshot.name.clone(),
         machines: plans.filter_map(|it| describe_plan(it, snapshot)).collect(),
-        allocations: count_missing_machines(desired, snapshot, repairs),
+        allocations: count_missing_machines(desired, snapshot),
         warnings,
     }
 }
@@ -103,7 +101,7 @@ fn describe_plan(plan: &MachinePlan, snapshot: &Snapshot) -> Option<UnhealthyMac
     })
 }
 
-pub(super) fn too_many_unhealthy_warnings(repairs: &RepairPlan) -> Vec<Problem> {
+pub(crate) fn too_many_unhealthy_warnings(repairs: &RepairPlan) -> Vec<Problem> {
     let warnings = repairs.too_many_unhealthy.iter().map(|(pool, ids)| {
         let members = || repairs.machines.iter().filter(|plan| plan.pool == *pool);
         let unhealthy = members().filter(|plan| ids.contains(&plan.input.system_id));

@@ -13,18 +13,16 @@ use crate::pools::desired_state::DesiredState;
 use crate::pools::observe::{Tick, read_snapshot_with_nodes};
 use crate::pools::pause::{is_paused, paused_error};
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::incident::read_incident;
-use crate::pools::store::service_annotation::is_restart_or_test_running;
+use crate::pools::store::read_member;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 
 /// Repairs without the rollout engine: the workers of a cluster, or machine pools that need no machine deployed.
-pub(super) struct RepairReconciler<'a> {
-    pub(super) ctx: &'a Context,
+pub(crate) struct RepairReconciler<'a> {
+    pub(crate) ctx: &'a Context,
     /// A cluster's pools are updated at each tick, because a watch can outlive them.
-    pub(super) desired: DesiredState,
-    pub(super) repairs: Repairs,
-    pub(super) reported: ReportOnce,
-    pub(super) is_continuous: bool,
+    pub(crate) desired: DesiredState,
+    pub(crate) repairs: Repairs,
+    pub(crate) reported: ReportOnce,
 }
 
 impl RepairReconciler<'_> {
@@ -33,7 +31,6 @@ impl RepairReconciler<'_> {
         let mut snapshot = Box::new(Box::pin(read_snapshot_with_nodes(ctx, desired)).await?);
         if desired.manager.is_some() {
             desired.spec.workers = snapshot.cluster.to_pool_specs();
-            repairs.load_policies(desired);
         }
 
         Box::pin(observe_and_plan(ctx, desired, &mut snapshot, repairs)).await?;
@@ -68,7 +65,7 @@ impl Reconciler for RepairReconciler<'_> {
     }
 
     fn plan(&mut self, snapshot: Box<Snapshot>) -> Result<Next<Infallible>, Error> {
-        if self.is_continuous || self.repairs.latest.is_pending() {
+        if self.desired.purpose.is_continuous() || self.repairs.latest.is_pending() {
             return Ok(Next::Wait);
         }
         match is_paused(&self.desired, &snapshot) {
@@ -83,7 +80,9 @@ impl Reconciler for RepairReconciler<'_> {
 
     /// Continuous repair runs unattended, so it retries after any error.
     fn is_transient(&self, error: &Error) -> bool {
-        self.is_continuous || is_transient(error) || self.repairs.must_outlast(error)
+        self.desired.purpose.is_continuous()
+            || is_transient(error)
+            || self.repairs.must_outlast(error)
     }
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
@@ -104,10 +103,9 @@ async fn resume_remediation_of_deleted_workers(tick: Tick<'_>) -> Result<(), Err
     };
     let workers = &tick.snapshot.cluster.workers;
     for worker in workers.iter().filter(|it| it.is_stranded) {
-        let machine = tick.ctx.maas.machine(&worker.system_id).get().await?;
-        let attempt = read_incident(&machine).attempt;
-        if attempt.is_some_and(|it| it.trigger != Trigger::Service)
-            || !is_restart_or_test_running(&machine.workload_annotations)
+        let machine = read_member(tick.ctx, &worker.system_id).await?;
+        let attempt = machine.incident.attempt.as_ref();
+        if attempt.is_some_and(|it| it.trigger != Trigger::Service) || !machine.is_being_serviced()
         {
             manager
                 .set_remediation_pause(&tick.snapshot.name, &worker.system_id, None)
@@ -138,7 +136,6 @@ pub(crate) async fn end_own_steps(
         desired: desired.clone(),
         repairs,
         reported: ReportOnce::default(),
-        is_continuous: false,
     };
     if let Err(error) = Box::pin(reconcile(&mut reconciler, &ctx.clock, &ctx.watch, report)).await {
         report.report_poll_failure(&error);

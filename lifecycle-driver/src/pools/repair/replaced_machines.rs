@@ -9,17 +9,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use lifecycle_core::Millis;
 use lifecycle_core::repair::Retirement;
 use maas_client::{
-    CreateResourcePool, Event, EventFilter, Machine, MachineFilter, MachineUpdate, NodeStatus,
+    CreateResourcePool, Event, EventFilter, MachineFilter, MachineUpdate, NodeStatus,
 };
 use sdk_transport::{Error, ErrorKind};
 
 use crate::inventory::events::{ALLOCATION_EVENT, DEPLOYMENT_EVENT, list_machine_events};
 use crate::pools::context::Context;
 use crate::pools::snapshot::{Retiring, Snapshot};
-use crate::pools::store::RELEASE_EVENTS;
-use crate::pools::store::annotations::{BROKEN, RETIRING, annotated_pool, parse_event_comment};
+use crate::pools::store::annotations::{BROKEN, RETIRING, parse_event_comment};
+use crate::pools::store::member::Member;
+use crate::pools::store::{RELEASE_EVENTS, list_members, read_member};
 use crate::problem::{ignore_error_kinds, none_if_not_found};
-use crate::status::repairs::{QUARANTINE_PREFIX, repair_incident};
+use crate::status::repairs::QUARANTINE_PREFIX;
 
 /// The type of the event that ends a retirement. MAAS logs "User marking node broken" even if that request fails.
 const FIXED_EVENT: &str = "User marking node fixed";
@@ -43,12 +44,17 @@ impl Intent {
         ]
     }
 
-    pub(crate) fn from_annotations(machine: &Machine, document: &str) -> Self {
-        let annotation = |key| machine.workload_annotations.get(key).cloned();
+    pub(crate) fn from_annotations(machine: &Member, document: &str) -> Self {
         Self {
             document: document.to_owned(),
-            pool: annotation(RETIRING).unwrap_or_else(|| annotated_pool(machine)),
-            reason: annotation(BROKEN).unwrap_or_else(|| "replaced by a repair".to_owned()),
+            pool: machine
+                .retiring_from
+                .clone()
+                .unwrap_or_else(|| machine.pool_name().to_owned()),
+            reason: machine
+                .broken_reason
+                .clone()
+                .unwrap_or_else(|| "replaced by a repair".to_owned()),
         }
     }
 
@@ -74,7 +80,7 @@ pub(crate) struct Retirements {
 
 impl Retirements {
     /// Moves all retiring machines to [`Snapshot::retiring`], so that no pool allocates them.
-    pub(super) async fn observe(
+    pub(crate) async fn observe(
         &mut self,
         ctx: &Context,
         snapshot: &mut Snapshot,
@@ -91,7 +97,7 @@ impl Retirements {
         }
         let retiring = snapshot.retiring.values().map(|it| &it.machine);
         for machine in snapshot.member_machines().chain(retiring) {
-            if machine.workload_annotations.contains_key(BROKEN) {
+            if machine.broken_reason.is_some() {
                 let intent = Intent::from_annotations(machine, &snapshot.name);
                 self.tracked.insert(machine.system_id.clone(), intent);
             } else if !is_quarantined(machine)
@@ -103,7 +109,7 @@ impl Retirements {
         for (id, intent) in self.tracked.clone() {
             let found = match snapshot.member(&id) {
                 // The provider has allocated the machine again, because its pool names no resource pool.
-                Some((machine, _)) if is_managed && repair_incident(machine).attempt.is_none() => {
+                Some((machine, _)) if is_managed && machine.repair.attempt.is_none() => {
                     Some((machine.clone(), Retirement::TakenByOther))
                 }
                 None if !snapshot.retiring.contains_key(&id) => {
@@ -112,7 +118,7 @@ impl Retirements {
                 _ => continue,
             };
             let has_work =
-                |(it, stage): &(Machine, _)| *stage != Retirement::Finished || is_quarantined(it);
+                |(it, stage): &(Member, _)| *stage != Retirement::Finished || is_quarantined(it);
             let Some((machine, stage)) = found.filter(has_work) else {
                 self.untrack_machine(&id);
                 continue;
@@ -149,11 +155,11 @@ impl Retirements {
         Ok(is_free)
     }
 
-    pub(super) fn track_machine(&mut self, system_id: &str, intent: Intent) {
+    pub(crate) fn track_machine(&mut self, system_id: &str, intent: Intent) {
         self.tracked.insert(system_id.to_owned(), intent);
     }
 
-    pub(super) fn untrack_machine(&mut self, system_id: &str) {
+    pub(crate) fn untrack_machine(&mut self, system_id: &str) {
         self.tracked.remove(system_id);
     }
 }
@@ -184,8 +190,8 @@ async fn list_machines_to_mark_broken(
 async fn read_mark_broken_progress(
     ctx: &Context,
     system_id: &str,
-) -> Result<Option<(Machine, Retirement)>, Error> {
-    let Some(machine) = none_if_not_found(ctx.maas.machine(system_id).get().await)? else {
+) -> Result<Option<(Member, Retirement)>, Error> {
+    let Some(machine) = none_if_not_found(read_member(ctx, system_id).await)? else {
         return Ok(None);
     };
     if machine.status == NodeStatus::Broken {
@@ -207,8 +213,7 @@ async fn read_mark_broken_progress(
             .is_none_or(|at| ctx.now_ms() - at.as_millisecond() < DAY_MS)
     };
     let is_fixed = later.iter().any(|event| event.kind == FIXED_EVENT);
-    let is_replaced =
-        is_quarantined(&machine) || machine.workload_annotations.contains_key(RETIRING);
+    let is_replaced = is_quarantined(&machine) || machine.retiring_from.is_some();
     let stage = match machine.status {
         _ if is_fixed || allocation.is_some_and(|event| !is_recent(event)) => Retirement::Finished,
         _ if allocation.is_some() => Retirement::TakenByOther,
@@ -221,11 +226,11 @@ async fn read_mark_broken_progress(
     Ok(Some((machine, stage)))
 }
 
-fn resource_pool_name(machine: &Machine) -> &str {
+fn resource_pool_name(machine: &Member) -> &str {
     machine.pool.as_ref().map_or("default", |pool| &pool.name)
 }
 
-fn is_quarantined(machine: &Machine) -> bool {
+fn is_quarantined(machine: &Member) -> bool {
     resource_pool_name(machine).starts_with(QUARANTINE_PREFIX)
 }
 
@@ -239,14 +244,14 @@ async fn list_quarantined_machines(
     if pools.is_empty() {
         return Ok(BTreeMap::new());
     }
-    let machines = ctx.list_machines(&MachineFilter::new().pool(pools)).await?;
+    let machines = list_members(ctx, &MachineFilter::new().pool(pools)).await?;
     Ok(machines
         .iter()
         .map(|it| (it.system_id.clone(), Intent::from_annotations(it, cluster)))
         .collect())
 }
 
-pub(super) async fn move_into_quarantine(ctx: &Context, machine: &Machine) -> Result<(), Error> {
+pub(crate) async fn move_into_quarantine(ctx: &Context, machine: &Member) -> Result<(), Error> {
     if is_quarantined(machine) {
         return Ok(());
     }
@@ -259,7 +264,7 @@ pub(super) async fn move_into_quarantine(ctx: &Context, machine: &Machine) -> Re
     Ok(())
 }
 
-pub(super) async fn move_out_of_quarantine(ctx: &Context, machine: &Machine) -> Result<(), Error> {
+pub(crate) async fn move_out_of_quarantine(ctx: &Context, machine: &Member) -> Result<(), Error> {
     let (pools, quarantine) = (ctx.maas.resource_pools(), resource_pool_name(machine));
     if let Some(original) = quarantine.strip_prefix(QUARANTINE_PREFIX) {
         let update = MachineUpdate::new().pool(original);

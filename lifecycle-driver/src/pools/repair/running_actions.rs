@@ -26,7 +26,7 @@ type FinishedAction = (Box<ActionTarget>, Result<Outcome, Error>);
 
 /// The running actions of one operation, and the last action of each machine.
 #[derive(Default)]
-pub(super) struct Actions {
+pub(crate) struct Actions {
     running: FuturesUnordered<BoxFuture<'static, FinishedAction>>,
     last: BTreeMap<String, (ActionReport, ActionMemory)>,
     has_started: bool,
@@ -36,14 +36,14 @@ pub(super) struct Actions {
 }
 
 impl Actions {
-    pub(super) fn last_action_result(&self, system_id: &str) -> Option<ActionReport> {
+    pub(crate) fn last_action_result(&self, system_id: &str) -> Option<ActionReport> {
         self.last.get(system_id).map(|(report, _)| report.clone())
     }
 
     /// Forgets what earlier actions have done to a machine, unless `controller` is still in the middle of that step.
     ///
     /// An expired lease does not end a step: a hook that blocks the operation must not run again and again.
-    pub(super) fn forget_finished_step(&mut self, machine: &repair::Machine, controller: &str) {
+    pub(crate) fn forget_finished_step(&mut self, machine: &repair::Machine, controller: &str) {
         let attempt = machine.incident.attempt.as_ref();
         if attempt.is_none_or(|it| it.holder != controller || it.phase == Phase::Claimed)
             && let Some((_, memory)) = self.last.get_mut(&machine.system_id)
@@ -53,19 +53,19 @@ impl Actions {
     }
 
     /// Returns the pods that a machine had when this controller cordoned it for its current step.
-    pub(super) fn initial_pods(&self, system_id: &str) -> Option<InitialPods> {
+    pub(crate) fn initial_pods(&self, system_id: &str) -> Option<InitialPods> {
         self.last.get(system_id)?.1.initial_pods.clone()
     }
 
-    pub(super) fn take_error(&mut self, system_id: &str) -> Option<Error> {
+    pub(crate) fn take_error(&mut self, system_id: &str) -> Option<Error> {
         self.last.get_mut(system_id)?.1.error.take()
     }
 
-    pub(super) fn take_action_finished_flag(&mut self) -> bool {
+    pub(crate) fn take_action_finished_flag(&mut self) -> bool {
         std::mem::take(&mut self.has_new_outcome)
     }
 
-    pub(super) fn start(
+    pub(crate) fn start(
         &mut self,
         mut target: Box<ActionTarget>,
         action: Action,
@@ -92,7 +92,7 @@ impl Actions {
         }));
     }
 
-    pub(super) async fn wait_briefly_for_completion(&mut self) -> Result<(), Error> {
+    pub(crate) async fn wait_briefly_for_completion(&mut self) -> Result<(), Error> {
         if std::mem::take(&mut self.has_started) {
             let deadline = tokio::time::Instant::now() + FOREGROUND_TIME;
             while let Ok(Some(finished)) =
@@ -105,7 +105,7 @@ impl Actions {
     }
 
     /// Runs the actions until `sleep` completes or an action finishes. Returns whether `sleep` has completed.
-    pub(super) async fn run_actions_during_sleep(
+    pub(crate) async fn run_actions_during_sleep(
         &mut self,
         sleep: impl Future<Output = ()>,
     ) -> bool {

@@ -6,13 +6,12 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
+use lifecycle_core::Millis;
 use lifecycle_core::repair::{self, Blocker, Incident, Membership, Policy};
-use lifecycle_core::spec::Repair;
-use lifecycle_core::{Millis, Owner, World};
 use sdk_transport::{Clock, Error};
 
 use super::observation::{MemberObserver, pool_policy, refresh_power_states};
-use super::options::{RepairOptions, ServiceSettings};
+use super::options::ServiceSettings;
 use super::plan::{MachinePlan, RepairInputs, RepairPlan};
 use super::replaced_machines::Retirements;
 use super::running_actions::Actions;
@@ -21,7 +20,6 @@ use crate::pools::desired_state::DesiredState;
 use crate::pools::pause::is_paused;
 use crate::pools::readiness::run_ready_checks_and_refresh;
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::annotations::REMOVED;
 use crate::pools::store::lease::{ActiveController, ControllerId};
 use crate::status::count;
 
@@ -31,76 +29,42 @@ const MIN_POLL_INTERVAL_MS: Millis = 1000;
 
 /// The results of an operation's repairs so far, by hostname.
 #[derive(Default)]
-pub(super) struct Progress {
-    pub(super) recovered: BTreeSet<String>,
-    pub(super) replaced: BTreeSet<String>,
+pub(crate) struct Progress {
+    pub(crate) recovered: BTreeSet<String>,
+    pub(crate) replaced: BTreeSet<String>,
     /// The machines whose last step or whose request failed, with the reason.
-    pub(super) failed: BTreeMap<String, String>,
+    pub(crate) failed: BTreeMap<String, String>,
     /// The kind of the blocker that was last reported for each machine.
-    pub(super) blockers: BTreeMap<String, Discriminant<Blocker>>,
+    pub(crate) blockers: BTreeMap<String, Discriminant<Blocker>>,
     /// The machines that have been reported as stuck.
-    pub(super) stuck: BTreeSet<String>,
+    pub(crate) stuck: BTreeSet<String>,
 }
 
 #[derive(Default)]
 pub(crate) struct Repairs {
-    /// Whether the operation starts steps. Otherwise it only ends incidents and finishes interrupted work.
-    is_enabled: bool,
-    is_repair_only: bool,
     /// Whether the operation has failed, and only returns the machines of its own steps to service.
-    pub(super) is_stopping: bool,
-    /// The policy for pools that have none in their document.
-    allowed: Option<Repair>,
-    /// The policies of the pools that allow repairs.
-    pub(crate) policies: BTreeMap<String, Repair>,
+    pub(crate) is_stopping: bool,
+
     /// Open requests by hostname, each with its time and the installation that it concerns, once observed.
-    pub(super) requests: BTreeMap<String, Option<(Millis, Option<i64>)>>,
+    pub(crate) requests: BTreeMap<String, Option<(Millis, Option<i64>)>>,
     controller: Option<ActiveController>,
     /// Present if the operation is a rolling restart.
-    pub(super) service: Option<Arc<ServiceSettings>>,
+    pub(crate) service: Option<Arc<ServiceSettings>>,
     /// The system IDs of the machines whose turn in that rolling restart has come.
     service_requests: BTreeSet<String>,
     pub(crate) latest: RepairPlan,
-    pub(super) actions: Actions,
+    pub(crate) actions: Actions,
     pub(crate) retirements: Retirements,
-    pub(super) progress: Progress,
+    pub(crate) progress: Progress,
 }
 
 impl Repairs {
-    pub(crate) fn enabled() -> Self {
+    /// Creates the state of a repair of these machines, in addition to the unhealthy ones.
+    pub(crate) fn with_requests(hostnames: &[String]) -> Self {
         Self {
-            is_enabled: true,
+            requests: hostnames.iter().map(|name| (name.clone(), None)).collect(),
             ..Self::default()
         }
-    }
-
-    pub(crate) fn clone_settings(&self) -> Self {
-        Self {
-            is_repair_only: self.is_repair_only,
-            allowed: self.allowed.clone(),
-            ..Self::enabled()
-        }
-    }
-
-    pub(super) fn from_options(options: &RepairOptions) -> Self {
-        let hostnames = options.machines.iter();
-        Self {
-            allowed: options.allowed.clone(),
-            requests: hostnames.map(|name| (name.clone(), None)).collect(),
-            is_repair_only: true,
-            ..Self::enabled()
-        }
-    }
-
-    /// A policy in the document overrides the policy in the options.
-    pub(crate) fn load_policies(&mut self, desired: &DesiredState) {
-        let pools = desired.spec.pools().filter(|_| self.is_enabled);
-        let policies = pools.filter_map(|pool| {
-            let template = desired.templates.get(&pool.id);
-            let own = template.and_then(|it| it.repair.as_ref());
-            Some((pool.id.clone(), own.or(self.allowed.as_ref())?.clone()))
-        });
-        self.policies = policies.collect();
     }
 
     pub(crate) fn for_service(settings: ServiceSettings) -> Self {
@@ -190,7 +154,7 @@ impl Repairs {
                     is_managed: desired.manager.is_some(),
                     ..Policy::default()
                 },
-                None => pool_policy(desired, pool, self.policies.get(pool).cloned()),
+                None => pool_policy(desired, pool, desired.repair_policy(pool).cloned()),
             },
             ..repair::Pool::default()
         };
@@ -273,7 +237,7 @@ impl Repairs {
                 let pool = owner.and_then(|it| it.pool.as_ref()).unwrap_or(scope);
                 let is_retiring = matches!(machine.membership, Membership::Retiring(_));
                 let is_in_scope =
-                    self.is_pool_in_scope(Some(pool)) || machine.incident != Incident::default();
+                    desired.is_pool_in_scope(Some(pool)) || machine.incident != Incident::default();
                 let is_handled = match self.is_stopping {
                     true => self.holds_step(&machine.incident),
                     false => {
@@ -300,45 +264,11 @@ impl Repairs {
     }
 
     /// Whether this operation has taken the machine out of service for a step that brings it back.
-    pub(super) fn holds_step(&self, incident: &Incident) -> bool {
+    pub(crate) fn holds_step(&self, incident: &Incident) -> bool {
         let own = self.controller.as_ref().map(|it| it.id.to_string());
         incident.attempt.as_ref().is_some_and(|it| {
             Some(&it.holder) == own.as_ref() && it.phase != repair::Phase::Leaving
         })
-    }
-
-    pub(crate) fn has_policy_for(&self, pool: &str) -> bool {
-        self.policies.contains_key(pool)
-    }
-
-    /// Whether repairs also handle powered-off machines, which the engine would otherwise power on or replace.
-    pub(crate) fn handles_powered_off_machines(&self, pool: &str) -> bool {
-        let powers_on = |it: &Repair| it.restart_after_s.or(it.power_cycle_after_s).is_some();
-        self.policies
-            .get(pool)
-            .is_some_and(|policy| self.is_repair_only || powers_on(policy))
-    }
-
-    /// Whether the operation covers a pool. A repair-only operation skips pools that allow no repairs. A machine
-    /// without a pool may be a replacement that an interrupted repair allocated.
-    pub(crate) fn is_pool_in_scope(&self, pool: Option<&String>) -> bool {
-        !self.is_repair_only
-            || pool.map_or(!self.policies.is_empty(), |pool| self.has_policy_for(pool))
-    }
-
-    pub(crate) fn hide_out_of_scope_pools(&self, world: &mut World) {
-        for spec in &mut world.desired.clusters {
-            spec.workers
-                .retain(|pool| self.is_pool_in_scope(Some(&pool.id)));
-        }
-        let (nodes, machines) = (&mut world.observed.nodes, &mut world.observed.machines);
-        nodes.retain(|node| self.is_pool_in_scope(Some(&node.pool)));
-        let is_shown = |owner: &Owner| self.is_pool_in_scope(owner.pool.as_ref());
-        machines.retain(|machine| machine.owner.as_ref().is_none_or(is_shown));
-    }
-
-    pub(crate) const fn is_repair_only(&self) -> bool {
-        self.is_repair_only
     }
 
     pub(crate) async fn wait_briefly_for_actions(&mut self) -> Result<(), Error> {
@@ -393,16 +323,12 @@ pub(crate) async fn observe_and_plan(
 }
 
 /// Returns how many machines the pools with a repair policy lack. A repair allocates them.
-pub(crate) fn count_missing_machines(
-    desired: &DesiredState,
-    snapshot: &Snapshot,
-    repairs: &Repairs,
-) -> u32 {
+pub(crate) fn count_missing_machines(desired: &DesiredState, snapshot: &Snapshot) -> u32 {
     let pools = desired.spec.pools();
-    let repaired_pools = pools.filter(|pool| repairs.has_policy_for(&pool.id));
+    let repaired_pools = pools.filter(|pool| desired.has_policy_for(&pool.id));
     let missing = repaired_pools.map(|pool| {
         let members = snapshot.pool_members(&pool.id);
-        let staying = members.filter(|it| !it.workload_annotations.contains_key(REMOVED));
+        let staying = members.filter(|it| !it.removed.is_set());
         pool.size.saturating_sub(count(staying))
     });
     missing.sum()

@@ -3,16 +3,18 @@
 use std::time::Duration;
 
 use lifecycle_core::repair::Phase;
-use maas_client::{Machine, NodeStatus, PowerState};
+use maas_client::{NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, WaitOptions, message};
 
-use crate::pools::auto_ips;
+use crate::pools::auto_ips::reserve_unassigned_ips;
 use crate::pools::context::Context;
 use crate::pools::error_codes::{NOT_SERVICED, OTHER_PROGRAM};
 use crate::pools::guarded_requests::Guard;
 use crate::pools::repair::plan::MachinePlan;
 use crate::pools::snapshot::Snapshot;
 use crate::pools::store::lease::ControllerId;
+use crate::pools::store::member::Member;
+use crate::pools::store::read_member;
 use crate::problem::ignore_error_kinds;
 use crate::reconcile::Reporter;
 
@@ -20,7 +22,7 @@ use crate::reconcile::Reporter;
 const TEST_SYSTEM_OFF: Duration = Duration::from_secs(300);
 
 /// Whether a step has failed because of the result of its own tests.
-pub(super) fn has_failed_tests(plan: &MachinePlan) -> bool {
+pub(crate) fn has_failed_tests(plan: &MachinePlan) -> bool {
     let input = &plan.input;
     let has_run_tests = input
         .incident
@@ -35,7 +37,7 @@ pub(super) fn has_failed_tests(plan: &MachinePlan) -> bool {
 
 /// Returns the error with the last output of the failed tests. Then makes the machine Deployed again, so that it keeps
 /// its automatic addresses when it powers off.
-pub(super) async fn handle_failed_tests(ctx: &Context, machine: &Machine) -> Option<Error> {
+pub(crate) async fn handle_failed_tests(ctx: &Context, machine: &Member) -> Option<Error> {
     if machine.status != NodeStatus::FailedTesting {
         return None;
     }
@@ -44,7 +46,7 @@ pub(super) async fn handle_failed_tests(ctx: &Context, machine: &Machine) -> Opt
         .machine(&machine.system_id)
         .wait_tested(&WaitOptions::new())
         .await;
-    if auto_ips::has_ip_annotation(machine) {
+    if !machine.auto_addresses.is_empty() {
         // If this fails, `reserve_released_ips` protects the addresses.
         drop(Guard::new(ctx).override_failed_testing(machine).await);
     }
@@ -63,13 +65,13 @@ pub(super) async fn handle_failed_tests(ctx: &Context, machine: &Machine) -> Opt
 }
 
 /// Prevents MAAS from assigning the automatic addresses of a machine that failed its tests to another machine.
-pub(super) async fn reserve_released_ips(
+pub(crate) async fn reserve_released_ips(
     ctx: &Context,
     system_id: &str,
     report: &Reporter,
 ) -> Result<(), Error> {
     let handle = ctx.maas.machine(system_id);
-    if !auto_ips::has_ip_annotation(&handle.get().await?) {
+    if read_member(ctx, system_id).await?.auto_addresses.is_empty() {
         return Ok(());
     }
     let off = handle
@@ -79,11 +81,11 @@ pub(super) async fn reserve_released_ips(
         )
         .await;
     ignore_error_kinds(&[ErrorKind::Timeout], off)?;
-    auto_ips::reserve_unassigned_ips(ctx, &handle.get().await?, report).await
+    reserve_unassigned_ips(ctx, &read_member(ctx, system_id).await?, report).await
 }
 
 /// The error for a step that has failed or cannot continue, although no request has failed.
-pub(super) fn step_error(hostname: &str, reason: &str) -> Error {
+pub(crate) fn step_error(hostname: &str, reason: &str) -> Error {
     Error::new(
         ErrorKind::FailedState,
         format!("cannot return {hostname} to service"),
@@ -94,7 +96,7 @@ pub(super) fn step_error(hostname: &str, reason: &str) -> Error {
 }
 
 /// The error for a machine that left its pool during its step. It includes the cluster's remediation limit.
-pub(super) fn replaced_error(snapshot: &Snapshot, hostname: &str, is_managed: bool) -> Error {
+pub(crate) fn replaced_error(snapshot: &Snapshot, hostname: &str, is_managed: bool) -> Error {
     let name = &snapshot.name;
     let message = match is_managed {
         true => format!("cluster \"{name}\" replaced {hostname} while it was out of service"),
@@ -111,7 +113,7 @@ pub(super) fn replaced_error(snapshot: &Snapshot, hostname: &str, is_managed: bo
     }
 }
 
-pub(super) fn other_process_error(hostname: &str, holder: &str) -> Error {
+pub(crate) fn other_process_error(hostname: &str, holder: &str) -> Error {
     let process = ControllerId::parse(holder).map_or_else(|| holder.to_owned(), |it| it.instance);
     Error::refused(
         OTHER_PROGRAM,
@@ -124,7 +126,7 @@ pub(super) fn other_process_error(hostname: &str, holder: &str) -> Error {
     ])
 }
 
-pub(super) fn waited_too_long_error(hostname: &str, reason: &str) -> Error {
+pub(crate) fn waited_too_long_error(hostname: &str, reason: &str) -> Error {
     let hint = message![
         "fix the cause, or put the unhealthy machine into maintenance and raise ",
         Suggestion::Option("max_parallel"),
@@ -139,7 +141,7 @@ pub(super) fn waited_too_long_error(hostname: &str, reason: &str) -> Error {
     .with_hint(hint)
 }
 
-pub(super) fn timeout_error(name: &str, out_of_service: &[&str]) -> Error {
+pub(crate) fn timeout_error(name: &str, out_of_service: &[&str]) -> Error {
     let message = format!("timed out before all machines of \"{name}\" were restarted or tested");
     let hostnames = match out_of_service {
         [] => "none".to_owned(),
@@ -151,7 +153,7 @@ pub(super) fn timeout_error(name: &str, out_of_service: &[&str]) -> Error {
 }
 
 /// The error of a call whose machines all became unavailable before their turn.
-pub(super) fn all_skipped_error(name: &str, skipped: &[String]) -> Error {
+pub(crate) fn all_skipped_error(name: &str, skipped: &[String]) -> Error {
     Error::refused(
         NOT_SERVICED,
         format!("no machine of \"{name}\" was serviced"),

@@ -4,8 +4,8 @@
 //! interrupted call therefore resumes it.
 
 mod failures;
-pub(super) mod options;
-pub(super) mod preflight;
+pub(crate) mod options;
+pub(crate) mod preflight;
 mod run;
 mod skip_reasons;
 
@@ -20,13 +20,13 @@ use super::context::Context;
 use super::desired_state::DesiredState;
 use super::observe::read_snapshot_with_nodes;
 use super::repair::resume_hint;
-use super::store::service_annotation::{JobProgress, JobSpec, Phase, SERVICE};
+use super::store::service_annotation::{JobSpec, Phase, SERVICE};
 use crate::WatchOptions;
 use crate::plan::saved_plan::plan_changed_error;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, poll_until, without_timeout};
 
-pub(super) async fn run_restarts_or_tests(
+pub(crate) async fn run_restarts_or_tests(
     ctx: &Context,
     desired: &DesiredState,
     options: &ServiceOptions,
@@ -104,7 +104,7 @@ async fn clear_finished_jobs(
     };
     let snapshot = poll_until(&ctx.clock, &without_timeout(&ctx.watch), report, read).await?;
     for machine in snapshot.member_machines().filter(|it| !it.locked) {
-        let record = JobProgress::parse(&machine.workload_annotations);
+        let record = machine.job.as_ref();
         // Another controller may have started on the machine again.
         let is_finished =
             record.is_some_and(|it| it.phase == Phase::Done && it.job.is_same_as(job));

@@ -38,11 +38,11 @@ pub struct ServiceOptions {
 }
 
 impl ServiceOptions {
-    pub(super) fn parallelism(&self) -> usize {
+    pub(crate) fn parallelism(&self) -> usize {
         self.max_parallel.unwrap_or(1).max(1) as usize
     }
 
-    pub(super) fn to_settings(&self, job: &JobSpec) -> ServiceSettings {
+    pub(crate) fn to_settings(&self, job: &JobSpec) -> ServiceSettings {
         let parameters = self.parameters.iter().flat_map(|(script, values)| {
             values
                 .iter()
@@ -56,7 +56,7 @@ impl ServiceOptions {
         }
     }
 
-    pub(super) fn selects_pool(&self, owner: &Owner) -> bool {
+    pub(crate) fn selects_pool(&self, owner: &Owner) -> bool {
         let pool = owner.pool.as_ref();
         self.pools.is_empty() || pool.is_some_and(|pool| self.pools.contains(pool))
     }

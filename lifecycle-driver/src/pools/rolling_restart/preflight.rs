@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use lifecycle_core::ms_of;
 use lifecycle_core::repair::{Blocker, Membership};
 use lifecycle_core::spec::{PoolsDocument, fingerprint};
-use maas_client::{Machine, NodeStatus, Script, ScriptResult, ScriptSet};
+use maas_client::{NodeStatus, Script, ScriptResult, ScriptSet};
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 
 use super::options::{ServiceOptions, ServicePreview};
@@ -29,13 +29,12 @@ use crate::pools::protection::obstacles::list_vm_host_ids;
 use crate::pools::repair::plan::RepairPlan;
 use crate::pools::repair::state::Repairs;
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::service_annotation::{
-    JobProgress, JobSpec, Phase, mask_parameters, secret_parameters,
-};
+use crate::pools::store::member::Member;
+use crate::pools::store::service_annotation::{JobSpec, Phase, mask_parameters, secret_parameters};
 use crate::pools::test_scripts::{list_test_scripts, unknown_test_error, unknown_test_names};
 use crate::pools::windows::{AwaitedWindow, schedule_of_rounds};
 use crate::problem::problems_to_error;
-use crate::{Problem, Purpose, SavedPlan};
+use crate::{Problem, Purpose as PlanPurpose, SavedPlan};
 
 const MAX_LISTED_NAMES: usize = 5;
 /// Estimated maximum time for a machine to drain, restart and become ready.
@@ -45,20 +44,20 @@ const DEFAULT_SCRIPT_S: u32 = 3600;
 
 pub(crate) struct ServicePlan {
     /// The job as annotations record it, with secrets masked.
-    pub(super) job: JobSpec,
+    pub(crate) job: JobSpec,
     pub(crate) preview: ServicePreview,
-    pub(super) pending: Vec<PendingJob>,
+    pub(crate) pending: Vec<PendingJob>,
     /// System IDs of machines that are being released but still have an earlier run's remediation hold.
-    pub(super) stranded: Vec<String>,
+    pub(crate) stranded: Vec<String>,
 }
 
-pub(super) struct PendingJob {
-    pub(super) system_id: String,
-    pub(super) hostname: String,
+pub(crate) struct PendingJob {
+    pub(crate) system_id: String,
+    pub(crate) hostname: String,
     /// The hostname and the pool, for progress lines.
-    pub(super) label: String,
+    pub(crate) label: String,
     /// Whether an earlier identical call has left the machine out of service.
-    pub(super) is_resumed: bool,
+    pub(crate) is_resumed: bool,
 }
 
 pub(crate) async fn plan_restarts_or_tests(
@@ -110,7 +109,9 @@ pub(crate) async fn plan_restarts_or_tests(
     };
     // Interrupted machines go first, because they are already out of service.
     members.sort_by_key(|(machine, owner)| {
-        let is_started = JobProgress::parse(&machine.workload_annotations)
+        let is_started = machine
+            .job
+            .as_ref()
             .is_some_and(|record| record.job.is_same_as(&job) && record.phase != Phase::Done);
         let pool = pool_index(&owner.pool);
         (!is_started, pool, machine.hostname.clone())
@@ -127,7 +128,7 @@ pub(crate) async fn plan_restarts_or_tests(
             warnings.push(skipped_machine_warning(machine, &reason));
             continue;
         }
-        let record = JobProgress::parse(&machine.workload_annotations);
+        let record = machine.job.as_ref();
         let own = record.filter(|record| record.job.is_same_as(&job));
         let phase = own.as_ref().map(|record| record.phase);
         if phase == Some(Phase::Done) {
@@ -218,13 +219,13 @@ pub(crate) async fn plan_restarts_or_tests(
         }));
     }
     let rounds = u32::try_from(rounds).unwrap_or(u32::MAX);
-    let is_planned = |machine: &Machine| pending.iter().any(|it| it.system_id == machine.system_id);
+    let is_planned = |machine: &Member| pending.iter().any(|it| it.system_id == machine.system_id);
     let masked = ServiceOptions {
         parameters: job.parameters.clone(),
         ..options.clone()
     };
     let digest = fingerprint(&masked);
-    let agreement = SavedPlan::new(Purpose::Service, name, ctx.endpoints(), digest);
+    let agreement = SavedPlan::new(PlanPurpose::Service, name, ctx.endpoints(), digest);
     let agreement = add_members_to_saved_plan(agreement, &snapshot, is_planned);
     let stranded = cluster.workers.iter().filter(|it| it.is_stranded);
     Ok(ServicePlan {
@@ -263,7 +264,7 @@ pub(crate) async fn check_repair_tests(
 
 async fn has_passed_tests_recently(
     ctx: &Context,
-    machine: &Machine,
+    machine: &Member,
     job: &JobSpec,
     scripts: &[Script],
     options: &ServiceOptions,
@@ -341,7 +342,7 @@ fn test_script_blockers(tests: &[String], scripts: &[Script]) -> Vec<Problem> {
 
 /// Returns the reason why servicing could lose the machine, or leave it unable to return to service.
 fn unsafe_to_restart_reason(
-    machine: &Machine,
+    machine: &Member,
     job: &JobSpec,
     resumes: bool,
     hosts: &BTreeSet<String>,
@@ -363,7 +364,7 @@ fn unsafe_to_restart_reason(
     })
 }
 
-fn unsafe_to_restart_problem(machine: &Machine, reason: &str) -> Problem {
+fn unsafe_to_restart_problem(machine: &Member, reason: &str) -> Problem {
     let message = format!("cannot restart or test {}: {reason}", machine.hostname);
     let hint = message![
         "skip the machine with ",
@@ -413,7 +414,7 @@ fn max_parallel_blocker(decisions: &RepairPlan, unavailable: &[String]) -> Optio
     Some(restart_blocked_error(message, hint).with_evidence("unavailable", unavailable))
 }
 
-fn skipped_machine_warning(machine: &Machine, reason: &str) -> Problem {
+fn skipped_machine_warning(machine: &Member, reason: &str) -> Problem {
     let name = &*machine.hostname;
     let warning = skip_or_delay_warning(format!("skipping {name}: {reason}"));
     warning.arg("machine", name).arg("reason", reason)

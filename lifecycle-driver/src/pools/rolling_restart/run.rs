@@ -11,7 +11,10 @@ use lifecycle_core::spec::ReadyCheck;
 use lifecycle_core::{Millis, duration_text, ms_of};
 use sdk_transport::{Clock, Error};
 
-use super::failures;
+use super::failures::{
+    handle_failed_tests, has_failed_tests, other_process_error, replaced_error,
+    reserve_released_ips, step_error, timeout_error, waited_too_long_error,
+};
 use super::options::ServiceOptions;
 use super::preflight::{PendingJob, ServicePlan};
 use super::skip_reasons::{describe_unavailable_machines, find_skip_reason};
@@ -28,7 +31,7 @@ use crate::pools::repair::outage::is_kubernetes_error;
 use crate::pools::repair::plan::MachinePlan;
 use crate::pools::repair::state::Repairs;
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::service_annotation::{self, JobProgress, JobSpec};
+use crate::pools::store::service_annotation::{self, JobSpec};
 use crate::pools::windows::AwaitedWindow;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::{count, machine_label};
@@ -52,7 +55,7 @@ enum Exit {
     Failed(Error),
 }
 
-pub(super) struct ServiceRun<'a> {
+pub(crate) struct ServiceRun<'a> {
     ctx: &'a Context,
     desired: &'a DesiredState,
     options: &'a ServiceOptions,
@@ -75,7 +78,7 @@ pub(super) struct ServiceRun<'a> {
 }
 
 impl<'a> ServiceRun<'a> {
-    pub(super) fn new(
+    pub(crate) fn new(
         ctx: &'a Context,
         desired: &'a DesiredState,
         options: &'a ServiceOptions,
@@ -102,13 +105,11 @@ impl<'a> ServiceRun<'a> {
     }
 
     /// Runs all jobs, and returns the hostnames of the machines that were skipped.
-    pub(super) async fn finish(mut self, watch: &WatchOptions) -> Result<Vec<String>, Error> {
+    pub(crate) async fn finish(mut self, watch: &WatchOptions) -> Result<Vec<String>, Error> {
         let Self { ctx, report, .. } = self;
         let outcome = Box::pin(reconcile(&mut self, &ctx.clock, watch, report)).await;
         for system_id in &self.failed_tests {
-            if let Err(error) =
-                Box::pin(failures::reserve_released_ips(ctx, system_id, report)).await
-            {
+            if let Err(error) = Box::pin(reserve_released_ips(ctx, system_id, report)).await {
                 report.warn(Problem::from_error(&error));
             }
         }
@@ -171,7 +172,7 @@ impl<'a> ServiceRun<'a> {
             ..
         } = &job.machine;
         let member = snapshot.member(system_id).map(|(machine, _)| machine);
-        let record = member.and_then(|it| JobProgress::parse(&it.workload_annotations));
+        let record = member.and_then(|it| it.job.as_ref());
         let phase = record
             .filter(|it| it.job.is_same_as(&self.spec))
             .map(|it| it.phase);
@@ -194,7 +195,7 @@ impl<'a> ServiceRun<'a> {
                 .repairs
                 .take_action_error(system_id)
                 .filter(|_| manager.is_none());
-            let replaced = || failures::replaced_error(snapshot, hostname, manager.is_some());
+            let replaced = || replaced_error(snapshot, hostname, manager.is_some());
             return Ok(Some(Exit::Failed(error.unwrap_or_else(replaced))));
         };
         job.has_step = phase.is_some();
@@ -275,16 +276,13 @@ impl<'a> ServiceRun<'a> {
                 job.other_renewals.insert(attempt.renewed_ms);
                 // One renewal may have been in flight when that process stopped.
                 if job.other_renewals.len() > 2 {
-                    return Some(Exit::Failed(failures::other_process_error(
-                        hostname,
-                        &attempt.holder,
-                    )));
+                    return Some(Exit::Failed(other_process_error(hostname, &attempt.holder)));
                 }
                 "waiting for another process's lease to expire".to_owned()
             }
             (_, Some(blocker)) if decision.closes_request => {
                 return Some(match job.has_step {
-                    true => Exit::Failed(failures::step_error(hostname, &blocker.to_string())),
+                    true => Exit::Failed(step_error(hostname, &blocker.to_string())),
                     false => Exit::Skipped(blocker.to_string()),
                 });
             }
@@ -293,9 +291,7 @@ impl<'a> ServiceRun<'a> {
                 let ready = self.desired.templates.get(&pool).map(|it| &it.ready);
                 let within_s = ready.unwrap_or(&ReadyCheck::default()).within_s;
                 if snapshot.at_ms - waiting_since_ms >= ms_of(within_s) {
-                    return Some(Exit::Failed(failures::waited_too_long_error(
-                        hostname, &reason,
-                    )));
+                    return Some(Exit::Failed(waited_too_long_error(hostname, &reason)));
                 }
                 self.jobs[index].waiting_since_ms = waiting_since_ms;
                 format!("waiting to start: {reason}")
@@ -314,14 +310,11 @@ impl<'a> ServiceRun<'a> {
     async fn step_error(&mut self, plan: &MachinePlan, reason: &str, snapshot: &Snapshot) -> Error {
         let id = &plan.input.system_id;
         let mut error = self.repairs.take_action_error(id);
-        if let Some(machine) = snapshot
-            .machine(id)
-            .filter(|_| failures::has_failed_tests(plan))
-        {
+        if let Some(machine) = snapshot.machine(id).filter(|_| has_failed_tests(plan)) {
             self.failed_tests.push(id.clone());
-            error = Box::pin(failures::handle_failed_tests(self.ctx, machine)).await;
+            error = Box::pin(handle_failed_tests(self.ctx, machine)).await;
         }
-        error.unwrap_or_else(|| failures::step_error(&plan.hostname, reason))
+        error.unwrap_or_else(|| step_error(&plan.hostname, reason))
     }
 
     /// Returns the pool whose deadline applies, and the reason for the wait. Returns `None` while a step of this call
@@ -468,7 +461,7 @@ impl Reconciler for ServiceRun<'_> {
         let jobs = self.jobs.iter().filter(|job| job.has_step);
         let resumed = self.queue.iter().filter(|it| it.is_resumed);
         let machines = jobs.map(|job| &job.machine).chain(resumed);
-        failures::timeout_error(
+        timeout_error(
             &self.desired.spec.id,
             &Vec::from_iter(machines.map(|it| &*it.hostname)),
         )

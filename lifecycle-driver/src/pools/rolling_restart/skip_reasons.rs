@@ -1,29 +1,30 @@
 //! Describes why a rolling restart skips a machine, or waits for it.
 
 use lifecycle_core::repair::{Availability, Membership};
-use maas_client::{Machine, NodeStatus, PowerState};
+use maas_client::{NodeStatus, PowerState};
 
 use crate::pools::repair::observation::machine_skip_reason;
 use crate::pools::repair::plan::RepairPlan;
 use crate::pools::snapshot::Snapshot;
-use crate::pools::store::service_annotation::{JobProgress, JobSpec, is_restart_or_test_running};
-use crate::status::repairs::repair_incident;
+use crate::pools::store::member::Member;
+use crate::pools::store::service_annotation::JobSpec;
 
 /// Returns the reason why a call with this job must not begin or resume a step on a member.
-pub(super) fn find_skip_reason(
+pub(crate) fn find_skip_reason(
     snapshot: &Snapshot,
-    machine: &Machine,
+    machine: &Member,
     job: &JobSpec,
 ) -> Option<String> {
-    let annotations = &machine.workload_annotations;
-    let is_resumed = is_restart_or_test_running(annotations)
-        && JobProgress::parse(annotations).is_some_and(|it| it.job.is_same_as(job));
-    let is_tagged = snapshot.tagged_for_maintenance.contains(&machine.system_id);
+    let is_resumed = machine.is_being_serviced()
+        && machine
+            .job
+            .as_ref()
+            .is_some_and(|it| it.job.is_same_as(job));
+    let is_tagged = machine.is_in_maintenance;
     if is_resumed && !machine.locked && !is_tagged {
         return machine_skip_reason(snapshot, machine);
     }
-    let reason =
-        describe_hold(snapshot, machine).or_else(|| machine_skip_reason(snapshot, machine));
+    let reason = describe_hold(machine).or_else(|| machine_skip_reason(snapshot, machine));
     reason.or_else(|| {
         let reason = match snapshot.pool_membership_state(machine) {
             _ if machine.status != NodeStatus::Deployed => return None,
@@ -40,16 +41,18 @@ pub(super) fn find_skip_reason(
 }
 
 /// Names the user's setting or the operation that has a member out of service.
-fn describe_hold(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
-    let annotations = &machine.workload_annotations;
+fn describe_hold(machine: &Member) -> Option<String> {
     Some(if machine.locked {
         "locked in MAAS".to_owned()
-    } else if snapshot.tagged_for_maintenance.contains(&machine.system_id) {
+    } else if machine.is_in_maintenance {
         "in maintenance".to_owned()
-    } else if repair_incident(machine).attempt.is_some() {
+    } else if machine.repair.attempt.is_some() {
         "under repair".to_owned()
-    } else if is_restart_or_test_running(annotations) {
-        let tests = JobProgress::parse(annotations).map(|record| record.job.tests.join(", "));
+    } else if machine.is_being_serviced() {
+        let tests = machine
+            .job
+            .as_ref()
+            .map(|record| record.job.tests.join(", "));
         match tests.as_deref() {
             None => "taken out of service by a newer version of palette-maas".to_owned(),
             Some("") => "out of service for another rolling restart".to_owned(),
@@ -61,7 +64,7 @@ fn describe_hold(snapshot: &Snapshot, machine: &Machine) -> Option<String> {
 }
 
 /// Lists the machines that count towards `max_parallel`, each with its reason.
-pub(super) fn describe_unavailable_machines(snapshot: &Snapshot, plan: &RepairPlan) -> Vec<String> {
+pub(crate) fn describe_unavailable_machines(snapshot: &Snapshot, plan: &RepairPlan) -> Vec<String> {
     let unavailable = plan.machines.iter().filter_map(|plan| {
         let machine = snapshot.member_or_replaced(&plan.input.system_id)?;
         let fallback = match plan.decision.availability {
@@ -70,7 +73,7 @@ pub(super) fn describe_unavailable_machines(snapshot: &Snapshot, plan: &RepairPl
             _ if plan.input.is_cordoned_by_user => "cordoned".to_owned(),
             _ => format!("MAAS status is {}", machine.status_name),
         };
-        let reason = describe_hold(snapshot, machine).unwrap_or(fallback);
+        let reason = describe_hold(machine).unwrap_or(fallback);
         Some(format!("{} ({reason})", machine.hostname))
     });
     unavailable.collect()

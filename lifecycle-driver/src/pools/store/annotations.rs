@@ -1,17 +1,16 @@
 //! The keys and formats of the workload annotations, tags and event comments that store the state of machine pools.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{Erase, Millis, Owner};
-use maas_client::Machine;
 
-use crate::pools::store::service_annotation::masked_job_annotation;
+use super::service_annotation::masked_job_annotation;
 use crate::status::created_resources::Holder;
 
 pub(crate) use crate::status::created_resources::NODE_ANNOTATION;
 pub(crate) use crate::status::repairs::{BROKEN, REPAIR, RETIRING};
 
-pub(crate) const PREFIX: &str = "palette-maas.";
+pub(super) const PREFIX: &str = "palette-maas.";
 /// The revision of the pool's template that was deployed.
 pub(crate) const REVISION: &str = "palette-maas.revision";
 /// The revision of a machine that does not match its pool. No pool has it, so the machine is outdated.
@@ -57,7 +56,7 @@ pub(crate) const BY: &str = "palette-maas.by";
 /// When that controller last renewed its lease.
 pub(crate) const RENEWED: &str = "palette-maas.renewed";
 /// The fingerprint of that controller's document.
-pub(super) const DOCUMENT: &str = "palette-maas.document";
+pub(crate) const DOCUMENT: &str = "palette-maas.document";
 /// The ID of the saved plan under which it was allocated.
 pub(crate) const SAVED_PLAN_ID: &str = "palette-maas.agreed";
 /// The bounds and size overrides of the pools, as JSON.
@@ -144,26 +143,12 @@ pub fn rename_annotations(
     renamed
 }
 
-/// Returns the reason why a machine with the annotation [`REMOVED`] leaves its pool.
-pub(crate) fn removal_reason(annotations: &BTreeMap<String, String>) -> String {
-    let reason = annotations.get(BROKEN).cloned();
-    reason.unwrap_or_else(|| "an operator has removed it".to_owned())
-}
-
 /// Returns the value of [`ERASE`]. An empty value removes the annotation.
 pub(crate) const fn erase_annotation(erase: Erase) -> &'static str {
     match erase {
         Erase::None => "",
         Erase::Quick => "quick",
         Erase::Secure => "secure",
-    }
-}
-
-pub(crate) fn annotated_erase(machine: &Machine) -> Erase {
-    match machine.workload_annotations.get(ERASE).map(|it| &**it) {
-        Some("quick") => Erase::Quick,
-        Some("secure") => Erase::Secure,
-        _ => Erase::None,
     }
 }
 
@@ -187,22 +172,6 @@ pub(crate) fn pool_tag(name: &str, pool: &str) -> String {
 /// Returns the tag that finds adopted members, which lack the agent name. The tag never proves membership.
 pub(crate) fn adoption_tag(name: &str) -> String {
     format!("palette-maas-adopted_{name}")
-}
-
-/// Returns the name of the document that has disowned a machine, unless the machine has joined a pool since.
-pub(crate) fn disowned_by(machine: &Machine) -> Option<&str> {
-    let annotations = &machine.workload_annotations;
-    annotations
-        .get(DISOWNED)
-        .filter(|_| !annotations.contains_key(NODE_ANNOTATION))?
-        .split('/')
-        .next()
-}
-
-/// Returns the pool in a machine's annotations, or an empty string.
-pub(crate) fn annotated_pool(machine: &Machine) -> String {
-    let owner = parse_owner(&machine.workload_annotations);
-    owner.and_then(|owner| owner.pool).unwrap_or_default()
 }
 
 /// Returns the tag that records a pause.
@@ -260,4 +229,19 @@ pub fn snapshot_annotations(annotations: &BTreeMap<String, String>) -> BTreeMap<
     let service = masked_job_annotation(annotations);
     allowed.extend(service.map(|(key, value)| (key.to_owned(), value)));
     allowed
+}
+
+pub(super) fn parse_addresses(
+    annotations: &BTreeMap<String, String>,
+    key: &str,
+) -> BTreeSet<String> {
+    let addresses = annotations
+        .get(key)
+        .into_iter()
+        .flat_map(|it| it.split_whitespace());
+    addresses.map(str::to_owned).collect()
+}
+
+pub(crate) fn memory_annotation(at_ms: Millis, json: &str) -> (&'static str, String) {
+    (MEMORY, format!("{at_ms} {json}"))
 }

@@ -4,17 +4,20 @@
 //! Earlier releases rely on that division, and can run beside this one.
 
 use lifecycle_core::repair::{Attempt, Ending, Incident, Phase, Shutdown, Step, Trigger};
-use maas_client::{Machine, NodeStatus};
 
-use super::service_annotation::{self as service, JobProgress, JobSpec, SERVICE};
-use crate::status::repairs::{REPAIR, repair_incident};
+use super::service_annotation::{self as service, JobProgress, JobSpec};
+use crate::status::repairs::REPAIR;
 
 /// Returns the stored incident, including the step of a rolling restart.
-pub(crate) fn read_incident(machine: &Machine) -> Incident {
-    let mut incident = repair_incident(machine);
-    let Some(record) = JobProgress::parse(&machine.workload_annotations) else {
+pub(super) fn merge_incident(
+    mut incident: Incident,
+    record: Option<JobProgress>,
+    installation: Option<i64>,
+) -> Incident {
+    let Some(record) = record else {
         return incident;
     };
+
     if let Some(step) = record.job.repair {
         // Earlier releases recorded a repair step in the service annotation.
         if record.phase != service::Phase::Done {
@@ -36,8 +39,8 @@ pub(crate) fn read_incident(machine: &Machine) -> Incident {
         incident.attempt = Some(attempt);
     } else if record.phase != service::Phase::Done && incident.attempt.is_none() {
         incident.attempt = Some(to_attempt(&record, record.job.step(), Trigger::Service));
-        let current = machine.current_installation_result_id;
-        incident.installation = incident.installation.or(current);
+
+        incident.installation = incident.installation.or(installation);
     }
     incident
 }
@@ -101,23 +104,4 @@ pub(crate) fn to_repair_annotation(incident: &Incident) -> (&'static str, String
     let text = serde_json::to_string(&incident).ok();
     let text = text.filter(|_| incident != Incident::default());
     (REPAIR, text.unwrap_or_default())
-}
-
-pub(crate) fn has_old_format_repair_annotation(machine: &Machine) -> bool {
-    JobProgress::parse(&machine.workload_annotations).is_some_and(|it| it.job.repair.is_some())
-}
-
-/// Whether the service annotation cannot be read. A newer release may have the machine out of service then.
-pub(crate) fn has_unreadable_service_annotation(machine: &Machine) -> bool {
-    let annotations = &machine.workload_annotations;
-    annotations.contains_key(SERVICE) && JobProgress::parse(annotations).is_none()
-}
-
-/// Whether the machine is in the status Failed testing after a repair's test step, and no further step is running.
-pub(crate) fn has_failed_repair_tests(machine: &Machine) -> bool {
-    if machine.status != NodeStatus::FailedTesting {
-        return false;
-    }
-    let incident = read_incident(machine);
-    incident.has_failed_tests && incident.attempt.is_none()
 }

@@ -8,18 +8,16 @@ use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use jiff::Timestamp;
 use lifecycle_core::{Action, Millis, Owner, Verb};
-use maas_client::Machine;
 use sdk_transport::Error;
 
-use super::annotations::{
-    BY, CREATED, DOCUMENT, LEAVING, RENEWED, REVISION, annotated_pool, parse_event_comment,
-    parse_timestamp,
-};
+use super::annotations::{BY, DOCUMENT, parse_event_comment};
+use super::member::Member;
 use super::{RELEASE_EVENTS, last_event_by_current_user};
 use crate::pools::context::Context;
 use crate::pools::desired_state::DesiredState;
 use crate::pools::error_codes::{OTHER_DOCUMENT, OTHER_PROGRAM};
 use crate::pools::observe::Hosts;
+use crate::pools::revision::effective_revision;
 use crate::pools::snapshot::Snapshot;
 use crate::reconcile::Reporter;
 use crate::{Problem, simulated_host};
@@ -119,14 +117,16 @@ pub(crate) fn is_lease_alive(holder: &str, renewed_ms: Millis, now_ms: Millis) -
 
 /// Returns the other controller that holds this machine's lease, and alone may release it or cancel its drain.
 pub(crate) fn other_lease_holder(
-    machine: &Machine,
+    machine: &Member,
     own: &ControllerId,
     now: Millis,
 ) -> Option<ControllerId> {
-    let annotations = &machine.workload_annotations;
-    let since = parse_timestamp(annotations, LEAVING)?;
-    let other = ControllerId::parse(annotations.get(BY)?)?;
-    let renewed = parse_timestamp(annotations, RENEWED).map_or(since, |renewed| renewed.max(since));
+    let since = machine.leaving.at_ms()?;
+    let other = ControllerId::parse(machine.controller.as_ref()?)?;
+    let renewed = machine
+        .renewed
+        .at_ms()
+        .map_or(since, |renewed| renewed.max(since));
     let is_alive = now.saturating_sub(renewed) < LEASE_MS && !other.has_ended_locally();
     (other != *own && is_alive).then_some(other)
 }
@@ -144,17 +144,15 @@ pub(crate) fn must_wait_for_lease(
     let Some(machine) = snapshot.machine_for_action(action) else {
         return false;
     };
-    let is_leased = |it: &Machine| other_lease_holder(it, own, snapshot.at_ms).is_some();
+    let is_leased = |it: &Member| other_lease_holder(it, own, snapshot.at_ms).is_some();
     match action.verb {
         Verb::Release { .. } => is_leased(machine),
-        Verb::CancelDrain { .. }
-            if machine.workload_annotations.get(BY) != Some(&own.to_string()) =>
-        {
+        Verb::CancelDrain { .. } if machine.controller.as_ref() != Some(&own.to_string()) => {
             actions
                 .iter()
                 .filter(|it| matches!(it.verb, Verb::CancelDrain { .. }))
                 .filter_map(|it| snapshot.machine_for_action(it))
-                .any(|it| is_leased(it) && annotated_pool(it) == annotated_pool(machine))
+                .any(|it| is_leased(it) && it.pool_name() == machine.pool_name())
         }
         _ => false,
     }
@@ -172,20 +170,19 @@ pub(crate) struct ForeignWrite {
 }
 
 impl ForeignWrite {
-    fn from_annotations(machine: &Machine, owner: &Owner, desired: &DesiredState) -> Option<Self> {
-        let annotations = &machine.workload_annotations;
-        let created = parse_timestamp(annotations, CREATED);
-        let leaving = parse_timestamp(annotations, LEAVING);
+    fn from_annotations(machine: &Member, owner: &Owner, desired: &DesiredState) -> Option<Self> {
+        let created = machine.created.at_ms();
+        let leaving = machine.leaving.at_ms();
         let template = desired.pool_template(owner);
         // A departing machine's revision says nothing about the controller that drains it.
-        let revision = annotations.get(REVISION).filter(|_| leaving.is_none());
+        let revision = effective_revision(machine, desired).filter(|_| leaving.is_none());
         let compared = template.zip(revision);
         Some(Self {
-            controller: ControllerId::parse(annotations.get(BY)?)?,
+            controller: ControllerId::parse(machine.controller.as_ref()?)?,
             hostname: machine.hostname.clone(),
             at_ms: created.max(leaving)?,
-            fingerprint: annotations.get(DOCUMENT).cloned(),
-            differs: compared.is_some_and(|(template, revision)| template.revision != *revision),
+            fingerprint: machine.fingerprint.clone(),
+            differs: compared.is_some_and(|(template, revision)| template.revision != revision),
         })
     }
 }
@@ -263,6 +260,12 @@ impl Lease {
     pub(crate) fn holder_annotations(&mut self, report: &Reporter) -> [(&'static str, String); 2] {
         let by = self.controller_id(report).to_string();
         [(BY, by), (DOCUMENT, self.fingerprint.clone())]
+    }
+
+    /// Whether the machine names this controller and its document.
+    pub(crate) fn is_recorded_on(&mut self, machine: &Member, report: &Reporter) -> bool {
+        machine.controller == Some(self.controller_id(report).to_string())
+            && machine.fingerprint.as_ref() == Some(&self.fingerprint)
     }
 
     /// Whether another controller may be about to annotate this machine.

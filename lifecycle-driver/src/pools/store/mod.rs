@@ -1,19 +1,26 @@
 //! The state of machine pools as MAAS stores it: in workload annotations, tags and event comments.
 
-pub(super) mod adopted_members;
-pub(super) mod annotations;
-pub(super) mod incident;
-pub(super) mod known_members;
-pub(super) mod lease;
-pub(super) mod ownership;
-pub(super) mod service_annotation;
-pub(super) mod settings_tags;
-pub(super) mod state_recovery;
+pub(crate) mod adopted_members;
+pub(crate) mod adoption;
+pub(crate) mod annotations;
+pub(crate) mod identity;
+pub(crate) mod incident;
+pub(crate) mod known_members;
+pub(crate) mod lease;
+pub(crate) mod machine_queries;
+pub(crate) mod member;
+pub(crate) mod sizes;
 
-use maas_client::{CreateTag, Event, Machine, MachineFilter, UpdateTagNodes};
+pub(crate) mod ownership;
+pub(crate) mod service_annotation;
+pub(crate) mod settings_tags;
+pub(crate) mod state_recovery;
+
+use maas_client::{CreateTag, Event, MachineFilter, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
 
-use self::annotations::{NODE_ANNOTATION, PREFIX, agent_name, disowned_by};
+use self::annotations::{PREFIX, agent_name};
+use self::member::Member;
 use self::ownership::{RELEASE_STATUSES, is_same_allocation};
 use super::context::Context;
 use super::snapshot::Snapshot;
@@ -21,48 +28,60 @@ use crate::inventory::events::list_machine_events;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 
 /// The types of the MAAS events that contain the comment of a release, without and with disk erasing.
-pub(super) const RELEASE_EVENTS: [&str; 2] = ["User releasing node", "User erasing disk"];
+pub(crate) const RELEASE_EVENTS: [&str; 2] = ["User releasing node", "User erasing disk"];
+
+pub(crate) async fn read_member(ctx: &Context, system_id: &str) -> Result<Member, Error> {
+    ctx.maas.machine(system_id).get().await.map(Member::parse)
+}
+
+pub(crate) async fn list_members(
+    ctx: &Context,
+    filter: &MachineFilter,
+) -> Result<Vec<Member>, Error> {
+    let machines = ctx.forecast.list(&ctx.maas, filter).await?;
+    Ok(machines.into_iter().map(Member::parse).collect())
+}
 
 /// Reads a machine again, and returns it if it is still the same allocation. Other processes may share the API key.
-pub(super) async fn reload_if_owned(
+pub(crate) async fn reload_if_owned(
     ctx: &Context,
     snapshot: &Snapshot,
-    machine: &Machine,
-) -> Result<Option<Machine>, Error> {
+    machine: &Member,
+) -> Result<Option<Member>, Error> {
     let system_id = &machine.system_id;
-    let now = none_if_not_found(ctx.maas.machine(system_id).get().await)?;
+    let now = none_if_not_found(read_member(ctx, system_id).await)?;
     let Some(now) = now.filter(|now| is_same_allocation(machine, now)) else {
         return Ok(None);
     };
-    if disowned_by(&now).is_some() || !ctx.identity.owns(&now).await? {
+    if now.disowned_by().is_some() || !ctx.identity.owns(&now).await? {
         return Ok(None);
     }
-    if now.workload_annotations.contains_key(NODE_ANNOTATION) {
+    if now.node_path.is_some() {
         return Ok(Some(now));
     }
     // Without annotations only the agent name identifies the pools. MAAS filters by it but never returns it.
     let filter = MachineFilter::new()
         .system_id([system_id.clone()])
         .agent_name([agent_name(&snapshot.name)]);
-    let mut found = ctx.list_machines(&filter).await?.into_iter();
+    let mut found = list_members(ctx, &filter).await?.into_iter();
     Ok(found.find(|it| it.owner == now.owner))
 }
 
 /// Whether a request failed because another process had changed the machine since the snapshot.
-pub(super) async fn is_lost_race(ctx: &Context, machine: &Machine, error: &Error) -> bool {
+pub(crate) async fn is_lost_race(ctx: &Context, machine: &Member, error: &Error) -> bool {
     use ErrorKind::{NoMatchingMachine, NotFound, StateConflict};
     if !matches!(error.kind(), NoMatchingMachine | NotFound | StateConflict) {
         return false;
     }
-    let now = ctx.maas.machine(&machine.system_id).get().await;
+    let now = read_member(ctx, &machine.system_id).await;
     now.is_ok_and(|now| now.status != machine.status || !is_same_allocation(machine, &now))
 }
 
 /// Annotates a machine unless it is locked, or has been reallocated since the snapshot.
-pub(super) async fn annotate_if_owned(
+pub(crate) async fn annotate_if_owned(
     ctx: &Context,
     snapshot: &Snapshot,
-    machine: &Machine,
+    machine: &Member,
     updates: Vec<(&str, String)>,
 ) -> Result<(), Error> {
     match reload_if_owned(ctx, snapshot, machine).await? {
@@ -71,7 +90,7 @@ pub(super) async fn annotate_if_owned(
     }
 }
 
-pub(super) async fn remove_annotations(ctx: &Context, machine: &Machine) -> Result<(), Error> {
+pub(crate) async fn remove_annotations(ctx: &Context, machine: &Member) -> Result<(), Error> {
     let keys = machine.workload_annotations.keys();
     let own_keys = keys.filter(|key| key.starts_with(PREFIX));
     let emptied = own_keys.map(|key| (&**key, String::new())).collect();
@@ -79,9 +98,9 @@ pub(super) async fn remove_annotations(ctx: &Context, machine: &Machine) -> Resu
 }
 
 /// Annotates several machines. Returns whether at least one of them will keep the annotations.
-pub(super) async fn annotate_machines(
+pub(crate) async fn annotate_machines(
     ctx: &Context,
-    machines: &[&Machine],
+    machines: &[&Member],
     updates: &[(&str, String)],
 ) -> Result<bool, Error> {
     let mut is_stored = false;
@@ -97,7 +116,7 @@ pub(super) async fn annotate_machines(
 }
 
 /// Adds machines to a tag or removes them. Creates the tag if it does not exist.
-pub(super) async fn update_tag(
+pub(crate) async fn update_tag(
     ctx: &Context,
     tag: &str,
     comment: &str,
@@ -112,7 +131,7 @@ pub(super) async fn update_tag(
     Ok(())
 }
 
-pub(super) async fn remove_from_tag(
+pub(crate) async fn remove_from_tag(
     ctx: &Context,
     tag: &str,
     system_ids: Vec<String>,
@@ -122,12 +141,12 @@ pub(super) async fn remove_from_tag(
     updated.map(drop)
 }
 
-pub(super) async fn read_tag_comment(ctx: &Context, tag: &str) -> Result<Option<String>, Error> {
+pub(crate) async fn read_tag_comment(ctx: &Context, tag: &str) -> Result<Option<String>, Error> {
     let found = none_if_not_found(ctx.maas.tags().get(tag).await)?;
     Ok(found.map(|tag| tag.comment))
 }
 
-pub(super) async fn last_event_by_current_user(
+pub(crate) async fn last_event_by_current_user(
     ctx: &Context,
     system_id: &str,
     kinds: &[&str],

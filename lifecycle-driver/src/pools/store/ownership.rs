@@ -6,16 +6,12 @@
 //! Allocation is the only lock that MAAS offers. Every later write is preceded by reading the machine again.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, PoisonError};
 
 use lifecycle_core::Owner;
-use maas_client::{Client, Event, Machine, NodeStatus, PowerState};
+use maas_client::{NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
-use super::annotations::{
-    BROKEN, CREATED, LEAVING, NODE_ANNOTATION, REJOINING, REMOVED, RETIRING, agent_name,
-    parse_owner, parse_timestamp,
-};
+use super::member::Member;
 use crate::Problem;
 use crate::pools::error_codes::OTHER_USER;
 
@@ -47,85 +43,13 @@ pub(crate) const UNINSTALLED_STATUSES: [NodeStatus; 3] = [
     NodeStatus::FailedDeployment,
 ];
 
-/// Looks up the MAAS user of an API key. Clones share the cached username.
-#[derive(Clone, Debug)]
-pub(crate) struct Identity {
-    maas: Client,
-    cached: Arc<Mutex<Caller>>,
-}
-
-impl Identity {
-    pub(crate) fn new(maas: Client) -> Self {
-        Self {
-            maas,
-            cached: Arc::default(),
-        }
-    }
-
-    /// Returns the caller, for checking these machines.
-    ///
-    /// The cached username is used only if it owns all of them. Otherwise MAAS is asked again, because a user can be
-    /// renamed during a watch.
-    pub(crate) async fn resolve_caller(&self, machines: &[Machine]) -> Result<Caller, Error> {
-        let cached = self.cached_caller();
-        if machines.iter().all(|machine| cached.owns(machine)) {
-            return Ok(cached);
-        }
-        self.fetch_caller().await
-    }
-
-    pub(crate) async fn owns(&self, machine: &Machine) -> Result<bool, Error> {
-        let caller = self.resolve_caller(std::slice::from_ref(machine)).await?;
-        Ok(caller.owns(machine))
-    }
-
-    /// Whether the caller caused this event. Comments in other users' events must not be trusted.
-    pub(crate) async fn is_event_author(&self, event: &Event) -> Result<bool, Error> {
-        let is_author = |caller: Caller| caller.username.as_ref() == Some(&event.username);
-        Ok(is_author(self.cached_caller()) || is_author(self.fetch_caller().await?))
-    }
-
-    pub(crate) async fn username(&self) -> Result<String, Error> {
-        match self.cached_caller().username {
-            Some(username) => Ok(username),
-            None => Ok(self.fetch_caller().await?.username.unwrap_or_default()),
-        }
-    }
-
-    fn cached_caller(&self) -> Caller {
-        let cached = self.cached.lock();
-        cached.unwrap_or_else(PoisonError::into_inner).clone()
-    }
-
-    async fn fetch_caller(&self) -> Result<Caller, Error> {
-        let username = Some(self.maas.whoami().await?.username);
-        let caller = Caller { username };
-        *self.cached.lock().unwrap_or_else(PoisonError::into_inner) = caller.clone();
-        Ok(caller)
-    }
-}
-
-/// The MAAS user whose API key the driver uses.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Caller {
-    /// `None` until it has been looked up.
-    username: Option<String>,
-}
-
-impl Caller {
-    /// Whether the caller owns this machine. Every membership decision uses this function.
-    pub(crate) fn owns(&self, machine: &Machine) -> bool {
-        machine.owner.is_some() && machine.owner == self.username
-    }
-}
-
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ForeignMachines {
-    by_system_id: BTreeMap<String, Machine>,
+    by_system_id: BTreeMap<String, Member>,
 }
 
 impl ForeignMachines {
-    pub(crate) fn insert(&mut self, machine: Machine) {
+    pub(crate) fn insert(&mut self, machine: Member) {
         if machine.owner.is_some() {
             self.by_system_id.insert(machine.system_id.clone(), machine);
         }
@@ -135,7 +59,7 @@ impl ForeignMachines {
         self.by_system_id.is_empty()
     }
 
-    pub(crate) fn machines(&self) -> impl Iterator<Item = &Machine> {
+    pub(crate) fn machines(&self) -> impl Iterator<Item = &Member> {
         self.by_system_id.values()
     }
 
@@ -182,12 +106,12 @@ impl ForeignMachines {
     }
 }
 
-pub(crate) fn is_running(machine: &Machine) -> bool {
+pub(crate) fn is_running(machine: &Member) -> bool {
     machine.status == NodeStatus::Deployed && machine.power_state != PowerState::Off
 }
 
 /// Whether MAAS is releasing the machine or has released it. After a failed release, the machine may still be running.
-pub(crate) fn is_released(machine: &Machine) -> bool {
+pub(crate) fn is_released(machine: &Member) -> bool {
     matches!(
         machine.status,
         NodeStatus::Releasing | NodeStatus::DiskErasing | NodeStatus::Ready
@@ -199,7 +123,7 @@ pub(crate) fn is_released(machine: &Machine) -> bool {
 /// A Deployed machine boots from its disk even if MAAS has no record of its OS, which follows `deployed=true`,
 /// `mark_fixed` and a failed release. Only a machine that runs from memory is installed at each boot (`get_boot_purpose`
 /// and `_start` in `models/node.py`).
-pub(crate) fn power_on_obstacle(machine: &Machine) -> Option<&'static str> {
+pub(crate) fn power_on_obstacle(machine: &Member) -> Option<&'static str> {
     if machine.status == NodeStatus::Allocated {
         Some("powering on an Allocated machine would deploy it")
     } else if machine.ephemeral_deploy && machine.osystem.is_empty() {
@@ -211,11 +135,11 @@ pub(crate) fn power_on_obstacle(machine: &Machine) -> Option<&'static str> {
 
 /// Whether MAAS failed to release a departing machine. If it cannot power the machine off, it restores the status
 /// Deployed but not the operating system. A machine that was marked fixed has lost its installation as well.
-pub(crate) fn has_failed_release(machine: &Machine) -> bool {
+pub(crate) fn has_failed_release(machine: &Member) -> bool {
     let is_restored = machine.status == NodeStatus::Deployed
         && machine.osystem.is_empty()
         && machine.current_installation_result_id.is_some()
-        && machine.workload_annotations.contains_key(LEAVING);
+        && machine.leaving.is_set();
     is_restored
         || matches!(
             machine.status,
@@ -225,30 +149,24 @@ pub(crate) fn has_failed_release(machine: &Machine) -> bool {
 
 /// Whether a machine has left its pool although MAAS still holds it: a repair has requested its release, or the
 /// release of a removed machine has failed.
-pub(crate) fn is_retiring(machine: &Machine) -> bool {
-    let has = |key| machine.workload_annotations.contains_key(key);
-    has(RETIRING)
-        || has(BROKEN) && RELEASE_STATUSES.contains(&machine.status)
-        || has(REMOVED) && has_failed_release(machine)
+pub(crate) fn is_retiring(machine: &Member) -> bool {
+    machine.retiring_from.is_some()
+        || machine.broken_reason.is_some() && RELEASE_STATUSES.contains(&machine.status)
+        || machine.removed.is_set() && has_failed_release(machine)
 }
 
 /// Whether a member must not count as available until its `after_deploy` hook has run again.
-pub(crate) fn is_rejoining(machine: &Machine) -> bool {
-    let has = |key| machine.workload_annotations.contains_key(key);
-    has(REJOINING) && !has(LEAVING) && !machine.locked
+pub(crate) fn is_rejoining(machine: &Member) -> bool {
+    machine.has_cancelled_release && !machine.leaving.is_set() && !machine.locked
 }
 
 /// Whether two reads of a machine show the same allocation. It may have been released and allocated again in between.
-pub(crate) fn is_same_allocation(before: &Machine, now: &Machine) -> bool {
-    let value = |machine: &Machine, key: &str| machine.workload_annotations.get(key).cloned();
-    [NODE_ANNOTATION, CREATED]
-        .iter()
-        .all(|key| value(before, key) == value(now, key))
-        && before.owner == now.owner
+pub(crate) fn is_same_allocation(before: &Member, now: &Member) -> bool {
+    before.node_path == now.node_path && before.created == now.created && before.owner == now.owner
 }
 
 /// Whether the machine has or is about to have an installed system that a release would destroy.
-pub(crate) fn is_in_use(machine: &Machine) -> bool {
+pub(crate) fn is_in_use(machine: &Member) -> bool {
     !matches!(
         machine.status,
         NodeStatus::Ready | NodeStatus::Allocated | NodeStatus::FailedDeployment
@@ -257,7 +175,7 @@ pub(crate) fn is_in_use(machine: &Machine) -> bool {
 
 /// Whether a deployed machine runs a different image, which can happen if controllers with different documents deploy
 /// it at once. MAAS does not know the image of a machine that was marked fixed.
-pub(crate) fn runs_other_image(machine: &Machine, image: &str) -> bool {
+pub(crate) fn runs_other_image(machine: &Member, image: &str) -> bool {
     let series = image.rsplit('/').next().unwrap_or(image);
     let found = &machine.distro_series;
     machine.status == NodeStatus::Deployed && !found.is_empty() && found != series
@@ -269,10 +187,10 @@ pub(crate) fn node_name(pool: &str, system_id: &str) -> String {
 }
 
 /// Renames nodes to which two controllers gave the same name. The machine that was allocated first keeps it.
-pub(crate) fn deduplicate_node_names(machines: &[Machine], owners: &mut BTreeMap<String, Owner>) {
-    let mut order: Vec<&Machine> = machines.iter().collect();
+pub(crate) fn deduplicate_node_names(machines: &[Member], owners: &mut BTreeMap<String, Owner>) {
+    let mut order: Vec<&Member> = machines.iter().collect();
     order.sort_by_key(|machine| {
-        let since = parse_timestamp(&machine.workload_annotations, CREATED);
+        let since = machine.created.at_ms();
         (since, &machine.system_id)
     });
     let mut names = BTreeSet::new();
@@ -288,8 +206,8 @@ pub(crate) fn deduplicate_node_names(machines: &[Machine], owners: &mut BTreeMap
 }
 
 /// Returns the annotated owner, or an owner without a pool if the machine has only the agent name.
-pub(crate) fn annotated_owner(name: &str, machine: &Machine) -> Owner {
-    parse_owner(&machine.workload_annotations).unwrap_or_else(|| Owner {
+pub(crate) fn annotated_owner(name: &str, machine: &Member) -> Owner {
+    machine.assignment.clone().unwrap_or_else(|| Owner {
         cluster: name.to_owned(),
         pool: None,
         node: None,
@@ -300,23 +218,19 @@ pub(crate) fn annotated_owner(name: &str, machine: &Machine) -> Owner {
 ///
 /// A Broken machine may keep all of these. It becomes a member again if MAAS restores the status Deployed when it is
 /// marked fixed.
-pub(crate) fn has_left_pool(machine: &Machine) -> bool {
+pub(crate) fn has_left_pool(machine: &Member) -> bool {
     matches!(
         machine.status,
         NodeStatus::New | NodeStatus::Ready | NodeStatus::Broken
     )
 }
 
-pub(crate) fn is_modifiable_and_staying_in_pool(machine: &Machine) -> bool {
-    let annotations: &BTreeMap<String, String> = &machine.workload_annotations;
+pub(crate) fn is_modifiable_and_staying_in_pool(machine: &Member) -> bool {
     let is_allocated = matches!(
         machine.status,
         NodeStatus::Allocated | NodeStatus::Deploying | NodeStatus::Deployed
     );
-    is_allocated
-        && !machine.locked
-        && !annotations.contains_key(LEAVING)
-        && !annotations.contains_key(REMOVED)
+    is_allocated && !machine.locked && !machine.leaving.is_set() && !machine.removed.is_set()
 }
 
 /// Checks that none of these machines is locked.
@@ -324,10 +238,10 @@ pub(crate) fn is_modifiable_and_staying_in_pool(machine: &Machine) -> bool {
 /// # Errors
 /// [`Forbidden`](ErrorKind::Forbidden) names the locked machines. `failure` says what cannot be done.
 pub(crate) fn check_unlocked<'a>(
-    machines: impl IntoIterator<Item = &'a Machine>,
+    machines: impl IntoIterator<Item = &'a Member>,
     failure: &str,
 ) -> Result<(), Error> {
-    let locked: Vec<&Machine> = machines.into_iter().filter(|it| it.locked).collect();
+    let locked: Vec<&Member> = machines.into_iter().filter(|it| it.locked).collect();
     let are = match locked.len() {
         0 => return Ok(()),
         1 => "is",
@@ -343,20 +257,6 @@ pub(crate) fn check_unlocked<'a>(
     Err(Error::new(ErrorKind::Forbidden, message).with_hint(hint))
 }
 
-/// Returns the document, pool and node of a machine pool member. `cluster` is the name of the document.
-#[must_use]
-pub fn owner_of(machine: &Machine) -> Option<Owner> {
-    parse_owner(&machine.workload_annotations)
-}
-
-/// Returns the MAAS agent name of a machine pool member. MAAS never returns it, and clears it when a release starts.
-#[must_use]
-pub fn agent_name_of(machine: &Machine) -> Option<String> {
-    let has_agent_name = !RELEASE_STATUSES.contains(&machine.status);
-    let owner = owner_of(machine).filter(|_| has_agent_name)?;
-    Some(agent_name(&owner.cluster))
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;
@@ -368,7 +268,7 @@ mod tests {
         let machines = [("node01", false), ("node02", true)].map(|(hostname, locked)| {
             let id = format!("id-of-{hostname}");
             let fields = json!({"system_id": id, "hostname": hostname, "locked": locked});
-            serde_json::from_value::<Machine>(fields).unwrap()
+            Member::parse(serde_json::from_value(fields).unwrap())
         });
         let error = check_unlocked(&machines, "cannot pause").unwrap_err();
         assert_eq!(error.message(), "cannot pause: node02 is locked in MAAS");

@@ -87,7 +87,7 @@ pub(crate) struct JobProgress {
 
 impl JobProgress {
     /// Returns `None` if the annotation is missing or unreadable.
-    pub(crate) fn parse(annotations: &BTreeMap<String, String>) -> Option<Self> {
+    pub(super) fn parse(annotations: &BTreeMap<String, String>) -> Option<Self> {
         serde_json::from_str(annotations.get(SERVICE)?).ok()
     }
 
@@ -108,12 +108,6 @@ impl JobProgress {
     pub(crate) fn to_annotation(&self) -> (&'static str, String) {
         (SERVICE, serde_json::to_string(self).unwrap_or_default())
     }
-}
-
-/// Whether a service job is in progress. An unreadable annotation counts, because a newer release may have written it.
-pub(crate) fn is_restart_or_test_running(annotations: &BTreeMap<String, String>) -> bool {
-    annotations.contains_key(SERVICE)
-        && JobProgress::parse(annotations).is_none_or(|record| record.phase != Phase::Done)
 }
 
 /// Returns the key and value of the service annotation with every parameter masked.

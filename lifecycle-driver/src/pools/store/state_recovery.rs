@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{ClusterObs, ClusterSpec, Decision, Memory, Millis};
-use maas_client::{Machine, NodeStatus, UpdateTagNodes};
+use maas_client::{NodeStatus, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
 
 use super::annotations::{
-    ADOPTED, ADOPTION_COMMENT, BROKEN, COMPLETE, CREATED, DeployComment, ERASE, EXCLUSION_MS,
-    JOINED, MEMORY, NODE_ANNOTATION, PAUSED, RESUMED, REVISION, STARTED, TESTED, WORKER,
-    adoption_tag, annotated_erase, erase_annotation, parse_timestamp,
+    ADOPTION_COMMENT, DeployComment, ERASE, EXCLUSION_MS, NODE_ANNOTATION, RESUMED, REVISION,
+    WORKER, adoption_tag, erase_annotation, memory_annotation,
 };
+use super::member::Member;
 use super::ownership::{is_in_use, is_modifiable_and_staying_in_pool, node_name};
 use super::{annotate_if_owned, last_event_by_current_user, update_tag};
 use crate::inventory::events::DEPLOYMENT_EVENT;
@@ -36,22 +36,20 @@ impl Recovery {
         spec: &ClusterSpec,
         writes: bool,
     ) -> Result<(), Error> {
-        let is_incomplete = |machine: &Machine| {
-            let annotations = &machine.workload_annotations;
+        let is_incomplete = |machine: &Member| {
             // During the tests before a deployment, the last comment is that of an earlier allocation.
             let is_tested_first = matches!(
                 machine.status,
                 NodeStatus::Testing | NodeStatus::FailedTesting
-            ) && annotations.contains_key(TESTED)
-                && !annotations.contains_key(STARTED)
-                && !annotations.contains_key(JOINED);
+            ) && machine.tested.is_set()
+                && !machine.started.is_set()
+                && !machine.joined.is_set();
             is_in_use(machine)
                 && !is_tested_first
-                && !(annotations.contains_key(NODE_ANNOTATION)
-                    && annotations.contains_key(REVISION))
+                && !(machine.node_path.is_some() && machine.revision.is_some())
         };
         let incomplete = snapshot.member_machines().filter(|it| is_incomplete(it));
-        let incomplete: Vec<Machine> = incomplete.cloned().collect();
+        let incomplete: Vec<Member> = incomplete.cloned().collect();
         for machine in incomplete {
             let id = &machine.system_id;
             let key = (id.clone(), machine.current_installation_result_id);
@@ -67,7 +65,7 @@ impl Recovery {
             if writes {
                 annotate_if_owned(ctx, snapshot, &machine, found.clone()).await?;
             }
-            snapshot.add_annotations(id, found);
+            snapshot.add_recovered_annotations(&machine, found);
         }
         snapshot.hide_members_without_pool();
         Ok(())
@@ -82,26 +80,23 @@ pub(crate) async fn restore_member_records(
     document: &PoolsDocument,
 ) -> Result<Vec<String>, Error> {
     let tag = adoption_tag(&snapshot.name);
-    let resumed_ms = snapshot.annotation_timestamps(RESUMED).max();
+    let resumed_ms = snapshot.stored_times(|it| it.resumed).max();
     let mut changed = Vec::new();
     for pool in &document.pools {
         let members = snapshot.pool_members(&pool.name);
         for machine in members.filter(|it| is_modifiable_and_staying_in_pool(it)) {
-            let is_adopted = machine.workload_annotations.contains_key(ADOPTED);
-            let needs_tag = is_adopted && !machine.tag_names.contains(&tag);
+            let is_adopted = machine.adopted.is_set();
+            let needs_tag = is_adopted && !machine.has_adoption_tag(&snapshot.name);
             let mut updates = Vec::new();
-            if annotated_erase(machine) != pool.erase {
+            if machine.erase != pool.erase {
                 updates.push((ERASE, erase_annotation(pool.erase).to_owned()));
             }
-            let has = |key| machine.workload_annotations.contains_key(key);
-            if document.kubernetes.is_some() && has(JOINED) && !has(WORKER) {
+            if document.kubernetes.is_some() && machine.joined.is_set() && !machine.is_worker {
                 updates.push((WORKER, "yes".to_owned()));
             }
             // Otherwise its old pause would apply again once the members that record the resumption have left.
-            let is_outdated = |at_ms: &Millis| {
-                has(PAUSED)
-                    && parse_timestamp(&machine.workload_annotations, RESUMED) < Some(*at_ms)
-            };
+            let is_outdated =
+                |at_ms: &Millis| machine.paused.is_set() && machine.resumed.at_ms() < Some(*at_ms);
             updates.extend(
                 resumed_ms
                     .filter(is_outdated)
@@ -124,16 +119,15 @@ pub(crate) async fn restore_member_records(
 
 /// Returns the values of a machine's missing node and revision annotations, as far as they can be determined.
 fn missing_annotations(
-    machine: &Machine,
+    machine: &Member,
     deployment: Option<&DeployComment>,
     name: &str,
     spec: &ClusterSpec,
 ) -> Vec<(&'static str, String)> {
-    let annotations = &machine.workload_annotations;
     let own = format!("{name}/");
     let deployment = deployment.filter(|it| it.node.starts_with(&own));
     let mut found = Vec::new();
-    if !annotations.contains_key(NODE_ANNOTATION) {
+    if machine.node_path.is_none() {
         // The agent name shows membership. The pool is known if there is only one, and irrelevant if all have size 0.
         let pools = &spec.workers;
         let is_clear = pools.len() == 1 || pools.iter().all(|pool| pool.size == 0);
@@ -144,7 +138,7 @@ fn missing_annotations(
         let node = deployment.map(|it| it.node.clone()).or(only);
         found.extend(node.map(|node| (NODE_ANNOTATION, node)));
     }
-    if !annotations.contains_key(REVISION) {
+    if machine.revision.is_none() {
         found.extend(deployment.map(|it| (REVISION, it.revision.clone())));
     }
     found
@@ -176,10 +170,7 @@ impl EngineMemory {
     pub(crate) fn is_circuit_breaker_open(&self, snapshot: &Snapshot) -> bool {
         let cluster = self.memory.clusters.get(&snapshot.name);
         let opened_ms = cluster.and_then(|it| Some(it.mass_failure.as_ref()?.since_ms));
-        opened_ms
-            > snapshot
-                .annotation_timestamps(super::annotations::RESUMED)
-                .max()
+        opened_ms > snapshot.stored_times(|it| it.resumed).max()
     }
 
     /// A machine that a repair replaces is not excluded from later allocations, because it will be Broken until an
@@ -188,7 +179,7 @@ impl EngineMemory {
         self.memory = decision.memory.clone();
         for machine in snapshot
             .member_machines()
-            .filter(|it| it.workload_annotations.contains_key(BROKEN))
+            .filter(|it| it.broken_reason.is_some())
         {
             self.memory.machines.remove(&machine.system_id);
         }
@@ -214,7 +205,7 @@ impl EngineMemory {
 
     /// Copies the time from the members, so that new machines get it even if all old ones are released first.
     pub(crate) fn load_provisioned_time(&mut self, snapshot: &Snapshot) {
-        let annotated = snapshot.annotation_timestamps(COMPLETE).min();
+        let annotated = snapshot.stored_times(|it| it.complete).min();
         self.record.provisioned_ms = self.record.provisioned_ms.or(annotated);
     }
 
@@ -246,7 +237,7 @@ impl EngineMemory {
 
     fn merge_state_from_annotation(&mut self, snapshot: &Snapshot) {
         let machines = snapshot.member_machines();
-        let annotations = machines.filter_map(read_state_annotation);
+        let annotations = machines.filter_map(Member::stored_memory);
         let Some((_, text)) = annotations.max() else {
             return;
         };
@@ -268,18 +259,18 @@ impl EngineMemory {
         } else {
             let mut annotations = snapshot
                 .modifiable_member_machines()
-                .filter_map(read_state_annotation);
+                .filter_map(Member::stored_memory);
             annotations.any(|(_, stored)| stored == text)
         };
         if is_known {
             return Ok(());
         }
-        let oldest = |it: &&Machine| {
-            let created = parse_timestamp(&it.workload_annotations, CREATED);
+        let oldest = |it: &&Member| {
+            let created = it.created.at_ms();
             (created, it.system_id.clone())
         };
         if let Some(machine) = snapshot.modifiable_member_machines().min_by_key(oldest) {
-            let updates = vec![(MEMORY, format!("{} {text}", snapshot.at_ms))];
+            let updates = vec![memory_annotation(snapshot.at_ms, &text)];
             match annotate_if_owned(ctx, snapshot, machine, updates).await {
                 Err(error) if !is_worth_retrying(&error) => return Err(error),
                 Err(_) => {}
@@ -288,10 +279,4 @@ impl EngineMemory {
         }
         Ok(())
     }
-}
-
-/// Returns the timestamp and the JSON text.
-fn read_state_annotation(machine: &Machine) -> Option<(Millis, &str)> {
-    let (at, text) = machine.workload_annotations.get(MEMORY)?.split_once(' ')?;
-    Some((at.parse().ok()?, text))
 }

@@ -11,12 +11,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
 use lifecycle_core::Tri;
-use maas_client::{Machine, NodeStatus};
+use maas_client::NodeStatus;
 
 use self::system_uuid::SystemUuid;
 use crate::kubernetes::core_v1::Node;
-use crate::pools::auto_ips::{addresses_of, lacks_auto_address};
-use crate::pools::store::annotations::{JOINED, NODE_ANNOTATION};
+use crate::pools::auto_ips::lacks_auto_address;
+use crate::pools::store::annotations::NODE_ANNOTATION;
+use crate::pools::store::machine_queries::addresses_of;
+use crate::pools::store::member::Member;
 
 /// The prefix of a provider ID such as `maas:///default/p77gwg`.
 const PROVIDER_ID_PREFIX: &str = "maas://";
@@ -44,9 +46,9 @@ enum Evidence {
 /// Returns the matches by system ID. A machine without a Node has no entry, and no Node matches two machines.
 ///
 /// Pass every known machine, because a Node that belongs to one machine is ruled out for all others.
-pub(super) fn match_nodes(machines: &[&Machine], nodes: &[Node]) -> BTreeMap<String, Match> {
+pub(super) fn match_nodes(machines: &[&Member], nodes: &[Node]) -> BTreeMap<String, Match> {
     let index = Index::new(machines, nodes);
-    let mut claims: BTreeMap<&str, (&Machine, Vec<Claim<'_>>)> = BTreeMap::new();
+    let mut claims: BTreeMap<&str, (&Member, Vec<Claim<'_>>)> = BTreeMap::new();
     for (position, node) in nodes.iter().enumerate() {
         let (evidence, hosts) = index.find_hosts(node);
         for machine in hosts {
@@ -70,16 +72,16 @@ pub(super) fn match_nodes(machines: &[&Machine], nodes: &[Node]) -> BTreeMap<Str
 /// Machines, indexed by each kind of evidence.
 #[derive(Default)]
 struct Index<'a> {
-    by_system_id: BTreeMap<&'a str, &'a Machine>,
-    by_uuid: BTreeMap<SystemUuid, Vec<&'a Machine>>,
-    by_name: BTreeMap<String, Vec<&'a Machine>>,
-    by_address: BTreeMap<IpAddr, Vec<&'a Machine>>,
-    by_owner_annotation: BTreeMap<&'a String, Vec<&'a Machine>>,
+    by_system_id: BTreeMap<&'a str, &'a Member>,
+    by_uuid: BTreeMap<SystemUuid, Vec<&'a Member>>,
+    by_name: BTreeMap<String, Vec<&'a Member>>,
+    by_address: BTreeMap<IpAddr, Vec<&'a Member>>,
+    by_owner_annotation: BTreeMap<&'a String, Vec<&'a Member>>,
     node_counts: BTreeMap<SystemUuid, usize>,
 }
 
 impl<'a> Index<'a> {
-    fn new(machines: &[&'a Machine], nodes: &[Node]) -> Self {
+    fn new(machines: &[&'a Member], nodes: &[Node]) -> Self {
         let mut index = Self::default();
         for &machine in machines {
             let listed_earlier = index.by_system_id.insert(&machine.system_id, machine);
@@ -96,7 +98,7 @@ impl<'a> Index<'a> {
             for address in machine_addresses(machine) {
                 index.by_address.entry(address).or_default().push(machine);
             }
-            if let Some(owner) = machine.workload_annotations.get(NODE_ANNOTATION) {
+            if let Some(owner) = machine.node_path.as_ref() {
                 index
                     .by_owner_annotation
                     .entry(owner)
@@ -111,7 +113,7 @@ impl<'a> Index<'a> {
     }
 
     /// Returns the machines that may run a Node. Unless the evidence is inconclusive, there is at most one.
-    fn find_hosts(&self, node: &Node) -> (Evidence, Vec<&'a Machine>) {
+    fn find_hosts(&self, node: &Node) -> (Evidence, Vec<&'a Member>) {
         let (evidence, hosts) = self
             .find_by_provider_id(node)
             .or_else(|| self.find_by_uuid(node))
@@ -126,12 +128,12 @@ impl<'a> Index<'a> {
     }
 
     /// A MAAS provider ID is final, even if it names an unknown machine.
-    fn find_by_provider_id(&self, node: &Node) -> Option<(Evidence, Vec<&'a Machine>)> {
+    fn find_by_provider_id(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
         let machine = self.by_system_id.get(provider_system_id(node)?);
         Some((Evidence::ProviderId, Vec::from_iter(machine.copied())))
     }
 
-    fn find_by_uuid(&self, node: &Node) -> Option<(Evidence, Vec<&'a Machine>)> {
+    fn find_by_uuid(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
         let uuid = node_uuid(node)?;
         let mut lookalikes = self.machines_named_like(node);
         lookalikes.retain(|machine| shares_address(machine, node));
@@ -150,13 +152,13 @@ impl<'a> Index<'a> {
         Some((Evidence::SystemUuid, lookalikes))
     }
 
-    fn find_by_name(&self, node: &Node) -> Option<(Evidence, Vec<&'a Machine>)> {
+    fn find_by_name(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
         let mut named = self.machines_named_like(node);
         named.retain(|it| !has_other_uuid(it, node) && !has_other_addresses(it, node));
         if named.is_empty() {
             return None;
         }
-        let is_confirmed = |it: &&Machine| shares_address(it, node) || is_annotated_for(node, it);
+        let is_confirmed = |it: &&Member| shares_address(it, node) || is_annotated_for(node, it);
         if named.iter().any(is_confirmed) {
             named.retain(is_confirmed);
             return Some((Evidence::Name, named));
@@ -172,7 +174,7 @@ impl<'a> Index<'a> {
         Some((Evidence::Name, named))
     }
 
-    fn find_by_address(&self, node: &Node) -> Option<(Evidence, Vec<&'a Machine>)> {
+    fn find_by_address(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
         let mut holders = self.machines_at_address_of(node);
         if holders.is_empty() {
             return None;
@@ -187,39 +189,39 @@ impl<'a> Index<'a> {
         // An unreachable Node shows the address that it had once, which may have been reused since.
         let is_anonymous = self.machines_named_like(node).is_empty()
             && !node.metadata.annotations.contains_key(NODE_ANNOTATION);
-        holders.retain(|machine| is_anonymous && has_joined(machine));
+        holders.retain(|machine| is_anonymous && machine.joined.is_set());
         Some((Evidence::Inconclusive, holders))
     }
 
     /// Keeps the Node of a renamed machine for which MAAS has no address.
-    fn find_by_earlier_match(&self, node: &Node) -> Option<(Evidence, Vec<&'a Machine>)> {
+    fn find_by_earlier_match(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
         let owner = node.metadata.annotations.get(NODE_ANNOTATION)?;
         let mut owners = self.by_owner_annotation.get(owner)?.clone();
         owners.retain(|it| {
-            has_joined(it) && !has_other_uuid(it, node) && !has_other_addresses(it, node)
+            it.joined.is_set() && !has_other_uuid(it, node) && !has_other_addresses(it, node)
         });
         (!owners.is_empty()).then_some((Evidence::EarlierMatch, owners))
     }
 
-    fn find_by_shared_uuid(&self, node: &Node) -> (Evidence, Vec<&'a Machine>) {
+    fn find_by_shared_uuid(&self, node: &Node) -> (Evidence, Vec<&'a Member>) {
         let owners = node_uuid(node).and_then(|uuid| self.by_uuid.get(&uuid));
         let mut owners = owners.cloned().unwrap_or_default();
         owners.retain(|machine| !has_other_addresses(machine, node));
         (Evidence::Inconclusive, owners)
     }
 
-    fn machines_named_like(&self, node: &Node) -> Vec<&'a Machine> {
+    fn machines_named_like(&self, node: &Node) -> Vec<&'a Member> {
         let named = self.by_name.get(&node.metadata.name.to_ascii_lowercase());
         named.cloned().unwrap_or_default()
     }
 
     /// Returns the installed machines that have one of the Node's addresses, and that nothing else rules out.
-    fn machines_at_address_of(&self, node: &Node) -> Vec<&'a Machine> {
+    fn machines_at_address_of(&self, node: &Node) -> Vec<&'a Member> {
         let owner = node.metadata.annotations.get(NODE_ANNOTATION);
         let has_known_owner = owner.is_some_and(|it| self.by_owner_annotation.contains_key(it));
         let addresses = node_addresses(node);
         let holders = addresses.iter().filter_map(|it| self.by_address.get(it));
-        let mut holders: Vec<&Machine> = holders.flatten().copied().collect();
+        let mut holders: Vec<&Member> = holders.flatten().copied().collect();
         holders.sort_unstable_by_key(|it| &it.system_id);
         holders.dedup_by_key(|it| &it.system_id);
         holders.retain(|machine| {
@@ -240,7 +242,7 @@ struct Claim<'a> {
 }
 
 /// Chooses among the Nodes that claim a machine. A machine that was renamed or redeployed can have several.
-fn choose_node(machine: &Machine, claims: &[Claim<'_>]) -> Match {
+fn choose_node(machine: &Member, claims: &[Claim<'_>]) -> Match {
     let ambiguous =
         |claims: &[Claim<'_>]| Match::Ambiguous(claims.iter().map(|it| it.position).collect());
     let mut best = claims.to_vec();
@@ -261,7 +263,9 @@ fn choose_node(machine: &Machine, claims: &[Claim<'_>]) -> Match {
     let [chosen] = best[..] else {
         return ambiguous(&best);
     };
-    if is_reporting(chosen.node) || has_joined(machine) && is_annotated_for(chosen.node, machine) {
+    if is_reporting(chosen.node)
+        || machine.joined.is_set() && is_annotated_for(chosen.node, machine)
+    {
         return Match::Node(chosen.position);
     }
     // The strongest evidence may be left from an earlier installation, while the pods run under another Node.
@@ -288,11 +292,11 @@ fn node_uuid(node: &Node) -> Option<SystemUuid> {
     SystemUuid::parse(&node.status.node_info.system_uuid)
 }
 
-fn machine_uuid(machine: &Machine) -> Option<SystemUuid> {
+fn machine_uuid(machine: &Member) -> Option<SystemUuid> {
     SystemUuid::parse(machine.hardware_uuid.as_deref()?)
 }
 
-fn has_other_uuid(machine: &Machine, node: &Node) -> bool {
+fn has_other_uuid(machine: &Member, node: &Node) -> bool {
     let uuids = machine_uuid(machine).zip(node_uuid(node));
     uuids.is_some_and(|(of_machine, of_node)| of_machine != of_node)
 }
@@ -302,16 +306,16 @@ fn node_addresses(node: &Node) -> BTreeSet<IpAddr> {
     addresses.filter_map(|it| it.address.parse().ok()).collect()
 }
 
-fn machine_addresses(machine: &Machine) -> BTreeSet<IpAddr> {
+fn machine_addresses(machine: &Member) -> BTreeSet<IpAddr> {
     let addresses = addresses_of(machine).into_iter();
     addresses.filter_map(|it| it.parse().ok()).collect()
 }
 
-fn shares_address(machine: &Machine, node: &Node) -> bool {
+fn shares_address(machine: &Member, node: &Node) -> bool {
     !machine_addresses(machine).is_disjoint(&node_addresses(node))
 }
 
-fn has_other_addresses(machine: &Machine, node: &Node) -> bool {
+fn has_other_addresses(machine: &Member, node: &Node) -> bool {
     if may_run_kubelet(machine) && lacks_auto_address(machine) {
         return false;
     }
@@ -319,15 +323,15 @@ fn has_other_addresses(machine: &Machine, node: &Node) -> bool {
     !of_machine.is_empty() && !of_node.is_empty() && of_machine.is_disjoint(&of_node)
 }
 
-pub(super) fn is_named_after(node: &Node, machine: &Machine) -> bool {
+pub(super) fn is_named_after(node: &Node, machine: &Member) -> bool {
     let mut names = [&machine.hostname, &machine.fqdn].into_iter();
     names.any(|name| name.eq_ignore_ascii_case(&node.metadata.name))
 }
 
 /// Whether the driver has matched the two before.
-fn is_annotated_for(node: &Node, machine: &Machine) -> bool {
+fn is_annotated_for(node: &Node, machine: &Member) -> bool {
     let owner = node.metadata.annotations.get(NODE_ANNOTATION);
-    owner.is_some() && owner == machine.workload_annotations.get(NODE_ANNOTATION)
+    owner.is_some() && owner == machine.node_path.as_ref()
 }
 
 /// Whether the Node's kubelet is posting its status, which may be `NotReady`.
@@ -335,11 +339,7 @@ fn is_reporting(node: &Node) -> bool {
     node.is_ready() != Tri::Unknown
 }
 
-pub(super) fn has_joined(machine: &Machine) -> bool {
-    machine.workload_annotations.contains_key(JOINED)
-}
-
-fn may_run_kubelet(machine: &Machine) -> bool {
+fn may_run_kubelet(machine: &Member) -> bool {
     use NodeStatus::{Allocated, Deploying, DiskErasing, New, Ready, Releasing};
     !matches!(
         machine.status,

@@ -1,6 +1,8 @@
+use maas_client::Machine;
 use serde_json::json;
 
 use super::*;
+use crate::pools::store::annotations::JOINED;
 
 const UUID_A: &str = "8f3c1a52-77d0-4b19-9e42-0c5d6a7b8e01";
 const UUID_B: &str = "1d9e04b7-c2a6-4f83-a150-3e7f9b2c4d02";
@@ -68,7 +70,8 @@ fn annotated_for(hostname: &str, mut node: Node) -> Node {
 /// Describes the matches as `hostname=node`, or as `hostname?node,node` if they are ambiguous.
 fn describe(machines: &[Machine], nodes: &[Node]) -> String {
     let name = |position: &usize| &*nodes[*position].metadata.name;
-    let matches = match_nodes(&Vec::from_iter(machines), nodes);
+    let members = Vec::from_iter(machines.iter().cloned().map(Member::parse));
+    let matches = match_nodes(&Vec::from_iter(&members), nodes);
     let matches = matches.iter().map(|(id, found)| match found {
         Match::Node(position) => format!("{}={}", &id[3..], name(position)),
         Match::Ambiguous(positions) => {
