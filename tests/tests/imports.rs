@@ -1,4 +1,4 @@
-//! Checks that the imports between the driver's modules contain no cycle.
+//! Checks that the imports between the driver's modules contain no cycle, and follow the phases of machine pools.
 
 #![allow(clippy::unwrap_used)]
 
@@ -113,8 +113,7 @@ fn assert_acyclic<'a>(
     visited.insert(module);
 }
 
-#[test]
-fn driver_modules_have_no_import_cycle() {
+fn driver_modules() -> BTreeMap<Module, String> {
     let mut modules = BTreeMap::new();
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
     read_modules(
@@ -123,6 +122,12 @@ fn driver_modules_have_no_import_cycle() {
         &mut modules,
     );
     assert!(modules.len() > 100, "{}", modules.len());
+    modules
+}
+
+/// Returns the modules that each module imports from.
+fn driver_imports() -> BTreeMap<Module, BTreeSet<Module>> {
+    let modules = driver_modules();
     let mut reexports = Reexports::new();
     for (module, text) in &modules {
         for path in use_paths(text, true) {
@@ -145,8 +150,94 @@ fn driver_modules_have_no_import_cycle() {
         imports.insert(module.clone(), targets.collect::<BTreeSet<_>>());
     }
     assert!(imports.values().map(BTreeSet::len).sum::<usize>() > 400);
-    let mut visited = BTreeSet::new();
-    for module in modules.keys() {
+    imports
+}
+
+#[test]
+fn driver_modules_have_no_import_cycle() {
+    let (imports, mut visited) = (driver_imports(), BTreeSet::new());
+    for module in imports.keys() {
         assert_acyclic(module, &imports, &mut Vec::new(), &mut visited);
     }
+}
+
+/// The folders of `pools`, from the lowest to the highest.
+const POOL_LAYERS: [&str; 6] = ["context", "store", "observe", "plan", "execute", "commands"];
+
+/// Returns the position of a module in [`POOL_LAYERS`]. `pools/mod.rs` is above all of them.
+fn pool_layer(module: &Module) -> Option<usize> {
+    match &module[..] {
+        [root] if root == "pools" => Some(POOL_LAYERS.len()),
+        [root, folder, ..] if root == "pools" => {
+            let position = POOL_LAYERS.iter().position(|it| it == folder);
+            Some(position.unwrap_or_else(|| panic!("pools/{folder} belongs to no phase")))
+        }
+        _ => None,
+    }
+}
+
+#[test]
+fn lower_phases_of_pools_do_not_import_higher_ones() {
+    for (module, imports) in driver_imports() {
+        let Some(layer) = pool_layer(&module) else {
+            continue;
+        };
+        for import in imports {
+            assert!(
+                pool_layer(&import) <= Some(layer),
+                "{} imports {}",
+                module.join("::"),
+                import.join("::")
+            );
+        }
+    }
+}
+
+/// Fails if a module in one of these folders of `pools` has one of the words.
+fn assert_folders_lack(folders: &[&str], words: &[&str]) {
+    let mut checked = 0;
+    for (module, text) in driver_modules() {
+        let folder = pool_layer(&module).and_then(|it| POOL_LAYERS.get(it));
+        if folder.is_some_and(|it| folders.contains(it)) && module.last().unwrap() != "tests" {
+            let mut own = text.split(|it: char| !it.is_alphanumeric() && it != '_');
+            assert_eq!(
+                own.find(|it| words.contains(it)),
+                None,
+                "in {}",
+                module.join("::")
+            );
+            checked += 1;
+        }
+    }
+    assert!(checked > 10, "{checked}");
+}
+
+#[test]
+fn only_the_store_reads_annotations_and_tags() {
+    let others = Vec::from_iter(POOL_LAYERS.into_iter().filter(|it| *it != "store"));
+    assert_folders_lack(
+        &others,
+        &["workload_annotations", "tag_names", "repair_incident"],
+    );
+}
+
+#[test]
+fn observation_calls_no_write_of_the_store() {
+    assert_folders_lack(
+        &["observe"],
+        &[
+            "annotate_machine",
+            "annotate_machines",
+            "annotate_if_owned",
+            "update_tag",
+            "remove_from_tag",
+            "save_list",
+            "patch_node",
+        ],
+    );
+}
+
+#[test]
+fn plan_phase_sends_no_request_and_edits_no_member() {
+    assert_folders_lack(&["plan"], &["async", "update_machine", "with_annotations"]);
 }

@@ -655,6 +655,8 @@ impl State {
     }
 }
 
+impl Eq for State {}
+
 impl PartialEq for State {
     fn eq(&self, other: &Self) -> bool {
         self.key == other.key

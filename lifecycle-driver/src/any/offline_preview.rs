@@ -19,7 +19,7 @@ use crate::plan::render::{
     LineKind, PlanView, PoolTurnover, describe_actions, display_as_plan, timed_steps,
 };
 use crate::plan::{format_count, run_cancellable};
-use crate::pools::windows::schedule_of_plan;
+use crate::pools::schedule_of_plan;
 use crate::problem::{bad_argument_to_error, plan_blocking_problems};
 
 /// The change between two versions of a document, planned without any server.

@@ -2,67 +2,32 @@
 //!
 //! All state is stored in MAAS, in agent names and workload annotations, so any process can resume an operation.
 
-mod admin_commands;
-mod adoption;
-mod apply;
-mod auto_ips;
-mod candidate_machines;
+mod commands;
 mod context;
-mod continuous;
-mod delete;
-mod desired_state;
-mod error_codes;
 mod execute;
-mod guarded_requests;
-mod hooks;
-mod machine_lists;
-mod machine_names;
-mod nodes;
-mod observation;
 mod observe;
-mod pause;
 mod plan;
-mod plan_details;
-mod planning_input;
-mod power;
-mod preflight;
-mod preview;
-mod preview_view;
-mod protection;
-mod purpose;
-mod readiness;
-mod reconcile_state;
-mod reconciler;
-mod release_limit;
-mod repair;
-mod revision;
-mod rolling_restart;
-mod service_targets;
-mod size_overrides;
-mod skipped_machines;
-mod snapshot;
-mod status_queries;
 mod store;
-mod test_scripts;
-mod user_data;
-pub(crate) mod windows;
 
-pub use self::error_codes::OUTSIDE_WINDOW;
-pub use self::windows::WAITING_FOR_WINDOW;
+pub use self::context::error_codes::OUTSIDE_WINDOW;
+pub use self::plan::windows::WAITING_FOR_WINDOW;
+pub(crate) use self::plan::windows::schedule_of_plan;
 
-pub use self::adoption::disown::{DisownPreview, DisownedMachines};
-pub use self::adoption::options::{AdoptOptions, AdoptedMachines, AdoptionPreview};
-pub use self::apply::AppliedPools;
+pub use self::commands::adoption::disown::{DisownPreview, DisownedMachines};
+pub use self::commands::adoption::options::{AdoptOptions, AdoptedMachines, AdoptionPreview};
+pub use self::commands::apply::AppliedPools;
 
-pub use self::continuous::PoolsSource;
-pub use self::delete::ReleasedPools;
-pub use self::desired_state::{PoolsFile, PoolsFile as PoolsDocument};
-pub use self::error_codes::CODES;
-pub use self::hooks::{HookReplies, HookRequest, HookedOperation, OperationItem};
-pub use self::preview_view::PoolsPreview;
-pub use self::repair::options::{RepairOptions, RepairPreview, RepairedMachines, UnhealthyMachine};
-pub use self::rolling_restart::options::{ServiceOptions, ServicePreview, ServicedPools};
-pub use self::service_targets::ServiceTargets;
+pub use self::commands::delete::ReleasedPools;
+pub use self::commands::preview::view::PoolsPreview;
+pub use self::commands::repair::options::{
+    RepairOptions, RepairPreview, RepairedMachines, UnhealthyMachine,
+};
+pub use self::commands::service::options::{ServiceOptions, ServicePreview, ServicedPools};
+pub use self::commands::service_targets::ServiceTargets;
+pub use self::commands::watch::PoolsSource;
+pub use self::context::document::{PoolsFile, PoolsFile as PoolsDocument};
+pub use self::context::error_codes::CODES;
+pub use self::context::hooks::{HookReplies, HookRequest, HookedOperation, OperationItem};
 pub use self::store::annotations::{rename_annotations, snapshot_annotations};
 pub use self::store::machine_queries::{addresses_of, agent_name_of, owner_of};
 
@@ -88,28 +53,29 @@ use maas_client::{Client, Machine};
 use sdk_transport::Error;
 use tokio::sync::mpsc::UnboundedReceiver;
 
-use self::admin_commands::{
+use self::commands::admin::{
     begin_maintenance, end_maintenance, pause_pools, readmit_machine, remove_machine, resume_pools,
-    scale_pool,
 };
-use self::adoption::adopt_machines;
-use self::adoption::candidates::find_adoptable_machines;
-use self::adoption::disown::{disown_machines, preview_disown};
-use self::adoption::plan::plan_adoption;
-use self::apply::{authorize_apply, run_apply};
-use self::context::Context;
-use self::continuous::run_continuously;
-use self::delete::{preview_delete, release_all_machines, release_pool_machines};
-use self::hooks::{Hook, Hooks, hook_setters};
-use self::preview::{check_document, preview_apply};
-use self::protection::settings::Settings;
-use self::purpose::Purpose;
-use self::repair::state::Repairs;
-use self::service_targets::find_pools_or_cluster_of_machine;
-use self::status_queries::{
-    check_pools_exist, export_document, follow_status, list_pools, read_existing_status,
+use self::commands::adoption::adopt_machines;
+use self::commands::adoption::candidates::find_adoptable_machines;
+use self::commands::adoption::disown::{disown_machines, preview_disown};
+use self::commands::adoption::plan::plan_adoption;
+use self::commands::apply::{authorize_apply, run_apply};
+use self::commands::delete::{preview_delete, release_all_machines, release_pool_machines};
+use self::commands::describe::export_document;
+use self::commands::preview::{check_document, preview_apply};
+use self::commands::scale::scale_pool;
+use self::commands::service_targets::find_pools_or_cluster_of_machine;
+use self::commands::status::{
+    check_pools_exist, follow_status, list_pools, read_checked_status, read_existing_status,
     read_status,
 };
+use self::commands::watch::run_continuously;
+use self::context::Context;
+use self::context::hooks::{Hook, Hooks, hook_setters};
+use self::context::protection_settings::Settings;
+use self::context::purpose::Purpose;
+use self::execute::repair::state::Repairs;
 use crate::deletion::DeletionPreview;
 use crate::driver_methods::polling_setters;
 use crate::{ObservedNode, Operation, Preflight, Problem, SavedPlan, Status, WatchOptions};
@@ -548,7 +514,7 @@ impl PoolDriver {
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist, or the error of a failed request.
     pub async fn status_with_checks(&self, file: &PoolsFile) -> Result<Status, Error> {
         check_pools_exist(&self.context, &file.document.name).await?;
-        Box::pin(status_queries::read_checked_status(&self.context, file)).await
+        Box::pin(read_checked_status(&self.context, file)).await
     }
 
     /// Lists the unhealthy machines and the next step that [`repair`](Self::repair) would take. Changes nothing.

@@ -1,20 +1,14 @@
-//! Hardware tests that a machine must pass before its deployment, and their results in MAAS.
+//! Hardware tests that a machine must pass before its deployment.
 
-use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use lifecycle_core::{Millis, Plan, Verb};
-use maas_client::{
-    NodeStatus, ResultType, ScriptResultFilter, ScriptSet, ScriptStatus, TestOptions,
-};
-use sdk_transport::{Error, ErrorKind, WaitOptions};
+use lifecycle_core::Millis;
+use maas_client::{NodeStatus, TestOptions};
+use sdk_transport::Error;
 
-use crate::Problem;
-use crate::plan::render::plan_has_action;
-use crate::pools::context::Context;
-use crate::pools::desired_state::Template;
-use crate::pools::error_codes::TESTED_FIRST;
-use crate::pools::guarded_requests::Guard;
-use crate::pools::observe::Tick;
-use crate::pools::store::annotations::TESTED;
+use super::guarded_requests::Guard;
+use super::tick::Tick;
+use crate::pools::context::desired_state::Template;
+use crate::pools::observe::hardware_tests::has_passed_tests_since;
+use crate::pools::store::annotations::{TESTED, pool_tag};
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_same_allocation;
 use crate::pools::store::read_member;
@@ -28,18 +22,6 @@ pub(crate) fn has_failed_predeploy_tests(machine: &Member) -> bool {
         && !machine.started.is_set()
 }
 
-pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Option<Problem> {
-    let mut pools = document.pools.iter().enumerate();
-    let allocates = |verb: &Verb| matches!(verb, Verb::Allocate { .. });
-    let is_tested =
-        |pool: &MachinePool| !pool.tests.is_empty() && plan_has_action(plan, allocates, &pool.name);
-    let (index, pool) = pools.find(|(_, pool)| is_tested(pool))?;
-    let message = "the time estimate does not include the hardware tests of new machines";
-    let warning =
-        Problem::warning(TESTED_FIRST, message).with_evidence("tests", pool.tests.join(", "));
-    Some(warning.with_path(format!("/pools/{index}/tests")))
-}
-
 /// Returns whether an allocated machine has passed its tests. Starts them if they are not running.
 pub(crate) async fn ensure_tests_passed(
     tick: Tick<'_>,
@@ -47,8 +29,11 @@ pub(crate) async fn ensure_tests_passed(
     template: &Template,
 ) -> Result<bool, Error> {
     let ctx = tick.ctx;
-    let tests = template.required_tests(machine);
-    if tests.is_empty() {
+    let tests = &template.tests;
+    // A returning member has passed the tests before.
+    let is_returning = template.same_machine
+        && machine.has_pool_tag(&pool_tag(&tick.snapshot.name, &template.name));
+    if tests.is_empty() || is_returning {
         return Ok(true);
     }
     let (id, now_ms) = (&machine.system_id, ctx.now_ms());
@@ -73,47 +58,7 @@ pub(crate) async fn ensure_tests_passed(
     }
     ctx.annotate_machine(id, vec![(TESTED, now_ms.to_string())])
         .await?;
-    let options = TestOptions::new().testing_scripts(tests.to_vec());
+    let options = TestOptions::new().testing_scripts(tests.clone());
     Guard::new(ctx).run_tests(&now, &options).await?;
     Ok(false)
-}
-
-/// Whether MAAS accepts this result. It skips a script if the machine lacks the hardware to test.
-pub(crate) fn is_test_passed_or_skipped(status: ScriptStatus) -> bool {
-    matches!(
-        status,
-        ScriptStatus::Passed | ScriptStatus::Skipped | ScriptStatus::Degraded
-    )
-}
-
-pub(crate) async fn has_passed_tests_since(
-    ctx: &Context,
-    system_id: &str,
-    since_ms: Millis,
-) -> Result<bool, Error> {
-    let sets = test_results(ctx, system_id).await?;
-    Ok(sets.iter().any(|set| {
-        let ended_ms = set.ended.map(jiff::Timestamp::as_millisecond);
-        is_test_passed_or_skipped(set.status) && ended_ms.is_some_and(|at| at >= since_ms)
-    }))
-}
-
-pub(crate) async fn test_results(ctx: &Context, system_id: &str) -> Result<Vec<ScriptSet>, Error> {
-    let filter = ScriptResultFilter::new().kind(ResultType::Testing);
-    let machine = ctx.maas.machine(system_id);
-    machine.script_results(&filter).await?.complete()
-}
-
-pub(crate) async fn describe_test_failure(
-    ctx: &Context,
-    machine: &Member,
-) -> Result<String, Error> {
-    let handle = ctx.maas.machine(&machine.system_id);
-    match handle.wait_tested(&WaitOptions::new()).await {
-        Err(error) if error.kind() == ErrorKind::FailedState => Ok(match error.evidence() {
-            [(_, cause), ..] => cause.to_string(),
-            [] => error.message().to_owned(),
-        }),
-        other => other.map(|machine| machine.status_name),
-    }
 }

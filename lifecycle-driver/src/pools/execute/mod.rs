@@ -1,507 +1,140 @@
-//! Executes the engine's actions on MAAS.
+//! The `execute` phase: every request that changes a machine or a Node, and the state that a run keeps between ticks.
+//!
+//! The order of requests matters to concurrent controllers: change it only with `make prove`.
 
+pub(crate) mod actions;
+pub(crate) mod auto_ips;
+pub(crate) mod guarded_requests;
 pub(crate) mod hardware_tests;
+pub(crate) mod hooks;
+pub(crate) mod lease;
+pub(crate) mod nodes;
+pub(crate) mod progress;
+pub(crate) mod protection;
+pub(crate) mod readiness;
+pub(crate) mod records;
 pub(crate) mod release;
+pub(crate) mod repair;
+pub(crate) mod shutdown;
+pub(crate) mod state;
+pub(crate) mod sync;
+pub(crate) mod tick;
 
-use std::collections::BTreeSet;
+use sdk_transport::Error;
 
-use lifecycle_core::{Action, Erase, Millis, RecordField, Verb};
-use maas_client::{AllocateOptions, MachineFilter, NodeStatus, PowerState};
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use self::actions::Executor;
+use self::records::{save_memory, save_size_overrides};
+use self::release::cancel_vetoed_drain;
+use self::repair::execute_repairs;
+use self::state::ReconcileState;
+use self::tick::Tick;
+use super::context::Context;
+use super::context::desired_state::DesiredState;
+use super::observe::machine_lists::Activity;
+use super::plan::TickPlan;
+use super::store::annotations::to_resource_owner;
+use crate::Resource;
+use crate::reconcile::Reporter;
 
-use self::hardware_tests::{
-    describe_test_failure, ensure_tests_passed, has_failed_predeploy_tests,
-};
-use self::release::{Departure, acquire_drain_lease, cancel_drain, release_machine};
-use super::auto_ips::{
-    auto_addresses_annotation, reserve_unassigned_ips, unassigned_ips_to_reserve,
-};
-use super::candidate_machines::is_deploy_rejected;
-use super::context::{Context, is_worth_retrying};
-use super::desired_state::Template;
-use super::error_codes::TESTS_FAILED;
-use super::guarded_requests::Guard;
-use super::hooks::Hook;
-use super::observe::Tick;
-use super::protection::checks::prepare_deployment;
-use super::protection::hiding::{hide_before_allocation, restore_after_failed_allocation};
-use super::protection::state::Protections;
-use super::readiness::run_hook_if_due;
-use super::reconcile_state::ReconcileState;
-use super::store::annotations::{
-    COMPLETE, CREATED, DeployComment, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, NOTHING_KEPT,
-    RENEWED, REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name, erase_annotation,
-};
-use super::store::lease::must_wait_for_lease;
-use super::store::member::Member;
-use super::store::ownership::node_name;
-use super::store::{
-    annotate_if_owned, is_lost_race, list_members, reload_if_owned, remove_annotations,
-};
-use crate::Problem;
-use crate::problem::ignore_error_kinds;
-use crate::status::machine_label;
-
-pub(crate) struct Executor<'a> {
-    tick: Tick<'a>,
-    state: &'a mut ReconcileState,
-    /// The system IDs of the machines whose drain this tick has recorded in MAAS.
-    started_drains: BTreeSet<String>,
-}
-
-impl<'a> Executor<'a> {
-    pub(crate) fn new(tick: Tick<'a>, state: &'a mut ReconcileState) -> Self {
-        Self {
-            tick,
-            state,
-            started_drains: BTreeSet::new(),
-        }
-    }
-
-    pub(crate) fn into_started_drains(self) -> BTreeSet<String> {
-        self.started_drains
-    }
-
-    fn warn(&mut self, problem: Problem) {
-        self.state.reported.warn(problem, self.tick.report);
-    }
-
-    /// Handles members that have failed hardware tests, which the engine skips.
-    pub(crate) async fn handle_failed_tests(&mut self) -> Result<(), Error> {
-        self.mark_test_failures_broken().await?;
-        Box::pin(self.reserve_unassigned_member_ips()).await
-    }
-
-    async fn reserve_unassigned_member_ips(&mut self) -> Result<(), Error> {
-        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
-        let at_risk = snapshot.member_machines().filter(|machine| {
-            matches!(
-                machine.status,
-                NodeStatus::Deployed | NodeStatus::FailedTesting
-            ) && !machine.locked
-                && !unassigned_ips_to_reserve(machine).is_empty()
-        });
-        self.state.address_conflicts.clear();
-        for machine in at_risk {
-            if let Some(now) = reload_if_owned(ctx, snapshot, machine).await?
-                && let Err(error) = reserve_unassigned_ips(ctx, &now, self.tick.report).await
-            {
-                if error.kind() == ErrorKind::StateConflict {
-                    self.state.address_conflicts.insert(now.system_id.clone());
-                }
-                self.warn(Problem::from_error(&error));
-            }
-        }
-        Ok(())
-    }
-
-    /// Marks machines broken that failed their tests before deployment, so that no pool allocates them again.
-    pub(crate) async fn mark_test_failures_broken(&mut self) -> Result<(), Error> {
-        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
-        let members = snapshot.member_machines();
-        for machine in members.filter(|machine| has_failed_predeploy_tests(machine)) {
-            let now = reload_if_owned(ctx, snapshot, machine).await?;
-            let Some(now) = now.filter(has_failed_predeploy_tests) else {
-                continue;
-            };
-            let reason = describe_test_failure(ctx, &now).await?;
-            Guard::new(ctx).mark_broken(&now, &reason).await?;
-            self.state.releases.mark_released(&now.system_id);
-            remove_annotations(ctx, &now).await?;
-            let name = &*now.hostname;
-            let message = format!("{name} failed its hardware tests and was marked Broken");
-            let fix = Suggestion::maas("machine", format!("mark-fixed {}", now.system_id));
-            let error = Error::refused(TESTS_FAILED, message)
-                .with_evidence("cause", reason)
-                .with_hint(message![
-                    "fix the machine, then make it available with `",
-                    fix,
-                    "`"
-                ]);
-            self.tick
-                .report
-                .warn(Problem::from_error(&error).arg("machine", name));
-        }
-        Ok(())
-    }
-
-    /// Executes the engine's actions. Returns whether any of them was more than bookkeeping.
-    pub(crate) async fn execute_actions(&mut self, actions: &[Action]) -> Result<bool, Error> {
-        let (snapshot, report) = (self.tick.snapshot, self.tick.report);
-        let mut acted = false;
-        for action in actions {
-            let target = snapshot.machine_for_action(action);
-            if !Box::pin(self.confirm_target(action, target)).await? {
-                // The next tick plans again with current data.
-                acted = true;
-                continue;
-            }
-            let own = self.state.lease.controller_id(report);
-            if must_wait_for_lease(snapshot, action, actions, own) {
-                acted = true;
-                continue;
-            }
-            if let Verb::Release { system_id, .. } = &action.verb {
-                let (purpose, now) = (&self.tick.desired.purpose, report.now_ms());
-                // After its first release request, a replaced machine is retried by the repair.
-                let is_replaced = target.is_some_and(|it| it.broken_reason.is_some());
-                let is_due =
-                    is_replaced || self.state.releases.is_attempt_due(system_id, purpose, now);
-                if !is_due {
-                    continue;
-                }
-                if let Some(machine) = target.filter(|it| self.needs_lease_for_hook(it)) {
-                    let result =
-                        acquire_drain_lease(self.tick, &mut self.state.lease, machine).await;
-                    ignore_error_kinds(&[ErrorKind::StateConflict], result)?;
-                    self.state.memory.undo_release_retry(system_id);
-                    acted = true;
-                    continue;
-                }
-                if !self.run_before_release_hook(system_id).await {
-                    self.state.memory.undo_release_retry(system_id);
-                    acted = true;
-                    continue;
-                }
-            }
-            if let Some(message) = describe_action(self.tick, &self.state.protections, action) {
-                match action.verb {
-                    Verb::Allocate { .. } | Verb::Release { .. } => {
-                        report.announce_minor_step(message).await;
-                    }
-                    _ => report.announce_step(message).await,
-                }
-                self.state.drift.mark_action_executed();
-                acted = true;
-            }
-            // These actions report themselves, because their own checks can still cancel them.
-            acted |= matches!(action.verb, Verb::Deploy { .. } | Verb::PowerOn { .. });
-            self.execute_action(action).await?;
-        }
-        Ok(acted)
-    }
-
-    /// Returns whether the data behind an action is current, although some of it may have come from the cache.
-    async fn confirm_target(
-        &mut self,
-        action: &Action,
-        target: Option<&Member>,
-    ) -> Result<bool, Error> {
-        let cache = &mut self.state.observer.cache;
-        match target {
-            _ if matches!(action.verb, Verb::Drain { .. }) && !cache.confirm_availability() => {
-                Ok(false)
-            }
-            Some(machine) => cache.confirm(self.tick.ctx, &machine.system_id).await,
-            None => Ok(true),
-        }
-    }
-
-    /// Whether the `before_release` hook must wait until a snapshot shows this controller's lease on the machine.
-    fn needs_lease_for_hook(&mut self, machine: &Member) -> bool {
-        let own = self.state.lease.controller_id(self.tick.report).to_string();
-        let is_leased = machine.leaving.is_set() && machine.controller.as_ref() == Some(&own);
-        self.tick.ctx.hooks.is_registered(Hook::BeforeRelease)
-            && machine.joined.is_set()
-            && !is_leased
-    }
-
-    /// Starts the `before_release` hook if necessary, and returns whether the machine may be released.
-    pub(crate) async fn run_before_release_hook(&mut self, system_id: &str) -> bool {
-        let snapshot = self.tick.snapshot;
-        // The hook is only for machines that have been in use.
-        let has_joined = |it: &Member| it.joined.is_set();
-        if !snapshot.machine(system_id).is_some_and(has_joined) {
-            return true;
-        }
-        let hooks = &mut self.state.hooks;
-        run_hook_if_due(self.tick, hooks, Hook::BeforeRelease, system_id).await
-    }
-
-    /// Executes one action. An error that another machine or a later tick may resolve becomes a warning.
-    pub(crate) async fn execute_action(&mut self, action: &Action) -> Result<(), Error> {
-        // Without boxing, the future would contain every action's future and overflow the stack in unoptimised builds.
-        let result = Box::pin(self.dispatch_action(action)).await;
-        if let Err(error) = &result
-            && let Some(machine) = self.tick.snapshot.machine_for_action(action)
-            && Box::pin(is_lost_race(self.tick.ctx, machine, error)).await
-        {
-            let label = machine_label(&machine.hostname, action.pool().unwrap_or_default());
-            self.tick.report.report_minor_step(format!(
-                "{label}: skipped: another process has changed the machine"
-            ));
-            return Ok(());
-        }
-        match result {
-            Err(error) if is_worth_retrying(&error) || is_deploy_rejected(&action.verb, &error) => {
-                if let Verb::Release { system_id, .. } = &action.verb
-                    && let Some(machine) = self.tick.snapshot.machine(system_id)
-                {
-                    let (releases, now) = (&mut self.state.releases, self.tick.report.now_ms());
-                    releases.record_attempt(machine, Some(&error), now);
-                    let mut problem = Problem::from_error(&error);
-                    let (name, cause) = (&machine.hostname, &problem.message);
-                    problem.message = format!("cannot release {name} yet: {cause}");
-                    self.warn(problem.arg("machine", &**name));
-                    return Ok(());
-                }
-                if let Verb::Deploy { system_id, .. } = &action.verb {
-                    self.state.candidates.record_deploy_error(system_id, &error);
-                }
-                self.warn(Problem::from_error(&error));
-                Ok(())
-            }
-            result => result,
-        }
-    }
-
-    async fn dispatch_action(&mut self, action: &Action) -> Result<(), Error> {
-        let snapshot = self.tick.snapshot;
-        let (tick, templates) = (self.tick, &self.tick.desired.templates);
-        let template = action.pool().and_then(|pool| templates.get(pool));
-        let (lease, hooks) = (&mut self.state.lease, &mut self.state.hooks);
-        match (&action.verb, snapshot.machine_for_action(action)) {
-            (Verb::Allocate { .. }, Some(machine)) => {
-                Box::pin(self.allocate(action, machine, template)).await
-            }
-            (Verb::Deploy { .. }, Some(machine)) => match template {
-                Some(template) => Box::pin(self.deploy(machine, template)).await,
-                None => Ok(()),
-            },
-            (
-                Verb::Record {
-                    field, node, value, ..
-                },
-                _,
-            ) => self.save_timestamp(field, node.as_deref(), *value).await,
-            (Verb::Drain { .. }, Some(machine)) => {
-                if acquire_drain_lease(tick, lease, machine).await? {
-                    self.started_drains.insert(machine.system_id.clone());
-                }
-                Ok(())
-            }
-            (Verb::CancelDrain { .. }, Some(machine)) => {
-                cancel_drain(tick, lease, hooks, machine).await
-            }
-            (Verb::Release { erase, .. }, Some(machine)) => {
-                let departure = Departure {
-                    erase: template.map(|_| *erase),
-                    must_return: self.state.protections.will_be_redeployed(machine),
-                };
-                Box::pin(release_machine(
-                    tick,
-                    lease,
-                    &mut self.state.releases,
-                    machine,
-                    departure,
-                ))
-                .await
-            }
-            (Verb::PowerOn { .. }, Some(machine)) => Box::pin(self.power_on(machine)).await,
-            (Verb::DeleteNodeObject { node }, _) => match &snapshot.workers {
-                Some(workers) => workers.delete_node(node).await,
-                None => Ok(()),
-            },
-            // The other actions do not apply to workers, and a machine that is gone needs no action.
-            _ => Ok(()),
-        }
-    }
-
-    /// Powers on a member that MAAS shows as off, unless its BMC reports otherwise.
-    async fn power_on(&mut self, machine: &Member) -> Result<(), Error> {
-        let ctx = self.tick.ctx;
-        let Some(now) = reload_if_owned(ctx, self.tick.snapshot, machine).await? else {
-            return Ok(());
-        };
-        let handle = ctx.maas.machine(&now.system_id);
-        if handle.query_power_state().await? != PowerState::Off {
-            return Ok(());
-        }
-        reserve_unassigned_ips(ctx, &now, self.tick.report).await?;
-        let step = format!("{}: powering on", self.tick.snapshot.label(&now));
-        self.tick.report.announce_step(step).await;
-        self.state.drift.mark_action_executed();
-        self.state.powered_on_ms = Some(ctx.now_ms());
-        Guard::new(ctx).power_on_if_off(&now).await.map(drop)
-    }
-
-    async fn save_timestamp(
-        &mut self,
-        field: &RecordField,
-        node: Option<&str>,
-        at_ms: Millis,
-    ) -> Result<(), Error> {
-        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
-        match field {
-            RecordField::JoinedMs => {
-                if let Some(machine) = node.and_then(|node| snapshot.machine_for_node(node)) {
-                    let mut updates = vec![(JOINED, at_ms.to_string())];
-                    updates.extend(auto_addresses_annotation(machine));
-                    // The engine knows only the drains of members that have joined. It would take this one for its own,
-                    // outside `max_parallel` and the plan.
-                    if machine.leaving.is_set() {
-                        updates.extend([LEAVING, RENEWED].map(|key| (key, String::new())));
-                    }
-                    if self.tick.desired.kubernetes.is_some() {
-                        updates.push((WORKER, "yes".to_owned()));
-                    }
-                    annotate_if_owned(ctx, snapshot, machine, updates).await?;
-                }
-            }
-            RecordField::ProvisionedMs => {
-                self.state.memory.set_provisioned_time(at_ms);
-                for machine in snapshot.member_machines() {
-                    let updates = vec![(COMPLETE, at_ms.to_string())];
-                    annotate_if_owned(ctx, snapshot, machine, updates).await?;
-                }
-            }
-            RecordField::UpdateStartedMs => self.state.memory.set_update_start_time(at_ms),
-            _ => {}
-        }
-        Ok(())
-    }
-
-    /// Allocates a free machine and annotates it as a member. The allocation acts as the lock between controllers.
-    async fn allocate(
-        &mut self,
-        action: &Action,
-        machine: &Member,
-        template: Option<&Template>,
-    ) -> Result<(), Error> {
-        let (ctx, report) = (self.tick.ctx, self.tick.report);
-        let (cluster, pool) = (action.cluster(), action.pool());
-        let (cluster, pool) = (cluster.unwrap_or_default(), pool.unwrap_or_default());
-        let system_id = &machine.system_id;
-        if self
-            .state
-            .repairs
-            .retirements
-            .track_if_due_to_be_marked_broken(ctx, system_id)
-            .await?
-        {
-            return Ok(());
-        }
-        let node = node_name(pool, system_id);
-        let mut updates = vec![
-            (NODE_ANNOTATION, format!("{cluster}/{pool}/{node}")),
-            (CREATED, report.now_ms().to_string()),
-            // Clear the value from an earlier allocation.
-            (TESTED, String::new()),
-        ];
-        updates.extend(self.state.lease.holder_annotations(report));
-        let approved = ctx.limits.agreement.as_ref();
-        updates.extend(approved.map(|approved| (SAVED_PLAN_ID, approved.id.clone())));
-        let erase = template.map(|it| it.erase).filter(|it| *it != Erase::None);
-        updates.extend(erase.map(|it| (ERASE, erase_annotation(it).to_owned())));
-        // MAAS can delete disks only while the machine is Ready. The controller that then allocates it also deploys it.
-        let settings = &self.tick.desired.protection;
-        let hidden = Box::pin(hide_before_allocation(ctx, machine, pool, settings)).await?;
-        let agent_name = agent_name(cluster);
-        let options = AllocateOptions::new()
-            .system_id([system_id.clone()])
-            .agent_name(&*agent_name);
-        let allocated = Guard::new(ctx).allocate(&options).await;
-        if let Err(error) = allocated
-            && !did_allocation_succeed(ctx, system_id, agent_name.clone(), &error).await?
-        {
-            return Err(match &hidden {
-                Some(disks) => {
-                    restore_after_failed_allocation(ctx, disks, &agent_name, error).await
-                }
-                None => error,
-            });
-        }
-        if let Some(list) = hidden.map(|it| it.selection.list) {
-            if !machine.has_pool_tag(&list.pool) {
-                updates.push((NEW, "yes".to_owned()));
-            }
-            if list.keeps.is_empty() {
-                updates.push((NOTHING_KEPT, "yes".to_owned()));
-            }
-            updates.push(list.to_annotation());
-        }
-        let complete = self.state.memory.provisioned_time_ms();
-        updates.extend(complete.map(|at| (COMPLETE, at.to_string())));
-        ctx.annotate_machine(system_id, updates).await
-    }
-
-    /// Deploys an allocated machine. Writes its revision only afterwards, because another controller may deploy it
-    /// first.
-    async fn deploy(&mut self, machine: &Member, template: &Template) -> Result<(), Error> {
-        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
-        // If the machine is no longer Allocated, another controller has started its deployment.
-        let is_allocated = |now: &Member| now.status == NodeStatus::Allocated;
-        let now = reload_if_owned(ctx, snapshot, machine).await?;
-        let Some(now) = now.filter(is_allocated) else {
-            return Ok(());
-        };
-        if !ensure_tests_passed(self.tick, &now, template).await? {
-            return Ok(());
-        }
-        let step = format!("{}: deploying", snapshot.label(&now));
-        self.tick.report.announce_step(step).await;
-        // The event consumer may block, so check ownership again.
-        let now = reload_if_owned(ctx, snapshot, machine).await?;
-        let Some(now) = now.filter(is_allocated) else {
-            return Ok(());
-        };
-        let settings = &self.tick.desired.protection;
-        prepare_deployment(ctx, &now, &template.name, settings).await?;
-        let node = now.node_path.as_ref();
-        let record = DeployComment {
-            node: node.cloned().unwrap_or_default(),
-            revision: template.revision.clone(),
-        };
-        // If the machine has just been released, MAAS allocates it again. The agent name lets these pools find it.
-        let options = template
-            .deploy_options()
-            .agent_name(agent_name(&snapshot.name))
-            .comment(record.to_comment());
-        Guard::new(ctx).deploy(&now, &options).await?;
-        let started = ctx.now_ms().to_string();
-        let updates = vec![(REVISION, record.revision), (STARTED, started)];
-        ctx.annotate_machine(&machine.system_id, updates).await
-    }
-}
-
-/// Whether an allocation with an unknown outcome succeeded. Another user or controller may have been faster.
-async fn did_allocation_succeed(
+/// Starts a tick. Cancels the drains whose `before_release` hook has failed, before the machines are read.
+pub(crate) async fn cancel_vetoed_drains(
     ctx: &Context,
-    system_id: &str,
-    agent_name: String,
-    error: &Error,
-) -> Result<bool, Error> {
-    if error.kind() != ErrorKind::OutcomeUnknown {
-        return Ok(false);
+    desired: &DesiredState,
+    state: &mut ReconcileState,
+    report: &Reporter,
+) {
+    state.lease.set_document_hash(&desired.fingerprint);
+    for system_id in state.hooks.take_releases_vetoed_by_hooks() {
+        // If this fails, the engine checks again whether the machine may be released.
+        drop(
+            Box::pin(cancel_vetoed_drain(
+                ctx,
+                desired,
+                &system_id,
+                &mut state.lease,
+                report,
+            ))
+            .await,
+        );
     }
-    let filter = MachineFilter::new()
-        .system_id([system_id.to_owned()])
-        .agent_name([agent_name]);
-    let found = list_members(ctx, &filter).await?;
-    let is_marked = |it: &Member| it.node_path.is_some();
-    let caller = ctx.identity.resolve_caller(&found).await?;
-    Ok(found.iter().any(|it| caller.owns(it) && !is_marked(it)))
 }
 
-/// Returns the progress line for an action, unless the action reports itself or is bookkeeping.
-fn describe_action(tick: Tick<'_>, protections: &Protections, action: &Action) -> Option<String> {
-    let (snapshot, pool) = (tick.snapshot, action.pool().unwrap_or_default());
-    if let Verb::DeleteNodeObject { node } = &action.verb {
-        let name = snapshot.workers.as_ref()?.kubernetes_node_name(node)?;
-        let label = machine_label(name, pool);
-        return Some(format!("{label}: deleting the Kubernetes node"));
+/// Stores the engine's memory and the pool sizes in MAAS, then reports the changes since the last tick.
+pub(crate) async fn persist_state(
+    ctx: &Context,
+    desired: &DesiredState,
+    plan: &TickPlan,
+    state: &mut ReconcileState,
+    report: &Reporter,
+) -> Result<(), Error> {
+    save_memory(ctx, &plan.snapshot, &mut state.memory).await?;
+    if !plan.is_paused {
+        save_size_overrides(ctx, desired, &plan.snapshot).await?;
     }
-    let machine = snapshot.machine_for_action(action)?;
-    let state = match (&action.verb, protections.will_be_redeployed(machine)) {
-        (Verb::Allocate { .. }, _) => "allocating",
-        (Verb::Drain { .. }, true) => "selected for redeployment",
-        (Verb::Drain { .. }, false) => "selected for release",
-        (Verb::CancelDrain { .. }, true) => "redeployment cancelled",
-        (Verb::CancelDrain { .. }, false) => "release cancelled",
-        (Verb::Release { .. }, true) => "starting redeployment",
-        (Verb::Release { .. }, false) => "releasing",
-        _ => return None,
+    // A continuous operation is always interrupted eventually, so its machines are not reported as leftovers.
+    if !desired.purpose.is_continuous() {
+        let machines = plan.snapshot.members().map(|(machine, owner)| {
+            let id = Some(machine.system_id.clone());
+            Resource::machine(&machine.hostname, id).with_owner(to_resource_owner(owner))
+        });
+        report.update_created_resources(|created| created.put_all(machines.collect()));
+    }
+    state
+        .progress
+        .report_changes(&plan.status, &plan.decision, report);
+    Ok(())
+}
+
+/// The `execute` phase: runs repairs and the engine's actions, and drains Kubernetes Nodes.
+pub(crate) async fn execute_plan(
+    ctx: &Context,
+    desired: &DesiredState,
+    plan: &mut TickPlan,
+    state: &mut ReconcileState,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let snapshot = &plan.snapshot;
+    let tick = Tick::new(ctx, desired, snapshot, report);
+    if desired.document.is_some() && !plan.is_paused {
+        Box::pin(Executor::new(tick, state).handle_failed_tests()).await?;
+    }
+    Box::pin(execute_repairs(
+        tick,
+        &mut state.repairs,
+        &mut state.reported,
+    ))
+    .await?;
+    let own = state.lease.controller_id(report);
+    Box::pin(state.drains.keep_nodes_in_service(tick, &plan.nodes, own)).await?;
+    let mut executor = Executor::new(tick, state);
+    plan.is_progressing |= Box::pin(executor.execute_actions(&plan.actions)).await?;
+    plan.nodes
+        .add_started_drains(executor.into_started_drains());
+    plan.is_draining = Box::pin(
+        state
+            .drains
+            .drain_workers(tick, &plan.nodes, &mut state.reported),
+    )
+    .await?;
+    plan.is_progressing |= plan.is_draining;
+    let activity = match (plan.is_done, plan.is_progressing) {
+        (true, _) => Activity::AtRest,
+        (false, true) => Activity::Changing,
+        (false, false) => Activity::Blocked,
     };
-    let label = machine_label(&machine.hostname, pool);
-    Some(format!("{label}: {state}"))
+    let targets = plan
+        .actions
+        .iter()
+        .filter_map(|it| snapshot.machine_for_action(it));
+    let changing = snapshot
+        .changing_machines()
+        .chain(targets)
+        .map(|it| &it.system_id);
+    state.observer.cache.set_activity(
+        activity,
+        changing
+            .chain(state.repairs.latest.changing_machines())
+            .cloned(),
+    );
+    Ok(())
 }

@@ -6,25 +6,31 @@ use lifecycle_core::{Erase, Millis};
 use maas_client::{NodeStatus, ReleaseOptions};
 use sdk_transport::{Error, ErrorKind};
 
+use super::auto_ips::free_reserved_ips;
+use super::guarded_requests::Guard;
+use super::lease::Lease;
+use super::nodes::requests::uncordon;
+use super::protection::checks::prepare_release;
+use super::tick::Tick;
 use crate::inventory::{self, convert_machine_status};
-use crate::pools::auto_ips::free_reserved_ips;
 use crate::pools::context::Context;
-use crate::pools::desired_state::DesiredState;
-use crate::pools::guarded_requests::Guard;
-use crate::pools::hooks::{Hook, HookRuns};
-use crate::pools::nodes::cordon::Cordon;
-use crate::pools::nodes::user_settings::UserSettings;
-use crate::pools::observe::{Tick, read_snapshot, read_snapshot_with_nodes};
-use crate::pools::protection::checks::{erase_conflict_error, prepare_release};
-use crate::pools::purpose::Purpose;
-use crate::pools::repair::annotation::encode_repair_history_comment;
-use crate::pools::repair::replaced_machines::Intent;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::hook_runs::HookRuns;
+use crate::pools::context::hooks::Hook;
+use crate::pools::context::purpose::Purpose;
+use crate::pools::observe::members::read_snapshot;
+use crate::pools::observe::read_snapshot_with_nodes;
+use crate::pools::observe::repair::replaced_machines::Intent;
 use crate::pools::store::annotations::{
     LEAVING, NODE_ANNOTATION, REJOINING, RENEWED, RETIRING, adoption_tag, encode_event_comment,
 };
-use crate::pools::store::lease::{Lease, RENEW_INTERVAL_MS, other_lease_holder};
+use crate::pools::store::lease::{RENEW_INTERVAL_MS, other_lease_holder};
 use crate::pools::store::member::Member;
+use crate::pools::store::node::cordon::Cordon;
+use crate::pools::store::node::user_settings::UserSettings;
 use crate::pools::store::ownership::is_same_allocation;
+use crate::pools::store::protection::erasure::erase_conflict_error;
+use crate::pools::store::repair_history::encode_repair_history_comment;
 use crate::pools::store::{read_member, reload_if_owned, remove_from_tag};
 use crate::reconcile::Reporter;
 
@@ -143,7 +149,7 @@ pub(crate) async fn acquire_drain_lease(
     machine: &Member,
 ) -> Result<bool, Error> {
     let (ctx, report) = (tick.ctx, tick.report);
-    let Some(now) = reload_if_owned(ctx, tick.snapshot, machine).await? else {
+    let Some(now) = reload_if_owned(ctx, &tick.snapshot.name, machine).await? else {
         return Ok(false);
     };
     let own = lease.controller_id(report).clone();
@@ -203,7 +209,7 @@ pub(crate) async fn cancel_drain(
     machine: &Member,
 ) -> Result<(), Error> {
     let own = lease.controller_id(tick.report).clone();
-    let now = reload_if_owned(tick.ctx, tick.snapshot, machine).await?;
+    let now = reload_if_owned(tick.ctx, &tick.snapshot.name, machine).await?;
     if now.is_none_or(|now| other_lease_holder(&now, &own, tick.report.now_ms()).is_some()) {
         return Ok(());
     }
@@ -244,7 +250,7 @@ pub(crate) async fn release_machine(
         Ok(false) => return Ok(()),
         // MAAS rejects annotations on a machine that has just been released, or has changed its owner.
         Err(error) if error.kind() == ErrorKind::StateConflict => {
-            let now = reload_if_owned(ctx, tick.snapshot, machine).await?;
+            let now = reload_if_owned(ctx, &tick.snapshot.name, machine).await?;
             if now.is_none() {
                 return Ok(());
             }
@@ -273,7 +279,13 @@ fn node_settings_to_keep(
     let policy = template
         .and_then(|it| it.repair.clone())
         .unwrap_or_default();
-    UserSettings::of_member(tick.snapshot.workers.as_ref()?, &machine.system_id, &policy)
+    let worker = tick
+        .snapshot
+        .workers
+        .as_ref()?
+        .by_machine
+        .get(&machine.system_id)?;
+    UserSettings::of_member(&worker.node, &policy)
 }
 
 pub(crate) async fn repeat_release_of_replaced_machine(
@@ -368,9 +380,7 @@ pub(crate) async fn cancel_vetoed_drain(
     if desired.kubernetes.is_some() {
         let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
         if let Some(workers) = &snapshot.workers {
-            workers
-                .uncordon(&now, Cordon::ForRelease, snapshot.at_ms)
-                .await?;
+            uncordon(workers, &now, Cordon::ForRelease, snapshot.at_ms).await?;
         }
     }
     let updates = vec![(LEAVING, String::new()), (RENEWED, String::new())];

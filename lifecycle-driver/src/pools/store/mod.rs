@@ -1,20 +1,20 @@
 //! The state of machine pools as MAAS stores it: in workload annotations, tags and event comments.
 
-pub(crate) mod adopted_members;
+pub(crate) mod addresses;
 pub(crate) mod adoption;
 pub(crate) mod annotations;
-pub(crate) mod identity;
 pub(crate) mod incident;
-pub(crate) mod known_members;
 pub(crate) mod lease;
 pub(crate) mod machine_queries;
 pub(crate) mod member;
-pub(crate) mod sizes;
-
+pub(crate) mod node;
 pub(crate) mod ownership;
+pub(crate) mod protection;
+pub(crate) mod quarantine;
+pub(crate) mod repair_history;
 pub(crate) mod service_annotation;
 pub(crate) mod settings_tags;
-pub(crate) mod state_recovery;
+pub(crate) mod sizes;
 
 use maas_client::{CreateTag, Event, MachineFilter, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
@@ -23,7 +23,6 @@ use self::annotations::{PREFIX, agent_name};
 use self::member::Member;
 use self::ownership::{RELEASE_STATUSES, is_same_allocation};
 use super::context::Context;
-use super::snapshot::Snapshot;
 use crate::inventory::events::list_machine_events;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 
@@ -45,7 +44,7 @@ pub(crate) async fn list_members(
 /// Reads a machine again, and returns it if it is still the same allocation. Other processes may share the API key.
 pub(crate) async fn reload_if_owned(
     ctx: &Context,
-    snapshot: &Snapshot,
+    name: &str,
     machine: &Member,
 ) -> Result<Option<Member>, Error> {
     let system_id = &machine.system_id;
@@ -62,7 +61,7 @@ pub(crate) async fn reload_if_owned(
     // Without annotations only the agent name identifies the pools. MAAS filters by it but never returns it.
     let filter = MachineFilter::new()
         .system_id([system_id.clone()])
-        .agent_name([agent_name(&snapshot.name)]);
+        .agent_name([agent_name(name)]);
     let mut found = list_members(ctx, &filter).await?.into_iter();
     Ok(found.find(|it| it.owner == now.owner))
 }
@@ -80,11 +79,11 @@ pub(crate) async fn is_lost_race(ctx: &Context, machine: &Member, error: &Error)
 /// Annotates a machine unless it is locked, or has been reallocated since the snapshot.
 pub(crate) async fn annotate_if_owned(
     ctx: &Context,
-    snapshot: &Snapshot,
+    name: &str,
     machine: &Member,
     updates: Vec<(&str, String)>,
 ) -> Result<(), Error> {
-    match reload_if_owned(ctx, snapshot, machine).await? {
+    match reload_if_owned(ctx, name, machine).await? {
         Some(now) if !now.locked => ctx.annotate_machine(&machine.system_id, updates).await,
         _ => Ok(()),
     }

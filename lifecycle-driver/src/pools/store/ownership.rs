@@ -13,7 +13,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::member::Member;
 use crate::Problem;
-use crate::pools::error_codes::OTHER_USER;
+use crate::pools::context::error_codes::OTHER_USER;
 
 /// The statuses during a release. MAAS clears the agent name when a release starts, and the annotations when it ends.
 pub(crate) const RELEASE_STATUSES: [NodeStatus; 4] = [

@@ -1,0 +1,285 @@
+//! Releases all machines of a document's pools.
+
+use std::fmt;
+
+use call_definitions::data;
+use lifecycle_core::duration_text;
+use sdk_transport::warning::warn;
+use sdk_transport::{Error, Suggestion::Retry, message, write_escaped};
+
+use super::apply::run_apply;
+use super::preview::preview_with_options;
+use super::reconciler::PoolsReconciler;
+use super::status::has_leftover_tags;
+use crate::plan::render::format_count;
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::document::PoolsFile;
+use crate::pools::context::error_codes::STUCK;
+use crate::pools::context::protection_settings::Settings;
+use crate::pools::context::purpose::Purpose;
+use crate::pools::execute::protection::tags::delete_pool_tags;
+use crate::pools::execute::state::ReconcileState;
+use crate::pools::observe::members::read_snapshot;
+use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::plan::history::Horizon;
+use crate::pools::plan::input::build_planning_input;
+use crate::pools::plan::saved_plan::{SavedPlanDrift, add_members_to_saved_plan};
+use crate::pools::store::lease::DELETION_FINGERPRINT;
+use crate::pools::store::ownership::check_unlocked;
+use crate::pools::store::protection::erasure::{erase_conflict_error, region_erases_disks};
+use crate::problem::problems_to_error;
+use crate::reconcile::Reporter;
+use crate::{DeletionPreview, Problem, Purpose as PlanPurpose, SavedPlan};
+
+/// The first clause of errors that stop a deletion before it starts.
+const NOT_RELEASED: &str = "cannot delete the machine pools";
+
+/// The result of deleting machine pools.
+#[data]
+pub struct ReleasedPools {
+    /// The name of the document.
+    pub name: String,
+    /// The hostnames of the released machines. Empty if only the tags of an interrupted deletion were left.
+    pub machines: Vec<String>,
+    /// The duration of the operation, in seconds.
+    pub duration_s: u32,
+}
+
+impl ReleasedPools {
+    fn new(name: &str, machines: Vec<String>, duration_s: u32) -> Self {
+        Self {
+            name: name.to_owned(),
+            machines,
+            duration_s,
+        }
+    }
+}
+
+impl fmt::Display for ReleasedPools {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (name, machines) = (&self.name, self.machines.join(", "));
+        if machines.is_empty() {
+            return write_escaped!(
+                f,
+                "{name}: removed leftover tags; all machines were already released"
+            );
+        }
+        let (count, time) = (
+            format_count(self.machines.len(), "machine"),
+            duration_text(self.duration_s),
+        );
+        write_escaped!(f, "{name}: released {count} in {time}: {machines}")
+    }
+}
+
+pub(crate) async fn release_pool_machines(
+    ctx: &Context,
+    file: &PoolsFile,
+    report: &Reporter,
+) -> Result<ReleasedPools, Error> {
+    if file.document.kubernetes.is_some() {
+        drain_and_release(ctx, &zero_pool_sizes(file), report).await
+    } else {
+        release_all_machines(ctx, Settings::from_document(file), report).await
+    }
+}
+
+pub(crate) async fn preview_delete(
+    ctx: &Context,
+    name: &str,
+    file: Option<&PoolsFile>,
+) -> Result<DeletionPreview, Error> {
+    let snapshot = read_snapshot(ctx, name, None).await?.or_other_users_pools();
+    let members = snapshot.member_hostnames_or_error();
+    if members.is_err() && has_leftover_tags(ctx, name).await? {
+        let agreement = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
+        return Ok(DeletionPreview::new(agreement, Vec::new()));
+    }
+
+    let releasable = members.and_then(|_| snapshot.check_none_in_maintenance());
+    let mut blockers = Vec::from_iter(releasable.err().iter().map(Problem::from_error));
+    let owned = snapshot.check_owner(NOT_RELEASED);
+    let unlocked = owned.and_then(|()| check_unlocked(snapshot.member_machines(), NOT_RELEASED));
+    blockers.extend(unlocked.err().iter().map(Problem::from_error));
+    let own = file.filter(|file| file.name == name);
+    let settings = own.map_or_else(
+        || Settings::without_document(name),
+        |it| Settings::from_document(it),
+    );
+    let protected = Box::pin(protection_blockers(ctx, &snapshot, &settings)).await?;
+    if let Some(file) =
+        file.filter(|file| file.document.kubernetes.is_some() && protected.is_empty())
+    {
+        let file = zero_pool_sizes(file);
+        let preview = preview_with_options(ctx, &file, &Purpose::Delete, true, &[]);
+        blockers.extend(preview.await?.blockers);
+    }
+    blockers.extend(protected);
+    let agreement = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
+    Ok(DeletionPreview::new(agreement, blockers))
+}
+
+/// Returns the reasons why a deletion cannot start without losing kept disks.
+///
+/// A member that cannot be released holds up no other member, so it is only logged unless no other member is left.
+async fn protection_blockers(
+    ctx: &Context,
+    snapshot: &Snapshot,
+    settings: &Settings,
+) -> Result<Vec<Problem>, Error> {
+    let desired = desired_deletion(snapshot, settings);
+    let mut state = ReconcileState::default();
+    state
+        .observer
+        .protections
+        .observe(ctx, &desired, snapshot)
+        .await?;
+    let mut members = snapshot.member_machines();
+    let keeping = members.find(|it| {
+        state
+            .observer
+            .protections
+            .of(it, it.pool_name())
+            .forbids_erasing(it)
+    });
+    if let Some(machine) = keeping
+        && region_erases_disks(ctx).await?
+    {
+        let error = erase_conflict_error(machine.pool_name());
+        return Ok(vec![Problem::from_error(&error)]);
+    }
+    let input = build_planning_input(
+        ctx,
+        &desired,
+        snapshot,
+        state.history(snapshot.at_ms),
+        Horizon::Preview,
+    );
+    let held = input.restrictions.holds.held();
+    if held.len() == snapshot.owners.len() {
+        return Ok(held.to_vec());
+    }
+    for problem in held {
+        let effect = "the deletion releases all other machines, and then fails";
+        let warning = problem.clone().into_warning();
+        warn(&warning.with_evidence("effect", effect).to_string());
+    }
+    Ok(Vec::new())
+}
+
+fn desired_deletion(snapshot: &Snapshot, settings: &Settings) -> DesiredState {
+    DesiredState {
+        fingerprint: DELETION_FINGERPRINT.to_owned(),
+        protection: settings.clone(),
+        ..DesiredState::from_cluster_spec(snapshot.to_spec_with_empty_pools(), Purpose::Delete)
+    }
+}
+
+fn saved_plan_for_deletion(ctx: &Context, snapshot: &Snapshot) -> SavedPlan {
+    let (name, endpoints) = (&snapshot.name, ctx.endpoints());
+    let agreement = SavedPlan::new(PlanPurpose::Delete, name, endpoints, String::new());
+    add_members_to_saved_plan(agreement, snapshot, |_| true)
+}
+
+pub(crate) async fn release_all_machines(
+    ctx: &Context,
+    settings: Settings,
+    report: &Reporter,
+) -> Result<ReleasedPools, Error> {
+    let name = settings.name();
+    let started = report.local_timestamp();
+    let snapshot = read_snapshot(ctx, name, None).await?;
+    let started = report.to_server_time_ms(started);
+    let Some(machines) = machines_to_release(ctx, &snapshot, &settings, report).await? else {
+        return Ok(ReleasedPools::new(name, Vec::new(), 0));
+    };
+    check_unlocked(snapshot.member_machines(), NOT_RELEASED)?;
+    let needed = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
+    ctx.limits.check(&needed, needed.machines_lost(), None)?;
+    let drift = SavedPlanDrift::compare(ctx.limits.agreement.as_deref(), &needed, &snapshot);
+
+    let step = format!("{name}: releasing machines");
+    report.announce_step(step).await;
+    report.set_resume_hint(format!(
+        "\"{name}\" may still have machines: repeat {Retry} to release them"
+    ));
+    // It does not matter for a deletion whether the pools were ever complete.
+    let mut state = ReconcileState::default();
+    state.memory.set_provisioned_time(started);
+    state.drift = drift;
+
+    let mut desired = desired_deletion(&snapshot, &settings);
+    desired.spec.delete_requested_ms = Some(started);
+    let mut reconciler = PoolsReconciler::new(ctx, &desired, state);
+    reconciler.run(report).await?;
+    delete_pool_tags(ctx, &settings, report).await?;
+    Ok(ReleasedPools::new(name, machines, report.duration_s()))
+}
+
+/// Returns the hostnames of the members. If an interrupted deletion left only tags, deletes them and returns `None`.
+///
+/// # Errors
+/// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist.
+/// [`Refused`](sdk_transport::ErrorKind::Refused) if a member is in maintenance, or kept disks would be lost.
+async fn machines_to_release(
+    ctx: &Context,
+    snapshot: &Snapshot,
+    settings: &Settings,
+    report: &Reporter,
+) -> Result<Option<Vec<String>>, Error> {
+    snapshot.check_owner(NOT_RELEASED)?;
+    let machines = match snapshot.member_hostnames_or_error() {
+        Err(_) if delete_pool_tags(ctx, settings, report).await? => return Ok(None),
+        members => members?,
+    };
+    snapshot.check_none_in_maintenance()?;
+    let blockers = Box::pin(protection_blockers(ctx, snapshot, settings)).await?;
+    match blockers.is_empty() {
+        true => Ok(Some(machines)),
+        false => Err(problems_to_error(&blockers)),
+    }
+}
+
+async fn drain_and_release(
+    ctx: &Context,
+    file: &PoolsFile,
+    report: &Reporter,
+) -> Result<ReleasedPools, Error> {
+    let name = &file.document.name;
+    let settings = Settings::from_document(file);
+    let snapshot = read_snapshot(ctx, name, None).await?;
+    let Some(machines) = machines_to_release(ctx, &snapshot, &settings, report).await? else {
+        return Ok(ReleasedPools::new(name, Vec::new(), 0));
+    };
+    let hint = message![
+        "move or stop the pods that block the drain, then repeat ",
+        Retry
+    ];
+    let applied = match run_apply(ctx, file, &Purpose::Delete, report).await {
+        Err(error) if error.code() == STUCK => return Err(error.with_hint(hint)),
+        applied => applied?,
+    };
+    if let Some(stuck) = applied.look.repairs.first() {
+        let message = format!(
+            "cannot delete \"{name}\": MAAS failed to release {}",
+            stuck.name
+        );
+        return Err(Error::refused(STUCK, message)
+            .with_hint(message!["check the machine's BMC, then repeat ", Retry]));
+    }
+    delete_pool_tags(ctx, &settings, report).await?;
+    Ok(ReleasedPools::new(name, machines, applied.duration_s))
+}
+
+fn zero_pool_sizes(file: &PoolsFile) -> PoolsFile {
+    let mut file = file.clone();
+    // A deletion waits for no window.
+    file.document.maintenance_windows = None;
+    for pool in &mut file.document.pools {
+        // With bounds, the size that `scale` has set, or the minimum, would apply.
+        pool.size = 0;
+        (pool.min_size, pool.max_size) = (None, None);
+    }
+    file
+}

@@ -1,0 +1,262 @@
+//! Checks that run before any change: permissions, MAAS settings, images and test scripts.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+
+use lifecycle_core::Erase;
+use lifecycle_core::spec::{MachinePool, PoolsDocument};
+use sdk_transport::{Error, ErrorKind};
+
+use super::service::test_scripts::check_repair_tests;
+use crate::Problem;
+use crate::deletion::ERASE_ON_RELEASE_SETTING;
+use crate::inventory::{self, list_images};
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::document::PoolsFile;
+use crate::pools::context::error_codes::{NOT_MENTIONED, NOT_SERVICED};
+use crate::pools::context::purpose::Purpose;
+use crate::pools::observe::Observer;
+use crate::pools::observe::hardware_tests::{
+    list_test_scripts, unknown_test_error, unknown_test_names,
+};
+use crate::pools::observe::members::read_snapshot;
+use crate::pools::observe::nodes::find_missing_permissions;
+use crate::pools::observe::pause::{check_may_start, observe_pause_tag};
+use crate::pools::observe::size_overrides::load_size_overrides;
+use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::store::protection::erasure::{erase_conflict_error, region_erases_disks};
+
+/// The settings that `erase: secure` requires if the region erases every released machine.
+const SECURE_ERASE_SETTINGS: [(&str, bool); 2] = [
+    ("disk_erase_with_secure_erase", true),
+    ("disk_erase_with_quick_erase", false),
+];
+
+/// Checks that the region supports the document and that the pools are not paused, unless they are being
+/// deleted. Returns the members.
+pub(crate) async fn check_preconditions(
+    ctx: &Context,
+    file: &PoolsFile,
+    purpose: &Purpose,
+) -> Result<Snapshot, Error> {
+    let name = &file.document.name;
+    check_maas_support(ctx, &file.document).await?;
+    let mut snapshot = read_snapshot(ctx, name, None).await?;
+    if !purpose.is_deletion() {
+        observe_pause_tag(ctx, &mut snapshot).await?;
+        check_may_start(&snapshot)?;
+    }
+    Ok(snapshot)
+}
+
+/// Returns the document with the image names that MAAS uses and the sizes that `scale` has set.
+pub(crate) async fn resolve_images_and_sizes<'a>(
+    ctx: &Context,
+    file: &'a PoolsFile,
+) -> Result<Cow<'a, PoolsFile>, Error> {
+    load_size_overrides(ctx, resolve_image_names(ctx, file).await?).await
+}
+
+/// Replaces release numbers with the names that MAAS reports for machines, such as `jammy` for `22.04`.
+async fn resolve_image_names<'a>(
+    ctx: &Context,
+    file: &'a PoolsFile,
+) -> Result<Cow<'a, PoolsFile>, Error> {
+    let is_number = |pool: &MachinePool| {
+        let release = pool.image.rsplit('/').next().unwrap_or_default();
+        release.starts_with(|first: char| first.is_ascii_digit())
+    };
+    if !file.document.pools.iter().any(is_number) {
+        return Ok(Cow::Borrowed(file));
+    }
+    let known = list_images(&ctx.maas).await?;
+    let mut file = file.clone();
+    let pools = file.document.pools.iter_mut();
+    for pool in pools.filter(|pool| is_number(pool)) {
+        if let Some(image) = known.iter().find(|image| image.has_name(&pool.image)) {
+            pool.image.clone_from(&image.name);
+        }
+    }
+    Ok(Cow::Owned(file))
+}
+
+pub(crate) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
+    let known = list_images(&ctx.maas).await?;
+    let pools = file.document.pools.iter().enumerate();
+    let missing = pools.filter(|(_, pool)| !known.iter().any(|image| image.has_name(&pool.image)));
+    let mut names: Vec<&str> = known.iter().map(|image| &*image.name).collect();
+    names.dedup();
+    let problems = missing.map(|(index, pool)| {
+        let path = format!("/pools/{index}/image");
+        let message = format!("image \"{}\" not found in MAAS", pool.image);
+        let problem = Problem::new(lifecycle_core::Code::NotFound, path, message);
+        let problem = problem
+            .with_evidence("available", names.join(", "))
+            .hint("set `image` to an available image, or import this image into MAAS");
+        problem.with_position(&file.positions)
+    });
+    Ok(problems.collect())
+}
+
+/// Checks that MAAS supports a document's settings.
+///
+/// # Errors
+/// [`Refused`](ErrorKind::Refused) for an unsupported setting. [`Forbidden`](ErrorKind::Forbidden) if a setting
+/// requires an administrator.
+pub(crate) async fn check_maas_support(
+    ctx: &Context,
+    document: &PoolsDocument,
+) -> Result<(), Error> {
+    check_erase_settings(ctx, document).await?;
+    check_ephemeral_deploy(ctx, document).await?;
+    check_test_scripts(ctx, document).await?;
+    check_repair_tests(ctx, document).await?;
+    check_admin_rights(ctx, document).await
+}
+
+fn field_requiring_admin(pool: &MachinePool) -> Option<&'static str> {
+    let has_repair_tests = pool.repair.as_ref().is_some_and(|it| !it.tests.is_empty());
+    let fields = [
+        ("same_machine", pool.same_machine),
+        ("tests", !pool.tests.is_empty()),
+        ("repair.tests", has_repair_tests),
+    ];
+    let mut used = fields.into_iter().filter(|(_, is_used)| *is_used);
+    used.next().map(|(field, _)| field)
+}
+
+/// Runs [`check_maas_support`] for a preview, which reports its error as a blocker.
+pub(crate) async fn unsupported_maas_feature_error(
+    ctx: &Context,
+    document: &PoolsDocument,
+) -> Result<Option<Problem>, Error> {
+    match check_maas_support(ctx, document).await {
+        Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::Forbidden) => {
+            Ok(Some(Problem::from_error(&error)))
+        }
+        checked => checked.map(|()| None),
+    }
+}
+
+async fn check_ephemeral_deploy(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+    let Some(pool) = document.pools.iter().find(|pool| pool.in_memory) else {
+        return Ok(());
+    };
+    inventory::check_in_memory_support(&ctx.maas.version().await?.version, &pool.name)
+}
+
+/// Checks that the region's erase settings are compatible with `keep_disks` and `erase: secure`.
+async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+    let pools = || document.pools.iter();
+    let preserving = pools().find(|pool| !pool.keep_disks.is_empty());
+    let secure = pools().find(|pool| pool.erase == Erase::Secure);
+    if preserving.or(secure).is_none() || !region_erases_disks(ctx).await? {
+        return Ok(());
+    }
+    // The region erases the disks of every released machine.
+    if let Some(pool) = preserving {
+        return Err(erase_conflict_error(&pool.name));
+    }
+    let version = ctx.maas.version().await?.major_minor();
+    // Before MAAS 3.5, the options of a release request took precedence over these settings.
+    let Some(pool) = secure.filter(|_| version.is_none_or(|it| it >= (3, 5))) else {
+        return Ok(());
+    };
+    for (setting, needed) in SECURE_ERASE_SETTINGS {
+        if ctx.maas.configuration().get(setting).await? != needed {
+            let name = &pool.name;
+            let message = format!("MAAS settings override `erase: secure` of pool \"{name}\"");
+            let cause = format!(
+                "`{ERASE_ON_RELEASE_SETTING}` is true and `{setting}` is {}",
+                !needed
+            );
+            return Err(Error::refused("E_UNSUPPORTED", message)
+                .with_evidence("cause", cause)
+                .with_hint(format!("set `{setting}` to {needed} in MAAS")));
+        }
+    }
+    Ok(())
+}
+
+async fn check_admin_rights(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+    let needs = |pool: &MachinePool| Some((pool.name.clone(), field_requiring_admin(pool)?));
+    let Some((pool, field)) = document.pools.iter().find_map(needs) else {
+        return Ok(());
+    };
+    if !ctx.maas.whoami().await?.is_no_administrator() {
+        return Ok(());
+    }
+    let message = format!("`{field}` in pool \"{pool}\" requires a MAAS administrator");
+    Err(Error::new(ErrorKind::Forbidden, message).with_hint(format!(
+        "use an administrator's API key, or remove `{field}`"
+    )))
+}
+
+/// Checks that the scripts in `tests` exist, and that they do not erase preserved disks.
+async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+    let tests = |pool: &&MachinePool| !pool.tests.is_empty();
+    for pool in document.pools.iter().filter(tests) {
+        let scripts = list_test_scripts(ctx, &pool.tests).await?;
+        if let Some(test) = unknown_test_names(&pool.tests, &scripts).next() {
+            return Err(unknown_test_error(test).with_evidence("pool", &pool.name));
+        }
+        let erases = scripts.iter().find(|script| script.destructive);
+        if let Some(script) = erases.filter(|_| !pool.keep_disks.is_empty()) {
+            let message = format!(
+                "test script \"{}\" would erase the disks in `keep_disks` of pool \"{}\"",
+                script.name, pool.name
+            );
+            return Err(Error::refused(NOT_SERVICED, message)
+                .with_hint("remove the script from `tests`, or remove `keep_disks`"));
+        }
+    }
+    Ok(())
+}
+
+/// Reports pools with members that the document lacks. They may belong to another document with the same name.
+pub(crate) fn undeclared_pools_error(file: &PoolsFile, snapshot: &Snapshot) -> Option<Problem> {
+    let name = &file.document.name;
+    let is_listed = |pool: &String| file.document.pools.iter().any(|it| it.name == *pool);
+    let members = snapshot.members();
+    let pools = members.filter_map(|(_, owner)| owner.pool.as_ref());
+    let missing = BTreeSet::from_iter(pools.filter(|pool| !is_listed(pool)).cloned());
+    if missing.is_empty() {
+        return None;
+    }
+    let message = format!("the document omits pools of \"{name}\" that still have machines");
+    let hint = "to release their machines, list these pools with `size: 0`; if they belong to another document, change `name`";
+    let error = Error::refused(NOT_MENTIONED, message)
+        .with_evidence("pools", Vec::from_iter(missing).join(", "))
+        .with_hint(hint);
+    let mut problem = Problem::from_error(&error);
+    problem.position = file.positions.locate("/pools");
+    Some(problem)
+}
+
+/// Adds the Nodes of the document's cluster to a snapshot. Returns a blocker for missing rights or a wrong cluster.
+pub(crate) async fn check_cluster_access(
+    ctx: &Context,
+    file: &PoolsFile,
+    desired: &DesiredState,
+    observer: &mut Observer,
+    snapshot: &mut Snapshot,
+) -> Result<Option<Problem>, Error> {
+    let Some(api) = &desired.kubernetes else {
+        return Ok(None);
+    };
+
+    let error = match find_missing_permissions(api, Some(file), true).await? {
+        Some(error) => error,
+        None => match observer.read_nodes(ctx, desired, snapshot).await {
+            Err(error) if error.kind() == ErrorKind::Refused => error,
+            result => {
+                return result
+                    .and_then(|()| snapshot.require_nodes())
+                    .map(|()| None);
+            }
+        },
+    };
+    let problem = Problem::from_error(&error).with_path("/kubernetes/kubeconfig");
+    Ok(Some(problem.with_position(&file.positions)))
+}

@@ -1,0 +1,198 @@
+//! Previews and checks of a machine pools document.
+
+pub(crate) mod details;
+pub(crate) mod drain_warnings;
+pub(crate) mod local_volumes;
+pub(crate) mod protection;
+pub(crate) mod report;
+pub(crate) mod view;
+
+use futures_util::future::BoxFuture;
+use lifecycle_core::{Plan, PreviewOptions, Verb, World, preview, preview_cancellable};
+use maas_client::{MachineFilter, NodeStatus};
+use sdk_transport::{Error, ErrorKind};
+
+use self::details::allow_partial_plan;
+use self::report::PreviewReport;
+use self::view::PoolsPreview;
+use super::preflight::{
+    check_cluster_access, missing_images, resolve_images_and_sizes, unsupported_maas_feature_error,
+};
+use crate::inventory::forecast::MachineMoves;
+use crate::plan::run_cancellable;
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::document::PoolsFile;
+use crate::pools::context::purpose::Purpose;
+use crate::pools::execute::state::ReconcileState;
+use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::observe::{Observer, Scope};
+use crate::pools::plan::history::Horizon;
+use crate::pools::plan::input::build_planning_input;
+use crate::pools::plan::windows::schedule_of_plan;
+use crate::pools::store::list_members;
+use crate::pools::store::member::Member;
+use crate::preflight::failed_login_checks;
+use crate::problem::problems_from_error;
+use crate::status::count;
+use crate::{Check, CheckName, Preflight, Problem};
+
+pub(crate) fn preview_apply<'a>(
+    ctx: &'a Context,
+    file: &'a PoolsFile,
+) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
+    preview_with_options(ctx, file, &Purpose::Apply, true, &[])
+}
+
+/// `adopted` are machines with the annotations that an adoption would write. They count as members.
+pub(crate) fn preview_with_options<'a>(
+    ctx: &'a Context,
+    file: &'a PoolsFile,
+    purpose: &Purpose,
+    alternatives: bool,
+    adopted: &'a [Member],
+) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
+    let purpose = purpose.clone();
+    Box::pin(async move {
+        let file = &*resolve_images_and_sizes(ctx, file).await?;
+        let desired = &DesiredState::from_file(file, purpose)?;
+        let mut state = Box::<ReconcileState>::default();
+        state.observer = *Observer::new(Scope::Preview);
+        let (snapshot, blockers) = Box::pin(observe_for_preview(
+            ctx,
+            file,
+            desired,
+            &mut state.observer,
+            adopted,
+        ))
+        .await?;
+
+        state.memory.load(&snapshot);
+        let input = build_planning_input(
+            ctx,
+            desired,
+            &snapshot,
+            state.history(snapshot.at_ms),
+            Horizon::Preview,
+        );
+        state.set_restrictions(input.restrictions);
+        let (world, mut plan) = simulate(input.world, alternatives).await?;
+        allow_partial_plan(&snapshot, &mut plan);
+        count_machines_in_other_resource_pools(ctx, &snapshot, &mut plan).await?;
+
+        let calendar = ctx.calendar(Some(&file.document));
+        if let Some((calendar, openings)) =
+            calendar.zip(world.desired.clusters[0].maintenance_windows.as_ref())
+        {
+            plan.schedule = schedule_of_plan(calendar, openings, &plan, world.now_ms, world.now_ms);
+        }
+        let opens_ms = plan.schedule.as_ref().and_then(|it| it.waits_until_ms);
+        ctx.forecast
+            .propose(|| match opens_ms.is_some() || snapshot.is_paused() {
+                // The run fails at once, so the later documents cannot rely on it.
+                true => MachineMoves::default(),
+                false => machine_moves(&plan),
+            });
+
+        let report = PreviewReport {
+            ctx,
+            file,
+            desired,
+            snapshot: &snapshot,
+            world: &world,
+            state,
+        };
+        Box::pin(report.build(plan, blockers)).await
+    })
+}
+
+/// Observes the pools as a run does, without the ready checks. Also returns the blockers that need no plan.
+async fn observe_for_preview(
+    ctx: &Context,
+    file: &PoolsFile,
+    desired: &DesiredState,
+    observer: &mut Observer,
+    adopted: &[Member],
+) -> Result<(Snapshot, Vec<Problem>), Error> {
+    let mut blockers = missing_images(ctx, file).await?;
+    blockers.extend(unsupported_maas_feature_error(ctx, &file.document).await?);
+
+    let mut snapshot = observer.read_machines(ctx, desired).await?;
+    snapshot.add_annotated_members(adopted);
+    blockers.extend(check_cluster_access(ctx, file, desired, observer, &mut snapshot).await?);
+    blockers.extend(snapshot.other_owner_error());
+    observer.read_constraints(ctx, desired, &snapshot).await?;
+    Ok((snapshot, blockers))
+}
+
+fn machine_moves(plan: &Plan) -> MachineMoves {
+    let mut moves = MachineMoves::default();
+    for action in plan.steps.iter().flat_map(|step| &step.actions) {
+        match &action.verb {
+            Verb::Allocate { system_id, .. } => moves.allocate(system_id),
+            Verb::Release { system_id, .. } => moves.release(system_id),
+            _ => {}
+        }
+    }
+    moves
+}
+
+/// Runs the engine's preview, on another thread if it may take long.
+async fn simulate(world: World, alternatives: bool) -> Result<(World, Plan), Error> {
+    const QUICK_PLAN_MACHINES: usize = 50;
+    let options = PreviewOptions {
+        alternatives,
+        ..PreviewOptions::sized_for(&world, None)
+    };
+    if world.observed.machines.len() <= QUICK_PLAN_MACHINES {
+        let plan = preview(&world, None, &options);
+        return Ok((world, plan));
+    }
+    run_cancellable(move |is_cancelled| {
+        let plan = preview_cancellable(&world, None, &options, is_cancelled);
+        (world, plan)
+    })
+    .await
+}
+
+/// Adds the Ready machines outside the document's resource pools, which a snapshot omits, to the exclusion counts of
+/// capacity errors. Makes no request unless the plan has such an error.
+async fn count_machines_in_other_resource_pools(
+    ctx: &Context,
+    snapshot: &Snapshot,
+    plan: &mut Plan,
+) -> Result<(), Error> {
+    let blockers = plan.blockers.iter_mut();
+    let shortages = Vec::from_iter(blockers.filter(|it| it.args["excluded_by"].is_object()));
+    if shortages.is_empty() {
+        return Ok(());
+    }
+    let ready = list_members(ctx, &MachineFilter::new().status([NodeStatus::Ready])).await?;
+    let is_omitted = |id: &str| snapshot.machine(id).is_none() && !ctx.forecast.is_allocated(id);
+    let omitted = count(ready.iter().filter(|it| is_omitted(&it.system_id)));
+    for shortage in shortages.into_iter().filter(|_| omitted > 0) {
+        let mut counts = shortage.args["excluded_by"].clone();
+        let counted = counts["resource_pool"].as_u64().unwrap_or(0);
+        counts["resource_pool"] = (counted + u64::from(omitted)).into();
+        shortage.args.insert("excluded_by", counts);
+    }
+    Ok(())
+}
+
+pub(crate) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight {
+    let checks = match preview_apply(ctx, file).await {
+        Ok(preview) => {
+            let got_by = preview.got_by.iter().map(|got_by| format!("; {got_by}"));
+            let headline = preview.view(false).summary + &got_by.collect::<String>();
+            let mut problems = preview.blockers;
+            problems.extend(preview.warnings);
+            vec![Check::new(CheckName::Plan, headline, problems)]
+        }
+        Err(error) if error.kind() == ErrorKind::InvalidInput => {
+            let problems = problems_from_error(&error);
+            vec![Check::new(CheckName::Document, "invalid", problems)]
+        }
+        Err(error) => failed_login_checks(CheckName::MaasServer, CheckName::MaasKey, &error),
+    };
+    Preflight::from_checks(checks, None)
+}

@@ -1,0 +1,66 @@
+//! The problems with protected members that a plan reports. Performs no I/O.
+
+use std::collections::BTreeSet;
+
+use crate::Problem;
+use crate::pools::context::document::PoolsFile;
+use crate::pools::context::error_codes::{DATA_NOT_KEPT, NOT_RELEASABLE};
+use crate::pools::observe::protections::Protections;
+use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::plan::data_warnings::{Fate, data_warnings, obstacle_warning, removal_warnings};
+use crate::pools::plan::holds::Holds;
+use crate::pools::store::ownership::RELEASE_STATUSES;
+use crate::pools::store::protection::obstacles::Obstacle;
+
+/// Returns the errors and warnings of a plan that releases the machines in `released`.
+///
+/// A member that cannot be released holds up no other work. So it is an error only if the plan has no other work.
+pub(crate) fn protection_problems(
+    file: &PoolsFile,
+    snapshot: &Snapshot,
+    protections: &Protections,
+    holds: &Holds,
+    released: &BTreeSet<&str>,
+    has_other_work: bool,
+) -> Vec<Problem> {
+    let mut removals = removal_warnings(protections, snapshot);
+    let mut problems = Vec::new();
+    for (index, pool) in file.document.pools.iter().enumerate() {
+        let mut found = Vec::from_iter(removals.remove(&pool.name));
+        let members = snapshot
+            .pool_members(&pool.name)
+            .filter(|it| it.joined.is_set() && !RELEASE_STATUSES.contains(&it.status));
+        for machine in members {
+            let protection = protections.of(machine, &pool.name);
+            let mut held = holds.held().iter();
+            if let Some(problem) = held.find(|it| it.args["machine"] == *machine.hostname) {
+                let effect = "the run makes all other changes, and then fails";
+                found.push(match has_other_work {
+                    true => problem
+                        .clone()
+                        .into_warning()
+                        .with_evidence("effect", effect),
+                    false => problem.clone(),
+                });
+            } else if released.contains(&*machine.system_id) {
+                let fate = match holds.will_be_redeployed(machine) {
+                    true => Fate::Redeployed,
+                    false => Fate::Released,
+                };
+                found.extend(data_warnings(machine, &protection, fate));
+            } else if let Some(obstacle) = Obstacle::find(machine, &protection, false, false) {
+                found.push(obstacle_warning(machine, &obstacle));
+            }
+        }
+        problems.extend(found.into_iter().map(|problem| {
+            let is_about_field = ![DATA_NOT_KEPT, NOT_RELEASABLE].contains(&&*problem.code);
+            let field = match is_about_field && !pool.keep_disks.is_empty() {
+                true => "/keep_disks",
+                false => "",
+            };
+            let path = format!("/pools/{index}{field}");
+            problem.with_path(path).with_position(&file.positions)
+        }));
+    }
+    problems
+}

@@ -1,0 +1,302 @@
+//! Turns the engine's plan into a preview: its steps, saved plan, warnings and blockers.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lifecycle_core::{Code, Finding, Plan, Verb, World, cluster_pool_key, decide, moment_text};
+use sdk_transport::Error;
+
+use super::details::{
+    add_replacement_causes, erasing_warnings, manual_power_warnings, read_deployments,
+    test_duration_warning,
+};
+use super::drain_warnings::{drain_permission_warnings, unmanaged_pods_warning};
+use super::local_volumes::local_volume_warnings;
+use super::protection::protection_problems;
+use super::view::PoolsPreview;
+use crate::plan::render::{describe_actions, format_count, timed_steps};
+use crate::plan::settings::PlannedSettings;
+use crate::pools::commands::preflight::undeclared_pools_error;
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::document::PoolsFile;
+use crate::pools::context::error_codes::LEFT_ALONE;
+use crate::pools::execute::state::ReconcileState;
+use crate::pools::observe::nodes::ambiguity::ambiguity_warnings;
+use crate::pools::observe::pause::pause_warning;
+use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::plan::data_warnings::reallocation_race_risk;
+use crate::pools::plan::release_limit::plan_without_repairs;
+use crate::pools::plan::saved_plan::{
+    add_allocations_to_saved_plan, add_members_to_saved_plan, ids_to_release, is_in_service,
+};
+use crate::pools::plan::skipped_machines::{
+    exclusion_warnings, pending_step_warning, skipped_machine_warnings,
+};
+use crate::pools::plan::user_data::check_user_data;
+use crate::pools::plan::windows::AwaitedWindow;
+use crate::pools::store::lease::ControllerId;
+use crate::pools::store::member::Member;
+use crate::pools::store::ownership::RELEASE_STATUSES;
+use crate::status::count;
+use crate::{Problem, Purpose as PlanPurpose, SavedPlan};
+
+/// Everything that a plan was made from.
+pub(crate) struct PreviewReport<'a> {
+    pub(crate) ctx: &'a Context,
+    pub(crate) file: &'a PoolsFile,
+    pub(crate) desired: &'a DesiredState,
+    pub(crate) snapshot: &'a Snapshot,
+    pub(crate) world: &'a World,
+    pub(crate) state: Box<ReconcileState>,
+}
+
+impl PreviewReport<'_> {
+    pub(crate) async fn build(
+        self,
+        mut plan: Plan,
+        mut blockers: Vec<Problem>,
+    ) -> Result<PoolsPreview, Error> {
+        let Self {
+            ctx,
+            file,
+            snapshot,
+            ..
+        } = self;
+        let texts = file.user_data()?;
+        let released = ids_to_release(plan.steps.iter().flat_map(|step| &step.actions));
+        let leaving = snapshot
+            .member_machines()
+            .filter(|it| released.contains(&*it.system_id));
+        let mut releases = Vec::from_iter(leaving.map(|it| it.hostname.clone()));
+        releases.sort();
+        let agreement = self.to_saved_plan(&plan, &released);
+
+        let has_other_work = plan.feasible && !plan.steps.is_empty();
+        let mut problems = check_user_data(file, &texts, &plan, self.world);
+        problems.extend(undeclared_pools_error(file, snapshot));
+        problems.extend(protection_problems(
+            file,
+            snapshot,
+            &self.state.observer.protections,
+            &self.state.holds,
+            &released,
+            has_other_work,
+        ));
+        blockers.extend(problems.extract_if(.., |it| it.is_error()));
+
+        let mut warnings = self.warnings_about_waits(&plan);
+        warnings.extend(problems);
+        warnings.extend(unmanaged_pods_warning(snapshot, &releases).await?);
+        warnings.extend(local_volume_warnings(snapshot, &file.document, &releases).await?);
+        warnings.extend(manual_power_warnings(&plan, snapshot));
+        warnings.extend(erasing_warnings(snapshot));
+        warnings.extend(drain_permission_warnings(snapshot, &releases).await?);
+
+        let in_use = count(snapshot.member_machines().filter(|it| is_in_service(it)));
+        let limited = plan_without_repairs(&agreement, snapshot);
+        let max_lost = file.document.max_lost;
+        warnings.extend(ctx.limits.limit_warning(Some(&limited), in_use, max_lost));
+
+        let steps = self.describe(&mut plan, &texts);
+        blockers.extend(plan.blockers.iter().map(|it| locate_blocker(file, it)));
+        self.state.candidates.add_unusable_reasons(&mut blockers);
+        let feasible = plan.feasible && blockers.is_empty();
+
+        Ok(PoolsPreview {
+            name: file.name.clone(),
+            feasible,
+            in_use,
+            agreement: feasible.then(|| agreement.sort_and_compute_id()),
+            releases,
+            got_by: describe_existing_machines(snapshot),
+            blockers,
+            warnings,
+            steps,
+            plan,
+        })
+    }
+
+    fn to_saved_plan(&self, plan: &Plan, released: &BTreeSet<&str>) -> SavedPlan {
+        let (file, fingerprint) = (self.file, self.desired.fingerprint.clone());
+        let agreement = SavedPlan::new(
+            PlanPurpose::Apply,
+            &file.name,
+            self.ctx.endpoints(),
+            fingerprint,
+        )
+        .with_document_sizes(&file.document_sizes);
+        let agreement = add_members_to_saved_plan(agreement, self.snapshot, |it| {
+            released.contains(&*it.system_id)
+        });
+
+        let mut agreement = add_allocations_to_saved_plan(agreement, plan);
+        agreement.add_settings(deployed_images(file, &agreement));
+        agreement.add_settings(
+            self.state
+                .observer
+                .protections
+                .removed_settings(self.snapshot),
+        );
+        agreement
+    }
+
+    /// Returns the warnings about machines that the run skips, and about everything that it waits for.
+    fn warnings_about_waits(&self, plan: &Plan) -> Vec<Problem> {
+        let Self {
+            ctx,
+            file,
+            snapshot,
+            world,
+            ..
+        } = *self;
+        let mut warnings = Vec::from_iter(snapshot.unknown_pool_warnings());
+        warnings.extend(snapshot.other_user_warnings());
+        if self.desired.purpose.applies_document() {
+            warnings.extend(pause_warning(snapshot));
+        }
+        let opens_ms = plan.schedule.as_ref().and_then(|it| it.waits_until_ms);
+        warnings.extend(
+            AwaitedWindow::new(ctx.calendar(Some(file)), opens_ms).map(|it| it.to_warning()),
+        );
+
+        warnings.extend(skipped_machine_warnings(&decide(world)));
+        warnings.extend(exclusion_warnings(plan, world, &file.name));
+        warnings.extend(
+            snapshot
+                .member_machines()
+                .filter_map(|it| pending_step_warning(it, snapshot.at_ms)),
+        );
+        warnings.extend(ambiguity_warnings(snapshot));
+        warnings.extend(test_duration_warning(file, plan));
+
+        // The engine's own warning about a skipped machine has neither the cause nor the remedy.
+        let is_held = |warning: &Problem| {
+            let mut held = self.state.holds.held().iter();
+            held.any(|it| it.args.get("machine") == warning.args.get("machine"))
+        };
+        warnings.retain(|it| it.code != LEFT_ALONE || !is_held(it));
+        warnings
+    }
+
+    /// Adds hostnames, causes and risks to the plan, and returns its steps as text.
+    fn describe(
+        &self,
+        plan: &mut Plan,
+        user_data: &BTreeMap<String, String>,
+    ) -> Vec<(u32, String)> {
+        let Self {
+            file,
+            desired,
+            snapshot,
+            ..
+        } = *self;
+        // An empty plan releases no machine, so it has no such risk.
+        if !plan.steps.is_empty() {
+            plan.risks.extend(reallocation_race_risk(file));
+        }
+
+        let hostnames = snapshot.machines().iter();
+        let hostnames = hostnames.map(|it| (it.system_id.clone(), it.hostname.clone()));
+        let members = snapshot.members();
+        let nodes =
+            members.filter_map(|(it, owner)| Some((owner.node.clone()?, it.hostname.clone())));
+        let hostnames = hostnames.chain(nodes).collect();
+
+        adapt_plan(plan, file, &hostnames);
+        add_replacement_causes(plan, file, user_data, &read_deployments(desired, snapshot));
+        timed_steps(plan, &describe_actions(plan, &hostnames))
+    }
+}
+
+/// Points a blocker that concerns a pool at that pool's `size`.
+fn locate_blocker(file: &PoolsFile, finding: &Finding) -> Problem {
+    let index = file
+        .pools
+        .iter()
+        .position(|it| cluster_pool_key(&file.name, &it.name) == finding.path);
+    let path = index.map_or(finding.path.clone(), |index| format!("/pools/{index}/size"));
+    Problem::from(finding.clone())
+        .with_path(path)
+        .with_position(&file.positions)
+}
+
+/// Adapts the engine's plan to machine pools. `hostnames` is keyed by system ID.
+fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, String>) {
+    for step in &mut plan.steps {
+        // The engine always plans a drain, but without Kubernetes there is nothing to drain.
+        if file.document.kubernetes.is_none() {
+            step.actions
+                .retain(|it| !matches!(it.verb, Verb::Drain { .. }));
+        }
+        for why in &mut step.why {
+            let id = why.facts.get("machine").and_then(|id| id.as_str());
+            let pool = why.subject.split('/').nth(1);
+            let pool = file
+                .document
+                .pools
+                .iter()
+                .find(|it| Some(&*it.name) == pool);
+            if let Some((hostname, pool)) = id.and_then(|id| hostnames.get(id)).zip(pool) {
+                why.facts.insert("hostname", hostname.as_str().into());
+                why.facts.insert("image", pool.image.as_str().into());
+            }
+        }
+    }
+    for pool in &file.document.pools {
+        let key = cluster_pool_key(&file.document.name, &pool.name);
+        for risk in &mut plan.risks {
+            // The engine suggests Expand First, which `same_machine` does not allow.
+            if pool.same_machine && risk.code == Code::BelowSize && risk.path == key {
+                "apply the change when the pool can run with fewer machines"
+                    .clone_into(&mut risk.hint);
+            }
+        }
+    }
+    // The driver has no `max_steps` option.
+    for blocker in plan
+        .blockers
+        .iter_mut()
+        .filter(|it| it.code == Code::MaxSteps)
+    {
+        "apply the change in smaller parts, such as one pool at a time"
+            .clone_into(&mut blocker.hint);
+    }
+}
+
+/// Returns the image of each pool that allocates machines, by the name that MAAS resolved it to.
+fn deployed_images(file: &PoolsFile, agreement: &SavedPlan) -> PlannedSettings {
+    let mut settings = PlannedSettings::default();
+    let pools = file.document.pools.iter();
+    for pool in pools.filter(|it| agreement.taken.contains_key(&it.name)) {
+        settings.set(format!("pools/{}/image", pool.name), &pool.image);
+    }
+    settings
+}
+
+/// Describes who allocated the oldest member, in case the user does not know that pools with this name exist.
+fn describe_existing_machines(snapshot: &Snapshot) -> Option<String> {
+    let created = |machine: &&Member| machine.created.at_ms();
+    let is_staying = |machine: &&Member| !RELEASE_STATUSES.contains(&machine.status);
+    let members: Vec<&Member> = snapshot.member_machines().filter(is_staying).collect();
+    let age = |machine: &&Member| (created(machine), machine.system_id.clone());
+    let first = members.iter().copied().min_by_key(age)?;
+    let machines = format_count(members.len(), "machine");
+    let verb = if first.adopted.is_set() {
+        "adopted"
+    } else {
+        "allocated"
+    };
+    let mut text = format!("{} already has {machines}, {verb}", snapshot.name);
+    if let Some(owner) = &first.owner {
+        text.push_str(&format!(" by {owner}"));
+    }
+    let controller = first.controller.as_deref().and_then(ControllerId::parse);
+    let host = controller.and_then(|it| Some(it.instance.split_once('/')?.0.to_owned()));
+    if let Some(host) = host.filter(|host| !host.is_empty()) {
+        text.push_str(&format!(" from {host}"));
+    }
+    if let Some(at) = created(&first) {
+        text.push_str(&format!(" at {}", moment_text(at)));
+    }
+    Some(text)
+}

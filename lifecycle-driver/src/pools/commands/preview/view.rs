@@ -1,0 +1,317 @@
+//! The plan for a machine pools document, and how it is shown.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use call_definitions::data;
+use lifecycle_core::{Plan, Verb};
+
+use crate::plan::pace::Pace;
+use crate::plan::render::{LineKind, PlanView, describe_causes, display_as_plan, with_remarks};
+use crate::pools::store::ownership::node_name;
+use crate::{Problem, SavedPlan};
+
+/// The plan for applying a machine pools document.
+#[data]
+pub struct PoolsPreview {
+    /// The name of the document.
+    pub name: String,
+    /// Whether the plan can be applied. If not, `blockers` has the reasons.
+    pub feasible: bool,
+    /// The hostnames of the machines that will be replaced or released.
+    pub releases: Vec<String>,
+    /// Describes who allocated the existing machines, from which host and when. Absent if there are none.
+    pub got_by: Option<String>,
+    /// The problems that prevent the plan from being applied.
+    pub blockers: Vec<Problem>,
+    /// Warnings, for example about machines that are skipped because they are locked or in maintenance.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub warnings: Vec<Problem>,
+    /// The steps as text, each with its estimated start in seconds after the beginning.
+    pub steps: Vec<(u32, String)>,
+    /// The engine's detailed plan, with its risks.
+    pub plan: Plan,
+    /// The number of machines that are in use now.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub in_use: u32,
+    /// The saved plan, which limits what a later `apply` may allocate and release. Absent if it is not feasible.
+    pub agreement: Option<SavedPlan>,
+}
+
+/// The system IDs of the machines that a plan moves, in one pool.
+#[derive(Default)]
+struct MachineMoves<'a> {
+    leaving: Vec<&'a str>,
+    joining: Vec<&'a str>,
+    redeployed: Vec<&'a str>,
+}
+
+fn machine_moves(plan: &Plan) -> BTreeMap<&str, MachineMoves<'_>> {
+    let mut pools: BTreeMap<&str, MachineMoves<'_>> = BTreeMap::new();
+    let mut released = BTreeSet::new();
+    for action in plan.steps.iter().flat_map(|step| &step.actions) {
+        let pool = pools.entry(action.pool().unwrap_or_default()).or_default();
+        let id = action.verb.system_id().unwrap_or_default();
+        let key = (action.pool().unwrap_or_default(), id);
+        match &action.verb {
+            Verb::Release { .. } if released.insert(key) => pool.leaving.push(id),
+            Verb::Deploy { .. } if released.remove(&key) => pool.redeployed.push(id),
+            Verb::Deploy { .. } => pool.joining.push(id),
+            _ => {}
+        }
+    }
+    for (name, pool) in &mut pools {
+        pool.leaving.retain(|id| released.remove(&(*name, *id)));
+    }
+    pools
+}
+
+/// Returns the hostnames of the machines that a plan powers on, by pool.
+fn machines_to_power_on(plan: &Plan) -> BTreeMap<&str, BTreeSet<&str>> {
+    let mut pools: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for step in &plan.steps {
+        for action in &step.actions {
+            let Verb::PowerOn { node } = &action.verb else {
+                continue;
+            };
+            // The subject of the explanation is `NAME/POOL/HOSTNAME`.
+            let hostname = step
+                .why
+                .iter()
+                .filter(|why| why.facts["node"].as_str() == Some(node))
+                .find_map(|why| why.subject.split('/').nth(2));
+            let pool = pools.entry(action.pool().unwrap_or_default()).or_default();
+            pool.insert(hostname.unwrap_or(node));
+        }
+    }
+    pools
+}
+
+impl PoolsPreview {
+    /// Returns whether `apply` has anything to do.
+    #[must_use]
+    pub fn has_changes(&self) -> bool {
+        !self.steps.is_empty()
+    }
+
+    /// Returns the plan as it is shown.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn view(&self, shows_all: bool) -> PlanView {
+        let mut view = PlanView::new(&self.name, self.agreement.as_ref(), shows_all);
+        view.kind = "Machine pools";
+        view.steps.clone_from(&self.steps);
+        view.notes
+            .extend(self.got_by.iter().map(|it| format!("{it}.")));
+        if self.steps.is_empty() {
+            view.summary = "no changes, already up to date".to_owned();
+        } else if self.feasible {
+            self.add_machine_rows(&mut view);
+        }
+        view.with_problems(&self.blockers, &self.warnings, &self.plan)
+    }
+
+    fn add_machine_rows(&self, view: &mut PlanView) {
+        let facts = self
+            .plan
+            .steps
+            .iter()
+            .flat_map(|step| &step.why)
+            .map(|it| &it.facts);
+        let by_machine = |name: &'static str| {
+            let facts = facts.clone();
+            facts
+                .filter_map(move |it| Some((it.get("machine")?.as_str()?, it.get(name)?.as_str()?)))
+        };
+        let members = self
+            .agreement
+            .iter()
+            .flat_map(|it| it.lost.iter().chain(&it.unfinished));
+        let members = members.map(|it| (&*it.uid, &*it.name));
+        let hostnames: BTreeMap<&str, &str> = by_machine("hostname").chain(members).collect();
+        let images: BTreeMap<&str, &str> = by_machine("image").collect();
+        for (pool, machines) in machines_to_power_on(&self.plan) {
+            let names = Vec::from_iter(machines.into_iter().map(str::to_owned));
+            let detail = format!("power on {}", view.names(&names));
+            view.add_pool_row(LineKind::Update, pool, detail);
+        }
+        let actions = self.plan.steps.iter().flat_map(|step| &step.actions);
+        let joining = BTreeSet::from_iter(
+            actions
+                .filter(|it| matches!(it.verb, Verb::Record { .. }))
+                .filter_map(|it| it.node()),
+        );
+        let (mut totals, paces) = ([0; 3], Pace::of_pools(&self.plan));
+        for (name, mut pool) in machine_moves(&self.plan) {
+            // An interrupted run has begun these deployments. They still replace or add a machine.
+            let deployed = BTreeSet::from_iter(
+                pool.joining
+                    .iter()
+                    .chain(&pool.redeployed)
+                    .chain(&pool.leaving)
+                    .copied(),
+            );
+            let unfinished = self.agreement.iter().flat_map(|it| &it.unfinished);
+            let unfinished = unfinished.filter(|it| {
+                it.pool.as_deref() == Some(name)
+                    && !deployed.contains(&*it.uid)
+                    && joining.contains(&*node_name(name, &it.uid))
+            });
+            pool.joining.splice(0..0, unfinished.map(|it| &*it.uid));
+            let swapped = pool.leaving.len().min(pool.joining.len());
+            let ((old, removed), (new, added)) = (
+                pool.leaving.split_at(swapped),
+                pool.joining.split_at(swapped),
+            );
+            let replaced = swapped + pool.redeployed.len();
+            totals = [
+                totals[0] + added.len(),
+                totals[1] + replaced,
+                totals[2] + removed.len(),
+            ];
+            let [old, new, redeployed, added, removed] =
+                [old, new, &pool.redeployed, added, removed].map(|ids| {
+                    let mut names = Vec::from_iter(
+                        ids.iter()
+                            .map(|id| (*hostnames.get(id).unwrap_or(id)).to_owned()),
+                    );
+                    names.sort();
+                    (!names.is_empty()).then(|| view.names(&names))
+                });
+            let mut deployed = pool.joining.iter().chain(&pool.redeployed);
+            let image = deployed.find_map(|id| Some((*images.get(id)?).to_owned()));
+            let swap = old
+                .zip(new)
+                .map(|(old, new)| format!("replace {old} with {new}"));
+            let parts = [redeployed.map(|it| format!("redeploy {it}")), swap];
+            if replaced > 0 {
+                let remarks = [
+                    describe_causes(&self.plan, name),
+                    image.clone(),
+                    view.describe_pace(paces.get(name), replaced),
+                ];
+                let parts = Vec::from_iter(parts.into_iter().flatten()).join("; ");
+                view.add_pool_row(LineKind::Replace, name, with_remarks(&parts, remarks));
+            }
+            if let Some(added) = added {
+                view.add_pool_row(LineKind::Add, name, with_remarks(&added, [image]));
+            }
+            if let Some(removed) = removed {
+                view.add_pool_row(LineKind::Remove, name, format!("release {removed}"));
+            }
+        }
+        view.set_totals(totals, "machine", &self.plan);
+    }
+}
+
+display_as_plan!(PoolsPreview);
+
+#[cfg(test)]
+mod tests {
+    use lifecycle_core::{Action, DeployMode, Erase, Step, Verb};
+    use serde_json::json;
+
+    use super::*;
+
+    fn build_preview_step(number: u32, actions: Vec<Action>) -> Step {
+        Step {
+            at_ms: i64::from(number) * 60_000,
+            actions,
+            why: Vec::new(),
+        }
+    }
+
+    /// Returns the preview of a rolling update that redeploys every machine.
+    fn rolling_update_preview(machines: u32, at_a_time: u32) -> PoolsPreview {
+        let of_pool = |number: u32, verb| Action::new("lab", "workers", &number.to_string(), verb);
+        let deploy = |number: u32| {
+            let verb = Verb::Deploy {
+                node: number.to_string(),
+                system_id: format!("node{number:03}"),
+                revision: "new".to_owned(),
+                mode: DeployMode::JoinWorker,
+            };
+            of_pool(machines + number, verb)
+        };
+        let release = |number: u32| {
+            let verb = Verb::Release {
+                system_id: format!("node{number:03}"),
+                erase: Erase::default(),
+            };
+            of_pool(number, verb)
+        };
+        let rounds = (0..machines).step_by(at_a_time as usize);
+        let steps = rounds.flat_map(|first| {
+            let numbers = first..first + at_a_time;
+            [
+                build_preview_step(2 * first, numbers.clone().map(release).collect()),
+                build_preview_step(2 * first + 1, numbers.map(deploy).collect()),
+            ]
+        });
+        let plan = Plan {
+            feasible: true,
+            steps: steps.collect(),
+            duration_p50_s: 900,
+            duration_p90_s: 1860,
+            ..Plan::default()
+        };
+        let names = (0..machines).map(|number| format!("node{number:03}"));
+        let names: Vec<String> = names.collect();
+        let alike = |name: &String| {
+            let warning = Problem::warning("W_SKIPPED", format!("skipping {name}: locked"));
+            warning
+                .arg("machine", name.as_str())
+                .arg("reason", "locked")
+        };
+        let preview = json!({
+            "name": "lab",
+            "feasible": true,
+            "releases": names,
+            "blockers": [],
+            "warnings": names.iter().map(alike).collect::<Vec<_>>(),
+            "steps": plan.steps.iter().map(|_| (0, "…")).collect::<Vec<_>>(),
+            "plan": plan,
+            "in_use": machines,
+        });
+        serde_json::from_value(preview).unwrap()
+    }
+
+    #[test]
+    fn preview_of_300_machines_truncates_its_lists() {
+        let preview = rolling_update_preview(300, 1);
+        let ten = &preview.releases[..10].join(", ");
+        let others = &preview.releases[1..11].join(", ");
+        let expected = format!(
+            "Machine pools lab
+
+  -/+ pool workers  redeploy {ten} and 290 more (one at a time)
+
+warning: skipping node000: locked [W_SKIPPED]
+  also affects: {others} and 289 more
+
+Plan: 0 machines to add, 300 to replace, 0 to remove."
+        );
+        assert!(preview.to_string().starts_with(&expected), "{preview}");
+        let whole = format!("{preview:#}");
+        assert_eq!(whole.matches("warning:").count(), 300);
+        assert_eq!(whole.matches("  after ").count(), 600);
+        assert!(whole.contains("node298, node299 ("), "{whole}");
+    }
+
+    #[test]
+    fn max_parallel_hint_appears_only_for_serial_replacement() {
+        for (machines, at_a_time, pace) in [
+            (1, 1, "node000\n"),
+            (2, 1, "(one at a time)"),
+            (20, 5, "(5 at a time)"),
+        ] {
+            let text = rolling_update_preview(machines, at_a_time).to_string();
+            assert!(text.contains(pace), "{text}");
+            assert_eq!(
+                text.contains("`max_parallel`"),
+                (machines, at_a_time) == (2, 1)
+            );
+        }
+    }
+}

@@ -1,0 +1,176 @@
+//! Repairs unhealthy machines: observes them, and executes the decisions of [`lifecycle_core::repair`].
+//!
+//! The rollout engine takes part in one step: it drains and releases a machine that is redeployed or replaced.
+
+pub(crate) mod options;
+pub(crate) mod preview;
+pub(crate) mod reconciler;
+
+use lifecycle_core::Severity;
+use lifecycle_core::repair::{Membership, State};
+use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
+
+use self::options::{RepairOptions, RepairPreview, RepairedMachines};
+use self::preview::{plan_next_repair_steps, to_preview};
+use self::reconciler::RepairReconciler;
+use super::outage::give_up_after_restoring;
+use super::reconciler::PoolsReconciler;
+use super::watch::run_continuously;
+use crate::calendar::Calendar;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::document::PoolsFile;
+use crate::pools::context::error_codes::STUCK;
+use crate::pools::context::{Context, ReportOnce};
+use crate::pools::execute::repair::state::Repairs;
+use crate::pools::execute::state::ReconcileState;
+use crate::pools::observe::{Observer, Scope};
+use crate::pools::plan::repairs::{MachinePlan, too_many_unhealthy_warnings};
+use crate::pools::plan::windows::AwaitedWindow;
+use crate::problem::problems_to_error;
+use crate::reconcile::{Reporter, reconcile, without_timeout};
+
+pub(crate) async fn preview_repairs(
+    ctx: &Context,
+    desired: &DesiredState,
+    options: &RepairOptions,
+) -> Result<RepairPreview, Error> {
+    let mut snapshot = Box::pin(Observer::new(Scope::Members).read_machines(ctx, desired))
+        .await?
+        .or_other_users_pools();
+    let repairs = Box::pin(plan_next_repair_steps(ctx, desired, &mut snapshot, options)).await?;
+    Ok(to_preview(desired, &snapshot, &repairs))
+}
+
+/// Repairs once, or continuously with [`RepairOptions::watch`]. `file` is absent if no document describes the machines.
+pub(crate) async fn run_repair(
+    ctx: &Context,
+    desired: &DesiredState,
+    file: Option<&PoolsFile>,
+    options: &RepairOptions,
+    report: &Reporter,
+) -> Result<RepairedMachines, Error> {
+    let ctx = &ctx.for_command();
+    if let Some(file) = file.filter(|_| options.watch) {
+        report.set_resume_hint(resume_hint(desired));
+        let repairs = Repairs::with_requests(&options.machines);
+        run_continuously(
+            ctx,
+            &file.clone().into(),
+            desired.purpose.clone(),
+            repairs,
+            report,
+        )
+        .await?;
+        return summarize_repairs_or_fail(desired, &Repairs::default(), report);
+    }
+    report.report_step(format!("{}: checking machine health", desired.spec.id));
+    let mut observer = Observer::new(Scope::Members);
+    let mut snapshot = Box::pin(observer.read_machines(ctx, desired)).await?;
+    snapshot.check_owner("cannot repair the machine pools")?;
+    let mut repairs =
+        match Box::pin(plan_next_repair_steps(ctx, desired, &mut snapshot, options)).await {
+            Ok(repairs) => repairs,
+            Err(error) => {
+                return Err(Box::pin(give_up_after_restoring(
+                    error,
+                    ctx,
+                    desired,
+                    &options.machines,
+                    report,
+                ))
+                .await);
+            }
+        };
+
+    let mut reported = ReportOnce::default();
+    let preview = to_preview(desired, &snapshot, &repairs);
+    for warning in preview.warnings {
+        reported.warn(warning, report);
+    }
+    for machine in preview.machines.iter().filter(|it| it.next.is_none()) {
+        report.report_step(machine.to_string());
+    }
+    let is_leaving = |plan: &MachinePlan| plan.input.membership != Membership::InService;
+    let has_work = repairs.latest.is_pending()
+        || preview.allocations > 0
+        || repairs.latest.machines.iter().any(is_leaving);
+    report.set_resume_hint(resume_hint(desired));
+    if desired.document.is_some() && has_work {
+        let state = ReconcileState {
+            reported,
+            ..ReconcileState::with_repairs(repairs)
+        };
+        repairs = Box::pin(PoolsReconciler::new(ctx, desired, state).repair(report)).await?;
+    } else {
+        let mut reconciler = RepairReconciler {
+            ctx,
+            desired: desired.clone(),
+            observer,
+            repairs,
+            reported,
+        };
+        let watch = if options.watch {
+            without_timeout(&ctx.watch)
+        } else {
+            ctx.watch.clone()
+        };
+        let outcome = Box::pin(reconcile(&mut reconciler, &ctx.clock, &watch, report)).await;
+        repairs = reconciler.repairs;
+        outcome.map_err(|error| repairs.latest.add_machines_out_of_service(error))?;
+    }
+    summarize_repairs_or_fail(desired, &repairs, report)
+}
+
+/// Fails if a machine is still unhealthy after a step of this run, or if too many machines are unhealthy.
+fn summarize_repairs_or_fail(
+    desired: &DesiredState,
+    repairs: &Repairs,
+    report: &Reporter,
+) -> Result<RepairedMachines, Error> {
+    if let Some((hostname, reason)) = repairs.progress.failed.first_key_value() {
+        let hint = match desired.manager {
+            Some(_) => message![
+                "check the machine's console, or delete its Cluster API `Machine` to replace it"
+            ],
+            None => message![
+                "check the machine's console, or replace the machine with ",
+                Suggestion::call_on("driver", "remove")
+            ],
+        };
+        let message = format!("cannot repair {hostname}: {reason}");
+        return Err(Error::new(ErrorKind::FailedState, message).with_hint(hint));
+    }
+    if desired.manager.is_none()
+        && let Some(mut problem) = too_many_unhealthy_warnings(&repairs.latest).pop()
+    {
+        (problem.code, problem.severity) = (STUCK.to_owned(), Severity::Error);
+        return Err(problems_to_error(&[problem]));
+    }
+    let calendar = desired.document.as_ref().and_then(Calendar::of);
+    if let Some(window) = AwaitedWindow::new(calendar, repairs.latest.awaited_window_ms()) {
+        return Err(window.to_error(&desired.spec.id));
+    }
+    let hostnames_in = |state: State| {
+        let plans = repairs
+            .latest
+            .machines
+            .iter()
+            .filter(|it| it.decision.state == state);
+        let mut hostnames: Vec<String> = plans.map(|plan| plan.hostname.clone()).collect();
+        hostnames.sort();
+        hostnames
+    };
+    Ok(RepairedMachines {
+        name: desired.spec.id.clone(),
+        machines: repairs.progress.recovered.iter().cloned().collect(),
+        replaced: repairs.progress.replaced.iter().cloned().collect(),
+        silent: hostnames_in(State::Unhealthy),
+        stuck: hostnames_in(State::Stuck),
+        duration_s: report.duration_s(),
+    })
+}
+
+pub(crate) fn resume_hint(desired: &DesiredState) -> String {
+    let name = &desired.spec.id;
+    format!("machines of \"{name}\" may still be out of service: repeat {Retry} to resume")
+}

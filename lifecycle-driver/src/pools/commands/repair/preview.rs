@@ -1,0 +1,137 @@
+//! The preview of a repair: the state machine's first decision, with warnings.
+
+use lifecycle_core::duration_text;
+use lifecycle_core::repair::{Blocker, Label, State, first_preempted_step};
+use sdk_transport::{Error, ErrorKind};
+
+use super::options::{RepairOptions, RepairPreview, UnhealthyMachine};
+use crate::Problem;
+use crate::plan::render::format_names;
+use crate::pools::commands::preflight::check_maas_support;
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::error_codes::{LEFT_ALONE, REPLACED};
+use crate::pools::execute::repair::state::Repairs;
+use crate::pools::observe::pause::check_may_start;
+use crate::pools::observe::repair::machine::machine_skip_reason;
+use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::observe::{Observer, Scope};
+use crate::pools::plan::repairs::{
+    MachinePlan, count_missing_machines, too_many_unhealthy_warnings,
+};
+
+/// Checks that the repair is possible, and makes its first decision without executing it.
+pub(crate) async fn plan_next_repair_steps(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &mut Snapshot,
+    options: &RepairOptions,
+) -> Result<Repairs, Error> {
+    check_may_start(snapshot)?;
+    if desired.kubernetes.is_none() || desired.manager.is_some() {
+        check_no_fence(options)?;
+    }
+    if let Some(document) = &desired.document {
+        check_maas_support(ctx, document).await?;
+    }
+    let mut repairs = Repairs::with_requests(&options.machines);
+    Box::pin(Observer::new(Scope::Members).read_health(ctx, desired, snapshot)).await?;
+    repairs.refresh_plan(ctx, desired, snapshot).await?;
+    snapshot.require_nodes()?;
+
+    let known = snapshot.member_hostnames_or_error()?;
+    for name in &options.machines {
+        let Some(machine) = snapshot.member_machines().find(|it| it.hostname == *name) else {
+            let message = format!("machine {name} is not in \"{}\"", snapshot.name);
+            return Err(Error::new(ErrorKind::NotFound, message)
+                .with_evidence("machines", format_names(&known, false))
+                .with_hint("pass the hostname of one of these machines"));
+        };
+        if desired.kubernetes.is_none() && machine.is_worker {
+            let message = format!("cannot drain Kubernetes worker {name} without a kubeconfig");
+            let hint = "repair the machine through its machine pools document, which has the `kubernetes` section";
+            return Err(Error::invalid_input(message).with_hint(hint));
+        }
+    }
+    Ok(repairs)
+}
+
+pub(crate) fn to_preview(
+    desired: &DesiredState,
+    snapshot: &Snapshot,
+    repairs: &Repairs,
+) -> RepairPreview {
+    let mut warnings = snapshot.other_user_warnings();
+    warnings.extend(snapshot.other_owner_error());
+    let covered = repairs
+        .latest
+        .machines
+        .iter()
+        .filter(|it| desired.has_policy_for(&it.pool) || it.input.requested_ms.is_some());
+    for machine in covered.filter_map(|plan| snapshot.machine(&plan.input.system_id)) {
+        let reason = machine_skip_reason(snapshot, machine);
+        warnings.extend(reason.map(|reason| {
+            let hostname = &*machine.hostname;
+            let message = format!("{hostname} cannot be repaired automatically: {reason}");
+            Problem::warning(LEFT_ALONE, message)
+                .arg("machine", hostname)
+                .arg("reason", reason)
+        }));
+    }
+    warnings.extend(too_many_unhealthy_warnings(&repairs.latest));
+    warnings.extend(early_auto_remediation_warning(snapshot, repairs));
+    let plans = repairs.latest.machines.iter();
+    RepairPreview {
+        name: snapshot.name.clone(),
+        machines: plans.filter_map(|it| describe_plan(it, snapshot)).collect(),
+        allocations: count_missing_machines(desired, snapshot),
+        warnings,
+    }
+}
+
+fn describe_plan(plan: &MachinePlan, snapshot: &Snapshot) -> Option<UnhealthyMachine> {
+    let (input, decision) = (&plan.input, &plan.decision);
+    let is_requested =
+        input.requested_ms.is_some() || matches!(input.label, Label::Restart | Label::Replace);
+    let retiring = snapshot.retiring.get(&input.system_id);
+    let stored_since_ms = input.incident.since_ms;
+    (is_requested || decision.state != State::Healthy).then(|| UnhealthyMachine {
+        name: plan.hostname.clone(),
+        pool: plan.pool.clone(),
+        why: retiring.map_or_else(|| plan.reason(), |it| it.reason.clone()),
+        since_ms: stored_since_ms.filter(|since| decision.incident.since_ms == Some(*since)),
+        next: decision.next.map(|next| next.step.to_string()),
+        next_ms: decision.next.and_then(|next| next.due_ms),
+        blocker: decision.blocker.as_ref().map(Blocker::to_string),
+        is_stuck: decision.state == State::Stuck,
+    })
+}
+
+/// Warns if the cluster's own health check could replace a machine before a repair step has finished.
+fn early_auto_remediation_warning(snapshot: &Snapshot, repairs: &Repairs) -> Option<Problem> {
+    let timeout_s = snapshot.cluster.remediation_timeout_s?;
+    let can_suspend = snapshot.cluster.can_suspend_remediation;
+    let step = repairs.latest.inputs.values().find_map(|input| {
+        let mut machines = input.machines.iter();
+        let has_request =
+            machines.any(|it| it.requested_ms.is_some() || it.label == Label::Restart);
+        first_preempted_step(&input.policy, has_request, timeout_s, can_suspend)
+    })?;
+    let (name, timeout) = (&snapshot.name, duration_text(timeout_s));
+    let message = format!(
+        "the health check of \"{name}\" replaces a machine after {timeout}, before repair step `{step}` can finish"
+    );
+    Some(
+        Problem::warning(REPLACED, message).hint("raise the timeout of the cluster's health check"),
+    )
+}
+
+fn check_no_fence(options: &RepairOptions) -> Result<(), Error> {
+    if options.allowed.as_ref().is_some_and(|it| it.fence) {
+        let error = Error::invalid_input(
+            "`fence` requires a machine pools document with a `kubernetes` section",
+        );
+        return Err(error.with_hint("remove `fence` from the repair policy"));
+    }
+    Ok(())
+}

@@ -1,0 +1,138 @@
+//! The loop that runs repair steps without the rollout engine.
+
+use std::convert::Infallible;
+
+use lifecycle_core::repair::Trigger;
+use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
+
+use crate::WatchOptions;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::{Context, ReportOnce};
+use crate::pools::execute::repair::execute_repairs;
+use crate::pools::execute::repair::state::Repairs;
+use crate::pools::execute::tick::Tick;
+use crate::pools::observe::pause::{is_paused, paused_error};
+use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::observe::{Observer, Scope};
+use crate::pools::store::read_member;
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
+
+/// Repairs without the rollout engine: the workers of a cluster, or machine pools that need no machine deployed.
+pub(crate) struct RepairReconciler<'a> {
+    pub(crate) ctx: &'a Context,
+    /// A cluster's pools are updated at each tick, because a watch can outlive them.
+    pub(crate) desired: DesiredState,
+    pub(crate) observer: Box<Observer>,
+    pub(crate) repairs: Repairs,
+    pub(crate) reported: ReportOnce,
+}
+
+impl Reconciler for RepairReconciler<'_> {
+    type Observation = Box<Snapshot>;
+    type Step = Infallible;
+
+    async fn observe(&mut self, _: &Reporter) -> Result<Box<Snapshot>, Error> {
+        let (ctx, desired) = (self.ctx, &mut self.desired);
+        let mut snapshot = self.observer.observe(ctx, desired).await?;
+        if desired.manager.is_some() {
+            desired.spec.workers = snapshot.cluster.to_pool_specs();
+        }
+        self.repairs
+            .refresh_plan(ctx, desired, &mut snapshot)
+            .await?;
+        Ok(snapshot)
+    }
+
+    /// Repairs run here, because their errors are retried until the timeout and do not count as failed steps.
+    async fn sync(
+        &mut self,
+        mut snapshot: Box<Snapshot>,
+        report: &Reporter,
+    ) -> Result<Box<Snapshot>, Error> {
+        let tick = Tick::new(self.ctx, &self.desired, &snapshot, report);
+        if !snapshot.are_nodes_unknown() {
+            Box::pin(resume_remediation_of_deleted_workers(tick)).await?;
+        }
+        Box::pin(execute_repairs(tick, &mut self.repairs, &mut self.reported)).await?;
+        snapshot.require_nodes()?;
+        Ok(snapshot)
+    }
+
+    fn plan(&mut self, snapshot: Box<Snapshot>) -> Result<Next<Infallible>, Error> {
+        if self.desired.purpose.is_continuous() || self.repairs.latest.is_pending() {
+            return Ok(Next::Wait);
+        }
+        match is_paused(&self.desired, &snapshot) {
+            true => Err(paused_error(&snapshot)),
+            false => Ok(Next::Done),
+        }
+    }
+
+    async fn execute(&mut self, step: Infallible, _: &Reporter) -> Result<Requeue, Error> {
+        match step {}
+    }
+
+    /// Continuous repair runs unattended, so it retries after any error.
+    fn is_transient(&self, error: &Error) -> bool {
+        self.desired.purpose.is_continuous()
+            || is_transient(error)
+            || self.repairs.latest.must_outlast(error)
+    }
+
+    async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
+        self.repairs.sleep(clock, options.poll_interval()).await;
+    }
+
+    fn timeout_error(&self) -> Error {
+        let name = &self.desired.spec.id;
+        let message = format!("timed out waiting for the repair of \"{name}\"");
+        Error::new(ErrorKind::Timeout, message).with_hint(message!["repeat ", Retry, " to resume"])
+    }
+}
+
+/// Lets the cluster release workers that it deleted during a repair step.
+async fn resume_remediation_of_deleted_workers(tick: Tick<'_>) -> Result<(), Error> {
+    let Some(manager) = &tick.desired.manager else {
+        return Ok(());
+    };
+    let workers = &tick.snapshot.cluster.workers;
+    for worker in workers.iter().filter(|it| it.is_stranded) {
+        let machine = read_member(tick.ctx, &worker.system_id).await?;
+        let attempt = machine.incident.attempt.as_ref();
+        if attempt.is_some_and(|it| it.trigger != Trigger::Service) || !machine.is_being_serviced()
+        {
+            manager
+                .set_remediation_pause(&tick.snapshot.name, &worker.system_id, None)
+                .await?;
+        }
+    }
+    Ok(())
+}
+
+/// Ends the steps of an operation that has failed, as a pause does, so that no machine stays drained or powered off.
+pub(crate) async fn end_own_steps(
+    ctx: &Context,
+    desired: &DesiredState,
+    mut repairs: Repairs,
+    report: &Reporter,
+) {
+    let mut pending = repairs
+        .latest
+        .machines
+        .iter()
+        .filter(|it| it.decision.is_pending);
+    if !pending.any(|it| repairs.observer.holds_step(&it.decision.incident)) {
+        return;
+    }
+    repairs.observer.is_stopping = true;
+    let mut reconciler = RepairReconciler {
+        ctx,
+        desired: desired.clone(),
+        observer: Observer::new(Scope::Members),
+        repairs,
+        reported: ReportOnce::default(),
+    };
+    if let Err(error) = Box::pin(reconcile(&mut reconciler, &ctx.clock, &ctx.watch, report)).await {
+        report.report_poll_failure(&error);
+    }
+}

@@ -1,0 +1,152 @@
+//! Options, preview and result of a rolling restart or rolling hardware tests.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use call_definitions::{Setters, data};
+use lifecycle_core::{Owner, duration_text};
+use sdk_transport::write_escaped;
+use serde::{Deserialize, Serialize};
+
+use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
+use crate::pools::observe::repair::ServiceSettings;
+use crate::pools::store::service_annotation::JobSpec;
+use crate::{Problem, SavedPlan};
+
+/// Options for a rolling restart or rolling hardware tests.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ServiceOptions {
+    /// Names or tags of MAAS testing scripts to run. If empty, the machines are restarted.
+    pub tests: Vec<String>,
+    /// Script parameters, by script name: `{"firmware-r740": {"version": "2.19"}}`.
+    pub parameters: BTreeMap<String, BTreeMap<String, String>>,
+    /// Names of the pools to service. Default: all pools.
+    pub pools: Vec<String>,
+    /// Maximum number of unavailable machines, including machines that are locked, cordoned, in maintenance, or out of
+    /// service for another operation. Default: 1.
+    pub max_parallel: Option<u32>,
+    /// Seconds to wait after each machine.
+    pub between_s: u32,
+    /// Skip machines that have passed all of the tests within this many seconds.
+    pub older_than_s: Option<u32>,
+    /// Whether to cut the power of a running machine that neither MAAS nor the `shut_down` hook can shut down
+    /// gracefully. If false, such a machine blocks the operation.
+    pub allow_power_cut: bool,
+}
+
+impl ServiceOptions {
+    pub(crate) fn parallelism(&self) -> usize {
+        self.max_parallel.unwrap_or(1).max(1) as usize
+    }
+
+    pub(crate) fn to_settings(&self, job: &JobSpec) -> ServiceSettings {
+        let parameters = self.parameters.iter().flat_map(|(script, values)| {
+            values
+                .iter()
+                .map(move |(name, value)| (format!("{script}_{name}"), value.clone()))
+        });
+        ServiceSettings {
+            job: job.clone(),
+            test_parameters: parameters.collect(),
+            max_parallel: self.max_parallel.unwrap_or(1),
+            allows_power_cut: self.allow_power_cut,
+        }
+    }
+
+    pub(crate) fn selects_pool(&self, owner: &Owner) -> bool {
+        let pool = owner.pool.as_ref();
+        self.pools.is_empty() || pool.is_some_and(|pool| self.pools.contains(pool))
+    }
+}
+
+/// The plan of [`ServiceTargets::service`](crate::pools::ServiceTargets::service).
+#[data]
+pub struct ServicePreview {
+    /// The name of the cluster or machine pools document.
+    pub name: String,
+    /// Hostnames of the machines to service, in order.
+    pub machines: Vec<String>,
+    /// Hostnames of the machines that an earlier identical call has finished.
+    pub done: Vec<String>,
+    /// Problems that prevent the operation from starting.
+    pub blockers: Vec<Problem>,
+    /// Warnings, such as machines that are skipped because they are locked or in maintenance.
+    pub warnings: Vec<Problem>,
+    /// Maximum duration in seconds, assuming that every script runs until its timeout.
+    pub most_s: u32,
+    /// The plan to approve, which lists the machines that may be powered off. Absent if there are blockers.
+    pub agreement: Option<SavedPlan>,
+}
+
+impl ServicePreview {
+    /// Returns whether the operation can start, that is, whether there are no blockers.
+    #[must_use]
+    pub fn feasible(&self) -> bool {
+        self.blockers.is_empty()
+    }
+
+    /// Returns the plan as it is shown.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn view(&self, shows_all: bool) -> PlanView {
+        let mut view = PlanView::new(&self.name, self.agreement.as_ref(), shows_all);
+        view.kind = "Machines of";
+        let saved = self
+            .agreement
+            .iter()
+            .flat_map(|it| it.lost.iter().chain(&it.unfinished));
+        let pools: BTreeMap<_, _> = saved
+            .filter_map(|it| Some((&it.name, it.pool.as_ref()?)))
+            .collect();
+        for names in self
+            .machines
+            .chunk_by(|one, next| pools.get(one) == pools.get(next))
+        {
+            let subject = pools
+                .get(&names[0])
+                .map_or("machines".to_owned(), |pool| format!("pool {pool}"));
+            view.add_row(LineKind::Update, subject, view.names(names));
+        }
+        if !self.done.is_empty() {
+            view.notes
+                .push(format!("Already serviced: {}.", view.names(&self.done)));
+        }
+        view.summary = format!(
+            "{} to service",
+            format_count(self.machines.len(), "machine")
+        );
+        if self.machines.len() > 1 {
+            view.summary += ", in the order shown";
+        }
+        if !self.machines.is_empty() {
+            view.estimate = format!("Maximum time: {}.", duration_text(self.most_s));
+        }
+        view.with_problems(&self.blockers, &self.warnings, &Default::default())
+    }
+}
+
+display_as_plan!(ServicePreview);
+
+/// The result of a rolling restart or rolling hardware tests.
+#[data]
+pub struct ServicedPools {
+    /// The name of the cluster or machine pools document.
+    pub name: String,
+    /// Hostnames of the serviced machines, including machines that an earlier call finished.
+    pub machines: Vec<String>,
+    /// The duration of the operation in seconds, measured by the driver's clock.
+    pub duration_s: u32,
+}
+
+impl fmt::Display for ServicedPools {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (time, machines) = (duration_text(self.duration_s), self.machines.join(", "));
+        match &*self.machines {
+            [] => write_escaped!(f, "{}: no machines needed service", self.name),
+            _ => write_escaped!(f, "{}: serviced {machines} in {time}", self.name),
+        }
+    }
+}

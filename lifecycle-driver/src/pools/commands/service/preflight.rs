@@ -1,0 +1,484 @@
+//! Selection of the machines to service, and the checks that run before the first machine is changed.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::repair::{Blocker, Membership};
+use lifecycle_core::spec::fingerprint;
+use maas_client::{NodeStatus, Script};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
+
+use super::failures::restart_blocked_error;
+use super::options::{ServiceOptions, ServicePreview};
+use super::skip_reasons::{describe_unavailable_machines, find_skip_reason};
+use super::test_scripts::{has_passed_tests_recently, script_timeout_s, test_script_blockers};
+use crate::plan::render::{format_count, join_names_truncated};
+use crate::pools::commands::preview::drain_warnings::{
+    drain_permission_warnings, find_blocking_budgets, unmanaged_pods_warning,
+};
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::error_codes::{LEFT_ALONE, REPLACED};
+use crate::pools::context::hooks::Hook;
+use crate::pools::execute::repair::state::Repairs;
+use crate::pools::execute::shutdown::{hard_power_off_error, hard_power_off_warning};
+use crate::pools::observe::hardware_tests::list_test_scripts;
+use crate::pools::observe::nodes::find_missing_permissions;
+use crate::pools::observe::pause::{check_may_start, pause_warning};
+use crate::pools::observe::power::needs_hard_power_off;
+use crate::pools::observe::read_snapshot_with_nodes;
+use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::plan::repairs::RepairPlan;
+use crate::pools::plan::saved_plan::add_members_to_saved_plan;
+use crate::pools::plan::windows::{AwaitedWindow, schedule_of_rounds};
+use crate::pools::store::member::Member;
+use crate::pools::store::protection::obstacles::list_vm_host_ids;
+use crate::pools::store::service_annotation::{JobSpec, Phase, mask_parameters, secret_parameters};
+use crate::{Problem, Purpose as PlanPurpose, SavedPlan};
+
+const MAX_LISTED_NAMES: usize = 5;
+/// Estimated maximum time for a machine to drain, restart and become ready.
+const RESTART_ESTIMATE_S: u32 = 1800;
+pub(crate) struct ServicePlan {
+    /// The job as annotations record it, with secrets masked.
+    pub(crate) job: JobSpec,
+    pub(crate) preview: ServicePreview,
+    pub(crate) pending: Vec<PendingJob>,
+    /// System IDs of machines that are being released but still have an earlier run's remediation hold.
+    pub(crate) stranded: Vec<String>,
+}
+
+pub(crate) struct PendingJob {
+    pub(crate) system_id: String,
+    pub(crate) hostname: String,
+    /// The hostname and the pool, for progress lines.
+    pub(crate) label: String,
+    /// Whether an earlier identical call has left the machine out of service.
+    pub(crate) is_resumed: bool,
+}
+
+pub(crate) async fn plan_restarts_or_tests(
+    ctx: &Context,
+    desired: &DesiredState,
+    options: &ServiceOptions,
+) -> Result<ServicePlan, Error> {
+    let snapshot = &read_snapshot_with_nodes(ctx, desired)
+        .await?
+        .or_other_users_pools();
+    snapshot.member_hostnames_or_error()?;
+    check_may_start(snapshot)?;
+    let (job, scripts) = &read_job(ctx, options).await?;
+
+    let planner = ServicePlanner {
+        ctx,
+        desired,
+        options,
+        snapshot,
+        job,
+        scripts,
+    };
+    let mut preview = ServicePreview {
+        name: desired.spec.id.clone(),
+        machines: Vec::new(),
+        done: Vec::new(),
+        blockers: planner.check_options().await?,
+        warnings: snapshot.other_user_warnings(),
+        most_s: 0,
+        agreement: None,
+    };
+    preview.warnings.extend(pause_warning(snapshot));
+
+    let pending = planner.select_machines(&mut preview).await?;
+    preview.machines = pending.iter().map(|it| it.hostname.clone()).collect();
+    planner.check_drains(&mut preview).await?;
+    planner.schedule(&pending, &mut preview);
+    preview.agreement = preview.feasible().then(|| planner.to_saved_plan(&pending));
+
+    let stranded = snapshot.cluster.workers.iter().filter(|it| it.is_stranded);
+    Ok(ServicePlan {
+        job: job.clone(),
+        preview,
+        pending,
+        stranded: stranded.map(|it| it.system_id.clone()).collect(),
+    })
+}
+
+/// Returns the job with its secrets masked, and the scripts that it runs.
+pub(crate) async fn read_job(
+    ctx: &Context,
+    options: &ServiceOptions,
+) -> Result<(JobSpec, Vec<Script>), Error> {
+    let scripts = list_test_scripts(ctx, &options.tests).await?;
+    secret_parameters(&options.parameters, &scripts).for_each(|secret| ctx.maas.mask(secret));
+    let job = JobSpec::new(
+        &options.tests,
+        mask_parameters(&options.parameters, &scripts),
+    );
+    Ok((job, scripts))
+}
+
+struct ServicePlanner<'a> {
+    ctx: &'a Context,
+    desired: &'a DesiredState,
+    options: &'a ServiceOptions,
+    snapshot: &'a Snapshot,
+    job: &'a JobSpec,
+    scripts: &'a [Script],
+}
+
+impl ServicePlanner<'_> {
+    async fn check_options(&self) -> Result<Vec<Problem>, Error> {
+        let Self {
+            ctx,
+            desired,
+            options,
+            snapshot,
+            job,
+            scripts,
+        } = *self;
+        let mut blockers = unknown_pool_blockers(desired, options);
+        blockers.extend(snapshot.other_owner_error());
+        blockers.extend(test_script_blockers(&job.tests, scripts));
+        if job.tests.is_empty() && options.older_than_s.is_some() {
+            let message = "cannot select machines by the age of their test results, because no tests are specified";
+            blockers.push(restart_blocked_error(
+                message.to_owned(),
+                "specify a test script, or omit the age limit",
+            ));
+        }
+
+        let (cluster, has_tests) = (&snapshot.cluster, !job.tests.is_empty());
+        if has_tests && let Some(reason) = &cluster.tests_unsupported_reason {
+            blockers.push(restart_blocked_error(
+                reason.clone(),
+                "restart the machines without tests",
+            ));
+        }
+        if has_tests && ctx.maas.whoami().await?.is_no_administrator() {
+            let message = "hardware tests require a MAAS administrator";
+            let error = Error::new(ErrorKind::Forbidden, message);
+            blockers.push(Problem::from_error(
+                &error.with_hint("use an administrator's API key"),
+            ));
+        }
+        Ok(blockers)
+    }
+
+    /// Returns the machines to service, in order.
+    async fn select_machines(
+        &self,
+        preview: &mut ServicePreview,
+    ) -> Result<Vec<PendingJob>, Error> {
+        let Self {
+            ctx,
+            desired,
+            options,
+            snapshot,
+            job,
+            scripts,
+        } = *self;
+        let ServicePreview {
+            done,
+            warnings,
+            blockers,
+            ..
+        } = preview;
+        let hosts = list_vm_host_ids(ctx).await?;
+
+        let mut members: Vec<_> = snapshot.members().collect();
+        let pool_index = |pool: &Option<String>| {
+            let mut pools = desired.spec.pools();
+            pools.position(|it| Some(&it.id) == pool.as_ref())
+        };
+        // Interrupted machines go first, because they are already out of service.
+        members.sort_by_key(|(machine, owner)| {
+            let is_started = machine
+                .job
+                .as_ref()
+                .is_some_and(|record| record.job.is_same_as(job) && record.phase != Phase::Done);
+            let pool = pool_index(&owner.pool);
+            (!is_started, pool, machine.hostname.clone())
+        });
+
+        let mut pending = Vec::new();
+        let mut power_cuts = Vec::new();
+        for (machine, owner) in members {
+            if !options.selects_pool(owner) {
+                continue;
+            }
+            if let Some(reason) = find_skip_reason(snapshot, machine, job) {
+                warnings.push(skipped_machine_warning(machine, &reason));
+                continue;
+            }
+
+            let record = machine.job.as_ref();
+            let own = record.filter(|record| record.job.is_same_as(job));
+            let phase = own.as_ref().map(|record| record.phase);
+            if phase == Some(Phase::Done) {
+                done.push(machine.hostname.clone());
+                continue;
+            }
+            if own.is_none()
+                && has_passed_tests_recently(ctx, machine, job, scripts, options).await?
+            {
+                continue;
+            }
+
+            if let Some(reason) = unsafe_to_restart_reason(machine, job, own.is_some(), &hosts) {
+                let problem = unsafe_to_restart_problem(machine, &reason);
+                // Another machine must not keep an interrupted one out of service.
+                if own.is_none() && pending.iter().any(|it: &PendingJob| it.is_resumed) {
+                    warnings.push(problem.into_warning());
+                    continue;
+                }
+                blockers.push(problem);
+            }
+            let is_working = phase == Some(Phase::Working);
+            if needs_hard_power_off(machine)
+                && !is_working
+                && !ctx.hooks.is_registered(Hook::ShutDown)
+            {
+                power_cuts.push(machine.hostname.clone());
+            }
+            pending.push(PendingJob {
+                system_id: machine.system_id.clone(),
+                hostname: machine.hostname.clone(),
+                label: snapshot.label(machine),
+                is_resumed: own.is_some(),
+            });
+        }
+
+        if !pending.is_empty() {
+            warnings.extend(members_in_transit_warnings(snapshot));
+        }
+        if !power_cuts.is_empty() {
+            let names = join_names_truncated(&power_cuts, MAX_LISTED_NAMES);
+            if options.allow_power_cut {
+                warnings.push(hard_power_off_warning(&names).arg("machines", power_cuts));
+            } else {
+                let blocker = Problem::from_error(&hard_power_off_error(&names));
+                blockers.push(blocker.arg("machines", power_cuts));
+            }
+        }
+        Ok(pending)
+    }
+
+    async fn check_drains(&self, preview: &mut ServicePreview) -> Result<(), Error> {
+        let (desired, snapshot, cluster) = (self.desired, self.snapshot, &self.snapshot.cluster);
+        let ServicePreview {
+            machines: leaving,
+            warnings,
+            blockers,
+            ..
+        } = preview;
+        let remediation = cluster.remediation_warning.iter();
+        warnings.extend(remediation.map(|message| Problem::warning(REPLACED, message)));
+        if let Some(reason) = &cluster.busy_reason {
+            let message = format!("the first machine must wait: {reason}");
+            warnings.push(skip_or_delay_warning(message));
+        }
+
+        for budget in find_blocking_budgets(snapshot, leaving).await? {
+            warnings.push(skip_or_delay_warning(format!(
+                "disruption budget {budget} allows no evictions now, so draining its pods will wait"
+            )));
+        }
+        warnings.extend(unmanaged_pods_warning(snapshot, leaving).await?);
+        warnings.extend(drain_permission_warnings(snapshot, leaving).await?);
+
+        if !leaving.is_empty()
+            && let Some(api) = &desired.kubernetes
+        {
+            let error = find_missing_permissions(api, desired.document.as_ref(), false).await?;
+            blockers.extend(error.as_ref().map(Problem::from_error));
+        }
+        Ok(())
+    }
+
+    /// Checks `max_parallel`, and estimates the time and the maintenance windows that the machines need.
+    fn schedule(&self, pending: &[PendingJob], preview: &mut ServicePreview) {
+        let Self {
+            ctx,
+            desired,
+            options,
+            snapshot,
+            job,
+            scripts,
+        } = *self;
+        let ServicePreview {
+            warnings, blockers, ..
+        } = preview;
+        let decisions = preview_decisions(ctx, desired, snapshot, options, job, pending);
+        let unavailable = describe_unavailable_machines(snapshot, &decisions);
+        let resumed = pending.iter().filter(|it| it.is_resumed).count();
+        // Resuming an interrupted machine needs no free slot.
+        if resumed == 0 {
+            blockers.extend(max_parallel_blocker(&decisions, &unavailable));
+        }
+
+        let slots = (options.parallelism() + resumed)
+            .saturating_sub(unavailable.len())
+            .max(1);
+        let rounds = pending.len().div_ceil(slots);
+        let tests_s: u32 = scripts.iter().map(script_timeout_s).sum();
+        let drains = desired.spec.pools().map(|pool| pool.drain_deadline_s);
+        let drain_s = drains.max().filter(|_| snapshot.workers.is_some());
+        let job_s = RESTART_ESTIMATE_S
+            .max(drain_s.unwrap_or(0))
+            .saturating_add(tests_s)
+            .saturating_add(options.between_s);
+
+        let calendar = ctx.calendar(desired.document.as_ref());
+        if let Some(schedule) =
+            calendar.and_then(|it| schedule_of_rounds(it, rounds, job_s, snapshot.at_ms))
+        {
+            let window = AwaitedWindow::new(calendar, schedule.waits_until_ms);
+            warnings.extend(window.map(|it| {
+                it.to_warning()
+                    .with_evidence("at the maximum time", schedule.summary)
+            }));
+        }
+        let rounds = u32::try_from(rounds).unwrap_or(u32::MAX);
+        preview.most_s = rounds.saturating_mul(job_s);
+    }
+
+    fn to_saved_plan(&self, pending: &[PendingJob]) -> SavedPlan {
+        let Self {
+            ctx,
+            options,
+            snapshot,
+            job,
+            ..
+        } = *self;
+        let is_planned =
+            |machine: &Member| pending.iter().any(|it| it.system_id == machine.system_id);
+        let masked = ServiceOptions {
+            parameters: job.parameters.clone(),
+            ..options.clone()
+        };
+        let digest = fingerprint(&masked);
+        let agreement = SavedPlan::new(
+            PlanPurpose::Service,
+            &snapshot.name,
+            ctx.endpoints(),
+            digest,
+        );
+        add_members_to_saved_plan(agreement, snapshot, is_planned).sort_and_compute_id()
+    }
+}
+
+fn unknown_pool_blockers(desired: &DesiredState, options: &ServiceOptions) -> Vec<Problem> {
+    let known: Vec<&str> = desired.spec.pools().map(|pool| &*pool.id).collect();
+    let requested = options.pools.iter();
+    let unknown = requested.filter(|name| !known.contains(&name.as_str()));
+    let problems = unknown.map(|name| {
+        if desired.manager.is_some() && *name == "control-plane" {
+            let message = "control plane machines cannot be restarted or tested, because etcd could lose quorum";
+            return restart_blocked_error(message.to_owned(), "select a worker pool");
+        }
+        let message = format!("pool \"{name}\" not found in \"{}\"", desired.spec.id);
+        restart_blocked_error(message, "").with_evidence("available", known.join(", "))
+    });
+    problems.collect()
+}
+
+/// Returns the reason why servicing could lose the machine, or leave it unable to return to service.
+fn unsafe_to_restart_reason(
+    machine: &Member,
+    job: &JobSpec,
+    resumes: bool,
+    hosts: &BTreeSet<String>,
+) -> Option<String> {
+    let has_valid_status = machine.status == NodeStatus::Deployed
+        || resumes && [NodeStatus::Testing, NodeStatus::FailedTesting].contains(&machine.status);
+    Some(if !has_valid_status {
+        format!("its status is {}", machine.status_name)
+    } else if machine.ephemeral_deploy {
+        "it is deployed in memory, so a restart would destroy its system".to_owned()
+    } else if hosts.contains(&machine.system_id) {
+        "it is a VM host, and its virtual machines would stop".to_owned()
+    } else if machine.osystem.is_empty() && !job.tests.is_empty() && !resumes {
+        // A resumed step is cancelled instead, which returns the machine to service.
+
+        "MAAS has no record of its OS, and would treat it as free after a failed test".to_owned()
+    } else {
+        return None;
+    })
+}
+
+fn unsafe_to_restart_problem(machine: &Member, reason: &str) -> Problem {
+    let message = format!("cannot restart or test {}: {reason}", machine.hostname);
+    let hint = message![
+        "skip the machine with ",
+        Suggestion::call_on("driver", "begin_maintenance"),
+        "; it then counts toward ",
+        Suggestion::Option("max_parallel")
+    ];
+    let problem = restart_blocked_error(message, hint).arg("reason", reason);
+    problem.arg("machine", &*machine.hostname)
+}
+
+/// Runs the state machine for the machine that the disruption rule treats most strictly. Runs no ready checks.
+fn preview_decisions(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &Snapshot,
+    options: &ServiceOptions,
+    job: &JobSpec,
+    pending: &[PendingJob],
+) -> RepairPlan {
+    let is_cordoned = |it: &&PendingJob| snapshot.is_cordoned_by_user(&it.system_id);
+    let strictest = pending.iter().min_by_key(is_cordoned);
+    let mut repairs = Repairs::for_service(options.to_settings(job));
+    repairs.request_service(strictest.iter().map(|it| it.system_id.clone()).collect());
+    // A closed window must not hide a blocker that would remain when it opens.
+    let mut ctx = ctx.clone();
+    ctx.ignores_windows = true;
+    RepairPlan::new(
+        snapshot,
+        repairs.observer.to_inputs(&ctx, desired, snapshot),
+    )
+}
+
+fn max_parallel_blocker(decisions: &RepairPlan, unavailable: &[String]) -> Option<Problem> {
+    let mut plans = decisions.machines.iter();
+    let (needed, limit) = plans.find_map(|plan| match plan.decision.blocker {
+        Some(Blocker::MaxParallel { unavailable, limit }) => Some((unavailable + 1, limit)),
+        _ => None,
+    })?;
+    let unavailable = unavailable.join(", ");
+    let message = format!(
+        "cannot take a machine out of service: the limit of {} is reached",
+        format_count(limit as usize, "unavailable machine")
+    );
+    let hint = message![
+        "return these machines to service, or raise ",
+        Suggestion::Option("max_parallel"),
+        format!(" to {needed}")
+    ];
+    Some(restart_blocked_error(message, hint).with_evidence("unavailable", unavailable))
+}
+
+fn skipped_machine_warning(machine: &Member, reason: &str) -> Problem {
+    let name = &*machine.hostname;
+    let warning = skip_or_delay_warning(format!("skipping {name}: {reason}"));
+    warning.arg("machine", name).arg("reason", reason)
+}
+
+fn skip_or_delay_warning(message: String) -> Problem {
+    Problem::warning(LEFT_ALONE, message)
+}
+
+/// Warns about the members that are joining or leaving any pool. They count as unavailable until `apply` has finished.
+fn members_in_transit_warnings(snapshot: &Snapshot) -> impl Iterator<Item = Problem> {
+    snapshot.member_machines().filter_map(|machine| {
+        let state = match snapshot.pool_membership_state(machine) {
+            Membership::InService => return None,
+            Membership::Joining | Membership::FailedToJoin => "is joining its pool",
+            _ => "is being removed from its pool",
+        };
+        let name = &*machine.hostname;
+        let message =
+            format!("{name} {state}, so the other machines must wait until that has finished");
+        Some(skip_or_delay_warning(message).arg("machine", name))
+    })
+}

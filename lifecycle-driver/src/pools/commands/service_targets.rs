@@ -1,0 +1,237 @@
+//! The entry point for servicing and repairing machine pools and the workers of managed clusters.
+
+use std::sync::Arc;
+
+use futures_util::future::BoxFuture;
+use lifecycle_core::ClusterSpec;
+use maas_client::Client;
+use sdk_transport::{Error, ErrorKind};
+use tokio::sync::mpsc::UnboundedReceiver;
+
+use super::preflight::resolve_images_and_sizes;
+use super::repair::options::{RepairOptions, RepairPreview, RepairedMachines};
+use super::repair::{preview_repairs, run_repair};
+use super::service::options::{ServiceOptions, ServicePreview, ServicedPools};
+use super::service::preflight::plan_restarts_or_tests;
+use super::service::run_restarts_or_tests;
+use crate::cluster_worker_access::ClusterManager;
+use crate::kubernetes::ApiServer;
+use crate::plan::safety_limits::OperationLimits;
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::document::PoolsFile;
+use crate::pools::context::hooks::{HookReplies, HookRequest, Hooks, hook_setters};
+use crate::pools::context::purpose::Purpose;
+use crate::pools::observe::machine_names::{find_machine, to_hostnames};
+use crate::pools::observe::members::read_snapshot;
+use crate::{Operation, SavedPlan, WatchOptions};
+
+/// The target of a rolling restart or rolling MAAS hardware tests: the machines in machine pools, or the workers of a
+/// running cluster.
+///
+/// ```no_run
+/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
+/// # async fn example(driver: lifecycle_driver::ClusterApiDriver) -> Result<(), sdk_transport::Error> {
+/// use palette_maas::driver::pools::ServiceOptions;
+///
+/// let workers = driver.workers("edge");
+/// println!("{}", workers.service(&ServiceOptions::new().tests(["memtester"])).await?);
+/// # Ok(()) }
+/// ```
+#[derive(Clone, Debug)]
+pub struct ServiceTargets {
+    ctx: Context,
+    kind: TargetKind,
+}
+
+#[derive(Clone, Debug)]
+enum TargetKind {
+    Pools(Box<PoolsFile>),
+    Cluster(String, Arc<dyn ClusterManager>),
+    /// Machine pools that are known only by name, without their document.
+    PoolsByName(String),
+}
+
+impl ServiceTargets {
+    pub(crate) fn for_pools(ctx: &Context, file: &PoolsFile) -> Self {
+        let (ctx, kind) = (ctx.clone(), TargetKind::Pools(Box::new(file.clone())));
+        Self { ctx, kind }
+    }
+
+    pub(crate) fn for_cluster(
+        cluster: &str,
+        manager: Arc<dyn ClusterManager>,
+        maas: &Client,
+        watch: &WatchOptions,
+        limits: &OperationLimits,
+    ) -> Self {
+        let mut ctx = Context::new(maas.clone());
+        ctx.watch = watch.clone();
+        ctx.limits = limits.clone();
+        let kind = TargetKind::Cluster(cluster.to_owned(), manager);
+        Self { ctx, kind }
+    }
+
+    pub(crate) fn forward_hooks(
+        mut self,
+        hooks: &[String],
+    ) -> Result<(Self, UnboundedReceiver<HookRequest>, HookReplies), Error> {
+        let (requests, replies) = self.ctx.hooks.forward_to_channel(hooks)?;
+        Ok((self, requests, replies))
+    }
+
+    /// Restricts [`ServiceTargets::service`] to the machines in an approved plan, from [`ServicePreview::agreement`].
+    #[must_use]
+    pub fn plan(mut self, agreement: &SavedPlan) -> Self {
+        self.ctx.limits.agreement = Some(Arc::new(agreement.clone()));
+        self
+    }
+
+    fn hooks_mut(&mut self) -> &mut Hooks {
+        &mut self.ctx.hooks
+    }
+    hook_setters! {
+        /// Sets the [`before_service`](crate::PoolDriver::before_service) hook, for a machine about to leave service.
+        before_service: BeforeService;
+
+        /// Sets the [`after_service`](crate::PoolDriver::after_service) hook, for a machine that is back in service.
+        after_service: AfterService;
+
+        /// Sets the [`shut_down`](crate::PoolDriver::shut_down) hook, for a machine that MAAS cannot shut down
+        /// gracefully.
+        shut_down: ShutDown;
+    }
+
+    /// Returns the plan of [`ServiceTargets::service`] without changing anything.
+    ///
+    /// # Errors
+    /// Returns [`NotFound`](ErrorKind::NotFound) if the cluster does not exist, or the error of a failed request.
+    /// Problems that would prevent the operation are listed in [`ServicePreview::blockers`].
+    pub fn preview_service<'a>(
+        &'a self,
+        options: &'a ServiceOptions,
+    ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
+        Box::pin(async move {
+            let desired = self.desired_state(Purpose::Service).await?;
+            Ok(plan_restarts_or_tests(&self.ctx, &desired, options)
+                .await?
+                .preview)
+        })
+    }
+
+    /// Runs a rolling restart, or rolling MAAS hardware tests if `options` lists tests.
+    ///
+    /// Each machine is drained if it is a Kubernetes worker, is restarted or tested, and must be ready before the next
+    /// machine starts. Cluster API remediation is suspended meanwhile. Palette replaces a machine that stays
+    /// unavailable for too long, which stops the operation. The first failure also stops it, and leaves that machine
+    /// out of service. Repeat the call to resume after an interruption, or after you have fixed the failed machine.
+    ///
+    /// # Errors
+    /// - [`Refused`](ErrorKind::Refused): the plan has blockers, the pools are paused, a drain timed out, or the
+    ///   cluster replaced a machine.
+    /// - [`FailedState`](ErrorKind::FailedState): a machine failed its tests. The error includes their last output.
+    /// - [`Timeout`](ErrorKind::Timeout): the driver's timeout expired. The error lists the machines out of service.
+    /// - The error of a failed request.
+    pub fn service(&self, options: &ServiceOptions) -> Operation<ServicedPools> {
+        let (targets, options) = (self.clone(), options.clone());
+        Operation::start("service", self.ctx.clock.clone(), |report| async move {
+            let desired = targets.desired_state(Purpose::Service).await?;
+            run_restarts_or_tests(&targets.ctx, &desired, &options, &report).await
+        })
+    }
+
+    async fn desired_state(&self, purpose: Purpose) -> Result<DesiredState, Error> {
+        let (cluster, manager) = match &self.kind {
+            TargetKind::Pools(file) => {
+                return DesiredState::from_file(
+                    &*resolve_images_and_sizes(&self.ctx, file).await?,
+                    purpose,
+                );
+            }
+            TargetKind::Cluster(cluster, manager) => (cluster, manager),
+            TargetKind::PoolsByName(name) => {
+                let snapshot = read_snapshot(&self.ctx, name, None)
+                    .await?
+                    .or_other_users_pools();
+                return Ok(DesiredState::from_cluster_spec(
+                    snapshot.to_spec_with_empty_pools(),
+                    purpose,
+                ));
+            }
+        };
+        let workers = manager.workers(cluster).await?;
+        let kubeconfig = manager.kubeconfig(cluster).await?;
+        let mut spec = ClusterSpec::new(&**cluster);
+        spec.workers = workers.to_pool_specs();
+        let api_server = ApiServer::from_kubeconfig_text(cluster, kubeconfig.expose())?;
+        Ok(DesiredState {
+            kubernetes: Some(api_server),
+            manager: Some(manager.clone()),
+            ..DesiredState::from_cluster_spec(spec, purpose)
+        })
+    }
+
+    /// Returns the planned steps of [`ServiceTargets::repair`] without changing anything.
+    ///
+    /// # Errors
+    /// Returns [`NotFound`](ErrorKind::NotFound) if the cluster or a requested machine does not exist, or the error of
+    /// a failed request.
+    pub fn preview_repair<'a>(
+        &'a self,
+        options: &'a RepairOptions,
+    ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
+        Box::pin(async move {
+            let desired = self.desired_state(options.to_purpose()).await?;
+            preview_repairs(&self.ctx, &desired, &self.with_hostnames(options).await?).await
+        })
+    }
+
+    /// Repairs identify the requested machines by hostname.
+    async fn with_hostnames(&self, options: &RepairOptions) -> Result<RepairOptions, Error> {
+        let hostnames = to_hostnames(&self.ctx, &options.machines).await?;
+        Ok(options.clone().machines(hostnames))
+    }
+
+    /// Runs [`Self::preview_repair`] as an operation, so that the bindings can answer its hook calls.
+    pub(crate) fn start_repair_preview(self, options: RepairOptions) -> Operation<RepairPreview> {
+        Operation::start("preview_repair", self.ctx.clock.clone(), |_| async move {
+            self.preview_repair(&options).await
+        })
+    }
+
+    /// Repairs unhealthy machines step by step, until all are ready or no step is left.
+    ///
+    /// Only steps that the document or `options` allow are run. In machine pools, a machine that does not recover is
+    /// marked broken and replaced.
+    ///
+    /// # Errors
+    /// - [`Refused`](ErrorKind::Refused): the policy cannot be applied, or a machine pool exceeds `max_unhealthy`.
+    /// - [`FailedState`](ErrorKind::FailedState): a machine is still unhealthy after the last step that this run tried.
+    /// - [`NotFound`](ErrorKind::NotFound): a requested machine does not exist.
+    /// - The error of a failed request.
+    pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedMachines> {
+        let (targets, options) = (self.clone(), options.clone());
+        Operation::start("repair", self.ctx.clock.clone(), |report| async move {
+            let desired = targets.desired_state(options.to_purpose()).await?;
+            let file = match &targets.kind {
+                TargetKind::Pools(file) => Some(&**file),
+                _ => None,
+            };
+            let options = targets.with_hostnames(&options).await?;
+            run_repair(&targets.ctx, &desired, file, &options, &report).await
+        })
+    }
+}
+
+pub(crate) async fn find_pools_or_cluster_of_machine(
+    ctx: &Context,
+    hostname: &str,
+) -> Result<ServiceTargets, Error> {
+    let found = find_machine(ctx, hostname).await?;
+    let Some(owner) = found.and_then(|it| it.assignment) else {
+        let message = format!("{hostname} is not a member of any machine pool");
+        return Err(Error::new(ErrorKind::NotFound, message));
+    };
+    let (ctx, kind) = (ctx.clone(), TargetKind::PoolsByName(owner.cluster));
+    Ok(ServiceTargets { ctx, kind })
+}

@@ -1,0 +1,462 @@
+//! Continuous reconciliation of machine pools.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+use std::time::Duration;
+
+use lifecycle_core::spec::MachinePool;
+use maas_client::user_data_problems;
+use sdk_transport::{Clock, Error, ErrorKind};
+
+use super::outage::restore_service_after;
+use super::preflight::{
+    check_cluster_access, check_preconditions, missing_images, resolve_images_and_sizes,
+    undeclared_pools_error,
+};
+use super::preview::preview_apply;
+use super::reconciler::sleep_until_next_poll;
+use crate::plan::render::format_count;
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::document::PoolsFile;
+use crate::pools::context::purpose::Purpose;
+use crate::pools::execute::progress::FULL_POLL_INTERVAL;
+use crate::pools::execute::repair::state::Repairs;
+use crate::pools::execute::state::ReconcileState;
+use crate::pools::execute::sync::observe_and_sync;
+use crate::pools::execute::{cancel_vetoed_drains, execute_plan, persist_state};
+use crate::pools::observe::nodes::is_kubernetes_error;
+use crate::pools::observe::pause::paused_error;
+use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::observe::{Observer, Scope};
+use crate::pools::plan::TickPlan;
+use crate::pools::plan::release_limit::plan_without_repairs;
+use crate::pools::plan::skipped_machines::skipped_machine_warnings;
+use crate::pools::plan::user_data::check_user_data_size;
+use crate::pools::plan::windows::AwaitedWindow;
+use crate::problem::problems_to_error;
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
+use crate::{Problem, WatchOptions};
+
+const IDLE_INTERVAL: Duration = Duration::from_secs(30);
+/// The number of event polls between full reads, if a pool can be repaired or scaled. MAAS has no events for
+/// unreachable machines, annotations or Node labels.
+const ANNOTATION_POLL_INTERVAL: u32 = 2;
+const MAX_BACKOFF: Duration = Duration::from_secs(300);
+
+/// The source of the document that [`PoolDriver::reconcile`](crate::PoolDriver::reconcile) reconciles towards.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum PoolsSource {
+    /// A fixed document.
+    Document(Box<PoolsFile>),
+    /// A file, which is reloaded when it changes.
+    File(PathBuf),
+}
+
+impl PoolsSource {
+    fn load(&self) -> Result<LoadedDocument, Error> {
+        let file = match self {
+            Self::Document(file) => (**file).clone(),
+            Self::File(path) => PoolsFile::read(path)?,
+        };
+        file.validate()?;
+        let texts = file.user_data()?;
+        Ok((file, texts))
+    }
+}
+
+impl From<PoolsFile> for PoolsSource {
+    fn from(file: PoolsFile) -> Self {
+        Self::Document(Box::new(file))
+    }
+}
+
+impl From<&PoolsFile> for PoolsSource {
+    fn from(file: &PoolsFile) -> Self {
+        file.clone().into()
+    }
+}
+
+/// The text is the path of a file.
+impl From<&str> for PoolsSource {
+    fn from(path: &str) -> Self {
+        Self::File(path.into())
+    }
+}
+
+impl From<PathBuf> for PoolsSource {
+    fn from(path: PathBuf) -> Self {
+        Self::File(path)
+    }
+}
+
+/// A document with its user data by pool name.
+type LoadedDocument = (PoolsFile, BTreeMap<String, String>);
+
+/// Reconciles until the operation is stopped.
+pub(crate) async fn run_continuously(
+    ctx: &Context,
+    source: &PoolsSource,
+    purpose: Purpose,
+    repairs: Repairs,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let ctx = &ctx.for_command();
+    let mut reconciler = ContinuousReconciler {
+        ctx,
+        source,
+        purpose,
+        loaded: source.load()?,
+        state: ReconcileState::with_repairs(repairs),
+        reported: BTreeSet::new(),
+        desired: None,
+        within_limit: None,
+        has_pool_size_changed: false,
+        failures: 0,
+        has_reported_failure: false,
+        last: None,
+    };
+    let options = without_timeout(&ctx.watch);
+    Box::pin(reconcile(&mut reconciler, &ctx.clock, &options, report)).await
+}
+
+/// A reconciler that never finishes. It reports errors itself and retries with a backoff.
+struct ContinuousReconciler<'a> {
+    ctx: &'a Context,
+    source: &'a PoolsSource,
+    purpose: Purpose,
+    loaded: LoadedDocument,
+    state: ReconcileState,
+    /// The errors and waiting reasons that have been reported since the last progress.
+    reported: BTreeSet<String>,
+    desired: Option<DesiredState>,
+    /// The fingerprint of the document whose plan has passed the check against `max_lost`.
+    within_limit: Option<String>,
+    /// Whether the last plan was discarded because a pool had been scaled.
+    has_pool_size_changed: bool,
+    failures: u32,
+    has_reported_failure: bool,
+    last: Option<Box<TickPlan>>,
+}
+
+impl ContinuousReconciler<'_> {
+    /// Starts a tick, after validating the document if it is new or the last tick failed.
+    async fn begin_iteration(&mut self, report: &Reporter) -> Result<(), Error> {
+        let desired = match self.desired.take() {
+            Some(desired) => desired,
+            None => self.load_desired_state().await?,
+        };
+        cancel_vetoed_drains(self.ctx, &desired, &mut self.state, report).await;
+        self.desired = Some(desired);
+        Ok(())
+    }
+
+    /// Continues the steps that need only MAAS, while the document cannot be validated against Kubernetes.
+    async fn restore_service(&mut self, error: Error, report: &Reporter) -> Error {
+        match DesiredState::from_file(&self.loaded.0, self.purpose.clone()) {
+            Ok(desired) => {
+                restore_service_after(error, self.ctx, &desired, &mut self.state.repairs, report)
+                    .await
+            }
+            Err(_) => error,
+        }
+    }
+
+    /// Returns the value of a phase that succeeded. A failure is reported, and ends the tick.
+    fn report_if_error<T>(&mut self, result: Result<T, Error>, report: &Reporter) -> Option<T> {
+        let record = |error| self.warn_and_reset_after_failure(&error, report);
+        result.map_err(record).ok()
+    }
+
+    async fn load_desired_state(&mut self) -> Result<DesiredState, Error> {
+        let ctx = self.ctx;
+        let file = &resolve_images_and_sizes(ctx, &self.loaded.0)
+            .await?
+            .into_owned();
+        check_user_data_size(file)?;
+        let mut snapshot = check_preconditions(ctx, file, &self.purpose).await?;
+        let desired = DesiredState::from_file(file, self.purpose.clone())?;
+        let mut observer = Observer::new(Scope::Members);
+
+        let mut problems = missing_images(ctx, file).await?;
+        problems.extend(undeclared_pools_error(file, &snapshot));
+        problems
+            .extend(check_cluster_access(ctx, file, &desired, &mut observer, &mut snapshot).await?);
+        let has_had_members = self.state.progress.has_had_members();
+        problems.extend(snapshot.other_owner_error().filter(|_| !has_had_members));
+        problems.extend(user_data_blockers(ctx, file).await?);
+        if !problems.is_empty() {
+            return Err(problems_to_error(&problems));
+        }
+
+        if self.purpose.applies_document() {
+            self.check_release_limit(file, &snapshot, desired.fingerprint.clone())
+                .await?;
+        }
+        Ok(desired)
+    }
+
+    /// Rejects a new document as a whole if its plan exceeds `max_lost`. Scaling, and a document that cannot be planned
+    /// yet, are limited by [`ReleaseLimiter`](crate::pools::plan::release_limit::ReleaseLimiter) alone.
+    async fn check_release_limit(
+        &mut self,
+        file: &PoolsFile,
+        snapshot: &Snapshot,
+        fingerprint: String,
+    ) -> Result<(), Error> {
+        let (limits, document_limit) = (&self.ctx.limits, file.document.max_lost);
+        let is_checked = self.within_limit.as_ref() == Some(&fingerprint);
+        if is_checked || limits.effective_max_lost(document_limit).is_none() {
+            return Ok(());
+        }
+        let preview = preview_apply(self.ctx, file).await?;
+        if let Some(needed) = &preview.agreement {
+            limits.check_saved_plan(needed)?;
+            let counted = plan_without_repairs(needed, snapshot);
+            limits.check_max_lost(&counted, preview.in_use, document_limit)?;
+        }
+        self.within_limit = Some(fingerprint);
+        Ok(())
+    }
+
+    /// Sleeps until MAAS or the document changes, or a full poll is due.
+    async fn wait_for_change(&mut self, plan: &TickPlan) {
+        let has_policy = |pool: &str| {
+            self.desired
+                .as_ref()
+                .is_some_and(|it| it.has_policy_for(pool))
+        };
+        let lacks_events = |pool: &MachinePool| has_policy(&pool.name) || pool.bounds().is_some();
+        let polls = match self.loaded.0.document.pools.iter().any(lacks_events) {
+            true => ANNOTATION_POLL_INTERVAL,
+            false => FULL_POLL_INTERVAL,
+        };
+        let nodes = plan.status.nodes.iter();
+        let members: BTreeSet<&str> = nodes.map(|node| &*node.uid).collect();
+        for _ in 0..polls {
+            self.state
+                .repairs
+                .sleep(&self.ctx.clock, IDLE_INTERVAL)
+                .await;
+            if plan
+                .awaited_window
+                .as_ref()
+                .is_some_and(|it| self.ctx.now_ms() >= it.opens_ms)
+            {
+                return;
+            }
+            let is_relevant = |node: &String| !plan.is_done || members.contains(&**node);
+            match self.state.observer.cache.poll_events(&self.ctx.maas).await {
+                Ok(nodes) if !nodes.iter().any(is_relevant) => {}
+                // After an error, the next tick reports the cause.
+                _ => return,
+            }
+            if self.source.load().map_or(true, |now| now != self.loaded) {
+                return;
+            }
+        }
+    }
+
+    fn reload_document(&mut self, report: &Reporter) {
+        match self.source.load() {
+            Ok(now) if now != self.loaded => {
+                report.report_step(format!(
+                    "{}: reloaded the changed document",
+                    now.0.document.name
+                ));
+                // The state belongs to the pools with the previous name.
+                if now.0.document.name != self.loaded.0.document.name {
+                    self.state = ReconcileState::default();
+                    self.within_limit = None;
+                }
+                self.state.lease.reset_controller_id();
+                self.state.observer.cache.invalidate();
+                self.ctx.known_members.forget();
+                self.state.reported.clear();
+                (self.loaded, self.desired, self.failures) = (now, None, 0);
+                self.reported.clear();
+            }
+            Ok(_) => {}
+            Err(error) => self.warn_once(&error, "keeping the previous document", report),
+        }
+    }
+
+    fn warn_and_reset_after_failure(&mut self, error: &Error, report: &Reporter) {
+        // A conflict means that another process was faster, unless the next tick has it again.
+        let is_conflict = matches!(
+            error.kind(),
+            ErrorKind::StateConflict | ErrorKind::NoMatchingMachine
+        );
+        if is_conflict && error.status().is_some() && self.failures == 0 {
+            report.report_minor_step(format!(
+                "planning again after a conflict: {}",
+                error.message()
+            ));
+        } else {
+            self.warn_once(error, "retrying automatically", report);
+            self.has_reported_failure = true;
+        }
+        // Members may have lost their agent name while MAAS could not be read.
+        if !is_kubernetes_error(error) {
+            self.ctx.known_members.forget();
+        }
+        // Load the referenced files again, because they may have been corrected.
+        self.desired = None;
+        self.last = None;
+        self.failures = (self.failures + 1).min(9);
+    }
+
+    fn warn_once(&mut self, error: &Error, next_step: &str, report: &Reporter) {
+        if self.reported.insert(error.to_string()) {
+            report.warn(Problem::from_error(error).with_evidence("next", next_step));
+        }
+    }
+
+    /// Reports why the pools are waiting. If they are up to date, reports that.
+    fn report_idle_status(&mut self, plan: &TickPlan, report: &Reporter) {
+        if !plan.is_done {
+            let reasons = self
+                .state
+                .waiting_reasons(&plan.decision, &plan.snapshot)
+                .into_iter();
+            for reason in reasons.chain(plan.awaited_window.as_ref().map(AwaitedWindow::describe)) {
+                if self.reported.insert(reason.clone()) {
+                    report.report_step(format!("waiting: {reason}"));
+                }
+            }
+        } else if self.reported.insert("done".to_owned()) {
+            let machines = format_count(plan.status.nodes.len(), "machine");
+            let unhealthy = plan.status.repairs.iter().map(|it| it.name.clone());
+            // Released examples stop a watch when they find this phrase, so it must not change.
+            report.report_up_to_date(
+                format!("all is as described: {machines}"),
+                unhealthy.collect(),
+            );
+            for problem in skipped_machine_warnings(&plan.decision) {
+                self.state.reported.warn(problem, report);
+            }
+        }
+    }
+}
+
+impl Reconciler for ContinuousReconciler<'_> {
+    /// `None` if an earlier phase of the tick has failed.
+    type Observation = Option<Box<Snapshot>>;
+    type Step = Box<TickPlan>;
+
+    async fn before_observe(&mut self, report: &Reporter) -> Result<(), Error> {
+        if !std::mem::take(&mut self.has_pool_size_changed) {
+            self.reload_document(report);
+        }
+        if let Err(error) = Box::pin(self.begin_iteration(report)).await {
+            self.state.readiness.pause_clocks();
+            let error = Box::pin(self.restore_service(error, report)).await;
+            self.warn_and_reset_after_failure(&error, report);
+        }
+        Ok(())
+    }
+
+    async fn observe(&mut self, report: &Reporter) -> Result<Self::Observation, Error> {
+        let Some(desired) = &self.desired else {
+            return Ok(None);
+        };
+        let result = Box::pin(observe_and_sync(self.ctx, desired, &mut self.state, report)).await;
+        Ok(self.report_if_error(result, report))
+    }
+
+    fn plan(&mut self, observation: Self::Observation) -> Result<Next<Self::Step>, Error> {
+        let (Some(observation), Some(desired)) = (observation, &self.desired) else {
+            return Ok(Next::Wait);
+        };
+        let plan = self.state.plan(self.ctx, desired, *observation);
+        Ok(Next::Execute(plan))
+    }
+
+    async fn after_plan(
+        &mut self,
+        next: Next<Self::Step>,
+        report: &Reporter,
+    ) -> Result<Next<Self::Step>, Error> {
+        let (Next::Execute(plan), Some(desired)) = (&next, &self.desired) else {
+            return Ok(next);
+        };
+        let state = &mut self.state;
+        let result = Box::pin(persist_state(self.ctx, desired, plan, state, report)).await;
+        self.has_pool_size_changed = result.is_ok() && plan.has_pool_size_changed(desired);
+        Ok(self
+            .report_if_error(result, report)
+            .map_or(Next::Wait, |()| next))
+    }
+
+    async fn execute(&mut self, mut plan: Self::Step, report: &Reporter) -> Result<Requeue, Error> {
+        if self.has_pool_size_changed {
+            self.desired = None;
+            return Ok(Requeue::Now);
+        }
+        if let Some(desired) = &self.desired {
+            let executing = execute_plan(self.ctx, desired, &mut plan, &mut self.state, report);
+            if let Err(error) = Box::pin(executing).await {
+                self.warn_and_reset_after_failure(&error, report);
+                return Ok(Requeue::AfterInterval);
+            }
+        }
+        if plan.is_paused {
+            match plan.is_progressing {
+                true => self.last = Some(plan),
+                false => self.warn_and_reset_after_failure(&paused_error(&plan.snapshot), report),
+            }
+            return Ok(Requeue::AfterInterval);
+        }
+        if let Some(error) = self.state.take_blocking_error(&mut plan) {
+            let problem = Problem::from_error(&error);
+            self.state.reported.warn(problem, report);
+        }
+        if std::mem::take(&mut self.failures) > 0 && std::mem::take(&mut self.has_reported_failure)
+        {
+            report.report_step("recovered from the error, resuming");
+            self.reported.clear();
+        }
+        if plan.is_progressing && !plan.is_done {
+            self.reported.clear();
+        } else {
+            self.report_idle_status(&plan, report);
+        }
+        self.last = Some(plan);
+        Ok(Requeue::AfterInterval)
+    }
+
+    async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, report: &Reporter) {
+        if self.state.repairs.latest.is_restoring_service() {
+            return self
+                .state
+                .repairs
+                .sleep(clock, options.poll_interval())
+                .await;
+        }
+        let Some(plan) = self.last.take() else {
+            let delay = options.poll_interval() * 2_u32.pow(self.failures.saturating_sub(1));
+            let sleep = clock.sleep(delay.min(MAX_BACKOFF));
+            return self.state.repairs.run_actions_until(sleep).await;
+        };
+        let state = &mut self.state;
+        if plan.is_progressing && !plan.is_done {
+            let sleep = sleep_until_next_poll(self.ctx, plan.is_waiting_for_maas(), state, report);
+            Box::pin(sleep).await;
+        } else {
+            Box::pin(self.wait_for_change(&plan)).await;
+        }
+    }
+}
+
+/// Returns the errors in user data that block the plan. Computes the plan only if the user data has problems.
+async fn user_data_blockers(ctx: &Context, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
+    let texts = file.user_data()?;
+    let is_valid = |text: &String| user_data_problems(text).is_empty();
+    if texts.values().all(is_valid) {
+        return Ok(Vec::new());
+    }
+    let mut blockers = preview_apply(ctx, file).await?.blockers;
+    blockers.retain(|problem| problem.path.ends_with("/user_data"));
+    Ok(blockers)
+}

@@ -1,0 +1,150 @@
+//! What an operation starts with: clients, settings, hooks, its purpose and the desired state.
+
+pub(crate) mod adopted_members;
+pub(crate) mod desired_state;
+pub(crate) mod document;
+pub(crate) mod error_codes;
+pub(crate) mod hook_runs;
+pub(crate) mod hooks;
+pub(crate) mod identity;
+pub(crate) mod known_members;
+pub(crate) mod protection_settings;
+pub(crate) mod purpose;
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use lifecycle_core::spec::PoolsDocument;
+use lifecycle_core::{Millis, Policy};
+use maas_client::{Client, Machine};
+use sdk_transport::{Clock, Error, ErrorKind};
+
+use self::adopted_members::AdoptedMembers;
+use self::hooks::Hooks;
+use self::identity::Identity;
+use self::known_members::KnownMembers;
+use crate::calendar::Calendar;
+use crate::holders::ClaimSource;
+use crate::inventory::forecast::Forecast;
+use crate::plan::safety_limits::OperationLimits;
+use crate::reconcile::Reporter;
+use crate::{Endpoints, IN_MAINTENANCE, Problem, WatchOptions};
+
+/// The clients and settings of a driver. They do not change during an operation.
+#[derive(Clone, Debug)]
+pub(crate) struct Context {
+    pub(crate) maas: Client,
+    pub(crate) identity: Identity,
+    pub(crate) adopted: AdoptedMembers,
+    pub(crate) known_members: KnownMembers,
+    pub(crate) clock: Clock,
+    pub(crate) policy: Policy,
+    pub(crate) watch: WatchOptions,
+    pub(crate) hooks: Hooks,
+    pub(crate) limits: OperationLimits,
+
+    pub(crate) ignores_windows: bool,
+    pub(crate) forecast: Forecast,
+    /// A back end whose machines an adoption must refuse.
+    pub(crate) clusters: Option<Arc<dyn ClaimSource>>,
+}
+
+impl Context {
+    pub(crate) fn new(maas: Client) -> Self {
+        Self {
+            clock: maas.server_clock(),
+            identity: Identity::new(maas.clone()),
+            adopted: AdoptedMembers::default(),
+            known_members: KnownMembers::default(),
+            maas,
+            policy: Policy::for_machine_pools(false),
+            watch: WatchOptions::default(),
+            hooks: Hooks::default(),
+            limits: OperationLimits::default(),
+
+            ignores_windows: false,
+            forecast: Forecast::default(),
+            clusters: None,
+        }
+    }
+
+    /// Returns the context of one command, which searches the region for its members only once.
+    pub(crate) fn for_command(&self) -> Self {
+        Self {
+            known_members: self.known_members.for_command(),
+            ..self.clone()
+        }
+    }
+
+    /// Returns the maintenance windows that apply to an operation with this document.
+    pub(crate) fn calendar<'d>(&self, document: Option<&'d PoolsDocument>) -> Option<Calendar<'d>> {
+        Calendar::of(document.filter(|_| !self.ignores_windows)?)
+    }
+
+    pub(crate) fn now_ms(&self) -> Millis {
+        self.clock.now().as_millisecond()
+    }
+
+    pub(crate) fn endpoints(&self) -> Endpoints {
+        Endpoints::for_maas(&self.maas)
+    }
+
+    pub(crate) async fn annotate_machine(
+        &self,
+        system_id: &str,
+        updates: Vec<(&str, String)>,
+    ) -> Result<(), Error> {
+        let pairs = updates.into_iter().map(|(key, value)| (key.into(), value));
+        let machine = self.maas.machine(system_id);
+        match machine.set_workload_annotations(&pairs.collect()).await {
+            Ok(_) => Ok(()),
+            Err(error) if error.kind() == ErrorKind::Forbidden => match machine.get().await {
+                Ok(now) if now.locked => Err(locked_error(&now)),
+                _ => Err(error),
+            },
+            Err(error) => Err(error),
+        }
+    }
+}
+
+#[derive(Default)]
+pub(crate) struct ReportOnce {
+    messages: BTreeSet<String>,
+}
+
+impl ReportOnce {
+    pub(crate) fn warn(&mut self, problem: Problem, report: &Reporter) {
+        if self.messages.insert(problem.message.clone()) {
+            report.warn(problem);
+        }
+    }
+
+    pub(crate) fn insert_if_new(&mut self, message: String) -> bool {
+        self.messages.insert(message)
+    }
+
+    pub(crate) fn clear(&mut self) {
+        self.messages.clear();
+    }
+}
+
+/// Whether an error may come from a lost race or a temporary condition, so that the next tick should plan again.
+pub(crate) fn is_worth_retrying(error: &Error) -> bool {
+    error.is_retryable()
+        || error.code() == IN_MAINTENANCE
+        || matches!(
+            error.kind(),
+            ErrorKind::NoMatchingMachine
+                | ErrorKind::StateConflict
+                | ErrorKind::NotFound
+                | ErrorKind::OutcomeUnknown
+                | ErrorKind::ServerError
+                | ErrorKind::Unavailable
+        )
+}
+
+/// The error for a machine that was locked after the snapshot. The next tick plans without the machine.
+pub(crate) fn locked_error(machine: &Machine) -> Error {
+    let message = format!("skipping {}: it is locked in MAAS", machine.hostname);
+    Error::new(ErrorKind::StateConflict, message)
+}

@@ -1,0 +1,80 @@
+//! Runs a member's hooks, as long as the caller owns the machine.
+
+use sdk_transport::Error;
+
+use super::guarded_requests::Guard;
+use super::tick::Tick;
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::hook_runs::HookRuns;
+use crate::pools::context::hooks::Hook;
+use crate::pools::observe::read_snapshot_with_nodes;
+use crate::pools::store::annotations::REJOINING;
+use crate::pools::store::ownership::is_rejoining;
+use crate::pools::store::{annotate_if_owned, reload_if_owned};
+
+/// Runs `after_deploy` again for a member whose release was cancelled, which undoes `before_release`.
+pub(crate) async fn rejoin_if_due(tick: Tick<'_>, runs: &mut HookRuns, system_id: &str) {
+    let Some(machine) = tick
+        .snapshot
+        .machine(system_id)
+        .filter(|it| is_rejoining(it))
+    else {
+        return;
+    };
+    if run_hook_if_due(tick, runs, Hook::AfterDeploy, system_id).await {
+        let updates = vec![(REJOINING, String::new())];
+        if let Err(error) = annotate_if_owned(tick.ctx, &tick.snapshot.name, machine, updates).await
+        {
+            tick.report.report_poll_failure(&error);
+        }
+    }
+}
+
+/// Starts a member's hook if it is due and the caller still owns the machine. Returns whether it has succeeded.
+pub(crate) async fn run_hook_if_due(
+    tick: Tick<'_>,
+    runs: &mut HookRuns,
+    hook: Hook,
+    system_id: &str,
+) -> bool {
+    let (ctx, snapshot, report) = (tick.ctx, tick.snapshot, tick.report);
+    let Some((machine, owner)) = snapshot.member(system_id) else {
+        return false;
+    };
+    if runs.is_due(hook, &ctx.hooks, system_id, report.now_ms()) {
+        match reload_if_owned(ctx, &snapshot.name, machine).await {
+            Ok(Some(_)) => {}
+            Ok(None) => return false,
+            Err(error) => {
+                report.report_poll_failure(&error);
+                return false;
+            }
+        }
+    }
+    let node = snapshot.to_node_status(machine, owner);
+    runs.start_hook_unless_succeeded(hook, &ctx.hooks, &node, report)
+}
+
+/// Calls a hook with the machine's current status, unless the machine now has another owner.
+pub(crate) async fn call_hook_if_machine_owned(
+    ctx: &Context,
+    desired: &DesiredState,
+    system_id: &str,
+    hook: Hook,
+) -> Result<(), Error> {
+    if !ctx.hooks.is_registered(hook) {
+        return Ok(());
+    }
+    let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
+    match snapshot.member(system_id) {
+        Some((machine, owner)) if ctx.identity.owns(machine).await? => {
+            if hook == Hook::ShutDown {
+                Guard::new(ctx).check_may_change(machine).await?;
+            }
+            let node = snapshot.to_node_status(machine, owner);
+            ctx.hooks.call(hook, &node).await.map(drop)
+        }
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,7 @@
+//! The writes to the members' Kubernetes Nodes.
+
+pub(crate) mod drain;
+pub(crate) mod events;
+pub(crate) mod fence;
+pub(crate) mod requests;
+pub(crate) mod restart_drain;

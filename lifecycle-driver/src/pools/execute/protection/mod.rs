@@ -1,0 +1,81 @@
+//! The writes that keep the machines and disks of `same_machine` pools.
+
+pub(crate) mod checks;
+pub(crate) mod hiding;
+pub(crate) mod tags;
+
+use lifecycle_core::ClusterSpec;
+use sdk_transport::{Error, ErrorKind};
+
+use self::hiding::finish_releases;
+use crate::Problem;
+use crate::pools::context::Context;
+use crate::pools::observe::protections::Protections;
+use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::store::annotations::pool_tag;
+use crate::pools::store::member::Member;
+use crate::pools::store::ownership::RELEASE_STATUSES;
+use crate::pools::store::protection::writes::store_protection;
+
+/// Stores the members' protection. Returns the system IDs of the machines that it changed.
+pub(crate) async fn save_protections(
+    protections: &mut Protections,
+    ctx: &Context,
+    snapshot: &Snapshot,
+) -> Result<Vec<String>, Error> {
+    ctx.limits
+        .check_settings(&protections.removed_settings(snapshot))?;
+
+    let stored = async {
+        for member in snapshot.member_machines() {
+            protections
+                .erasure
+                .store_changes(ctx, member, &protections.settings)
+                .await?;
+        }
+        let members = Vec::from_iter(snapshot.member_machines());
+        store_protection(ctx, &members, &protections.settings, &mut protections.lists).await
+    };
+    stored.await.map_err(|error| match error.kind() {
+            ErrorKind::Forbidden => error.with_hint(
+                "use an administrator's API key, which changes to `same_machine` and `keep_disks` require",
+            ),
+            _ => error,
+        })
+}
+
+/// Hides the kept disks of released machines, and untags the machines that no pool wants back. Returns the system
+/// IDs of those machines, and warnings about disks that could not be hidden.
+pub(crate) async fn finish_all_releases(
+    protections: &Protections,
+    ctx: &Context,
+    spec: &ClusterSpec,
+    snapshot: &mut Snapshot,
+) -> Result<(Vec<String>, Vec<Problem>), Error> {
+    let (mut changed, mut warnings) = (Vec::new(), Vec::new());
+    for pool in spec
+        .pools()
+        .filter(|it| protections.tagged_pools.contains(&it.id))
+    {
+        let settings = &protections.settings;
+        let members = snapshot.pool_members(&pool.id);
+        let in_place = members.filter(|it| {
+            !it.leaving.is_set() && !it.removed.is_set() && !RELEASE_STATUSES.contains(&it.status)
+        });
+        let has_room = in_place.count() < pool.size as usize;
+        // Another controller may have released a member since the snapshot, in order to redeploy it.
+        let may_return = |it: &Member| {
+            snapshot.owners.contains_key(&it.system_id)
+                || has_room && protections.of(it, &pool.id).stays
+        };
+        let finished =
+            finish_releases(ctx, &pool.id, settings, &protections.lists, may_return).await?;
+        let tag = pool_tag(&settings.name, &pool.id);
+        for system_id in &finished.untagged {
+            snapshot.update_machine(system_id, |it| it.without_pool_tag(&tag));
+        }
+        changed.extend(finished.untagged);
+        warnings.extend(finished.warnings);
+    }
+    Ok((changed, warnings))
+}

@@ -1,0 +1,139 @@
+//! Follows the members that are not ready from tick to tick: their deadlines, and the `after_deploy` hook.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use lifecycle_core::repair::Incident;
+use lifecycle_core::{Millis, ms_of};
+
+use super::hooks::{rejoin_if_due, run_hook_if_due};
+use super::tick::Tick;
+use crate::pools::context::desired_state::Template;
+use crate::pools::context::hook_runs::HookRuns;
+use crate::pools::context::hooks::Hook;
+use crate::pools::observe::ready_checks::AWAITS_HOOK;
+use crate::pools::observe::unready::{CheckOutcome, TimeoutAction, Unready};
+use crate::pools::store::member::Member;
+use crate::pools::store::ownership::is_running;
+
+const MAX_CLOCK_POLL_INTERVAL: Duration = Duration::from_secs(120);
+#[derive(Default)]
+pub(crate) struct Readiness {
+    /// Deployed machines that are not ready, by system ID.
+    unready: BTreeMap<String, Unready>,
+    /// The clocks of those that `replace_after_s` applies to. They count by the rules of a repair's clock.
+    clocks: BTreeMap<String, Incident>,
+    /// Whether a machine will be replaced if it stays unready.
+    is_counting: bool,
+}
+
+impl Readiness {
+    pub(crate) fn is_waiting_for_any_machine(&self, now: Millis) -> bool {
+        self.is_counting || self.unready.values().any(|it| !it.is_overdue(now))
+    }
+
+    /// Counts the time since the last check towards each machine's replacement, unless the pools are held.
+    pub(crate) fn advance_clocks(
+        &mut self,
+        unready: &mut BTreeMap<String, Unready>,
+        is_held: bool,
+        now_ms: Millis,
+    ) {
+        let mut previous = std::mem::take(&mut self.clocks);
+        self.is_counting = false;
+
+        let replaceable = unready
+            .iter_mut()
+            .filter(|(_, it)| it.on_timeout != TimeoutAction::Keep);
+        for (system_id, state) in replaceable {
+            let mut clock = previous.remove(system_id).unwrap_or_default();
+            clock.accumulate_unhealthy_time(&state.reason, is_held, now_ms);
+            state.counted_ms = clock.counted_ms;
+            self.is_counting |= !is_held && !state.must_be_replaced();
+            self.clocks.insert(system_id.clone(), clock);
+        }
+    }
+
+    /// Stops the clocks until the next check, because one has been missed.
+    pub(crate) fn pause_clocks(&mut self) {
+        self.clocks.values_mut().for_each(Incident::pause_clock);
+    }
+
+    /// Shortens a poll interval that would restart the clocks at every check.
+    pub(crate) fn limit_poll_interval(&self, interval: Duration) -> Duration {
+        match self.clocks.is_empty() {
+            true => interval,
+            false => interval.min(MAX_CLOCK_POLL_INTERVAL),
+        }
+    }
+
+    /// Adds deadlines to the results of the ready checks, and starts `after_deploy` for the new members that pass them.
+    pub(crate) async fn track_unready_members(
+        &mut self,
+        tick: Tick<'_>,
+        hooks: &mut HookRuns,
+    ) -> BTreeMap<String, Unready> {
+        let snapshot = tick.snapshot;
+        let mut unready = BTreeMap::new();
+        for (machine, owner) in snapshot.members().filter(|(it, _)| is_running(it)) {
+            let (id, Some(template)) = (&machine.system_id, tick.desired.pool_template(owner))
+            else {
+                continue;
+            };
+            let state = match snapshot.unready.get(id) {
+                Some(observed) if observed.check == CheckOutcome::Pending => observed.clone(),
+                Some(observed) => self.with_deadline(tick, machine, template, observed),
+                None => {
+                    rejoin_if_due(tick, hooks, id).await;
+                    if machine.joined.is_set()
+                        || run_hook_if_due(tick, hooks, Hook::AfterDeploy, id).await
+                    {
+                        continue;
+                    }
+                    Unready::new(
+                        CheckOutcome::Pending,
+                        AWAITS_HOOK.to_owned(),
+                        snapshot.at_ms,
+                    )
+                }
+            };
+            unready.insert(id.clone(), state);
+        }
+
+        self.unready.clone_from(&unready);
+        unready
+    }
+
+    fn with_deadline(
+        &self,
+        tick: Tick<'_>,
+        machine: &Member,
+        template: &Template,
+        observed: &Unready,
+    ) -> Unready {
+        let previous = self.unready.get(&machine.system_id);
+        if previous.is_none_or(|it| it.reason != observed.reason) {
+            let label = tick.snapshot.label(machine);
+            tick.report
+                .report_step(format!("{label}: not ready: {}", observed.reason));
+        }
+
+        // If the pool has a repair policy, only a repair may replace the machine.
+        let is_repaired = template.repair.is_some() || tick.desired.has_policy_for(&template.name);
+        let may_be_replaced = machine.joined.is_set() && !is_repaired;
+        let (within_s, on_timeout) = match template.ready.replace_after_s {
+            Some(after_s) if may_be_replaced && template.same_machine => {
+                (after_s, TimeoutAction::Redeploy)
+            }
+            Some(after_s) if may_be_replaced => (after_s, TimeoutAction::Replace),
+            _ => (template.ready.within_s, TimeoutAction::Keep),
+        };
+
+        Unready {
+            since_ms: previous.unwrap_or(observed).since_ms,
+            within_ms: ms_of(within_s),
+            on_timeout,
+            ..observed.clone()
+        }
+    }
+}

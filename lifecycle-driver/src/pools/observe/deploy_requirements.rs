@@ -1,0 +1,92 @@
+//! What MAAS requires of the machines that the pools may have to deploy.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::Millis;
+use lifecycle_core::spec::MachinePool;
+use maas_client::{DeployFacts, Machine, NodeStatus};
+use sdk_transport::Error;
+
+use super::hardware_tests::list_test_scripts;
+use super::revision::has_desired_revision;
+use super::snapshot::Snapshot;
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::store::member::Member;
+
+const FACTS_TTL_MS: Millis = 300_000;
+
+#[derive(Default)]
+pub(crate) struct DeployRequirements {
+    /// Images and free addresses, with the time when they were read.
+    pub(crate) facts: Option<(Millis, DeployFacts)>,
+    /// The pools whose `tests` include a script that erases disks.
+    pub(crate) destructively_tested: BTreeSet<String>,
+}
+
+impl DeployRequirements {
+    /// Makes no request unless a pool may need another machine.
+    pub(crate) async fn observe(
+        &mut self,
+        ctx: &Context,
+        desired: &DesiredState,
+        snapshot: &Snapshot,
+    ) -> Result<(), Error> {
+        let Some(document) = &desired.document else {
+            return Ok(());
+        };
+
+        let machines = candidate_machines(desired, snapshot);
+        let is_short = document
+            .pools
+            .iter()
+            .any(|pool| pool_needs_machine(pool, snapshot, desired));
+        let is_stale = |(at_ms, _): &(Millis, _)| snapshot.at_ms - at_ms > FACTS_TTL_MS;
+        if is_short && !machines.is_empty() && self.facts.as_ref().is_none_or(is_stale) {
+            for pool in &document.pools {
+                if list_test_scripts(ctx, &pool.tests)
+                    .await?
+                    .iter()
+                    .any(|it| it.destructive)
+                {
+                    self.destructively_tested.insert(pool.name.clone());
+                } else {
+                    self.destructively_tested.remove(&pool.name);
+                }
+            }
+
+            let all: Vec<&Machine> = machines.iter().map(|(machine, _)| &***machine).collect();
+            self.facts = Some((snapshot.at_ms, DeployFacts::gather(&ctx.maas, all).await?));
+        }
+        Ok(())
+    }
+}
+
+/// Returns the free machines, and the outdated members with the pool that they are about to leave.
+pub(crate) fn candidate_machines<'a>(
+    desired: &DesiredState,
+    snapshot: &'a Snapshot,
+) -> Vec<(&'a Member, Option<&'a str>)> {
+    let free = snapshot.machines().iter().filter(|machine| {
+        machine.status == NodeStatus::Ready && !snapshot.owners.contains_key(&machine.system_id)
+    });
+    let outdated = snapshot.members().filter_map(|(machine, owner)| {
+        let pool = owner.pool.as_deref()?;
+        let is_outdated = !has_desired_revision(machine, desired);
+        (machine.status == NodeStatus::Deployed && is_outdated).then_some((machine, Some(pool)))
+    });
+    let free = free.map(|machine| (machine, None));
+    free.chain(outdated).collect()
+}
+
+fn pool_needs_machine(pool: &MachinePool, snapshot: &Snapshot, desired: &DesiredState) -> bool {
+    let is_settled = |machine: &Member| {
+        machine.status == NodeStatus::Deployed
+            && has_desired_revision(machine, desired)
+            && !machine.leaving.is_set()
+            && !machine.removed.is_set()
+            && !snapshot.unready.contains_key(&machine.system_id)
+    };
+    let members = snapshot.pool_members(&pool.name);
+    members.filter(|machine| is_settled(machine)).count() < pool.size as usize
+}

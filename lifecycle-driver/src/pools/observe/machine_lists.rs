@@ -1,0 +1,398 @@
+//! The machine lists behind a snapshot, and the cache that limits how much of them a reconcile loop reads again.
+//!
+//! The lists are read sequentially, in the order in which a released machine passes through them: active members,
+//! releasing members, free machines. Concurrent requests could miss the machine in every list.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::{ClusterSpec, Millis};
+use maas_client::{Client, MachineFilter, NodeStatus};
+use sdk_transport::{Error, ErrorKind};
+
+use crate::inventory::cache::{EventCursor, merge_machines, restrict_filter};
+use crate::pools::context::Context;
+use crate::pools::store::annotations::{adoption_tag, agent_name};
+use crate::pools::store::list_members;
+use crate::pools::store::member::Member;
+use crate::pools::store::ownership::{
+    INSTALLED_STATUSES, RELEASE_STATUSES, UNINSTALLED_STATUSES, is_modifiable_and_staying_in_pool,
+};
+use crate::pools::store::sizes::SizeOverrides;
+use crate::problem::ignore_error_kinds;
+
+/// Lists up to this length take MAAS less than a second, and are read whole while the pools are changing.
+const SHORT_LIST: usize = 32;
+/// The minimum time between two complete reads of a longer list.
+const MIN_RELIST_MS: Millis = 10 * 60_000;
+/// The members are read completely after this time, even if no drain is due.
+const MAX_RELIST_MS: Millis = 30 * 60_000;
+
+type Ids = BTreeSet<String>;
+
+fn ids_of(machines: &[Member]) -> Ids {
+    machines.iter().map(|it| it.system_id.clone()).collect()
+}
+
+async fn list(
+    ctx: &Context,
+    filter: MachineFilter,
+    only: Option<&Ids>,
+) -> Result<Vec<Member>, Error> {
+    let mut machines = Vec::new();
+    for request in restrict_filter(filter, only) {
+        machines.extend(list_members(ctx, &request).await?);
+    }
+    Ok(machines)
+}
+
+fn is_annotated(machine: &Member, name: &str) -> bool {
+    machine
+        .assignment
+        .as_ref()
+        .is_some_and(|owner| owner.cluster == name)
+}
+
+fn is_adopted(machine: &Member) -> bool {
+    machine.adopted.is_set()
+}
+
+/// The machines that claim to be members of one document's pools, and the free machines in their resource pools.
+#[derive(Clone, Default)]
+pub(crate) struct MachineLists {
+    pub(crate) at_ms: Millis,
+    pub(crate) claimed: Vec<Member>,
+    pub(crate) free: Vec<Member>,
+}
+
+impl MachineLists {
+    /// Reads the members and, given a spec, the free machines.
+    pub(crate) async fn read(
+        ctx: &Context,
+        name: &str,
+        spec: Option<&ClusterSpec>,
+    ) -> Result<Self, Error> {
+        let known = ctx.known_members.system_ids(name);
+        let mut lists = Self::read_active_members(ctx, name, None, known.as_ref()).await?;
+        lists.add_releasing_members(ctx, name, None).await?;
+        ctx.known_members.add(name, ids_of(&lists.claimed));
+        if let Some(spec) = spec {
+            lists.free = list_free_machines(ctx, spec).await?;
+        }
+        Ok(lists)
+    }
+
+    /// Reads the machines that have the agent name or the annotations of the pools, and are not being released.
+    ///
+    /// `only` restricts the search. Given the `known` machines of an earlier read, no other machine is expected to have
+    /// lost both its agent name and its adoption tag.
+    async fn read_active_members(
+        ctx: &Context,
+        name: &str,
+        only: Option<&Ids>,
+        known: Option<&Ids>,
+    ) -> Result<Self, Error> {
+        let started = ctx.clock.uncorrected();
+        let mut claimed = list(
+            ctx,
+            MachineFilter::new().agent_name([agent_name(name)]),
+            only,
+        )
+        .await?;
+        // The first response reveals the skew of the local clock.
+        let at_ms = ctx.clock.put_right(started).as_millisecond();
+        let mut found = ids_of(&claimed);
+        let mut add = |machines: Vec<Member>, found: &mut Ids| {
+            claimed.extend(machines.into_iter().filter(|it| {
+                (is_annotated(it, name) || it.disowned_by() == Some(name))
+                    && !RELEASE_STATUSES.contains(&it.status)
+                    && found.insert(it.system_id.clone())
+            }));
+        };
+        let tagged = list(ctx, MachineFilter::new().tags([adoption_tag(name)]), only).await;
+        // MAAS rejects a filter by a tag that does not exist.
+        let tagged = ignore_error_kinds(&[ErrorKind::BadRequest], tagged)?;
+        add(tagged.unwrap_or_default(), &mut found);
+
+        // A machine loses its agent name when it is marked Broken, and when its release fails. The typed filter rejects
+        // an empty string, which could be an unset variable.
+        let held = [&INSTALLED_STATUSES[..], &UNINSTALLED_STATUSES].concat();
+        let without_agent = MachineFilter::new().status(held).extra("agent_name", "");
+        let is_requested = |id: &&String| only.is_none_or(|only| only.contains(*id));
+        let missing = |ids: &Ids, found: &Ids| -> Ids {
+            ids.difference(found)
+                .filter(is_requested)
+                .cloned()
+                .collect()
+        };
+        let lost = known.map(|known| missing(known, &found));
+        add(list(ctx, without_agent, lost.as_ref()).await?, &mut found);
+
+        // Deploying a member also changes its agent name, so another tool's agent name counts only after an adoption.
+        let is_search_due = known.is_none() && ctx.adopted.is_search_due(name, at_ms);
+        let lost = missing(&ctx.adopted.system_ids(name), &found);
+        let installed = MachineFilter::new().status(INSTALLED_STATUSES);
+        let mut others = match is_search_due {
+            // All documents of a set share this response.
+            true if ctx.forecast.is_enabled() => list(ctx, installed, None).await?,
+            true => {
+                let filter =
+                    installed.extra("not_agent_name", vec![String::new(), agent_name(name)]);
+                list(ctx, filter, None).await?
+            }
+            false => list(ctx, installed, Some(&lost)).await?,
+        };
+        others.retain(is_adopted);
+        add(others, &mut found);
+        if is_search_due {
+            ctx.adopted.mark_searched(name, at_ms);
+        }
+        let adopted = claimed.iter().filter(|it| is_adopted(it));
+        let adopted = adopted.map(|it| it.system_id.clone()).collect();
+        ctx.adopted.update(name, adopted, &lost);
+        Ok(Self {
+            at_ms,
+            claimed,
+            free: Vec::new(),
+        })
+    }
+
+    async fn add_releasing_members(
+        &mut self,
+        ctx: &Context,
+        name: &str,
+        only: Option<&Ids>,
+    ) -> Result<(), Error> {
+        let releasing = list(ctx, MachineFilter::new().status(RELEASE_STATUSES), only).await?;
+        self.claimed
+            .extend(releasing.into_iter().filter(|it| is_annotated(it, name)));
+        Ok(())
+    }
+
+    /// Returns the member that stores the engine's memory. Settings for the whole document are on it too.
+    fn oldest_stable_member(&self) -> Option<&Member> {
+        let stable = self
+            .claimed
+            .iter()
+            .filter(|it| is_modifiable_and_staying_in_pool(it) && it.disowned_by().is_none());
+        stable.min_by_key(|it| (it.created.at_ms(), &it.system_id))
+    }
+
+    fn stored_sizes(&self) -> Option<SizeOverrides> {
+        self.oldest_stable_member()?.sizes.clone()
+    }
+}
+
+async fn list_free_machines(ctx: &Context, spec: &ClusterSpec) -> Result<Vec<Member>, Error> {
+    let pools = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
+    if let Some(mut machines) = ctx.forecast.list_resource_pools(&ctx.maas, &pools).await? {
+        machines.retain(|it| it.status == NodeStatus::Ready);
+        return Ok(machines.into_iter().map(Member::parse).collect());
+    }
+    match free_machine_filter(spec) {
+        Some(filter) => list(ctx, filter, None).await,
+        None => Ok(Vec::new()),
+    }
+}
+
+fn free_machine_filter(spec: &ClusterSpec) -> Option<MachineFilter> {
+    let pools = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
+    let ready = MachineFilter::new().status([NodeStatus::Ready]);
+    // An empty name means any resource pool.
+    Some(match pools.first()?.is_empty() {
+        true => ready,
+        false => ready.pool(Vec::from_iter(pools)),
+    })
+}
+
+/// What the pools were doing at the last tick.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Activity {
+    /// The last tick failed, or there was none.
+    #[default]
+    Unknown,
+    AtRest,
+    Changing,
+    /// The pools cannot reach their desired state, for example because no machine is free.
+    Blocked,
+}
+
+/// The lists of the last tick. Of a long list, a tick reads only the machines that are changing or have a new event.
+///
+/// Tags and annotations change without an event, so [`confirm`](Self::confirm) must precede every action.
+#[derive(Default)]
+pub(crate) struct MachineCache {
+    lists: MachineLists,
+    events: EventCursor,
+    /// The machines to read again.
+    changed: Ids,
+    /// The machines that the last tick took from the cache.
+    unconfirmed: Ids,
+    activity: Activity,
+    /// When the members were last read completely. `None` if they must be.
+    members_listed_ms: Option<Millis>,
+    /// The same for the free machines, with their filter.
+    free_listed: Option<(Millis, MachineFilter)>,
+}
+
+impl MachineCache {
+    /// Returns the system IDs in the new events, and remembers them for the next read.
+    pub(crate) async fn poll_events(&mut self, maas: &Client) -> Result<Ids, Error> {
+        if !self.events.is_started() && self.lists.at_ms != 0 {
+            self.invalidate();
+        }
+        let changed = self.events.poll(maas).await?;
+        self.changed.extend(changed.iter().cloned());
+        Ok(changed)
+    }
+
+    /// Records the outcome of a tick. `changing` are the machines to read again at the next one.
+    pub(crate) fn set_activity(
+        &mut self,
+        activity: Activity,
+        changing: impl Iterator<Item = String>,
+    ) {
+        self.activity = activity;
+        self.changed.extend(changing);
+    }
+
+    /// Makes the next read complete.
+    pub(crate) fn invalidate(&mut self) {
+        (self.members_listed_ms, self.free_listed) = (None, None);
+    }
+
+    /// Makes the next read include these machines, which have changed without an event.
+    pub(crate) fn mark_changed(&mut self, system_ids: impl Iterator<Item = String>) {
+        self.changed.extend(system_ids);
+    }
+
+    /// Returns the current lists.
+    pub(crate) async fn read(
+        &mut self,
+        ctx: &Context,
+        spec: &ClusterSpec,
+    ) -> Result<MachineLists, Error> {
+        let activity = std::mem::take(&mut self.activity);
+        let is_long = self.lists.claimed.len().max(self.lists.free.len()) > SHORT_LIST;
+        if (is_long || !self.events.is_started())
+            && (self.poll_events(&ctx.maas).await.is_err() || self.events.is_behind())
+        {
+            self.invalidate();
+        }
+        self.unconfirmed.clear();
+        let (before, sizes) = (ids_of(&self.lists.claimed), self.lists.stored_sizes());
+        self.read_members(ctx, &spec.id, activity).await?;
+        if !self.unconfirmed.is_empty() && self.lists.stored_sizes() != sizes {
+            // Scaling changes an annotation on every member.
+            self.read_members(ctx, &spec.id, Activity::Unknown).await?;
+        }
+        let members = ids_of(&self.lists.claimed);
+        self.lists
+            .free
+            .retain(|it| !members.contains(&it.system_id));
+        self.changed.extend(before.difference(&members).cloned());
+        self.changed.retain(|id| !members.contains(id));
+        match free_machine_filter(spec) {
+            Some(filter) => {
+                self.read_free_machines(ctx, filter, activity, members == before)
+                    .await?;
+            }
+            None => self.lists.free.clear(),
+        }
+        Ok(self.lists.clone())
+    }
+
+    async fn read_members(
+        &mut self,
+        ctx: &Context,
+        name: &str,
+        activity: Activity,
+    ) -> Result<(), Error> {
+        let max_age_ms = match activity {
+            Activity::Changing => MAX_RELIST_MS,
+            Activity::Blocked => MIN_RELIST_MS,
+            // Only a complete read shows an operator's request, such as the removal of a machine.
+            Activity::AtRest | Activity::Unknown => 0,
+        };
+        let is_recent = self
+            .members_listed_ms
+            .is_some_and(|at| (0..max_age_ms).contains(&(ctx.now_ms() - at)));
+        self.changed.extend(
+            self.lists
+                .oldest_stable_member()
+                .map(|it| it.system_id.clone()),
+        );
+        let only = (is_recent && self.lists.claimed.len() > SHORT_LIST).then_some(&self.changed);
+        let known = ids_of(&self.lists.claimed);
+        let found_by_command = ctx.known_members.system_ids(name);
+        let earlier = match self.lists.at_ms {
+            0 => found_by_command.as_ref(),
+            _ => Some(&known),
+        };
+        let mut fresh = MachineLists::read_active_members(ctx, name, only, earlier).await?;
+        let missing = only.unwrap_or(&known) - &ids_of(&fresh.claimed);
+        let is_restricted = only.is_some() || activity == Activity::AtRest;
+        fresh
+            .add_releasing_members(ctx, name, is_restricted.then_some(&missing))
+            .await?;
+        merge_machines(&mut self.lists.claimed, only, fresh.claimed);
+        // A list that follows no search must not keep the next read from searching.
+        if found_by_command.is_some() {
+            ctx.known_members.add(name, ids_of(&self.lists.claimed));
+        }
+        self.lists.at_ms = fresh.at_ms;
+        self.unconfirmed = only.map(|read| &known - read).unwrap_or_default();
+        if only.is_none() {
+            self.members_listed_ms = Some(fresh.at_ms);
+        }
+        Ok(())
+    }
+
+    async fn read_free_machines(
+        &mut self,
+        ctx: &Context,
+        filter: MachineFilter,
+        activity: Activity,
+        has_same_members: bool,
+    ) -> Result<(), Error> {
+        let listed = self
+            .free_listed
+            .as_ref()
+            .filter(|(_, listed)| *listed == filter);
+        let age_ms = listed.map(|(at_ms, _)| self.lists.at_ms - at_ms);
+        if age_ms.is_some() && activity == Activity::AtRest && has_same_members {
+            self.unconfirmed.extend(ids_of(&self.lists.free));
+            return Ok(());
+        }
+        let is_recent =
+            age_ms.is_some_and(|age_ms| activity == Activity::Changing || age_ms < MIN_RELIST_MS);
+        let only = (is_recent && self.lists.free.len() > SHORT_LIST).then_some(&self.changed);
+        let response = list(ctx, filter.clone(), only).await?;
+        merge_machines(&mut self.lists.free, only, response);
+        match only {
+            Some(read) => self.unconfirmed.extend(&ids_of(&self.lists.free) - read),
+            None => self.free_listed = Some((self.lists.at_ms, filter)),
+        }
+        self.changed.clear();
+        Ok(())
+    }
+
+    /// Returns whether an action may rely on the last read of this machine. If not, the next read is up to date.
+    pub(crate) async fn confirm(&mut self, ctx: &Context, system_id: &str) -> Result<bool, Error> {
+        if !self.unconfirmed.contains(system_id) {
+            return Ok(true);
+        }
+        self.changed.insert(system_id.to_owned());
+        let now = list_members(ctx, &MachineFilter::new().system_id([system_id])).await?;
+        let mut cached = self.lists.claimed.iter().chain(&self.lists.free);
+        Ok(cached.find(|it| it.system_id == system_id) == now.first())
+    }
+
+    /// Returns whether the members were read recently enough to take one out of service. If not, the next read is
+    /// complete. Whether a drain is safe depends on all members, so this is the best time for that read.
+    pub(crate) fn confirm_availability(&mut self) -> bool {
+        self.members_listed_ms = self
+            .members_listed_ms
+            .filter(|at_ms| self.lists.at_ms - at_ms < MIN_RELIST_MS);
+        self.members_listed_ms.is_some()
+    }
+}

@@ -1,0 +1,45 @@
+//! Resolves the machine names that users pass to operations, by the same rules as the MAAS client's calls.
+
+use sdk_transport::{Error, ErrorKind};
+
+use crate::pools::context::Context;
+use crate::pools::store::member::Member;
+
+async fn look_up(ctx: &Context, names: &[String]) -> Result<Vec<Option<Member>>, Error> {
+    if names.iter().any(|it| it.trim().is_empty()) {
+        return Err(Error::invalid_input("a machine name is empty")
+            .with_hint("pass a hostname or system ID"));
+    }
+    let found = Box::pin(maas_client::find_machines(&ctx.maas, names)).await?;
+    Ok(found.into_iter().map(|it| it.map(Member::parse)).collect())
+}
+
+/// Returns the named machine, or `None` if MAAS has no such machine.
+pub(crate) async fn find_machine(ctx: &Context, name: &str) -> Result<Option<Member>, Error> {
+    Ok(look_up(ctx, &[name.to_owned()]).await?.pop().flatten())
+}
+
+/// Returns each named machine once, sorted by hostname. Fails if MAAS lacks any of them.
+pub(crate) async fn find_machines(ctx: &Context, names: &[String]) -> Result<Vec<Member>, Error> {
+    let found = look_up(ctx, names).await?;
+    let missing = names.iter().zip(&found).filter(|(_, it)| it.is_none());
+    let missing = Vec::from_iter(missing.map(|(name, _)| name.as_str()));
+    if !missing.is_empty() {
+        let message = format!("machine not found in MAAS: \"{}\"", missing.join("\", \""));
+        return Err(Error::new(ErrorKind::NotFound, message)
+            .with_hint("pass the hostname or system ID of each machine"));
+    }
+    let mut machines = Vec::from_iter(found.into_iter().flatten());
+    machines.sort_unstable_by(|a, b| (&a.hostname, &a.system_id).cmp(&(&b.hostname, &b.system_id)));
+    machines.dedup_by(|a, b| a.system_id == b.system_id);
+    Ok(machines)
+}
+
+/// Replaces each name with its machine's hostname. An unknown name is kept, so that the caller can list its own
+/// machines in the error.
+pub(crate) async fn to_hostnames(ctx: &Context, names: &[String]) -> Result<Vec<String>, Error> {
+    let found = names.iter().zip(look_up(ctx, names).await?);
+    Ok(found
+        .map(|(name, machine)| machine.map_or_else(|| name.clone(), |it| it.hostname.clone()))
+        .collect())
+}

@@ -1,0 +1,174 @@
+//! The protection of all members, as MAAS stores it and the document changes it.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::{ClusterSpec, Millis, PoolSpec};
+use maas_client::{HiddenDisks, NodeStatus};
+use sdk_transport::Error;
+
+use super::revision::has_desired_revision;
+use super::snapshot::Snapshot;
+use crate::plan::pointer::escape_pointer;
+use crate::plan::settings::{self, PlannedSettings};
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::protection_settings::{PoolSettings, Settings};
+use crate::pools::store::annotations::pool_tag;
+use crate::pools::store::member::Member;
+use crate::pools::store::ownership::RELEASE_STATUSES;
+use crate::pools::store::protection::Protection;
+use crate::pools::store::protection::disk_list::DiskLists;
+use crate::pools::store::protection::erasure::Erasure;
+use crate::pools::store::protection::obstacles::list_vm_host_ids;
+
+const VM_HOSTS_TTL_MS: Millis = 300_000;
+#[derive(Default)]
+pub(crate) struct Protections {
+    pub(crate) settings: Settings,
+    pub(crate) lists: DiskLists,
+    pub(crate) erasure: Erasure,
+    /// The pools whose tag existed at some tick. Their released machines may be missing from a snapshot.
+    pub(crate) tagged_pools: BTreeSet<String>,
+    /// System IDs of the VM hosts, with the time when they were read.
+    vm_hosts: Option<(Millis, BTreeSet<String>)>,
+}
+
+impl Protections {
+    /// Reads the disk lists and, if a member may have to leave, the VM hosts. Makes no writes.
+    pub(crate) async fn observe(
+        &mut self,
+        ctx: &Context,
+        desired: &DesiredState,
+        snapshot: &Snapshot,
+    ) -> Result<(), Error> {
+        let (settings, spec) = (&desired.protection, &desired.spec);
+        self.read_lists(ctx, settings, spec, snapshot).await?;
+
+        let may_erase = |pool: &PoolSpec| {
+            let members = snapshot.pool_members(&pool.id);
+            let deployed = members
+                .filter(|it| it.status == NodeStatus::Deployed)
+                .count();
+            deployed < pool.size as usize
+                || may_release_member(pool, desired, snapshot)
+                || settings
+                    .pools
+                    .get(&pool.id)
+                    .is_some_and(PoolSettings::erases)
+        };
+        self.erasure = match spec.pools().any(may_erase) {
+            true => Erasure::read(ctx, snapshot.machines()).await?,
+            false => Erasure::default(),
+        };
+
+        let is_stale = |(at_ms, _): &(Millis, _)| snapshot.at_ms - at_ms > VM_HOSTS_TTL_MS;
+        if spec
+            .pools()
+            .any(|pool| may_release_member(pool, desired, snapshot))
+            && self.vm_hosts.as_ref().is_none_or(is_stale)
+        {
+            self.vm_hosts = Some((snapshot.at_ms, list_vm_host_ids(ctx).await?));
+        }
+        Ok(())
+    }
+
+    /// Reads the disk lists of the pools that protect a member, or did so before.
+    pub(crate) async fn read_lists(
+        &mut self,
+        ctx: &Context,
+        settings: &Settings,
+        spec: &ClusterSpec,
+        snapshot: &Snapshot,
+    ) -> Result<(), Error> {
+        self.settings = settings.clone();
+        self.lists = DiskLists::default();
+        for pool in spec.pools().map(|it| &it.id) {
+            let tag = pool_tag(&settings.name, pool);
+            let mut members = snapshot.pool_members(pool);
+            let retiring = snapshot.retiring.values().map(|it| &it.machine);
+            let mut machines = snapshot.machines().iter().chain(retiring);
+            let is_needed = self.tagged_pools.contains(pool)
+                || settings.pools.get(pool).is_some_and(|it| it.same_machine)
+                || members.any(|it| Protection::is_possible(it, pool, settings))
+                || machines.any(|it| it.has_pool_tag(&tag));
+            if is_needed && self.lists.read(ctx, &tag).await? {
+                self.tagged_pools.insert(pool.clone());
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the protection of a member of `pool`, or of a free machine that `pool` could allocate.
+    pub(crate) fn of(&self, machine: &Member, pool: &str) -> Protection {
+        Protection::derive(machine, pool, &self.settings, &self.lists).with_other_pools(
+            machine,
+            &self.settings,
+            &self.erasure,
+        )
+    }
+
+    /// Whether MAAS erases every released machine. False if no machine has hidden disks.
+    pub(crate) const fn region_erases(&self) -> bool {
+        self.erasure.region_erases()
+    }
+
+    /// Returns the disks that other pools would keep on a machine by the time that `pool` could allocate it.
+    pub(crate) fn kept_by_others(
+        &self,
+        machine: &Member,
+        pool: &str,
+        snapshot: &Snapshot,
+    ) -> Option<HiddenDisks> {
+        self.erasure
+            .kept_by_others(machine, pool, &self.settings)
+            .or_else(|| {
+                // MAAS lists the kept disks of an adopted member until its first release.
+                let holder = snapshot.owners.get(&machine.system_id)?.pool.as_deref()?;
+                let kept = &self.settings.pools.get(holder)?.keep_disks;
+                (holder != pool && !kept.is_empty())
+                    .then(|| HiddenDisks::new(pool_tag(&self.settings.name, holder), kept.clone()))
+            })
+    }
+
+    /// Returns the stored protection that the document removes, for the saved plan.
+    pub(crate) fn removed_settings(&self, snapshot: &Snapshot) -> PlannedSettings {
+        let mut settings = PlannedSettings::default();
+        let members = snapshot.member_machines();
+        for machine in members.filter(|it| !RELEASE_STATUSES.contains(&it.status)) {
+            let pool = machine.pool_name();
+            let removed = Protection::derive(machine, pool, &self.settings, &self.lists).removed;
+            if removed.same_machine {
+                settings.set(format!("pools/{pool}/same_machine"), "false");
+            }
+            for disk in &removed.keep_disks {
+                let path = format!("pools/{pool}/keep_disks/{}", escape_pointer(disk));
+                settings.set(path, settings::REMOVED);
+            }
+        }
+        settings
+    }
+
+    pub(crate) fn is_vm_host(&self, machine: &Member) -> bool {
+        let hosts = self.vm_hosts.as_ref();
+        hosts.is_some_and(|(_, ids)| ids.contains(&machine.system_id))
+    }
+}
+
+fn may_release_member(pool: &PoolSpec, desired: &DesiredState, snapshot: &Snapshot) -> bool {
+    let is_in_zone = |it: &Member| {
+        pool.azs.is_empty()
+            || it
+                .zone
+                .as_ref()
+                .is_some_and(|zone| pool.azs.contains(&zone.name))
+    };
+    let members = snapshot.pool_members(&pool.id);
+    let mut members = members.filter(|it| it.joined.is_set());
+    snapshot.pool_members(&pool.id).count() > pool.size as usize
+        || members.any(|it| {
+            !has_desired_revision(it, desired)
+                || it.removed.is_set()
+                || snapshot.health_failure(it).is_some()
+                || !is_in_zone(it)
+        })
+}

@@ -1,0 +1,131 @@
+//! The ready checks of deployed machines: a port, the `is_ready` hook and the Node's condition.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use futures_util::future::{join_all, select_ok};
+use lifecycle_core::Owner;
+use tokio::net::TcpStream;
+
+use super::snapshot::Snapshot;
+use super::unready::{CheckOutcome, Unready};
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::hooks::Hook;
+use crate::pools::store::member::Member;
+use crate::pools::store::ownership::is_running;
+use crate::{ObservedNode, simulated_host};
+
+pub(crate) const AWAITS_HOOK: &str = "the `after_deploy` hook has not succeeded yet";
+
+const PORT_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// Why each checked machine is not ready, by system ID.
+pub(crate) type CheckResults = BTreeMap<String, Option<(CheckOutcome, String)>>;
+
+/// Returns the members whose readiness matters. Checks and hooks never run for other users' machines.
+fn members_to_check<'s>(
+    desired: &DesiredState,
+    snapshot: &'s Snapshot,
+) -> impl Iterator<Item = (&'s Member, &'s Owner)> {
+    let releases_at_once = desired.purpose.is_deletion() && desired.document.is_none();
+    let is_needed = !releases_at_once && !snapshot.shows_foreign;
+    snapshot
+        .members()
+        .filter(move |(machine, _)| is_needed && is_running(machine))
+}
+
+/// Runs the port checks and the `is_ready` hook, for all members at once.
+pub(crate) async fn check_members(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &Snapshot,
+) -> CheckResults {
+    let checks = members_to_check(desired, snapshot).map(async |(machine, owner)| {
+        let port = desired.pool_template(owner).and_then(|it| it.ready.port);
+        let failure = run_ready_checks(ctx, &snapshot.to_node_status(machine, owner), port).await;
+        (
+            machine.system_id.clone(),
+            failure.map(|it| (CheckOutcome::Failed, it)),
+        )
+    });
+    join_all(checks.collect::<Vec<_>>())
+        .await
+        .into_iter()
+        .collect()
+}
+
+/// Combines the results with the Nodes' conditions. The snapshot may be newer than the results.
+pub(crate) fn record_check_results(
+    desired: &DesiredState,
+    snapshot: &mut Snapshot,
+    mut results: CheckResults,
+) {
+    let unready = members_to_check(desired, snapshot).filter_map(|(machine, _)| {
+        let id = &machine.system_id;
+        let node_failure = || {
+            Some((
+                CheckOutcome::Failed,
+                snapshot.workers.as_ref()?.not_ready_reason(id)?,
+            ))
+        };
+        let (outcome, reason) = match results.remove(id) {
+            None => (
+                CheckOutcome::Pending,
+                "ready checks have not run yet".to_owned(),
+            ),
+            Some(failure) => failure.or_else(node_failure)?,
+        };
+        Some((id.clone(), Unready::new(outcome, reason, snapshot.at_ms)))
+    });
+    snapshot.unready = unready.collect();
+    snapshot.has_ready_results = true;
+}
+
+/// Runs the port check and the `is_ready` hook. Returns the reason if either fails.
+async fn run_ready_checks(
+    ctx: &Context,
+    machine: &ObservedNode,
+    port: Option<u32>,
+) -> Option<String> {
+    if let Some(port) = port
+        && !is_port_open(machine, port).await
+    {
+        let addresses = machine.addresses.join(", ");
+        return Some(format!("port {port} is unreachable on {addresses}"));
+    }
+    match ctx.hooks.call(Hook::IsReady, machine).await {
+        Ok(true) => None,
+        Ok(false) => Some("the `is_ready` hook returned false".to_owned()),
+        Err(error) => Some(format!("the `is_ready` hook failed: {}", error.message())),
+    }
+}
+
+async fn is_port_open(machine: &ObservedNode, port: u32) -> bool {
+    let port = u16::try_from(port).unwrap_or_default();
+    if let Some(host) = simulated_host::current() {
+        return machine
+            .addresses
+            .iter()
+            .any(|address| host.is_port_open(address, port));
+    }
+    let connect = |address: &String| Box::pin(TcpStream::connect((address.clone(), port)));
+    let attempts: Vec<_> = machine.addresses.iter().map(connect).collect();
+    if attempts.is_empty() {
+        return false;
+    }
+    let connected = tokio::time::timeout(PORT_TIMEOUT, select_ok(attempts)).await;
+    matches!(connected, Ok(Ok(_)))
+}
+
+pub(crate) fn has_readiness_check(
+    ctx: &Context,
+    desired: &DesiredState,
+    snapshot: &Snapshot,
+    system_id: &str,
+) -> bool {
+    let owner = snapshot.owners.get(system_id);
+    let template = owner.and_then(|owner| desired.pool_template(owner));
+    let has_port = template.is_some_and(|template| template.ready.port.is_some());
+    has_port || snapshot.workers.is_some() || ctx.hooks.is_registered(Hook::IsReady)
+}

@@ -1,0 +1,291 @@
+//! The input of the repair state machine for one machine.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::repair::{self, Blocker, Fence, Label, Membership, Phase, Policy, Step, Tests};
+use lifecycle_core::spec::{Repair, label_of};
+use maas_client::{NodeStatus, PowerState};
+use sdk_transport::Error;
+
+use crate::inventory::to_engine_machine;
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::hooks::Hook;
+use crate::pools::observe::hardware_tests::{
+    describe_test_failure, is_test_passed_or_skipped, test_results,
+};
+use crate::pools::observe::nodes::ambiguity::find_ambiguity;
+use crate::pools::observe::nodes::drain_deadline_ms;
+use crate::pools::observe::nodes::fence::{list_remaining_workloads, observe_fence};
+use crate::pools::observe::nodes::pods::{InitialPods, RestartDrain};
+use crate::pools::observe::power::{has_power_control, query_bmc, supports_graceful_shutdown};
+use crate::pools::observe::ready_checks::has_readiness_check;
+use crate::pools::observe::snapshot::{Retiring, Snapshot};
+use crate::pools::store::member::Member;
+use crate::pools::store::protection::Protection;
+use crate::pools::store::protection::erasure::region_erases_disks;
+use crate::pools::store::protection::obstacles::{Obstacle, list_vm_host_ids};
+use crate::pools::store::repair_history::read_repair_history_from_release_event;
+
+pub(crate) fn pool_policy(desired: &DesiredState, pool: &str, repair: Option<Repair>) -> Policy {
+    let template = desired.templates.get(pool);
+    Policy {
+        repair,
+        replace_after_s: template.and_then(|it| it.ready.replace_after_s),
+        redeploys_first: template.is_some_and(|it| it.same_machine),
+        max_parallel: desired.spec.pool(pool).map_or(1, |it| it.max_parallel),
+        is_managed: desired.manager.is_some(),
+        size: desired.spec.pool(pool).map_or(0, |it| it.size),
+        service_step: None,
+    }
+}
+
+/// Returns the reason why neither a repair nor a rolling restart can restart a member.
+pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Member) -> Option<String> {
+    let worker = snapshot.cluster.find_worker(&machine.system_id);
+    if let Some(reason) = worker.and_then(|it| it.skip_reason.as_ref()) {
+        Some(reason.clone())
+    } else if let Some(ambiguity) = find_ambiguity(snapshot, &machine.system_id) {
+        Some(ambiguity.reason())
+    } else if !has_power_control(machine) {
+        Some("MAAS has no power control for this machine".to_owned())
+    } else {
+        None
+    }
+}
+
+/// Observes the members of pools. Region-wide facts are read only if a machine needs a repair.
+pub(crate) struct MemberObserver<'a> {
+    ctx: &'a Context,
+    desired: &'a DesiredState,
+    snapshot: &'a Snapshot,
+    vm_hosts: Option<BTreeSet<String>>,
+}
+
+impl<'a> MemberObserver<'a> {
+    pub(crate) const fn new(
+        ctx: &'a Context,
+        desired: &'a DesiredState,
+        snapshot: &'a Snapshot,
+    ) -> Self {
+        Self {
+            ctx,
+            desired,
+            snapshot,
+            vm_hosts: None,
+        }
+    }
+
+    /// Reads the facts that matter only if a member needs a step. `initial_pods` are those of this controller's drain.
+    pub(crate) async fn add_details(
+        &mut self,
+        observed: &mut repair::Machine,
+        policy: &Policy,
+        mut initial_pods: Option<InitialPods>,
+    ) -> Result<(), Error> {
+        let Self {
+            ctx,
+            desired,
+            snapshot,
+            ..
+        } = *self;
+        let Some((machine, owner)) = snapshot.member(&observed.system_id) else {
+            return Ok(());
+        };
+        let id = &machine.system_id;
+        let is_labelled = matches!(observed.label, Label::Restart | Label::Replace);
+        let is_unhealthy =
+            observed.health_failure.is_some() && observed.membership != Membership::Joining;
+        let is_due_for_repair = is_unhealthy && policy.repair.is_some();
+        let is_in_service_step = observed.incident.service_attempt().is_some();
+        if is_due_for_repair
+            && !policy.is_managed
+            && !is_in_service_step
+            && !machine.has_repair_record
+        {
+            observed.incident = read_repair_history_from_release_event(ctx, machine).await?;
+        }
+        let attempt = observed.incident.attempt.as_ref();
+        let is_own_kind = is_in_service_step == policy.service_step.is_some();
+        let step = attempt
+            .filter(|_| is_own_kind)
+            .map(|it| (it.step, it.phase.clone()));
+        if !(is_due_for_repair || observed.requested_ms.is_some() || is_labelled || step.is_some())
+        {
+            return Ok(());
+        }
+        // A rolling restart checks once, before it starts, and releases nothing.
+        if policy.service_step.is_none() {
+            if self.vm_hosts.is_none() {
+                self.vm_hosts = Some(list_vm_host_ids(ctx).await?);
+            }
+            if self
+                .vm_hosts
+                .as_ref()
+                .is_some_and(|hosts| hosts.contains(id))
+            {
+                observed.protection.get_or_insert(Blocker::VmHost);
+            }
+            let pool = owner.pool.as_deref().unwrap_or_default();
+            let blocker = self.release_blocker(machine, pool, true).await?;
+            observed.replace_blocker = observed.replace_blocker.take().or(blocker);
+            if observed.tests == Tests::Failed {
+                observed.health_failure = Some(describe_test_failure(ctx, machine).await?);
+            }
+        }
+        let Some((step, phase)) = step else {
+            return Ok(());
+        };
+        if let Some(workers) = snapshot
+            .workers
+            .as_ref()
+            .filter(|_| phase == Phase::Fencing)
+        {
+            observed.fenced_workloads = list_remaining_workloads(workers, id).await?;
+            observed.is_confirmed_off = observed.fence == Fence::Absent
+                && query_bmc(ctx, id).await == Some(PowerState::Off);
+        }
+        if step == Step::Test {
+            let results = test_results(ctx, id).await?.into_iter();
+            let ended = results.filter_map(|set| Some((set.ended?.as_millisecond(), set.status)));
+            let latest = ended.max_by_key(|(ended_ms, _)| *ended_ms);
+            observed.tests_ended_ms = latest.map(|(ended_ms, _)| ended_ms);
+            observed.has_failed_latest_tests = observed.tests == Tests::Failed
+                || latest.is_some_and(|(_, status)| !is_test_passed_or_skipped(status));
+        }
+        let precedes_power_off = matches!(
+            phase,
+            Phase::Draining | Phase::PoweringOff | Phase::StartingTests
+        );
+        if precedes_power_off && observed.is_node_ready && !observed.is_schedulable {
+            let drain = RestartDrain::read(snapshot, desired, id, &mut initial_pods).await?;
+            observed.has_pods_to_evict = drain.is_some_and(|it| it.has_pods_to_evict());
+        }
+        Ok(())
+    }
+
+    pub(crate) async fn observe_replaced_machine(
+        &self,
+        retiring: &Retiring,
+    ) -> Result<repair::Machine, Error> {
+        let machine = &retiring.machine;
+        let in_maintenance = machine.is_in_maintenance;
+        Ok(repair::Machine {
+            system_id: machine.system_id.clone(),
+            membership: Membership::Retiring(retiring.stage),
+            power: to_engine_machine(machine).power,
+            protection: machine
+                .locked
+                .then_some(Blocker::Locked)
+                .or(in_maintenance.then_some(Blocker::InMaintenance)),
+            restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
+            replace_blocker: self.release_blocker(machine, &retiring.pool, false).await?,
+            incident: machine.incident.clone(),
+            ..repair::Machine::default()
+        })
+    }
+
+    /// Returns why a release would lose a machine or data that the pool keeps.
+    async fn release_blocker(
+        &self,
+        machine: &Member,
+        pool: &str,
+        must_return: bool,
+    ) -> Result<Option<Blocker>, Error> {
+        let protection =
+            Protection::read_for_release(self.ctx, machine, pool, &self.desired.protection).await?;
+        if protection.forbids_erasing(machine) && region_erases_disks(self.ctx).await? {
+            return Ok(Some(Blocker::RegionErasesDisks));
+        }
+        let obstacle = Obstacle::find(machine, &protection, false, must_return);
+        Ok(obstacle.map(|it| Blocker::NotReleasable(format!("the machine is {}", it.describe()))))
+    }
+
+    pub(crate) fn to_input(&self, machine: &Member, policy: &Policy) -> repair::Machine {
+        let (snapshot, id) = (self.snapshot, &*machine.system_id);
+        let node = snapshot.workers.as_ref().filter(|it| it.has_node(id));
+        let has_label = |label: &str| {
+            let found = label_of(label).zip(node);
+            found.is_some_and(|((key, value), node)| node.node_label(id, key) == Some(value))
+        };
+        let template = snapshot
+            .owners
+            .get(id)
+            .and_then(|it| self.desired.pool_template(it));
+        let cluster = &snapshot.cluster;
+        let unsupported_reason = cluster.tests_unsupported_reason.clone();
+        let cluster_blocker = unsupported_reason.map(Blocker::Cluster);
+        let incident = machine.incident.clone();
+        let attempt = incident.attempt.as_ref();
+        let leaving = attempt.filter(|it| it.phase == Phase::Leaving);
+        let marked_ms = machine.removed.at_ms().or(leaving.map(|it| it.phase_ms));
+        // Without a readiness check, only the BMC can show that a machine has recovered.
+        let has_readiness_check = has_readiness_check(self.ctx, self.desired, snapshot, id);
+        let is_unknown = !has_readiness_check
+            && machine.power_state != PowerState::On
+            && has_power_control(machine);
+        let unrefuted_failure = machine.stored_health_failure().filter(|_| is_unknown);
+        repair::Machine {
+            system_id: id.to_owned(),
+            membership: snapshot.pool_membership_state(machine),
+            awaiting_drain_ms: marked_ms.filter(|_| !machine.leaving.is_set()),
+            installation: machine.current_installation_result_id,
+            health_failure: snapshot.health_failure(machine).or(unrefuted_failure),
+            has_readiness_check,
+            power: to_engine_machine(machine).power,
+            tests: match machine.status {
+                NodeStatus::Testing => Tests::Running,
+                NodeStatus::FailedTesting => Tests::Failed,
+                _ => Tests::Idle,
+            },
+            protection: self.find_reason_not_to_repair(machine),
+            restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
+            // MAAS makes a machine without a recorded OS Ready after a failed test.
+            test_blocker: cluster_blocker
+                .clone()
+                .or_else(|| machine.osystem.is_empty().then_some(Blocker::UnknownSystem)),
+            replace_blocker: cluster_blocker,
+            can_shut_down: supports_graceful_shutdown(machine)
+                || self.ctx.hooks.is_registered(Hook::ShutDown),
+            is_cordoned_by_user: snapshot.is_cordoned_by_user(id),
+            is_schedulable: node.is_some_and(|it| it.is_schedulable(id)),
+            is_node_ready: node.is_some_and(|it| it.is_node_ready(id)),
+            boot_id: node.and_then(|it| it.boot_id(id)),
+            drain_deadline_ms: drain_deadline_ms(template.map(|it| it.drain_deadline_s)),
+            fence: snapshot
+                .workers
+                .as_ref()
+                .map_or(Fence::NoNode, |it| observe_fence(it, id)),
+            label: match policy.repair.as_ref().filter(|_| node.is_some()) {
+                Some(repair) if has_label(&repair.replace_label) => Label::Replace,
+                Some(repair) if has_label(&repair.restart_label) => Label::Restart,
+                Some(_) => Label::Absent,
+                None => Label::Unknown,
+            },
+            incident,
+            ..repair::Machine::default()
+        }
+    }
+
+    fn find_reason_not_to_repair(&self, machine: &Member) -> Option<Blocker> {
+        use NodeStatus::{Deployed, FailedTesting, Testing};
+        let (snapshot, id) = (self.snapshot, &machine.system_id);
+        let worker = snapshot.cluster.find_worker(id);
+        let is_in_service = snapshot.pool_membership_state(machine) == Membership::InService;
+        Some(if machine.locked {
+            Blocker::Locked
+        } else if machine.is_in_maintenance {
+            Blocker::InMaintenance
+        } else if machine.has_unreadable_job {
+            Blocker::BeingServiced
+        } else if is_in_service && !matches!(machine.status, Deployed | Testing | FailedTesting) {
+            Blocker::Status(machine.status_name.clone())
+        } else if machine.ephemeral_deploy {
+            Blocker::RunsFromMemory
+        } else if let Some(ambiguity) = find_ambiguity(snapshot, id) {
+            Blocker::Cluster(ambiguity.reason())
+        } else {
+            Blocker::Cluster(worker?.skip_reason.clone()?)
+        })
+    }
+}

@@ -1,0 +1,223 @@
+//! Warnings about what an update does to a machine's data. Adoptions and plans share them. Performs no I/O.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lifecycle_core::spec::PoolsDocument;
+use lifecycle_core::{Code, Finding};
+use maas_client::{BlockDevice, Filesystem};
+
+use crate::Problem;
+use crate::plan::render::format_names;
+use crate::pools::context::error_codes::{
+    DATA_NOT_KEPT, MOUNT_LOST, PROTECTION_REMOVED, UPDATE_BLOCKED,
+};
+use crate::pools::observe::protections::Protections;
+use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::store::member::Member;
+use crate::pools::store::ownership::RELEASE_STATUSES;
+use crate::pools::store::protection::Protection;
+use crate::pools::store::protection::disks::{DiskSelection, format_disk_names};
+use crate::pools::store::protection::obstacles::Obstacle;
+
+/// The types of the filesystems with which MAAS marks the parts of a RAID, volume group, bcache or datastore.
+const COMPONENT_TYPES: [&str; 4] = ["raid", "lvm-pv", "bcache", "vmfs"];
+
+/// What happens to a member at its next release.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Fate {
+    Redeployed,
+    Released,
+}
+
+/// Describes the data that the machine's next release puts at risk.
+///
+/// MAAS lists a kept disk only until that release, and only an adopted machine can have data that its pool has never
+/// been told about. So each warning appears for one update at most.
+pub(crate) fn data_warnings(machine: &Member, protection: &Protection, fate: Fate) -> Vec<Problem> {
+    let Ok(selection) = protection.identify_disks(machine) else {
+        return Vec::new();
+    };
+    let mut warnings = Vec::new();
+    if fate == Fate::Redeployed {
+        warnings.extend(lost_mount_warning(machine, &selection));
+        warnings.extend(assumed_disks_warning(machine, &selection));
+    }
+    if machine.adopted.is_set() {
+        warnings.extend(unkept_disks_warning(machine, &selection));
+        warnings.extend(unkeepable_data_warning(machine));
+    }
+    warnings
+}
+
+/// Warns about an obstacle that no planned release has met yet.
+pub(crate) fn obstacle_warning(machine: &Member, obstacle: &Obstacle) -> Problem {
+    let mut warning = obstacle.to_problem(machine).into_warning();
+    UPDATE_BLOCKED.clone_into(&mut warning.code);
+    warning.with_evidence("effect", "an update stops for this machine")
+}
+
+fn machine_warning(code: &'static str, machine: &Member, reason: &str) -> Problem {
+    let name = &*machine.hostname;
+    let warning = Problem::warning(code, format!("{name}: {reason}"));
+    warning.arg("machine", name).arg("reason", reason)
+}
+
+fn filesystems(device: &BlockDevice) -> impl Iterator<Item = &Filesystem> {
+    let partitions = device.partitions.iter().flat_map(|it| &it.filesystem);
+    device.filesystem.iter().chain(partitions)
+}
+
+fn mount_points(device: &BlockDevice) -> impl Iterator<Item = &str> {
+    let paths = filesystems(device).filter_map(|it| it.mount_point.as_deref());
+    // The mount point of swap is `none`.
+    paths.filter(|path| path.starts_with('/'))
+}
+
+fn is_system_path(path: &str) -> bool {
+    ["/", "/boot", "/tmp", "/usr"].contains(&path) || path.starts_with("/boot/")
+}
+
+fn holds_system(machine: &Member, device: &BlockDevice) -> bool {
+    machine
+        .boot_disk
+        .as_ref()
+        .is_some_and(|it| it.id == device.id)
+        || mount_points(device).any(is_system_path)
+        || filesystems(device).any(|it| it.fstype == "swap")
+}
+
+/// Returns a device's name with the places where it holds data, such as `sdb (/srv/data)`.
+fn describe_device(device: &BlockDevice) -> String {
+    let paths = Vec::from_iter(mount_points(device).filter(|it| !is_system_path(it)));
+    match paths.is_empty() {
+        true => device.name.clone(),
+        false => format!("{} ({})", device.name, paths.join(", ")),
+    }
+}
+
+fn describe_devices<'a>(devices: impl Iterator<Item = &'a BlockDevice>) -> Option<String> {
+    let devices = Vec::from_iter(devices.map(describe_device));
+    (!devices.is_empty()).then(|| devices.join(", "))
+}
+
+/// Hiding a disk deletes its filesystems from MAAS too, so the next installation does not mount them.
+fn lost_mount_warning(machine: &Member, selection: &DiskSelection) -> Option<Problem> {
+    let mounted = selection
+        .listed
+        .iter()
+        .filter(|it| mount_points(it).next().is_some());
+    let disks = describe_devices(mounted)?;
+    let reason = format!("an update keeps the data on {disks}, but no longer mounts it");
+    let hint = "mount the filesystem by its UUID or label with `mounts` in the pool's `user_data`";
+    Some(machine_warning(MOUNT_LOST, machine, &reason).hint(hint))
+}
+
+/// Warns about names that are assumed to be hidden disks. If such a name is a typo, the intended disk is wiped.
+fn assumed_disks_warning(machine: &Member, selection: &DiskSelection) -> Option<Problem> {
+    let list = &selection.list;
+    let unknown = Vec::from_iter(list.unidentified.iter().cloned());
+    if unknown.is_empty() {
+        return None;
+    }
+    let disks = machine.physicalblockdevice_set.iter();
+    let wiped = format_disk_names(disks.filter(|disk| list.others.contains(&disk.id)));
+    let unknown = unknown.join(", ");
+    let reason = format!("MAAS does not list {unknown} from `keep_disks`, and would wipe {wiped}");
+    let warning = machine_warning(Code::NotFound.as_str(), machine, &reason);
+    Some(warning.hint("if `keep_disks` has a typo, correct it before you apply"))
+}
+
+fn unkept_disks_warning(machine: &Member, selection: &DiskSelection) -> Option<Problem> {
+    let is_component = |it: &Filesystem| {
+        COMPONENT_TYPES
+            .iter()
+            .any(|kind| it.fstype.starts_with(kind))
+    };
+    let disks = machine.physicalblockdevice_set.iter().filter(|disk| {
+        selection.list.others.contains(&disk.id)
+            && !holds_system(machine, disk)
+            && !filesystems(disk).any(is_component)
+    });
+    let reason = format!(
+        "an update does not keep the data on {}",
+        describe_devices(disks)?
+    );
+    let hint = "to keep it, set `same_machine: true` and `rolling_update: contract_first`, and list the disks in `keep_disks`";
+    Some(machine_warning(DATA_NOT_KEPT, machine, &reason).hint(hint))
+}
+
+/// Warns about data on the devices that every deployment recreates: RAIDs, logical volumes and the system disk.
+fn unkeepable_data_warning(machine: &Member) -> Option<Problem> {
+    let has_data_path = |it: &BlockDevice| mount_points(it).any(|path| !is_system_path(path));
+    let is_component = |it: &Filesystem| {
+        COMPONENT_TYPES
+            .iter()
+            .any(|kind| it.fstype.starts_with(kind))
+    };
+    let virtual_devices = machine.virtualblockdevice_set.iter().filter(|it| {
+        has_data_path(it) || !holds_system(machine, it) && !filesystems(it).any(is_component)
+    });
+    let disks = machine.physicalblockdevice_set.iter();
+    let system_disks = disks.filter(|it| holds_system(machine, it) && has_data_path(it));
+    let devices = describe_devices(virtual_devices.chain(system_disks))?;
+    let reason = format!("an update cannot keep the data on {devices}");
+    let cause = "each deployment recreates the system disk, and every RAID, logical volume and bcache that MAAS lists";
+    let warning = machine_warning(DATA_NOT_KEPT, machine, &reason).with_evidence("cause", cause);
+    Some(warning.hint("copy the data to another machine or to a kept disk before the update"))
+}
+
+fn warnings_by_pool<'a>(
+    members: impl Iterator<Item = (&'a Member, Protection)>,
+) -> BTreeMap<String, Problem> {
+    let mut pools: BTreeMap<String, (bool, BTreeSet<String>, Vec<String>)> = BTreeMap::new();
+    for (machine, Protection { pool, removed, .. }) in members {
+        if removed.same_machine || !removed.keep_disks.is_empty() {
+            let (same_machine, disks, hostnames) = pools.entry(pool).or_default();
+            *same_machine |= removed.same_machine;
+            disks.extend(removed.keep_disks);
+            hostnames.push(machine.hostname.clone());
+        }
+    }
+    let warnings = pools
+        .into_iter()
+        .map(|(pool, (same_machine, disks, mut hostnames))| {
+            let disks = Vec::from_iter(disks).join(", ");
+            let (loss, fields) = match (same_machine, disks.is_empty()) {
+                (true, true) => ("its machines".to_owned(), "`same_machine`"),
+                (true, false) => (
+                    format!("its machines or the data on {disks}"),
+                    "`same_machine` and `keep_disks`",
+                ),
+                (false, _) => (format!("the data on {disks}"), "`keep_disks`"),
+            };
+            hostnames.sort();
+            let message = format!("pool \"{pool}\" will no longer keep {loss}");
+            let warning = Problem::warning(PROTECTION_REMOVED, message)
+                .with_evidence("machines", format_names(&hostnames, false))
+                .hint(format!("if that is not intended, restore {fields}"));
+            (pool, warning)
+        });
+    warnings.collect()
+}
+
+pub(crate) fn reallocation_race_risk(document: &PoolsDocument) -> Option<Finding> {
+    let mut pools = document.pools.iter().enumerate();
+    let (index, pool) = pools.find(|(_, pool)| pool.same_machine)?;
+    let name = &pool.name;
+    let message = format!(
+        "another MAAS user could allocate a machine in pool \"{name}\" while it is being redeployed"
+    );
+    let hint = "move these machines to a MAAS resource pool that no other user allocates from";
+    let path = format!("/pools/{index}/same_machine");
+    Some(Finding::new(Code::FreeForAMoment, path, message).hint(hint))
+}
+
+/// Returns a warning for each pool whose stored protection the document removes, by pool.
+pub(crate) fn removal_warnings(
+    protections: &Protections,
+    snapshot: &Snapshot,
+) -> BTreeMap<String, Problem> {
+    let members = snapshot.member_machines();
+    let members = members.filter(|it| !RELEASE_STATUSES.contains(&it.status));
+    warnings_by_pool(members.map(|it| (it, protections.of(it, it.pool_name()))))
+}

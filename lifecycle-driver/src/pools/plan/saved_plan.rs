@@ -1,0 +1,287 @@
+//! What a saved plan lists for machine pools, and the actions that it allows.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lifecycle_core::{Action, ClusterSpec, Plan, Verb};
+use maas_client::NodeStatus;
+use sdk_transport::Error;
+
+use crate::plan::saved_plan::{AffectedResource, plan_changed_error};
+use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::store::member::Member;
+use crate::pools::store::ownership::RELEASE_STATUSES;
+use crate::{ResourceKind, SavedPlan};
+
+/// Whether the saved plan allows deploying, releasing or powering off this machine.
+///
+/// A machine allocated under the plan is covered only until it has been ready: the plan lists no loss for it.
+pub(crate) fn is_in_saved_plan(
+    approved: &SavedPlan,
+    machine: &Member,
+    has_been_ready: bool,
+) -> bool {
+    if has_been_ready {
+        return approved.allows_releasing(&to_saved_plan_entry(machine, None));
+    }
+    // The process that allocated it stopped before it named its pool. A pending release names only the document.
+    let pool = machine.assignment.clone().and_then(|it| it.pool);
+    let is_unassigned = machine.status == NodeStatus::Allocated && pool.is_none();
+    is_unassigned
+        || was_allocated_by_saved_plan(machine, approved)
+        || approved.lists_affected_resource(&to_saved_plan_entry(machine, None))
+}
+
+pub(crate) fn ids_to_release<'a>(
+    actions: impl IntoIterator<Item = &'a Action>,
+) -> BTreeSet<&'a str> {
+    let ids = actions.into_iter().filter_map(|action| match &action.verb {
+        Verb::Release { system_id, .. } => Some(&**system_id),
+        _ => None,
+    });
+    ids.collect()
+}
+
+fn was_allocated_by_saved_plan(machine: &Member, approved: &SavedPlan) -> bool {
+    machine.saved_plan_id.as_ref() == Some(&approved.id)
+}
+
+/// Whether a member has ever been ready. A deployed machine counts unless its ready check is failing, because it may
+/// have been in use while no controller was running to record that.
+fn has_been_ready(machine: &Member, snapshot: &Snapshot) -> bool {
+    let unready = snapshot.unready.get(&machine.system_id);
+    let is_failing = unready.is_some_and(|it| !it.has_no_timeout());
+    machine.joined.is_set() || machine.status == NodeStatus::Deployed && !is_failing
+}
+
+/// Whether the machine is deployed, or has joined and is not being released.
+pub(crate) fn is_in_service(machine: &Member) -> bool {
+    let has_joined = machine.joined.is_set();
+    machine.status == NodeStatus::Deployed
+        || has_joined && !RELEASE_STATUSES.contains(&machine.status)
+}
+
+pub(crate) fn to_saved_plan_entry(machine: &Member, pool: Option<&String>) -> AffectedResource {
+    let (name, uid) = (&machine.hostname, &machine.system_id);
+    AffectedResource {
+        pool: pool.cloned(),
+        taken_ms: machine.created.at_ms(),
+        installation: machine.current_installation_result_id,
+        ..AffectedResource::new(ResourceKind::Machine, name, uid)
+    }
+}
+
+/// Adds members to a saved plan: in-service machines for which `is_affected` holds, and all that are not in service.
+pub(crate) fn add_members_to_saved_plan(
+    mut agreement: SavedPlan,
+    snapshot: &Snapshot,
+    is_affected: impl Fn(&Member) -> bool,
+) -> SavedPlan {
+    for (machine, owner) in snapshot.members() {
+        let resource = to_saved_plan_entry(machine, owner.pool.as_ref());
+        if !is_in_service(machine) {
+            // The machine has no installation to identify yet.
+            let installation = None;
+            if !is_affected(machine) {
+                agreement.staying.push(machine.system_id.clone());
+            }
+            agreement.unfinished.push(AffectedResource {
+                installation,
+                ..resource
+            });
+        } else if is_affected(machine) {
+            agreement.lost.push(resource);
+        }
+    }
+    let retiring = snapshot.retiring.values();
+    agreement
+        .unfinished
+        .extend(retiring.map(|it| to_saved_plan_entry(&it.machine, Some(&it.pool))));
+    agreement
+}
+
+pub(crate) fn add_allocations_to_saved_plan(mut agreement: SavedPlan, plan: &Plan) -> SavedPlan {
+    for action in plan.steps.iter().flat_map(|step| &step.actions) {
+        if let (Verb::Allocate { .. }, Some(pool)) = (&action.verb, action.pool()) {
+            *agreement.taken.entry(pool.to_owned()).or_default() += 1;
+        }
+    }
+    agreement
+}
+
+#[derive(Clone, Default)]
+pub(crate) struct SavedPlanDrift {
+    /// According to the initial preview.
+    initial: Vec<String>,
+    /// According to the engine's last decision.
+    latest: BTreeSet<String>,
+    has_acted: bool,
+}
+
+#[derive(Clone, Copy, Default)]
+struct PoolCounts {
+    may_release: u32,
+    /// How many of those are still members.
+    remaining: u32,
+    may_allocate: u32,
+    /// How many of those have been allocated.
+    allocated: u32,
+    /// The number of members, including those that other controllers allocated.
+    present: u32,
+}
+
+impl PoolCounts {
+    /// Whether a machine was released and no controller has allocated its replacement.
+    const fn lacks_replacement_machine(self, size: u32) -> bool {
+        self.allocated + self.remaining < self.may_release && self.present < size
+    }
+
+    /// Whether a replacement was allocated and the machine that it replaces has not been released.
+    fn has_surplus_machine(self) -> bool {
+        self.allocated + self.remaining > self.may_release.max(self.may_allocate)
+    }
+}
+
+impl SavedPlanDrift {
+    pub(crate) fn compare(
+        approved: Option<&SavedPlan>,
+        needed: &SavedPlan,
+        snapshot: &Snapshot,
+    ) -> Self {
+        let Some(approved) = approved else {
+            return Self::default();
+        };
+        let mut with_earlier = needed.clone();
+        let counts = count_machines_by_pool(approved, snapshot, &BTreeSet::new());
+        for (pool, count) in &mut with_earlier.taken {
+            *count += counts.get(pool).map_or(0, |it| it.allocated);
+        }
+        Self {
+            initial: approved.describe_unplanned_changes(&with_earlier),
+            ..Self::default()
+        }
+    }
+
+    /// Removes the actions that the saved plan does not cover. After any drift, only started replacements continue.
+    pub(crate) fn drop_unapproved_actions(
+        &mut self,
+        actions: &mut Vec<Action>,
+        approved: Option<&SavedPlan>,
+        snapshot: &Snapshot,
+        spec: &ClusterSpec,
+    ) {
+        let Some(approved) = approved else {
+            return;
+        };
+        let guarded_target = |action: &Action| {
+            let is_guarded = matches!(
+                action.verb,
+                Verb::Deploy { .. } | Verb::Release { .. } | Verb::Drain { .. }
+            );
+            snapshot.machine_for_action(action).filter(|_| is_guarded)
+        };
+        let mut leaving = ids_to_release(&*actions);
+        // The drain of a machine that never joined is the first step of its release.
+        let drains = actions
+            .iter()
+            .filter(|it| matches!(it.verb, Verb::Drain { .. }));
+        let unjoined = drains
+            .filter_map(guarded_target)
+            .filter(|it| !it.joined.is_set());
+        leaving.extend(unjoined.map(|it| &*it.system_id));
+        let counts = count_machines_by_pool(approved, snapshot, &leaving);
+        self.latest.clear();
+        let mut planned = counts.clone();
+        actions.retain(|action| {
+            let pool = action.pool().unwrap_or_default();
+            let count = planned.entry(pool.to_owned()).or_default();
+            let excess = match (&action.verb, guarded_target(action)) {
+                (Verb::Allocate { .. }, _) if count.allocated >= count.may_allocate => {
+                    format!("allocate another machine for pool \"{pool}\"")
+                }
+                (_, Some(machine))
+                    if !is_in_saved_plan(approved, machine, has_been_ready(machine, snapshot)) =>
+                {
+                    to_saved_plan_entry(machine, Some(&pool.to_owned())).describe_removal()
+                }
+                (Verb::Allocate { .. }, _) => {
+                    count.allocated += 1;
+                    return true;
+                }
+                _ => return true,
+            };
+            self.latest.insert(excess);
+            false
+        });
+        if self.initial.is_empty() && self.latest.is_empty() {
+            return;
+        }
+        let mut planned = counts;
+        actions.retain(|action| {
+            let pool = action.pool().unwrap_or_default();
+            let count = planned.entry(pool.to_owned()).or_default();
+            match (&action.verb, guarded_target(action)) {
+                (Verb::Allocate { .. }, _) => {
+                    let is_needed =
+                        count.lacks_replacement_machine(spec.pool(pool).map_or(0, |it| it.size));
+                    count.allocated += u32::from(is_needed);
+                    count.present += u32::from(is_needed);
+                    is_needed
+                }
+                (Verb::Drain { .. } | Verb::Release { .. }, Some(machine)) => {
+                    let is_draining = machine.leaving.is_set();
+                    is_draining || !is_in_service(machine) || count.has_surplus_machine()
+                }
+                _ => true,
+            }
+        });
+    }
+
+    pub(crate) fn mark_action_executed(&mut self) {
+        self.has_acted = true;
+    }
+
+    /// Returns the error that ends the operation once the work in progress is finished.
+    pub(crate) fn to_error(&self, name: &str) -> Option<Error> {
+        let new = self.latest.iter().filter(|it| !self.initial.contains(it));
+        let excess: Vec<String> = self.initial.iter().chain(new).cloned().collect();
+        let consequence = match self.has_acted {
+            true => "changes in progress were completed",
+            false => "nothing was changed",
+        };
+        (!excess.is_empty()).then(|| plan_changed_error(name, &excess, consequence))
+    }
+}
+
+/// Counts the machines of each pool. Machines in `releasing` do not count as allocated, because they will be replaced.
+fn count_machines_by_pool(
+    approved: &SavedPlan,
+    snapshot: &Snapshot,
+    releasing: &BTreeSet<&str>,
+) -> BTreeMap<String, PoolCounts> {
+    let mut counts: BTreeMap<String, PoolCounts> = BTreeMap::new();
+    for (pool, may_allocate) in &approved.taken {
+        counts.entry(pool.clone()).or_default().may_allocate = *may_allocate;
+    }
+    for pool in approved.lost.iter().filter_map(|it| it.pool.as_ref()) {
+        counts.entry(pool.clone()).or_default().may_release += 1;
+    }
+    let releasable = BTreeMap::from_iter(approved.lost.iter().map(|it| (&it.uid, it)));
+    for (machine, owner) in snapshot.members() {
+        let Some(pool) = &owner.pool else { continue };
+        let count = counts.entry(pool.clone()).or_default();
+        let is_staying = !releasing.contains(&*machine.system_id)
+            && !RELEASE_STATUSES.contains(&machine.status)
+            && machine.status != NodeStatus::FailedDeployment;
+        count.present += u32::from(is_staying);
+        let resource = to_saved_plan_entry(machine, None);
+        if was_allocated_by_saved_plan(machine, approved) {
+            count.allocated += u32::from(is_staying);
+        } else if releasable
+            .get(&machine.system_id)
+            .is_some_and(|it| it.is_same_resource(&resource))
+        {
+            count.remaining += u32::from(!RELEASE_STATUSES.contains(&machine.status));
+        }
+    }
+    counts
+}
