@@ -107,7 +107,7 @@ pub(super) fn defer_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
                 );
             }
             Deferral::Drain => {
-                drain_before_release(&at.with_rule(Rule::DrainBeforeRelease), node, out)
+                drain_before_release(&at.with_rule(Rule::DrainBeforeRelease), node, out);
             }
         }
     }
