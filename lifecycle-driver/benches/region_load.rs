@@ -17,9 +17,9 @@ async fn main() {
     for region in [50, 500, 2000] {
         let load = region_load::idle_watch_load(region).await;
         println!("idle `repair --watch`, region of {region}: {load} machines per hour, target 400");
-        let ([apply, restart], strangers) = region_load::complete_pool_load(region).await;
+        let (loads, strangers) = region_load::complete_pool_load(region).await;
         println!(
-            "pool of one beside {strangers} deployed machines: {apply} machines for `apply`, {restart} for a restart, target none of the {strangers}"
+            "pool of one beside {strangers} deployed machines: {loads:?}, target none of the {strangers}, and each of them once for `delete`"
         );
         let (load, involved) = region_load::cluster_creation_load(region).await;
         println!(

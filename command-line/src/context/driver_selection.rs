@@ -7,7 +7,7 @@ use clap::{Args, ValueEnum};
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::SecretSource;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, Described, check_without_management};
-use lifecycle_driver::pools::PoolDriver;
+use lifecycle_driver::pools::{PoolDriver, for_one_command};
 use lifecycle_driver::stepwise::{SetMember, check_members};
 use lifecycle_driver::{Driver, ManagementCluster, Preflight};
 use sdk_transport::{Error, ErrorKind};
@@ -125,9 +125,9 @@ impl Invocation {
         backend.reject_conflicting_flags()?;
         let servers = self.resolve_api_config()?;
         Ok(match backend.select_backend(document) {
-            ManagedBy::Engine => {
-                AnyDriver::Pools(Box::new(PoolDriver::new(servers.maas_client()?)))
-            }
+            ManagedBy::Engine => AnyDriver::Pools(Box::new(for_one_command(&PoolDriver::new(
+                servers.maas_client()?,
+            )))),
             ManagedBy::Palette => AnyDriver::Clusters(Box::new(servers.palette_driver()?)),
             ManagedBy::ClusterApi => {
                 let mut management = ManagementCluster::new();
@@ -214,7 +214,7 @@ impl Invocation {
             None
         };
 
-        let pools = PoolDriver::new(servers.maas_client()?);
+        let pools = for_one_command(&PoolDriver::new(servers.maas_client()?));
         if let Err(unknown) = pools.check_name(name).await {
             return Err(error.unwrap_or(unknown));
         }

@@ -362,7 +362,13 @@ impl PoolDriver {
         file: &'a PoolsFile,
         options: &'a AdoptOptions,
     ) -> BoxFuture<'a, Result<AdoptionPreview, Error>> {
-        Box::pin(async { Ok(plan_adoption(&self.context, file, options).await?.preview) })
+        Box::pin(async {
+            Ok(
+                plan_adoption(&self.context.with_required_search(), file, options)
+                    .await?
+                    .preview,
+            )
+        })
     }
 
     /// Makes deployed machines members of a pool. It never powers, releases or redeploys them, and you can repeat it.
@@ -513,8 +519,9 @@ impl PoolDriver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist, or the error of a failed request.
     pub async fn status_with_checks(&self, file: &PoolsFile) -> Result<Status, Error> {
-        check_pools_exist(&self.context, &file.document.name).await?;
-        Box::pin(read_checked_status(&self.context, file)).await
+        let ctx = &self.context.for_command();
+        check_pools_exist(ctx, &file.document.name).await?;
+        Box::pin(read_checked_status(ctx, file)).await
     }
 
     /// Lists the unhealthy machines and the next step that [`repair`](Self::repair) would take. Changes nothing.
@@ -593,4 +600,13 @@ pub async fn adoptable_machines(
     options: &AdoptOptions,
 ) -> Result<(Vec<Machine>, Vec<Problem>), Error> {
     find_adoptable_machines(&driver.context, options).await
+}
+
+/// Returns a driver whose calls belong to one command, so that together they search the region at most once.
+#[doc(hidden)]
+#[must_use]
+pub fn for_one_command(driver: &PoolDriver) -> PoolDriver {
+    PoolDriver {
+        context: driver.context.for_command(),
+    }
 }

@@ -41,6 +41,10 @@ fn select_driver(
             );
         }
     };
+
+    if let AnyDriver::Pools(pools) = &mut selected {
+        pools.context = pools.context.for_command();
+    }
     selected.limits_mut().max_lost = options
         .max_lost
         .or(driver.limits().max_lost)

@@ -66,9 +66,9 @@ pub(super) fn is_gone(error: &Error) -> bool {
 }
 
 fn pool_driver(invocation: &Invocation) -> Result<PoolDriver, Error> {
-    Ok(PoolDriver::new(
+    Ok(lifecycle_driver::pools::for_one_command(&PoolDriver::new(
         invocation.resolve_api_config()?.maas_client()?,
-    ))
+    )))
 }
 
 impl DeleteArguments {

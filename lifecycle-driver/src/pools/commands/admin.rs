@@ -212,7 +212,7 @@ pub(crate) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
             .with_hint("choose another `name` for your document"));
     }
     // A controller may have allocated a machine in the meantime. Earlier releases then no longer read the tag.
-    let snapshot = read_snapshot(ctx, name, None).await?;
+    let snapshot = read_snapshot(ctx, name).await?;
     let targets = Vec::from_iter(snapshot.modifiable_member_machines());
     annotate_machines(ctx, &targets, &updates).await.map(drop)
 }

@@ -141,7 +141,7 @@ pub(crate) async fn authorize_apply(
     preview: &PoolsPreview,
 ) -> Result<(), Error> {
     let name = &file.document.name;
-    let snapshot = read_snapshot(ctx, name, None).await?;
+    let snapshot = read_snapshot(ctx, name).await?;
     let drift = check_limits(ctx, file, &Purpose::Apply, preview, &snapshot)?;
     drift.to_error(name).map_or(Ok(()), Err)
 }

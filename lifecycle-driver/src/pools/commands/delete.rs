@@ -90,7 +90,8 @@ pub(crate) async fn preview_delete(
     name: &str,
     file: Option<&PoolsFile>,
 ) -> Result<DeletionPreview, Error> {
-    let snapshot = read_snapshot(ctx, name, None).await?.or_other_users_pools();
+    let ctx = &ctx.with_required_search();
+    let snapshot = read_snapshot(ctx, name).await?.or_other_users_pools();
     let members = snapshot.member_hostnames_or_error();
     if members.is_err() && has_leftover_tags(ctx, name).await? {
         let agreement = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
@@ -187,9 +188,10 @@ pub(crate) async fn release_all_machines(
     settings: Settings,
     report: &Reporter,
 ) -> Result<ReleasedPools, Error> {
+    let ctx = &ctx.with_required_search();
     let name = settings.name();
     let started = report.local_timestamp();
-    let snapshot = read_snapshot(ctx, name, None).await?;
+    let snapshot = read_snapshot(ctx, name).await?;
     let started = report.to_server_time_ms(started);
     let Some(machines) = machines_to_release(ctx, &snapshot, &settings, report).await? else {
         return Ok(ReleasedPools::new(name, Vec::new(), 0));
@@ -246,9 +248,10 @@ async fn drain_and_release(
     file: &PoolsFile,
     report: &Reporter,
 ) -> Result<ReleasedPools, Error> {
+    let ctx = &ctx.with_required_search();
     let name = &file.document.name;
     let settings = Settings::from_document(file);
-    let snapshot = read_snapshot(ctx, name, None).await?;
+    let snapshot = read_snapshot(ctx, name).await?;
     let Some(machines) = machines_to_release(ctx, &snapshot, &settings, report).await? else {
         return Ok(ReleasedPools::new(name, Vec::new(), 0));
     };

@@ -42,7 +42,7 @@ pub(crate) async fn check_preconditions(
 ) -> Result<Snapshot, Error> {
     let name = &file.document.name;
     check_maas_support(ctx, &file.document).await?;
-    let mut snapshot = read_snapshot(ctx, name, None).await?;
+    let mut snapshot = read_snapshot(ctx, name).await?;
     if !purpose.is_deletion() {
         observe_pause_tag(ctx, &mut snapshot).await?;
         check_may_start(&snapshot)?;

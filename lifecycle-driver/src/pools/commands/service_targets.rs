@@ -87,6 +87,13 @@ impl ServiceTargets {
         self
     }
 
+    fn for_command(&self) -> Self {
+        Self {
+            ctx: self.ctx.for_command(),
+            kind: self.kind.clone(),
+        }
+    }
+
     fn hooks_mut(&mut self) -> &mut Hooks {
         &mut self.ctx.hooks
     }
@@ -112,8 +119,9 @@ impl ServiceTargets {
         options: &'a ServiceOptions,
     ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
         Box::pin(async move {
-            let desired = self.desired_state(Purpose::Service).await?;
-            Ok(plan_restarts_or_tests(&self.ctx, &desired, options)
+            let targets = self.for_command();
+            let desired = targets.desired_state(Purpose::Service).await?;
+            Ok(plan_restarts_or_tests(&targets.ctx, &desired, options)
                 .await?
                 .preview)
         })
@@ -133,7 +141,7 @@ impl ServiceTargets {
     /// - [`Timeout`](ErrorKind::Timeout): the driver's timeout expired. The error lists the machines out of service.
     /// - The error of a failed request.
     pub fn service(&self, options: &ServiceOptions) -> Operation<ServicedPools> {
-        let (targets, options) = (self.clone(), options.clone());
+        let (targets, options) = (self.for_command(), options.clone());
         Operation::start("service", self.ctx.clock.clone(), |report| async move {
             let desired = targets.desired_state(Purpose::Service).await?;
             run_restarts_or_tests(&targets.ctx, &desired, &options, &report).await
@@ -150,9 +158,7 @@ impl ServiceTargets {
             }
             TargetKind::Cluster(cluster, manager) => (cluster, manager),
             TargetKind::PoolsByName(name) => {
-                let snapshot = read_snapshot(&self.ctx, name, None)
-                    .await?
-                    .or_other_users_pools();
+                let snapshot = read_snapshot(&self.ctx, name).await?.or_other_users_pools();
                 return Ok(DesiredState::from_cluster_spec(
                     snapshot.to_spec_with_empty_pools(),
                     purpose,
@@ -181,8 +187,9 @@ impl ServiceTargets {
         options: &'a RepairOptions,
     ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
         Box::pin(async move {
-            let desired = self.desired_state(options.to_purpose()).await?;
-            preview_repairs(&self.ctx, &desired, &self.with_hostnames(options).await?).await
+            let targets = self.for_command();
+            let desired = targets.desired_state(options.to_purpose()).await?;
+            preview_repairs(&targets.ctx, &desired, &self.with_hostnames(options).await?).await
         })
     }
 
@@ -210,7 +217,7 @@ impl ServiceTargets {
     /// - [`NotFound`](ErrorKind::NotFound): a requested machine does not exist.
     /// - The error of a failed request.
     pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedMachines> {
-        let (targets, options) = (self.clone(), options.clone());
+        let (targets, options) = (self.for_command(), options.clone());
         Operation::start("repair", self.ctx.clock.clone(), |report| async move {
             let desired = targets.desired_state(options.to_purpose()).await?;
             let file = match &targets.kind {

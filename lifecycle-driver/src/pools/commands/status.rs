@@ -143,6 +143,7 @@ pub(crate) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Status>
 }
 
 pub(crate) async fn read_existing_status(ctx: &Context, name: &str) -> Result<Status, Error> {
+    let ctx = &ctx.for_command();
     check_pools_exist(ctx, name).await?;
     read_status(ctx, name).await
 }
@@ -154,7 +155,7 @@ pub(crate) async fn has_leftover_tags(ctx: &Context, name: &str) -> Result<bool,
 }
 
 pub(crate) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), Error> {
-    let snapshot = read_snapshot(ctx, name, None).await?.or_other_users_pools();
+    let snapshot = read_snapshot(ctx, name).await?.or_other_users_pools();
     if snapshot.member_hostnames_or_error().is_ok() || has_leftover_tags(ctx, name).await? {
         return Ok(());
     }
@@ -172,6 +173,7 @@ pub(crate) async fn follow_status(
     name: &str,
     report: &Reporter,
 ) -> Result<(), Error> {
+    let ctx = &ctx.for_command();
     check_pools_exist(ctx, name).await?;
     let mut follower = StatusFollower {
         ctx,
@@ -203,7 +205,7 @@ impl Reconciler for StatusFollower<'_> {
         if !self.events.is_started() {
             self.events.poll(&self.ctx.maas).await?;
         }
-        let snapshot = read_snapshot(self.ctx, self.name, None).await?;
+        let snapshot = read_snapshot(self.ctx, self.name).await?;
         let has_members = !snapshot.owners.is_empty();
         if *self.follows_own.get_or_insert(has_members) {
             for warning in snapshot.other_user_warnings() {

@@ -1,16 +1,22 @@
 //! The members that a command has found.
 //!
-//! A member can lose its agent name, and then only a list of all machines without one finds it. A command makes that
-//! search once, and afterwards looks only for the members that it knows.
+//! A member can lose its agent name and its tags. Unless its system ID is known, only a list of all machines in use finds
+//! it then. A command makes that search at most once.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-type IdsByDocument = BTreeMap<String, BTreeSet<String>>;
+#[derive(Debug, Default)]
+struct Found {
+    system_ids: BTreeSet<String>,
+    has_searched: bool,
+}
 
-/// The system IDs by document name. Clones share them. The default remembers nothing, so every read searches.
+type FoundByDocument = BTreeMap<String, Found>;
+
+/// The system IDs by document name. Clones share them. The default remembers nothing.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct KnownMembers(Option<Arc<Mutex<IdsByDocument>>>);
+pub(crate) struct KnownMembers(Option<Arc<Mutex<FoundByDocument>>>);
 
 impl KnownMembers {
     /// Returns an empty record, unless this one belongs to a command already.
@@ -18,7 +24,7 @@ impl KnownMembers {
         Self(Some(self.0.clone().unwrap_or_default()))
     }
 
-    fn lock(&self) -> Option<MutexGuard<'_, IdsByDocument>> {
+    fn lock(&self) -> Option<MutexGuard<'_, FoundByDocument>> {
         Some(
             self.0
                 .as_ref()?
@@ -27,21 +33,25 @@ impl KnownMembers {
         )
     }
 
-    /// Returns `None` if the region must be searched.
+    /// Returns `None` before the first read.
     pub(crate) fn system_ids(&self, name: &str) -> Option<BTreeSet<String>> {
-        self.lock()?.get(name).cloned()
+        Some(self.lock()?.get(name)?.system_ids.clone())
     }
 
-    pub(crate) fn add(&self, name: &str, system_ids: BTreeSet<String>) {
+    pub(crate) fn has_searched(&self, name: &str) -> bool {
+        self.lock()
+            .is_some_and(|documents| documents.get(name).is_some_and(|it| it.has_searched))
+    }
+
+    pub(crate) fn add(&self, name: &str, system_ids: BTreeSet<String>, is_from_search: bool) {
         if let Some(mut documents) = self.lock() {
-            documents
-                .entry(name.to_owned())
-                .or_default()
-                .extend(system_ids);
+            let found = documents.entry(name.to_owned()).or_default();
+            found.system_ids.extend(system_ids);
+            found.has_searched |= is_from_search;
         }
     }
 
-    /// Makes the next read search the region again.
+    /// Makes the next read the first one.
     pub(crate) fn forget(&self) {
         if let Some(mut documents) = self.lock() {
             documents.clear();

@@ -37,6 +37,8 @@ pub(crate) struct Context {
     pub(crate) identity: Identity,
     pub(crate) adopted: AdoptedMembers,
     pub(crate) known_members: KnownMembers,
+    /// Whether the command must search the region even if no member seems to be missing.
+    pub(crate) requires_search: bool,
     pub(crate) clock: Clock,
     pub(crate) policy: Policy,
     pub(crate) watch: WatchOptions,
@@ -56,6 +58,7 @@ impl Context {
             identity: Identity::new(maas.clone()),
             adopted: AdoptedMembers::default(),
             known_members: KnownMembers::default(),
+            requires_search: false,
             maas,
             policy: Policy::for_machine_pools(false),
             watch: WatchOptions::default(),
@@ -68,11 +71,19 @@ impl Context {
         }
     }
 
-    /// Returns the context of one command, which searches the region for its members only once.
+    /// Returns the context of one command, which searches the region for its members at most once.
     pub(crate) fn for_command(&self) -> Self {
         Self {
             known_members: self.known_members.for_command(),
             ..self.clone()
+        }
+    }
+
+    /// Returns the context of a command that must not overlook any member, such as a deletion.
+    pub(crate) fn with_required_search(&self) -> Self {
+        Self {
+            requires_search: true,
+            ..self.for_command()
         }
     }
 

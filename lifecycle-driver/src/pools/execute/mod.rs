@@ -23,7 +23,7 @@ pub(crate) mod tick;
 use sdk_transport::Error;
 
 use self::actions::Executor;
-use self::records::{save_memory, save_size_overrides};
+use self::records::{save_member_list, save_memory, save_size_overrides};
 use self::release::cancel_vetoed_drain;
 use self::repair::execute_repairs;
 use self::state::ReconcileState;
@@ -59,7 +59,7 @@ pub(crate) async fn cancel_vetoed_drains(
     }
 }
 
-/// Stores the engine's memory and the pool sizes in MAAS, then reports the changes since the last tick.
+/// Stores the engine's memory, the pool sizes and the member list in MAAS, then reports the changes since the last tick.
 pub(crate) async fn persist_state(
     ctx: &Context,
     desired: &DesiredState,
@@ -71,6 +71,12 @@ pub(crate) async fn persist_state(
     if !plan.is_paused {
         save_size_overrides(ctx, desired, &plan.snapshot).await?;
     }
+
+    if state.has_changed_members && !plan.is_paused && !desired.purpose.is_deletion() {
+        save_member_list(ctx, &plan.snapshot, plan.is_done).await?;
+        state.has_changed_members = !plan.is_done;
+    }
+
     // A continuous operation is always interrupted eventually, so its machines are not reported as leftovers.
     if !desired.purpose.is_continuous() {
         let machines = plan.snapshot.members().map(|(machine, owner)| {
@@ -117,6 +123,8 @@ pub(crate) async fn execute_plan(
     )
     .await?;
     plan.is_progressing |= plan.is_draining;
+    state.has_changed_members |= !plan.actions.is_empty();
+
     let activity = match (plan.is_done, plan.is_progressing) {
         (true, _) => Activity::AtRest,
         (false, true) => Activity::Changing,

@@ -11,9 +11,10 @@ use crate::pools::observe::size_overrides::size_overrides;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::memory::EngineMemory;
 use crate::pools::store::annotations::{
-    ADOPTION_COMMENT, ERASE, RESUMED, SIZES, WORKER, adoption_tag, erase_annotation,
+    ADOPTION_COMMENT, ERASE, MEMBERS, RESUMED, SIZES, WORKER, adoption_tag, erase_annotation,
     memory_annotation,
 };
+use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_modifiable_and_staying_in_pool;
 use crate::pools::store::settings_tags::Setting;
 use crate::pools::store::sizes::{SizeOverride, SizeOverrides, serialize_size_overrides};
@@ -96,6 +97,28 @@ pub(crate) async fn save_memory(
         Ok(()) => memory.mark_saved(text),
     }
     Ok(())
+}
+
+/// Writes the system IDs of all machines to the oldest stable member. Former members are removed only if `is_final`.
+pub(crate) async fn save_member_list(
+    ctx: &Context,
+    snapshot: &Snapshot,
+    is_final: bool,
+) -> Result<(), Error> {
+    let is_outdated = |it: &&Member| match is_final {
+        true => it.listed_members != snapshot.claimed_ids,
+        false => !it.listed_members.is_superset(&snapshot.claimed_ids),
+    };
+    let Some(machine) = snapshot.oldest_modifiable_member().filter(is_outdated) else {
+        return Ok(());
+    };
+
+    let list = Vec::from_iter(snapshot.claimed_ids.iter().cloned()).join(" ");
+    match annotate_if_owned(ctx, &snapshot.name, machine, vec![(MEMBERS, list)]).await {
+        Err(error) if !is_worth_retrying(&error) => Err(error),
+        // The list only spares later commands a search.
+        _ => Ok(()),
+    }
 }
 
 /// Writes the bounds and sizes to every stable member whose annotation is outdated.

@@ -403,7 +403,7 @@ pub(crate) async fn release_machines_of_deleted_pools(
     releases: &mut Releases,
     report: &Reporter,
 ) -> Result<(), Error> {
-    let snapshot = read_snapshot(ctx, &desired.spec.id, None).await?;
+    let snapshot = read_snapshot(ctx, &desired.spec.id).await?;
     let own = lease.controller_id(report).to_string();
     let tick = Tick::new(ctx, desired, &snapshot, report);
     for (machine, _) in snapshot.members() {

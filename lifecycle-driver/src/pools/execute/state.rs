@@ -40,6 +40,8 @@ pub(crate) struct ReconcileState {
     pub(crate) address_conflicts: BTreeSet<String>,
     /// When this operation last powered a member on outside a repair.
     pub(crate) powered_on_ms: Option<Millis>,
+    /// Whether the member list may need an update. A run that changes nothing does not write it.
+    pub(crate) has_changed_members: bool,
     /// According to the last plan.
     pub(crate) holds: Holds,
     pub(crate) hooks: HookRuns,

@@ -7,18 +7,18 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::{ClusterSpec, Millis};
 use maas_client::{Client, MachineFilter, NodeStatus};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::Error;
 
-use crate::inventory::cache::{EventCursor, merge_machines, restrict_filter};
+use super::member_search::{
+    Ids, MemberSearch, ids_of, is_annotated_for, list_among, must_search_before_change,
+};
+use crate::inventory::cache::{EventCursor, merge_machines};
 use crate::pools::context::Context;
-use crate::pools::store::annotations::{adoption_tag, agent_name};
+use crate::pools::context::desired_state::DesiredState;
 use crate::pools::store::list_members;
 use crate::pools::store::member::Member;
-use crate::pools::store::ownership::{
-    INSTALLED_STATUSES, RELEASE_STATUSES, UNINSTALLED_STATUSES, is_modifiable_and_staying_in_pool,
-};
+use crate::pools::store::ownership::{RELEASE_STATUSES, is_modifiable_and_staying_in_pool};
 use crate::pools::store::sizes::SizeOverrides;
-use crate::problem::ignore_error_kinds;
 
 /// Lists up to this length take MAAS less than a second, and are read whole while the pools are changing.
 const SHORT_LIST: usize = 32;
@@ -26,35 +26,6 @@ const SHORT_LIST: usize = 32;
 const MIN_RELIST_MS: Millis = 10 * 60_000;
 /// The members are read completely after this time, even if no drain is due.
 const MAX_RELIST_MS: Millis = 30 * 60_000;
-
-type Ids = BTreeSet<String>;
-
-fn ids_of(machines: &[Member]) -> Ids {
-    machines.iter().map(|it| it.system_id.clone()).collect()
-}
-
-async fn list(
-    ctx: &Context,
-    filter: MachineFilter,
-    only: Option<&Ids>,
-) -> Result<Vec<Member>, Error> {
-    let mut machines = Vec::new();
-    for request in restrict_filter(filter, only) {
-        machines.extend(list_members(ctx, &request).await?);
-    }
-    Ok(machines)
-}
-
-fn is_annotated(machine: &Member, name: &str) -> bool {
-    machine
-        .assignment
-        .as_ref()
-        .is_some_and(|owner| owner.cluster == name)
-}
-
-fn is_adopted(machine: &Member) -> bool {
-    machine.adopted.is_set()
-}
 
 /// The machines that claim to be members of one document's pools, and the free machines in their resource pools.
 #[derive(Clone, Default)]
@@ -65,95 +36,27 @@ pub(crate) struct MachineLists {
 }
 
 impl MachineLists {
-    /// Reads the members and, given a spec, the free machines.
+    /// Reads the members and, given a desired state, the free machines.
     pub(crate) async fn read(
         ctx: &Context,
         name: &str,
-        spec: Option<&ClusterSpec>,
+        desired: Option<&DesiredState>,
     ) -> Result<Self, Error> {
         let known = ctx.known_members.system_ids(name);
-        let mut lists = Self::read_active_members(ctx, name, None, known.as_ref()).await?;
-        lists.add_releasing_members(ctx, name, None).await?;
-        ctx.known_members.add(name, ids_of(&lists.claimed));
-        if let Some(spec) = spec {
-            lists.free = list_free_machines(ctx, spec).await?;
-        }
-        Ok(lists)
-    }
-
-    /// Reads the machines that have the agent name or the annotations of the pools, and are not being released.
-    ///
-    /// `only` restricts the search. Given the `known` machines of an earlier read, no other machine is expected to have
-    /// lost both its agent name and its adoption tag.
-    async fn read_active_members(
-        ctx: &Context,
-        name: &str,
-        only: Option<&Ids>,
-        known: Option<&Ids>,
-    ) -> Result<Self, Error> {
-        let started = ctx.clock.uncorrected();
-        let mut claimed = list(
-            ctx,
-            MachineFilter::new().agent_name([agent_name(name)]),
-            only,
-        )
-        .await?;
-        // The first response reveals the skew of the local clock.
-        let at_ms = ctx.clock.put_right(started).as_millisecond();
-        let mut found = ids_of(&claimed);
-        let mut add = |machines: Vec<Member>, found: &mut Ids| {
-            claimed.extend(machines.into_iter().filter(|it| {
-                (is_annotated(it, name) || it.disowned_by() == Some(name))
-                    && !RELEASE_STATUSES.contains(&it.status)
-                    && found.insert(it.system_id.clone())
-            }));
-        };
-        let tagged = list(ctx, MachineFilter::new().tags([adoption_tag(name)]), only).await;
-        // MAAS rejects a filter by a tag that does not exist.
-        let tagged = ignore_error_kinds(&[ErrorKind::BadRequest], tagged)?;
-        add(tagged.unwrap_or_default(), &mut found);
-
-        // A machine loses its agent name when it is marked Broken, and when its release fails. The typed filter rejects
-        // an empty string, which could be an unset variable.
-        let held = [&INSTALLED_STATUSES[..], &UNINSTALLED_STATUSES].concat();
-        let without_agent = MachineFilter::new().status(held).extra("agent_name", "");
-        let is_requested = |id: &&String| only.is_none_or(|only| only.contains(*id));
-        let missing = |ids: &Ids, found: &Ids| -> Ids {
-            ids.difference(found)
-                .filter(is_requested)
-                .cloned()
-                .collect()
-        };
-        let lost = known.map(|known| missing(known, &found));
-        add(list(ctx, without_agent, lost.as_ref()).await?, &mut found);
-
-        // Deploying a member also changes its agent name, so another tool's agent name counts only after an adoption.
-        let is_search_due = known.is_none() && ctx.adopted.is_search_due(name, at_ms);
-        let lost = missing(&ctx.adopted.system_ids(name), &found);
-        let installed = MachineFilter::new().status(INSTALLED_STATUSES);
-        let mut others = match is_search_due {
-            // All documents of a set share this response.
-            true if ctx.forecast.is_enabled() => list(ctx, installed, None).await?,
-            true => {
-                let filter =
-                    installed.extra("not_agent_name", vec![String::new(), agent_name(name)]);
-                list(ctx, filter, None).await?
-            }
-            false => list(ctx, installed, Some(&lost)).await?,
-        };
-        others.retain(is_adopted);
-        add(others, &mut found);
-        if is_search_due {
-            ctx.adopted.mark_searched(name, at_ms);
-        }
-        let adopted = claimed.iter().filter(|it| is_adopted(it));
-        let adopted = adopted.map(|it| it.system_id.clone()).collect();
-        ctx.adopted.update(name, adopted, &lost);
-        Ok(Self {
+        let (at_ms, claimed) =
+            Box::pin(MemberSearch::new(ctx, name, None).run(known.as_ref(), desired)).await?;
+        let mut lists = Self {
             at_ms,
             claimed,
             free: Vec::new(),
-        })
+        };
+        lists.add_releasing_members(ctx, name, None).await?;
+        ctx.known_members.add(name, ids_of(&lists.claimed), false);
+
+        if let Some(desired) = desired {
+            lists.free = list_free_machines(ctx, &desired.spec).await?;
+        }
+        Ok(lists)
     }
 
     async fn add_releasing_members(
@@ -162,9 +65,13 @@ impl MachineLists {
         name: &str,
         only: Option<&Ids>,
     ) -> Result<(), Error> {
-        let releasing = list(ctx, MachineFilter::new().status(RELEASE_STATUSES), only).await?;
-        self.claimed
-            .extend(releasing.into_iter().filter(|it| is_annotated(it, name)));
+        let releasing =
+            list_among(ctx, MachineFilter::new().status(RELEASE_STATUSES), only).await?;
+        self.claimed.extend(
+            releasing
+                .into_iter()
+                .filter(|it| is_annotated_for(it, name)),
+        );
         Ok(())
     }
 
@@ -189,7 +96,7 @@ async fn list_free_machines(ctx: &Context, spec: &ClusterSpec) -> Result<Vec<Mem
         return Ok(machines.into_iter().map(Member::parse).collect());
     }
     match free_machine_filter(spec) {
-        Some(filter) => list(ctx, filter, None).await,
+        Some(filter) => list_among(ctx, filter, None).await,
         None => Ok(Vec::new()),
     }
 }
@@ -269,7 +176,7 @@ impl MachineCache {
     pub(crate) async fn read(
         &mut self,
         ctx: &Context,
-        spec: &ClusterSpec,
+        desired: &DesiredState,
     ) -> Result<MachineLists, Error> {
         let activity = std::mem::take(&mut self.activity);
         let is_long = self.lists.claimed.len().max(self.lists.free.len()) > SHORT_LIST;
@@ -278,20 +185,31 @@ impl MachineCache {
         {
             self.invalidate();
         }
+
         self.unconfirmed.clear();
         let (before, sizes) = (ids_of(&self.lists.claimed), self.lists.stored_sizes());
-        self.read_members(ctx, &spec.id, activity).await?;
-        if !self.unconfirmed.is_empty() && self.lists.stored_sizes() != sizes {
-            // Scaling changes an annotation on every member.
-            self.read_members(ctx, &spec.id, Activity::Unknown).await?;
+        self.read_members(ctx, desired, activity).await?;
+        // Scaling changes an annotation on every member.
+        let is_scaled = self.lists.stored_sizes() != sizes;
+        if !self.unconfirmed.is_empty()
+            && (is_scaled
+                || must_search_before_change(
+                    ctx,
+                    &desired.spec.id,
+                    Some(desired),
+                    &self.lists.claimed,
+                ))
+        {
+            self.read_members(ctx, desired, Activity::Unknown).await?;
         }
+
         let members = ids_of(&self.lists.claimed);
         self.lists
             .free
             .retain(|it| !members.contains(&it.system_id));
         self.changed.extend(before.difference(&members).cloned());
         self.changed.retain(|id| !members.contains(id));
-        match free_machine_filter(spec) {
+        match free_machine_filter(&desired.spec) {
             Some(filter) => {
                 self.read_free_machines(ctx, filter, activity, members == before)
                     .await?;
@@ -304,9 +222,10 @@ impl MachineCache {
     async fn read_members(
         &mut self,
         ctx: &Context,
-        name: &str,
+        desired: &DesiredState,
         activity: Activity,
     ) -> Result<(), Error> {
+        let name = &desired.spec.id;
         let max_age_ms = match activity {
             Activity::Changing => MAX_RELIST_MS,
             Activity::Blocked => MIN_RELIST_MS,
@@ -322,23 +241,29 @@ impl MachineCache {
                 .map(|it| it.system_id.clone()),
         );
         let only = (is_recent && self.lists.claimed.len() > SHORT_LIST).then_some(&self.changed);
+
         let known = ids_of(&self.lists.claimed);
         let found_by_command = ctx.known_members.system_ids(name);
         let earlier = match self.lists.at_ms {
             0 => found_by_command.as_ref(),
             _ => Some(&known),
         };
-        let mut fresh = MachineLists::read_active_members(ctx, name, only, earlier).await?;
+        let (at_ms, claimed) =
+            Box::pin(MemberSearch::new(ctx, name, only).run(earlier, Some(desired))).await?;
+        let mut fresh = MachineLists {
+            at_ms,
+            claimed,
+            free: Vec::new(),
+        };
         let missing = only.unwrap_or(&known) - &ids_of(&fresh.claimed);
         let is_restricted = only.is_some() || activity == Activity::AtRest;
         fresh
             .add_releasing_members(ctx, name, is_restricted.then_some(&missing))
             .await?;
+
         merge_machines(&mut self.lists.claimed, only, fresh.claimed);
-        // A list that follows no search must not keep the next read from searching.
-        if found_by_command.is_some() {
-            ctx.known_members.add(name, ids_of(&self.lists.claimed));
-        }
+        ctx.known_members
+            .add(name, ids_of(&self.lists.claimed), false);
         self.lists.at_ms = fresh.at_ms;
         self.unconfirmed = only.map(|read| &known - read).unwrap_or_default();
         if only.is_none() {
@@ -366,7 +291,7 @@ impl MachineCache {
         let is_recent =
             age_ms.is_some_and(|age_ms| activity == Activity::Changing || age_ms < MIN_RELIST_MS);
         let only = (is_recent && self.lists.free.len() > SHORT_LIST).then_some(&self.changed);
-        let response = list(ctx, filter.clone(), only).await?;
+        let response = list_among(ctx, filter.clone(), only).await?;
         merge_machines(&mut self.lists.free, only, response);
         match only {
             Some(read) => self.unconfirmed.extend(&ids_of(&self.lists.free) - read),

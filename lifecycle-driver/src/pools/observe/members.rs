@@ -1,7 +1,7 @@
 //! Reads the members of machine pools, or the workers of a cluster, into a snapshot.
 
+use lifecycle_core::Owner;
 use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{ClusterSpec, Owner};
 use maas_client::MachineFilter;
 use sdk_transport::warning::warn;
 use sdk_transport::{Error, ErrorKind};
@@ -14,13 +14,9 @@ use crate::pools::store::annotations::{agent_name, pool_tag};
 use crate::pools::store::list_members;
 use crate::pools::store::member::Member;
 
-/// Reads the members and, given a spec, the free machines.
-pub(crate) async fn read_snapshot(
-    ctx: &Context,
-    name: &str,
-    spec: Option<&ClusterSpec>,
-) -> Result<Snapshot, Error> {
-    build_snapshot(ctx, name, MachineLists::read(ctx, name, spec).await?).await
+/// Reads the members.
+pub(crate) async fn read_snapshot(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
+    build_snapshot(ctx, name, MachineLists::read(ctx, name, None).await?).await
 }
 
 pub(crate) async fn build_snapshot(
@@ -31,6 +27,11 @@ pub(crate) async fn build_snapshot(
     let mut snapshot = Snapshot::empty(ctx, name);
     snapshot.at_ms = lists.at_ms;
     let caller = ctx.identity.resolve_caller(&lists.claimed).await?;
+    let own = lists
+        .claimed
+        .iter()
+        .filter(|it| it.owner.is_none() || caller.owns(it));
+    snapshot.claimed_ids = own.map(|it| it.system_id.clone()).collect();
     snapshot.classify_annotated_machines(lists.claimed, &caller);
     snapshot.deduplicate_node_names();
     for machine in lists.free {
@@ -44,7 +45,7 @@ pub(crate) async fn read_members_and_log_other_owners(
     ctx: &Context,
     name: &str,
 ) -> Result<Snapshot, Error> {
-    let snapshot = read_snapshot(ctx, name, None).await?;
+    let snapshot = read_snapshot(ctx, name).await?;
     for warning in snapshot.other_user_warnings() {
         warn(&warning.to_string());
     }

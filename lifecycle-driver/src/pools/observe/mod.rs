@@ -7,6 +7,7 @@ pub(crate) mod deploy_requirements;
 pub(crate) mod hardware_tests;
 pub(crate) mod machine_lists;
 pub(crate) mod machine_names;
+pub(crate) mod member_search;
 pub(crate) mod members;
 pub(crate) mod nodes;
 pub(crate) mod pause;
@@ -100,8 +101,8 @@ impl Observer {
 
         let lists = match self.scope {
             Scope::Members => MachineLists::read(ctx, name, None).await?,
-            Scope::Preview => MachineLists::read(ctx, name, Some(spec)).await?,
-            Scope::Rollout => self.cache.read(ctx, spec).await?,
+            Scope::Preview => MachineLists::read(ctx, name, Some(desired)).await?,
+            Scope::Rollout => self.cache.read(ctx, desired).await?,
         };
         let mut snapshot = build_snapshot(ctx, name, lists).await?;
 

@@ -79,7 +79,7 @@ pub(crate) async fn load_size_overrides<'a>(
     if file.document.pools.iter().all(|it| it.bounds().is_none()) {
         return Ok(file);
     }
-    let mut snapshot = read_snapshot(ctx, &file.document.name, None).await?;
+    let mut snapshot = read_snapshot(ctx, &file.document.name).await?;
     let mut file = file.into_owned();
     // A file that has been loaded before already has the overrides in place of its sizes.
     if file.document_sizes.is_empty() {

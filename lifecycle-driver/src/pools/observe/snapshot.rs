@@ -38,6 +38,8 @@ pub(crate) struct Snapshot {
     positions: BTreeMap<String, usize>,
     /// The members, by system ID. Pool and node are absent if a controller stopped before annotating the machine.
     pub(crate) owners: BTreeMap<String, Owner>,
+    /// The system IDs of the members, and of the Broken, replaced and disowned machines that still have a record.
+    pub(crate) claimed_ids: BTreeSet<String>,
     /// Deployed machines that are not ready, by system ID.
     pub(crate) unready: BTreeMap<String, Unready>,
     /// Whether the ready checks have run. Otherwise only the stored incidents show which machines fail them.

@@ -65,6 +65,9 @@ pub(crate) const SIZES: &str = "palette-maas.sizes";
 pub(crate) const ADDRESSES: &str = "palette-maas.addresses";
 /// IP addresses that are reserved in MAAS because the installed system still uses them, separated by spaces.
 pub(crate) const RESERVED_ADDRESSES: &str = "palette-maas.reserved-addresses";
+/// The system IDs of all machines of the document, separated by spaces. It finds a member that has lost its agent name and
+/// its tags.
+pub(crate) const MEMBERS: &str = "palette-maas.members";
 /// A timestamp and the engine's memory as JSON.
 pub(crate) const MEMORY: &str = "palette-maas.memory";
 /// The initial comment of a pool's tag. It is never compared.

@@ -11,9 +11,9 @@ use maas_client::{Machine, NodeStatus, PowerState, reserved_by};
 
 use super::annotations::{
     ADDRESSES, ADOPTED, BROKEN, BY, COMPLETE, CREATED, DISOWNED, DOCUMENT, ERASE, JOINED, LEAVING,
-    MEMORY, NEW, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, PROTECTION, READMITTED, REJOINING, REMOVED,
-    RENEWED, REPAIR, RESERVED_ADDRESSES, RESUMED, RETIRING, REVISION, SAVED_PLAN_ID, SIZES,
-    STARTED, TESTED, WORKER, adoption_tag, parse_addresses, parse_owner, pool_tag,
+    MEMBERS, MEMORY, NEW, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, PROTECTION, READMITTED, REJOINING,
+    REMOVED, RENEWED, REPAIR, RESERVED_ADDRESSES, RESUMED, RETIRING, REVISION, SAVED_PLAN_ID,
+    SIZES, STARTED, TESTED, WORKER, adoption_tag, parse_addresses, parse_owner, pool_tag,
 };
 use super::incident::merge_incident;
 use super::service_annotation::{self, JobProgress, SERVICE};
@@ -107,6 +107,7 @@ pub(crate) struct Member {
     pub(crate) resumed: Mark,
     pub(crate) readmitted: Vec<(String, Millis)>,
     pub(crate) sizes: Option<SizeOverrides>,
+    pub(crate) listed_members: BTreeSet<String>,
 }
 
 impl Member {
@@ -153,6 +154,11 @@ impl Member {
             auto_addresses: parse_addresses(annotations, ADDRESSES),
             reserved_addresses: parse_addresses(annotations, RESERVED_ADDRESSES),
             readmitted: parse_readmissions(&text(READMITTED).unwrap_or_default()),
+            listed_members: text(MEMBERS)
+                .unwrap_or_default()
+                .split_whitespace()
+                .map(str::to_owned)
+                .collect(),
             sizes: text(SIZES).as_deref().map(parse_size_overrides),
             incident: merge_incident(
                 repair.clone(),

@@ -3,12 +3,13 @@
 use std::time::Duration;
 
 use lifecycle_core::MachineSet;
+use lifecycle_driver::PoolDriver;
 
 use crate::support::region_load::{
     cluster_creation_load, complete_pool_load, idle_watch_load, large_pool, rollout_load,
     start_with_pool,
 };
-use crate::support::simulated_time::run_until;
+use crate::support::simulated_time::{maas_client, run_until};
 
 #[tokio::test]
 async fn idle_watch_costs_the_same_in_any_region() {
@@ -17,13 +18,16 @@ async fn idle_watch_costs_the_same_in_any_region() {
 }
 
 #[tokio::test]
-async fn command_searches_the_region_at_most_once() {
+async fn only_a_change_of_members_searches_the_region_and_only_once() {
     let (small, few) = complete_pool_load(50).await;
     let (large, many) = complete_pool_load(300).await;
-    for (small, large) in small.into_iter().zip(large) {
-        assert!(
-            large < small + 2 * (many - few),
-            "{small} for {few}, {large} for {many}"
+    for ((command, small), (_, large)) in small.into_iter().zip(large) {
+        // The number of polls varies a little, so round to whole searches.
+        let searches = (large + (many - few) / 2 - small) / (many - few);
+        assert_eq!(
+            searches,
+            u64::from(command == "delete"),
+            "{command}: {small} for {few}, {large} for {many}"
         );
     }
 }
@@ -66,4 +70,45 @@ async fn large_rollout_respects_maintenance_that_begins_between_complete_reads()
             .count(),
         0
     );
+}
+
+#[tokio::test]
+async fn member_without_its_agent_name_is_found_whatever_the_member_list_says() {
+    for lost in 0..2 {
+        for list in ["current", "deleted", "incomplete"] {
+            let (testbed, driver) = start_with_pool(50, 2).await;
+            let (maas, members) = (
+                maas_client(&testbed),
+                driver.status("lab").await.unwrap().nodes,
+            );
+            for member in members.iter().filter(|_| list != "current") {
+                let value = if list == "deleted" { "" } else { &member.uid };
+                let annotations = [("palette-maas.members".to_owned(), value.to_owned())].into();
+                maas.machine(&member.uid)
+                    .set_workload_annotations(&annotations)
+                    .await
+                    .unwrap();
+            }
+
+            let machine = maas.machine(&members[lost].uid);
+            machine.mark_broken(None).await.unwrap();
+            machine.mark_fixed(None).await.unwrap();
+
+            let new_driver = || PoolDriver::new(maas_client(&testbed));
+            if list != "incomplete" {
+                assert_eq!(
+                    new_driver().status("lab").await.unwrap().nodes.len(),
+                    2,
+                    "{lost}, {list}"
+                );
+            }
+            let plan = new_driver().preview(&large_pool(2, "jammy")).await.unwrap();
+            assert!(plan.agreement.unwrap().taken.is_empty(), "{lost}, {list}");
+            assert_eq!(
+                new_driver().delete("lab").await.unwrap().machines.len(),
+                2,
+                "{lost}, {list}"
+            );
+        }
+    }
 }

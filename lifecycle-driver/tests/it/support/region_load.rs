@@ -89,9 +89,9 @@ pub(crate) async fn idle_watch_load(region: usize) -> u64 {
     .await
 }
 
-/// Returns the load of an unchanged `apply` and of a rolling restart for a pool of one, and the number of unmanaged
-/// deployed machines.
-pub(crate) async fn complete_pool_load(region: usize) -> ([u64; 2], u64) {
+/// Returns the load of each command for a pool of one, and the number of unmanaged deployed machines. Only the last
+/// command, a deletion, changes the members.
+pub(crate) async fn complete_pool_load(region: usize) -> (Vec<(&'static str, u64)>, u64) {
     let (testbed, _) = start_with_pool(region, 1).await;
     let document = large_pool(1, "jammy");
     deploy_unmanaged_machines(&testbed).await;
@@ -112,16 +112,29 @@ pub(crate) async fn complete_pool_load(region: usize) -> ([u64; 2], u64) {
     }
 
     let new_driver = || PoolDriver::new(maas_client(&testbed));
-    let at_start = testbed.region().serialized_machines();
+    let (mut loads, mut before) = (Vec::new(), testbed.region().serialized_machines());
+    let mut record = |command| {
+        let total = testbed.region().serialized_machines();
+        loads.push((command, total - std::mem::replace(&mut before, total)));
+    };
+
+    new_driver().get("lab").await.unwrap();
+    record("status");
+    new_driver().preview(&document).await.unwrap();
+    record("plan");
     new_driver().apply(&document).await.unwrap();
-    let after_apply = testbed.region().serialized_machines();
+    record("apply");
+    new_driver()
+        .repair(&document, &RepairOptions::new())
+        .await
+        .unwrap();
+    record("repair");
     let restart = ServiceOptions::new().allow_power_cut(true);
     new_driver().service(&document, &restart).await.unwrap();
-    let after_restart = testbed.region().serialized_machines();
-    (
-        [after_apply - at_start, after_restart - after_apply],
-        strangers,
-    )
+    record("service");
+    new_driver().delete("lab").await.unwrap();
+    record("delete");
+    (loads, strangers)
 }
 
 /// A rolling update of one machine at a time.

@@ -14,6 +14,7 @@ use crate::plan::render::{
 use crate::pools::context::Context;
 use crate::pools::context::error_codes::LEFT_ALONE;
 use crate::pools::context::identity::Caller;
+use crate::pools::execute::records::save_member_list;
 use crate::pools::observe::machine_names::find_machines;
 use crate::pools::observe::members::read_snapshot;
 use crate::pools::observe::snapshot::Snapshot;
@@ -113,7 +114,7 @@ async fn plan_disown(
             .with_hint("pass their hostnames or system IDs"));
     }
     let machines = find_machines(ctx, machines).await?;
-    let snapshot = read_snapshot(ctx, name, None).await?;
+    let snapshot = read_snapshot(ctx, name).await?;
     snapshot.check_owner("cannot disown machines")?;
     let members = machines.iter().filter(|it| it.disowned_by() != Some(name));
     let caller = ctx.identity.resolve_caller(&machines).await?;
@@ -245,6 +246,7 @@ pub(crate) async fn disown_machines(
     name: &str,
     machines: &[String],
 ) -> Result<DisownedMachines, Error> {
+    let ctx = &ctx.for_command();
     let (preview, machines, snapshot) = plan_disown(ctx, name, machines).await?;
     if !preview.feasible {
         return Err(problems_to_error(&preview.blockers));
@@ -273,7 +275,10 @@ pub(crate) async fn disown_machines(
     }
     if staying.is_none() {
         delete_tag_if_unused(ctx, &adoption_tag(name)).await?;
+    } else if machines.iter().any(|it| !it.listed_members.is_empty()) {
+        save_member_list(ctx, &read_snapshot(ctx, name).await?, true).await?;
     }
+
     Ok(DisownedMachines {
         name: preview.name,
         machines: preview.machines,

@@ -20,6 +20,7 @@ use crate::pools::context::document::PoolsFile;
 use crate::pools::context::protection_settings::Settings;
 use crate::pools::execute::nodes::requests::record_match;
 use crate::pools::execute::protection::save_protections;
+use crate::pools::execute::records::save_member_list;
 use crate::pools::observe::members::read_snapshot;
 use crate::pools::observe::protections::Protections;
 use crate::pools::store::adoption::adoption_updates;
@@ -33,6 +34,7 @@ pub(crate) async fn adopt_machines(
     file: &PoolsFile,
     options: &AdoptOptions,
 ) -> Result<AdoptedMachines, Error> {
+    let ctx = &ctx.with_required_search();
     let plan = plan_adoption(ctx, file, options).await?;
     if !plan.preview.feasible {
         return Err(problems_to_error(&plan.preview.blockers));
@@ -56,13 +58,17 @@ pub(crate) async fn adopt_machines(
         })?;
     }
     // The annotations already protect the machines. This stores what must outlive a release.
-    let snapshot = read_snapshot(ctx, &file.name, None).await?;
+    let snapshot = read_snapshot(ctx, &file.name).await?;
     let mut protections = Protections::default();
     let settings = Settings::from_document(file);
     protections
         .read_lists(ctx, &settings, &file.to_spec()?, &snapshot)
         .await?;
     save_protections(&mut protections, ctx, &snapshot).await?;
+    if !plan.new_members.is_empty() {
+        save_member_list(ctx, &snapshot, true).await?;
+    }
+
     if let Some(workers) = &plan.workers {
         let selected = [&plan.preview.machines, &plan.preview.already_members];
         for member in snapshot.member_machines() {

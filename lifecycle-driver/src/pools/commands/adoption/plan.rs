@@ -61,7 +61,7 @@ pub(crate) fn plan_adoption<'a>(
         let file = &*resolve_images_and_sizes(ctx, written).await?;
         let desired = &DesiredState::from_file(file, Purpose::Adopt)?;
         let pool = TargetPool::find(desired, options.pool.as_deref())?;
-        let mut snapshot = read_snapshot(ctx, &file.name, None).await?;
+        let mut snapshot = read_snapshot(ctx, &file.name).await?;
         snapshot.check_owner("cannot adopt machines into these pools")?;
         let (selected, skipped) = select_machines(ctx, options).await?;
         let (members, others): (Vec<_>, Vec<_>) = selected.into_iter().partition(|it| {

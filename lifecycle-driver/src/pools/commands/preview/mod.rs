@@ -54,6 +54,7 @@ pub(crate) fn preview_with_options<'a>(
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
     let purpose = purpose.clone();
     Box::pin(async move {
+        let ctx = &ctx.for_command();
         let file = &*resolve_images_and_sizes(ctx, file).await?;
         let desired = &DesiredState::from_file(file, purpose)?;
         let mut state = Box::<ReconcileState>::default();

@@ -49,7 +49,6 @@ pub(crate) async fn run_repair(
     options: &RepairOptions,
     report: &Reporter,
 ) -> Result<RepairedMachines, Error> {
-    let ctx = &ctx.for_command();
     if let Some(file) = file.filter(|_| options.watch) {
         report.set_resume_hint(resume_hint(desired));
         let repairs = Repairs::with_requests(&options.machines);

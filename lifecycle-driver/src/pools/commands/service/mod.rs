@@ -33,7 +33,6 @@ pub(crate) async fn run_restarts_or_tests(
     options: &ServiceOptions,
     report: &Reporter,
 ) -> Result<ServicedPools, Error> {
-    let ctx = &ctx.for_command();
     let name = desired.spec.id.clone();
     report.report_step(format!("{name}: checking machines"));
     let mut plan = plan_restarts_or_tests(ctx, desired, options).await?;

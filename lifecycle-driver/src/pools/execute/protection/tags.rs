@@ -35,7 +35,7 @@ pub(crate) async fn delete_pool_tags(
     let mut tags = list_pool_tags(ctx, name).await?;
     if !tags.is_empty() {
         // Another user's machine pools of the same name depend on their tags.
-        let foreign = read_snapshot(ctx, name, None).await?.foreign;
+        let foreign = read_snapshot(ctx, name).await?.foreign;
         tags.retain(|tag| !foreign.machines().any(|it| it.has_pool_tag(tag)));
     }
     for tag in tags {

@@ -341,7 +341,7 @@ impl ActionTarget {
         let started_ms = self.ctx.now_ms();
         loop {
             let (id, name) = (&self.machine.system_id, &self.intent.document);
-            let mut snapshot = read_snapshot(&self.ctx, name, None).await?;
+            let mut snapshot = read_snapshot(&self.ctx, name).await?;
             observe_pause_tag(&self.ctx, &mut snapshot).await?;
             let Some(machine) = snapshot.retiring.remove(id).map(|it| it.machine) else {
                 return Ok(Outcome::Incomplete);
