@@ -7,7 +7,7 @@ import ssl
 import subprocess
 import time
 import urllib.request
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 
 
 def wait_for(description, condition, timeout_s=180):
@@ -43,6 +43,7 @@ class ControlPlane:
         self.url = f"https://127.0.0.1:{self.port}"
         self.tokens = {"admin": secrets.token_hex(), "palette-maas": secrets.token_hex()}
         self.processes = []
+        self.is_down = False
 
     def start(self):
         self.write_credentials()
@@ -91,8 +92,20 @@ class ControlPlane:
             (self.folder / f"{user}.kubeconfig").write_text(json.dumps(config))
 
     def spawn(self, *command):
-        with (self.folder / f"{command[0]}.log").open("w") as log:
+        with (self.folder / f"{command[0]}.log").open("a") as log:
             self.processes.append(subprocess.Popen(command, cwd=self.folder, stdout=log, stderr=log))
+
+    @contextmanager
+    def api_server_outage(self):
+        """Kills the API server, and starts it again afterwards."""
+        server = next(it for it in reversed(self.processes) if it.args[0] == "kube-apiserver")
+        self.is_down = True
+        server.kill()
+        server.wait()
+        yield
+        self.spawn(*server.args)
+        wait_for("the API server", lambda: self.exists("/api/v1/nodes"))
+        self.is_down = False
 
     def stop(self):
         for process in reversed(self.processes):

@@ -2,6 +2,7 @@
 
 import threading
 import time
+from http.client import HTTPException
 from urllib.error import HTTPError
 
 NODES = "/api/v1/nodes"
@@ -32,10 +33,13 @@ class Kubelets(threading.Thread):
 
     def run(self):
         while not self.stopped.wait(0.5):
+            if self.cluster.is_down:
+                continue
             try:
                 self.sync()
-            except HTTPError as error:
-                if error.code not in (404, 409):
+            except (OSError, HTTPException) as error:
+                is_retried = isinstance(error, HTTPError) and error.code in (404, 409, 429)
+                if not is_retried and not self.cluster.is_down:
                     raise
 
     def stop(self):

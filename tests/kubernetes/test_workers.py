@@ -111,7 +111,7 @@ class WorkersTest(unittest.TestCase):
         assert self.kubelets.lost_pods == []
         assert {name for _, name in self.events()} == current
 
-    def test_pod_of_a_fenced_node_moves_with_its_volume(self):
+    def hang_node_with_a_volume(self):
         size, modes = {"storage": "1Gi"}, {"accessModes": ["ReadWriteOnce"]}
         volume = {**modes, "capacity": size, "csi": {"driver": "disks", "volumeHandle": "data"}}
         self.cluster.create("/api/v1/persistentvolumes", "data", spec=volume)
@@ -121,6 +121,50 @@ class WorkersTest(unittest.TestCase):
         [dead] = self.nodes_of_running_pods()
         self.kubelets.hung.add(dead)
         wait_for("an unreachable node", lambda: "unreachable" in self.taints(dead))
+        return dead
+
+    def machine(self, node):
+        return next(it for it in self.simulator.control("GET", "inventory") if node_name(it["hostname"]) == node)
+
+    def start_repair_until_off(self, node):
+        self.simulator.control("PUT", "clock", {"speed": 2})
+        repair = self.simulator.start("repair", "pools.yaml")
+        wait_for("the power-off", lambda: self.machine(node)["power_state"] == "off", timeout_s=400)
+        return repair
+
+    def test_repair_powers_its_machine_on_during_an_api_server_outage(self):
+        dead = self.hang_node_with_a_volume()
+        boots = dict(self.kubelets.boots)
+        repair = self.start_repair_until_off(dead)
+
+        with self.cluster.api_server_outage():
+            assert self.machine(dead)["power_state"] == "off"
+            self.simulator.control("PUT", "clock", {"speed": 10})
+            wait_for("the power-on", lambda: self.machine(dead)["power_state"] == "on")
+
+        self.simulator.finish(repair)
+        assert self.kubelets.boots == {**boots, dead: boots[dead] + 1}
+        assert "out-of-service" not in self.taints(dead)
+        assert "unschedulable" not in self.node(dead)["spec"]
+
+    def test_repair_that_resumes_during_an_api_server_outage_powers_its_machine_on(self):
+        dead = self.hang_node_with_a_volume()
+        interrupted = self.start_repair_until_off(dead)
+        interrupted.kill()
+        interrupted.communicate()
+
+        with self.cluster.api_server_outage():
+            assert self.machine(dead)["power_state"] == "off"
+            self.simulator.control("PUT", "clock", {"speed": 40})
+            repair = self.simulator.start("repair", "pools.yaml")
+            _, errors = repair.communicate(timeout=300)
+
+        assert repair.returncode != 0
+        assert self.machine(dead)["power_state"] == "on", errors
+        assert re.search(rf"may be cordoned: +{self.machine(dead)['hostname']}", errors), errors
+
+    def test_pod_of_a_fenced_node_moves_with_its_volume(self):
+        dead = self.hang_node_with_a_volume()
 
         self.simulator.control("PUT", "clock", {"speed": 1})
         repair = self.simulator.start("repair", "pools.yaml")

@@ -27,7 +27,7 @@ use crate::output::apply_report::RunReport;
 use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
 use crate::output::plan_text::log_plan;
 use crate::output::plans::shows_all;
-use crate::output::progress::{LogArgs, run_with_progress_and_event_callback};
+use crate::output::progress::{LogArgs, finish_restoring, run_with_progress_and_event_callback};
 use crate::output::{can_prompt, prompt_for_plan_approval};
 
 const CLUSTER_OPTIONS: &str = "Cluster and gateway options";
@@ -175,10 +175,13 @@ async fn run_apply_jobs(
     let mut run = match SetRun::apply(members.collect(), &options, manifest).await {
         Ok(run) => run,
         Err(refusals) => {
-            let refusals = jobs.iter().zip(refusals);
-            return Vec::from_iter(
-                refusals.map(|(job, error)| DocumentResult::new(&job.document, Err(error))),
-            );
+            let mut results = Vec::new();
+            for (job, error) in jobs.iter().zip(refusals) {
+                let error =
+                    finish_restoring(invocation, job.restore_after_failed_plan(error)).await;
+                results.push(DocumentResult::new(&job.document, Err(error)));
+            }
+            return results;
         }
     };
 
@@ -327,6 +330,24 @@ impl Approval {
     }
 }
 
+/// Plans all documents. Machine pools that cannot be planned during a Kubernetes outage get their machines powered on.
+async fn preview_or_restore(
+    invocation: &Invocation,
+    jobs: &[SetMember],
+) -> Vec<Result<AnyPreview, Error>> {
+    let mut previews = Vec::new();
+    for (job, preview) in jobs.iter().zip(preview_members(jobs).await) {
+        previews.push(match preview {
+            Err(error) => {
+                log_document_warnings(&job.document, &[]);
+                Err(finish_restoring(invocation, job.restore_after_failed_plan(error)).await)
+            }
+            preview => preview,
+        });
+    }
+    previews
+}
+
 /// Shows the plans and prompts for approval, or reads the approved plans from `--plan`.
 async fn show_plans_and_get_approval(
     invocation: &Invocation,
@@ -355,10 +376,7 @@ async fn show_plans_and_get_approval(
         });
     }
 
-    let mut previews = preview_members(jobs).await;
-    for (job, _) in jobs.iter().zip(&previews).filter(|(_, it)| it.is_err()) {
-        log_document_warnings(&job.document, &[]);
-    }
+    let mut previews = preview_or_restore(invocation, jobs).await;
     if let Some(Err(error)) = previews.pop_if(|it| jobs.len() == 1 && it.is_err()) {
         return Err(error.into());
     }

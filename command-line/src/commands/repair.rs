@@ -6,7 +6,9 @@ use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use lifecycle_core::spec::Repair;
 use lifecycle_driver::any::AnyDriver;
-use lifecycle_driver::pools::{PoolDriver, RepairOptions, Servers};
+use lifecycle_driver::pools::{
+    InterruptedWork, PoolDriver, RepairOptions, Servers, restore_after_failed_plan,
+};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::commands::service_machines::parse_seconds;
@@ -16,7 +18,7 @@ use crate::invocation::{ExitReason, Invocation};
 use crate::metrics;
 use crate::output::plan_text::log_plan;
 use crate::output::plans::{print_plan, shows_all};
-use crate::output::progress::{LogArgs, run_with_progress};
+use crate::output::progress::{LogArgs, finish_restoring, run_with_progress};
 use crate::output::prompt_for_confirmation;
 
 const REPAIR: &str = "Repair options";
@@ -121,7 +123,17 @@ pub(crate) async fn run(
                 .clone()
                 .ignore_windows(arguments.ignore_windows)
                 .servers(&name, document)?;
-            servers.preview_repair(&options).await
+            match servers.preview_repair(&options).await {
+                Err(error) if !arguments.dry_run => {
+                    let work = InterruptedWork::Repair(options.clone());
+                    Err(finish_restoring(
+                        invocation,
+                        restore_after_failed_plan(&servers, work, error),
+                    )
+                    .await)
+                }
+                preview => preview,
+            }
         };
         let named = invocation.run_with_matching_driver(
             &arguments.backend,

@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgGroup, Args};
 use lifecycle_driver::any::AnyDriver;
-use lifecycle_driver::pools::{Servers, ServiceOptions};
+use lifecycle_driver::pools::{
+    InterruptedWork, Servers, ServiceOptions, restore_after_failed_plan,
+};
 use lifecycle_driver::{PLAN_CHANGED, PlanView};
 use sdk_transport::Error;
 
@@ -19,7 +21,7 @@ use crate::input::saved_plan::PlanFileArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::plan_text::log_plan;
 use crate::output::plans::{print_plan, shows_all};
-use crate::output::progress::{LogArgs, run_with_progress};
+use crate::output::progress::{LogArgs, finish_restoring, run_with_progress};
 use crate::output::prompt_for_plan_approval;
 
 const ACTION: &str = "Action options";
@@ -153,7 +155,16 @@ pub(crate) async fn run(
                 .ignore_windows(arguments.ignore_windows)
                 .servers(&name, document)?,
         );
-        servers.preview_service(&options).await
+        match servers.preview_service(&options).await {
+            Err(error) if !arguments.dry_run => {
+                let work = InterruptedWork::Service(options.clone());
+                Err(
+                    finish_restoring(invocation, restore_after_failed_plan(&servers, work, error))
+                        .await,
+                )
+            }
+            preview => preview,
+        }
     };
     let (driver, preview) = invocation
         .run_with_matching_driver(backend, (&name, document), preview)

@@ -1,5 +1,6 @@
 //! Reports the progress of an operation, with a progress bar on a terminal and with log lines elsewhere.
 
+use std::convert::Infallible;
 use std::io::IsTerminal;
 use std::sync::Arc;
 use std::time::Duration;
@@ -42,6 +43,15 @@ pub(crate) async fn run_with_progress<T>(
     operation: Operation<T>,
 ) -> Result<T, Error> {
     run_with_progress_and_event_callback(invocation, operation, 0, |_| ()).await
+}
+
+/// Runs the operation that restores service after a failed plan, if there is one. Returns the error to report.
+pub(crate) async fn finish_restoring(
+    invocation: &Invocation,
+    restoring: Result<Operation<Infallible>, Error>,
+) -> Error {
+    let Err(error) = async { run_with_progress(invocation, restoring?).await }.await;
+    error
 }
 
 /// Like [`run_with_progress`], but also passes each event to `on_event`, and counts up to `planned_replacements`.

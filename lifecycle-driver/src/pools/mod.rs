@@ -24,6 +24,8 @@ pub use self::commands::repair::options::{
 };
 pub use self::commands::service::options::{ServiceOptions, ServicePreview, ServicedPools};
 pub use self::commands::service_targets::ServiceTargets;
+#[doc(hidden)]
+pub use self::commands::service_targets::{InterruptedWork, restore_after_failed_plan};
 pub use self::commands::watch::PoolsSource;
 pub use self::context::document::{PoolsFile, PoolsFile as PoolsDocument};
 pub use self::context::error_codes::CODES;

@@ -123,7 +123,19 @@ pub(super) async fn apply(
         .manifest
         .as_deref()
         .unwrap_or(Path::new(DEFAULT_MANIFEST));
-    let run = SetRun::apply(members, &options.to_apply_options(), manifest).await;
+    let mut run = SetRun::apply(members.clone(), &options.to_apply_options(), manifest).await;
+    if let Err(refusals) = &mut run {
+        for (member, error) in members.iter().zip(std::mem::take(refusals)) {
+            let Err(error) = async {
+                report
+                    .run_nested(member.restore_after_failed_plan(error)?)
+                    .await
+            }
+            .await;
+            refusals.push(error);
+        }
+    }
+
     let results = run_steps(run, set.documents(), report).await;
     to_outcome(set.documents().iter().zip(results), report)
 }

@@ -1,15 +1,19 @@
 //! Plans the documents of a set in order, each against what the earlier ones will leave. Makes no writes.
 
+use std::convert::Infallible;
+
 use std::collections::BTreeSet;
 
 use lifecycle_core::Code;
 use sdk_transport::Error;
 
 use super::documents::uses_profile;
+use crate::Operation;
 use crate::any::{AnyDocument, AnyDriver, AnyPreview, DocumentKind, PlannedProfiles};
 use crate::inventory::forecast::Forecast;
 use crate::plan::loss_limit::SetLimit;
 use crate::plan::render::format_names;
+use crate::pools::{InterruptedWork, RepairOptions, restore_after_failed_plan};
 use crate::progress::count_planned_replacements;
 use crate::{Preflight, Problem};
 
@@ -139,4 +143,25 @@ pub async fn preview_members(members: &[SetMember]) -> Vec<Result<AnyPreview, Er
         preview.problems_mut().1.push(warning);
     }
     previews
+}
+
+impl SetMember {
+    /// Calls [`restore_after_failed_plan`] for an `apply` of machine pools.
+    ///
+    /// # Errors
+    /// `error`, if there is nothing to restore.
+    pub fn restore_after_failed_plan(&self, error: Error) -> Result<Operation<Infallible>, Error> {
+        match (
+            &self.driver,
+            self.driver
+                .servers(self.document.name(), Some(&self.document)),
+        ) {
+            (AnyDriver::Pools(_), Ok(targets)) => restore_after_failed_plan(
+                &targets,
+                InterruptedWork::Repair(RepairOptions::new()),
+                error,
+            ),
+            _ => Err(error),
+        }
+    }
 }

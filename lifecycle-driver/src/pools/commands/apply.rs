@@ -7,6 +7,7 @@ use futures_util::future::BoxFuture;
 use lifecycle_core::{Code, duration_text};
 use sdk_transport::{Error, ErrorKind, Suggestion::Retry, write_escaped};
 
+use super::outage::give_up_after_restoring;
 use super::preflight::{check_preconditions, resolve_images_and_sizes};
 use super::preview::preview_with_options;
 use super::preview::view::PoolsPreview;
@@ -67,7 +68,7 @@ pub(crate) async fn run_apply(
     // A controller that starts after this time with a different document takes precedence.
     let started = report.local_timestamp();
     let mut state = ReconcileState::default();
-    let (preview, snapshot) = preflight_and_preview(ctx, file, purpose, report).await?;
+    let (preview, snapshot) = preflight_and_preview(ctx, file, &desired, report).await?;
     state
         .lease
         .set_start_time(report.to_server_time_ms(started));
@@ -150,9 +151,10 @@ pub(crate) async fn authorize_apply(
 async fn preflight_and_preview(
     ctx: &Context,
     file: &PoolsFile,
-    purpose: &Purpose,
+    desired: &DesiredState,
     report: &Reporter,
 ) -> Result<(PoolsPreview, Snapshot), Error> {
+    let purpose = &desired.purpose;
     let is_unavailable = |result: &Result<_, Error>| {
         let error = result.as_ref().err();
         error.is_some_and(|error: &Error| error.kind() == ErrorKind::Unavailable)
@@ -160,8 +162,12 @@ async fn preflight_and_preview(
     let attempt = || -> BoxFuture<'_, _> {
         Box::pin(async {
             let snapshot = check_preconditions(ctx, file, purpose).await?;
-            let preview = preview_with_options(ctx, file, purpose, false, &[]);
-            Ok((preview.await?, snapshot))
+            match preview_with_options(ctx, file, purpose, false, &[]).await {
+                Ok(preview) => Ok((preview, snapshot)),
+                Err(error) => {
+                    Err(Box::pin(give_up_after_restoring(error, ctx, desired, &[], report)).await)
+                }
+            }
         })
     };
     let (clock, watch) = (&ctx.clock, &ctx.watch);

@@ -25,10 +25,9 @@ pub(crate) async fn restore_service_after(
     }
 
     let restore = async {
-        let mut observer = Observer::new(Scope::Members);
-        let mut snapshot = observer.read_machines(ctx, desired).await?;
-        snapshot.set_outage(Error::new(error.kind(), error.typed_message().clone()));
-        observer.read_health(ctx, desired, &mut snapshot).await?;
+        let mut snapshot = Observer::new(Scope::Members)
+            .observe_during_outage(ctx, desired, &error)
+            .await?;
         repairs.refresh_plan(ctx, desired, &mut snapshot).await?;
 
         let tick = Tick::new(ctx, desired, &snapshot, report);

@@ -1,5 +1,6 @@
 //! The entry point for servicing and repairing machine pools and the workers of managed clusters.
 
+use std::convert::Infallible;
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
@@ -8,10 +9,12 @@ use maas_client::Client;
 use sdk_transport::{Error, ErrorKind};
 use tokio::sync::mpsc::UnboundedReceiver;
 
+use super::outage::give_up_after_restoring;
 use super::preflight::resolve_images_and_sizes;
 use super::repair::options::{RepairOptions, RepairPreview, RepairedMachines};
 use super::repair::{preview_repairs, run_repair};
 use super::service::options::{ServiceOptions, ServicePreview, ServicedPools};
+use super::service::outage::give_up_after_resuming;
 use super::service::preflight::plan_restarts_or_tests;
 use super::service::run_restarts_or_tests;
 use crate::cluster_worker_access::ClusterManager;
@@ -24,6 +27,7 @@ use crate::pools::context::hooks::{HookReplies, HookRequest, Hooks, hook_setters
 use crate::pools::context::purpose::Purpose;
 use crate::pools::observe::machine_names::{find_machine, to_hostnames};
 use crate::pools::observe::members::read_snapshot;
+use crate::pools::observe::nodes::is_kubernetes_error;
 use crate::{Operation, SavedPlan, WatchOptions};
 
 /// The target of a rolling restart or rolling MAAS hardware tests: the machines in machine pools, or the workers of a
@@ -228,6 +232,59 @@ impl ServiceTargets {
             run_repair(&targets.ctx, &desired, file, &options, &report).await
         })
     }
+}
+
+/// The command whose interrupted steps [`restore_after_failed_plan`] continues.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum InterruptedWork {
+    /// `repair`, or `apply` with the default options.
+    Repair(RepairOptions),
+    /// `service`.
+    Service(ServiceOptions),
+}
+
+/// For a command that gives up because its preview has failed with `error`: starts an operation that powers on what an
+/// interrupted run has left off, and then fails with that error.
+///
+/// # Errors
+/// `error`, unless it means that Kubernetes cannot be read.
+pub fn restore_after_failed_plan(
+    targets: &ServiceTargets,
+    work: InterruptedWork,
+    error: Error,
+) -> Result<Operation<Infallible>, Error> {
+    if !is_kubernetes_error(&error) {
+        return Err(error);
+    }
+
+    let targets = targets.for_command();
+    let purpose = match &work {
+        InterruptedWork::Repair(options) => options.to_purpose(),
+        InterruptedWork::Service(_) => Purpose::Service,
+    };
+
+    Ok(Operation::start(
+        "restore",
+        targets.ctx.clock.clone(),
+        |report| async move {
+            let Ok(desired) = targets.desired_state(purpose).await else {
+                return Err(error);
+            };
+            let ctx = &targets.ctx;
+            Err(match work {
+                InterruptedWork::Repair(_) => {
+                    Box::pin(give_up_after_restoring(error, ctx, &desired, &[], &report)).await
+                }
+                InterruptedWork::Service(options) => {
+                    Box::pin(give_up_after_resuming(
+                        error, ctx, &desired, &options, &report,
+                    ))
+                    .await
+                }
+            })
+        },
+    ))
 }
 
 pub(crate) async fn find_pools_or_cluster_of_machine(

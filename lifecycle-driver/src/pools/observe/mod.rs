@@ -24,7 +24,7 @@ pub(crate) mod unready;
 use std::collections::BTreeMap;
 
 use lifecycle_core::Millis;
-use sdk_transport::Error;
+use sdk_transport::{Error, ErrorKind};
 
 use self::deploy_requirements::DeployRequirements;
 use self::machine_lists::{MachineCache, MachineLists};
@@ -41,6 +41,8 @@ use self::size_overrides::observe_sizes_tag;
 use self::snapshot::Snapshot;
 use super::context::Context;
 use super::context::desired_state::DesiredState;
+use crate::cluster_worker_access::{ClusterManager, ManagedWorkers};
+use crate::reconcile::is_transient;
 
 /// MAAS and Kubernetes are read again if their state has become older than this during an observation.
 const STALE_SNAPSHOT_MS: Millis = 60_000;
@@ -63,6 +65,8 @@ pub(crate) struct Observer {
     scope: Scope,
     pub(crate) cache: MachineCache,
     recovery: Recovery,
+    /// The workers that Palette or Cluster API last reported.
+    last_workers: Option<ManagedWorkers>,
     /// The UIDs of the pods that each Node had when it was cordoned, by system ID.
     initial_pods: BTreeMap<String, InitialPods>,
     pub(crate) protections: Protections,
@@ -88,6 +92,19 @@ impl Observer {
         Ok(snapshot)
     }
 
+    /// Reads only MAAS and the BMCs, because `cause` has shown that Kubernetes cannot be read.
+    pub(crate) async fn observe_during_outage(
+        &mut self,
+        ctx: &Context,
+        desired: &DesiredState,
+        cause: &Error,
+    ) -> Result<Box<Snapshot>, Error> {
+        let mut snapshot = Box::new(Box::pin(self.read_machines(ctx, desired)).await?);
+        snapshot.set_outage(Error::new(cause.kind(), cause.typed_message().clone()));
+        Box::pin(self.read_health(ctx, desired, &mut snapshot)).await?;
+        Ok(snapshot)
+    }
+
     /// Step 1: reads the machines, and the settings that MAAS stores for the whole document.
     pub(crate) async fn read_machines(
         &mut self,
@@ -96,7 +113,7 @@ impl Observer {
     ) -> Result<Snapshot, Error> {
         let (name, spec) = (&desired.spec.id, &desired.spec);
         if let Some(manager) = &desired.manager {
-            return read_cluster_workers(ctx, name, manager.workers(name).await?).await;
+            return Box::pin(self.read_managed_workers(ctx, name, &**manager)).await;
         }
 
         let lists = match self.scope {
@@ -121,6 +138,29 @@ impl Observer {
             if self.scope == Scope::Rollout {
                 observe_sizes_tag(ctx, &mut snapshot, &desired.document_sizes).await?;
             }
+        }
+        Ok(snapshot)
+    }
+
+    /// If the cluster's manager cannot be read, reads the machines that it last reported, so that they can be powered on.
+    async fn read_managed_workers(
+        &mut self,
+        ctx: &Context,
+        name: &str,
+        manager: &dyn ClusterManager,
+    ) -> Result<Snapshot, Error> {
+        let is_outage = |error: &Error| {
+            is_transient(error) || is_kubernetes_error(error) && error.kind() != ErrorKind::NotFound
+        };
+        let (workers, outage) = match (manager.workers(name).await, &self.last_workers) {
+            (Err(error), Some(last)) if is_outage(&error) => (last.clone(), Some(error)),
+            (workers, _) => (workers?, None),
+        };
+        self.last_workers = Some(workers.clone());
+
+        let mut snapshot = read_cluster_workers(ctx, name, workers).await?;
+        if let Some(error) = outage {
+            snapshot.set_outage(error);
         }
         Ok(snapshot)
     }

@@ -5,6 +5,7 @@
 
 pub(crate) mod failures;
 pub(crate) mod options;
+pub(crate) mod outage;
 pub(crate) mod preflight;
 pub(crate) mod run;
 pub(crate) mod skip_reasons;
@@ -15,6 +16,7 @@ use std::ops::ControlFlow;
 use sdk_transport::Error;
 
 use self::options::{ServiceOptions, ServicedPools};
+use self::outage::give_up_after_resuming;
 use self::preflight::plan_restarts_or_tests;
 use self::run::ServiceRun;
 use super::repair::resume_hint;
@@ -35,7 +37,15 @@ pub(crate) async fn run_restarts_or_tests(
 ) -> Result<ServicedPools, Error> {
     let name = desired.spec.id.clone();
     report.report_step(format!("{name}: checking machines"));
-    let mut plan = plan_restarts_or_tests(ctx, desired, options).await?;
+    let mut plan = match plan_restarts_or_tests(ctx, desired, options).await {
+        Ok(plan) => plan,
+        Err(error) => {
+            return Err(
+                Box::pin(give_up_after_resuming(error, ctx, desired, options, report)).await,
+            );
+        }
+    };
+
     let Some(needed) = plan.preview.agreement.take() else {
         return Err(problems_to_error(&plan.preview.blockers));
     };

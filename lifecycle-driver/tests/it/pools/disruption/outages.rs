@@ -183,3 +183,51 @@ async fn time_during_a_pause_does_not_count_towards_a_replacement() {
     lab.run_until(&mut watch, || count_requests(&lab, "release") == 1)
         .await;
 }
+
+#[tokio::test]
+async fn apply_that_starts_during_an_outage_powers_on_what_a_repair_left_off() {
+    for outage in OUTAGES {
+        let lab = WorkersFixture::start(3, FENCE).await;
+        let name = &lab.names[0];
+        lab.hang(name);
+        let mut interrupted = lab.driver().repair(&lab.file, &RepairOptions::new());
+        lab.run_until(&mut interrupted, || lab.is_off(name)).await;
+        drop(interrupted);
+
+        set_outage(&lab, outage, true);
+        let driver = lab.driver().watch(watch_options().timeout(HOUR));
+        let error = driver.apply(&lab.file).await.unwrap_err().to_string();
+
+        assert!(!lab.is_off(name), "{outage:?}: {error}");
+        assert!(
+            error.contains(&format!("may be cordoned: {name}")),
+            "{outage:?}: {error}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn rolling_restart_that_resumes_during_an_outage_powers_its_machine_on() {
+    for outage in OUTAGES {
+        let lab = WorkersFixture::start(3, "").await;
+        let (name, boots) = (&lab.names[0], lab.boots());
+        let mut interrupted = lab.driver().service(&lab.file, &ServiceOptions::new());
+        lab.run_until(&mut interrupted, || lab.is_off(name)).await;
+        drop(interrupted);
+
+        set_outage(&lab, outage, true);
+        let error = lab
+            .driver()
+            .service(&lab.file, &ServiceOptions::new())
+            .await
+            .unwrap_err()
+            .to_string();
+
+        assert!(!lab.is_off(name), "{outage:?}: {error}");
+        assert!(
+            error.contains(&format!("may be cordoned: {name}")),
+            "{outage:?}: {error}"
+        );
+        assert_eq!(lab.boots()[1..], boots[1..]);
+    }
+}
