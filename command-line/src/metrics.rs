@@ -297,6 +297,10 @@ impl Metrics {
 
     /// Records the outcome and duration of a finished API call.
     pub(crate) fn record_api_call(&self, record: &Record) {
+        if let Some(have_results) = record.fields.get("ready_checks_have_results") {
+            return self.record_source_read("ready_check", *have_results == true);
+        }
+
         let text = |name: &str| record.fields.get(name).and_then(serde_json::Value::as_str);
         let (Some(operation), Some(duration_ms)) = (
             text("operation"),
@@ -319,7 +323,9 @@ impl Metrics {
         };
         self.calls.get_or_create(&call).inc();
         self.durations.observe(duration_ms / 1000.0);
-        self.record_source_read(operation, code.is_none());
+        if let Some(source) = source_of(operation, code.is_none()) {
+            self.record_source_read(source, code.is_none());
+        }
 
         let mut last_call_at = self
             .last_call_at
@@ -331,10 +337,7 @@ impl Metrics {
         }
     }
 
-    fn record_source_read(&self, operation: &str, is_success: bool) {
-        let Some(source) = source_of(operation, is_success) else {
-            return;
-        };
+    fn record_source_read(&self, source: &'static str, is_success: bool) {
         self.source_up
             .get_or_create(&SourceLabels { source })
             .set(is_success.into());

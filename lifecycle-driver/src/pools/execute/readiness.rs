@@ -32,7 +32,8 @@ impl Readiness {
         self.is_counting || self.unready.values().any(|it| !it.is_overdue(now))
     }
 
-    /// Counts the time since the last check towards each machine's replacement, unless the pools are held.
+    /// Counts the time since the last check towards each machine's replacement, unless the pools are held or its
+    /// check gave no result.
     pub(crate) fn advance_clocks(
         &mut self,
         unready: &mut BTreeMap<String, Unready>,
@@ -46,6 +47,7 @@ impl Readiness {
             .iter_mut()
             .filter(|(_, it)| it.on_timeout != TimeoutAction::Keep);
         for (system_id, state) in replaceable {
+            let is_held = is_held || state.check == CheckOutcome::Unknown;
             let mut clock = previous.remove(system_id).unwrap_or_default();
             clock.accumulate_unhealthy_time(&state.reason, is_held, now_ms);
             state.counted_ms = clock.counted_ms;

@@ -1,11 +1,12 @@
 //! The ready checks of deployed machines: a port, the `is_ready` hook and the Node's condition.
 
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 use std::time::Duration;
 
 use futures_util::future::{join_all, select_ok};
 use lifecycle_core::Owner;
-use tokio::net::TcpStream;
+use tokio::net::TcpSocket;
 
 use super::snapshot::Snapshot;
 use super::unready::{CheckOutcome, Unready};
@@ -44,15 +45,22 @@ pub(crate) async fn check_members(
     let checks = members_to_check(desired, snapshot).map(async |(machine, owner)| {
         let port = desired.pool_template(owner).and_then(|it| it.ready.port);
         let failure = run_ready_checks(ctx, &snapshot.to_node_status(machine, owner), port).await;
-        (
-            machine.system_id.clone(),
-            failure.map(|it| (CheckOutcome::Failed, it)),
-        )
+        (machine.system_id.clone(), failure)
     });
-    join_all(checks.collect::<Vec<_>>())
-        .await
-        .into_iter()
-        .collect()
+    let results = CheckResults::from_iter(join_all(checks.collect::<Vec<_>>()).await);
+
+    let has_port = desired.templates.values().any(|it| it.ready.port.is_some());
+    if !results.is_empty() && (has_port || ctx.hooks.is_registered(Hook::IsReady)) {
+        let have_results = results
+            .values()
+            .flatten()
+            .all(|(outcome, _)| *outcome != CheckOutcome::Unknown);
+        tracing::trace!(
+            ready_checks_have_results = have_results,
+            "ready checks ended"
+        );
+    }
+    results
 }
 
 /// Combines the results with the Nodes' conditions. The snapshot may be newer than the results.
@@ -74,6 +82,7 @@ pub(crate) fn record_check_results(
                 CheckOutcome::Pending,
                 "ready checks have not run yet".to_owned(),
             ),
+            Some(Some(unknown @ (CheckOutcome::Unknown, _))) => node_failure().unwrap_or(unknown),
             Some(failure) => failure.or_else(node_failure)?,
         };
         Some((id.clone(), Unready::new(outcome, reason, snapshot.at_ms)))
@@ -87,35 +96,70 @@ async fn run_ready_checks(
     ctx: &Context,
     machine: &ObservedNode,
     port: Option<u32>,
-) -> Option<String> {
-    if let Some(port) = port
-        && !is_port_open(machine, port).await
-    {
-        let addresses = machine.addresses.join(", ");
-        return Some(format!("port {port} is unreachable on {addresses}"));
+) -> Option<(CheckOutcome, String)> {
+    if let Some(port) = port {
+        match is_port_open(machine, port).await {
+            Ok(true) => {}
+            Ok(false) => {
+                let addresses = machine.addresses.join(", ");
+                return Some((
+                    CheckOutcome::Failed,
+                    format!("port {port} is unreachable on {addresses}"),
+                ));
+            }
+            Err(error) => {
+                return Some((
+                    CheckOutcome::Unknown,
+                    format!("cannot check port {port}: {error}"),
+                ));
+            }
+        }
     }
+
     match ctx.hooks.call(Hook::IsReady, machine).await {
         Ok(true) => None,
-        Ok(false) => Some("the `is_ready` hook returned false".to_owned()),
-        Err(error) => Some(format!("the `is_ready` hook failed: {}", error.message())),
+        Ok(false) => Some((
+            CheckOutcome::Failed,
+            "the `is_ready` hook returned false".to_owned(),
+        )),
+        Err(error) => Some((
+            CheckOutcome::Unknown,
+            format!("the `is_ready` hook failed: {}", error.message()),
+        )),
     }
 }
 
-async fn is_port_open(machine: &ObservedNode, port: u32) -> bool {
+/// Fails if this process cannot open a socket, for example because it has no file descriptors left.
+async fn is_port_open(machine: &ObservedNode, port: u32) -> std::io::Result<bool> {
     let port = u16::try_from(port).unwrap_or_default();
     if let Some(host) = simulated_host::current() {
-        return machine
+        return Ok(machine
             .addresses
             .iter()
-            .any(|address| host.is_port_open(address, port));
+            .any(|address| host.is_port_open(address, port)));
     }
-    let connect = |address: &String| Box::pin(TcpStream::connect((address.clone(), port)));
-    let attempts: Vec<_> = machine.addresses.iter().map(connect).collect();
+
+    let (mut attempts, mut local_error) = (Vec::new(), None);
+    for address in machine
+        .addresses
+        .iter()
+        .filter_map(|it| it.parse::<IpAddr>().ok())
+    {
+        let socket = match address {
+            IpAddr::V4(_) => TcpSocket::new_v4(),
+            IpAddr::V6(_) => TcpSocket::new_v6(),
+        };
+        match socket {
+            Ok(socket) => attempts.push(Box::pin(socket.connect((address, port).into()))),
+            Err(error) => local_error = Some(error),
+        }
+    }
     if attempts.is_empty() {
-        return false;
+        return local_error.map_or(Ok(false), Err);
     }
+
     let connected = tokio::time::timeout(PORT_TIMEOUT, select_ok(attempts)).await;
-    matches!(connected, Ok(Ok(_)))
+    Ok(matches!(connected, Ok(Ok(_))))
 }
 
 pub(crate) fn has_readiness_check(

@@ -56,6 +56,8 @@ pub(crate) enum TimeoutAction {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum CheckOutcome {
     Failed,
+    /// The check itself has failed, which says nothing about the machine.
+    Unknown,
     /// A check or hook has yet to run.
     Pending,
 }

@@ -21,6 +21,7 @@ use crate::pools::observe::nodes::pods::{InitialPods, RestartDrain};
 use crate::pools::observe::power::{has_power_control, query_bmc, supports_graceful_shutdown};
 use crate::pools::observe::ready_checks::has_readiness_check;
 use crate::pools::observe::snapshot::{Retiring, Snapshot};
+use crate::pools::observe::unready::CheckOutcome;
 use crate::pools::store::member::Member;
 use crate::pools::store::protection::Protection;
 use crate::pools::store::protection::erasure::region_erases_disks;
@@ -231,6 +232,10 @@ impl<'a> MemberObserver<'a> {
             awaiting_drain_ms: marked_ms.filter(|_| !machine.leaving.is_set()),
             installation: machine.current_installation_result_id,
             health_failure: snapshot.health_failure(machine).or(unrefuted_failure),
+            is_health_unknown: snapshot
+                .unready
+                .get(id)
+                .is_some_and(|it| it.check == CheckOutcome::Unknown),
             has_readiness_check,
             power: to_engine_machine(machine).power,
             tests: match machine.status {

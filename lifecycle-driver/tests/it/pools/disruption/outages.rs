@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use lifecycle_driver::Operation;
 use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
+use sdk_transport::{Error, ErrorKind};
 
 use crate::support::pools_fixture::HOUR;
 use crate::support::request_history::write_summaries;
@@ -229,5 +230,32 @@ async fn rolling_restart_that_resumes_during_an_outage_powers_its_machine_on() {
             "{outage:?}: {error}"
         );
         assert_eq!(lab.boots()[1..], boots[1..]);
+    }
+}
+
+#[tokio::test]
+async fn ready_check_without_a_result_disrupts_no_machine() {
+    for policy in [RESTART, "ready: {replace_after_s: 120}"] {
+        let lab = WorkersFixture::start(3, policy).await;
+        let (name, boots) = (lab.names[0].clone(), lab.boots());
+        let driver = lab.driver().is_ready(move |machine| {
+            std::future::ready(match machine.name == name {
+                true => Err(Error::new(ErrorKind::Unavailable, "monitoring is down")),
+                false => Ok(true),
+            })
+        });
+
+        let mut watch = driver.reconcile(&lab.file);
+        let log = lab.run_for(&mut watch, HOUR).await;
+        assert!(log.contains("monitoring is down"), "{log}");
+        assert_eq!(count_requests(&lab, "allocate"), 0, "{log}");
+        assert_eq!(lab.boots(), boots, "{log}");
+
+        // The Node's condition still counts.
+        lab.hang(&lab.names[0]);
+        lab.run_until(&mut watch, || {
+            count_requests(&lab, "power_off") + count_requests(&lab, "release") > 0
+        })
+        .await;
     }
 }
