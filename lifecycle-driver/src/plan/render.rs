@@ -13,7 +13,7 @@ use sdk_transport::{Error, Suggestion};
 use super::pace::Pace;
 use super::pointer::unescape_pointer;
 pub(crate) use super::saved_plan::PoolTurnover;
-use super::settings::is_digest;
+use super::settings::{is_digest, pool_of_preferred_machines};
 pub(crate) use super::{format_count, join_names_truncated};
 use crate::inventory::list_machines_by_filter;
 use crate::{Problem, Purpose, ResourceKind, SavedPlan};
@@ -182,7 +182,9 @@ impl PlanView {
                 "node"
             };
             let settings = saved.settings().into_iter().flatten();
-            for (path, value) in settings.filter(|(path, _)| !is_digest(path)) {
+            for (path, value) in settings
+                .filter(|(path, _)| !is_digest(path) && pool_of_preferred_machines(path).is_none())
+            {
                 view.add_row(LineKind::Update, unescape_pointer(path), value.clone());
             }
             view.add_turnover(&pools, &Plan::default(), noun);

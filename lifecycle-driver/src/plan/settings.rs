@@ -60,7 +60,10 @@ impl PlannedSettings {
         needed: &BTreeMap<String, String>,
         approved: &BTreeMap<String, String>,
     ) -> Vec<String> {
-        let excess = needed.iter().filter_map(|(path, value)| {
+        let binding = needed
+            .iter()
+            .filter(|(path, _)| pool_of_preferred_machines(path).is_none());
+        let excess = binding.filter_map(|(path, value)| {
             let name = unescape_pointer(path);
             match (approved.get(path), &**value) {
                 (Some(planned), _) if planned == value || planned == KNOWN_AFTER_APPLY => None,
@@ -92,6 +95,14 @@ pub(crate) const CONTENT: &str = "content";
 
 pub(super) fn is_digest(path: &str) -> bool {
     path.rsplit('/').next() == Some(CONTENT)
+}
+
+/// Precedes the pool name in the path of the system IDs that a plan allocates, in order and separated by spaces. The entry
+/// is no limit: a run takes another machine if one of these is no longer free.
+pub(crate) const PREFERRED_MACHINES: &str = "preferred_machines/";
+
+pub(crate) fn pool_of_preferred_machines(path: &str) -> Option<&str> {
+    path.strip_prefix(PREFERRED_MACHINES)
 }
 
 /// The path of the entry for a pool whose new nodes the plan replaces again.

@@ -4,6 +4,8 @@
 //! disk in `keep_disks`. Outdated members are checked too, so that none is released that must return and cannot.
 //! A pool that erases disks cannot use a machine on which another pool keeps a disk.
 
+use crate::SavedPlan;
+use crate::plan::settings::pool_of_preferred_machines;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::MachinePool;
@@ -53,6 +55,20 @@ impl Candidates {
                 self.planned
                     .entry(system_id.clone())
                     .or_insert_with(|| PlannedAllocation::new(name, pool, position));
+            }
+        }
+    }
+
+    /// Makes a preview name the machines of a saved plan again, as long as they are free.
+    pub(crate) fn follow_saved_plan(&mut self, approved: &SavedPlan) {
+        for (path, system_ids) in approved.settings().into_iter().flatten() {
+            let Some(pool) = pool_of_preferred_machines(path) else {
+                continue;
+            };
+            for (position, system_id) in (0..).zip(system_ids.split(' ')) {
+                self.planned
+                    .entry(system_id.to_owned())
+                    .or_insert_with(|| PlannedAllocation::new(&approved.name, pool, position));
             }
         }
     }

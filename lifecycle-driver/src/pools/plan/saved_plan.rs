@@ -1,5 +1,6 @@
 //! What a saved plan lists for machine pools, and the actions that it allows.
 
+use crate::plan::settings::{PREFERRED_MACHINES, PlannedSettings};
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{Action, ClusterSpec, Plan, Verb};
@@ -100,11 +101,19 @@ pub(crate) fn add_members_to_saved_plan(
 }
 
 pub(crate) fn add_allocations_to_saved_plan(mut agreement: SavedPlan, plan: &Plan) -> SavedPlan {
+    let mut by_pool: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
-        if let (Verb::Allocate { .. }, Some(pool)) = (&action.verb, action.pool()) {
+        if let (Verb::Allocate { system_id, .. }, Some(pool)) = (&action.verb, action.pool()) {
             *agreement.taken.entry(pool.to_owned()).or_default() += 1;
+            by_pool.entry(pool).or_default().push(system_id);
         }
     }
+
+    let mut settings = PlannedSettings::default();
+    for (pool, system_ids) in by_pool {
+        settings.set(format!("{PREFERRED_MACHINES}{pool}"), system_ids.join(" "));
+    }
+    agreement.add_settings(settings);
     agreement
 }
 

@@ -6,6 +6,7 @@ use serde_json::json;
 
 use crate::support::pools_fixture::{HOUR, PoolsFixture, lab_document};
 use crate::support::profiles_fixture::assert_contains;
+use crate::support::region_load::{large_pool, start_with_pool};
 use crate::support::simulated_time::run_until;
 use crate::support::workers_fixture::WorkersFixture;
 
@@ -120,4 +121,43 @@ async fn resumed_plan_counts_the_unfinished_deployment_and_mentions_no_etcd() {
     let plan = lab.admin.preview(&after).await.unwrap().to_string();
     assert_contains(&plan, &["0 machines to add, 3 to replace, 0 to remove"]);
     assert!(!plan.contains("etcd"), "{plan}");
+}
+
+#[tokio::test]
+async fn saved_plan_gets_its_machine_while_that_is_free() {
+    for stays_free in [true, false] {
+        let (testbed, driver) = start_with_pool(50, 1).await;
+        let document = large_pool(2, "jammy");
+        let plan = async || {
+            let saved = driver.preview(&document).await.unwrap().agreement.unwrap();
+            (
+                saved.settings().unwrap()["preferred_machines/web"].clone(),
+                saved,
+            )
+        };
+
+        // The first choice is busy only while the plan is made.
+        let (first_choice, _) = plan().await;
+        testbed
+            .region()
+            .allocate(&first_choice, "admin", "other")
+            .unwrap();
+        let (planned, saved) = plan().await;
+        testbed.region().release(&first_choice, false).unwrap();
+        testbed
+            .clock()
+            .advance(std::time::Duration::from_secs(600))
+            .await;
+        assert_eq!(plan().await.0, first_choice);
+        if !stays_free {
+            testbed
+                .region()
+                .allocate(&planned, "admin", "other")
+                .unwrap();
+        }
+
+        let applied = driver.plan(&saved).apply(&document).await.unwrap();
+        let expected = if stays_free { planned } else { first_choice };
+        assert!(applied.look.nodes.iter().any(|it| it.uid == expected));
+    }
 }

@@ -69,6 +69,9 @@ pub(crate) fn preview_with_options<'a>(
         .await?;
 
         state.memory.load(&snapshot);
+        if let Some(approved) = &ctx.limits.agreement {
+            state.candidates.follow_saved_plan(approved);
+        }
         let input = build_planning_input(
             ctx,
             desired,
