@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use crate::change::{Path, diff_subtrees};
+use crate::change::{Path, diff_leaves, diff_subtrees};
 use crate::value::{Map, Value};
 use crate::{Error, Values, rewrite};
 
@@ -120,6 +120,23 @@ impl<'a> Baseline<'a> {
             return Err(Error::Conflict(merge.conflicts));
         }
         rewrite::rewrite_to_match(update, &merged)
+    }
+
+    /// Returns the paths at which `current` differs both from the baseline and from `wanted`.
+    #[must_use]
+    pub fn unwanted_overrides(&self, current: &Values<'_>, wanted: &Values<'_>) -> Vec<Path> {
+        let changes = diff_leaves(&current.root, &wanted.root).into_iter();
+        let overrides = changes.filter(|it| {
+            !it.differs_only_in_masks()
+                && !self.had_value_at(&it.path, it.path.find_value(&current.root))
+        });
+        overrides.map(|it| it.path).collect()
+    }
+
+    /// Whether `values` agree with the baseline at a path.
+    #[must_use]
+    pub fn agrees_with(&self, values: &Values<'_>, path: &Path) -> bool {
+        self.had_value_at(path, path.find_value(&values.root))
     }
 
     fn had_value_at(&self, path: &Path, value: Option<&Value>) -> bool {

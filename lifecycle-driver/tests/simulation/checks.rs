@@ -3,7 +3,6 @@
 use std::fmt::Display;
 
 use crate::exemptions::Exemption;
-use crate::known_faults::KnownFault;
 
 /// A scenario, as the table of checks names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -107,7 +106,6 @@ impl Check {
             check: self,
             evidence: evidence.map(|it| it.to_string()),
             exemption: None,
-            known_fault: None,
         }
     }
 
@@ -127,7 +125,6 @@ pub(crate) struct Verdict {
     /// Absent if the promise was kept.
     pub(crate) evidence: Option<String>,
     pub(crate) exemption: Option<Exemption>,
-    pub(crate) known_fault: Option<KnownFault>,
 }
 
 impl Verdict {
@@ -139,12 +136,6 @@ impl Verdict {
             self.check
         );
         self.exemption = self.exemption.or(applies.then_some(exemption));
-        self
-    }
-
-    /// Makes a violation an expected failure if `applies`.
-    pub(crate) fn despite(mut self, applies: bool, fault: KnownFault) -> Self {
-        self.known_fault = self.known_fault.or(applies.then_some(fault));
         self
     }
 }

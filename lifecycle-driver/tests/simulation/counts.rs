@@ -5,7 +5,6 @@ use std::fmt::{self, Display};
 
 use crate::checks::Check;
 use crate::exemptions::Exemption;
-use crate::known_faults::KnownFault;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Counts {
@@ -15,7 +14,6 @@ pub(crate) struct Counts {
     /// The cases without an exemption.
     pub(crate) applied: BTreeMap<Check, u64>,
     pub(crate) exempted: BTreeMap<(Check, Exemption), u64>,
-    pub(crate) known_faults: BTreeMap<KnownFault, u64>,
 }
 
 pub(crate) fn increment<K: Ord>(counts: &mut BTreeMap<K, u64>, key: K) {
@@ -34,7 +32,6 @@ impl Counts {
         add_all(&mut self.effective, &other.effective);
         add_all(&mut self.applied, &other.applied);
         add_all(&mut self.exempted, &other.exempted);
-        add_all(&mut self.known_faults, &other.known_faults);
     }
 
     pub(crate) fn times_applied(&self, check: Check) -> u64 {
@@ -66,7 +63,6 @@ impl Display for Counts {
             writeln!(f)?;
         }
 
-        let mut faults = self.known_faults.iter();
-        faults.try_for_each(|(fault, count)| writeln!(f, "expected failure {fault:?}: {count}"))
+        Ok(())
     }
 }

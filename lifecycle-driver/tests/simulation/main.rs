@@ -15,7 +15,6 @@ mod edits;
 mod exemptions;
 mod forgery;
 mod history;
-mod known_faults;
 mod network;
 mod other_region;
 mod pools;

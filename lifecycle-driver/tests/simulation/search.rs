@@ -29,7 +29,6 @@ use crate::checks::{Check, Scope};
 use crate::counts::Counts;
 use crate::edits::{Edit, Field};
 use crate::history::{History, Step, folder};
-use crate::known_faults::KnownFault;
 use crate::shrinking::shrink;
 use crate::themes::{Choices, Theme};
 use crate::trace::{Outcome, Trace};
@@ -269,7 +268,7 @@ fn history_files(folder: &Path) -> Vec<PathBuf> {
     paths.filter(|it| it.is_file()).collect()
 }
 
-/// Runs the histories that once broke a promise, and those that show an expected failure.
+/// Runs the histories that once broke a promise.
 pub(crate) fn replay_stored_histories<S: Scenario>() {
     let replay = |path: &Path| run::<S>(&History::parse(&fs::read_to_string(path).unwrap()));
     if let Some(path) = env::var_os("HISTORY") {
@@ -289,23 +288,6 @@ pub(crate) fn replay_stored_histories<S: Scenario>() {
         );
     }
 
-    for path in history_files(&folder.join("expected")) {
-        let fault: KnownFault =
-            serde_json::from_value(json!(path.file_stem().unwrap().to_str())).unwrap();
-        let outcome = replay(&path);
-        failures.extend(
-            outcome
-                .violations
-                .first()
-                .map(|it| format!("{}: {it}", path.display())),
-        );
-        if !outcome.counts.known_faults.contains_key(&fault) {
-            failures.push(format!(
-                "{fault:?} is fixed: remove it, and move {} up",
-                path.display()
-            ));
-        }
-    }
     assert!(failures.is_empty(), "\n{}", failures.join("\n"));
 }
 

@@ -103,7 +103,7 @@ impl Trace {
             .push(format!("{time} {message}"));
     }
 
-    /// Counts a verdict. A broken promise ends the history, unless it is exempt or an expected failure.
+    /// Counts a verdict. A broken promise ends the history, unless it is exempt.
     pub(crate) fn record(&self, verdict: Verdict) {
         let check = verdict.check;
         let mut outcome = self.outcome.lock().unwrap();
@@ -117,11 +117,6 @@ impl Trace {
         };
 
         let violation = Violation { check, evidence };
-        if let Some(fault) = verdict.known_fault {
-            increment(&mut counts.known_faults, fault);
-            drop(outcome);
-            return self.log(format_args!("EXPECTED FAILURE {fault:?}, {violation}"));
-        }
 
         outcome.violations.push(violation.clone());
         drop(outcome);

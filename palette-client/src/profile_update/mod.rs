@@ -8,7 +8,7 @@ mod notices;
 mod overrides;
 mod pack_edit;
 
-use pack_values::Values;
+use pack_values::{Path, Values};
 use sdk_transport::Error;
 
 use self::baselines::Baselines;
@@ -113,6 +113,39 @@ fn find_pack<'a>(profile: &'a ClusterProfileTemplate, name: &str) -> Option<&'a 
 }
 
 impl ClusterHandle {
+    /// Describes the cluster's overrides that `wanted` does not have, while it has not accepted the update to `offered`.
+    /// `wanted` has the names of packs, each with the values that it should have after the update.
+    #[doc(hidden)]
+    pub async fn describe_unwanted_overrides(
+        &self,
+        offered: &ClusterProfileTemplate,
+        copy: &ClusterProfileTemplate,
+        wanted: &[(&str, &str)],
+    ) -> Result<Vec<String>, Error> {
+        let baselines = Baselines::from_annotations(&self.get().await?.metadata.annotations);
+
+        let mut descriptions = Vec::new();
+        for (name, values) in wanted {
+            let Some((current, offered)) = find_pack(copy, name).zip(find_pack(offered, name))
+            else {
+                continue;
+            };
+            let update = PackUpdate {
+                cluster: self,
+                profile: copy,
+                current,
+                offered,
+                deviations: baselines.pack_deviations(copy, name),
+            };
+
+            let paths = update.unwanted_overrides(values).await?;
+            if !paths.is_empty() {
+                descriptions.push(format!("{} of pack \"{name}\"", Path::list(&paths)));
+            }
+        }
+        Ok(descriptions)
+    }
+
     /// Returns the lines that describe what `apply_profile_updates` would change. Values that may be secret are hidden.
     #[doc(hidden)]
     pub async fn describe_profile_updates(&self) -> Result<Vec<String>, Error> {

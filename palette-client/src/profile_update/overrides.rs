@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use http::Method;
-use pack_values::{Baseline, Deviations, Values};
+use pack_values::{Baseline, Deviations, Path, Values};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use serde_json::Value;
 
@@ -76,6 +76,50 @@ impl PackUpdate<'_> {
                 "Palette masks a password, so the cluster's values cannot be sent again",
             )),
         }
+    }
+
+    /// Returns the cluster's overrides that the `wanted` values do not have.
+    ///
+    /// Without a recorded baseline, a value that the update changes may have come from the profile. It counts only if Palette
+    /// marks the pack as overridden, and no other override can explain that.
+    pub(super) async fn unwanted_overrides(&self, wanted: &str) -> Result<Vec<Path>, Error> {
+        let texts = [&*self.current.values, wanted];
+        let [Ok(current), Ok(desired)] = texts.map(Values::parse) else {
+            return Ok(Vec::new());
+        };
+        if texts.contains(&"") || texts[0] == wanted {
+            return Ok(Vec::new());
+        }
+
+        let is_overridden = any_has_flag_set(
+            self.fetch_override_flags().await?.iter(),
+            "isValuesOverridden",
+        );
+        if !is_overridden.unwrap_or(self.deviations.is_some()) {
+            return Ok(Vec::new());
+        }
+
+        let defaults = self
+            .cluster
+            .client
+            .default_pack_values(&self.current.pack_uid)
+            .await?;
+        let baseline = Baseline::new(
+            Values::parse(&defaults).unwrap_or_default(),
+            self.deviations.clone().unwrap_or_default(),
+        );
+        let is_range = |path: &Path| {
+            path.keys()
+                .last()
+                .is_some_and(|key| PRESERVED_CLUSTER_KEYS.contains(&key.as_str()))
+        };
+        let mut paths = baseline.unwanted_overrides(&current, &desired);
+
+        let has_other_override = wanted != self.offered.values || paths.iter().any(is_range);
+        let is_certain = self.deviations.is_some() || !has_other_override;
+        paths
+            .retain(|path| !is_range(path) && (is_certain || baseline.agrees_with(&desired, path)));
+        Ok(paths)
     }
 
     fn merge_overrides(&self, defaults: &str) -> Result<String, pack_values::Error> {

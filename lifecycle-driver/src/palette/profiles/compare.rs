@@ -528,6 +528,14 @@ impl<'a> ProfileComparison<'a> {
                 format!("changing pack values would also install the pending update of {label}");
             self.problems
                 .push(Problem::new(Code::Unsupported, path, message).hint(hint));
+        } else if !self.resolved.removed_overrides.is_empty() {
+            let message =
+                format!("removing an override would also install the pending update of {label}");
+            let problem = Problem::new(Code::Unsupported, path, message).with_evidence(
+                "not in the document",
+                self.resolved.removed_overrides.join("; "),
+            );
+            self.problems.push(problem.hint(hint));
         } else {
             self.warn(
                 path,

@@ -11,6 +11,7 @@ use palette_client::{
 use sdk_transport::{Error, ErrorKind, Secret, environment};
 
 use super::patches::expand_patches;
+use super::pending_update::find_removed_overrides;
 use super::versions::{ProfileVersion, list_versions, parse_version};
 use super::{AttachedProfile, ObservedProfiles, ProfileEntry, ResolvedProfile, profile_key};
 use crate::palette::context::{Context, PlannedProfile};
@@ -41,6 +42,7 @@ pub(crate) async fn fetch_attached_profiles(
         let variables: Option<Vec<_>> = details.variables.as_ref().map(of_profile);
         let names = variables.iter().flatten().map(|it| &*it.name);
         AttachedProfile {
+            cluster_uid: stored.uid.clone(),
             has_pending_update: notices
                 .has_update(copy, source.spec.published.as_ref().unwrap_or(copy)),
             applied: stored.applied_profiles.get(
@@ -158,7 +160,15 @@ async fn resolve(
         it.has_pending_update
             && desired.is_none_or(|version| version == current || current.is_empty())
     });
+    let mut removed_overrides = Vec::new();
     if let Some(pending) = pending {
+        removed_overrides = Box::pin(find_removed_overrides(
+            palette,
+            document,
+            entry.clone(),
+            pending,
+        ))
+        .await?;
         profile.spec.published = Some(pending.copy.clone());
     }
     let mut value_problems = expand_patches(&mut entry, &profile, attached.as_ref());
@@ -185,6 +195,7 @@ async fn resolve(
     Ok(ResolvedProfile {
         secrets: read_secrets(palette, &entry),
         skips_pending_update: pending.is_some(),
+        removed_overrides,
         is_planned: planned.is_some(),
         is_repave_required: None,
         value_problems,

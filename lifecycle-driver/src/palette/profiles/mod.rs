@@ -8,6 +8,7 @@ pub(crate) mod compare;
 pub(crate) mod export;
 pub(crate) mod lookup;
 mod patches;
+mod pending_update;
 pub(crate) mod ranges;
 pub(crate) mod requests;
 pub(crate) mod settings;
@@ -87,6 +88,7 @@ impl ProfileEntry {
 /// A profile that is attached to a cluster.
 #[derive(Clone, Debug)]
 pub(crate) struct AttachedProfile {
+    pub(crate) cluster_uid: String,
     /// The cluster's copy, which includes the cluster's own pack values and manifests.
     pub(crate) copy: ClusterProfileTemplate,
     /// The profile as it is published now.
@@ -145,6 +147,8 @@ pub(crate) struct ResolvedProfile {
     /// The selected profile. If `skips_pending_update` is set, its packs are those of the cluster's copy.
     pub(crate) profile: ClusterProfile,
     pub(crate) skips_pending_update: bool,
+    /// The overrides that the document no longer has, if `skips_pending_update` hides them from the comparison.
+    pub(crate) removed_overrides: Vec<String>,
     /// The variables that the selected profile defines. `None` if they cannot be read.
     pub(crate) definitions: Option<Vec<Variable>>,
     /// The attached profile that this entry configures or replaces.

@@ -277,6 +277,26 @@ async fn pack_values_can_change_only_after_a_pending_update_is_accepted() {
 }
 
 #[tokio::test]
+async fn removed_override_is_refused_while_an_update_is_pending() {
+    let mut lab = ProfilesFixture::start().await;
+    let uid = lab.publish("ingress@1.0.0", nginx("1.12.3")).await;
+    let with_patch =
+        |patch| json!([{"name": "ingress", "packs": [{"name": "nginx", "patch": patch}]}]);
+    lab.fields["addon_profiles"] = with_patch(json!({"first": 1, "second": 2}));
+    lab.apply().await.unwrap();
+    lab.edit_in_place(&uid, nginx("1.13.1")).await;
+    lab.assert_up_to_date().await;
+
+    for entry in [
+        with_patch(json!({"first": 1})),
+        json!([{"name": "ingress"}]),
+    ] {
+        lab.fields["addon_profiles"] = entry;
+        lab.assert_refused("`second` of pack \"nginx\"").await;
+    }
+}
+
+#[tokio::test]
 async fn invalid_entries_are_refused_before_any_write() {
     let mut lab = ProfilesFixture::start().await;
     lab.publish("ingress@1.0.0", nginx("1.12.3")).await;

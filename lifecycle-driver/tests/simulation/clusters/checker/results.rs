@@ -11,7 +11,6 @@ use crate::checks::{Check, Verdict};
 use crate::clusters::documents::{ADD_ON, INFRA_PROFILE, Subject};
 use crate::differences::entries;
 use crate::exemptions::Exemption;
-use crate::known_faults::KnownFault;
 
 pub(super) fn control_plane_name(settings: &Value) -> &str {
     let mut pools = entries(&settings["pools"]);
@@ -90,12 +89,10 @@ impl Checker {
             verdicts.extend(
                 find_wrong_pack(&cluster, document).map(|it| Check::MatchesDocument.fails(it)),
             );
-            verdicts.extend(find_removed_override(&cluster, document).map(|it| {
-                Check::MatchesDocument.fails(it).despite(
-                    cluster.has_profile_update,
-                    KnownFault::PendingUpdateHidesRemovedOverride,
-                )
-            }));
+            verdicts.extend(
+                find_removed_override(&cluster, document)
+                    .map(|it| Check::MatchesDocument.fails(it)),
+            );
         }
         verdicts.push(Check::MatchesDocument.requires(is_settled(&cluster), || {
             format!("it is not settled: {:?}", cluster.nodes)
