@@ -4,8 +4,6 @@
 //! disk in `keep_disks`. Outdated members are checked too, so that none is released that must return and cannot.
 //! A pool that erases disks cannot use a machine on which another pool keeps a disk.
 
-use crate::SavedPlan;
-use crate::plan::settings::pool_of_preferred_machines;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::MachinePool;
@@ -13,9 +11,9 @@ use lifecycle_core::{Action, Code, Erase, Plan, PlannedAllocation, Verb, World};
 use maas_client::{DeployFacts, DeployOptions, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
-use crate::Problem;
 use crate::inventory::to_engine_machine;
 use crate::plan::render::join_names_truncated;
+use crate::plan::settings::pool_of_preferred_machines;
 use crate::pools::context::desired_state::{DesiredState, deploy_options};
 use crate::pools::observe::deploy_requirements::{DeployRequirements, candidate_machines};
 use crate::pools::observe::protections::Protections;
@@ -23,6 +21,7 @@ use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::annotations::pool_tag;
 use crate::pools::store::member::Member;
 use crate::pools::store::protection::obstacles::{has_unreported_hardware, is_uncommissioned_vm};
+use crate::{Problem, SavedPlan};
 
 const MAX_LISTED_NAMES: usize = 5;
 /// An allocated machine is released after this many transient deployment errors.

@@ -1,6 +1,5 @@
 //! What a saved plan lists for machine pools, and the actions that it allows.
 
-use crate::plan::settings::{PREFERRED_MACHINES, PlannedSettings};
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{Action, ClusterSpec, Plan, Verb};
@@ -8,6 +7,7 @@ use maas_client::NodeStatus;
 use sdk_transport::Error;
 
 use crate::plan::saved_plan::{AffectedResource, plan_changed_error};
+use crate::plan::settings::{PREFERRED_MACHINES, PlannedSettings};
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
