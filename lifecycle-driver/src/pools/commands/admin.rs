@@ -97,6 +97,7 @@ pub(crate) async fn end_maintenance(
     let tag = &ctx.policy.maintenance_tag;
     let mut found = select_machines(ctx, machines).await?;
     found.retain(|machine| machine.is_in_maintenance);
+
     // Remove the tag last, so that a repeated call finds the machines after an interruption.
     let is_marked = |it: &&Member| {
         it.status == NodeStatus::Broken && it.error_description == MAINTENANCE_COMMENT
@@ -106,6 +107,7 @@ pub(crate) async fn end_maintenance(
         handle.mark_fixed(None).await
     });
     try_join_all(fixed).await?;
+
     for machine in list_machines_in_unfinished_maintenance_setup(ctx, &found).await? {
         if let Some(disks) = maas_client::disks_lost_on_release(&ctx.maas, &machine).await? {
             return Err(disks.release_error(&machine));
@@ -115,6 +117,7 @@ pub(crate) async fn end_maintenance(
             .release(&machine, &options)
             .await?;
     }
+
     if !found.is_empty() {
         let ids = found.iter().map(|machine| machine.system_id.clone());
         remove_from_tag(ctx, tag, ids.collect()).await?;
@@ -124,6 +127,7 @@ pub(crate) async fn end_maintenance(
             tags.delete(tag).await?;
         }
     }
+
     Ok(found.iter().map(|it| it.hostname.clone()).collect())
 }
 
@@ -192,6 +196,7 @@ async fn select_machines(ctx: &Context, machines: &MachineSet) -> Result<Vec<Mem
 pub(crate) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> {
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     let targets = snapshot.annotatable_members("cannot pause the machine pools")?;
+
     // An older annotation would count as resumed, and the clocks of two hosts can differ.
     let paused_ms = snapshot
         .stored_times(|it| it.resumed)
@@ -201,6 +206,7 @@ pub(crate) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
     let is_tagged = Setting::Pause
         .write(ctx, name, &paused_ms.to_string())
         .await;
+
     if is_annotated {
         return ignore_error_kinds(&[ErrorKind::Forbidden], is_tagged).map(drop);
     }
@@ -211,6 +217,7 @@ pub(crate) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
         return Err(Error::new(ErrorKind::StateConflict, message)
             .with_hint("choose another `name` for your document"));
     }
+
     // A controller may have allocated a machine in the meantime. Earlier releases then no longer read the tag.
     let snapshot = read_snapshot(ctx, name).await?;
     let targets = Vec::from_iter(snapshot.modifiable_member_machines());

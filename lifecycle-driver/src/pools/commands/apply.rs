@@ -64,11 +64,13 @@ pub(crate) async fn run_apply(
     check_user_data_size(file)?;
     let desired = DesiredState::from_file(file, purpose.clone())?;
     let name = &desired.spec.id;
+
     report.report_step(format!("{name}: reading machines from MAAS"));
     // A controller that starts after this time with a different document takes precedence.
     let started = report.local_timestamp();
     let mut state = ReconcileState::default();
     let (preview, snapshot) = preflight_and_preview(ctx, file, &desired, report).await?;
+
     state
         .lease
         .set_start_time(report.to_server_time_ms(started));
@@ -84,6 +86,7 @@ pub(crate) async fn run_apply(
     }) {
         state.reported.warn(problem, report);
     }
+
     if preview
         .plan
         .schedule
@@ -94,6 +97,7 @@ pub(crate) async fn run_apply(
     report.set_resume_hint(format!(
         "machines of \"{name}\" may still be deploying or releasing: repeat {Retry} to resume"
     ));
+
     let mut reconciler = PoolsReconciler::new(ctx, &desired, state);
     let last = reconciler.run(report).await?;
     Ok(AppliedPools {
@@ -159,6 +163,7 @@ async fn preflight_and_preview(
         let error = result.as_ref().err();
         error.is_some_and(|error: &Error| error.kind() == ErrorKind::Unavailable)
     };
+
     let attempt = || -> BoxFuture<'_, _> {
         Box::pin(async {
             let snapshot = check_preconditions(ctx, file, purpose).await?;
@@ -170,6 +175,7 @@ async fn preflight_and_preview(
             }
         })
     };
+
     let (clock, watch) = (&ctx.clock, &ctx.watch);
     retry(clock, watch, Some(report), is_unavailable, attempt).await
 }

@@ -103,12 +103,14 @@ pub(crate) async fn preview_delete(
     let owned = snapshot.check_owner(NOT_RELEASED);
     let unlocked = owned.and_then(|()| check_unlocked(snapshot.member_machines(), NOT_RELEASED));
     blockers.extend(unlocked.err().iter().map(Problem::from_error));
+
     let own = file.filter(|file| file.name == name);
     let settings = own.map_or_else(
         || Settings::without_document(name),
         |it| Settings::from_document(it),
     );
     let protected = Box::pin(protection_blockers(ctx, &snapshot, &settings)).await?;
+
     if let Some(file) =
         file.filter(|file| file.document.kubernetes.is_some() && protected.is_empty())
     {
@@ -117,6 +119,7 @@ pub(crate) async fn preview_delete(
         blockers.extend(preview.await?.blockers);
     }
     blockers.extend(protected);
+
     let agreement = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
     Ok(DeletionPreview::new(agreement, blockers))
 }
@@ -136,6 +139,7 @@ async fn protection_blockers(
         .protections
         .observe(ctx, &desired, snapshot)
         .await?;
+
     let mut members = snapshot.member_machines();
     let keeping = members.find(|it| {
         state
@@ -150,6 +154,7 @@ async fn protection_blockers(
         let error = erase_conflict_error(machine.pool_name());
         return Ok(vec![Problem::from_error(&error)]);
     }
+
     let input = build_planning_input(
         ctx,
         &desired,
@@ -161,6 +166,7 @@ async fn protection_blockers(
     if held.len() == snapshot.owners.len() {
         return Ok(held.to_vec());
     }
+
     for problem in held {
         let effect = "the deletion releases all other machines, and then fails";
         let warning = problem.clone().into_warning();
@@ -193,9 +199,11 @@ pub(crate) async fn release_all_machines(
     let started = report.local_timestamp();
     let snapshot = read_snapshot(ctx, name).await?;
     let started = report.to_server_time_ms(started);
+
     let Some(machines) = machines_to_release(ctx, &snapshot, &settings, report).await? else {
         return Ok(ReleasedPools::new(name, Vec::new(), 0));
     };
+
     check_unlocked(snapshot.member_machines(), NOT_RELEASED)?;
     let needed = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
     ctx.limits.check(&needed, needed.machines_lost(), None)?;
@@ -206,6 +214,7 @@ pub(crate) async fn release_all_machines(
     report.set_resume_hint(format!(
         "\"{name}\" may still have machines: repeat {Retry} to release them"
     ));
+
     // It does not matter for a deletion whether the pools were ever complete.
     let mut state = ReconcileState::default();
     state.memory.set_provisioned_time(started);
@@ -255,6 +264,7 @@ async fn drain_and_release(
     let Some(machines) = machines_to_release(ctx, &snapshot, &settings, report).await? else {
         return Ok(ReleasedPools::new(name, Vec::new(), 0));
     };
+
     let hint = message![
         "move or stop the pods that block the drain, then repeat ",
         Retry
@@ -263,6 +273,7 @@ async fn drain_and_release(
         Err(error) if error.code() == STUCK => return Err(error.with_hint(hint)),
         applied => applied?,
     };
+
     if let Some(stuck) = applied.look.repairs.first() {
         let message = format!(
             "cannot delete \"{name}\": MAAS failed to release {}",
@@ -271,6 +282,7 @@ async fn drain_and_release(
         return Err(Error::refused(STUCK, message)
             .with_hint(message!["check the machine's BMC, then repeat ", Retry]));
     }
+
     delete_pool_tags(ctx, &settings, report).await?;
     Ok(ReleasedPools::new(name, machines, applied.duration_s))
 }

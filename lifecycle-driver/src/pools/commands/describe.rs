@@ -26,6 +26,7 @@ pub(crate) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDo
     let snapshot = read_members_and_log_other_owners(ctx, name)
         .await?
         .or_other_users_pools();
+
     let mut pools: BTreeMap<&str, Vec<&Member>> = BTreeMap::new();
     for (machine, Owner { pool, .. }) in snapshot.members() {
         let is_staying = !machine.leaving.is_set() && !RELEASE_STATUSES.contains(&machine.status);
@@ -33,11 +34,13 @@ pub(crate) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDo
             pools.entry(pool).or_default().push(machine);
         }
     }
+
     if pools.is_empty() {
         check_pools_exist(ctx, name).await?;
         let message = format!("cannot export \"{name}\": no machine remains in its pools");
         return Err(Error::new(ErrorKind::StateConflict, message));
     }
+
     let mut fields = Vec::new();
     for (pool, machines) in &pools {
         let disks = preserved_disk_names(ctx, name, pool, machines).await?;
@@ -47,11 +50,13 @@ pub(crate) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDo
         }
         fields.push(entry);
     }
+
     let fields = json!({"schema_version": 1, "name": name, "pools": fields});
     let mut document = pools_of(&fields, &Positions::default())?;
     for (pool, machines) in document.pools.iter_mut().zip(pools.values()) {
         match_pool_spec_to_deployed_machine(pool, machines[0]);
     }
+
     warn(
         "the document omits settings that MAAS does not store: add any machine constraints, tests, ready checks, rolling update settings, limits and `kubernetes` that you need",
     );

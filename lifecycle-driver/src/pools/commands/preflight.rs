@@ -154,15 +154,18 @@ async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result
     if preserving.or(secure).is_none() || !region_erases_disks(ctx).await? {
         return Ok(());
     }
+
     // The region erases the disks of every released machine.
     if let Some(pool) = preserving {
         return Err(erase_conflict_error(&pool.name));
     }
+
     let version = ctx.maas.version().await?.major_minor();
     // Before MAAS 3.5, the options of a release request took precedence over these settings.
     let Some(pool) = secure.filter(|_| version.is_none_or(|it| it >= (3, 5))) else {
         return Ok(());
     };
+
     for (setting, needed) in SECURE_ERASE_SETTINGS {
         if ctx.maas.configuration().get(setting).await? != needed {
             let name = &pool.name;
@@ -176,6 +179,7 @@ async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result
                 .with_hint(format!("set `{setting}` to {needed} in MAAS")));
         }
     }
+
     Ok(())
 }
 

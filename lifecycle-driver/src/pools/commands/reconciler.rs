@@ -40,6 +40,7 @@ pub(crate) async fn sleep_until_next_poll(
         true => EVENT_CHECKS_PER_INTERVAL,
         false => 1,
     };
+
     for _ in 0..MAX_QUIET_INTERVALS {
         let repairs = &state.repairs.latest;
         let has_work = state.has_pending_work(report.now_ms()) || repairs.is_pending();
@@ -51,15 +52,18 @@ pub(crate) async fn sleep_until_next_poll(
                 / checks;
             let sleep = state.repairs.sleep(&ctx.clock, interval);
             state.hooks.run_hooks_during_sleep(sleep, report).await;
+
             if must_poll && !awaits_redeploy {
                 return;
             }
+
             let changed = state.observer.cache.poll_events(&ctx.maas).await;
             let mut members = state.progress.last_status().machines.iter();
             if changed.map_or(true, |ids| members.any(|it| ids.contains(&it.system_id))) {
                 return;
             }
         }
+
         if must_poll {
             return;
         }
@@ -92,6 +96,7 @@ impl<'a> PoolsReconciler<'a> {
         let outcome = Box::pin(reconcile(self, &ctx.clock, &ctx.watch, report)).await;
         let outcome =
             outcome.map_err(|it| self.state.repairs.latest.add_machines_out_of_service(it));
+
         if outcome.is_err() && self.state.lease.are_pools_deleted_by_other() {
             let (lease, releases) = (&mut self.state.lease, &mut self.state.releases);
             let cleanup = release_machines_of_deleted_pools(ctx, desired, lease, releases, report);
@@ -99,6 +104,7 @@ impl<'a> PoolsReconciler<'a> {
                 report.report_poll_failure(&error);
             }
         }
+
         // After any other error, the time is up or MAAS cannot be used.
         if outcome
             .as_ref()
@@ -107,6 +113,7 @@ impl<'a> PoolsReconciler<'a> {
             let repairs = std::mem::take(&mut self.state.repairs);
             Box::pin(end_own_steps(ctx, desired, repairs, report)).await;
         }
+
         outcome?;
         let mut plan = self.last_plan.take().ok_or_else(|| self.timeout_error())?;
         let state = &mut self.state;
@@ -168,6 +175,7 @@ impl Reconciler for PoolsReconciler<'_> {
     async fn execute(&mut self, mut plan: Self::Step, report: &Reporter) -> Result<Requeue, Error> {
         let (ctx, desired, state) = (self.ctx, self.desired, &mut self.state);
         Box::pin(execute_plan(ctx, desired, &mut plan, state, report)).await?;
+
         // A repair would wait forever for a replacement that cannot be deployed.
         let is_blocked =
             plan.user_data_error.is_some() && !state.repairs.latest.is_step_in_progress();
@@ -179,6 +187,7 @@ impl Reconciler for PoolsReconciler<'_> {
         if let Some(error) = error.filter(|_| is_blocked || !plan.is_progressing) {
             return Err(error);
         }
+
         let (now, hold_ms) = (plan.status.at_ms, ms_of(ctx.policy.cancel_hold_s));
         let is_waiting = plan.is_progressing || state.memory.is_backing_off(now, hold_ms);
         self.idle_ticks = if is_waiting { 0 } else { self.idle_ticks + 1 };
@@ -189,6 +198,7 @@ impl Reconciler for PoolsReconciler<'_> {
         {
             return Err(window.to_error(&desired.spec.id));
         }
+
         if self.idle_ticks + 1 == MAX_IDLE_TICKS {
             // Give up only after a complete read.
             state.observer.cache.invalidate();
@@ -196,6 +206,7 @@ impl Reconciler for PoolsReconciler<'_> {
         if self.idle_ticks >= MAX_IDLE_TICKS {
             return Err(stuck_error(&desired.spec.id, &plan, state));
         }
+
         self.last_plan = Some(plan);
         Ok(Requeue::AfterInterval)
     }

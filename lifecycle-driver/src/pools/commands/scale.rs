@@ -39,11 +39,13 @@ pub(crate) async fn write_size_override(
     let failure = format!("cannot scale machine pools \"{name}\"");
     snapshot.check_owner(&failure)?;
     observe_sizes_tag(ctx, &mut snapshot, &DocumentSizes::new()).await?;
+
     let mut sizes = size_overrides(&snapshot);
     let pool = match pool {
         Some(pool) => pool.to_owned(),
         None => only_scalable_pool(name, &sizes)?,
     };
+
     let now = ctx.now_ms();
     match sizes.get_mut(&pool) {
         None => return Err(not_scalable_error(name, &pool, &snapshot)),
@@ -56,6 +58,7 @@ pub(crate) async fn write_size_override(
         }
         Some(entry) => (entry.size, entry.at_ms) = (Some(size), now),
     }
+
     let targets = snapshot.annotatable_members(&failure)?;
     let updates = [(SIZES, serialize_size_overrides(&sizes))];
     let is_tagged = Setting::Sizes.write(ctx, name, &updates[0].1).await;
@@ -63,6 +66,7 @@ pub(crate) async fn write_size_override(
     if annotate_machines(ctx, &targets, &updates).await? || is_tagged {
         return Ok(pool);
     }
+
     let message = format!("{failure}: no machine remains to store the size annotation");
     Err(Error::new(ErrorKind::StateConflict, message).with_hint("apply the document first"))
 }

@@ -169,6 +169,7 @@ impl ServiceTargets {
                 ));
             }
         };
+
         let workers = manager.workers(cluster).await?;
         let kubeconfig = manager.kubeconfig(cluster).await?;
         let mut spec = ClusterSpec::new(&**cluster);

@@ -60,6 +60,7 @@ pub(crate) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Resu
     if let Err(error) = checks.await {
         warn(&format!("cannot run the ready checks: {}", error.message()));
     }
+
     let mut status = snapshot.to_status_with_pause();
     for repair in &mut status.repairs {
         let mut plans = repairs.latest.machines.iter();
@@ -78,6 +79,7 @@ pub(crate) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Resu
             repair.reason = with_fence_state(reason, &machine.repair.fence);
         }
     }
+
     let opens_ms = match repairs.latest.awaited_window_ms() {
         None => window_awaited_by_apply(ctx, file).await,
         opens_ms => opens_ms,
@@ -85,6 +87,7 @@ pub(crate) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Resu
     if let Some(window) = AwaitedWindow::new(ctx.calendar(Some(file)), opens_ms) {
         window.add_to_status(&mut status);
     }
+
     Ok(status)
 }
 

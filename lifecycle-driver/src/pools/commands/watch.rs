@@ -117,6 +117,7 @@ pub(crate) async fn run_continuously(
         has_reported_failure: false,
         last: None,
     };
+
     let options = without_timeout(&ctx.watch);
     Box::pin(reconcile(&mut reconciler, &ctx.clock, &options, report)).await
 }
@@ -232,6 +233,7 @@ impl ContinuousReconciler<'_> {
             true => ANNOTATION_POLL_INTERVAL,
             false => FULL_POLL_INTERVAL,
         };
+
         let nodes = plan.status.nodes.iter();
         let members: BTreeSet<&str> = nodes.map(|node| &*node.uid).collect();
         for _ in 0..polls {
@@ -239,6 +241,7 @@ impl ContinuousReconciler<'_> {
                 .repairs
                 .sleep(&self.ctx.clock, IDLE_INTERVAL)
                 .await;
+
             if plan
                 .awaited_window
                 .as_ref()
@@ -246,12 +249,14 @@ impl ContinuousReconciler<'_> {
             {
                 return;
             }
+
             let is_relevant = |node: &String| !plan.is_done || members.contains(&**node);
             match self.state.observer.cache.poll_events(&self.ctx.maas).await {
                 Ok(nodes) if !nodes.iter().any(is_relevant) => {}
                 // After an error, the next tick reports the cause.
                 _ => return,
             }
+
             if self.source.load().map_or(true, |now| now != self.loaded) {
                 return;
             }
@@ -394,6 +399,7 @@ impl Reconciler for ContinuousReconciler<'_> {
             self.desired = None;
             return Ok(Requeue::Now);
         }
+
         if let Some(desired) = &self.desired {
             let executing = execute_plan(self.ctx, desired, &mut plan, &mut self.state, report);
             if let Err(error) = Box::pin(executing).await {
@@ -401,6 +407,7 @@ impl Reconciler for ContinuousReconciler<'_> {
                 return Ok(Requeue::AfterInterval);
             }
         }
+
         if plan.is_paused {
             match plan.is_progressing {
                 true => self.last = Some(plan),
@@ -408,20 +415,24 @@ impl Reconciler for ContinuousReconciler<'_> {
             }
             return Ok(Requeue::AfterInterval);
         }
+
         if let Some(error) = self.state.take_blocking_error(&mut plan) {
             let problem = Problem::from_error(&error);
             self.state.reported.warn(problem, report);
         }
+
         if std::mem::take(&mut self.failures) > 0 && std::mem::take(&mut self.has_reported_failure)
         {
             report.report_step("recovered from the error, resuming");
             self.reported.clear();
         }
+
         if plan.is_progressing && !plan.is_done {
             self.reported.clear();
         } else {
             self.report_idle_status(&plan, report);
         }
+
         self.last = Some(plan);
         Ok(Requeue::AfterInterval)
     }

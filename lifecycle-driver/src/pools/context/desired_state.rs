@@ -92,6 +92,7 @@ impl DesiredState {
         file.validate()?;
         let texts = file.user_data()?;
         let spec = file.document.plan(&texts);
+
         let pools = file.document.pools.iter().map(|pool| {
             let planned = spec.pool(&pool.name);
 
@@ -102,6 +103,7 @@ impl DesiredState {
             };
             (pool.name.clone(), template)
         });
+
         Ok(Self {
             templates: pools.collect(),
             protection: Settings {

@@ -72,6 +72,7 @@ impl HookRuns {
         let Some(hook_fn) = hooks.0.get(&hook) else {
             return true;
         };
+
         let key = (hook, machine.uid.clone());
         let failures = match self.runs.get(&key) {
             Some(HookState::Done) => return true,
@@ -79,8 +80,10 @@ impl HookRuns {
             Some(HookState::Failed { failures, .. }) => *failures,
             _ => 0,
         };
+
         let label = machine_label(&machine.name, &machine.pool);
         report.report_minor_step(format!("{label}: running the `{hook}` hook"));
+
         let (result, name) = (hook_fn(machine.clone()), machine.name.clone());
         let running = HookState::Running { failures };
         self.runs.insert(key.clone(), running);
@@ -157,12 +160,14 @@ impl HookRuns {
             self.runs.insert(key, HookState::Done);
             return;
         };
+
         let delay = (INITIAL_BACKOFF_MS << before.min(10)).min(MAX_BACKOFF_MS);
         let mut problem = Problem::from_error(&error);
         let seconds = u32::try_from(delay / 1000).unwrap_or(u32::MAX);
         problem.message = format!("`{}` hook failed for {name}: {}", key.0, problem.message);
         let problem = problem.with_evidence("retry in", duration_text(seconds));
         report.warn(problem.arg("machine", name));
+
         if key.0 == Hook::BeforeRelease {
             self.refused.push(key.1.clone());
         }

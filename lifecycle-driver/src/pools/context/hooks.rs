@@ -79,6 +79,7 @@ impl Hooks {
     ) -> Result<(mpsc::UnboundedReceiver<HookRequest>, HookReplies), Error> {
         let (sender, requests) = mpsc::unbounded_channel();
         let replies = HookReplies::default();
+
         for name in hooks {
             let mut known = Hook::NAMES.into_iter();
             let Some((hook, name)) = known.find(|(_, known)| known == name) else {
@@ -86,6 +87,7 @@ impl Hooks {
                 let error = Error::invalid_input(format!("unknown hook `{name}`"));
                 return Err(error.with_evidence("available", available));
             };
+
             let (sender, replies) = (sender.clone(), replies.clone());
             self.set(hook, move |machine| {
                 let (id, result) = replies.register_request();
@@ -102,6 +104,7 @@ impl Hooks {
                 }
             });
         }
+
         Ok((requests, replies))
     }
 }

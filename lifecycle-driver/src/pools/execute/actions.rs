@@ -101,10 +101,12 @@ impl<'a> Executor<'a> {
             let Some(now) = now.filter(has_failed_predeploy_tests) else {
                 continue;
             };
+
             let reason = describe_test_failure(ctx, &now).await?;
             Guard::new(ctx).mark_broken(&now, &reason).await?;
             self.state.releases.mark_released(&now.system_id);
             remove_annotations(ctx, &now).await?;
+
             let name = &*now.hostname;
             let message = format!("{name} failed its hardware tests and was marked Broken");
             let fix = Suggestion::maas("machine", format!("mark-fixed {}", now.system_id));
@@ -119,6 +121,7 @@ impl<'a> Executor<'a> {
                 .report
                 .warn(Problem::from_error(&error).arg("machine", name));
         }
+
         Ok(())
     }
 
@@ -130,17 +133,20 @@ impl<'a> Executor<'a> {
             if continues_drain(snapshot, action) {
                 continue;
             }
+
             let target = snapshot.machine_for_action(action);
             if !Box::pin(self.confirm_target(action, target)).await? {
                 // The next tick plans again with current data.
                 acted = true;
                 continue;
             }
+
             let own = self.state.lease.controller_id(report);
             if must_wait_for_lease(snapshot, action, actions, own) {
                 acted = true;
                 continue;
             }
+
             if let Verb::Release { system_id, .. } = &action.verb {
                 let (purpose, now) = (&self.tick.desired.purpose, report.now_ms());
                 // After its first release request, a replaced machine is retried by the repair.
@@ -150,6 +156,7 @@ impl<'a> Executor<'a> {
                 if !is_due {
                     continue;
                 }
+
                 if let Some(machine) = target.filter(|it| self.needs_lease_for_hook(it)) {
                     let result =
                         acquire_drain_lease(self.tick, &mut self.state.lease, machine).await;
@@ -158,12 +165,14 @@ impl<'a> Executor<'a> {
                     acted = true;
                     continue;
                 }
+
                 if !self.run_before_release_hook(system_id).await {
                     self.state.memory.undo_release_retry(system_id);
                     acted = true;
                     continue;
                 }
             }
+
             if let Some(message) = describe_action(self.tick, &self.state.holds, action) {
                 match action.verb {
                     Verb::Allocate { .. } | Verb::Release { .. } => {
@@ -174,10 +183,12 @@ impl<'a> Executor<'a> {
                 self.state.drift.mark_action_executed();
                 acted = true;
             }
+
             // These actions report themselves, because their own checks can still cancel them.
             acted |= matches!(action.verb, Verb::Deploy { .. } | Verb::PowerOn { .. });
             self.execute_action(action).await?;
         }
+
         Ok(acted)
     }
 
@@ -232,6 +243,7 @@ impl<'a> Executor<'a> {
             ));
             return Ok(());
         }
+
         match result {
             Err(error) if is_worth_retrying(&error) || is_deploy_rejected(&action.verb, &error) => {
                 if let Verb::Release { system_id, .. } = &action.verb
@@ -245,6 +257,7 @@ impl<'a> Executor<'a> {
                     self.warn(problem.arg("machine", &**name));
                     return Ok(());
                 }
+
                 if let Verb::Deploy { system_id, .. } = &action.verb {
                     self.state.candidates.record_deploy_error(system_id, &error);
                 }
@@ -260,6 +273,7 @@ impl<'a> Executor<'a> {
         let (tick, templates) = (self.tick, &self.tick.desired.templates);
         let template = action.pool().and_then(|pool| templates.get(pool));
         let (lease, hooks) = (&mut self.state.lease, &mut self.state.hooks);
+
         match (&action.verb, snapshot.machine_for_action(action)) {
             (Verb::Allocate { .. }, Some(machine)) => {
                 Box::pin(self.allocate(action, machine, template)).await
@@ -372,6 +386,7 @@ impl<'a> Executor<'a> {
         let (cluster, pool) = (action.cluster(), action.pool());
         let (cluster, pool) = (cluster.unwrap_or_default(), pool.unwrap_or_default());
         let system_id = &machine.system_id;
+
         if self
             .state
             .repairs
@@ -382,6 +397,7 @@ impl<'a> Executor<'a> {
         {
             return Ok(());
         }
+
         let node = node_name(pool, system_id);
         let mut updates = vec![
             (NODE_ANNOTATION, format!("{cluster}/{pool}/{node}")),
@@ -394,9 +410,11 @@ impl<'a> Executor<'a> {
         updates.extend(approved.map(|approved| (SAVED_PLAN_ID, approved.id.clone())));
         let erase = template.map(|it| it.erase).filter(|it| *it != Erase::None);
         updates.extend(erase.map(|it| (ERASE, erase_annotation(it).to_owned())));
+
         // MAAS can delete disks only while the machine is Ready. The controller that then allocates it also deploys it.
         let settings = &self.tick.desired.protection;
         let hidden = Box::pin(hide_before_allocation(ctx, machine, pool, settings)).await?;
+
         let agent_name = agent_name(cluster);
         let options = AllocateOptions::new()
             .system_id([system_id.clone()])
@@ -412,6 +430,7 @@ impl<'a> Executor<'a> {
                 None => error,
             });
         }
+
         if let Some(list) = hidden.map(|it| it.selection.list) {
             if !machine.has_pool_tag(&list.pool) {
                 updates.push((NEW, "yes".to_owned()));
@@ -421,6 +440,7 @@ impl<'a> Executor<'a> {
             }
             updates.push(list.to_annotation());
         }
+
         let complete = self.state.memory.provisioned_time_ms();
         updates.extend(complete.map(|at| (COMPLETE, at.to_string())));
         ctx.annotate_machine(system_id, updates).await
@@ -439,6 +459,7 @@ impl<'a> Executor<'a> {
         if !ensure_tests_passed(self.tick, &now, template).await? {
             return Ok(());
         }
+
         let step = format!("{}: deploying", snapshot.label(&now));
         self.tick.report.announce_step(step).await;
         // The event consumer may block, so check ownership again.
@@ -446,8 +467,10 @@ impl<'a> Executor<'a> {
         let Some(now) = now.filter(is_allocated) else {
             return Ok(());
         };
+
         let settings = &self.tick.desired.protection;
         prepare_deployment(ctx, &now, &template.name, settings).await?;
+
         let node = now.node_path.as_ref();
         let record = DeployComment {
             node: node.cloned().unwrap_or_default(),
@@ -459,6 +482,7 @@ impl<'a> Executor<'a> {
             .agent_name(agent_name(&snapshot.name))
             .comment(record.to_comment());
         Guard::new(ctx).deploy(&now, &options).await?;
+
         let started = ctx.now_ms().to_string();
         let updates = vec![(REVISION, record.revision), (STARTED, started)];
         ctx.annotate_machine(&machine.system_id, updates).await

@@ -58,6 +58,7 @@ async fn reserve_ip(ctx: &Context, machine: &Member, address: &str) -> Result<()
     let Err(error) = api.reserve(&ReserveIpAddress::new().ip(address)).await else {
         return Ok(());
     };
+
     // An interrupted run may have reserved it already.
     let own = api.list(&IpAddressFilter::new().ip(address)).await?;
     if own.iter().any(|it| it.ip.as_deref() == Some(address)) {
@@ -66,6 +67,7 @@ async fn reserve_ip(ctx: &Context, machine: &Member, address: &str) -> Result<()
     if is_transient(&error) {
         return Err(error);
     }
+
     let (name, id) = (&machine.hostname, &machine.system_id);
     let message =
         format!("cannot return {name} to service: failed to reserve its IP address {address}");

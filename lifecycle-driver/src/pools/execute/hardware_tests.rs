@@ -36,6 +36,7 @@ pub(crate) async fn ensure_tests_passed(
     if tests.is_empty() || is_returning {
         return Ok(true);
     }
+
     let (id, now_ms) = (&machine.system_id, ctx.now_ms());
     if let Some(since_ms) = machine.tested.at_ms() {
         if has_passed_tests_since(ctx, id, since_ms).await? {
@@ -45,17 +46,20 @@ pub(crate) async fn ensure_tests_passed(
             return Ok(false);
         }
     }
+
     let message = format!(
         "{}: testing ({})",
         tick.snapshot.label(machine),
         tests.join(", ")
     );
     tick.report.announce_step(message).await;
+
     // The machine may have changed its owner in the meantime.
     let now = read_member(ctx, id).await?;
     if now.status != NodeStatus::Allocated || !is_same_allocation(machine, &now) {
         return Ok(false);
     }
+
     ctx.annotate_machine(id, vec![(TESTED, now_ms.to_string())])
         .await?;
     let options = TestOptions::new().testing_scripts(tests.clone());

@@ -95,6 +95,7 @@ pub(crate) async fn find_releases_by_other_controllers(
         let Some(controller) = by.and_then(|by| ControllerId::parse(&by)) else {
             continue;
         };
+
         writes.push(ForeignWrite {
             controller,
             hostname,
@@ -105,6 +106,7 @@ pub(crate) async fn find_releases_by_other_controllers(
             differs: false,
         });
     }
+
     Ok(writes)
 }
 
@@ -188,6 +190,7 @@ impl Lease {
     ) -> Result<(), Error> {
         let own = self.controller_id(report).clone();
         let name = &desired.spec.id;
+
         let members = snapshot.members();
         let writes = members
             .filter_map(|(machine, owner)| ForeignWrite::from_annotations(machine, owner, desired));
@@ -195,6 +198,7 @@ impl Lease {
             if write.controller == own || write.at_ms <= own.since_ms {
                 continue;
             }
+
             let differs = match &write.fingerprint {
                 Some(fingerprint) => *fingerprint != desired.fingerprint,
                 None => write.differs,
@@ -205,6 +209,7 @@ impl Lease {
             let own_deletes = desired.fingerprint == DELETION_FINGERPRINT;
             let is_later = (write.controller.since_ms, deletes, instance)
                 > (own.since_ms, own_deletes, &own.instance);
+
             if differs && is_later {
                 self.are_pools_deleted_by_other = deletes;
                 let (activity, hint) = match deletes {
@@ -223,6 +228,7 @@ impl Lease {
                     .with_evidence("seen on", hostname)
                     .with_hint(hint));
             }
+
             if self.known_controllers.insert(instance.clone()) {
                 let message =
                     format!("another process is also managing \"{name}\"; both will continue");
@@ -231,6 +237,7 @@ impl Lease {
                 );
             }
         }
+
         Ok(())
     }
 }

@@ -85,6 +85,7 @@ pub(crate) async fn persist_state(
         });
         report.update_created_resources(|created| created.put_all(machines.collect()));
     }
+
     state
         .progress
         .report_changes(&plan.status, &plan.decision, report);
@@ -101,6 +102,7 @@ pub(crate) async fn execute_plan(
 ) -> Result<(), Error> {
     let snapshot = &plan.snapshot;
     let tick = Tick::new(ctx, desired, snapshot, report);
+
     if desired.document.is_some() && !plan.is_paused {
         Box::pin(Executor::new(tick, state).handle_failed_tests()).await?;
     }
@@ -110,12 +112,15 @@ pub(crate) async fn execute_plan(
         &mut state.reported,
     ))
     .await?;
+
     let own = state.lease.controller_id(report);
     Box::pin(state.drains.keep_nodes_in_service(tick, &plan.nodes, own)).await?;
+
     let mut executor = Executor::new(tick, state);
     plan.is_progressing |= Box::pin(executor.execute_actions(&plan.actions)).await?;
     plan.nodes
         .add_started_drains(executor.into_started_drains());
+
     plan.is_draining = Box::pin(
         state
             .drains
@@ -130,6 +135,7 @@ pub(crate) async fn execute_plan(
         (false, true) => Activity::Changing,
         (false, false) => Activity::Blocked,
     };
+
     let targets = plan
         .actions
         .iter()

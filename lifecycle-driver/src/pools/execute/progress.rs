@@ -81,6 +81,7 @@ impl RolloutProgress {
             _ => true,
         };
         let changes = status.changes(&self.last_status).into_iter();
+
         // A machine that is redeployed leaves its pool only until it is allocated again.
         let is_redeployed = |hostname: &str| {
             let machines = self.last_status.machines.iter();
@@ -91,6 +92,7 @@ impl RolloutProgress {
                 })
             })
         };
+
         for change in changes.filter(is_reported) {
             match &change {
                 EventKind::Node {
@@ -99,6 +101,7 @@ impl RolloutProgress {
                 _ => report.emit(change),
             }
         }
+
         self.last_status = status.clone();
         self.peak_members = self.peak_members.max(count(status.machines.iter()));
     }

@@ -82,6 +82,7 @@ impl Readiness {
             else {
                 continue;
             };
+
             let state = match snapshot.unready.get(id) {
                 Some(observed) if observed.check == CheckOutcome::Pending => observed.clone(),
                 Some(observed) => self.with_deadline(tick, machine, template, observed),

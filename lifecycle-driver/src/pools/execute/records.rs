@@ -41,12 +41,14 @@ pub(crate) async fn restore_member_records(
 ) -> Result<Vec<String>, Error> {
     let tag = adoption_tag(&snapshot.name);
     let resumed_ms = snapshot.stored_times(|it| it.resumed).max();
+
     let mut changed = Vec::new();
     for pool in &document.pools {
         let members = snapshot.pool_members(&pool.name);
         for machine in members.filter(|it| is_modifiable_and_staying_in_pool(it)) {
             let is_adopted = machine.adopted.is_set();
             let needs_tag = is_adopted && !machine.has_adoption_tag(&snapshot.name);
+
             let mut updates = Vec::new();
             if machine.erase != pool.erase {
                 updates.push((ERASE, erase_annotation(pool.erase).to_owned()));
@@ -62,6 +64,7 @@ pub(crate) async fn restore_member_records(
                     .filter(is_outdated)
                     .map(|at_ms| (RESUMED, at_ms.to_string())),
             );
+
             changed.extend((needs_tag || !updates.is_empty()).then(|| machine.system_id.clone()));
             if needs_tag {
                 let options = UpdateTagNodes::new().add([machine.system_id.clone()]);
@@ -74,6 +77,7 @@ pub(crate) async fn restore_member_records(
             }
         }
     }
+
     Ok(changed)
 }
 
@@ -134,6 +138,7 @@ pub(crate) async fn save_size_overrides(
     else {
         return Ok(());
     };
+
     let known = size_overrides(snapshot);
     let wanted = document.pools.iter().filter_map(|pool| {
         let (min, max) = pool.bounds()?;
@@ -152,6 +157,7 @@ pub(crate) async fn save_size_overrides(
         Some((pool.name.clone(), unchanged.unwrap_or(changed)))
     });
     let wanted: SizeOverrides = wanted.collect();
+
     // If a user has deleted the tag, the sizes would be lost with the annotations of the last member.
     let needs_tag = wanted.values().any(|it| it.size.is_some())
         && snapshot.member_machines().all(|it| it.leaving.is_set());
@@ -166,6 +172,7 @@ pub(crate) async fn save_size_overrides(
         )?),
         None => {}
     }
+
     for machine in snapshot.modifiable_member_machines() {
         if machine.sizes != sizes {
             let updates = vec![(SIZES, wanted.clone())];
@@ -175,5 +182,6 @@ pub(crate) async fn save_size_overrides(
             }
         }
     }
+
     Ok(())
 }

@@ -152,6 +152,7 @@ pub(crate) async fn acquire_drain_lease(
     let Some(now) = reload_if_owned(ctx, &tick.snapshot.name, machine).await? else {
         return Ok(false);
     };
+
     let own = lease.controller_id(report).clone();
     let now_ms = report.now_ms();
     // Another controller may have started or cancelled a repair step since the snapshot.
@@ -171,6 +172,7 @@ pub(crate) async fn acquire_drain_lease(
     if now.is_in_maintenance {
         inventory::reject_machines_in_maintenance(vec![&now.hostname], "cannot release it")?;
     }
+
     let since = now.leaving.at_ms().unwrap_or(now_ms);
     let renewed_ms = now.renewed.at_ms().unwrap_or(since);
     let is_renewed = renewed_ms.saturating_add(RENEW_INTERVAL_MS) > now_ms;
@@ -179,6 +181,7 @@ pub(crate) async fn acquire_drain_lease(
     if is_holder && is_renewed && now.leaving.is_set() {
         return Ok(true);
     }
+
     let mut updates = vec![(LEAVING, since.to_string()), (RENEWED, now_ms.to_string())];
     updates.extend(identity);
     // A failed release clears the agent name, which is the only mark of a machine whose allocation was interrupted.
@@ -245,6 +248,7 @@ pub(crate) async fn release_machine(
     {
         return Ok(());
     }
+
     match acquire_drain_lease(tick, lease, machine).await {
         Ok(true) => {}
         Ok(false) => return Ok(()),
@@ -257,6 +261,7 @@ pub(crate) async fn release_machine(
         }
         Err(error) => return Err(error),
     }
+
     let mut comment = lease.holder_annotations(report).to_vec();
     comment.extend(node_settings_to_keep(tick, machine, departure).map(|it| it.to_comment_entry()));
     if send_release_request(ctx, tick.desired, machine, departure, comment, report).await? {
@@ -317,6 +322,7 @@ async fn send_release_request(
     if !is_same_allocation(machine, &now) || now.disowned_by().is_some() {
         return Ok(false);
     }
+
     let name = &desired.spec.id;
     let check = prepare_release(ctx, &now, &desired.protection, departure.must_return);
     let protection = Box::pin(check).await?;
@@ -338,6 +344,7 @@ async fn send_release_request(
             // Before MAAS 3.5, a setting supplies any option that the request omits.
             .quick_erase(false),
     };
+
     if machine.broken_reason.is_some() || machine.retiring_from.is_some() {
         comment.extend(Intent::from_annotations(machine, name).to_annotations());
         if machine.retiring_from.is_none() {
@@ -347,6 +354,7 @@ async fn send_release_request(
     } else {
         comment.extend(encode_repair_history_comment(machine, report.now_ms()));
     }
+
     let options = options.comment(encode_event_comment(&comment));
     let released = Guard::new(ctx).release(machine, &options).await?;
     if must_preserve && released.status == NodeStatus::DiskErasing {
@@ -355,6 +363,7 @@ async fn send_release_request(
         handle.abort(None).await?;
         return Err(erase_conflict_error(&pool));
     }
+
     free_reserved_ips(ctx, machine, report).await;
     if machine.has_adoption_tag(name) {
         // A tag that stays behind has no effect without the annotations.

@@ -32,10 +32,12 @@ pub(crate) async fn request_shutdown(
     if machine.power_state == PowerState::Off {
         return Ok(());
     }
+
     let has_hook = ctx.hooks.is_registered(Hook::ShutDown);
     if needs_hard_power_off(&machine) && !has_hook && !may_cut_power {
         return Err(hard_power_off_error(&machine.hostname));
     }
+
     report
         .announce_step(format!("{label}: shutting down"))
         .await;

@@ -53,6 +53,7 @@ impl Sync<'_> {
             report,
             ..
         } = *self;
+
         let mut snapshot =
             Box::new(Box::pin(self.state.observer.read_machines(ctx, desired)).await?);
         Box::pin(save_recovered_annotations(ctx, &mut snapshot)).await?;
@@ -99,6 +100,7 @@ impl Sync<'_> {
             report,
             ..
         } = *self;
+
         let state = &mut *self.state;
         state.progress.update_has_had_members(snapshot);
         for warning in snapshot
@@ -151,6 +153,7 @@ impl Sync<'_> {
             report,
             ..
         } = *self;
+
         let state = &mut *self.state;
         let protections = &mut state.observer.protections;
 

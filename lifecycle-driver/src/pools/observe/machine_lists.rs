@@ -209,6 +209,7 @@ impl MachineCache {
             .retain(|it| !members.contains(&it.system_id));
         self.changed.extend(before.difference(&members).cloned());
         self.changed.retain(|id| !members.contains(id));
+
         match free_machine_filter(&desired.spec) {
             Some(filter) => {
                 self.read_free_machines(ctx, filter, activity, members == before)
@@ -216,6 +217,7 @@ impl MachineCache {
             }
             None => self.lists.free.clear(),
         }
+
         Ok(self.lists.clone())
     }
 
@@ -235,6 +237,7 @@ impl MachineCache {
         let is_recent = self
             .members_listed_ms
             .is_some_and(|at| (0..max_age_ms).contains(&(ctx.now_ms() - at)));
+
         self.changed.extend(
             self.lists
                 .oldest_stable_member()
@@ -255,6 +258,7 @@ impl MachineCache {
             claimed,
             free: Vec::new(),
         };
+
         let missing = only.unwrap_or(&known) - &ids_of(&fresh.claimed);
         let is_restricted = only.is_some() || activity == Activity::AtRest;
         fresh
@@ -288,11 +292,13 @@ impl MachineCache {
             self.unconfirmed.extend(ids_of(&self.lists.free));
             return Ok(());
         }
+
         let is_recent =
             age_ms.is_some_and(|age_ms| activity == Activity::Changing || age_ms < MIN_RELIST_MS);
         let only = (is_recent && self.lists.free.len() > SHORT_LIST).then_some(&self.changed);
         let response = list_among(ctx, filter.clone(), only).await?;
         merge_machines(&mut self.lists.free, only, response);
+
         match only {
             Some(read) => self.unconfirmed.extend(&ids_of(&self.lists.free) - read),
             None => self.free_listed = Some((self.lists.at_ms, filter)),

@@ -106,6 +106,7 @@ impl<'a> MemberSearch<'a> {
         let Self {
             ctx, name, only, ..
         } = self;
+
         let at_ms = self.read_by_agent_name_and_tag().await?;
 
         let listed = match known {

@@ -65,6 +65,7 @@ pub(crate) async fn add_just_allocated_members(
         if machines.filter(|it| it.has_pool_tag(&tag)).count() >= pool.size as usize {
             continue;
         }
+
         let own = MachineFilter::new()
             .agent_name([agent_name(&document.name)])
             .tags([tag]);
@@ -78,6 +79,7 @@ pub(crate) async fn add_just_allocated_members(
             }
         }
     }
+
     Ok(())
 }
 
@@ -96,8 +98,10 @@ pub(crate) async fn read_cluster_workers(
         let filter = MachineFilter::new().system_id(ids);
         machines = list_members(ctx, &filter).await?;
     }
+
     let is_known = |system_id: &str| machines.iter().any(|it| it.system_id == system_id);
     found.workers.retain(|worker| is_known(&worker.system_id));
+
     for worker in found.workers.iter().filter(|worker| !worker.is_stranded) {
         let is_match = |it: &Member| it.system_id == worker.system_id;
         let Some(index) = machines.iter().position(is_match) else {
@@ -113,6 +117,7 @@ pub(crate) async fn read_cluster_workers(
         };
         snapshot.add_machine(machine, Some(owner));
     }
+
     snapshot.cluster = found;
     Ok(snapshot)
 }

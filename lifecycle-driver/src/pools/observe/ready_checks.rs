@@ -77,6 +77,7 @@ pub(crate) fn record_check_results(
                 snapshot.workers.as_ref()?.not_ready_reason(id)?,
             ))
         };
+
         let (outcome, reason) = match results.remove(id) {
             None => (
                 CheckOutcome::Pending,
@@ -87,6 +88,7 @@ pub(crate) fn record_check_results(
         };
         Some((id.clone(), Unready::new(outcome, reason, snapshot.at_ms)))
     });
+
     snapshot.unready = unready.collect();
     snapshot.has_ready_results = true;
 }

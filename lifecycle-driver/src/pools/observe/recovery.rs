@@ -44,6 +44,7 @@ impl Recovery {
         };
         let incomplete = snapshot.member_machines().filter(|it| is_incomplete(it));
         let incomplete: Vec<Member> = incomplete.cloned().collect();
+
         for machine in incomplete {
             let id = &machine.system_id;
             let key = (id.clone(), machine.current_installation_result_id);
@@ -51,6 +52,7 @@ impl Recovery {
                 self.deployments
                     .insert(key.clone(), read_deploy_comment(ctx, id).await?);
             }
+
             let deployment = self.deployments.get(&key).and_then(Option::as_ref);
             let found = missing_annotations(&machine, deployment, &snapshot.name, spec);
             if found.is_empty() {
@@ -59,6 +61,7 @@ impl Recovery {
             snapshot.recovered.push((machine.clone(), found.clone()));
             snapshot.add_recovered_annotations(&machine, found);
         }
+
         snapshot.hide_members_without_pool();
         Ok(())
     }
@@ -73,6 +76,7 @@ fn missing_annotations(
 ) -> Vec<(&'static str, String)> {
     let own = format!("{name}/");
     let deployment = deployment.filter(|it| it.node.starts_with(&own));
+
     let mut found = Vec::new();
     if machine.node_path.is_none() {
         // The agent name shows membership. The pool is known if there is only one, and irrelevant if all have size 0.
@@ -85,6 +89,7 @@ fn missing_annotations(
         let node = deployment.map(|it| it.node.clone()).or(only);
         found.extend(node.map(|node| (NODE_ANNOTATION, node)));
     }
+
     if machine.revision.is_none() {
         found.extend(deployment.map(|it| (REVISION, it.revision.clone())));
     }

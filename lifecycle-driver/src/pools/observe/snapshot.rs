@@ -158,6 +158,7 @@ impl Snapshot {
             if owner.cluster != self.name || has_left_pool(&machine) {
                 continue;
             }
+
             if machine.disowned_by().is_some() {
                 self.disowned_nodes
                     .extend(machine.disowned_node_path.clone());
@@ -268,6 +269,7 @@ impl Snapshot {
             !machine.joined.is_set() || worker.is_some_and(|it| it.is_joining && !has_node);
         let unready = self.unready.get(id);
         let is_overdue = unready.is_some_and(|it| it.is_overdue(self.at_ms));
+
         match machine.status {
             NodeStatus::Releasing | NodeStatus::DiskErasing | NodeStatus::Ready => {
                 Membership::Releasing
@@ -385,6 +387,7 @@ impl Snapshot {
             state,
             ..Status::default()
         };
+
         for (machine, owner) in self.members() {
             status.machines.push(ObservedMachine {
                 system_id: machine.system_id.clone(),
@@ -396,6 +399,7 @@ impl Snapshot {
                 back: false,
             });
             status.nodes.push(self.to_node_status(machine, owner));
+
             let pool = owner.pool.as_deref().unwrap_or_default();
             let membership = self.pool_membership_state(machine);
             let failure = self.health_failure(machine);
@@ -408,6 +412,7 @@ impl Snapshot {
             );
             status.repairs.extend(repair);
         }
+
         for retiring in self.retiring.values() {
             let (machine, pool) = (&retiring.machine, &retiring.pool);
             let membership = Membership::Retiring(retiring.stage);
@@ -421,6 +426,7 @@ impl Snapshot {
             );
             status.repairs.extend(repair);
         }
+
         status
     }
 

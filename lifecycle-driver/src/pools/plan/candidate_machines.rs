@@ -220,15 +220,18 @@ impl PoolRequirements<'_> {
             Some(_) => return None,
             None => {}
         }
+
         if let Some(other) = machine.reservation_other_than(&self.tag) {
             return Some(format!("reserved for another pool by tag \"{other}\""));
         }
         if let Some(reason) = candidate.unusable_reason(self) {
             return Some(reason);
         }
+
         if self.pool.keep_disks.is_empty() {
             return None;
         }
+
         let protection = self.protections.of(machine, &self.pool.name);
         let error = protection.identify_disks(machine).err()?;
         let mut parts = vec![error.message().to_owned()];
@@ -293,6 +296,7 @@ fn exclude_unusable_machines(
         .iter()
         .filter_map(|it| Some((it, spec_of(&it.pool.name)?)))
         .collect();
+
     for observed in &world.observed.machines {
         let Some(mut candidate) = machines.remove(&*observed.system_id) else {
             continue;
@@ -307,6 +311,7 @@ fn exclude_unusable_machines(
             }
         }
     }
+
     // `fits` reads this field, so it is set only after the loop.
     let clusters = world.desired.clusters.iter_mut();
     for spec in clusters.flat_map(|cluster| &mut cluster.workers) {

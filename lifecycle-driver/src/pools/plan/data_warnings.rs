@@ -178,6 +178,7 @@ fn warnings_by_pool<'a>(
             hostnames.push(machine.hostname.clone());
         }
     }
+
     let warnings = pools
         .into_iter()
         .map(|(pool, (same_machine, disks, mut hostnames))| {
@@ -190,6 +191,7 @@ fn warnings_by_pool<'a>(
                 ),
                 (false, _) => (format!("the data on {disks}"), "`keep_disks`"),
             };
+
             hostnames.sort();
             let message = format!("pool \"{pool}\" will no longer keep {loss}");
             let warning = Problem::warning(PROTECTION_REMOVED, message)

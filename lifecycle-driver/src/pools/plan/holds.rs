@@ -53,6 +53,7 @@ pub(crate) fn apply_protections(
         holds
             .held
             .extend(hold_members(protections, pool, snapshot, world));
+
         if pool.size > 0
             && protections
                 .lists
@@ -68,6 +69,7 @@ pub(crate) fn apply_protections(
             holds.staying.append(&mut staying);
         }
     }
+
     holds
 }
 
@@ -84,6 +86,7 @@ fn hold_members(
     let members = members.filter(|it| !RELEASE_STATUSES.contains(&it.status));
     let members: BTreeMap<&str, &Member> = members.map(|it| (&*it.system_id, it)).collect();
     let has_surplus = members.len() > pool.size as usize;
+
     let (mut optional, mut skipped) = (Vec::new(), 0);
     for node in &mut world.observed.nodes {
         let Some(machine) = node.system_id.as_deref().and_then(|id| members.get(id)) else {
@@ -93,6 +96,7 @@ fn hold_members(
             skipped += 1;
             continue;
         }
+
         if !machine.joined.is_set() {
             // `keep_disks` may have changed since the allocation, and MAAS can hide a disk only on a Ready machine.
             let has_exposed_disks = || {
@@ -107,6 +111,7 @@ fn hold_members(
             }
             continue;
         }
+
         let is_due = must_leave(node, pool);
         let must_return = pool.size > 0 && (is_due || !is_running(machine));
         let protection = protections.of(machine, &pool.id);
@@ -114,6 +119,7 @@ fn hold_members(
         let Some(obstacle) = Obstacle::find(machine, &protection, is_vm_host, must_return) else {
             continue;
         };
+
         // The engine does not power on a machine that it skips.
         let memory = world
             .memory
@@ -126,6 +132,7 @@ fn hold_members(
         {
             continue;
         }
+
         node.must_stay = Some(obstacle.describe().to_owned());
         node.facts.release_held = true;
         match is_due {
@@ -133,6 +140,7 @@ fn hold_members(
             false => optional.push(obstacle.to_problem(machine)),
         }
     }
+
     // A scale-down removes other members instead, as long as there are any.
     if skipped + optional.len() > pool.size as usize {
         held.append(&mut optional);
@@ -150,6 +158,7 @@ fn own_machines(
     let tag = pool_tag(&protections.settings.name, pool);
     let failed = world.observed.nodes.iter().filter(|it| it.failed.is_some());
     let failed: BTreeSet<&String> = failed.filter_map(|it| it.system_id.as_ref()).collect();
+
     let is_own = |machine: &&Member| {
         let owner = snapshot.owners.get(&machine.system_id);
         let is_tagged = machine.has_pool_tag(&tag);
@@ -161,16 +170,19 @@ fn own_machines(
         if !is_in_pool {
             return false;
         }
+
         let protection = protections.of(machine, pool);
         if owner.is_none() || RELEASE_STATUSES.contains(&machine.status) {
             let is_leaving = protection.stored.as_ref().is_some_and(|it| it.leaving);
             return protection.stays && is_tagged && !is_leaving;
         }
+
         let has_failed = failed.contains(&machine.system_id)
             || machine.status == NodeStatus::FailedDeployment
             || machine.leaving.is_set();
         protection.stays || protection.same_machine && is_new(machine) && !has_failed
     };
+
     let own = snapshot.machines().iter().filter(is_own);
     own.map(|it| it.system_id.clone()).collect()
 }

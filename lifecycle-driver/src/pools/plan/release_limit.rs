@@ -135,6 +135,7 @@ impl ReleaseLimiter {
             }) && node.must_go.is_none()
                 && node.failed.is_none()
         };
+
         let clusters = world.desired.clusters.iter_mut();
         for pool in clusters.flat_map(|cluster| &mut cluster.workers) {
             let nodes = world.observed.nodes.iter_mut();
@@ -164,6 +165,7 @@ impl ReleaseLimiter {
         self.reset_if_spec_changed(Change::from_desired_state(desired), snapshot);
         let members = self.classify_members_for_limit(&desired.spec, snapshot, world, actions);
         self.forget_cancelled_drains(&members);
+
         let mut pending = Pending::default();
         let pools: BTreeSet<&str> = members.iter().map(|member| member.pool).collect();
         for pool in pools {
@@ -172,6 +174,7 @@ impl ReleaseLimiter {
                 members.iter().filter(|it| it.pool == pool).collect();
             self.count_pool_releases(&of_pool, size, &mut pending);
         }
+
         let max_lost = desired.document.as_ref().and_then(|it| it.max_lost);
         let limit = limits.effective_max_lost(max_lost.filter(|_| !desired.purpose.is_deletion()));
         self.error = limit.filter(|_| pending.count > 0).and_then(|limit| {
@@ -185,11 +188,13 @@ impl ReleaseLimiter {
             let consequence = "no more machines are released for this change";
             limit.check(&snapshot.name, lost, in_use, consequence).err()
         });
+
         if self.error.is_none() {
             let starting = pending.starting.into_iter();
             self.admitted.extend(starting.map(|it| (it, true)));
             return;
         }
+
         actions.retain(|action| match &action.verb {
             Verb::Allocate { .. } => !pending
                 .full_pools
@@ -221,10 +226,12 @@ impl ReleaseLimiter {
         let nodes = world.observed.nodes.iter();
         let nodes = nodes.filter_map(|node| Some((node.system_id.as_deref()?, node)));
         let nodes: BTreeMap<&str, &Node> = nodes.collect();
+
         let victims = actions
             .iter()
             .filter_map(|it| machine_removed_by_action(it, snapshot));
         let victims: BTreeSet<&str> = victims.map(|machine| &*machine.system_id).collect();
+
         let members = snapshot.members();
         let present = members.filter(|(it, _)| !RELEASE_STATUSES.contains(&it.status));
         let members = present.map(|(machine, owner)| {
@@ -237,6 +244,7 @@ impl ReleaseLimiter {
             let is_protected = machine.locked || machine.is_out_of_service();
             let is_draining = machine.leaving.is_set() && !is_protected;
             let revision = node.and_then(|node| node.revision.as_ref());
+
             LimitedMember {
                 is_in_use: is_ready
                     || machine.joined.is_set()
@@ -272,6 +280,7 @@ impl ReleaseLimiter {
     ) {
         let mut members = members.to_vec();
         members.retain(|member| !self.admitted.contains_key(&member.allocation));
+
         let is_failing = |it: &LimitedMember<'_>| {
             it.needs_replacing || it.is_in_use && !it.is_ready && !it.is_outdated
         };
@@ -279,6 +288,7 @@ impl ReleaseLimiter {
         if let Some(first) = members.first().filter(|_| usable >= size) {
             pending.full_pools.insert(first.pool.to_owned());
         }
+
         let has_replacement = count(members.iter()) > size;
         members.retain(|member| member.is_in_use);
         let failing = members
@@ -286,6 +296,7 @@ impl ReleaseLimiter {
             .filter(|it| has_replacement && is_failing(it));
         let failing = failing.map(|member| member.allocation.clone());
         self.were_unhealthy.extend(failing);
+
         let mut surplus = self.count_scale_down(&members, size);
         pending.count += surplus;
         for member in &members {
@@ -294,6 +305,7 @@ impl ReleaseLimiter {
             if !member.is_leaving {
                 continue;
             }
+
             let counts = if member.needs_replacing {
                 false
             } else if is_expected {
@@ -309,6 +321,7 @@ impl ReleaseLimiter {
                 pending.count += 1;
                 true
             };
+
             usable = usable.saturating_sub(u32::from(!is_failing(member)));
             if counts {
                 pending.starting.insert(member.allocation.clone());

@@ -93,6 +93,7 @@ pub(crate) fn add_members_to_saved_plan(
             agreement.lost.push(resource);
         }
     }
+
     let retiring = snapshot.retiring.values();
     agreement
         .unfinished
@@ -181,6 +182,7 @@ impl SavedPlanDrift {
         let Some(approved) = approved else {
             return;
         };
+
         let guarded_target = |action: &Action| {
             let is_guarded = matches!(
                 action.verb,
@@ -188,6 +190,7 @@ impl SavedPlanDrift {
             );
             snapshot.machine_for_action(action).filter(|_| is_guarded)
         };
+
         let mut leaving = ids_to_release(&*actions);
         // The drain of a machine that never joined is the first step of its release.
         let drains = actions
@@ -198,6 +201,7 @@ impl SavedPlanDrift {
             .filter(|it| !it.joined.is_set());
         leaving.extend(unjoined.map(|it| &*it.system_id));
         let counts = count_machines_by_pool(approved, snapshot, &leaving);
+
         self.latest.clear();
         let mut planned = counts.clone();
         actions.retain(|action| {
@@ -221,9 +225,11 @@ impl SavedPlanDrift {
             self.latest.insert(excess);
             false
         });
+
         if self.initial.is_empty() && self.latest.is_empty() {
             return;
         }
+
         let mut planned = counts;
         actions.retain(|action| {
             let pool = action.pool().unwrap_or_default();
@@ -274,14 +280,17 @@ fn count_machines_by_pool(
     for pool in approved.lost.iter().filter_map(|it| it.pool.as_ref()) {
         counts.entry(pool.clone()).or_default().may_release += 1;
     }
+
     let releasable = BTreeMap::from_iter(approved.lost.iter().map(|it| (&it.uid, it)));
     for (machine, owner) in snapshot.members() {
         let Some(pool) = &owner.pool else { continue };
         let count = counts.entry(pool.clone()).or_default();
+
         let is_staying = !releasing.contains(&*machine.system_id)
             && !RELEASE_STATUSES.contains(&machine.status)
             && machine.status != NodeStatus::FailedDeployment;
         count.present += u32::from(is_staying);
+
         let resource = to_saved_plan_entry(machine, None);
         if was_allocated_by_saved_plan(machine, approved) {
             count.allocated += u32::from(is_staying);
@@ -292,5 +301,6 @@ fn count_machines_by_pool(
             count.remaining += u32::from(!RELEASE_STATUSES.contains(&machine.status));
         }
     }
+
     counts
 }

@@ -69,6 +69,7 @@ pub(crate) fn exclusion_warnings(plan: &Plan, world: &World, name: &str) -> Vec<
         Verb::Allocate { system_id, .. } => Some(system_id),
         _ => None,
     }));
+
     let warnings = world.observed.machines.iter().filter_map(|machine| {
         let remembered = || {
             let memory = world.memory.machines.get(&machine.system_id)?;
@@ -82,6 +83,7 @@ pub(crate) fn exclusion_warnings(plan: &Plan, world: &World, name: &str) -> Vec<
         let (until_ms, why) = exclusion
             .or_else(remembered)
             .filter(|(until_ms, _)| until_ms - world.now_ms > LONG_WAIT_MS)?;
+
         let (hostname, until) = (&*machine.hostname, moment_text(until_ms));
         let message = format!("the plan needs {hostname}, which is excluded until {until}: {why}");
         let readmit = Suggestion::command(["pools", "readmit", name, hostname]);

@@ -25,6 +25,7 @@ pub(crate) fn check_user_data(
         let Some(text) = texts.get(&pool.name) else {
             continue;
         };
+
         let deploys = |verb: &Verb| matches!(verb, Verb::Deploy { .. });
         let may_deploy = plan_has_action(plan, deploys, &pool.name)
             || lacks_up_to_date_machines(world, &pool.name);
@@ -38,6 +39,7 @@ pub(crate) fn check_user_data(
                 }),
         );
     }
+
     problems
 }
 
@@ -79,6 +81,7 @@ pub(crate) fn skip_bad_user_data_actions(
                         | Verb::Release { .. }
                 )
         };
+
         let template = desired.templates.get(&pool.name);
         let text = template.and_then(|template| template.user_data.as_deref());
         let text = text.filter(|_| pool.size > 0 && actions.iter().any(replaces));
@@ -87,6 +90,7 @@ pub(crate) fn skip_bad_user_data_actions(
             problems.push(user_data_problem(pool, index, &detail));
         }
     }
+
     (!problems.is_empty()).then(|| problems_to_error(&problems))
 }
 

@@ -112,6 +112,7 @@ pub(crate) fn schedule_of_plan(
         let at_ms = step.at_ms - origin_ms + now_ms;
         first_unfinished(openings, at_ms).filter(|it| it.start_ms <= at_ms)
     });
+
     to_schedule(
         calendar,
         &used.map(|it| it.start_ms).collect(),

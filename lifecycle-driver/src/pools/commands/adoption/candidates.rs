@@ -42,6 +42,7 @@ pub(crate) async fn select_machines(
                 .with_hint("give it a value, or omit it"),
         );
     }
+
     let matches = |it: &Member| {
         it.matches_tag_filter(&options.tags)
             && options
@@ -53,6 +54,7 @@ pub(crate) async fn select_machines(
                 .iter()
                 .all(|name| it.pool.as_ref().is_some_and(|pool| pool.name == *name))
     };
+
     if !options.machines.is_empty() {
         let named = find_machines(ctx, &options.machines).await?;
         return match named.iter().find(|it| !matches(it)) {
@@ -64,6 +66,7 @@ pub(crate) async fn select_machines(
             None => Ok((named, None)),
         };
     }
+
     let mut filter = MachineFilter::new();
     [filter.tags, filter.zone, filter.pool] =
         filters.map(|(_, values)| (!values.is_empty()).then(|| values.to_vec()));
@@ -74,6 +77,7 @@ pub(crate) async fn select_machines(
     // MAAS before 3.3 ignores some filters.
     machines.retain(matches);
     machines.sort_by(|a, b| a.hostname.cmp(&b.hostname));
+
     let others = machines.extract_if(.., |it| it.status != NodeStatus::Deployed);
     let others = Vec::from_iter(others.map(|it| format!("{} ({})", it.hostname, it.status_name)));
     if machines.is_empty() {
@@ -83,6 +87,7 @@ pub(crate) async fn select_machines(
         )
         .with_hint("check the filters, and that the MAAS API key belongs to the machines' owner"));
     }
+
     let warning = Problem::warning(LEFT_ALONE, "skipping machines that are not Deployed")
         .with_evidence(
             "machines",
@@ -194,6 +199,7 @@ pub(crate) async fn check_holders(
     );
     let ids = machines.iter().map(|it| it.system_id.clone()).collect();
     let without_agent = ids_with_agent_name(&ctx.maas, &ids, "").await?;
+
     let (mut free, mut problems) = (Vec::new(), Vec::new());
     for machine in machines {
         if let Some(problem) = check_machine(&machine, &username) {
@@ -219,6 +225,7 @@ pub(crate) async fn check_holders(
             ));
         }
     }
+
     Ok((free, problems))
 }
 

@@ -113,9 +113,11 @@ async fn plan_disown(
         return Err(Error::invalid_input("no machines were selected")
             .with_hint("pass their hostnames or system IDs"));
     }
+
     let machines = find_machines(ctx, machines).await?;
     let snapshot = read_snapshot(ctx, name).await?;
     snapshot.check_owner("cannot disown machines")?;
+
     let members = machines.iter().filter(|it| it.disowned_by() != Some(name));
     let caller = ctx.identity.resolve_caller(&machines).await?;
     let errors = members
@@ -123,6 +125,7 @@ async fn plan_disown(
         .filter_map(|it| check_member(it, &snapshot, &caller).err());
     let mut errors = Vec::from_iter(errors);
     let warnings = members.filter_map(unfinished_work_warning).collect();
+
     if machines
         .iter()
         .any(|it| !tags_to_remove(it, name).is_empty())
@@ -136,6 +139,7 @@ async fn plan_disown(
             .with_hint("make the machines' owner an administrator"),
         );
     }
+
     let preview = DisownPreview {
         name: name.to_owned(),
         feasible: errors.is_empty(),
@@ -153,6 +157,7 @@ fn check_member(machine: &Member, snapshot: &Snapshot, caller: &Caller) -> Resul
         &snapshot.name,
         format!("cannot disown {}", machine.hostname),
     );
+
     let is_annotated = machine
         .assignment
         .as_ref()
@@ -168,6 +173,7 @@ fn check_member(machine: &Member, snapshot: &Snapshot, caller: &Caller) -> Resul
         return Err(Error::new(ErrorKind::NotFound, message)
             .with_hint("check the name of the machine pools and the hostname"));
     }
+
     let (reason, hint) = if matches!(
         machine.status,
         NodeStatus::Releasing | NodeStatus::DiskErasing
@@ -225,6 +231,7 @@ fn unfinished_work_warning(machine: &Member) -> Option<Problem> {
     } else {
         return None;
     };
+
     let warning = Problem::warning(LEFT_ALONE, format!("{}: {reason}", machine.hostname));
     Some(
         warning
@@ -251,6 +258,7 @@ pub(crate) async fn disown_machines(
     if !preview.feasible {
         return Err(problems_to_error(&preview.blockers));
     }
+
     // The latest copy of the engine's memory may be on one of these machines.
     let memory = snapshot
         .member_machines()
@@ -262,6 +270,7 @@ pub(crate) async fn disown_machines(
     if let Some(((at_ms, json), staying)) = memory.zip(staying) {
         annotate_if_owned(ctx, name, staying, vec![memory_annotation(at_ms, json)]).await?;
     }
+
     for machine in &machines {
         if machine.disowned_by().is_none() && machine.owner.is_some() {
             write_marker(ctx, machine, &snapshot).await?;
@@ -273,6 +282,7 @@ pub(crate) async fn disown_machines(
             remove_from_tag(ctx, tag, vec![machine.system_id.clone()]).await?;
         }
     }
+
     if staying.is_none() {
         delete_tag_if_unused(ctx, &adoption_tag(name)).await?;
     } else if machines.iter().any(|it| !it.listed_members.is_empty()) {

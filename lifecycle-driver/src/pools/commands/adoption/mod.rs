@@ -39,6 +39,7 @@ pub(crate) async fn adopt_machines(
     if !plan.preview.feasible {
         return Err(problems_to_error(&plan.preview.blockers));
     }
+
     for ids in plan.untagged.chunks(MAX_FILTER_VALUES) {
         update_tag(
             ctx,
@@ -48,6 +49,7 @@ pub(crate) async fn adopt_machines(
         )
         .await?;
     }
+
     for (done, member) in plan.new_members.iter().enumerate() {
         write_membership(ctx, member).await.map_err(|error| {
             let progress = format!(
@@ -57,6 +59,7 @@ pub(crate) async fn adopt_machines(
             error.with_evidence("progress", message![progress, Retry])
         })?;
     }
+
     // The annotations already protect the machines. This stores what must outlive a release.
     let snapshot = read_snapshot(ctx, &file.name).await?;
     let mut protections = Protections::default();

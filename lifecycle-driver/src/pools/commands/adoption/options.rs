@@ -70,6 +70,7 @@ impl AdoptionPreview {
             shows_all,
         );
         view.kind = "Machine pools";
+
         if !self.machines.is_empty() {
             view.add_pool_row(
                 LineKind::Add,
@@ -77,6 +78,7 @@ impl AdoptionPreview {
                 format!("adopt {}", view.names(&self.machines)),
             );
         }
+
         if !self.already_members.is_empty() {
             view.notes.push(format!(
                 "Already in the pool: {}.",
@@ -92,6 +94,7 @@ impl AdoptionPreview {
                     .map(|(kind, cells)| format!("  {} {}", kind.mark(), cells.join("  "))),
             );
         }
+
         view.summary = format!("{} to adopt", format_count(self.machines.len(), "machine"));
         view.with_problems(&self.blockers, &self.warnings, &Default::default())
     }

@@ -61,20 +61,25 @@ pub(crate) fn plan_adoption<'a>(
         let file = &*resolve_images_and_sizes(ctx, written).await?;
         let desired = &DesiredState::from_file(file, Purpose::Adopt)?;
         let pool = TargetPool::find(desired, options.pool.as_deref())?;
+
         let mut snapshot = read_snapshot(ctx, &file.name).await?;
         snapshot.check_owner("cannot adopt machines into these pools")?;
+
         let (selected, skipped) = select_machines(ctx, options).await?;
         let (members, others): (Vec<_>, Vec<_>) = selected.into_iter().partition(|it| {
             snapshot.member(&it.system_id).is_some() && it.pool_name() == pool.template.name
         });
         let (mut new_members, mut blockers) = check_holders(ctx, others, options).await?;
+
         let is_paused = has_pause_tag(ctx, &file.name).await?;
         for machine in &mut new_members {
             pool.annotate(machine, &snapshot, is_paused);
         }
+
         let outlook = pool.protect(ctx, &mut new_members).await?;
         let (unprotected, outlook): (Vec<_>, Vec<_>) =
             outlook.into_iter().partition(Problem::is_error);
+
         snapshot.add_annotated_members(&new_members);
         blockers.extend(undeclared_pools_error(file, &snapshot));
         let mut observer = Observer::new(Scope::Members);
@@ -82,6 +87,7 @@ pub(crate) fn plan_adoption<'a>(
             .extend(check_cluster_access(ctx, file, desired, &mut observer, &mut snapshot).await?);
         blockers.extend(missing_node_errors(&new_members, &snapshot));
         blockers.extend(unprotected);
+
         let hostnames =
             |machines: &[Member]| machines.iter().map(|it| it.hostname.clone()).collect();
         let mut preview = AdoptionPreview {
@@ -104,6 +110,7 @@ pub(crate) fn plan_adoption<'a>(
                 .collect(),
             next_apply: None,
         };
+
         if preview.blockers.is_empty() {
             let results = check_members(ctx, desired, &snapshot).await;
             record_check_results(desired, &mut snapshot, results);
@@ -119,6 +126,7 @@ pub(crate) fn plan_adoption<'a>(
                     ])),
                 }
             }
+
             let is_new = |it: &&Problem| {
                 preview
                     .warnings
@@ -183,6 +191,7 @@ fn unverified_warnings(machine: &Member) -> impl Iterator<Item = Problem> {
             "check that no Palette or Cluster API cluster uses it",
         ),
     ];
+
     doubts
         .into_iter()
         .filter(|(applies, ..)| *applies)
@@ -271,12 +280,14 @@ impl<'a> TargetPool<'a> {
                 machine.distro_series
             ));
         }
+
         if machine.ephemeral_deploy != self.template.in_memory {
             return Some(format!(
                 "was not deployed with `in_memory: {}`",
                 self.template.in_memory
             ));
         }
+
         let spec = self.desired.spec.pool(&self.template.name)?;
         let mut observed = to_engine_machine(machine);
         // A machine that was enlisted as deployed has no hardware in MAAS until it reports it.
@@ -298,6 +309,7 @@ impl<'a> TargetPool<'a> {
         let revision = self
             .mismatch(machine)
             .map_or(&*self.template.revision, |_| UNMATCHED_REVISION);
+
         let mut updates = vec![
             (
                 NODE_ANNOTATION,
@@ -314,6 +326,7 @@ impl<'a> TargetPool<'a> {
             .into_iter()
             .chain(is_paused.then_some(PAUSED));
         updates.extend(times.map(|key| (key, now.clone())));
+
         updates.extend(auto_addresses_annotation(machine));
         updates.extend(
             self.desired
@@ -341,12 +354,14 @@ impl<'a> TargetPool<'a> {
                 .await?;
         }
         let vm_hosts = list_vm_host_ids(ctx).await?;
+
         let mut problems = Vec::new();
         for machine in machines {
             let settings = &self.desired.protection;
             let protection = Protection::derive(machine, &self.template.name, settings, &lists);
             let is_vm_host = vm_hosts.contains(&machine.system_id);
             let obstacle = Obstacle::find(machine, &protection, is_vm_host, true);
+
             match (protection.identify_disks(machine), obstacle) {
                 (Err(error), _) if !has_unreported_hardware(machine) => {
                     let hint = error.hint_message().cloned().unwrap_or_default();
@@ -358,16 +373,19 @@ impl<'a> TargetPool<'a> {
                 }
                 (_, obstacle) => problems.extend(obstacle.map(|it| obstacle_warning(machine, &it))),
             }
+
             let fate = match protection.stays {
                 true => Fate::Redeployed,
                 false => Fate::Released,
             };
             problems.extend(data_warnings(machine, &protection, fate));
+
             if protection.same_machine {
                 *machine =
                     machine.with_annotations([protection.to_disk_list(machine).to_annotation()]);
             }
         }
+
         Ok(problems)
     }
 
@@ -385,6 +403,7 @@ impl<'a> TargetPool<'a> {
                 format!("the next `apply` would {what}"),
             ))
         };
+
         let replaces_unready =
             self.template.ready.replace_after_s.is_some() || self.template.repair.is_some();
         let mut found = Vec::from_iter(machines.iter().filter_map(|machine| {
@@ -407,6 +426,7 @@ impl<'a> TargetPool<'a> {
                 fix,
             ))
         }));
+
         let (name, size) = (&self.template.name, self.template.size);
         let is_staying =
             |it: &&Member| !it.removed.is_set() && !RELEASE_STATUSES.contains(&it.status);
@@ -419,6 +439,7 @@ impl<'a> TargetPool<'a> {
                 "raise `size`",
             ));
         }
+
         if found.is_empty() && !planned.is_empty() {
             found.push((
                 problem(format!(
@@ -428,6 +449,7 @@ impl<'a> TargetPool<'a> {
                 "apply or revert the document's other changes first",
             ));
         }
+
         found
     }
 }

@@ -34,10 +34,12 @@ pub(crate) fn add_replacement_causes(
                 .extend(deployments.get(system_id));
         }
     }
+
     for figures in &mut plan.pools {
         let Some(pool) = document.pools.iter().find(|it| it.name == figures.name) else {
             continue;
         };
+
         let deployments = by_pool.get(&Some(&*pool.name)).into_iter().flatten();
         let (unknown, known): (Vec<&Deployment>, Vec<_>) =
             deployments.copied().partition(|it| it.image.is_empty());
@@ -96,6 +98,7 @@ pub(crate) fn manual_power_warnings(plan: &Plan, snapshot: &Snapshot) -> Vec<Pro
         .iter()
         .filter(|it| !has_power_control(it));
     let manual = BTreeMap::from_iter(manual.map(|it| (&*it.system_id, &*it.hostname)));
+
     let steps = plan
         .steps
         .iter()
@@ -111,6 +114,7 @@ pub(crate) fn manual_power_warnings(plan: &Plan, snapshot: &Snapshot) -> Vec<Pro
                 }
                 _ => return None,
             };
+
             let hostname = *manual.get(action.verb.system_id()?)?;
             let message = format!("MAAS cannot power {hostname}: you must {task}");
             let warning = Problem::new(Code::ManualPower, "", message)

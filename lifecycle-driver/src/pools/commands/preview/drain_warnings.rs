@@ -97,11 +97,13 @@ pub(crate) async fn drain_permission_warnings(
     let Some(workers) = snapshot.workers.as_ref().filter(|_| !hostnames.is_empty()) else {
         return Ok(Vec::new());
     };
+
     let mut warnings = Vec::new();
     if let Some(reason) = &snapshot.cluster.drain_rules_error {
         let hint = "grant the kubeconfig's user `list` on machinedrainrules.cluster.x-k8s.io";
         warnings.push(missing_permission_warning(reason.clone(), hint));
     }
+
     let mut managed = snapshot.cluster.workers.iter();
     let has_rules = managed.any(|it| !it.is_stranded && !it.drain_rules.is_empty());
     let namespaces = has_rules.then_some(NAMESPACES);
@@ -110,6 +112,7 @@ pub(crate) async fn drain_permission_warnings(
     let results = try_join_all(checks).await?;
     let results = wanted.into_iter().zip(results);
     let missing = Vec::from_iter(results.filter_map(|(kind, allowed)| (!allowed).then_some(kind)));
+
     if !missing.is_empty() {
         let message = "some drain checks will be skipped, because the Kubernetes user cannot list their resources";
         let warning = missing_permission_warning(message.to_owned(), GRANT_HINT)

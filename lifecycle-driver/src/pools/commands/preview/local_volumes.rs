@@ -55,6 +55,7 @@ pub(crate) async fn local_volume_warnings(
     let Some(workers) = snapshot.workers.as_ref().filter(|_| !released.is_empty()) else {
         return Ok(Vec::new());
     };
+
     let volumes: Option<Vec<Value>> = workers
         .api
         .list_if_permitted("kubernetes.volumes", "/api/v1/persistentvolumes")
@@ -68,6 +69,7 @@ pub(crate) async fn local_volume_warnings(
                 .push(volume.description.clone());
         }
     }
+
     let released = BTreeSet::from_iter(released);
     let mut by_pool: BTreeMap<_, BTreeSet<String>> = BTreeMap::new();
     for (machine, owner) in snapshot
@@ -81,6 +83,7 @@ pub(crate) async fn local_volume_warnings(
         else {
             continue;
         };
+
         let names = node
             .labels
             .get(HOSTNAME_LABEL)
@@ -93,6 +96,7 @@ pub(crate) async fn local_volume_warnings(
                 .insert(format!("{volume} on {}", machine.hostname));
         }
     }
+
     let warnings = document.pools.iter().filter_map(|pool| {
         let volumes = Vec::from_iter(by_pool.remove(&Some(&*pool.name))?);
         let count = format_count(volumes.len(), "local PersistentVolume");

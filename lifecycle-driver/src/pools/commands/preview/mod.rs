@@ -57,6 +57,7 @@ pub(crate) fn preview_with_options<'a>(
         let ctx = &ctx.for_command();
         let file = &*resolve_images_and_sizes(ctx, file).await?;
         let desired = &DesiredState::from_file(file, purpose)?;
+
         let mut state = Box::<ReconcileState>::default();
         state.observer = *Observer::new(Scope::Preview);
         let (snapshot, blockers) = Box::pin(observe_for_preview(
@@ -72,6 +73,7 @@ pub(crate) fn preview_with_options<'a>(
         if let Some(approved) = &ctx.limits.agreement {
             state.candidates.follow_saved_plan(approved);
         }
+
         let input = build_planning_input(
             ctx,
             desired,
@@ -90,6 +92,7 @@ pub(crate) fn preview_with_options<'a>(
         {
             plan.schedule = schedule_of_plan(calendar, openings, &plan, world.now_ms, world.now_ms);
         }
+
         let opens_ms = plan.schedule.as_ref().and_then(|it| it.waits_until_ms);
         ctx.forecast
             .propose(|| match opens_ms.is_some() || snapshot.is_paused() {

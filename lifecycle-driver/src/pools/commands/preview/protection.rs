@@ -27,6 +27,7 @@ pub(crate) fn protection_problems(
     let mut problems = Vec::new();
     for (index, pool) in file.document.pools.iter().enumerate() {
         let mut found = Vec::from_iter(removals.remove(&pool.name));
+
         let members = snapshot
             .pool_members(&pool.name)
             .filter(|it| it.joined.is_set() && !RELEASE_STATUSES.contains(&it.status));
@@ -52,6 +53,7 @@ pub(crate) fn protection_problems(
                 found.push(obstacle_warning(machine, &obstacle));
             }
         }
+
         problems.extend(found.into_iter().map(|problem| {
             let is_about_field = ![DATA_NOT_KEPT, NOT_RELEASABLE].contains(&&*problem.code);
             let field = match is_about_field && !pool.keep_disks.is_empty() {
@@ -62,5 +64,6 @@ pub(crate) fn protection_problems(
             problem.with_path(path).with_position(&file.positions)
         }));
     }
+
     problems
 }

@@ -62,6 +62,7 @@ impl PreviewReport<'_> {
             snapshot,
             ..
         } = self;
+
         let texts = file.user_data()?;
         let released = ids_to_release(plan.steps.iter().flat_map(|step| &step.actions));
         let leaving = snapshot
@@ -149,6 +150,7 @@ impl PreviewReport<'_> {
             world,
             ..
         } = *self;
+
         let mut warnings = Vec::from_iter(snapshot.unknown_pool_warnings());
         warnings.extend(snapshot.other_user_warnings());
         if self.desired.purpose.applies_document() {
@@ -190,6 +192,7 @@ impl PreviewReport<'_> {
             snapshot,
             ..
         } = *self;
+
         // An empty plan releases no machine, so it has no such risk.
         if !plan.steps.is_empty() {
             plan.risks.extend(reallocation_race_risk(file));
@@ -228,6 +231,7 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
             step.actions
                 .retain(|it| !matches!(it.verb, Verb::Drain { .. }));
         }
+
         for why in &mut step.why {
             let id = why.facts.get("machine").and_then(|id| id.as_str());
             let pool = why.subject.split('/').nth(1);
@@ -242,6 +246,7 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
             }
         }
     }
+
     for pool in &file.document.pools {
         let key = cluster_pool_key(&file.document.name, &pool.name);
         for risk in &mut plan.risks {
@@ -252,6 +257,7 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
             }
         }
     }
+
     // The driver has no `max_steps` option.
     for blocker in plan
         .blockers
@@ -280,6 +286,7 @@ fn describe_existing_machines(snapshot: &Snapshot) -> Option<String> {
     let members: Vec<&Member> = snapshot.member_machines().filter(is_staying).collect();
     let age = |machine: &&Member| (created(machine), machine.system_id.clone());
     let first = members.iter().copied().min_by_key(age)?;
+
     let machines = format_count(members.len(), "machine");
     let verb = if first.adopted.is_set() {
         "adopted"
@@ -287,6 +294,7 @@ fn describe_existing_machines(snapshot: &Snapshot) -> Option<String> {
         "allocated"
     };
     let mut text = format!("{} already has {machines}, {verb}", snapshot.name);
+
     if let Some(owner) = &first.owner {
         text.push_str(&format!(" by {owner}"));
     }

@@ -131,17 +131,20 @@ impl PoolsPreview {
         let members = members.map(|it| (&*it.uid, &*it.name));
         let hostnames: BTreeMap<&str, &str> = by_machine("hostname").chain(members).collect();
         let images: BTreeMap<&str, &str> = by_machine("image").collect();
+
         for (pool, machines) in machines_to_power_on(&self.plan) {
             let names = Vec::from_iter(machines.into_iter().map(str::to_owned));
             let detail = format!("power on {}", view.names(&names));
             view.add_pool_row(LineKind::Update, pool, detail);
         }
+
         let actions = self.plan.steps.iter().flat_map(|step| &step.actions);
         let joining = BTreeSet::from_iter(
             actions
                 .filter(|it| matches!(it.verb, Verb::Record { .. }))
                 .filter_map(|it| it.node()),
         );
+
         let (mut totals, paces) = ([0; 3], Pace::of_pools(&self.plan));
         for (name, mut pool) in machine_moves(&self.plan) {
             // An interrupted run has begun these deployments. They still replace or add a machine.
@@ -159,6 +162,7 @@ impl PoolsPreview {
                     && joining.contains(&*node_name(name, &it.uid))
             });
             pool.joining.splice(0..0, unfinished.map(|it| &*it.uid));
+
             let swapped = pool.leaving.len().min(pool.joining.len());
             let ((old, removed), (new, added)) = (
                 pool.leaving.split_at(swapped),
@@ -170,6 +174,7 @@ impl PoolsPreview {
                 totals[1] + replaced,
                 totals[2] + removed.len(),
             ];
+
             let [old, new, redeployed, added, removed] =
                 [old, new, &pool.redeployed, added, removed].map(|ids| {
                     let mut names = Vec::from_iter(
@@ -179,12 +184,14 @@ impl PoolsPreview {
                     names.sort();
                     (!names.is_empty()).then(|| view.names(&names))
                 });
+
             let mut deployed = pool.joining.iter().chain(&pool.redeployed);
             let image = deployed.find_map(|id| Some((*images.get(id)?).to_owned()));
             let swap = old
                 .zip(new)
                 .map(|(old, new)| format!("replace {old} with {new}"));
             let parts = [redeployed.map(|it| format!("redeploy {it}")), swap];
+
             if replaced > 0 {
                 let remarks = [
                     describe_causes(&self.plan, name),
@@ -201,6 +208,7 @@ impl PoolsPreview {
                 view.add_pool_row(LineKind::Remove, name, format!("release {removed}"));
             }
         }
+
         view.set_totals(totals, "machine", &self.plan);
     }
 }
@@ -241,6 +249,7 @@ mod tests {
             };
             of_pool(number, verb)
         };
+
         let rounds = (0..machines).step_by(at_a_time as usize);
         let steps = rounds.flat_map(|first| {
             let numbers = first..first + at_a_time;
@@ -256,6 +265,7 @@ mod tests {
             duration_p90_s: 1860,
             ..Plan::default()
         };
+
         let names = (0..machines).map(|number| format!("node{number:03}"));
         let names: Vec<String> = names.collect();
         let alike = |name: &String| {
@@ -264,6 +274,7 @@ mod tests {
                 .arg("machine", name.as_str())
                 .arg("reason", "locked")
         };
+
         let preview = json!({
             "name": "lab",
             "feasible": true,

@@ -62,10 +62,12 @@ pub(crate) async fn run_repair(
         .await?;
         return summarize_repairs_or_fail(desired, &Repairs::default(), report);
     }
+
     report.report_step(format!("{}: checking machine health", desired.spec.id));
     let mut observer = Observer::new(Scope::Members);
     let mut snapshot = Box::pin(observer.read_machines(ctx, desired)).await?;
     snapshot.check_owner("cannot repair the machine pools")?;
+
     let mut repairs =
         match Box::pin(plan_next_repair_steps(ctx, desired, &mut snapshot, options)).await {
             Ok(repairs) => repairs,
@@ -89,11 +91,13 @@ pub(crate) async fn run_repair(
     for machine in preview.machines.iter().filter(|it| it.next.is_none()) {
         report.report_step(machine.to_string());
     }
+
     let is_leaving = |plan: &MachinePlan| plan.input.membership != Membership::InService;
     let has_work = repairs.latest.is_pending()
         || preview.allocations > 0
         || repairs.latest.machines.iter().any(is_leaving);
     report.set_resume_hint(resume_hint(desired));
+
     if desired.document.is_some() && has_work {
         let state = ReconcileState {
             reported,
@@ -113,10 +117,12 @@ pub(crate) async fn run_repair(
         } else {
             ctx.watch.clone()
         };
+
         let outcome = Box::pin(reconcile(&mut reconciler, &ctx.clock, &watch, report)).await;
         repairs = reconciler.repairs;
         outcome.map_err(|error| repairs.latest.add_machines_out_of_service(error))?;
     }
+
     summarize_repairs_or_fail(desired, &repairs, report)
 }
 
@@ -139,16 +145,19 @@ fn summarize_repairs_or_fail(
         let message = format!("cannot repair {hostname}: {reason}");
         return Err(Error::new(ErrorKind::FailedState, message).with_hint(hint));
     }
+
     if desired.manager.is_none()
         && let Some(mut problem) = too_many_unhealthy_warnings(&repairs.latest).pop()
     {
         (problem.code, problem.severity) = (STUCK.to_owned(), Severity::Error);
         return Err(problems_to_error(&[problem]));
     }
+
     let calendar = desired.document.as_ref().and_then(Calendar::of);
     if let Some(window) = AwaitedWindow::new(calendar, repairs.latest.awaited_window_ms()) {
         return Err(window.to_error(&desired.spec.id));
     }
+
     let hostnames_in = |state: State| {
         let plans = repairs
             .latest

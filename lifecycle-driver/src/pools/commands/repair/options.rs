@@ -121,6 +121,7 @@ impl RepairPreview {
             1 => format!("1 machine in {name} needs repair."),
             count => format!("{count} machines in {name} need repair."),
         });
+
         let header = ["MACHINE", "POOL", "PROBLEM", "NEXT STEP"].map(str::to_owned);
         let rows = self.machines.iter();
         let rows = rows.map(|it| {
@@ -136,12 +137,14 @@ impl RepairPreview {
             .into_iter()
             .chain(rows);
         view.rows = rows.map(|cells| (LineKind::Plain, cells.into())).collect();
+
         if self.allocations > 0 {
             let machines = format_count(self.allocations as usize, "machine");
             view.notes.push(format!(
                 "{machines} will be allocated to restore pool sizes."
             ));
         }
+
         view.with_problems(&[], &self.warnings, &Default::default())
     }
 }

@@ -34,6 +34,7 @@ pub(crate) async fn plan_next_repair_steps(
     if let Some(document) = &desired.document {
         check_maas_support(ctx, document).await?;
     }
+
     let mut repairs = Repairs::with_requests(&options.machines);
     Box::pin(Observer::new(Scope::Members).read_health(ctx, desired, snapshot)).await?;
     repairs.refresh_plan(ctx, desired, snapshot).await?;
@@ -47,12 +48,14 @@ pub(crate) async fn plan_next_repair_steps(
                 .with_evidence("machines", format_names(&known, false))
                 .with_hint("pass the hostname of one of these machines"));
         };
+
         if desired.kubernetes.is_none() && machine.is_worker {
             let message = format!("cannot drain Kubernetes worker {name} without a kubeconfig");
             let hint = "repair the machine through its machine pools document, which has the `kubernetes` section";
             return Err(Error::invalid_input(message).with_hint(hint));
         }
     }
+
     Ok(repairs)
 }
 
@@ -63,6 +66,7 @@ pub(crate) fn to_preview(
 ) -> RepairPreview {
     let mut warnings = snapshot.other_user_warnings();
     warnings.extend(snapshot.other_owner_error());
+
     let covered = repairs
         .latest
         .machines
@@ -78,8 +82,10 @@ pub(crate) fn to_preview(
                 .arg("reason", reason)
         }));
     }
+
     warnings.extend(too_many_unhealthy_warnings(&repairs.latest));
     warnings.extend(early_auto_remediation_warning(snapshot, repairs));
+
     let plans = repairs.latest.machines.iter();
     RepairPreview {
         name: snapshot.name.clone(),

@@ -124,6 +124,7 @@ pub(crate) async fn end_own_steps(
     if !pending.any(|it| repairs.observer.holds_step(&it.decision.incident)) {
         return;
     }
+
     repairs.observer.is_stopping = true;
     let mut reconciler = RepairReconciler {
         ctx,

@@ -44,6 +44,7 @@ pub(crate) async fn handle_failed_tests(ctx: &Context, machine: &Member) -> Opti
     if machine.status != NodeStatus::FailedTesting {
         return None;
     }
+
     let tested = ctx
         .maas
         .machine(&machine.system_id)
@@ -53,6 +54,7 @@ pub(crate) async fn handle_failed_tests(ctx: &Context, machine: &Member) -> Opti
         // If this fails, `reserve_released_ips` protects the addresses.
         drop(Guard::new(ctx).override_failed_testing(machine).await);
     }
+
     let error = tested
         .err()
         .filter(|it| it.kind() == ErrorKind::FailedState)?;

@@ -50,6 +50,7 @@ pub(crate) async fn run_restarts_or_tests(
         return Err(problems_to_error(&plan.preview.blockers));
     };
     ctx.limits.check(&needed, 0, None)?;
+
     let approved = ctx.limits.agreement.as_ref();
     let excess = approved.map_or_else(Vec::new, |approved| {
         approved.describe_unplanned_changes(&needed)
@@ -58,9 +59,11 @@ pub(crate) async fn run_restarts_or_tests(
         // The plan exceeds the approved plan, so only finish the machines that are already out of service.
         plan.pending.retain(|pending| pending.is_resumed);
     }
+
     for problem in &plan.preview.warnings {
         report.warn(problem.clone());
     }
+
     if let Some(manager) = &desired.manager {
         for system_id in &plan.stranded {
             manager
@@ -68,6 +71,7 @@ pub(crate) async fn run_restarts_or_tests(
                 .await?;
         }
     }
+
     report.set_resume_hint(resume_hint(desired));
     let mut machines = [&*plan.preview.done, &*plan.preview.machines].concat();
     let job = plan.job.clone();
@@ -75,6 +79,7 @@ pub(crate) async fn run_restarts_or_tests(
     let run = ServiceRun::new(ctx, desired, options, plan, report);
     let skipped = Box::pin(run.finish(&watch)).await?;
     machines.retain(|hostname| !skipped.contains(hostname));
+
     if !excess.is_empty() {
         let outcome = "no further machine was restarted or tested";
         return Err(plan_changed_error(&name, &excess, outcome));
@@ -82,6 +87,7 @@ pub(crate) async fn run_restarts_or_tests(
     if machines.is_empty() && !skipped.is_empty() {
         return Err(failures::all_skipped_error(&name, &skipped));
     }
+
     clear_finished_jobs(ctx, desired, &job, &machines, report).await?;
     Ok(ServicedPools {
         name,
@@ -113,6 +119,7 @@ async fn clear_finished_jobs(
         ))
     };
     let snapshot = poll_until(&ctx.clock, &without_timeout(&ctx.watch), report, read).await?;
+
     for machine in snapshot.member_machines().filter(|it| !it.locked) {
         let record = machine.job.as_ref();
         // Another controller may have started on the machine again.
@@ -123,5 +130,6 @@ async fn clear_finished_jobs(
                 .await?;
         }
     }
+
     Ok(())
 }

@@ -94,6 +94,7 @@ impl ServicePreview {
     pub fn view(&self, shows_all: bool) -> PlanView {
         let mut view = PlanView::new(&self.name, self.agreement.as_ref(), shows_all);
         view.kind = "Machines of";
+
         let saved = self
             .agreement
             .iter()
@@ -110,10 +111,12 @@ impl ServicePreview {
                 .map_or("machines".to_owned(), |pool| format!("pool {pool}"));
             view.add_row(LineKind::Update, subject, view.names(names));
         }
+
         if !self.done.is_empty() {
             view.notes
                 .push(format!("Already serviced: {}.", view.names(&self.done)));
         }
+
         view.summary = format!(
             "{} to service",
             format_count(self.machines.len(), "machine")
@@ -124,6 +127,7 @@ impl ServicePreview {
         if !self.machines.is_empty() {
             view.estimate = format!("Maximum time: {}.", duration_text(self.most_s));
         }
+
         view.with_problems(&self.blockers, &self.warnings, &Default::default())
     }
 }

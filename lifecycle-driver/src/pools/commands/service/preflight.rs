@@ -135,6 +135,7 @@ impl ServicePlanner<'_> {
             job,
             scripts,
         } = *self;
+
         let mut blockers = unknown_pool_blockers(desired, options);
         blockers.extend(snapshot.other_owner_error());
         blockers.extend(test_script_blockers(&job.tests, scripts));
@@ -232,6 +233,7 @@ impl ServicePlanner<'_> {
                 }
                 blockers.push(problem);
             }
+
             let is_working = phase == Some(Phase::Working);
             if needs_hard_power_off(machine)
                 && !is_working
@@ -239,6 +241,7 @@ impl ServicePlanner<'_> {
             {
                 power_cuts.push(machine.hostname.clone());
             }
+
             pending.push(PendingJob {
                 system_id: machine.system_id.clone(),
                 hostname: machine.hostname.clone(),
@@ -250,6 +253,7 @@ impl ServicePlanner<'_> {
         if !pending.is_empty() {
             warnings.extend(members_in_transit_warnings(snapshot));
         }
+
         if !power_cuts.is_empty() {
             let names = join_names_truncated(&power_cuts, MAX_LISTED_NAMES);
             if options.allow_power_cut {
@@ -270,6 +274,7 @@ impl ServicePlanner<'_> {
             blockers,
             ..
         } = preview;
+
         let remediation = cluster.remediation_warning.iter();
         warnings.extend(remediation.map(|message| Problem::warning(REPLACED, message)));
         if let Some(reason) = &cluster.busy_reason {
@@ -307,6 +312,7 @@ impl ServicePlanner<'_> {
         let ServicePreview {
             warnings, blockers, ..
         } = preview;
+
         let decisions = preview_decisions(ctx, desired, snapshot, options, job, pending);
         let unavailable = describe_unavailable_machines(snapshot, &decisions);
         let resumed = pending.iter().filter(|it| it.is_resumed).count();
@@ -337,6 +343,7 @@ impl ServicePlanner<'_> {
                     .with_evidence("at the maximum time", schedule.summary)
             }));
         }
+
         let rounds = u32::try_from(rounds).unwrap_or(u32::MAX);
         preview.most_s = rounds.saturating_mul(job_s);
     }

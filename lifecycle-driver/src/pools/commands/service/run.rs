@@ -172,6 +172,7 @@ impl<'a> ServiceRun<'a> {
             hostname,
             ..
         } = &job.machine;
+
         let member = snapshot.member(system_id).map(|(machine, _)| machine);
         let record = member.and_then(|it| it.job.as_ref());
         let phase = record
@@ -179,6 +180,7 @@ impl<'a> ServiceRun<'a> {
             .map(|it| it.phase);
         let member =
             member.filter(|it| snapshot.pool_membership_state(it) != Membership::Releasing);
+
         let Some(machine) = member else {
             if !job.has_step {
                 return Ok(Some(Exit::Skipped(format!(
@@ -186,12 +188,14 @@ impl<'a> ServiceRun<'a> {
                     snapshot.name
                 ))));
             }
+
             let manager = self.desired.manager.as_ref();
             if let Some(manager) = manager {
                 manager
                     .set_remediation_pause(&snapshot.name, system_id, None)
                     .await?;
             }
+
             let error = self
                 .repairs
                 .take_action_error(system_id)
@@ -199,6 +203,7 @@ impl<'a> ServiceRun<'a> {
             let replaced = || replaced_error(snapshot, hostname, manager.is_some());
             return Ok(Some(Exit::Failed(error.unwrap_or_else(replaced))));
         };
+
         job.has_step = phase.is_some();
         Ok(match phase {
             Some(service_annotation::Phase::Done) => Some(Exit::Done),
@@ -240,6 +245,7 @@ impl<'a> ServiceRun<'a> {
         if job.has_step && decision.blocker.is_none() {
             self.touched.insert(id.clone());
         }
+
         let waiting_since_ms = std::mem::replace(&mut job.waiting_since_ms, snapshot.at_ms);
         let message = match (&decision.ended, &decision.blocker) {
             (Some((_, _, Ending::Recovered)), _) => {
@@ -294,11 +300,13 @@ impl<'a> ServiceRun<'a> {
                 if snapshot.at_ms - waiting_since_ms >= ms_of(within_s) {
                     return Some(Exit::Failed(waited_too_long_error(hostname, &reason)));
                 }
+
                 self.jobs[index].waiting_since_ms = waiting_since_ms;
                 format!("waiting to start: {reason}")
             }
             (None, None) => describe_boot(plan)?,
         };
+
         let job = &mut self.jobs[index];
         if job.last_message != message {
             self.report

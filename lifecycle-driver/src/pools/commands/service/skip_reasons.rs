@@ -24,6 +24,7 @@ pub(crate) fn find_skip_reason(
     if is_resumed && !machine.locked && !is_tagged {
         return machine_skip_reason(snapshot, machine);
     }
+
     let reason = describe_hold(machine).or_else(|| machine_skip_reason(snapshot, machine));
     reason.or_else(|| {
         let reason = match snapshot.pool_membership_state(machine) {

@@ -86,8 +86,10 @@ pub(crate) async fn has_passed_tests_recently(
     let Some(older_than_s) = options.older_than_s else {
         return Ok(false);
     };
+
     let since_ms = ctx.now_ms().saturating_sub(ms_of(older_than_s));
     let sets = test_results(ctx, &machine.system_id).await?;
+
     let passed = |script: &Script| {
         sets.iter().any(|set| {
             // A storage script has one result for each disk.
@@ -100,6 +102,7 @@ pub(crate) async fn has_passed_tests_recently(
             results.next().is_some_and(is_passed) && results.all(is_passed)
         })
     };
+
     let (passed, others): (Vec<&Script>, _) = scripts.iter().partition(|it| passed(it));
     let mut others = others.into_iter();
     Ok(!passed.is_empty() && others.all(|it| script_is_inapplicable(it, &job.tests, &sets)))

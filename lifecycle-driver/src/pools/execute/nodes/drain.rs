@@ -86,6 +86,7 @@ impl Drains {
         let Some(workers) = &snapshot.workers else {
             return Ok(());
         };
+
         self.blocked.retain(|id, _| !plan.staying.contains(id));
         for id in plan.staying.iter().chain(&plan.draining) {
             let (Some((machine, owner)), Some(worker)) =
@@ -93,6 +94,7 @@ impl Drains {
             else {
                 continue;
             };
+
             annotate_node(tick, workers, worker, machine, owner).await?;
             if plan.staying.contains(id) && worker.cordon == Some(Cordon::ForRelease) {
                 // Only the holder of a drain may cancel it. The drain may have begun after the snapshot.
@@ -100,6 +102,7 @@ impl Drains {
                 if now.is_none_or(|now| other_lease_holder(&now, own, report.now_ms()).is_some()) {
                     continue;
                 }
+
                 let label = snapshot.label(machine);
                 report.announce_step(format!("{label}: uncordoning")).await;
                 uncordon(workers, machine, Cordon::ForRelease, snapshot.at_ms).await?;
@@ -114,6 +117,7 @@ impl Drains {
                 )?;
             }
         }
+
         Ok(())
     }
 
@@ -128,6 +132,7 @@ impl Drains {
         let Some(workers) = &snapshot.workers else {
             return Ok(false);
         };
+
         let mut is_progressing = false;
         for id in &plan.draining {
             let (Some((machine, owner)), Some(worker)) =
@@ -161,15 +166,18 @@ impl Drains {
                     )
                     .await;
             }
+
             let deadline = Deadline::new(desired, machine, owner, snapshot.at_ms);
             let is_forced = deadline.is_forced;
             is_progressing |= !deadline.has_passed || is_forced || desired.purpose.is_continuous();
+
             if worker.pods.is_empty() && worker.volumes > 0 {
                 let waiting = drain::describe_attached_volumes(worker.volumes);
                 if reported.insert_if_new(format!("{label}: {waiting}")) {
                     report.report_step(format!("{label}: still draining: {waiting}"));
                 }
             }
+
             match evict_pods(workers, worker, is_forced).await? {
                 None => drop(self.blocked.remove(id)),
                 Some(blocker) => {
@@ -192,6 +200,7 @@ impl Drains {
                 }
             }
         }
+
         Ok(is_progressing)
     }
 }
@@ -208,11 +217,13 @@ async fn annotate_node(
     let (Some(pool), Some(name)) = (&owner.pool, &owner.node) else {
         return Ok(());
     };
+
     let path = format!("{}/{pool}/{name}", owner.cluster);
     let annotated = worker.node.metadata.annotations.get(NODE_ANNOTATION);
     if annotated == Some(&path) {
         return Ok(());
     }
+
     let is_same_machine = tick
         .desired
         .pool_template(owner)
@@ -227,15 +238,18 @@ async fn annotate_node(
             .await?
             .into_patch(&worker.node);
     }
+
     if restored.is_some() {
         let label = tick.snapshot.label(machine);
         tick.report
             .announce_step(format!("{label}: restoring node labels and taints"))
             .await;
     }
+
     let mut patch = restored.unwrap_or_else(|| json!({}));
     patch["metadata"]["annotations"] = json!({NODE_ANNOTATION: path});
     workers.api.patch_node(&worker.node, &patch).await?;
+
     if is_redeployed {
         NodeEvent::BackInService
             .create(

@@ -35,6 +35,7 @@ impl NodeEvent {
         else {
             return;
         };
+
         let node = &worker.node.metadata;
         let now = Timestamp::from_second(snapshot.at_ms / 1000).unwrap_or_default();
         let is_normal = matches!(

@@ -33,6 +33,7 @@ pub(crate) async fn fence_node(
     let Some(worker) = workers.by_machine.get(&machine.system_id) else {
         return refused("the machine's node is missing or uncertain");
     };
+
     for _ in 0..MAX_CONFLICTS {
         let handle = Guard::new(ctx).check_may_change(machine).await?;
         let node = match reload(&workers.api, &worker.node).await? {
@@ -40,11 +41,13 @@ pub(crate) async fn fence_node(
             Some(node) if !node.is_ready().is_true() && !has_foreign_taint(&node) => node,
             _ => return refused("the node is Ready, or another client has tainted or deleted it"),
         };
+
         let marker = Marker {
             at: Timestamp::from_second(ctx.clock.now().as_second()).unwrap_or_default(),
             boot_id: node.status.node_info.boot_id.clone(),
         };
         let taints = [node.spec.taints.clone(), vec![marker.taint()]].concat();
+
         if handle.query_power_state().await? != PowerState::Off {
             return refused("the BMC does not report that the machine is off");
         }
@@ -57,6 +60,7 @@ pub(crate) async fn fence_node(
             return Ok(());
         }
     }
+
     Err(conflict_error(&worker.node))
 }
 

@@ -43,12 +43,14 @@ pub(crate) async fn evict_pods(
         };
         (pod, outcome)
     });
+
     let mut blocked: Option<DrainBlocker> = None;
     for (pod, outcome) in join_all(outcomes).await {
         let Err(error) = outcome else { continue };
         if error.kind() == ErrorKind::Unauthorized {
             return Err(error);
         }
+
         let cause = match core_v1::blocking_pdb_name(&error) {
             Some(name) => format!("pdb {}/{name}", pod.metadata.namespace),
             None => error.message().to_owned(),
@@ -62,6 +64,7 @@ pub(crate) async fn evict_pods(
             first.pods.push(pod.metadata.full_name());
         }
     }
+
     Ok(blocked)
 }
 

@@ -43,6 +43,7 @@ pub(crate) async fn advance_restart_drain(
             is_blocked: false,
         }));
     }
+
     let blocker = evict_pods(workers, worker, is_overdue && observed.is_forced).await?;
     let is_blocked = blocker.is_some();
     let (reason, hint) = match blocker {
@@ -63,6 +64,7 @@ pub(crate) async fn advance_restart_drain(
             )
         }
     };
+
     Ok(Some(DrainWait {
         reason,
         hint,

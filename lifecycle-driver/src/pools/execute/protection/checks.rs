@@ -33,16 +33,19 @@ pub(crate) async fn prepare_release(
     if !protection.same_machine {
         return Ok(protection);
     }
+
     // MAAS itself refuses to release a VM host. The next tick plans around any other obstacle.
     if let Some(obstacle) = Obstacle::find(machine, &protection, false, must_return) {
         let error = obstacle.to_error(machine);
         let conflict = Error::new(ErrorKind::StateConflict, error.typed_message().clone());
         return Err(conflict.with_hint(error.hint_message().cloned().unwrap_or_default()));
     }
+
     // An administrator may have enabled erasing since the preflight checks.
     if protection.forbids_erasing(machine) && region_erases_disks(ctx).await? {
         return Err(erase_conflict_error(&protection.pool));
     }
+
     let stays = must_return && protection.stays;
     let selection = protection.identify_disks(machine).ok();
     let has_disks_to_hide = !is_new(machine) && selection.is_some_and(|it| !it.listed.is_empty());
@@ -53,12 +56,14 @@ pub(crate) async fn prepare_release(
     if needs_tag || needs_stored_list(machine, &protection, &list) {
         save_list(ctx, &list).await?;
     }
+
     let (tag, system_id) = (&protection.tag, machine.system_id.clone());
     match (needs_tag, machine.has_pool_tag(tag)) {
         (true, false) => add_to_pool_tag(ctx, tag, &[system_id]).await?,
         (false, true) => remove_from_tag(ctx, tag, vec![system_id]).await?,
         _ => {}
     }
+
     Ok(protection)
 }
 
@@ -77,6 +82,7 @@ pub(crate) async fn prepare_deployment(
     if !protection.same_machine {
         return Ok(());
     }
+
     let failure = format!("cannot deploy {}", machine.hostname);
     let blocked = |cause| explain_failure(ErrorKind::StateConflict, &failure, &cause);
     let selection = protection.identify_disks(machine).map_err(blocked)?;
@@ -85,6 +91,7 @@ pub(crate) async fn prepare_deployment(
         let cause = format!("MAAS would wipe {disks}, which `keep_disks` preserves");
         return Err(blocked(Error::invalid_input(cause)));
     }
+
     if !machine.has_pool_tag(&protection.tag) {
         add_to_pool_tag(
             ctx,

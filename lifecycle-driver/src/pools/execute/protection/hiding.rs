@@ -45,6 +45,7 @@ pub(crate) async fn hide_before_allocation(
     if !Protection::is_possible(machine, pool, settings) {
         return Ok(None);
     }
+
     let handle = ctx.maas.machine(&machine.system_id);
     let machine = Member::parse(handle.get().await?);
     if machine.status != NodeStatus::Ready {
@@ -52,10 +53,12 @@ pub(crate) async fn hide_before_allocation(
         let message = format!("cannot allocate {name}: its status changed to {status}");
         return Err(Error::new(ErrorKind::StateConflict, message));
     }
+
     let protection = Protection::read(ctx, &machine, pool, settings).await?;
     if !protection.same_machine {
         return Ok(None);
     }
+
     // The next tick excludes a machine that this pool cannot use.
     let mut selection = protection.identify_disks(&machine).map_err(|error| {
         let failure = format!("cannot deploy {}", machine.hostname);
@@ -63,16 +66,19 @@ pub(crate) async fn hide_before_allocation(
     })?;
     // This deployment confirms the assumption.
     selection.list.unidentified.clear();
+
     let is_first_list = protection.stored.is_none();
     if selection.list.names_disks() || !is_first_list {
         save_list(ctx, &selection.list).await?;
         write_description(ctx, &machine, &protection.tag, None).await?;
     }
+
     if !selection.listed.is_empty() {
         handle.forget_disks(&selection.listed).await?;
         // The list is now the only identification of the disks, and a slow controller may have overwritten it.
         save_list(ctx, &selection.list).await?;
     }
+
     Ok(Some(NewlyHiddenDisks {
         selection,
         is_first_list,
@@ -91,6 +97,7 @@ pub(crate) async fn restore_after_failed_allocation(
     if !hidden.is_first_list || listed.is_empty() {
         return error;
     }
+
     let now = MachineFilter::new().system_id([list.machine.clone()]);
     let allocated = now.clone().agent_name([agent_name]);
 
@@ -100,6 +107,7 @@ pub(crate) async fn restore_after_failed_allocation(
     ) else {
         return error;
     };
+
     let is_member = now.iter().any(|it| it.has_pool_tag(&list.pool));
     let Ok(caller) = ctx.identity.resolve_caller(&allocated).await else {
         return error;
@@ -109,6 +117,7 @@ pub(crate) async fn restore_after_failed_allocation(
     if is_member || is_allocated {
         return error;
     }
+
     if delete_list(ctx, &list.pool, &list.machine).await.is_err() || now.is_empty() {
         return error;
     }
@@ -141,12 +150,14 @@ pub(crate) async fn finish_releases(
         if machine.status == NodeStatus::Ready && !machine.has_pool_tag(&tag) {
             machine = machine.with_pool_tag(&tag);
         }
+
         let protection = Protection::derive(&machine, pool, settings, lists);
         let is_tagged = machine.has_pool_tag(&tag);
         let is_leaving = protection.stored.as_ref().is_some_and(|it| it.leaving);
         let is_member = machine.assignment.as_ref().is_some_and(|owner| {
             owner.cluster == settings.name && owner.pool.as_deref() == Some(pool)
         });
+
         if machine.status == NodeStatus::Ready && is_tagged {
             if !hide_disks(ctx, &machine, &protection).await? {
                 continue;
@@ -162,6 +173,7 @@ pub(crate) async fn finish_releases(
                 .warnings
                 .extend(stored.and_then(|it| exposed_disks_warning(&machine, it)));
         }
+
         if is_tagged {
             remove_from_tag(ctx, &tag, vec![machine.system_id.clone()]).await?;
             finished.untagged.push(machine.system_id.clone());
@@ -175,6 +187,7 @@ pub(crate) async fn finish_releases(
             _ => {}
         }
     }
+
     Ok(finished)
 }
 
@@ -227,10 +240,12 @@ async fn hide_disks(
     if selection.listed.is_empty() {
         return Ok(true);
     }
+
     selection.list.leaving = protection.stored.as_ref().is_some_and(|it| it.leaving);
     if protection.stored.as_ref() != Some(&selection.list) {
         save_list(ctx, &selection.list).await?;
     }
+
     let devices = ctx.maas.block_devices(&machine.system_id);
     for disk in &selection.listed {
         // Another client may have allocated the machine just now.
@@ -239,6 +254,7 @@ async fn hide_disks(
             return Ok(false);
         }
     }
+
     Ok(true)
 }
 

@@ -68,6 +68,7 @@ pub(crate) async fn finish_all_releases(
             snapshot.owners.contains_key(&it.system_id)
                 || has_room && protections.of(it, &pool.id).stays
         };
+
         let finished =
             finish_releases(ctx, &pool.id, settings, &protections.lists, may_return).await?;
         let tag = pool_tag(&settings.name, &pool.id);
@@ -77,5 +78,6 @@ pub(crate) async fn finish_all_releases(
         changed.extend(finished.untagged);
         warnings.extend(finished.warnings);
     }
+
     Ok((changed, warnings))
 }

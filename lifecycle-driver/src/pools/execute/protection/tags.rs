@@ -38,6 +38,7 @@ pub(crate) async fn delete_pool_tags(
         let foreign = read_snapshot(ctx, name).await?.foreign;
         tags.retain(|tag| !foreign.machines().any(|it| it.has_pool_tag(tag)));
     }
+
     for tag in tags {
         let deleted = async {
             if let Some(pool) = tag.strip_prefix(&pool_tag(name, "")) {
@@ -50,6 +51,7 @@ pub(crate) async fn delete_pool_tags(
         // Only an administrator could have created the tag.
         has_any |= ignore_error_kinds(&[ErrorKind::Forbidden], deleted.await)?.is_some();
     }
+
     for setting in Setting::ALL {
         has_any |= setting.delete(ctx, name).await?;
     }
@@ -66,25 +68,31 @@ async fn move_lists_to_machines(
     let tag = pool_tag(&settings.name, pool);
     let mut lists = DiskLists::default();
     lists.read(ctx, &tag).await?;
+
     let finished = finish_releases(ctx, pool, settings, &lists, |_| false).await?;
     let mut warnings = finished.warnings;
+
     lists.read(ctx, &tag).await?;
     for list in lists.of_tag(&tag).filter(|it| it.names_disks()) {
         let Some(machine) = none_if_not_found(read_member(ctx, &list.machine).await)? else {
             continue;
         };
+
         if machine.has_pool_tag(&tag) {
             warnings.extend(exposed_disks_warning(&machine, list));
         }
+
         let is_someone_elses = machine.owner.is_some() && !ctx.identity.owns(&machine).await?;
         if machine.locked || is_someone_elses || machine.disowned_by().is_some() {
             continue;
         }
+
         let list = DiskList {
             leaving: false,
             ..list.clone()
         };
         write_description(ctx, &machine, &tag, Some(list)).await?;
     }
+
     Ok(warnings)
 }

@@ -144,6 +144,7 @@ impl ActionTarget {
         let (ctx, machine, report, name) = (&self.ctx, &self.machine, &self.report, self.name());
         let (desired, id, label) = (&self.desired, &machine.system_id, self.label());
         let (guard, is_first_try) = (Guard::new(ctx), self.memory.transient_errors == 0);
+
         match action {
             Action::TakeOutOfService { drain } => {
                 return Box::pin(self.take_out_of_service(drain)).await;
@@ -156,6 +157,7 @@ impl ActionTarget {
                 if is_first_try && !is_test {
                     report.announce_step(format!("{label}: restarting")).await;
                 }
+
                 let may_cut_power = self.service.as_ref().is_none_or(|it| it.allows_power_cut);
                 Box::pin(request_shutdown(
                     ctx,
@@ -198,6 +200,7 @@ impl ActionTarget {
                     &desired.protection,
                 ))
                 .await?;
+
                 let options = AllocateOptions::new().system_id([machine.system_id.clone()]);
                 let comment = encode_event_comment(&self.intent.to_annotations());
                 guard
@@ -221,6 +224,7 @@ impl ActionTarget {
                 move_out_of_quarantine(ctx, machine).await?;
             }
         }
+
         Ok(Outcome::Done)
     }
 
@@ -233,6 +237,7 @@ impl ActionTarget {
             result?;
             self.set_remediation_pause(true).await?;
             self.memory.is_out_of_service = true;
+
             // The hook may have taken hours, so the drain needs a new decision.
             if self.ctx.hooks.is_registered(Hook::BeforeService) {
                 self.memory.hook_ended_ms = Some(self.ctx.now_ms());
@@ -240,9 +245,11 @@ impl ActionTarget {
                 return Ok(Outcome::Incomplete);
             }
         }
+
         if !drain || self.desired.kubernetes.is_none() {
             return Ok(Outcome::Done);
         }
+
         let snapshot = read_snapshot_with_nodes(&self.ctx, &self.desired).await?;
         // The decision did not see a lock or a maintenance tag that has been added since.
         let is_unchanged = |it: &Member| it.locked == self.machine.locked && !it.is_in_maintenance;
@@ -252,6 +259,7 @@ impl ActionTarget {
         {
             return Ok(Outcome::Incomplete);
         }
+
         let phase_ms = self.attempt.as_ref().map(|attempt| attempt.phase_ms);
         let since_ms = phase_ms
             .max(self.memory.hook_ended_ms)
@@ -266,6 +274,7 @@ impl ActionTarget {
         let Some(workers) = &snapshot.workers else {
             return Ok(Outcome::Done);
         };
+
         if workers.is_schedulable(id) {
             self.memory.initial_pods = None;
         }
@@ -279,11 +288,13 @@ impl ActionTarget {
                 )
                 .await;
         }
+
         let drain =
             RestartDrain::read(snapshot, &self.desired, id, &mut self.memory.initial_pods).await?;
         let Some(drain) = drain else {
             return Ok(Outcome::Done);
         };
+
         match advance_restart_drain(&drain, since_ms).await? {
             None => Ok(Outcome::Done),
             Some(wait) if wait.is_late => Err(self.drain_timeout_error(wait)),
@@ -338,6 +349,7 @@ impl ActionTarget {
         let Some(api) = self.desired.kubernetes.clone() else {
             return Ok(Outcome::Done);
         };
+
         let started_ms = self.ctx.now_ms();
         loop {
             let (id, name) = (&self.machine.system_id, &self.intent.document);
@@ -349,12 +361,14 @@ impl ActionTarget {
             if is_paused(&self.desired, &snapshot) || machine.locked || machine.is_in_maintenance {
                 return Ok(Outcome::Incomplete);
             }
+
             snapshot.add_machine(machine, Some(annotated_owner(name, &self.machine)));
             let workers =
                 read_worker_nodes(&api, &snapshot, self.desired.document.as_ref()).await?;
             if !workers.is_node_ready(id) {
                 return Ok(Outcome::Done);
             }
+
             snapshot.workers = Some(workers);
             if self.drain(&snapshot, started_ms).await? == Outcome::Done {
                 return Ok(Outcome::Done);
@@ -412,9 +426,11 @@ impl ActionTarget {
         if matches!(step, Some(Step::Redeploy | Step::Replace)) {
             return Ok(Outcome::Done);
         }
+
         if let Err(error) = reserve_unassigned_ips(ctx, machine, &self.report).await {
             self.report.warn(Problem::from_error(&error));
         }
+
         if desired.kubernetes.is_some() {
             let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
             if let Some(workers) = &snapshot.workers {
@@ -427,6 +443,7 @@ impl ActionTarget {
             }
         }
         self.set_remediation_pause(false).await?;
+
         let is_service = self.service.is_some();
         if !self.is_healthy || is_service && self.memory.has_hook_failed {
             return Ok(Outcome::Done);

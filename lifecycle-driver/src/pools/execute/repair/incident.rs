@@ -38,6 +38,7 @@ pub(crate) async fn store_incident(
     if current.is_none_or(|current| current.locked || !current.has_same_incident(machine)) {
         return Ok(false);
     }
+
     let timestamped = timestamp_new_repair_claim(incident, machine, ctx.now_ms());
     let mut updates = vec![to_repair_annotation(&timestamped)];
     let has_recovered = matches!(plan.decision.ended, Some((_, _, Ending::Recovered)));
@@ -61,6 +62,7 @@ pub(crate) async fn store_incident(
                 .then(|| (SERVICE, String::new())),
         },
     );
+
     let is_replaced = |incident: &Incident| incident.leaving_step() == Some(Step::Replace);
     let was_replaced = is_replaced(&machine.repair);
     match (was_replaced, is_replaced(incident)) {
@@ -71,6 +73,7 @@ pub(crate) async fn store_incident(
         (true, false) => updates.extend([(BROKEN, String::new()), (REMOVED, String::new())]),
         _ => {}
     }
+
     // The machine may have been released in the meantime.
     let written = ctx.annotate_machine(&machine.system_id, updates).await;
     Ok(ignore_error_kinds(&[ErrorKind::StateConflict], written)?.is_some())

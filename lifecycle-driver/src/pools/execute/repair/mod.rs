@@ -37,6 +37,7 @@ pub(crate) async fn execute_repairs(
     for warning in too_many_unhealthy_warnings(&repairs.latest) {
         reported.warn(warning, tick.report);
     }
+
     for index in 0..repairs.latest.machines.len() {
         let plan = &repairs.latest.machines[index];
         if plan.decision.removes_fence {
@@ -45,15 +46,18 @@ pub(crate) async fn execute_repairs(
         if !store_decision(tick, plan, repairs.observer.service.as_deref()).await? {
             continue;
         }
+
         let has_policy = tick.desired.has_policy_for(&plan.pool);
         let progress = &mut repairs.progress;
         progress.report_changes(tick, plan, has_policy).await;
         progress.report_blocker(tick, plan).await;
+
         if plan.decision.closes_request {
             repairs.observer.requests.remove(&plan.hostname);
         }
         start_action(tick, repairs, index);
     }
+
     repairs.wait_briefly_for_actions().await
 }
 
@@ -89,6 +93,7 @@ async fn store_decision(
     if !plan.has_incident_changed() {
         return Ok(true);
     }
+
     let is_claimed =
         |attempt: &Option<Attempt>| attempt.as_ref().map(|it| it.phase == Phase::Claimed);
     let begins_step = is_claimed(&plan.input.incident.attempt) == Some(true)
@@ -101,6 +106,7 @@ async fn store_decision(
         }
         record_match(workers, machine).await?;
     }
+
     let is_stored = store_incident(tick, machine, plan, service.map(|it| &it.job)).await?;
     if is_stored {
         report_transition(tick, plan).await;
@@ -138,6 +144,7 @@ impl Progress {
         let (report, name, pool, reason) = (tick.report, &plan.hostname, &plan.pool, plan.reason());
         let label = machine_label(name, pool);
         let (before, after) = (&plan.input.incident, &plan.decision.incident);
+
         // The ready checks of machine pools report their own failures.
         let is_reported = tick.desired.document.is_some() && plan.input.power != Power::Off;
         let has_opened = !before.is_open() && after.is_open() && after.attempt.is_none();
@@ -150,6 +157,7 @@ impl Progress {
             self.recovered
                 .extend(self.failed.remove(name).map(|_| name.clone()));
         }
+
         let leaving_step = after.leaving_step();
         match leaving_step.filter(|step| before.leaving_step() != Some(*step)) {
             Some(Step::Replace) => {
@@ -161,10 +169,12 @@ impl Progress {
             Some(_) => report.report_step(format!("{label}: needs redeployment: {reason}")),
             None => {}
         }
+
         let attempt = after.attempt.as_ref();
         if attempt.is_some_and(|it| it.phase == Phase::Leaving) {
             self.failed.remove(name);
         }
+
         if plan.decision.state == State::Stuck && self.stuck.insert(name.clone()) {
             let message = format!(
                 "{name} was removed from pool \"{pool}\" but is not yet released and marked Broken"
@@ -176,6 +186,7 @@ impl Progress {
                     .arg("machine", &**name),
             );
         }
+
         match &plan.decision.ended {
             Some((_, _, Ending::Recovered)) => {
                 report.report_step(format!("{label}: back in service"));
@@ -210,15 +221,18 @@ impl Progress {
             self.blockers.remove(name);
             return;
         };
+
         if decision.closes_request {
             self.failed
                 .entry(name.clone())
                 .or_insert_with(|| blocker.to_string());
         }
+
         let kind = discriminant(blocker);
         if self.blockers.insert(name.clone(), kind) == Some(kind) {
             return;
         }
+
         let label = machine_label(name, &plan.pool);
         let is_labelled = matches!(plan.input.label, Label::Restart | Label::Replace);
         match blocker {

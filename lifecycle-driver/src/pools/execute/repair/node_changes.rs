@@ -46,6 +46,7 @@ pub(crate) async fn report_transition(tick: Tick<'_>, plan: &MachinePlan) {
             &plan.input.fenced_workloads,
         );
     }
+
     if let Some(cause) = after
         .fence
         .failure
@@ -55,6 +56,7 @@ pub(crate) async fn report_transition(tick: Tick<'_>, plan: &MachinePlan) {
         let warning = Problem::warning(FENCE_INCOMPLETE, format!("cannot fence {name}: {cause}"));
         tick.report.warn(warning.hint("check the machine's BMC; a machine that ignores a shutdown needs `power_cycle_after_s`").arg("machine", &**name));
     }
+
     let was_on = matches!(phase(before), Some(Phase::Draining | Phase::PoweringOff));
     let is_down = matches!(
         phase(after),
@@ -66,6 +68,7 @@ pub(crate) async fn report_transition(tick: Tick<'_>, plan: &MachinePlan) {
                 | Phase::Booting
         )
     );
+
     let (event, message) = match (
         after.attempt.as_ref().map(|it| it.step),
         &plan.decision.ended,

@@ -84,10 +84,12 @@ impl Actions {
         if let Some((_, memory)) = previous {
             target.memory = memory;
         }
+
         // The return to service is the last action of a step that has failed.
         if !matches!(action, Action::ReturnToService { .. }) {
             target.memory.error = None;
         }
+
         self.has_started = true;
         self.running.push(Box::pin(async move {
             let result = Box::pin(target.run(action)).await;
@@ -124,6 +126,7 @@ impl Actions {
         let Some((report, memory)) = self.last.get_mut(&target.machine.system_id) else {
             return;
         };
+
         let errors = &mut target.memory.transient_errors;
         let has_transient_error = result.as_ref().is_err_and(is_transient);
         *errors = if has_transient_error { *errors + 1 } else { 0 };
@@ -132,6 +135,7 @@ impl Actions {
             report.action,
             Action::ReturnToService { .. } | Action::RemoveFromPool
         );
+
         report.outcome = result.unwrap_or_else(|error| {
             if error.kind() == ErrorKind::Unauthorized || is_cleanup && !is_worth_retrying(&error) {
                 self.fatal_error = Some(error);
@@ -150,6 +154,7 @@ impl Actions {
             }
             Outcome::Incomplete
         });
+
         self.has_new_outcome |= report.outcome != Outcome::Incomplete
             || std::mem::take(&mut target.memory.has_run_hook);
         *memory = target.memory;

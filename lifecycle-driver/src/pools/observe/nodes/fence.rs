@@ -39,6 +39,7 @@ pub(crate) async fn list_remaining_workloads(
     let Some((node, marker)) = find_fenced(workers, system_id) else {
         return Ok(Vec::new());
     };
+
     let taint = marker.taint();
     // A static pod cannot move.
     let stays = |pod: &Pod| {
@@ -54,6 +55,7 @@ pub(crate) async fn list_remaining_workloads(
         .await?
         .into_iter()
         .partition(stays);
+
     let volumes = count_attached_volumes(&workers.api, node, &staying).await?;
     let pods = leaving
         .iter()

@@ -19,6 +19,7 @@ pub(crate) async fn keep_nodes_of_protected_machines(
     let Some(workers) = &mut snapshot.workers else {
         return Ok(());
     };
+
     let mut kept = Vec::new();
     for (node, _) in &workers.left_over {
         let id = node.id.strip_prefix(&node_name(&node.pool, ""));
@@ -27,6 +28,7 @@ pub(crate) async fn keep_nodes_of_protected_machines(
         else {
             continue;
         };
+
         let machine = ignore_error_kinds(
             &[ErrorKind::NotFound, ErrorKind::Forbidden],
             read_member(ctx, id).await,
@@ -36,6 +38,7 @@ pub(crate) async fn keep_nodes_of_protected_machines(
             kept.push(node.id.clone());
         }
     }
+
     workers
         .left_over
         .retain(|(node, _)| !kept.contains(&node.id));

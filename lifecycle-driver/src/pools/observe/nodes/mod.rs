@@ -80,11 +80,13 @@ pub(crate) async fn read_worker_nodes(
         others,
         ..
     } = matched;
+
     let mut member_nodes = Vec::new();
     for (machine, owner) in snapshot.members() {
         let Some(node) = found.remove(&machine.system_id) else {
             continue;
         };
+
         let labels = &node.metadata.labels;
         let mut roles = CONTROL_PLANE_LABELS.iter();
         if roles.any(|label| labels.contains_key(*label)) {
@@ -98,6 +100,7 @@ pub(crate) async fn read_worker_nodes(
         }
         member_nodes.push((machine, owner, node));
     }
+
     let workers = member_nodes
         .into_iter()
         .map(|(machine, owner, node)| async move {
@@ -107,6 +110,7 @@ pub(crate) async fn read_worker_nodes(
                 true => api.list_pods_on_node(&node).await?,
                 false => Vec::new(),
             };
+
             // An unreachable kubelet never confirms that a pod has terminated.
             let awaits_termination =
                 node.is_ready() != Tri::Unknown && !forces_drain_after_timeout(document, owner);
@@ -114,9 +118,11 @@ pub(crate) async fn read_worker_nodes(
             let (pods, staying): (Vec<Pod>, Vec<Pod>) = pods
                 .into_iter()
                 .partition(|pod| rules.blocks_drain(pod, awaits_termination, snapshot.at_ms));
+
             let pool = find_pool_in_document(document, owner);
             let deadline_ms = drain_deadline_ms(pool.map(|it| it.drain_deadline_s));
             let is_expired = since.is_none_or(|since| snapshot.at_ms - since >= deadline_ms);
+
             let worker = Worker {
                 id: owner.node.clone().unwrap_or_default(),
                 volumes: if is_expired {
@@ -133,12 +139,14 @@ pub(crate) async fn read_worker_nodes(
             Ok::<_, Error>((machine.system_id.clone(), worker))
         });
     let by_machine = try_join_all(workers).await?.into_iter().collect();
+
     // A machine that was renamed registers a new Node when it is redeployed.
     let is_redeployed = |it: &Member| !it.joined.is_set();
     let free = found.into_iter().map(|(id, node)| (Some(id), node));
     let others = others.into_iter().map(|node| (None, node));
     // The engine deletes a Node by this name, so the name must not also select a member's Node.
     let mut names = BTreeSet::from_iter(snapshot.owners.values().filter_map(|it| it.node.clone()));
+
     let left_over = free.chain(others).filter_map(|(system_id, node)| {
         let owner = parse_owner(&node.metadata.annotations)?;
         let annotation = node.metadata.annotations.get(NODE_ANNOTATION);
@@ -150,6 +158,7 @@ pub(crate) async fn read_worker_nodes(
             && !foreign.any(|it| it.node_path.as_ref() == annotation);
         // A Ready Node without a known machine runs on a machine that has a new owner.
         let is_expired = system_id.is_some() || !node.is_ready().is_true();
+
         let mut engine_node = lifecycle_core::Node::new(&owner.cluster, owner.pool?, owner.node?);
         if system_id.is_none()
             && node.is_ready() == Tri::Unknown
@@ -161,9 +170,11 @@ pub(crate) async fn read_worker_nodes(
         }
         engine_node.system_id = system_id;
         engine_node.ready = node.is_ready();
+
         let is_left_over = is_member && is_expired && names.insert(engine_node.id.clone());
         is_left_over.then_some((engine_node, node))
     });
+
     Ok(Workers {
         api: api.clone(),
         by_machine,
@@ -185,6 +196,7 @@ pub(crate) async fn find_missing_permissions(
         ("delete", "pods") => deletes_pods,
         _ => true,
     });
+
     let checks = required.map(async |(verb, resource)| {
         let is_allowed = api.is_allowed(verb, resource).await?;
         Ok::<_, Error>((!is_allowed).then(|| format!("{verb} {resource}")))
@@ -195,6 +207,7 @@ pub(crate) async fn find_missing_permissions(
             .into_iter()
             .flatten(),
     );
+
     let message = "the Kubernetes user lacks required permissions";
     Ok((!missing.is_empty()).then(|| {
         Error::new(ErrorKind::Forbidden, message)
@@ -223,6 +236,7 @@ impl NodeMatches {
         let outside = snapshot.foreign.machines().chain(retiring);
         let outside = outside.chain(snapshot.unassigned.values());
         let machines = Vec::from_iter(snapshot.machines().iter().chain(outside));
+
         let mut matched = Self::default();
         let (mut hosts, mut protected) = (BTreeMap::new(), BTreeSet::new());
         for (system_id, found) in match_nodes(&machines, &nodes) {
@@ -241,6 +255,7 @@ impl NodeMatches {
                 }
             }
         }
+
         for (position, node) in nodes.into_iter().enumerate() {
             match hosts.remove(&position) {
                 Some(system_id) => drop(matched.by_machine.insert(system_id, node)),
@@ -248,6 +263,7 @@ impl NodeMatches {
                 None => matched.others.push(node),
             }
         }
+
         matched
     }
 
@@ -267,11 +283,13 @@ impl NodeMatches {
             is_running(it) && it.joined.is_set() && !is_leaving && !is_registering
         };
         let joined: Vec<&Member> = snapshot.member_machines().filter(has_joined).collect();
+
         let lacks_node = |it: &&&Member| {
             !self.by_machine.contains_key(&it.system_id)
                 && !self.ambiguous.contains_key(&it.system_id)
         };
         let missing: Vec<&&Member> = joined.iter().filter(lacks_node).collect();
+
         let mismatch = missing.iter().find_map(|machine| {
             let mut others = self.others.iter().chain(&self.protected);
             let node = others.find(|node| is_named_after(node, machine))?;
@@ -281,6 +299,7 @@ impl NodeMatches {
                 "node {name} has {identity} and does not run on machine {hostname} ({id})"
             ))
         });
+
         let has_member_node = snapshot
             .member_machines()
             .any(|it| self.by_machine.contains_key(&it.system_id));
@@ -292,6 +311,7 @@ impl NodeMatches {
             }
             None => return Ok(()),
         };
+
         let name = &snapshot.name;
         let message =
             format!("the kubeconfig does not point to the cluster of machine pools \"{name}\"");

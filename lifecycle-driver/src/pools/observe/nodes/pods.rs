@@ -50,15 +50,18 @@ impl<'a> RestartDrain<'a> {
         let Some(worker) = workers.by_machine.get(system_id) else {
             return Ok(None);
         };
+
         let is_forced = forces_drain_after_timeout(desired.document.as_ref(), owner);
         let pods = workers.api.list_pods_on_node(&worker.node).await?;
         let rules = load_drain_rules(snapshot, workers, system_id).await?;
+
         let uids = || pods.iter().map(|pod| pod.metadata.uid.clone()).collect();
         let initial_pods = initial_pods.get_or_insert_with(uids);
         let (pods, staying) = pods.into_iter().partition(|pod: &Pod| {
             rules.blocks_drain(pod, !is_forced, snapshot.at_ms)
                 && initial_pods.contains(&pod.metadata.uid)
         });
+
         let pool = owner.pool.as_deref().and_then(|it| desired.spec.pool(it));
         Ok(Some(Self {
             workers,

@@ -158,6 +158,7 @@ impl Workers {
         // Until the Node is cordoned, new pods can arrive.
         let is_empty =
             worker.is_none_or(|it| it.node.spec.unschedulable && pods == 0 && it.volumes == 0);
+
         let mut drain = Drain {
             by: DrainBy::Engine,
             started_ms: Some(since),

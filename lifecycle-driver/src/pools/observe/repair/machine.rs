@@ -93,12 +93,14 @@ impl<'a> MemberObserver<'a> {
         let Some((machine, owner)) = snapshot.member(&observed.system_id) else {
             return Ok(());
         };
+
         let id = &machine.system_id;
         let is_labelled = matches!(observed.label, Label::Restart | Label::Replace);
         let is_unhealthy =
             observed.health_failure.is_some() && observed.membership != Membership::Joining;
         let is_due_for_repair = is_unhealthy && policy.repair.is_some();
         let is_in_service_step = observed.incident.service_attempt().is_some();
+
         if is_due_for_repair
             && !policy.is_managed
             && !is_in_service_step
@@ -106,6 +108,7 @@ impl<'a> MemberObserver<'a> {
         {
             observed.incident = read_repair_history_from_release_event(ctx, machine).await?;
         }
+
         let attempt = observed.incident.attempt.as_ref();
         let is_own_kind = is_in_service_step == policy.service_step.is_some();
         let step = attempt
@@ -115,6 +118,7 @@ impl<'a> MemberObserver<'a> {
         {
             return Ok(());
         }
+
         // A rolling restart checks once, before it starts, and releases nothing.
         if policy.service_step.is_none() {
             if self.vm_hosts.is_none() {
@@ -127,6 +131,7 @@ impl<'a> MemberObserver<'a> {
             {
                 observed.protection.get_or_insert(Blocker::VmHost);
             }
+
             let pool = owner.pool.as_deref().unwrap_or_default();
             let blocker = self.release_blocker(machine, pool, true).await?;
             observed.replace_blocker = observed.replace_blocker.take().or(blocker);
@@ -134,9 +139,11 @@ impl<'a> MemberObserver<'a> {
                 observed.health_failure = Some(describe_test_failure(ctx, machine).await?);
             }
         }
+
         let Some((step, phase)) = step else {
             return Ok(());
         };
+
         if let Some(workers) = snapshot
             .workers
             .as_ref()
@@ -146,6 +153,7 @@ impl<'a> MemberObserver<'a> {
             observed.is_confirmed_off = observed.fence == Fence::Absent
                 && query_bmc(ctx, id).await == Some(PowerState::Off);
         }
+
         if step == Step::Test {
             let results = test_results(ctx, id).await?.into_iter();
             let ended = results.filter_map(|set| Some((set.ended?.as_millisecond(), set.status)));
@@ -154,6 +162,7 @@ impl<'a> MemberObserver<'a> {
             observed.has_failed_latest_tests = observed.tests == Tests::Failed
                 || latest.is_some_and(|(_, status)| !is_test_passed_or_skipped(status));
         }
+
         let precedes_power_off = matches!(
             phase,
             Phase::Draining | Phase::PoweringOff | Phase::StartingTests
@@ -162,6 +171,7 @@ impl<'a> MemberObserver<'a> {
             let drain = RestartDrain::read(snapshot, desired, id, &mut initial_pods).await?;
             observed.has_pods_to_evict = drain.is_some_and(|it| it.has_pods_to_evict());
         }
+
         Ok(())
     }
 
@@ -213,19 +223,23 @@ impl<'a> MemberObserver<'a> {
             .owners
             .get(id)
             .and_then(|it| self.desired.pool_template(it));
+
         let cluster = &snapshot.cluster;
         let unsupported_reason = cluster.tests_unsupported_reason.clone();
         let cluster_blocker = unsupported_reason.map(Blocker::Cluster);
+
         let incident = machine.incident.clone();
         let attempt = incident.attempt.as_ref();
         let leaving = attempt.filter(|it| it.phase == Phase::Leaving);
         let marked_ms = machine.removed.at_ms().or(leaving.map(|it| it.phase_ms));
+
         // Without a readiness check, only the BMC can show that a machine has recovered.
         let has_readiness_check = has_readiness_check(self.ctx, self.desired, snapshot, id);
         let is_unknown = !has_readiness_check
             && machine.power_state != PowerState::On
             && has_power_control(machine);
         let unrefuted_failure = machine.stored_health_failure().filter(|_| is_unknown);
+
         repair::Machine {
             system_id: id.to_owned(),
             membership: snapshot.pool_membership_state(machine),

@@ -92,6 +92,7 @@ impl RepairObserver {
                 };
                 observer.add_details(machine, &input.policy, pods).await?;
             }
+
             for retiring in snapshot.retiring.values().filter(|it| it.pool == *scope) {
                 let mut machine = observer.observe_replaced_machine(retiring).await?;
                 machine.is_out_of_scope = self.is_stopping && !self.holds_step(&machine.incident);
@@ -151,6 +152,7 @@ impl RepairObserver {
             },
             ..repair::Pool::default()
         };
+
         let mut inputs = RepairInputs::new();
         for retiring in snapshot
             .retiring
@@ -159,6 +161,7 @@ impl RepairObserver {
         {
             inputs.insert(retiring.pool.clone(), new_input(&retiring.pool));
         }
+
         let observer = MemberObserver::new(ctx, desired, snapshot);
         for (machine, owner) in snapshot.members() {
             let scope = match (&self.service, &owner.pool) {
@@ -170,6 +173,7 @@ impl RepairObserver {
             let input = inputs
                 .entry(scope.to_owned())
                 .or_insert_with(|| new_input(scope));
+
             let mut observed = observer.to_input(machine, &input.policy);
             let request = self.requests.get(&machine.hostname);
             observed.requested_ms = match self.service_requests.contains(&machine.system_id) {
@@ -188,6 +192,7 @@ impl RepairObserver {
             input.stopped_controllers.extend(holder.filter(has_stopped));
             input.machines.push(observed);
         }
+
         inputs
     }
 

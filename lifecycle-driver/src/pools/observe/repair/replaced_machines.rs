@@ -94,6 +94,7 @@ impl Retirements {
             found.append(&mut self.tracked);
             (self.tracked, self.next_search_ms) = (found, snapshot.at_ms + SEARCH_INTERVAL_MS);
         }
+
         let retiring = snapshot.retiring.values().map(|it| &it.machine);
         for machine in snapshot.member_machines().chain(retiring) {
             if machine.broken_reason.is_some() {
@@ -105,6 +106,7 @@ impl Retirements {
                 self.untrack_machine(&machine.system_id);
             }
         }
+
         for (id, intent) in self.tracked.clone() {
             let found = match snapshot.member(&id) {
                 // The provider has allocated the machine again, because its pool names no resource pool.
@@ -116,12 +118,14 @@ impl Retirements {
                 }
                 _ => continue,
             };
+
             let has_work =
                 |(it, stage): &(Member, _)| *stage != Retirement::Finished || is_quarantined(it);
             let Some((machine, stage)) = found.filter(has_work) else {
                 self.untrack_machine(&id);
                 continue;
             };
+
             snapshot.remove_machine(&id);
             let retiring = Retiring {
                 machine,
@@ -131,6 +135,7 @@ impl Retirements {
             };
             snapshot.retiring.insert(id, retiring);
         }
+
         Ok(())
     }
 
@@ -196,9 +201,11 @@ async fn read_mark_broken_progress(
     if machine.status == NodeStatus::Broken {
         return Ok(Some((machine, Retirement::Finished)));
     }
+
     let mut events = list_machine_events(&ctx.maas, system_id).await?;
     let caller = ctx.identity.username().await?;
     events.retain(event_changes_allocation);
+
     let intent = events
         .iter()
         .position(|it| it.username == caller && Intent::from_event(it).is_some());
@@ -213,6 +220,7 @@ async fn read_mark_broken_progress(
     };
     let is_fixed = later.iter().any(|event| event.kind == FIXED_EVENT);
     let is_replaced = is_quarantined(&machine) || machine.retiring_from.is_some();
+
     let stage = match machine.status {
         _ if is_fixed || allocation.is_some_and(|event| !is_recent(event)) => Retirement::Finished,
         _ if allocation.is_some() => Retirement::TakenByOther,

@@ -163,6 +163,7 @@ mod tests {
                 {"key": "ceph-only", "effect": "NoSchedule"},
             ]},
         }));
+
         let expected = json!({
             "labels": {"node-role.kubernetes.io/ceph": "", "topology.kubernetes.io/zone": "rack-1", "notkubernetes.io/team": "db"},
             "taints": [{"key": "ceph-only", "effect": "NoSchedule"}],

@@ -153,6 +153,7 @@ impl DiskLists {
         if changes.is_empty() {
             return Ok(());
         }
+
         let tags = ctx.maas.tags();
         for _ in 0..MAX_WRITE_ATTEMPTS {
             let comment = read_tag_comment(ctx, tag).await?;
@@ -161,16 +162,19 @@ impl DiskLists {
             if wanted.all(|(system_id, list)| self.find(tag, system_id) == list.as_ref()) {
                 return Ok(());
             }
+
             let Some(comment) = comment else {
                 let options = CreateTag::new().comment(edit_text(POOL_COMMENT, tag, changes));
                 let created = tags.create(tag, &options).await;
                 ignore_error_kinds(&[ErrorKind::AlreadyExists], created)?;
                 continue;
             };
+
             let mut options = UpdateTag::new();
             options.comment = to_patch(edit_text(&comment, tag, changes));
             tags.update(tag, &options).await?;
         }
+
         let message = format!(
             "cannot record the kept disks: another process keeps overwriting the comment of tag \"{tag}\""
         );

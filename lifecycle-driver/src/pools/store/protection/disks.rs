@@ -37,6 +37,7 @@ pub(crate) fn identify_kept_disks(
     if let Some(stored) = stored {
         known.extend(stored.former.iter().chain(&stored.keeps));
     }
+
     let mut listed: Vec<BlockDevice> = Vec::new();
     let mut list = DiskList::without_kept_disks(machine, tag);
     let mut missing = Vec::new();
@@ -57,6 +58,7 @@ pub(crate) fn identify_kept_disks(
                 None => return Err(missing_disk_error(machine, name)),
             },
         };
+
         match disk {
             Some(disk) if listed.iter().any(|other| other.id == disk.id) => {
                 let message = format!("two names in `keep_disks` refer to disk \"{}\"", disk.name);
@@ -72,6 +74,7 @@ pub(crate) fn identify_kept_disks(
         }
         list.keeps.insert(name.clone(), id);
     }
+
     let mut is_known: BTreeSet<i64> = listed.iter().map(|disk| disk.id).collect();
     is_known.extend(stored.map_or(&list.others, |it| &it.others));
     let mut former = BTreeMap::new();
@@ -83,6 +86,7 @@ pub(crate) fn identify_kept_disks(
             _ => {}
         }
     }
+
     // A disk that appeared after the list was written may be one of the hidden disks.
     let new = disks.iter().filter(|disk| !is_known.contains(&disk.id));
     let new: Vec<BlockDevice> = new.cloned().collect();
@@ -102,6 +106,7 @@ pub(crate) fn identify_kept_disks(
         }
         listed.extend(new);
     }
+
     for disk in &listed {
         list.others.remove(&disk.id);
     }

@@ -38,14 +38,17 @@ impl Writes {
         if !is_settled || !(protection.same_machine || protection.removed.same_machine) {
             return Self::default();
         }
+
         let list = protection.to_disk_list(machine);
         let annotation = protection.same_machine.then(|| list.to_annotation().1);
         let is_annotated = machine.disk_list_json.as_ref() == annotation.as_ref();
+
         let current = lists.find(&protection.tag, &machine.system_id);
         // A release that has failed or is still to be requested has the last word on `leaving`.
         let leaving = current.is_some_and(|it| it.leaving) && protection.same_machine;
         let list =
             needs_stored_list(machine, protection, &list).then_some(DiskList { leaving, ..list });
+
         let changes_tag =
             is_tagged != protection.same_machine && (is_tagged || !machine.removed.is_set());
         Self {
@@ -93,6 +96,7 @@ pub(crate) async fn store_protection(
                 .push((now.system_id.clone(), writes));
         }
     }
+
     for (tag, writes) in &by_tag {
         let lists_to_write = writes
             .iter()
@@ -100,6 +104,7 @@ pub(crate) async fn store_protection(
         lists
             .write(ctx, tag, &lists_to_write.collect::<Changes>())
             .await?;
+
         let ids = |is_tagged: bool| -> Vec<String> {
             let changed = writes
                 .iter()
@@ -110,6 +115,7 @@ pub(crate) async fn store_protection(
         for chunk in ids(false).chunks(MAX_FILTER_VALUES) {
             remove_from_tag(ctx, tag, chunk.to_vec()).await?;
         }
+
         for (system_id, writes) in writes {
             let Some(value) = writes.annotation.clone() else {
                 continue;
@@ -121,6 +127,7 @@ pub(crate) async fn store_protection(
             ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::StateConflict], written)?;
         }
     }
+
     Ok(by_tag.into_values().flatten().map(|(id, _)| id).collect())
 }
 

@@ -88,6 +88,7 @@ impl<'a> Index<'a> {
             if listed_earlier.is_some() {
                 continue;
             }
+
             if let Some(uuid) = machine_uuid(machine) {
                 index.by_uuid.entry(uuid).or_default().push(machine);
             }
@@ -106,6 +107,7 @@ impl<'a> Index<'a> {
                     .push(machine);
             }
         }
+
         for uuid in nodes.iter().filter_map(node_uuid) {
             *index.node_counts.entry(uuid).or_default() += 1;
         }
@@ -245,11 +247,13 @@ struct Claim<'a> {
 fn choose_node(machine: &Member, claims: &[Claim<'_>]) -> Match {
     let ambiguous =
         |claims: &[Claim<'_>]| Match::Ambiguous(claims.iter().map(|it| it.position).collect());
+
     let mut best = claims.to_vec();
     retain_max(&mut best, |it| it.evidence);
     if best.iter().any(|it| it.evidence == Evidence::Inconclusive) {
         return ambiguous(&best);
     }
+
     retain_max(&mut best, |it| {
         (it.node.is_ready().is_true(), is_reporting(it.node))
     });
@@ -260,6 +264,7 @@ fn choose_node(machine: &Member, claims: &[Claim<'_>]) -> Match {
             (is_annotated_for(it.node, machine), is_named)
         });
     }
+
     let [chosen] = best[..] else {
         return ambiguous(&best);
     };
@@ -268,6 +273,7 @@ fn choose_node(machine: &Member, claims: &[Claim<'_>]) -> Match {
     {
         return Match::Node(chosen.position);
     }
+
     // The strongest evidence may be left from an earlier installation, while the pods run under another Node.
     let is_rival = |it: &&Claim<'_>| it.evidence > Evidence::Inconclusive && is_reporting(it.node);
     best.extend(claims.iter().filter(is_rival));

@@ -114,6 +114,7 @@ fn node_goes_to_the_machine_with_the_strongest_evidence_in_every_combination() {
         machine("b", "10.0.0.2", UUID_B),
     ];
     let targets = ["a", "b", "unknown", ""];
+
     for combination in 0..256 {
         let [id, uuid, name, address] = [0, 2, 4, 6].map(|shift| (combination >> shift) & 3);
         let mut node = node(
@@ -124,6 +125,7 @@ fn node_goes_to_the_machine_with_the_strongest_evidence_in_every_combination() {
         if !targets[id].is_empty() {
             node = provided_by(targets[id], node);
         }
+
         let (host, sign) = match [id, uuid, name, address].map(|it| targets[it]) {
             ["", "unknown", name, address] if name == address => (name, '?'),
             ["", "", name, ""] => (name, '='),
@@ -135,6 +137,7 @@ fn node_goes_to_the_machine_with_the_strongest_evidence_in_every_combination() {
             "a" | "b" => format!("{host}{sign}{}", node.metadata.name),
             _ => String::new(),
         };
+
         let found = describe(&machines, std::slice::from_ref(&node));
         assert_eq!(found, expected, "{node:?}");
     }
