@@ -70,6 +70,7 @@ fn occurrences(
     let zone = find_zone(&window.time_zone)?;
     let [hour, minute, second] = window.start_time()?;
     let time = Time::new(hour, minute, second, 0).ok()?;
+
     let today = zone
         .to_datetime(Timestamp::from_millisecond(now_ms).ok()?)
         .date();
@@ -81,6 +82,7 @@ fn occurrences(
     let dates = dates.filter(move |it| {
         is_open[usize::from(it.weekday().to_monday_zero_offset().unsigned_abs())]
     });
+
     Some(dates.filter_map(move |date| {
         // A skipped time moves forward by the gap, and a repeated time means its first occurrence.
         let start_ms = zone
@@ -124,6 +126,7 @@ pub(crate) fn check_document(document: &PoolsDocument) -> Vec<Finding> {
                 Some(name) => format!("did you mean \"{name}\"?"),
                 None => "use an IANA name, such as `Europe/Berlin` or `UTC`".to_owned(),
             };
+
             let message = format!("unknown time zone {:?}", window.time_zone);
             Finding::new(
                 Code::Invalid,
@@ -132,6 +135,7 @@ pub(crate) fn check_document(document: &PoolsDocument) -> Vec<Finding> {
             )
             .hint(hint)
         });
+
     unknown.chain(document.check()).collect()
 }
 
@@ -192,6 +196,7 @@ mod tests {
             .parse::<Timestamp>()
             .unwrap()
             .as_millisecond();
+
         // They change at 02:00, at midnight, and by half an hour.
         for zone in ["Europe/Berlin", "America/Santiago", "Australia/Lord_Howe"] {
             for minutes in (0..1440).step_by(15) {
@@ -206,6 +211,7 @@ mod tests {
                         .windows(2)
                         .map(|it| (it[1].start_ms - it[0].start_ms) as f64 / 3.6e6),
                 );
+
                 assert!(
                     hours.iter().all(|it| (23.0..=25.0).contains(it)),
                     "{daily:?}"

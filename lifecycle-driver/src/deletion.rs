@@ -161,6 +161,7 @@ pub(crate) async fn leftover_dns_names(
             return Vec::new();
         }
     };
+
     // A name that points to other machines belongs to another cluster with the same name.
     let is_node = |ip: &String| nodes.iter().any(|node| node.addresses.contains(ip));
     let is_leftover = |name: &&DnsResource| match hosts {
@@ -170,6 +171,7 @@ pub(crate) async fn leftover_dns_names(
         }
         hosts => hosts.contains(&name.fqdn),
     };
+
     let names = names.iter().filter(is_leftover);
     names
         .map(|name| Leftover {

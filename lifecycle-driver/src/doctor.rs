@@ -179,6 +179,7 @@ pub async fn read_maas(maas: &maas_client::Client, calls: &mut Calls) -> Option<
     if calls.is_cut_off() {
         return version;
     }
+
     let latest = json!({ "limit": 10 });
     let events = calls.probe(maas, "Events.query", latest).await;
     for list in [
@@ -194,11 +195,13 @@ pub async fn read_maas(maas: &maas_client::Client, calls: &mut Calls) -> Option<
     ] {
         calls.probe(maas, &format!("{list}.list"), none()).await;
     }
+
     let events = events.as_ref().and_then(|page| page["events"].as_array());
     let mut nodes = events.into_iter().flatten().map(|event| &event["node"]);
     let Some(node) = nodes.find(|node| node.as_str().is_some_and(|node| !node.is_empty())) else {
         return version;
     };
+
     // The event may concern a controller, so use a filter instead of `get`.
     let machine = json!({ "system_id": [node] });
     calls.probe(maas, "Machines.list", machine).await;
@@ -220,6 +223,7 @@ pub async fn read_palette(
     if calls.is_cut_off() {
         return None;
     }
+
     calls.probe(palette, "Client.my_roles", none()).await;
     let tenant = palette.tenant();
     calls.probe(&tenant, "Projects.list", none()).await;
@@ -229,18 +233,21 @@ pub async fn read_palette(
         "BackupLocations.list",
     ];
     calls.probe_each(palette, &lists, none()).await;
+
     let profiles = calls.probe(palette, "ClusterProfiles.list", none()).await;
     if let Some(profile) = profiles.as_ref().and_then(|profiles| profiles.get(0)) {
         let details = ["ClusterProfileHandle.get", "ClusterProfileHandle.variables"];
         let key = json!({ "uid": profile["metadata"]["uid"] });
         calls.probe_each(palette, &details, key).await;
     }
+
     let on_maas = json!({ "cloud": "maas" });
     let clusters = calls.probe(palette, "Clusters.list", on_maas).await;
     let found = match name.map(|name| json!({ "name": name })) {
         Some(key) => calls.probe(palette, "Clusters.find", key).await,
         None => clusters.and_then(|clusters| clusters.get(0).cloned()),
     };
+
     let cluster = found?["metadata"].take();
     probe_cluster_endpoints(palette, &cluster["uid"], calls).await;
     cluster["name"].as_str().map(str::to_owned)
@@ -260,14 +267,17 @@ async fn probe_cluster_endpoints(palette: &palette_client::Client, uid: &Value, 
         let call = format!("ClusterHandle.{part}");
         calls.probe(palette, &call, key()).await;
     }
+
     let handle = palette.cluster(uid.as_str().unwrap_or_default());
     let repave = async { none_if_not_found(handle.repave().await) };
     calls.make("cluster.repave", repave).await;
     check_profile_assumptions(palette, &handle, calls).await;
+
     let cluster = cluster.unwrap_or_default();
     let Some(config) = cluster["spec"]["cloud_config_ref"]["uid"].as_str() else {
         return;
     };
+
     let key = json!({ "uid": config });
     let pools = calls.probe(palette, "CloudConfigHandle.node_pools", key);
     let pools = pools.await.unwrap_or_default();
@@ -287,12 +297,14 @@ async fn check_profile_assumptions(
     let Ok(cluster) = handle.get().await else {
         return;
     };
+
     let require = |holds: bool, message: &str| match holds {
         true => Ok(()),
         false => Err(Error::decode(message.to_owned())),
     };
     let profiles = &cluster.spec.profiles;
     let packs: Vec<_> = profiles.iter().flat_map(|profile| &profile.packs).collect();
+
     let scopes = async {
         let listed = palette
             .cluster_profiles()
@@ -307,6 +319,7 @@ async fn check_profile_assumptions(
         )
     };
     calls.make("assumption.profile_scopes", scopes).await;
+
     let secrets = async {
         let mut variables = handle
             .variables()
@@ -323,6 +336,7 @@ async fn check_profile_assumptions(
         )
     };
     calls.make("assumption.masked_variables", secrets).await;
+
     let are_masked = packs.iter().all(|pack| has_only_masked_passwords(pack));
     let passwords = require(
         are_masked,
@@ -331,6 +345,7 @@ async fn check_profile_assumptions(
     calls
         .make("assumption.masked_passwords", async { passwords })
         .await;
+
     let manifests = async {
         for pack in packs.iter().filter(|pack| !pack.manifests.is_empty()) {
             palette
@@ -341,6 +356,7 @@ async fn check_profile_assumptions(
         Ok(())
     };
     calls.make("assumption.pack_manifests", manifests).await;
+
     let is_reported = cluster
         .status
         .iter()

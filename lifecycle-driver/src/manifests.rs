@@ -69,6 +69,7 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
     let folder = Path::new(file).parent().unwrap_or(Path::new(""));
     let mut document = document.clone();
     let mut files = ReferencedFiles::relative_to(folder);
+
     for (index, addon) in document.addons.iter_mut().enumerate() {
         let mut source = format!("addons[{index}]");
         if !addon.trim_end().contains('\n') {
@@ -86,6 +87,7 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
             }
             *addon = files.read(addon, &format!("addons[{index}]"))?;
         }
+
         let objects = read_trees(addon).map_err(|error| error.in_file(&source))?;
         let objects = objects.iter().map(Node::to_json);
         let is_object =
@@ -95,11 +97,13 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
             let error = Error::invalid_input(format!("{source} is not a Kubernetes manifest"));
             return Err(error.with_hint("give every object an `apiVersion` and a `kind`; render a Helm chart with `helm template` first"));
         }
+
         // A single line would later be mistaken for a file name.
         if !addon.trim_end().contains('\n') {
             addon.insert_str(0, "---\n");
         }
     }
+
     Ok(document)
 }
 

@@ -68,6 +68,7 @@ impl Problem {
             1 => error.typed_message().clone(),
             _ => lines.join("; ").into(),
         };
+
         let mut problem = Self {
             code: error.code().to_owned(),
             severity: Severity::Error,
@@ -80,6 +81,7 @@ impl Problem {
             typed_texts: Vec::new(),
             file: String::new(),
         };
+
         problem.message = problem.store_suggestions(message);
         for (label, value) in error.evidence() {
             problem = problem.with_evidence(label, value.clone());
@@ -324,6 +326,7 @@ pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
     let Some(first) = errors.first() else {
         return Error::refused(Code::Invalid.as_str(), "the document cannot be applied");
     };
+
     let message = first.to_message(&first.message);
     let error = match ErrorKind::ALL.iter().find(|kind| kind.code() == first.code) {
         Some(kind) => Error::new(*kind, message),
@@ -334,11 +337,13 @@ pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
         .with_details(json!({ "problems": errors }))
         .with_reports(errors.iter().map(|problem| problem.report()))
         .with_detail_messages(typed_texts.cloned().collect());
+
     if errors.len() > 1 {
         let lines = errors.iter().map(|problem| format!("  {problem}"));
         let heading = format!("{} problems:", errors.len());
         return error.with_lines(std::iter::once(heading).chain(lines));
     }
+
     let error = first.evidence.iter().fold(error, |error, evidence| {
         error.with_evidence(&evidence.label, first.to_message(&evidence.value))
     });
@@ -453,6 +458,7 @@ mod tests {
             line: 56,
             column: 9,
         });
+
         assert_eq!(
             problems_to_error(&[problem])
                 .in_file("cluster.yaml")

@@ -121,6 +121,7 @@ impl ProgressLog {
         let last_poll_error = self.last_poll_error.take();
         let shown_if = |is_shown: bool, tone| if is_shown { tone } else { Tone::Dim };
         let mut text = event.kind.to_string();
+
         let tone = match &event.kind {
             // A watch also becomes idle if it can do nothing for a machine.
             _ if !event.unhealthy.is_empty() => {
@@ -151,6 +152,7 @@ impl ProgressLog {
                 if self.is_deleting && state == NodeEventState::Deleting {
                     text = into_one_line(format!("{node} ({pool}): deleting"));
                 }
+
                 let (tone, is_replaced) = self.record_node(node, pool, (state, *ready), event);
                 // A redeployed machine leaves on a hidden line, so the count waits until the machine is ready again.
                 self.replacements.is_unreported |= is_replaced;
@@ -192,6 +194,7 @@ impl ProgressLog {
             }
             _ => shown_if(!event.is_detail, Tone::Plain),
         };
+
         (tone != Tone::Dim || self.detail == Detail::Verbose).then_some(Line { text, tone })
     }
 
@@ -216,6 +219,7 @@ impl ProgressLog {
             _ => self.nodes.get(&key).copied(),
         };
         let is_starting = matches!(previous, Some(Pending | Deploying | Joining));
+
         let intermediate = match self.detail {
             Detail::Normal => Tone::Dim,
             Detail::AllStates | Detail::Verbose => Tone::Plain,
@@ -232,9 +236,11 @@ impl ProgressLog {
             _ if self.detail == Detail::AllStates => Tone::Plain,
             _ => Tone::Warning,
         };
+
         if state != Gone {
             self.nodes.insert(key, state);
         }
+
         let is_new = !event.is_detail && (is_starting || previous.is_none());
         let is_replaced = match state {
             Running if is_ready && is_new => self.replacements.record(pool, 1),

@@ -36,6 +36,7 @@ pub fn replace(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
         Some(_) => return OpenOptions::new().append(true).open(file)?.write_all(bytes),
         None => {}
     }
+
     let existing = match fs::metadata(file) {
         Ok(existing) if !existing.is_file() => {
             return OpenOptions::new().write(true).open(file)?.write_all(bytes);
@@ -44,6 +45,7 @@ pub fn replace(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
         Err(error) if error.kind() == ErrorKind::NotFound => None,
         Err(error) => return Err(error),
     };
+
     let file = &resolve_symlinks(file)?;
     let replaced = write_sibling_temp_file(file, bytes, readers, existing.as_ref())
         .and_then(|new| new.persist(file).map_err(|error| error.error));
@@ -124,6 +126,7 @@ fn write_sibling_temp_file(
     }
     let new = builder.tempfile_in(folder.unwrap_or(Path::new(".")));
     let mut new = new.map_err(strip_path_from_error)?;
+
     if let Some(existing) = existing {
         #[cfg(unix)]
         preserve_file_owner(new.as_file(), existing);
@@ -131,6 +134,7 @@ fn write_sibling_temp_file(
             new.as_file().set_permissions(existing.permissions())?;
         }
     }
+
     new.as_file_mut().write_all(bytes)?;
     new.as_file().sync_all()?;
     Ok(new)

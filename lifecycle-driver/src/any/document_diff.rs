@@ -179,9 +179,11 @@ fn describe_field(diff: &FieldDiff, entries: &BTreeSet<&str>) -> Option<(String,
         return (diff.path[entry.len()..] == *"name")
             .then(|| (entry.trim_matches('/').to_owned(), change.to_owned()));
     }
+
     if let Some(change) = describe_patch_diff(diff) {
         return Some((diff.name(), change));
     }
+
     let may_be_secret = diff.path.split('/').any(|it| {
         [
             "user_data",

@@ -80,6 +80,7 @@ pub(crate) fn plan_documents(
         Some(before) => Scenario::change(&to_world_source(before)?, &new, spare_machines),
         None => Scenario::creation(&new, spare_machines),
     };
+
     Ok(scenario.map(|scenario| {
         let mut plan = plan_within_windows(scenario, &new, is_cancelled);
         if let WorldSource::Cluster(cluster) = &new
@@ -88,6 +89,7 @@ pub(crate) fn plan_documents(
             plan.blockers.extend(manifest_errors(cluster));
             plan.feasible &= plan.blockers.is_empty();
         }
+
         plan.risks.extend(
             before
                 .into_iter()
@@ -197,6 +199,7 @@ impl OfflinePreview {
         if let Some(before) = before {
             (preview.changes, preview.warnings) = diff_documents(before, after)?;
         }
+
         match &after.described {
             Described::Profile(_) => {}
             Described::Gateway(_) if !preview.has_work() => {}
@@ -211,6 +214,7 @@ impl OfflinePreview {
         if let Ok(file) = after.pools() {
             point_to_pool_fields(&mut preview.plan, &file.document);
         }
+
         preview.feasible = preview.plan.feasible;
         preview.blockers = plan_blocking_problems(&preview.plan)
             .into_iter()
@@ -234,6 +238,7 @@ impl OfflinePreview {
             view.kind = "Machine pools";
         }
         view.endpoints.push("offline".to_owned());
+
         if self.is_new {
             view.add_row(LineKind::Add, "document".to_owned(), "added".to_owned());
         }
@@ -247,6 +252,7 @@ impl OfflinePreview {
                 if is_pools { "machine" } else { "node" },
             );
         }
+
         if !self.has_work() {
             "no changes".clone_into(&mut view.summary);
         } else if self.is_removed {
@@ -260,6 +266,7 @@ impl OfflinePreview {
         } else if self.plan.pools.is_empty() {
             view.summary = format_count(view.rows.len(), "change");
         }
+
         view.is_serial &= self.managed_by != ManagedBy::Palette;
         view.notes.clone_from(&self.plan.notes);
         view.steps = timed_steps(&self.plan, &describe_actions(&self.plan, &BTreeMap::new()));

@@ -270,6 +270,7 @@ fn add_object_name_to_error(error: &Error, object: &Object, namespace: &str) -> 
         let owners = owners.filter_map(|rest| rest.split('"').next());
         conflicts.extend(owners.map(|owner| (field.trim_start_matches('.'), owner)));
     }
+
     if error.kind() != ErrorKind::StateConflict || conflicts.is_empty() {
         let message = format!("cannot apply {label}: {}", error.message());
         let mut named = Error::new(error.kind(), message).with_retryable(error.is_retryable());
@@ -281,10 +282,12 @@ fn add_object_name_to_error(error: &Error, object: &Object, namespace: &str) -> 
             None => named,
         };
     }
+
     let owners: BTreeSet<&str> = conflicts.iter().map(|(_, owner)| &**owner).collect();
     let owners = owners.into_iter().collect::<Vec<_>>().join(", ");
     let fields: Vec<&str> = conflicts.iter().map(|(field, _)| &**field).collect();
     let message = format!("cannot apply {label}: another field manager owns the changed fields");
+
     let manifests =
         sdk_transport::Suggestion::command(["manifests", "FILE", "--namespace", namespace]);
     let manager = format!("--field-manager={FIELD_MANAGER}");
@@ -298,6 +301,7 @@ fn add_object_name_to_error(error: &Error, object: &Object, namespace: &str) -> 
     ]);
     let hint =
         format!("make the change with that tool, or take ownership with `{manifests} | {apply}`");
+
     Error::new(ErrorKind::StateConflict, message)
         .with_evidence("fields", fields.join(", "))
         .with_evidence("owned by", owners)

@@ -71,6 +71,7 @@ async fn delete_cluster(
     if !cluster.is_deleting() {
         check_cluster_deletable(ctx, name, cluster, observed).await?;
     }
+
     let before = read_cluster_status(ctx, observed, &Status::default()).await?;
     if !cluster.is_deleting() {
         let held = before.unreleased_machines();
@@ -79,15 +80,18 @@ async fn delete_cluster(
         check_not_in_maintenance(ctx, observed, &held, &consequence).await?;
         check_no_guest_vms(&ctx.maas, &held, &consequence, &ctx.forecast).await?;
     }
+
     let required =
         build_deletion_saved_plan(observed, name, cluster, ctx.management_cluster_id().await?);
     ctx.limits
         .check(&required, required.machines_lost(), None)?;
     let permit = ctx.limits.authorize_request(&required, None)?;
+
     let resource = Resource::cluster(name, Some(cluster.uid().to_owned()));
     let resource = resource.in_namespace(&ctx.namespace);
     report.update_created_resources(|created| created.put(resource.clone()));
     AllocationTracker::default().track_allocations(&before, machine_as_created_resource, report);
+
     report
         .announce_step(format!("{name} (cluster): deleting"))
         .await;
@@ -96,6 +100,7 @@ async fn delete_cluster(
         "Cluster API is still deleting cluster \"{name}\"; run {} again to wait for it",
         Suggestion::Delete
     ));
+
     let backend = ClusterDeletion {
         watch: ClusterWatcher::new(ctx, name, before),
         cluster,
@@ -104,6 +109,7 @@ async fn delete_cluster(
     };
     let deletion = DeletionReconciler::new(backend, false);
     let look = deletion.run(&ctx.clock, &ctx.watch, report).await?;
+
     report.mark_resource_removed(&resource);
     report.report_step(format!("{} (namespace): kept", ctx.namespace));
     let host = cluster.str_at("/spec/controlPlaneEndpoint/host");
@@ -151,18 +157,21 @@ async fn check_cluster_deletable(
             "remove the cluster from the repository that {tool} syncs"
         )));
     }
+
     if !managers.contains(&FIELD_MANAGER) && cluster.label(::cluster_api::CLUSTER_LABEL).is_none() {
         let message =
             format!("cannot delete cluster \"{name}\": it was not created by palette-maas");
         let error = refused(message).with_evidence("field managers", managers.join(", "));
         return Err(error.with_hint("delete the cluster with the tool that created it"));
     }
+
     if hosts_management_cluster(ctx, observed).await? {
         return Err(refused(format!(
             "cannot delete cluster \"{name}\": it is its own management cluster"
         ))
         .with_hint("move its objects to another management cluster with `clusterctl move`"));
     }
+
     Ok(())
 }
 

@@ -33,6 +33,7 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<Cluster
     let templates = try_join_all(named.map(|(name, kind)| ctx.get_object(kind, name)));
     let others = [&MACHINE_HEALTH_CHECK, &RESOURCE_SET, &CONFIG_MAP, &SECRET];
     let (templates, others) = tokio::try_join!(templates, ctx.list_by_kinds(&others, name))?;
+
     let mut objects: Vec<Value> = Vec::new();
     let owners = observed.cluster.iter().chain(observed.node_pool_objects());
     let others = others.into_iter().filter(|it| !it.is_credential_secret());
@@ -42,6 +43,7 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<Cluster
             objects.push(object.0);
         }
     }
+
     let described = document(&objects).map_err(|refused| {
         let problems: Vec<Problem> = refused.findings.into_iter().map(Problem::from).collect();
         problems_to_error(&problems)

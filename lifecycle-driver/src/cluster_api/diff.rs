@@ -154,12 +154,14 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
     let Some(before) = &pair.before else {
         return (fields, replaces);
     };
+
     let mut pointers = Vec::new();
     for difference in diff_fields(&comparable_fields(before), &comparable_fields(&pair.after)) {
         if TEMPLATE_REFS.iter().all(|(_, at)| *at != difference.path) {
             pointers.push(difference.path);
             continue;
         }
+
         replaces = true;
         let now = machine_template_spec(templates, &difference.current);
         let wanted = machine_template_spec(templates, &difference.desired);
@@ -170,6 +172,7 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
             false => format!("/template{}", part.path),
         }));
     }
+
     for pointer in pointers {
         match pool_field_for_json_pointer(&pointer) {
             Some(field) => {
@@ -179,6 +182,7 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
             None => drop(fields.insert(pointer.trim_start_matches('/').replace('/', "."))),
         }
     }
+
     (fields, replaces && !has_on_delete_strategy(&pair.after))
 }
 
@@ -224,6 +228,7 @@ pub(super) fn list_cluster_changes(
             pools.entry(pool_name(&pair.after)).or_default().push(pair);
             continue;
         }
+
         let before = pair.before.as_ref().map_or(Value::Null, comparable_fields);
         for difference in diff_fields(&before, &comparable_fields(&pair.after)) {
             let mut known = CLUSTER_FIELDS.iter();
@@ -234,6 +239,7 @@ pub(super) fn list_cluster_changes(
             });
         }
     }
+
     let surplus_owners = || surplus.iter().filter(|it| is_node_pool_object(it));
     let leaving = |pool| surplus_owners().filter(move |it| pool_name(it) == pool);
     for (pool, pairs) in &pools {
@@ -245,6 +251,7 @@ pub(super) fn list_cluster_changes(
             });
             continue;
         }
+
         let (mut fields, mut replaces_nodes) = (BTreeSet::new(), false);
         for pair in pairs {
             let (more, replaces) = diff_pool(pair, templates);
@@ -255,6 +262,7 @@ pub(super) fn list_cluster_changes(
             fields.insert("availability_zones".to_owned());
             replaces_nodes = true;
         }
+
         if !fields.is_empty() {
             changes.push(Change::Pool {
                 pool: (*pool).to_owned(),
@@ -263,6 +271,7 @@ pub(super) fn list_cluster_changes(
             });
         }
     }
+
     // A pool that remains loses its health check when `max_unhealthy` turns remediation off.
     let selected = |object: &Object| {
         let labels = object.0.pointer("/spec/selector/matchLabels");
@@ -273,18 +282,21 @@ pub(super) fn list_cluster_changes(
     if surplus.iter().filter(is_health_check).any(selected) {
         settings.insert("max_unhealthy".to_owned());
     }
+
     let mut gone: BTreeSet<&str> = surplus_owners().map(pool_name).collect();
     gone.retain(|pool| !pools.contains_key(pool));
     changes.extend(gone.into_iter().map(|pool| Change::RemovedPool {
         pool: pool.to_owned(),
         size: leaving(pool).map(Object::desired_replicas).sum(),
     }));
+
     if !settings.is_empty() {
         changes.push(Change::Settings {
             fields: settings.into_iter().collect(),
             replaces_nodes: false,
         });
     }
+
     changes
 }
 
@@ -345,6 +357,7 @@ pub(super) fn rewrite_as_field_diffs(changes: &mut [Change], now: &[Object], wan
     let Some(mut diff) = DocumentDiff::between(now, wanted) else {
         return;
     };
+
     let mut node_fields = Vec::new();
     for change in changes.iter_mut() {
         let Change::Pool { pool, fields, .. } = change else {
@@ -360,6 +373,7 @@ pub(super) fn rewrite_as_field_diffs(changes: &mut [Change], now: &[Object], wan
             None => {}
         }
     }
+
     diff.cluster.retain(|field| !node_fields.contains(field));
     for change in changes {
         if let Change::Settings { fields, .. } = change

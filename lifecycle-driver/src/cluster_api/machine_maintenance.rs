@@ -46,6 +46,7 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
         (pool_name(pool).to_owned(), limit)
     });
     let pools: BTreeMap<String, u32> = pools.collect();
+
     let mut workers = Vec::new();
     for machine in &observed.machines {
         let Some(maas_machine) = observed.maas_machine(machine) else {
@@ -55,11 +56,13 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
         if system_id.is_empty() || !pools.contains_key(pool) {
             continue;
         }
+
         let is_held = is_remediation_paused_by_us(maas_machine, PAUSED);
         let is_leaving = machine.is_deleting();
         if is_leaving && !is_held {
             continue;
         }
+
         let is_paused = maas_machine.annotation(PAUSED).is_some() && !is_held;
         let labels = machine.labels();
         let rules = rules.iter();
@@ -76,6 +79,7 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
             drain_rules: rules.cloned().collect(),
         });
     }
+
     ManagedWorkers {
         pools,
         workers,
@@ -268,12 +272,14 @@ pub(super) async fn check_release_spares_protected_machines(
         released.extend(id);
         leaving.extend(id.filter(|_| leaves || !document.vm_hosts));
     }
+
     let consequence = "this change may release machines that are in maintenance";
     let in_maintenance = match check_not_in_maintenance(ctx, observed, &released, consequence).await
     {
         Err(error) if error.code() == IN_MAINTENANCE => Some(Problem::from_error(&error)),
         checked => checked.map(|()| None)?,
     };
+
     let guests = Guests::list_on_machines(&ctx.maas, &released).await?;
     let guests = guests.check_vm_host_removal(leaving, released);
     Ok(in_maintenance.into_iter().chain(guests).collect())

@@ -274,13 +274,16 @@ impl Snapshot {
         let maas_text = |pointer: &str| maas_machine.map_or("", |it| it.str_at(pointer));
         let is_ready = machine.is_condition_true("Ready") && !machine.is_deleting();
         let has_machine = !maas_text("/spec/systemID").is_empty();
+
         // The provider keeps the hostname of a machine that it has released.
         let hostname = has_machine.then(|| maas_text("/status/hostname"));
         let names = [machine.str_at("/status/nodeRef/name")].into_iter();
         let mut names = names.chain(hostname).filter(|name| !name.is_empty());
+
         let pointer = "/spec/failureDomain";
         let zone = [maas_text(pointer), machine.str_at(pointer)];
         let mut zone = zone.into_iter().filter(|zone| !zone.is_empty());
+
         let listed = machine.0.pointer("/status/addresses");
         let listed = listed.and_then(|it| it.as_array()).into_iter().flatten();
         // The provider lists each address twice, as an internal one and as an external one.
@@ -291,6 +294,7 @@ impl Snapshot {
                 addresses.push(address.to_owned());
             }
         }
+
         let state = if machine.is_deleting() {
             "Deleting"
         } else if is_ready {
@@ -304,6 +308,7 @@ impl Snapshot {
         } else {
             "Deploying"
         };
+
         ObservedNode {
             name: names.next().unwrap_or(machine.name()).to_owned(),
             uid: machine.uid().to_owned(),
@@ -447,11 +452,13 @@ pub(super) async fn read_cluster_status(
     let mut allocated: BTreeMap<String, String> =
         observed.maas_machines.iter().map(to_entry).collect();
     allocated.retain(|system_id, _| !system_id.is_empty());
+
     let earlier = before.machines.iter();
     let earlier = earlier.map(|it| (it.system_id.clone(), it.pool.clone()));
     let pools: BTreeMap<String, String> = earlier.chain(allocated.clone()).collect();
     let ids: Vec<String> = pools.keys().cloned().collect();
     let machines = list_machines_by_filter(MachineFilter::system_id, &ids, &ctx.maas).await?;
+
     let mut status = observed.to_status(at_ms);
     add_cluster_repairs(&mut status, &machines);
     let machines = machines.into_iter().map(|machine| {

@@ -88,6 +88,7 @@ pub(super) async fn plan_changes(
     let name = &document.name;
     let refused = |it: Refused| problems_to_error(&locate_findings(it.findings, positions));
     let (_, mut warnings) = render_objects(&document, &ctx.namespace, &[]).map_err(refused)?;
+
     ctx.check_cluster_api_crds().await?;
     let (observed, (preflight, inventory), images) = tokio::join!(
         observe_cluster(ctx, name),
@@ -100,14 +101,17 @@ pub(super) async fn plan_changes(
     if observed.state() == ClusterState::Deleting {
         return Err(crate::deletion::cluster_deleting_error(name));
     }
+
     let earlier = fetch_pools_and_templates(ctx, &observed).await?;
     observed.rename_control_plane(&document.control_plane.name);
     let (objects, _) = render_objects(&document, &ctx.namespace, &earlier).map_err(refused)?;
+
     let (mut blockers, more): (Vec<Problem>, Vec<Problem>) =
         maas_preflight_problems(&preflight, observed.cluster.is_none())
             .partition(Problem::is_error);
     warnings.extend(more);
     blockers.extend(check_cluster_name_conflict(ctx, &observed, &objects, name));
+
     let version = observed.control_plane.as_ref();
     let version = version.and_then(|it| it.str_at("/spec/version").parse::<Version>().ok());
     let steps = minor_upgrade_steps(&document, version, &images).unwrap_or_else(|problem| {
@@ -119,10 +123,12 @@ pub(super) async fn plan_changes(
         let (objects, _) = render_objects(step, &ctx.namespace, &earlier).map_err(refused)?;
         step_objects.push((step, objects));
     }
+
     let others = list_cluster_objects(ctx, &observed).await?;
     let surplus = objects_to_prune(&objects, &others, &mut warnings);
     let (leaving, unknown) = select_scale_down_targets(&document, &objects, &observed);
     warnings.extend(unknown);
+
     let mut staged = StagedChanges {
         observed,
         leaving,
@@ -134,6 +140,7 @@ pub(super) async fn plan_changes(
         blockers: add_line_numbers(blockers, positions),
         ..StagedChanges::default()
     };
+
     if staged.blockers.iter().all(is_capacity_problem) {
         // The API server rejects an upgrade by more than one minor version.
         let first = step_objects.first().map_or(&[][..], |(_, objects)| objects);
@@ -144,9 +151,11 @@ pub(super) async fn plan_changes(
         let pairs = dry_run_objects(ctx, name, candidates, &mut staged, report).await?;
         let known: Vec<Object> = step_objects.iter().flat_map(|(_, it)| it.clone()).collect();
         let templates = fetch_templates(ctx, &pairs, &known).await?;
+
         staged.changes = list_cluster_changes(&pairs, &staged.surplus, &templates);
         staged.settings = planned_settings(&pairs, &staged.surplus, &step_objects, &templates);
         staged.replaced_owners = pools_needing_rollout(&pairs, &staged.surplus, &templates);
+
         let switched = pools_leaving_on_delete_strategy(&pairs);
         let outdated = staged.observed.outdated_machines(&switched);
         let pools: BTreeSet<&str> = outdated.iter().copied().map(pool_name).collect();
@@ -161,23 +170,27 @@ pub(super) async fn plan_changes(
             }
         }
         staged.overdue_machines = outdated.iter().map(|it| it.uid().to_owned()).collect();
+
         let cluster = staged.observed.cluster.iter().cloned();
         let others = others.into_iter().filter(|other| !is_worker_pool(other));
         let others = others.filter(|other| !other.is_credential_secret());
         let now: Vec<Object> = cluster.chain(earlier).chain(others).collect();
         rewrite_as_field_diffs(&mut staged.changes, &now, &objects);
+
         let differing = pairs.iter().filter(|pair| pair.has_changes());
         staged.differing = differing.map(|pair| pair.after.kind_and_name()).collect();
         for target in &staged.leaving {
             target.add_to_pool_change(&mut staged.changes);
         }
     }
+
     for problem in check_release_spares_protected_machines(ctx, &document, &staged).await? {
         match problem.is_error() {
             true => staged.blockers.push(problem),
             false => staged.warnings.push(problem),
         }
     }
+
     staged.stages = build_rollout_stages(step_objects, &staged);
     if let Some(inventory) = &inventory {
         check_allocations(ctx, source, inventory, &mut staged);
@@ -186,6 +199,7 @@ pub(super) async fn plan_changes(
         let unfit = Code::MachineUnfit.as_str();
         staged.warnings.retain(|warning| warning.code != unfit);
     }
+
     Ok(staged)
 }
 

@@ -41,6 +41,7 @@ pub(super) async fn check_inventory(
     if let Some(image) = document.image.as_mut().filter(|image| !image.contains('/')) {
         image.insert_str(0, "custom/");
     }
+
     let mut checks = vec![check_manifest_conversion(&document)];
     let inventory = MaasInventory::fetch(client, &document, forecast).await;
     match &inventory {
@@ -56,6 +57,7 @@ pub(super) async fn check_inventory(
             checks.extend(maas::skipped_maas_checks());
         }
     }
+
     let preflight = Preflight::from_checks(checks, None).with_line_numbers(positions);
     (preflight, inventory.ok())
 }
@@ -110,6 +112,7 @@ fn split_pools_by_zone(plan: &ClusterSpec) -> Vec<ZoneGroup> {
                 zones.zip(sizes).collect()
             }
         };
+
         for (index, (azs, size)) in zones.into_iter().enumerate() {
             let disk_gb = pool.min_disk_gb;
             let min_disk_gb = if is_vm_pool(pool) { disk_gb } else { 0 };
@@ -127,6 +130,7 @@ fn split_pools_by_zone(plan: &ClusterSpec) -> Vec<ZoneGroup> {
             groups.push(ZoneGroup { path, pool, spec });
         }
     }
+
     groups
 }
 
@@ -136,6 +140,7 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         Ok(machines) => machines,
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
+
     let groups = split_pools_by_zone(&document.plan());
     let mut desired = ClusterSpec::new(document.name.clone());
     desired.workers = groups.iter().map(|group| group.spec.clone()).collect();
@@ -143,6 +148,7 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
     world.observed.as_of_ms = now_ms;
     world.observed.machines.clone_from(machines);
     let report = check_capacity(&desired, &world);
+
     let found = groups.iter().zip(&report.pools);
     let mut problems: Vec<Problem> = found
         .clone()
@@ -154,6 +160,7 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         |_| true,
     ));
     problems.extend(maas::ignored_constraint_warnings(document, machines));
+
     let control_plane = &document.control_plane;
     let workers = document.workers.iter();
     let pools = workers.map(|pool| (&pool.name, pool.in_memory));
@@ -162,6 +169,7 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
     let too_old = in_memory_pool
         .and_then(|(pool, _)| check_in_memory_support(&inventory.version, pool).err());
     problems.extend(too_old.as_ref().map(Problem::from_error));
+
     problems.extend(maas::undeployable_warnings(inventory));
     let unknown_power = machines.iter().filter(|machine| {
         machine.power == Power::Unknown
@@ -178,6 +186,7 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
             .hint(hint)
             .arg("machine", machine.hostname.clone())
     }));
+
     let summary = found.map(|(group, found)| {
         let (need, fitting) = (found.need, found.fitting);
         format!(

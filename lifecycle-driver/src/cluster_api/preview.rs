@@ -35,9 +35,11 @@ pub(super) fn preview_apply<'a>(
             }
             staged => staged?,
         };
+
         let (replacement, _) = staged.nodes_needing_approval(document);
         preview.needs_approval = !replacement.is_empty()
             && !replacement.is_approved_by(staged.observed.approval_annotation());
+
         if staged.blockers.is_empty() {
             let plan = simulate_rollout(ctx, document, &staged).await?;
             // Cluster API starts despite a shortage, and waits for machines.
@@ -47,6 +49,7 @@ pub(super) fn preview_apply<'a>(
             preview.plan = Some(plan).filter(|it| it.feasible).unwrap_or_default();
             preview.without_workers_s = workload_downtime_s(document, &preview.plan);
         }
+
         let nodes = staged.observed.nodes().into_iter();
         // An earlier rollout may still be in progress. `apply` waits for it.
         let outdated = staged.observed.outdated_nodes();
@@ -54,6 +57,7 @@ pub(super) fn preview_apply<'a>(
             .filter(|node| staged.replaces_node(node) || outdated.contains(&node.name))
             .map(|node| node.name)
             .collect();
+
         preview.is_new = staged.observed.cluster.is_none();
         preview.unfinished = match staged.observed.state() {
             ClusterState::Provisioning => Some(Unfinished::Creation),
@@ -69,6 +73,7 @@ pub(super) fn preview_apply<'a>(
         if !preview.is_new {
             preview.changes = staged.changes;
         }
+
         preview.blockers = staged.blockers;
         preview.warnings.extend(staged.warnings);
         preview.warnings.extend(staged.multi_step_warning);
@@ -106,6 +111,7 @@ pub(super) async fn simulate_rollout(
             pool.size = current.max(min).min(max);
         }
     }
+
     // Preflight has verified that these resource pools exist.
     let pools = target.pools().map(|pool| pool.resource_pool.clone());
     let pools: Vec<String> = pools.collect();
@@ -115,6 +121,7 @@ pub(super) async fn simulate_rollout(
         list_candidate_machines(&ctx.maas, &target, &pools, &node_pools, &ctx.forecast),
         list_subnets(&ctx.maas, document),
     )?;
+
     let observed = &staged.observed;
     let mut look = observed.to_status(ctx.now_ms());
     // A node without a machine is either created by the plan or removed by Cluster API.
@@ -131,6 +138,7 @@ pub(super) async fn simulate_rollout(
         ..EngineInput::default()
     };
     let mut world = parts.into_planner_state(ctx.now_ms(), &ctx.policy);
+
     let outdated = observed.outdated_nodes();
     let by_name = BTreeMap::from_iter(look.nodes.iter().map(|it| (&it.name, it)));
     for node in &mut world.observed.nodes {
@@ -147,6 +155,7 @@ pub(super) async fn simulate_rollout(
             node.revision = Some("outdated".to_owned());
         }
     }
+
     let planned = |request| {
         preview(
             &world,
@@ -157,6 +166,7 @@ pub(super) async fn simulate_rollout(
     let Some(present) = present else {
         return Ok(planned(Request::create(target)));
     };
+
     let control_plane_only = ClusterSpec {
         workers: present.workers,
         ..target.clone()
@@ -179,9 +189,11 @@ fn observed_cluster_spec(
     for owner in observed.node_pool_objects() {
         *sizes.entry(pool_name(owner)).or_default() += owner.desired_replicas();
     }
+
     let workers = sizes.iter();
     let workers = workers.filter(|(name, size)| **size > 0 || target.pool(name).is_none());
     let workers = workers.map(|(name, size)| PoolSpec::worker(*name, *size));
+
     let is_replaced = |pool: &str| replaced.contains(pool);
     derive_current_cluster_spec(target, workers.collect(), is_replaced, |pool| {
         pool.size = sizes.get(&*pool.id).copied().unwrap_or(0);

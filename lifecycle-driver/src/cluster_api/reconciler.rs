@@ -74,6 +74,7 @@ impl<'a> ApplyReconciler<'a> {
         let mut watch = ClusterWatcher::new(ctx, source.name(), before);
         let version = source.document.kubernetes_version;
         watch.version = version.map_or_else(String::new, |version| format!("v{version}"));
+
         let uid = staged.observed.cluster.as_ref().map_or("", Object::uid);
         Self {
             uid: uid.to_owned(),
@@ -120,14 +121,17 @@ impl<'a> ApplyReconciler<'a> {
         let (ctx, name) = (self.ctx, self.source.name());
         let step = format!("{name}: {}", stage.description);
         report.announce_step(step).await;
+
         let pending = Resource::cluster(name, None).in_namespace(&ctx.namespace);
         let exists = !self.uid.is_empty();
         if !exists {
             report.add_pending_resource(&pending);
         }
+
         for machine in leaving {
             ctx.mark_machine_for_deletion(machine).await?;
         }
+
         let mut applied = Vec::new();
         for object in &stage.objects {
             let applying = ctx.apply_with_retry(object, Some(permit), Some(report));
@@ -135,6 +139,7 @@ impl<'a> ApplyReconciler<'a> {
             self.applied.insert(object.name().to_owned());
             applied.push(object);
         }
+
         let cluster = ctx.get_object(&CLUSTER, name).await?;
         let uid = cluster.as_ref().map_or("", Object::uid);
         if exists && uid != self.uid {
@@ -144,6 +149,7 @@ impl<'a> ApplyReconciler<'a> {
             }
             return Err(concurrent_deletion_error(name));
         }
+
         uid.clone_into(&mut self.uid);
         self.is_control_plane_only = stage.is_control_plane_only;
         self.stages.push(stage.objects);
@@ -155,6 +161,7 @@ impl<'a> ApplyReconciler<'a> {
             let cluster = Resource::cluster(name, Some(self.uid.clone()));
             report.add_created_resource(cluster.in_namespace(&ctx.namespace));
         }
+
         Ok(())
     }
 }
@@ -203,6 +210,7 @@ impl Reconciler for ApplyReconciler<'_> {
             }
             cluster.uid().clone_into(&mut self.uid);
         }
+
         let Some(mut staged) = self.staged.take() else {
             return Ok(Next::Wait);
         };
@@ -210,6 +218,7 @@ impl Reconciler for ApplyReconciler<'_> {
         if self.is_creation && staged.surplus.iter().any(is_worker_pool) {
             return Err(concurrent_change_error(name, &staged.changes));
         }
+
         let permit = || self.check_plan_and_approval(&staged);
         let is_pending = |stage| staged.is_stage_pending(stage);
         let Some(at) = staged.stages.iter().position(is_pending) else {
@@ -219,6 +228,7 @@ impl Reconciler for ApplyReconciler<'_> {
                 false => Next::Execute(Step::Remove(staged.surplus.clone(), permit()?)),
             });
         };
+
         // An earlier run may still be replacing the control plane, or a pool that comes earlier in the order.
         let is_control_plane_only = staged.stages[at].is_control_plane_only;
         let waits_for_control_plane = !is_control_plane_only
@@ -228,10 +238,12 @@ impl Reconciler for ApplyReconciler<'_> {
             (self.is_control_plane_only, self.settled_polls) = (waits_for_control_plane, 0);
             return Ok(Next::Wait);
         }
+
         let (replacement, nodes) = staged.nodes_needing_approval(self.source.document);
         if !replacement.is_empty() && !replacement.is_approved_by(Some(&self.approved)) {
             return Err(approval_missing_error(name, &nodes));
         }
+
         let permit = permit()?;
         let stage = staged.stages.swap_remove(at);
         // If an applied stage differs again, another client has changed it.
@@ -243,6 +255,7 @@ impl Reconciler for ApplyReconciler<'_> {
                 self.unchanged_pools.remove(pool_name(object));
             }
         }
+
         let pools: BTreeSet<&str> = stage.objects.iter().map(pool_name).collect();
         let mut requested = staged.pool_sizes(self.source.document);
         requested.retain(|it| pools.contains(&*it.name));
@@ -318,10 +331,12 @@ async fn apply_document(
             report.set_eta(plan.duration_p50_s);
         }
     }
+
     let (is_new, at_ms) = (staged.observed.cluster.is_none(), staged.observed.at_ms);
     if ctx.ensure_namespace().await? {
         report.report_step(format!("{} (namespace): created", ctx.namespace));
     }
+
     let before = read_cluster_status(ctx, &staged.observed, &Default::default()).await?;
     let (changes, warnings) = (staged.changes.clone(), staged.warnings.clone());
     let approved = replacement.to_string();
@@ -332,6 +347,7 @@ async fn apply_document(
     let in_use = count(staged.observed.nodes_with_maas_machine().iter());
     let losses = ClusterLosses::new(limit, planned, in_use, staged.pool_sizes(document));
     let pools = staged.pool_sizes(document);
+
     let mut rollout = ApplyReconciler::new(ctx, source, staged, before);
     if !has_started {
         rollout
@@ -341,7 +357,9 @@ async fn apply_document(
     rollout.losses = losses;
     rollout.approved = approved;
     rollout.place = place;
+
     Box::pin(reconcile(&mut rollout, &ctx.clock, &ctx.watch, report)).await?;
+
     // Errors are ignored, because leftover templates are harmless.
     let unused = list_unused_templates(ctx, name, at_ms, &rollout.applied).await;
     for template in unused.unwrap_or_default() {
@@ -351,6 +369,7 @@ async fn apply_document(
     if has_annotation && let Err(error) = ctx.set_approval_annotation(name, None).await {
         report.warn(approval_not_saved_warning(APPROVAL_NOT_CLEARED, &error));
     }
+
     Ok(AppliedCluster {
         name: name.to_owned(),
         uid: rollout.uid,
@@ -396,6 +415,7 @@ async fn list_unused_templates(
 ) -> Result<Vec<Object>, Error> {
     let templates = [&MACHINE_TEMPLATE, &KUBEADM_TEMPLATE];
     let mut templates = ctx.list_by_kinds(&templates, cluster).await?;
+
     // Empty MachineSets count too, because Cluster API can reuse them.
     let users = [
         &CONTROL_PLANE,
@@ -407,6 +427,7 @@ async fn list_unused_templates(
     let named = users.iter().flat_map(template_refs).map(|(name, _)| name);
     let cloned = users.iter().filter_map(|it| it.annotation(CLONED_FROM));
     let used: BTreeSet<&str> = named.chain(cloned).collect();
+
     let is_unused = |template: &Object| {
         // Another process may have just created the template and be about to refer to it.
         let is_old = template.created_ms().is_some_and(|ms| ms < started_ms);

@@ -124,16 +124,19 @@ impl StagedChanges {
         let outdated = self.observed.outdated_nodes();
         let is_replaced =
             |node: &ObservedNode| self.replaces_node(node) || outdated.contains(&node.name);
+
         let (plan, mut settings) = (document.plan(), self.settings.clone());
         for pool in plan.pools() {
             if self.count_repeated_replacements(&pool.id) > 0 {
                 settings.set(repeated_replacement_path(&pool.id), "repeated");
             }
+
             let of_pool = nodes.iter().filter(|node| node.pool == pool.id);
             if pool.role == PoolRole::ControlPlane || pool.azs.is_empty() {
                 needed.add_pool(&pool.id, of_pool, is_replaced, pool.size);
                 continue;
             }
+
             // Each zone is scaled on its own, so one can lose a node while another gains one.
             let zone_of = |node: &ObservedNode| self.observed.deployment_zone(&node.uid);
             for (zone, size) in pool.azs.iter().zip(zone_sizes(pool.size, &pool.azs)) {
@@ -144,6 +147,7 @@ impl StagedChanges {
                 of_pool.filter(|node| pool.azs.iter().all(|zone| zone_of(node) != Some(zone))),
             );
         }
+
         needed.add_removed_nodes(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
         needed.add_settings(settings);
         needed.sort_and_compute_id()
@@ -165,17 +169,20 @@ pub(super) fn build_rollout_stages(
     let control_plane = steps.first().map(|(it, _)| &*it.control_plane.name);
     let replaces = control_plane.is_some_and(|pool| staged.replaced_pools().contains(pool));
     let count = steps.len();
+
     let versions = staged.observed.deployments.iter();
     let versions = versions.map(|pool| pool.str_at("/spec/template/spec/version"));
     let versions = versions.filter_map(|text| text.parse::<Version>().ok());
     let mut workers = versions.map(|version| version.minor).min();
     let versions = steps.iter().map(|(step, _)| step.kubernetes_version);
     let minors: Vec<Option<u32>> = versions.map(|it| Some(it?.minor)).collect();
+
     let mut stages = Vec::new();
     for (index, (step, objects)) in steps.into_iter().enumerate() {
         let is_last = index + 1 == count;
         let version = step.kubernetes_version.map(|it| it.to_string());
         let version = version.unwrap_or_default();
+
         if is_last && !replaces {
             // The control plane already has this version at this stage.
             let is_behind = |it: &Object| {
@@ -194,6 +201,7 @@ pub(super) fn build_rollout_stages(
             }));
             break;
         }
+
         let (of_workers, others): (Vec<Object>, Vec<Object>) =
             objects.into_iter().partition(is_worker_pool);
         let next = minors.get(index + 1).copied().flatten();
@@ -203,6 +211,7 @@ pub(super) fn build_rollout_stages(
             objects: others,
             is_control_plane_only: true,
         });
+
         if is_last || falls_behind {
             workers = minors[index];
             let batches = group_by_update_order(of_workers, &step.update_order, staged).into_iter();
@@ -213,6 +222,7 @@ pub(super) fn build_rollout_stages(
             }));
         }
     }
+
     stages
 }
 
@@ -228,12 +238,14 @@ fn group_by_update_order(
     // An earlier run may have left a rollout in progress.
     let mut replaced: BTreeSet<&str> = outdated.map(pool_name).collect();
     replaced.extend(staged.replaced_pools());
+
     let place = |object: &Object| {
         let pool = pool_name(object);
         let is_ordered = !order.is_empty() && is_worker_pool(object) && replaced.contains(pool);
         let place = order.iter().position(|name| name == pool);
         is_ordered.then(|| place.unwrap_or(order.len()))
     };
+
     let first = objects.iter().filter_map(place).min().unwrap_or(0);
     let mut batches: BTreeMap<usize, (BTreeSet<String>, Vec<Object>)> = BTreeMap::new();
     for object in objects {
@@ -244,6 +256,7 @@ fn group_by_update_order(
         }
         batch.push(object);
     }
+
     batches.into_values().collect()
 }
 
@@ -277,6 +290,7 @@ pub(super) fn minor_upgrade_steps(
     if let Some(downgrade) = check_cluster_api_version(now, wanted) {
         return Err(Box::new(downgrade.into()));
     }
+
     let mut steps = Vec::new();
     for minor in now.minor + 1..wanted.minor {
         let (version, image) = find_image_for_minor_version(document, images, minor).ok_or_else(|| {
@@ -294,6 +308,7 @@ pub(super) fn minor_upgrade_steps(
             ..document.clone()
         });
     }
+
     steps.extend(last());
     Ok(steps)
 }
@@ -367,16 +382,19 @@ pub(super) fn select_scale_down_targets(
                 reductions.insert(now.name(), now_size.saturating_sub(size));
             }
         }
+
         for name in &pool.remove_first {
             if reductions.values().sum::<u32>() == 0 {
                 break;
             }
+
             // MAAS shows hostnames with their domain.
             let host = name.split('.').next().unwrap_or_default();
             let machines = observed.machines.iter();
             let mut machines = machines.filter(|machine| pool_name(machine) == pool.name);
             let machine = machines.find(|it| observed.to_node(it).name == host);
             let of_zone = machine.and_then(|it| reductions.get_mut(it.label(DEPLOYMENT_LABEL)?));
+
             match (machine, of_zone) {
                 (Some(machine), Some(count)) if *count > 0 => {
                     *count -= 1;
@@ -403,6 +421,7 @@ pub(super) fn select_scale_down_targets(
             }
         }
     }
+
     (leaving, problems)
 }
 
@@ -435,6 +454,7 @@ mod tests {
             changes: ["workers", "canary", "late"].map(replaced).into(),
             ..StagedChanges::default()
         };
+
         let names = |order: &[&str]| {
             let objects = ["workers", "new", "late", "canary"].map(pool);
             let order: Vec<String> = order.iter().map(|&it| it.to_owned()).collect();
@@ -444,6 +464,7 @@ mod tests {
                 .map(|(_, batch)| names(batch))
                 .collect::<Vec<Vec<String>>>()
         };
+
         let batches = names(&["canary", "workers"]);
         let expected = [vec!["new", "canary"], vec!["workers"], vec!["late"]];
         assert_eq!(batches, expected);

@@ -97,6 +97,7 @@ fn describe_unmet_constraints(message: &str) -> String {
     let resolved = message.split("resolved to \"").nth(1);
     let resolved = resolved.and_then(|rest| rest.split('"').next());
     let constraints = resolved.unwrap_or_default().split(' ');
+
     let (mut with, mut within) = (Vec::new(), Vec::new());
     for (name, value) in constraints.filter_map(|it| it.split_once('=')) {
         let value = value.strip_suffix(".0").unwrap_or(value);
@@ -110,6 +111,7 @@ fn describe_unmet_constraints(message: &str) -> String {
             _ => {}
         }
     }
+
     let with = match with.as_slice() {
         [] => String::new(),
         [one] => format!(" with {one}"),
@@ -155,6 +157,7 @@ fn detect_deploy_stall(machine: &Object, maas_machine: &Object, subject: &str) -
     if condition.status == "True" {
         return None;
     }
+
     let (reason, message) = (condition.reason, condition.message);
     let maas_reason = || {
         format!(
@@ -162,6 +165,7 @@ fn detect_deploy_stall(machine: &Object, maas_machine: &Object, subject: &str) -
             extract_maas_error_text(message)
         )
     };
+
     let stall = if message.contains("No available machine matches") {
         let help = if is_retry_restricted_to_failed_zone(machine, maas_machine) {
             let delete = Suggestion::kubectl(["delete", "machine", machine.name()]);
@@ -197,6 +201,7 @@ fn detect_deploy_stall(machine: &Object, maas_machine: &Object, subject: &str) -
         let reason = format!("a deployment has not finished (provider status {reason})");
         Stall::new(subject, reason, help).warn_after(SLOW_DEPLOYMENT_MS)
     };
+
     Some(stall.starting_at(condition.since_ms))
 }
 
@@ -263,6 +268,7 @@ pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
     let Some(cluster) = &observed.cluster else {
         return stalls;
     };
+
     let name = cluster.name();
     let subject = format!("cluster \"{name}\"");
     if cluster.0.pointer("/spec/paused") == Some(&true.into()) {
@@ -272,6 +278,7 @@ pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
         stalls.push(Stall::new(&subject, "it is paused", help));
     }
     stalls.extend(detect_unreachable_api_server(cluster, &subject));
+
     for machine in &observed.machines {
         let subject = format!("pool \"{}\"", pool_name(machine));
         let stall = if machine.is_deleting() {
@@ -286,6 +293,7 @@ pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
             });
             stall.or_else(|| detect_unready_node(machine, &subject))
         };
+
         let Some(stall) = stall else { continue };
         let is_same = |it: &&mut Stall| it.subject == stall.subject && it.reason == stall.reason;
         match stalls.iter_mut().find(is_same) {
@@ -293,6 +301,7 @@ pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
             None => stalls.push(stall),
         }
     }
+
     if observed.state() == ClusterState::Updating {
         // A rolling update needs the extra machine only temporarily.
         let short = stalls
@@ -300,6 +309,7 @@ pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
             .filter(|stall| stall.help == NO_MACHINE_HINT);
         short.for_each(|stall| stall.help = NO_SPARE_HINT.into());
     }
+
     stalls.retain(|stall| stall.age_ms(observed.at_ms) >= stall.after_ms);
     stalls.sort_by_key(|stall| stall.since_ms);
     stalls

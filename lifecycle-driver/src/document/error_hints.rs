@@ -36,6 +36,7 @@ impl ForeignFile {
             "output",
             "locals",
         ];
+
         let root = super::yaml::parse_generated_file(text)
             .map(|it| it.to_json())
             .unwrap_or_default();
@@ -45,6 +46,7 @@ impl ForeignFile {
                 && rest.trim_start().starts_with(['"', '{'])
                 && rest.contains('{')
         };
+
         let fields = root.as_object().cloned().unwrap_or_default();
         if fields.contains_key("name") {
             None
@@ -246,6 +248,7 @@ fn detect_missing_space_after_colon_or_dash((index, line): Line<'_>) -> Option<C
 fn detect_bad_indentation(lines: &[Line<'_>], last: usize) -> Option<Cause> {
     let &(index, line) = lines.get(last).filter(|(_, line)| line_has_content(line))?;
     let current = indent_width(line);
+
     let mut open = Vec::new();
     for (_, above) in lines_with_content_upwards(&lines[..last]) {
         let mut columns = vec![indent_width(above)];
@@ -259,9 +262,11 @@ fn detect_bad_indentation(lines: &[Line<'_>], last: usize) -> Option<Cause> {
             }
         }
     }
+
     if open.is_empty() || open.contains(&current) {
         return None;
     }
+
     let nearby = open.iter().min_by_key(|column| column.abs_diff(current))?;
     let message =
         format!("the indentation of this line ({current}) does not match any enclosing block");

@@ -194,6 +194,7 @@ pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
                 .with_hint("decompress the file with `gunzip`"),
         );
     }
+
     let decode_utf16 = |from: fn([u8; 2]) -> u16| {
         let to_unit = |pair: &[u8]| from([pair[0], pair.get(1).copied().unwrap_or_default()]);
         String::from_utf16(&Vec::from_iter(bytes[2..].chunks(2).map(to_unit))).ok()
@@ -205,6 +206,7 @@ pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
         _ if bytes.contains(&0) => None,
         _ => String::from_utf8(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes).into()).ok(),
     };
+
     text.ok_or_else(|| {
         let valid = std::str::from_utf8(bytes).map_or_else(|error| error.valid_up_to(), |_| 0);
         let line = bytes[..valid].iter().filter(|byte| **byte == b'\n').count() + 1;

@@ -80,6 +80,7 @@ pub(super) fn measure_alias_expansion(
     let mut copies = HashMap::new();
     let mut open: Vec<(usize, ExpandedSize)> = Vec::new();
     let mut total_copies = 0_usize;
+
     for (event, span) in Parser::new_from_str(text).map_while(Result::ok) {
         let (anchor, size) = match event {
             Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
@@ -100,6 +101,7 @@ pub(super) fn measure_alias_expansion(
                 let Some(size) = sizes.get(&anchor).copied() else {
                     continue;
                 };
+
                 total_copies = total_copies.saturating_add(size.values);
                 let at = Some(marker_to_position(&span.start));
                 if total_copies > limits.alias_copies {
@@ -113,11 +115,13 @@ pub(super) fn measure_alias_expansion(
                 if open.len() + size.depth > limits.depth {
                     return Err(limits.nesting_too_deep_error(at));
                 }
+
                 copies.insert(anchor, size.values);
                 (0, size)
             }
             _ => continue,
         };
+
         if anchor > 0 {
             sizes.insert(anchor, size);
         }
@@ -126,5 +130,6 @@ pub(super) fn measure_alias_expansion(
             parent.depth = parent.depth.max(size.depth + 1);
         }
     }
+
     Ok(copies)
 }

@@ -91,8 +91,10 @@ fn parse_limited_stream(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxE
         let message = format!("the file has {size} bytes, which exceeds the limit of {limit}");
         return Err(syntax_error(None, message, limits.hint));
     }
+
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let text = error_hints::strip_markdown_fence(text);
+
     let mut builder = TreeBuilder {
         limits,
         open: Vec::new(),
@@ -107,12 +109,14 @@ fn parse_limited_stream(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxE
             let error = syntax_error(Some(marker_to_position(error.marker())), message, "");
             error_hints::explain_syntax_error(&text, error)
         })?;
+
         if builder.alias_copies.is_none() && has_yaml_anchor(&event) {
             builder.alias_copies = Some(size_limits::measure_alias_expansion(&text, limits)?);
         }
         let read = builder.handle_parser_event(event, marker_to_position(&span.start));
         read.map_err(|error| error_hints::explain_value_error(&text, error))?;
     }
+
     Ok(builder.roots)
 }
 
@@ -147,6 +151,7 @@ impl TreeBuilder {
                         hint,
                     ));
                 }
+
                 self.add_value(parse_scalar(&text, style, tag.as_ref(), at)?, anchor, at)
             }
             Event::Alias(anchor) => {
@@ -158,6 +163,7 @@ impl TreeBuilder {
                         "replace the alias with a literal value",
                     ));
                 };
+
                 let copied = self.alias_copies.as_ref().and_then(|it| it.get(&anchor));
                 self.values += copied.copied().unwrap_or_default();
                 self.add_value(value, 0, at)
@@ -223,10 +229,12 @@ impl TreeBuilder {
                 format!("the document has more than {values} values after expanding aliases");
             return Err(syntax_error(Some(at), message, hint));
         }
+
         let copied = self.alias_copies.as_ref();
         if copied.is_some_and(|copied| copied.contains_key(&anchor)) {
             self.anchors.insert(anchor, value.clone());
         }
+
         let position = Some(at);
         let node = Node { position, value };
         match self.open.last_mut().map(|open| &mut open.content) {
@@ -250,6 +258,7 @@ impl TreeBuilder {
                 }
             },
         }
+
         Ok(())
     }
 }
@@ -259,9 +268,11 @@ fn resolve_merge_keys(entries: Vec<Entry>) -> Result<Vec<Entry>, SyntaxError> {
     if entries.iter().all(|entry| entry.key != "<<") {
         return Ok(entries);
     }
+
     let (merges, mut explicit): (Vec<_>, Vec<_>) =
         entries.into_iter().partition(|entry| entry.key == "<<");
     let mut known: HashSet<String> = explicit.iter().map(|entry| entry.key.clone()).collect();
+
     for merge in merges {
         let at = merge.value.position;
         let bases = match merge.value.value {
@@ -281,6 +292,7 @@ fn resolve_merge_keys(entries: Vec<Entry>) -> Result<Vec<Entry>, SyntaxError> {
             explicit.extend(base.into_iter().filter(is_new));
         }
     }
+
     Ok(explicit)
 }
 
@@ -326,6 +338,7 @@ fn parse_scalar(
             _ => {}
         }
     }
+
     let tag = tag.map(|tag| Cow::Owned(saphyr::Tag::clone(tag)));
     match Scalar::parse_from_cow_and_metadata(text.into(), style, tag.as_ref()) {
         Some(Scalar::Null) => Ok(Value::Null),
@@ -364,12 +377,14 @@ pub(super) fn split_documents(text: &str) -> Result<Vec<Cow<'_, str>>, SyntaxErr
     let (mut parts, mut begin, mut end) = (Vec::new(), 0, 0);
     // Lines before the first marker, such as directives, belong to the document that follows.
     let mut in_document = false;
+
     for line in whole.split_inclusive('\n') {
         let begins = is_document_marker(line, "---");
         if begins && in_document {
             parts.push(begin..end);
             begin = end;
         }
+
         end += line.len();
         in_document = begins || in_document || line_has_content(line);
         if is_document_marker(line, "...") {
@@ -377,11 +392,13 @@ pub(super) fn split_documents(text: &str) -> Result<Vec<Cow<'_, str>>, SyntaxErr
             (begin, in_document) = (end, false);
         }
     }
+
     parts.push(begin..end);
     parts.retain(|part| whole[part.clone()].lines().any(line_has_content));
     if parts.is_empty() {
         return Ok(vec![Cow::Borrowed(text)]);
     }
+
     check_file_size(&whole, parts.len())?;
     let (mut lines_before, mut counted_to) = (0, 0);
     let padded = parts.into_iter().map(|part| {

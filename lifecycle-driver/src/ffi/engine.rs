@@ -34,6 +34,7 @@ pub fn call_engine(
     let plan = |scenario: Result<Scenario, Refusal>| {
         args.respond(scenario.map(|it| it.plan(is_cancelled)))
     };
+
     match name {
         "plan_rollout" => plan(Scenario::rollout(
             args.required("size")?,
@@ -171,6 +172,7 @@ impl Arguments {
         if self.optional("control_plane")? == Some(true) {
             options.role = PoolRole::ControlPlane;
         }
+
         let (surge, unavailable) = (
             self.optional("max_surge")?,
             self.optional("max_unavailable")?,
@@ -187,6 +189,7 @@ impl Arguments {
                 max_unavailable: unavailable.unwrap_or(Pct::Count(0)),
             };
         }
+
         Ok(options)
     }
 

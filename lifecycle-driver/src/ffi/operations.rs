@@ -137,6 +137,7 @@ pub(super) fn start_operation(
             return Ok(HookedOperation::new(operation, None, replies));
         }
     };
+
     Ok(HookedOperation::new(operation, Some(requests), replies))
 }
 

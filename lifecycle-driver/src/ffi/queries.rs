@@ -62,6 +62,7 @@ pub(super) async fn run_query(
     let query = parse_request(name, arguments)?;
     let call_name = format!("`{name}`");
     let (palette, pools) = (|| driver.palette(&call_name), || driver.pools(&call_name));
+
     match query {
         Query::Check(source) => to_json(&driver.check(&source.parse_for_driver(driver)?).await?),
         Query::Preview(source) => {

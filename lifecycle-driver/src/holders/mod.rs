@@ -106,6 +106,7 @@ fn to_held_machine(claims: &Claims, machine: Machine) -> HeldMachine {
         .system_id
         .chars()
         .all(|it| it.is_ascii_alphanumeric());
+
     HeldMachine {
         release_command: (orphan && is_plain_id).then(|| {
             Suggestion::command(["maas", "machine", "release", &machine.system_id]).to_string()
@@ -140,6 +141,7 @@ pub(crate) fn list_holders<'a>(
     Box::pin(async move {
         // MAAS comes first, so that a cluster that is allocating a machine has recorded it by the time it is read.
         let machines = list_held_machines(maas).await?;
+
         let mut claims = Claims::default();
         for source in sources {
             source.add_claims(&mut claims).await;
@@ -149,10 +151,12 @@ pub(crate) fn list_holders<'a>(
             let added = add_provider_claims(maas, &machines, &mut claims).await;
             claims.ok_or_warn("the DNS records and events in MAAS", added);
         }
+
         let machines = machines
             .into_iter()
             .map(|it| to_held_machine(&claims, it))
             .collect();
+
         let mut warnings = claims.failures;
         if maas.whoami().await?.is_no_administrator() {
             let warning = Problem::warning(
@@ -161,6 +165,7 @@ pub(crate) fn list_holders<'a>(
             );
             warnings.push(warning.hint("use an administrator's API key"));
         }
+
         Ok(MachineHolders { machines, warnings })
     })
 }

@@ -89,11 +89,13 @@ pub(crate) async fn add_provider_claims(
         .list(&Default::default())
         .await?
         .complete()?;
+
     let mut control_planes = Vec::new();
     for record in &records {
         let Some(cluster) = cluster_of_api_server_dns_name(&record.fqdn) else {
             continue;
         };
+
         let is_target = |machine: &&Machine| {
             record
                 .ip_addresses
@@ -105,6 +107,7 @@ pub(crate) async fn add_provider_claims(
         if machines.is_empty() || machines.iter().any(|it| claims.of(it).is_some()) {
             continue;
         }
+
         let mut lifetime = None;
         for deleted in claims
             .deleted_clusters
@@ -122,6 +125,7 @@ pub(crate) async fn add_provider_claims(
             lifetime,
         });
     }
+
     for plane in &control_planes {
         let evidence = format!(
             "the API server DNS record {} points to this machine",
@@ -138,10 +142,12 @@ pub(crate) async fn add_provider_claims(
                 .map(|it| (it.system_id.clone(), claim.clone())),
         );
     }
+
     claim_possible_nodes(&records, machines, claims);
     if control_planes.is_empty() {
         return Ok(());
     }
+
     let workers = Vec::from_iter(
         machines
             .iter()
@@ -154,6 +160,7 @@ pub(crate) async fn add_provider_claims(
     let ids = compared.map(|it| it.system_id.clone()).collect();
     let without_agent = ids_with_agent_name(maas, &ids, "").await?;
     let allocator = |it: &Machine| (it.owner.clone(), without_agent.contains(&it.system_id));
+
     for worker in workers {
         let planes = Vec::from_iter(
             control_planes
@@ -165,6 +172,7 @@ pub(crate) async fn add_provider_claims(
             .by_system_id
             .extend(claim.map(|claim| (worker.system_id.clone(), claim)));
     }
+
     Ok(())
 }
 
@@ -179,11 +187,13 @@ fn claim_possible_nodes(records: &[DnsResource], machines: &[Machine], claims: &
         {
             continue;
         }
+
         for node in cluster.nodes.iter().filter(|it| it.system_id.is_none()) {
             // Palette has not deployed a machine for this node yet.
             if node.state == "Pending" && node.addresses.is_empty() {
                 continue;
             }
+
             let evidence = format!(
                 "it could be node {} of {} \"{}\", whose machine was not identified",
                 node.name, cluster.kind, cluster.name
@@ -195,6 +205,7 @@ fn claim_possible_nodes(records: &[DnsResource], machines: &[Machine], claims: &
             unknown.extend(possible.map(|it| (it.system_id.clone(), claim.clone())));
         }
     }
+
     claims.by_system_id.extend(unknown);
 }
 
@@ -211,9 +222,11 @@ async fn claim_worker(
         );
         Claim::unnamed(HolderKind::Unknown, Some(evidence))
     };
+
     if let Some(plane) = planes.iter().find(|it| it.lifetime.is_none()) {
         return Ok(Some(unknown(plane)));
     }
+
     let mut claim = None;
     for plane in planes {
         if let Some(lifetime) = &plane.lifetime
@@ -230,5 +243,6 @@ async fn claim_worker(
             claim = Some(unknown(plane));
         }
     }
+
     Ok(claim)
 }

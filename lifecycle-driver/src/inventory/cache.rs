@@ -78,6 +78,7 @@ pub(crate) fn merge_machines<M: Borrow<Machine>>(
         *list = response;
         return;
     };
+
     // If a machine is listed twice, its first entry counts.
     let mut fresh = BTreeMap::from_iter(
         response

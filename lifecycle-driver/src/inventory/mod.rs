@@ -116,12 +116,14 @@ impl MaasInventory {
             list_subnets(maas, document),
             vm_hosts::list_vm_hosts(maas),
         );
+
         let known_pools: &[String] = pools.as_deref().unwrap_or_default();
         let plan = document.plan();
         let listed = list_resource_pool_machines(maas, &plan, known_pools, cache, forecast).await;
         let tagged = listed.iter().flatten();
         let tagged = tagged.filter(|it| reserved_by(&it.tag_names, &[]).is_some());
         let reserved = tagged.map(to_engine_machine).collect();
+
         let undeployable = match &listed {
             Ok(machines) => find_undeployable_machines(maas, document, machines).await?,
             Err(_) => Vec::new(),
@@ -131,6 +133,7 @@ impl MaasInventory {
             let deployable = machines.iter().filter(|it| is_deployable(&it.hostname));
             deployable.map(to_pool_candidate).collect::<Vec<_>>()
         });
+
         let needs_hosts = document.vm_hosts || plan.pools().any(is_vm_pool);
         let vm_hosts = match vm_hosts {
             Ok(hosts) => hosts,
@@ -142,6 +145,7 @@ impl MaasInventory {
                 Vec::new()
             }
         };
+
         let mut hosts = Vec::new();
         if let Ok(machines) = &mut machines
             && plan.pools().any(is_vm_pool)
@@ -149,6 +153,7 @@ impl MaasInventory {
             hosts = usable_vm_hosts(maas, &vm_hosts).await?;
             machines.extend(vms_that_fit_on_hosts(&hosts, &plan));
         }
+
         Ok(Self {
             user,
             version,
@@ -205,9 +210,11 @@ async fn find_undeployable_machines(
     if free.clone().next().is_none() {
         return Ok(Vec::new());
     }
+
     let facts = DeployFacts::gather(maas, free.clone()).await?;
     let mut deployment = DeployOptions::new();
     deployment.distro_series.clone_from(&document.image);
+
     let mut undeployable = Vec::new();
     for machine in free {
         let check = facts.check(machine, &deployment);
@@ -224,6 +231,7 @@ async fn find_undeployable_machines(
         };
         undeployable.extend(reason.map(|reason| (check.hostname, reason)));
     }
+
     Ok(undeployable)
 }
 
@@ -274,11 +282,13 @@ pub(crate) async fn list_subnets(
         let Some(cidr) = subnet.network() else {
             continue;
         };
+
         let mut free = 0.0;
         if document.network.machine_subnet.map(|net| net.trunc()) == Some(cidr.trunc()) {
             let statistics = maas.subnets().statistics(subnet.id.to_string()).await?;
             free = statistics.num_available;
         }
+
         subnets.push(Subnet {
             id: subnet_id(&cidr),
             cidr,
@@ -287,6 +297,7 @@ pub(crate) async fn list_subnets(
             reserved: Vec::new(),
         });
     }
+
     Ok(subnets)
 }
 
@@ -351,6 +362,7 @@ pub(crate) fn to_engine_machine(machine: &maas_client::Machine) -> Machine {
     let mut disks: Vec<&maas_client::BlockDevice> =
         machine.physicalblockdevice_set.iter().collect();
     disks.sort_by_key(|disk| Some(disk.id) != boot);
+
     let zone = machine.zone.as_ref().map(|zone| zone.name.clone());
     let pool = machine.pool.as_ref().map(|pool| pool.name.clone());
     Machine {

@@ -135,11 +135,13 @@ pub(crate) fn vms_that_fit_on_hosts(hosts: &[VmHost], spec: &ClusterSpec) -> Vec
             composed: 0,
         })
         .collect();
+
     let pools: Vec<&PoolSpec> = spec.pools().filter(|pool| is_vm_pool(pool)).collect();
     let mut machines = Vec::new();
     let mut on_host: BTreeMap<(&str, i64), u32> = BTreeMap::new();
     let wanted = pools.iter().map(|pool| (*pool, pool.size));
     let spare = pools.iter().map(|pool| (*pool, 1));
+
     for (pool, count) in wanted.chain(spare) {
         for _ in 0..count {
             let fitting = capacities
@@ -151,10 +153,12 @@ pub(crate) fn vms_that_fit_on_hosts(hosts: &[VmHost], spec: &ClusterSpec) -> Vec
                 (placed.copied(), std::cmp::Reverse(capacity.cores))
             });
             let Some(capacity) = best else { break };
+
             *on_host.entry((&pool.id, capacity.host.id)).or_default() += 1;
             machines.push(capacity.reserve_vm(pool));
         }
     }
+
     machines
 }
 

@@ -83,6 +83,7 @@ impl Authenticator {
                 if let Some(current) = current {
                     return Ok(Some(current.clone()));
                 }
+
                 // A plugin that succeeded before may succeed again, so the error is retryable.
                 let issued = plugin.run().await;
                 let issued = issued.map_err(|error| error.with_retryable(latest.is_some()))?;
@@ -98,6 +99,7 @@ impl Authenticator {
                 issued
             }
         };
+
         let token = &issued.token;
         if latest.as_ref().is_none_or(|known| known.token != *token) {
             if let Some(old) = &*latest {
@@ -105,6 +107,7 @@ impl Authenticator {
             }
             self.redactor.learn(token.expose());
         }
+
         *latest = Some(issued.clone());
         Ok(Some(issued))
     }
@@ -247,6 +250,7 @@ impl ExecPlugin {
         if let Some(cluster) = &self.cluster {
             request["spec"]["cluster"] = cluster.clone();
         }
+
         let mut command = Command::new(&self.command);
         if let Some(inherited) = environment::of_call() {
             command.env_clear().envs(&*inherited);
@@ -260,6 +264,7 @@ impl ExecPlugin {
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
             .kill_on_drop(true);
+
         let child = command.spawn().map_err(|error| self.spawn_error(&error))?;
         let output = match timeout(PLUGIN_TIMEOUT, wait_for_size_limited_output(child)).await {
             Ok(output) => output.map_err(|error| format!("wrote unreadable output: {error}")),
@@ -377,6 +382,7 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
             "`{field}` of user \"{user_name}\" in {file} {problem}"
         ))
     };
+
     let mut headers = HeaderMap::new();
     let mut add = |field: &str, header: &str, value: &Value| {
         let value = value
@@ -388,6 +394,7 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
         headers.append(header, value);
         Ok::<_, Error>(())
     };
+
     let field_value = |field: &str| user.value.get(field).filter(|value| !is_empty_json(value));
     let mut dependent = ["as-uid", "as-groups", "as-user-extra"].into_iter();
     if let Some(name) = field_value("as") {
@@ -397,12 +404,14 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
             invalid(field, "requires `as`").with_hint("set `as` to the user to impersonate")
         );
     }
+
     if let Some(uid) = field_value("as-uid") {
         add("as-uid", "impersonate-uid", uid)?;
     }
     for group in user.value["as-groups"].as_array().into_iter().flatten() {
         add("as-groups", "impersonate-group", group)?;
     }
+
     let extra = user.value["as-user-extra"].as_object();
     for (key, values) in extra.into_iter().flatten() {
         let key = utf8_percent_encode(key, HEADER_NAME_ESCAPES);
@@ -411,6 +420,7 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
             add("as-user-extra", &header, value)?;
         }
     }
+
     Ok(headers)
 }
 

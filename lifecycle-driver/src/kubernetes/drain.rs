@@ -79,6 +79,7 @@ impl PodRules {
         {
             return PodAction::Skip;
         }
+
         let label = labels.get(DRAIN_LABEL).map(|value| value.to_lowercase());
         match label.as_deref() {
             Some("skip") => return PodAction::Skip,
@@ -87,6 +88,7 @@ impl PodRules {
             }
             _ => {}
         }
+
         let only_name = || Labels::from([(NAMESPACE_NAME_LABEL.to_owned(), namespace.clone())]);
         let namespace_labels = self.namespaces.get(namespace).cloned();
         let namespace_labels = namespace_labels.unwrap_or_else(only_name);
@@ -96,6 +98,7 @@ impl PodRules {
         let Some((rule, policy)) = found else {
             return PodAction::Evict(0);
         };
+
         match policy.behavior {
             DrainBehavior::Drain => PodAction::Evict(policy.order),
             DrainBehavior::Skip => PodAction::Skip,
@@ -216,6 +219,7 @@ pub(crate) async fn count_attached_volumes(
 ) -> Result<usize, Error> {
     let volumes = node.status.volumes_attached.iter();
     let mut attached: BTreeSet<String> = volumes.map(|it| it.name.clone()).collect();
+
     let path = "/apis/storage.k8s.io/v1/volumeattachments";
     let attachments = api
         .list_if_permitted("kubernetes.volume_attachments", path)
@@ -230,21 +234,25 @@ pub(crate) async fn count_attached_volumes(
             volume.unwrap_or(it.metadata.name)
         })
         .collect();
+
     if attached.is_empty() && by_driver.is_empty() {
         return Ok(0);
     }
+
     let path = "/api/v1/persistentvolumes";
     let volumes = api.list_if_permitted("kubernetes.volumes", path).await?;
     if volumes.is_none() && !attached.is_empty() {
         // Both sets name the same volumes in different ways, and cannot be matched without the PersistentVolumes.
         by_driver.clear();
     }
+
     let (mut claimed, mut known) = (BTreeSet::new(), BTreeSet::new());
     for volume in volumes.into_iter().flatten() {
         let PersistentVolume { metadata, spec } = volume;
         let Some(claim) = spec.claim_ref else {
             continue;
         };
+
         let claim = claim.full_name();
         let is_on_node = spec.csi.is_some_and(|csi| {
             let (driver, handle) = (csi.driver, csi.volume_handle);
@@ -255,6 +263,7 @@ pub(crate) async fn count_attached_volumes(
         }
         known.insert(claim);
     }
+
     let staying_claims = volume_claims_in_use(staying);
     // Without the PersistentVolumes, only the number of volumes that stay is known.
     let unknown = staying_claims.difference(&known).count();

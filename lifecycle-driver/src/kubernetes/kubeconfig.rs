@@ -31,6 +31,7 @@ impl Kubeconfig {
         let user_name = context.str_field("user").unwrap_or_default();
         let user = files.find_entry("user", &user_name)?;
         let server = server_url(cluster)?;
+
         let mut tls = TlsOptions::new();
         let ca_pem = cluster.pem_data("certificate-authority")?;
         if let Some(pem) = &ca_pem {
@@ -42,6 +43,7 @@ impl Kubeconfig {
         if cluster.value["insecure-skip-tls-verify"] == true {
             tls = tls.danger_accept_any_certificate();
         }
+
         let certificate = user.pem_data("client-certificate")?;
         let certificate = certificate.zip(user.pem_data("client-key")?);
         let has_certificate = certificate.is_some();
@@ -49,6 +51,7 @@ impl Kubeconfig {
             let pem = [certificate, key].map(|pem| String::from_utf8_lossy(&pem).into_owned());
             tls = tls.client_identity_pem(pem.join("\n"));
         }
+
         let token = user.str_field("token").map(|token| token.trim().into());
         let credentials = if let Some(path) = user.str_field("tokenFile") {
             Credentials::TokenFile(user.resolve_path(path), token)
@@ -65,6 +68,7 @@ impl Kubeconfig {
         } else {
             return Err(no_credentials_error(user, &user_name));
         };
+
         Ok(Self {
             file: files.format_file_paths(),
             proxy: select_proxy(cluster, &server, environment)?,

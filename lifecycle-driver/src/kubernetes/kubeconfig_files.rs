@@ -66,6 +66,7 @@ impl KubeconfigFiles {
             let home = environment::home().unwrap_or_default();
             vec![home.join(".kube/config")]
         });
+
         let mut files = Vec::new();
         for path in &paths {
             match sdk_transport::file::read(path) {
@@ -74,6 +75,7 @@ impl KubeconfigFiles {
                 Err(error) => return Err(file_read_error(path, &error)),
             }
         }
+
         if files.is_empty() {
             let folder = Path::new(SERVICE_ACCOUNT);
             files.extend(File::from_service_account(folder, environment));
@@ -84,6 +86,7 @@ impl KubeconfigFiles {
             return Err(Error::invalid_input(message)
                 .with_hint("specify the kubeconfig file, or set `KUBECONFIG` to its path"));
         }
+
         Ok(Self {
             files,
             kubectl: "kubectl".to_owned(),
@@ -252,6 +255,7 @@ mod tests {
             _ => None,
         };
         assert!(File::from_service_account(folder.path(), &environment).is_none());
+
         for (name, text) in [
             ("token", "sesame"),
             ("ca.crt", "PEM"),
@@ -260,6 +264,7 @@ mod tests {
             std::fs::write(folder.path().join(name), text).unwrap();
         }
         assert!(File::from_service_account(folder.path(), &|_| None).is_none());
+
         let files = KubeconfigFiles {
             files: File::from_service_account(folder.path(), &environment)
                 .into_iter()
@@ -269,6 +274,7 @@ mod tests {
         let current = files.current_context().unwrap();
         let context = files.find_entry("context", &current).unwrap();
         assert_eq!(context.str_field("namespace").unwrap(), "clusters");
+
         let cluster = files
             .find_entry("cluster", &context.str_field("cluster").unwrap())
             .unwrap();
@@ -280,6 +286,7 @@ mod tests {
             cluster.pem_data("certificate-authority").unwrap().unwrap(),
             b"PEM"
         );
+
         let user = files
             .find_entry("user", &context.str_field("user").unwrap())
             .unwrap();

@@ -124,16 +124,19 @@ impl ApiServer {
         let (mut all, mut next) = (Vec::new(), String::new());
         let mut size = ListSize::default();
         let unreadable = |error| self.client.unreadable(operation, &error);
+
         loop {
             let path = format!("{path}?limit={PAGE_SIZE}{filter}{next}");
             let response = self.send(operation, Method::GET, &path, None).await?;
             let body = response.into_body();
             let page: Page<T> = lenient::decode(&body).map_err(unreadable)?;
+
             let items = page.items.unwrap_or_default();
             let has_next = !page.metadata.next.is_empty();
             size.add_page(&body, items.len(), has_next, self.client.limits())
                 .map_err(unreadable)?;
             all.extend(items);
+
             if !has_next {
                 return Ok(all);
             }
@@ -281,10 +284,12 @@ impl Service for Authenticator {
             failure.server_code = Some(cause.reason.clone());
             return failure;
         }
+
         let mut fields: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for cause in causes.into_iter().filter(|it| !it.field.is_empty()) {
             fields.entry(cause.field).or_default().push(cause.message);
         }
+
         let (kind, retry) = match number {
             401 if self.invalidate_credentials() => (ErrorKind::Unauthorized, Retryability::Mended),
             401 => (ErrorKind::Unauthorized, Retryability::Never),
@@ -303,6 +308,7 @@ impl Service for Authenticator {
         } else {
             status.message
         };
+
         let mut failure = Failure::new(kind, message);
         failure.retry = retry;
         failure.fields = fields;
@@ -316,6 +322,7 @@ impl Service for Authenticator {
                 _ => format!("renew the credentials in {file}; they have expired or were revoked"),
             });
         }
+
         failure
     }
 

@@ -17,6 +17,7 @@ pub(super) fn select_proxy(
     if let Some(url) = cluster.str_field("proxy-url") {
         return parse_proxy_url(&url, &format!("`proxy-url` in {}", cluster.source_path()));
     }
+
     // Upper-case names take precedence.
     let variable = |names: [&'static str; 2]| {
         let set = names.map(|name| Some((name, environment(name)?.into_string().ok()?)));
@@ -24,6 +25,7 @@ pub(super) fn select_proxy(
             .flatten()
             .find(|(_, value)| !value.is_empty())
     };
+
     let no_proxy = variable(["NO_PROXY", "no_proxy"]).unwrap_or_default().1;
     let Some((name, url)) = variable(["HTTPS_PROXY", "https_proxy"]) else {
         return Ok(Proxy::None);
@@ -31,6 +33,7 @@ pub(super) fn select_proxy(
     if is_loopback(server) || matches_no_proxy(server, &no_proxy) {
         return Ok(Proxy::None);
     }
+
     match url.contains("://") {
         true => parse_proxy_url(&url, name),
         false => parse_proxy_url(&format!("http://{url}"), name),
@@ -61,6 +64,7 @@ fn matches_no_proxy(server: &Url, no_proxy: &str) -> bool {
     let host = host.trim_matches(['[', ']']).to_ascii_lowercase();
     let address: Option<IpAddr> = host.parse().ok();
     let port = server.port_or_known_default();
+
     no_proxy.split(',').map(str::trim).any(|entry| {
         let entry = entry.to_ascii_lowercase();
         if entry == "*" {
@@ -69,6 +73,7 @@ fn matches_no_proxy(server: &Url, no_proxy: &str) -> bool {
         if let Ok(range) = entry.parse::<IpNet>() {
             return address.is_some_and(|address| range.contains(&address));
         }
+
         let with_port = entry
             .rsplit_once(':')
             .filter(|_| entry.parse::<IpAddr>().is_err());
@@ -80,6 +85,7 @@ fn matches_no_proxy(server: &Url, no_proxy: &str) -> bool {
         if let Ok(exempt) = name.parse::<IpAddr>() {
             return has_port && address == Some(exempt);
         }
+
         let name = name
             .strip_prefix('*')
             .filter(|rest| rest.starts_with('.'))
@@ -149,6 +155,7 @@ mod tests {
                 true => Proxy::None,
                 false => Proxy::Always("http://proxy.example:3128".to_owned()),
             };
+
             let found = select_proxy_with_env(server, "", &variables).unwrap();
             assert!(found == expected, "{server} {no_proxy:?}");
         }

@@ -112,11 +112,13 @@ impl CreationPlan {
             .as_ref()
             .map(ObservedProfiles::value_changes)
             .ok();
+
         let profiles = palette.profiles.iter().flat_map(|it| &it.resolved);
         let addons = profiles.filter(|it| it.entry.is_addon());
         let changes = addons
             .map(|it| addon_change(it, ProfileComparison::new(it)))
             .collect();
+
         let problems = self.preflight.problems().cloned();
         let (mut blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
         if let Some(rejection) = rejection.filter(|_| blockers.is_empty()) {
@@ -125,6 +127,7 @@ impl CreationPlan {
         if blockers.is_empty() {
             blockers = plan_blocking_problems(&plan);
         }
+
         Ok(ClusterPreview {
             is_new: true,
             changes,
@@ -272,6 +275,7 @@ async fn wait_for_gateway_upgrade(
             },
         )
     };
+
     poll_until(
         &context.clock,
         &without_timeout(&context.watch),
@@ -291,6 +295,7 @@ async fn ensure_cloud_account(
         .cloud_account
         .as_ref()
         .ok_or_else(|| Error::invalid_input("`cloud_account` is required"))?;
+
     let reused = |account: &CloudAccount| {
         let uid = account.metadata.uid.clone();
         report.report_reused_resource(Resource::cloud_account(&desired.name, Some(uid.clone())));
@@ -299,6 +304,7 @@ async fn ensure_cloud_account(
     if let Some(account) = inventory.find_cloud_account(&desired.name) {
         return reused(account);
     }
+
     let gateway = inventory.find_gateway(&desired.gateway).ok_or_else(|| {
         Error::invalid_input(format!("gateway \"{}\" not found", desired.gateway))
     })?;
@@ -306,11 +312,13 @@ async fn ensure_cloud_account(
     let options = CloudAccountOptions::new(&desired.name, &gateway.metadata.uid, credentials)
         .labels([(CREATED_FOR_LABEL, document.name.as_str())]);
     let resource = Resource::cloud_account(&desired.name, None);
+
     report
         .announce_step(format!("{} (cloud account): creating", desired.name))
         .await;
     report.add_pending_resource(&resource);
     let outcome = context.palette.cloud_accounts().create(&options).await;
+
     if matches!(&outcome, Err(error) if error.kind() == ErrorKind::AlreadyExists) {
         // A concurrent cluster creation may have created the same account.
         let accounts = list_cloud_accounts(&context.palette).await?;
@@ -323,6 +331,7 @@ async fn ensure_cloud_account(
             return reused(&account);
         }
     }
+
     let uid = recover_uid_if_response_lost(context, outcome, &resource, report).await?;
     report.add_created_resource(Resource::cloud_account(&desired.name, Some(uid.clone())));
     Ok(uid)
@@ -345,6 +354,7 @@ async fn send_create_cluster(
     options
         .annotations
         .extend(context.palette.baselines_annotation(&copies).await?);
+
     let (clusters, resource) = (context.palette.clusters(), Resource::cluster(name, None));
     report
         .announce_step(format!("{name} (cluster): creating"))
@@ -352,10 +362,12 @@ async fn send_create_cluster(
     report.add_pending_resource(&resource);
     let outcome = permit.create_cluster(&clusters, &options).await;
     let uid = recover_uid_if_response_lost(context, outcome, &resource, report).await?;
+
     report.add_created_resource(Resource::cluster(name, Some(uid.clone())));
     report.set_resume_hint(format!(
         "Palette is still creating cluster \"{name}\"; run {} with the same document to wait for it",
         Suggestion::Update));
+
     if let Ok(profiles) = &inventory.profiles {
         confirm_records(&context.palette.cluster(&uid), profiles, report).await?;
     }
@@ -377,6 +389,7 @@ async fn recover_uid_if_response_lost(
             return Err(error);
         }
     };
+
     let Resource { kind, name, .. } = resource;
     report.emit(EventKind::LookFailed {
         code: error.code().to_owned(),
@@ -384,6 +397,7 @@ async fn recover_uid_if_response_lost(
             "no response to the create request; checking whether {kind} \"{name}\" exists"
         ),
     });
+
     // Palette may still be processing the request.
     let should_retry = |found: &Result<Option<String>, Error>| match found {
         Ok(found) => found.is_none(),
@@ -395,6 +409,7 @@ async fn recover_uid_if_response_lost(
         Err(error) if !error.is_retryable() => return Err(error),
         _ => {}
     }
+
     let status = format!("{kind} \"{name}\" does not exist yet, but Palette may still create it");
     Err(error
         .with_evidence("current state", status)

@@ -58,12 +58,14 @@ pub(crate) async fn drop_already_deleted_resources(
         Some(cluster) => find_cluster_and_project(context, &cluster.name).await?.0,
         None => select_project_for_new_cluster(context).await?,
     };
+
     let mut exists = Created::default();
     let mut released = BTreeSet::new();
     for resource in created.resources() {
         let Some(uid) = find_resource_uid(&scoped, resource).await? else {
             continue;
         };
+
         match resource.kind {
             ResourceKind::Cluster => {
                 let (_, watch) = observe_before_deletion(&scoped, &resource.name, &uid).await?;
@@ -83,10 +85,12 @@ pub(crate) async fn drop_already_deleted_resources(
             }
             _ => {}
         }
+
         let mut found = resource.clone();
         found.uid = Some(uid);
         exists.put(found);
     }
+
     Ok(exists)
 }
 
@@ -193,13 +197,16 @@ async fn run_deletion(
         Err(error) if error.kind() == ErrorKind::NotFound => error,
         Err(error) => return Err(error),
     };
+
     let (scoped, accounts) = find_leftover_cloud_accounts(context, name, error).await?;
     let required = saved_plan_for_leftover_cloud_accounts(&scoped, name, &accounts);
     let permit = scoped.limits.authorize_leftover_cleanup(&required)?;
+
     let mut leftovers = Vec::new();
     for account in &accounts {
         leftovers.extend(delete_unused_cloud_account(&scoped, account, permit, report).await?);
     }
+
     Ok(DeletedCluster {
         name: name.to_owned(),
         uid: None,
@@ -241,12 +248,14 @@ async fn delete_existing_cluster(
         _ => Role::Other,
     };
     let mode = admit_deletion(context, name, mode, role, stored.as_ref(), &before)?;
+
     // A forced deletion releases no machines.
     if !is_forced {
         let consequence = format!("cluster \"{name}\" cannot be deleted");
         check_not_in_maintenance(context, &before, &consequence).await?;
         fail_if_hosts_vms(context, &before, &consequence).await?;
     }
+
     // Record the affected resources first, so that they are reported even if the request fails.
     report.update_created_resources(|created| {
         created.put(Resource::cluster(name, Some(found.uid.clone())));
@@ -257,11 +266,13 @@ async fn delete_existing_cluster(
     for account in &accounts {
         report.update_created_resources(|created| created.put(account.clone()));
     }
+
     let required = saved_plan_for_delete(context, name, &found.uid, &before, &accounts);
     let permit = authorize_deletion(context, &required)?;
     if before.repave_pending && !is_forced {
         report.warn(pending_repave_warning(name));
     }
+
     let message = match &mode {
         DeletionMode::Delete | DeletionMode::DeleteOrAbort => format!("{name} (cluster): deleting"),
         DeletionMode::Abort => format!("{name} (cluster): aborting provisioning"),
@@ -278,6 +289,7 @@ async fn delete_existing_cluster(
     let cluster = Resource::cluster(name, Some(found.uid.clone()));
     let look = delete_and_wait(&mut watch, &cluster, Some(permit), is_forced, report).await?;
     report.mark_resource_removed(&cluster);
+
     let mut leftovers = Vec::new();
     for account in &accounts {
         leftovers.extend(delete_unused_cloud_account(context, account, permit, report).await?);
@@ -285,6 +297,7 @@ async fn delete_existing_cluster(
     report.report_step(format!("{name} (cluster): checking for leftover resources"));
     leftovers.extend(find_undeleted_cluster(context, name).await?);
     leftovers.extend(watch.unreleased_machines());
+
     let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
     Ok(DeletedCluster {
         name: name.to_owned(),
@@ -459,6 +472,7 @@ async fn delete_unused_cloud_account(
     report
         .announce_step(format!("{} (cloud account): deleting", account.name))
         .await;
+
     let uid = account.uid.as_deref().unwrap_or_default();
     let handle = context.palette.cloud_account(uid);
     match permit.delete_account(&handle).await {
@@ -482,6 +496,7 @@ async fn delete_unused_cloud_account(
             }));
         }
     }
+
     Ok(None)
 }
 
@@ -602,18 +617,21 @@ fn deletion_timeout_error(resource: &Resource, last: &Status, is_forced: bool) -
     let error = Error::new(ErrorKind::Timeout, message)
         .with_evidence("state", last.describe())
         .with_evidence("not released", describe_unreleased_machines(last));
+
     if last.repave_pending && !is_forced {
         let cause = pending_repave_warning(name);
         return error
             .with_evidence("cause", &cause.message)
             .with_hint(cause.to_message(&cause.hint));
     }
+
     let keep_waiting = message!["repeat ", Suggestion::Retry, " to keep waiting"];
     let can_force = can_force_delete(resource, is_forced);
     let started_ms = last.deletion_started_ms.or(last.abort_started_ms);
     let Some(started_ms) = started_ms.filter(|_| can_force) else {
         return error.with_hint(keep_waiting);
     };
+
     let force_delete = Suggestion::Method("force_delete").for_object(name);
     let available_ms = started_ms.saturating_add(FORCE_DELETE_AFTER_MS);
     let (available, hint) = match last.at_ms >= available_ms {
@@ -630,6 +648,7 @@ fn deletion_timeout_error(resource: &Resource, last: &Status, is_forced: bool) -
             message![keep_waiting, "; if it stays stuck, use ", force_delete],
         ),
     };
+
     error
         .with_evidence("deletion started", moment_text(started_ms))
         .with_evidence(

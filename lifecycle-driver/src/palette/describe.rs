@@ -39,6 +39,7 @@ pub(crate) async fn export_document(
     if let Some(problem) = details.unreadable.first() {
         return Err(unreadable_field_error(name, problem));
     }
+
     let look = poll_status_once(&scoped, name, &stored).await?;
     let attached = stored.infra_profile();
     let sources = DiffSources {
@@ -49,10 +50,12 @@ pub(crate) async fn export_document(
         locations: &[],
         look: &look,
     };
+
     let mut document =
         current_cluster_as_document(&sources, &build_skeleton_document(&stored, attached)?);
     document.description = document.description.filter(|text| !text.is_empty());
     document.network = read_pod_and_service_cidrs(&stored, &[]);
+
     let profiles = fetch_attached_profiles(&scoped.palette, &stored, &details).await?;
     for warning in [
         export_profiles(&profiles, overrides, &mut document),
@@ -62,6 +65,7 @@ pub(crate) async fn export_document(
     {
         warn(&warning);
     }
+
     let mut fields = serde_json::to_value(&document).unwrap_or_default();
     fields["features"] = remove_empty_values(schedules_to_document(&sources));
     Ok(cluster_of(&fields, &Positions::default())?)
@@ -79,9 +83,11 @@ pub(crate) async fn export_cluster_api_document(
             addon.name
         ));
     }
+
     let (scoped, found) = find_cluster_or_fail(context, name).await?;
     let stored = fetch_cluster(&scoped, &found.uid).await?;
     document.kubernetes_version = stored.kubernetes_version();
+
     let look = Box::pin(fetch_status(context, name)).await?;
     if let Some(deployed) = look.unreleased_machines().next() {
         let machine = context.maas.machine(&deployed.system_id).get().await?;
@@ -90,6 +96,7 @@ pub(crate) async fn export_cluster_api_document(
             series => format!("{}/{series}", machine.osystem),
         });
     }
+
     Ok(document)
 }
 
@@ -131,6 +138,7 @@ fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
             ));
         }
     };
+
     let resources = settings.resources.clone().unwrap_or_default();
     add(
         "the cluster",
@@ -164,6 +172,7 @@ fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
             ),
         ],
     );
+
     for pool in &stored.pools {
         add(
             &format!("pool \"{}\"", pool.name),
@@ -191,6 +200,7 @@ fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
             ],
         );
     }
+
     omitted
 }
 

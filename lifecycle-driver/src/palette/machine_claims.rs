@@ -33,6 +33,7 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
             Err(_) => return,
         },
     };
+
     let mut holders = Vec::new();
     for cluster in clusters {
         let scope = project_uid_and_name(&cluster)
@@ -56,6 +57,7 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
         ));
     }
     holders.retain(|(.., uid)| !uid.is_empty());
+
     for (kind, name, scope, uid) in holders {
         let nodes = claims.ok_or_warn(
             &format!("the nodes of {kind} \"{name}\""),
@@ -65,6 +67,7 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
             .clusters
             .extend(nodes.map(|nodes| ListedCluster { kind, name, nodes }));
     }
+
     let deleted = claims.ok_or_warn(
         "the deleted clusters in Palette",
         list_clusters(&tenant, true).await,

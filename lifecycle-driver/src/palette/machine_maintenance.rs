@@ -49,6 +49,7 @@ pub(crate) fn warn_if_maintenance_machines_allocatable(
     let tag = &context.policy.maintenance_tag;
     let is_free_and_tagged =
         |it: &&Machine| it.status == MachineStatus::Ready && it.tags.contains(tag);
+
     let plan = document.plan();
     let pools = pools_with_paths(&plan)
         .into_iter()
@@ -59,6 +60,7 @@ pub(crate) fn warn_if_maintenance_machines_allocatable(
             if names.is_empty() {
                 return None;
             }
+
             let message = format!(
                 "Palette may allocate a machine that is in maintenance to pool \"{}\"",
                 pool.id
@@ -73,6 +75,7 @@ pub(crate) fn warn_if_maintenance_machines_allocatable(
                 .hint(hint);
             Some(problem.arg("pool", pool.id.clone()))
         });
+
     pools.collect()
 }
 
@@ -149,13 +152,16 @@ fn describe_auto_remediation<'a>(
             Value::String(count) => count.clone(),
             count => count.to_string(),
         };
+
         let time = time.unwrap_or(&health.node_ready_timeout);
         times.push((&*pool.name, time.to_owned()));
         counts.push((&*pool.name, count));
     }
+
     let durations = times.iter().filter_map(|(_, time)| time.parse().ok());
     let shortest: Option<SignedDuration> = durations.min();
     let shortest_s = shortest.and_then(|time| u32::try_from(time.as_secs()).ok());
+
     let description = format!(
         "Palette replaces nodes that are NotReady for {} (maxUnhealthy: {}); if a restart takes longer, first \
          increase the timeout in the node pool's `health_check_configuration`",
@@ -186,6 +192,7 @@ impl ClusterManager for Context {
         let (context, found) = find_cluster_or_fail(self, cluster).await?;
         let stored = fetch_cluster(&context, &found.uid).await?;
         let look = poll_status_once(&context, cluster, &stored).await?;
+
         let workers = stored.pools.iter().filter(|pool| !pool.is_control_plane);
         let pools = workers.clone();
         let pools = pools.map(|pool| (pool.name.clone(), ManagedWorkers::DEFAULT_DRAIN_DEADLINE_S));
@@ -197,16 +204,19 @@ impl ClusterManager for Context {
             ),
             ..ManagedWorkers::default()
         };
+
         let health = stored.settings.machine_health.as_ref();
         let (timeout_s, warning) = health
             .map(|it| describe_auto_remediation(workers, it))
             .unzip();
         managed.remediation_timeout_s = timeout_s.flatten().or(Some(DEFAULT_HEALTH_TIMEOUT_S));
         managed.remediation_warning = warning;
+
         let state = look.state.unwrap_or_default();
         if ClusterState::parse(&state) != ClusterState::Running {
             managed.busy_reason = Some(format!("the cluster is {state}"));
         }
+
         for machine in look.machines {
             let nodes = || {
                 look.nodes
@@ -226,6 +236,7 @@ impl ClusterManager for Context {
                 });
             }
         }
+
         Ok(managed)
     }
 

@@ -69,6 +69,7 @@ pub(crate) async fn build_update_plan(
     let stale = Code::StaleInput.as_str();
     let document = source.document;
     let mut attempts = 1;
+
     loop {
         // Boxed because the future is too large for a small stack.
         let observed = Box::pin(observe_cluster(context, document, uid)).await?;
@@ -81,6 +82,7 @@ pub(crate) async fn build_update_plan(
             attempts += 1;
             continue;
         }
+
         let stages = split_update_by_order(document, &diff.changes).into_iter();
         let stages = stages.map(|it| delay_growth_of_waiting_pools(it, document, &diff.stored));
         let stages = stages.filter_map(|it| Some(diff_cluster(context, for_stages.clone()?, &it)));
@@ -149,12 +151,14 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
                 .with_hint("wait until the cluster is running, or delete it and create it again"),
         );
     }
+
     let request = Request::update(diff.target.clone());
     let admission = admit(&request, &diff.world).map_err(plan_rejection_to_error)?;
     warnings.extend(admission.warnings.into_iter().map(|mut finding| {
         finding.path = document_path(&finding.path);
         locate(finding.into(), source)
     }));
+
     Ok(UpdatePreview {
         changes: diff.changes.to_changes(),
         needs_approval: false,
@@ -236,11 +240,13 @@ async fn observe_cluster(
         system_ids_in_maintenance(&context.maas, &context.policy),
     )?;
     add_planned_gateway(context, document, &mut gateways);
+
     let look = poll_status_once(context, &document.name, &stored).await?;
     let repave_reasons = match look.repave_pending {
         true => context.palette.cluster(uid).repave().await?.spec.reasons,
         false => Vec::new(),
     };
+
     // The answer does not cover a pending repave, or a cluster that a template manages.
     if !look.repave_pending
         && stored.template_uid.is_none()
@@ -256,10 +262,12 @@ async fn observe_cluster(
                 answer => answer.unwrap_or(None),
             };
     }
+
     maas.exclude_replaced_vm_hosts(&document.plan(), &pools_by_system_id(&look.nodes));
     let machines = look.unreleased_machines();
     let system_ids = machines.map(|machine| &*machine.system_id).collect();
     let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &system_ids).await?;
+
     Ok(ObservedCluster {
         stored,
         details,
@@ -291,10 +299,12 @@ fn diff_cluster(
         locations: &observed.locations,
         look: &look,
     };
+
     let (mut scaled, size_warnings) = keep_current_autoscaled_sizes(document, &stored);
     if let Some(resolved) = profiles.at(CLUSTER_PROFILE) {
         scaled.cluster_profile = Some(resolved.entry.desired.clone());
     }
+
     let mut changes = compute_changes(&sources, &scaled);
     changes.problems.extend(profiles.missing.iter().cloned());
     changes.problems.extend(size_warnings);
@@ -303,15 +313,18 @@ fn diff_cluster(
         let reasons = &observed.repave_reasons;
         adjust_for_pending_repave(&mut changes, reasons, desired, profile);
     }
+
     warn_of_replacements_in_removed_pools(&mut changes);
     record_delayed_pools(document, &mut changes);
     record_pending_repave(&profiles, &mut changes);
     let named = document.cluster_profile.as_ref();
     reject_kubernetes_downgrade(&mut changes, &stored, named, profile);
+
     let outgoing = OutgoingMachines::new(&changes, &stored, &scaled, &look);
     let maintenance_warning = outgoing.maintenance_warning(&observed.in_maintenance);
     let guest_problem = outgoing.check_for_hosted_vms(&observed.guests, &scaled);
     changes.problems.extend(guest_problem);
+
     let mut pool_warnings = ignored_constraint_warnings(document, &observed.machines);
     let allocatable =
         warn_if_maintenance_machines_allocatable(context, document, &observed.machines);
@@ -321,6 +334,7 @@ fn diff_cluster(
         changes.changed_pools().any(|pool| Some(pool) == pool_name)
     });
     changes.problems.extend(pool_warnings);
+
     let mut target = scaled.plan();
     for pool in &mut target.workers {
         // `skip_update` skips version changes but not machine changes. The change set has already told them apart.
@@ -331,6 +345,7 @@ fn diff_cluster(
         grows || changes.may_replace_pool(&pool.id)
     });
     changes.problems.extend(reserved);
+
     let spec = current_cluster_spec(&changes, &stored, &target);
     // The cluster uses addresses only from its own subnet.
     let mut subnets = observed.subnets;
@@ -342,6 +357,7 @@ fn diff_cluster(
         subnets,
         gateways: &observed.gateways,
     });
+
     let bounds = scaled.workers.iter().filter_map(|pool| {
         let bounds = match stored.pool(&pool.name) {
             Some(current) => desired_autoscaling_bounds(pool, current),
@@ -382,6 +398,7 @@ fn record_delayed_pools(document: &ClusterDocument, changes: &mut ChangeSet) {
     let Some(first_stage) = stages.first() else {
         return;
     };
+
     for (pool, staged) in document.workers.iter().zip(&first_stage.workers) {
         let is_delayed = staged.skip_update && !pool.skip_update;
         if is_delayed {
@@ -389,6 +406,7 @@ fn record_delayed_pools(document: &ClusterDocument, changes: &mut ChangeSet) {
                 .settings
                 .set(format!("pools/{}/skip_update", pool.name), "false");
         }
+
         if is_delayed && changes.replaces_pool_despite_skip_update(&pool.name) {
             let message = format!(
                 "Palette may replace the nodes of pool \"{}\" twice, because `update_order` delays only the upgrade",
@@ -565,6 +583,7 @@ mod tests {
             document.workers.push(pool);
         }
         document.update_order = vec!["canary".into()];
+
         let step = |change, replaces| ChangeStep {
             request: UpdateRequest::Profile,
             change,
@@ -586,6 +605,7 @@ mod tests {
             ],
             ..ChangeSet::default()
         };
+
         let stages = split_update_by_order(&document, &changes);
         let skipping = stages.iter().map(|stage| {
             let pools = stage.workers.iter().filter(|pool| pool.skip_update);

@@ -51,6 +51,7 @@ pub(crate) async fn fetch_maas_and_palette_inventories(
         ),
         PaletteInventory::fetch(context, document),
     );
+
     if let (Ok(inventory), Some(refusal)) = (&mut palette, context.project.ambiguity_error()) {
         inventory.accounts = Err(refusal);
     }
@@ -62,6 +63,7 @@ pub(crate) async fn fetch_maas_and_palette_inventories(
         // The selected profiles depend on those that are attached.
         inventory.profiles = Ok(profiles);
     }
+
     (maas, palette)
 }
 
@@ -79,6 +81,7 @@ pub(crate) async fn run_preflight_checks(
         Ok(inventory) => checks.push(Check::passed(CheckName::MaasKey, inventory.describe_user())),
         Err(error) => checks.extend(failed_maas_login_checks(error)),
     }
+
     let subnets = maas
         .as_ref()
         .ok()
@@ -102,6 +105,7 @@ pub(crate) async fn run_preflight_checks(
             checks.extend(skipped.map(|name| Check::skipped(name, "requires access to Palette")));
         }
     }
+
     if let Ok(inventory) = maas {
         checks.extend(maas::check_referenced_resources(document, inventory));
         let machines = maas::check_machines(document, inventory, &context.policy, context.now_ms());
@@ -113,6 +117,7 @@ pub(crate) async fn run_preflight_checks(
     } else {
         checks.extend(maas::skipped_maas_checks());
     }
+
     let (check, addresses) = maas::check_network(document, maas.as_ref().ok(), &context.policy);
     checks.push(check);
     Preflight::from_checks(checks, addresses).with_line_numbers(positions)
@@ -162,6 +167,7 @@ async fn run_palette_checks(
         check_cluster_name(document, inventory),
         check_backup_location(document, inventory),
     ];
+
     if let Err(error) = &inventory.accounts {
         // Report an error that affects the whole project only once.
         for check in &mut checks {
@@ -171,6 +177,7 @@ async fn run_palette_checks(
             }
         }
     }
+
     checks
 }
 
@@ -199,6 +206,7 @@ fn check_profiles(
         }
         Ok(profiles) => profiles,
     };
+
     let (mut problems, mut summaries) = (profiles.missing.clone(), Vec::new());
     for resolved in &profiles.resolved {
         let (profile, comparison) = (&resolved.profile, ProfileComparison::new(resolved));
@@ -214,6 +222,7 @@ fn check_profiles(
                 subnets,
             ));
         }
+
         let layers: Vec<String> = packs.iter().map(describe_pack).collect();
         summaries.push(format!(
             "{} {}: {}",
@@ -222,6 +231,7 @@ fn check_profiles(
             layers.join(", ")
         ));
     }
+
     let summary = if summaries.is_empty() {
         "not found".to_owned()
     } else {
@@ -246,6 +256,7 @@ async fn check_cloud_account(
     let Some(gateway) = inventory.find_gateway(&desired.gateway) else {
         return Check::skipped(NAME, "requires an existing gateway");
     };
+
     let name = &desired.name;
     if let Some(account) = inventory.find_cloud_account(name) {
         let Some((field, actual)) =
@@ -253,6 +264,7 @@ async fn check_cloud_account(
         else {
             return Check::passed(NAME, format!("{name} exists and will be reused"));
         };
+
         let message = format!("cloud account \"{name}\" already exists with a different {field}");
         let is_gateway_gone = account.gateway_uid().is_some_and(|uid| {
             inventory
@@ -272,9 +284,11 @@ async fn check_cloud_account(
             .hint(hint);
         return Check::failed(NAME, "name already in use", problem);
     }
+
     if !gateway.is_running() || inventory.is_gateway_planned {
         return Check::skipped(NAME, "requires a running gateway");
     }
+
     let credentials = match context.maas_credentials() {
         Ok(credentials) => credentials,
         Err(error) => return Check::from_error(NAME, "cannot be created", &error),
@@ -283,6 +297,7 @@ async fn check_cloud_account(
     if let Err(error) = gateway.validate_account(&credentials).await {
         return Check::from_error(NAME, "the gateway cannot connect to MAAS", &error);
     }
+
     let summary = format!("{name} will be created; the gateway can connect to MAAS");
     let unshared = warn_if_tenant_account_not_shared(context, name).await;
     Check::new(NAME, summary, Vec::from_iter(unshared))
@@ -292,6 +307,7 @@ fn check_cluster_name(document: &ClusterDocument, inventory: &PaletteInventory) 
     const NAME: CheckName = CheckName::Name;
     let name = &document.name;
     let name_in_use = |message: String| Problem::new(Code::NameTaken, "/name", message);
+
     let problem = match &inventory.cluster {
         Ok(None) if inventory.find_gateway(name).is_none() => {
             return Check::passed(NAME, format!("{name} is available"));
@@ -314,6 +330,7 @@ fn check_cluster_name(document: &ClusterDocument, inventory: &PaletteInventory) 
             return Check::failed(NAME, "cannot be used", problem);
         }
     };
+
     Check::failed(NAME, "already in use", problem)
 }
 

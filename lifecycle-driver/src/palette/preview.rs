@@ -53,6 +53,7 @@ pub(crate) async fn preview_existing_cluster(
     let diff = plan.diff;
     let is_complete =
         UpdateReconciler::new(context, source, &diff, Approval::default()).is_complete(&diff.look);
+
     let mut result = ClusterPreview {
         changes: diff.changes.to_changes(),
         unfinished: match diff.is_being_created() {
@@ -61,6 +62,7 @@ pub(crate) async fn preview_existing_cluster(
         },
         ..ClusterPreview::empty(source.name())
     };
+
     match plan.outcome {
         Ok(update) => {
             // A replacement in progress may be using the spare machines, which is not a blocker.
@@ -93,24 +95,29 @@ pub(crate) async fn preview_existing_cluster(
             return Ok(result);
         }
     }
+
     let failed_packs = failed_packs_error(source.name(), &diff.look);
     result
         .warnings
         .extend(failed_packs.map(|error| Problem::from_error(&error).into_warning()));
+
     result.replaces = diff.replaced_nodes();
     result.warn_if_node_rejoins(source.document, &diff.look.nodes);
     result.in_use = diff.count_nodes_in_use();
+
     let required = saved_plan_for_update(context, source.document, &diff);
     let (nodes, machines) = (&diff.look.nodes, &diff.world.observed.machines);
     context
         .forecast
         .propose(|| predict_moves(source.document, &required, nodes, machines));
     result.agreement = Some(required);
+
     let limit = source.document.max_lost;
     let too_many = context
         .limits
         .limit_warning(result.agreement.as_ref(), result.in_use, limit);
     result.warnings.extend(too_many);
+
     result.without_workers_s = workload_downtime_s(source.document, &result.plan);
     Ok(result)
 }

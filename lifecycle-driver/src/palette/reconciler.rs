@@ -113,12 +113,15 @@ impl<'a> UpdateReconciler<'a> {
                 goal.mark_nodes_possibly_outdated(look);
             }
         }
+
         let mut watch = ClusterWatch::for_cluster(context, source.name(), &diff.stored);
         watch.add_watched_pools(diff.target.pools().map(|pool| pool.id.clone()));
+
         let document = source.document;
         let planned = saved_plan_for_update(context, document, diff).machines_lost();
         let limit = context.limits.effective_max_lost(document.max_lost);
         let (in_use, pools) = (diff.count_nodes_in_use(), diff.pool_sizes());
+
         Self {
             approval,
             losses: ClusterLosses::new(limit, planned, in_use, pools),
@@ -286,6 +289,7 @@ impl<'a> UpdateReconciler<'a> {
                     .with_hint("edit the document to match the cluster's current settings"),
             });
         }
+
         let ignores_blockers = self.approval.options.despite_blockers || look.repave_pending;
         let blockers = match &plan.outcome {
             _ if ignores_blockers || !drifted.is_empty() => Vec::new(),
@@ -296,6 +300,7 @@ impl<'a> UpdateReconciler<'a> {
         if self.blocked_count < MAX_BLOCKED_CHECKS {
             return Ok(());
         }
+
         let mut error = self.watch.failure_error("the operation is blocked");
         for blocker in &blockers {
             let problem = Problem {
@@ -304,6 +309,7 @@ impl<'a> UpdateReconciler<'a> {
             };
             error = error.with_evidence("blocked by", problem.to_string());
         }
+
         let fix = blockers.iter().find(|it| !it.hint.is_empty());
         let hint = fix.map_or_else(|| "fix the cause".into(), |it| it.to_message(&it.hint));
         Err(error
@@ -319,11 +325,13 @@ impl<'a> UpdateReconciler<'a> {
         {
             return Err(problems_to_error(&[problem]));
         }
+
         let required = saved_plan_for_update(self.context, self.source.document, final_diff);
         let has_sent = !self.sent.is_empty() || !self.unconfirmed.is_empty();
         let has_started = self.is_created || has_sent || final_diff.resumes_approved_repave();
         self.losses
             .check(&required.name, &final_diff.pool_sizes())?;
+
         if !has_started {
             // A cluster that was still being created had no nodes to count at the start.
             let (in_use, limit) = (
@@ -334,6 +342,7 @@ impl<'a> UpdateReconciler<'a> {
                 .limits
                 .check_max_lost(&required, in_use, limit)?;
         }
+
         let current = has_started.then(|| final_diff.pool_sizes());
         let limits = &self.context.limits;
         let permit = limits.authorize_request(&required, current)?;
@@ -437,6 +446,7 @@ impl Reconciler for UpdateReconciler<'_> {
             self.is_repave_handled = false;
             self.needs_replan = true;
         }
+
         let has_ended = matches!(
             ClusterState::from_status(look),
             ClusterState::Deleting | ClusterState::Deleted | ClusterState::Error
@@ -447,6 +457,7 @@ impl Reconciler for UpdateReconciler<'_> {
             || observation.is_drift_check_due
             || has_unhandled_repave
             || (is_reached && !self.awaits_packs(look));
+
         if is_due && !has_ended {
             self.relist_machines_if_blocked(look).await;
             let uid = &self.watch.uid;
@@ -456,6 +467,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 Err(error) => return Err(error),
             };
         }
+
         self.needs_replan &= observation.plan.is_none();
         Ok(observation)
     }
@@ -474,6 +486,7 @@ impl Reconciler for UpdateReconciler<'_> {
             }
             ClusterState::Creating | ClusterState::Running | ClusterState::Other => {}
         }
+
         let Some(plan) = observation.plan else {
             return Ok(Next::Wait);
         };
@@ -481,10 +494,12 @@ impl Reconciler for UpdateReconciler<'_> {
         if self.ends_when_created && !final_diff.is_being_created() {
             return Ok(Next::Done);
         }
+
         if look.repave_pending && final_diff.changes.pending_repave != PendingRepave::Reverted {
             if self.is_repave_handled {
                 return Ok(Next::Wait);
             }
+
             let permit = self.check_plan_and_approval(final_diff)?;
             self.goal.expect_pending_repave(final_diff);
             let mut repaved = final_diff.pool_sizes();
@@ -494,6 +509,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 .retain(|pool| !final_diff.changes.is_in_pending_repave(pool));
             return Ok(Next::Execute(UpdateStep::HandleRepave(permit)));
         }
+
         let is_reached = self.goal.is_reached(look);
         let mut drifted = Vec::new();
         for (stage, diff) in plan.stages.iter().chain(once(final_diff)).enumerate() {
@@ -510,6 +526,7 @@ impl Reconciler for UpdateReconciler<'_> {
             }
             drifted = sent;
         }
+
         if observation.is_drift_check_due {
             self.fail_on_persistent_drift(&drifted, &plan, look)?;
         }
@@ -523,6 +540,7 @@ impl Reconciler for UpdateReconciler<'_> {
             }
             return Ok(Next::Wait);
         }
+
         if final_diff.changes.removed_pools().is_empty() {
             return Ok(if self.awaits_packs(look) {
                 Next::Wait
@@ -530,6 +548,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 Next::Done
             });
         }
+
         // Pools are removed last, when their replacements are running.
         let permit = self.check_plan_and_approval(final_diff)?;
         let final_diff = Box::new(plan.diff);
@@ -541,6 +560,7 @@ impl Reconciler for UpdateReconciler<'_> {
         (self.drift_count, self.blocked_count) = (0, 0);
         let observed_ms = self.watch.last.at_ms;
         self.next_drift_check_ms = observed_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS);
+
         match step {
             UpdateStep::HandleRepave(permit) => {
                 let (name, uid, approval) = (self.source.name(), &self.watch.uid, &self.approval);
@@ -566,6 +586,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 self.goal.removed_pools.extend(diff.changes.removed_pools());
             }
         }
+
         self.last_write_ms = Some(self.context.now_ms());
         Ok(Requeue::Now)
     }

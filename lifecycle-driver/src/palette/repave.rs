@@ -62,6 +62,7 @@ pub(crate) async fn palette_requires_approval(
         PendingRepave::Reverted => return Ok(false),
         PendingRepave::None => {}
     }
+
     let mut steps = changes.steps.iter();
     let may_repave = steps.any(|step| match step.request {
         UpdateRequest::Profile => true,
@@ -76,6 +77,7 @@ pub(crate) async fn palette_requires_approval(
     else {
         return Ok(false);
     };
+
     if let Some(is_required) = resolved.is_repave_required {
         return Ok(is_required);
     }
@@ -102,9 +104,11 @@ pub(crate) async fn check_repave_approval(
         replacement,
         nodes: diff.replaced_nodes(),
     };
+
     if is_approved || options.unapproved == ApprovalPolicy::Proceed {
         return Ok(approval);
     }
+
     let needs = ApprovalNeeds {
         replaces_nodes: !approval.replacement.is_empty(),
         is_profile_change_only: diff.changes.only_profile_replaces_nodes(),
@@ -213,6 +217,7 @@ pub(crate) async fn approve_pending_repave_if_allowed(
             .filter(|message| !message.is_empty())
             .collect(),
     });
+
     let options = &approval.options;
     if !options.approve_repave && options.unapproved == ApprovalPolicy::Fail {
         let message =
@@ -227,6 +232,7 @@ pub(crate) async fn approve_pending_repave_if_allowed(
             ", or approve the repave in the Palette UI"
         ]));
     }
+
     if !options.approve_repave {
         report.report_step(format!(
             "{name} (cluster): waiting for repave approval (approve in the Palette UI, or rerun with {})",
@@ -234,6 +240,7 @@ pub(crate) async fn approve_pending_repave_if_allowed(
         ));
         return Ok(true);
     }
+
     report
         .announce_step(format!("{name} (cluster): approving the repave"))
         .await;

@@ -67,6 +67,7 @@ pub fn select_pool_to_scale(
         (None, Some(name)) => format!("cluster \"{cluster}\" has no worker pool \"{name}\""),
         (None, None) => format!("cluster \"{cluster}\" has more than one worker pool"),
     };
+
     let names: Vec<&str> = pools.iter().map(|(pool, _)| *pool).collect();
     let hint = sdk_transport::message![
         "pass one of these pools with ",
@@ -97,12 +98,14 @@ impl Resize {
         if found.state() == ClusterState::Deleting {
             return Err(cluster_deleting_error(cluster));
         }
+
         let stored = fetch_cluster(&context, &found.uid).await?;
         let workers = stored.pools.iter().filter(|it| !it.is_control_plane);
         let workers: Vec<_> = workers
             .map(|it| (&*it.name, autoscaling_bounds(it).is_some()))
             .collect();
         let pool = select_pool_to_scale(cluster, &workers, pool)?;
+
         let look = poll_status_once(&context, cluster, &stored).await?;
         Ok(Self {
             context,
@@ -117,6 +120,7 @@ impl Resize {
         let mut preview = ClusterPreview::empty(&self.stored.name);
         preview.project = self.context.project.name().map(str::to_owned);
         preview.in_use = count(self.look.unreleased_machines());
+
         let current = self.stored.pool(&self.pool).map_or(0, |pool| pool.size);
         if current != self.size {
             preview.changes.push(Change::Pool {
@@ -129,11 +133,13 @@ impl Resize {
                 .extend(paused_cluster_problem(&self.stored));
             self.add_engine_plan(&mut preview).await?;
         }
+
         if self.size < current {
             preview
                 .blockers
                 .extend(self.check_machines_may_leave().await?);
         }
+
         preview.feasible = preview.blockers.is_empty();
         preview.agreement = preview.feasible.then(|| self.saved_plan());
         Ok(preview)
@@ -205,6 +211,7 @@ impl Resize {
             system_ids_in_maintenance(maas, policy),
             Guests::list_on_machines(maas, &ids)
         )?;
+
         let protected = machines
             .iter()
             .filter(|it| in_maintenance.contains(&it.system_id));
@@ -214,6 +221,7 @@ impl Resize {
             consequence,
         );
         let maintenance = maintenance.err().map(|error| Problem::from_error(&error));
+
         Ok(maintenance
             .into_iter()
             .chain(guests.check_vm_host_removal(ids, []))
@@ -248,18 +256,22 @@ impl Resize {
         if !preview.feasible {
             return Err(problems_to_error(&preview.blockers));
         }
+
         context
             .limits
             .check(&self.saved_plan(), preview.in_use, None)?;
         let permit = context.limits.authorize_request(&self.saved_plan(), None)?;
+
         let mut watch = ClusterWatch::for_cluster(context, name, &self.stored);
         watch.poll_initial_status().await?;
         let watch = Mutex::new(watch);
+
         if !preview.changes.is_empty() {
             let is_created =
                 |look: &Status| ClusterState::from_status(look) != ClusterState::Creating;
             self.wait_until(&watch, "the cluster to run", is_created, report)
                 .await?;
+
             report.set_eta(preview.plan.duration_p50_s);
             report
                 .announce_step(format!("{pool} (pool): scaling to {}", self.size))
@@ -275,6 +287,7 @@ impl Resize {
                 "Palette continues to scale pool \"{pool}\" in the background"
             ));
         }
+
         let is_resized = |look: &Status| {
             count(look.pool(pool)) == self.size
                 && look.pool(pool).all(is_ready_and_staying)
@@ -283,6 +296,7 @@ impl Resize {
         let look = self
             .wait_until(&watch, "its nodes", is_resized, report)
             .await?;
+
         Ok(AppliedCluster {
             is_new: false,
             changes: preview.changes,
@@ -317,6 +331,7 @@ impl Resize {
                 }
             }))
         };
+
         poll_until(
             &context.clock,
             &without_timeout(&context.watch),

@@ -129,8 +129,10 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
         return Err(Error::new(ErrorKind::StateConflict, NO_CLOUD_CONFIG)
             .with_hint("wait a few seconds for Palette to create it, then try again"));
     }
+
     let config = context.palette.cloud_config(&config_uid).get().await?;
     let account = config.spec.cloud_account_ref.unwrap_or_default();
+
     let metadata = cluster.metadata;
     let status = cluster.status.unwrap_or_default();
     let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
@@ -140,6 +142,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
         .clone()
         .into_iter()
         .partition(|(key, _)| key.starts_with(SECRET_LABEL_PREFIX));
+
     Ok(StoredCluster {
         has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_update_deferred),
         config_uid,
@@ -239,6 +242,7 @@ fn format_cluster_state(state: Option<&palette_client::ClusterState>) -> Option<
 pub(crate) fn cluster_to_status(cluster: &Cluster, at_ms: i64) -> Status {
     let ms = |time: jiff::Timestamp| time.as_millisecond();
     let status = cluster.status.as_ref();
+
     Status {
         at_ms,
         state: format_cluster_state(cluster.state()),
@@ -273,6 +277,7 @@ fn list_unready_packs(cluster: &Cluster) -> Vec<UnreadyPack> {
             profile: profile.name.clone(),
             ..UnreadyPack::default()
         };
+
         let own: Vec<_> = reported
             .iter()
             .filter(|it| it.profile_uid == profile.uid)
@@ -281,6 +286,7 @@ fn list_unready_packs(cluster: &Cluster) -> Vec<UnreadyPack> {
             // The cluster's agent has not reported a newly attached profile yet.
             unready.extend(profile.packs.iter().map(|pack| installing(&pack.name)));
         }
+
         for pack in own {
             let condition = pack.condition.clone().unwrap_or_default();
             let is_ready =
@@ -295,6 +301,7 @@ fn list_unready_packs(cluster: &Cluster) -> Vec<UnreadyPack> {
             }
         }
     }
+
     unready.retain(|pack| {
         pack.failed || cluster.state() == Some(&palette_client::ClusterState::Running)
     });
@@ -388,6 +395,7 @@ pub(crate) async fn fetch_profile_variables(
     let path = format!("/v1/spectroclusters/{uid}/variables");
     let response =
         fetch_optional_cluster_field(palette, "/cluster_profile/variables", &path).await?;
+
     Ok(response.map(|profiles| {
         let variables = profiles
             .as_array()

@@ -85,6 +85,7 @@ pub(crate) async fn update_cluster(
     for problem in preview.warnings.iter().cloned() {
         report.warn(problem);
     }
+
     let done = |look: Status, comparison| UpdatedCluster {
         name: name.to_owned(),
         uid: uid.to_owned(),
@@ -94,6 +95,7 @@ pub(crate) async fn update_cluster(
         comparison,
         look,
     };
+
     let nothing_differs = preview.changes.is_empty();
     let was_approved = diff.stored.approved.is_some();
     let needs_annotation = approval.is_stored_in_annotation();
@@ -104,13 +106,16 @@ pub(crate) async fn update_cluster(
         }
         return Ok(done(diff.look, Comparison::default()));
     }
+
     report_and_save_approval(context, &diff, &reconciler.approval, report).await;
     report.set_eta(preview.plan.duration_p50_s);
     reconciler.run(report).await?;
+
     if was_approved || needs_annotation {
         clear_approval(context, uid, report).await;
     }
     reconciler.watch.fail_if_packs_failed()?;
+
     let mut comparison = reconciler.recorder.compare_with_plan(&preview.plan);
     if nothing_differs {
         // The run waited for an earlier operation, which this plan does not describe.
@@ -121,6 +126,7 @@ pub(crate) async fn update_cluster(
             difference: difference.clone(),
         });
     }
+
     Ok(done(reconciler.watch.last, comparison))
 }
 
@@ -293,11 +299,13 @@ async fn create_or_update_cluster(
         }
         Err(error) => error,
     };
+
     let is_taken =
         error.code() == Code::NameTaken.as_str() || error.kind() == ErrorKind::AlreadyExists;
     if !is_taken {
         return Err(error);
     }
+
     // A new cluster may take a moment to appear in searches.
     let is_missing = |found: &Result<_, Error>| matches!(found, Ok(None));
     let find = || find_cluster(&context.palette, &document.name);

@@ -246,6 +246,7 @@ impl<'a> ClusterWatch<'a> {
             .fetch(&self.context.maas, &mut look.nodes)
             .await?;
         add_cluster_repairs(look, &found);
+
         let ids = [self.uid.as_str(), self.name.as_str()];
         let annotations = found
             .iter()
@@ -253,6 +254,7 @@ impl<'a> ClusterWatch<'a> {
         for (key, _) in annotations.filter(|(_, value)| ids.contains(&value.as_str())) {
             self.cluster_annotations.insert(key.clone());
         }
+
         self.foreign.clear();
         for mut machine in found {
             let status = convert_machine_status(machine.status);
@@ -264,6 +266,7 @@ impl<'a> ClusterWatch<'a> {
             if foreign {
                 self.foreign.insert(machine.system_id.clone());
             }
+
             let ownership = self.ownership.entry(machine.system_id.clone()).or_default();
             let has_new_owner = foreign || ownership.holder.has_owner_changed(owner, &annotations);
             if !has_new_owner {
@@ -271,12 +274,14 @@ impl<'a> ClusterWatch<'a> {
                 ownership.holder.merge(holder);
             }
             let back = ownership.update_and_check_released(has_new_owner, status);
+
             let pool = self.node_machines.pools.get(&machine.system_id).cloned();
             let pool = pool.unwrap_or_default();
             let previous = (&self.last, look.at_ms);
             look.machines
                 .push(ObservedMachine::from_summary(machine, pool, back, previous));
         }
+
         Ok(())
     }
 
@@ -412,6 +417,7 @@ pub(crate) fn failed_packs_error(cluster: &str, look: &Status) -> Option<Error> 
         .iter()
         .filter(|pack| pack.failed)
         .collect();
+
     let names: Vec<String> = failed
         .iter()
         .map(|pack| format!("\"{}\"", pack.name))
@@ -421,6 +427,7 @@ pub(crate) fn failed_packs_error(cluster: &str, look: &Status) -> Option<Error> 
         1 => "pack",
         _ => "packs",
     };
+
     let message = format!(
         "{noun} {} failed in cluster \"{cluster}\"",
         names.join(", ")
@@ -435,6 +442,7 @@ pub(crate) fn failed_packs_error(cluster: &str, look: &Status) -> Option<Error> 
             ),
         );
     }
+
     Some(error.with_hint("correct the pack's values or variables, then apply the document again"))
 }
 
@@ -476,6 +484,7 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> ObservedNo
     } else {
         &machine.spec.hostname
     };
+
     let (status, created) = (&machine.status, machine.metadata.creation_timestamp);
     let maintenance = status.maintenance_status.as_ref();
     let (state, addresses) = (status.instance_state.as_ref(), status.addresses.iter());
@@ -680,6 +689,7 @@ mod tests {
                     .merge(Holder::from_machine(Some(owner), &none, &[]));
                 last = ownership.update_and_check_released(has_new_owner, *status);
             }
+
             assert_eq!(last, back, "{history:?}");
         }
     }

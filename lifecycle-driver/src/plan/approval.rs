@@ -159,6 +159,7 @@ mod tests {
                 is_profile_change_only,
                 palette_requires_approval,
             };
+
         for (change, needs, waits, ends) in [
             ("a larger pool", needs(false, true, false), true, true),
             ("another Kubernetes", needs(true, true, true), true, false),

@@ -122,6 +122,7 @@ impl Change {
                 format!("{detail}{effect}"),
             );
         };
+
         match self {
             Self::Profile {
                 from, to, packs, ..
@@ -204,6 +205,7 @@ impl fmt::Display for Change {
                 return write_escaped!(f, "removed pool {pool} (size {size})");
             }
         }
+
         f.write_str(if self.replaces_nodes() {
             " (replaces nodes)"
         } else {
@@ -243,6 +245,7 @@ fn collect_field_diffs(path: String, now: &Value, wanted: &Value, diffs: &mut Ve
     if now == wanted || (is_empty(now) && is_empty(wanted)) {
         return;
     }
+
     match (child_json_values(now), child_json_values(wanted)) {
         (Some(a), Some(b)) => {
             let names: BTreeSet<&String> = a.keys().chain(b.keys()).collect();

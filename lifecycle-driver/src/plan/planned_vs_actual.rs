@@ -66,6 +66,7 @@ impl FiguresRecorder {
         let node_pools = look.nodes.iter().map(|node| node.pool.as_str());
         let machine_pools = look.machines.iter().map(|machine| machine.pool.as_str());
         let pools: BTreeSet<&str> = node_pools.chain(machine_pools).collect();
+
         let figures = &mut self.figures;
         for pool in pools {
             let key = cluster_pool_key(&self.cluster, pool);
@@ -73,17 +74,20 @@ impl FiguresRecorder {
             let allocated = count(machines.filter(|it| is_machine_allocated(it.status)));
             let peak = figures.peak_machines.entry(key.clone()).or_default();
             *peak = allocated.max(*peak);
+
             let running = look.pool(pool).filter(|it| it.state == "Running");
             let available = count(running.filter(|it| it.ready && !it.cordoned));
             let least = figures.min_available.entry(key.clone());
             let least = least.or_insert(available);
             *least = available.min(*least);
+
             for node in look.pool(pool) {
                 if self.known_node_uids.insert(node.uid.clone()) {
                     *figures.new_nodes.entry(key.clone()).or_default() += 1;
                 }
             }
         }
+
         figures.duration_s =
             u32::try_from(look.at_ms.saturating_sub(self.started_ms) / 1000).unwrap_or(0);
     }
@@ -91,6 +95,7 @@ impl FiguresRecorder {
     pub(crate) fn compare_with_plan(&self, plan: &Plan) -> Comparison {
         let planned = planned_counts_and_duration(plan);
         let observed = self.figures.clone();
+
         let mut differences = Vec::new();
         let figures = std::iter::zip(planned.pool_counts(), observed.pool_counts());
         for ((figure, planned), (_, observed)) in figures {
@@ -107,6 +112,7 @@ impl FiguresRecorder {
                 }
             }
         }
+
         if observed.duration_s > plan.duration_p90_s
             || observed.duration_s < plan.duration_p50_s / 2
         {
@@ -117,6 +123,7 @@ impl FiguresRecorder {
                 observed: observed.duration_s,
             });
         }
+
         Comparison {
             planned,
             observed,

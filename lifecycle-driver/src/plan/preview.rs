@@ -72,6 +72,7 @@ impl ClusterPreview {
             let pool_nodes = nodes.iter().filter(|node| node.pool == pool.name);
             let pool_nodes: Vec<&str> = pool_nodes.map(|node| &*node.name).collect();
             let surplus = pool_nodes.len().saturating_sub(pool.size as usize);
+
             // MAAS displays a machine's name with its domain.
             let named = pool.remove_first.iter().take(surplus);
             let named = named.filter_map(|name| name.split('.').next());
@@ -81,6 +82,7 @@ impl ClusterPreview {
             if removed_first.is_empty() || !self.replaces.iter().any(|name| is_other_node(name)) {
                 continue;
             }
+
             let message = format!(
                 "{} may be allocated again, because this change also replaces nodes of pool \"{}\"",
                 removed_first.join(", "),
@@ -124,6 +126,7 @@ impl ClusterPreview {
         }
         view.project.clone_from(&self.project);
         view.needs_approval = self.needs_approval;
+
         let mut pools = self.turnover();
         pools.retain(|_, pool| self.feasible && self.has_work() && pool.leaving + pool.joining > 0);
         for change in &self.changes {
@@ -133,6 +136,7 @@ impl ClusterPreview {
                 change => change.add_to_view(&mut view),
             }
         }
+
         let in_place = format_count(view.rows.len(), "change");
         view.add_pack_values(self.plan.pack_values.as_deref().unwrap_or_default());
         view.add_turnover(&pools, &self.plan, "node");
@@ -144,9 +148,11 @@ impl ClusterPreview {
                 (_, [], None) => "no changes, already up to date".to_owned(),
             };
         }
+
         // Palette ignores `max_parallel`.
         let mut saved = self.agreement.iter();
         view.is_serial &= saved.any(|it| it.place.management_cluster.is_some());
+
         view.notes.extend(self.unfinished.map(|it| match it {
             Unfinished::Creation => {
                 "Creation is still in progress; `apply` waits for it.".to_owned()
@@ -162,6 +168,7 @@ impl ClusterPreview {
             view.notes
                 .push(format!("No worker will be ready for up to {time}."));
         }
+
         // The rows of a renamed pool do not show that the old pool is removed last.
         let has = |is_kind: fn(&Change) -> bool| self.changes.iter().any(is_kind);
         view.shows_steps = has(|it| matches!(it, Change::NewPool { .. }))
@@ -169,6 +176,7 @@ impl ClusterPreview {
         if shows_all || view.shows_steps {
             view.steps = timed_steps(&self.plan, &describe_actions(&self.plan, &BTreeMap::new()));
         }
+
         view.with_problems(&self.blockers, &self.warnings, &self.plan)
     }
 

@@ -147,9 +147,11 @@ impl PlanView {
             shows_all,
             ..Self::default()
         };
+
         let Some(SavedPlan { place, lost, .. }) = saved else {
             return view;
         };
+
         match (&place.palette, &place.management_cluster) {
             (Some(url), _) => view.endpoints.push(format!("Palette {url}")),
             (None, Some(_)) => view.endpoints.push("Cluster API".to_owned()),
@@ -164,6 +166,7 @@ impl PlanView {
         {
             view.kind = "Cluster profile";
         }
+
         let maas = place.maas.trim_end_matches("/api/2.0");
         view.endpoints.push(format!("MAAS {maas}"));
         view.project.clone_from(&place.project);
@@ -190,6 +193,7 @@ impl PlanView {
             view.add_turnover(&pools, &Plan::default(), noun);
             return view;
         }
+
         for it in saved
             .lost
             .iter()
@@ -197,6 +201,7 @@ impl PlanView {
         {
             view.add_row(LineKind::Remove, it.kind.to_string(), it.name.clone());
         }
+
         let (kind, verb) = match saved.purpose {
             Purpose::Service => (LineKind::Update, "service"),
             _ => (LineKind::Remove, "release"),
@@ -205,6 +210,7 @@ impl PlanView {
         for (name, pool) in &pools {
             view.add_pool_row(kind, name, view.names(&pool.names));
         }
+
         let machines = format_count(pools.values().map(|it| it.leaving).sum(), "machine");
         view.counts[2] = pools
             .values()
@@ -239,6 +245,7 @@ impl PlanView {
             } else {
                 MAX_LISTED_NAMES
             });
+
             for change in listed {
                 let [old, new] =
                     [&change.old, &change.new].map(|it| it.as_deref().unwrap_or("(not set)"));
@@ -248,6 +255,7 @@ impl PlanView {
                     format!("{}: {old} → {new}", change.path),
                 );
             }
+
             if !others.is_empty() {
                 self.add_row(
                     LineKind::Update,
@@ -278,6 +286,7 @@ impl PlanView {
                 count if pool.names.is_empty() => format_count(count, noun),
                 count => format!("{} and {count} more", self.names(&pool.names)),
             };
+
             if replaced > 0 {
                 let pace = self.describe_pace(paces.get(&**name), replaced);
                 self.add_pool_row(
@@ -294,8 +303,10 @@ impl PlanView {
                 let detail = if replaced > 0 { surplus } else { leaving };
                 self.add_pool_row(LineKind::Remove, name, detail);
             }
+
             totals = [totals[0] + added, totals[1] + replaced, totals[2] + removed];
         }
+
         self.set_totals(totals, noun, plan);
     }
 
@@ -354,6 +365,7 @@ impl PlanView {
                 };
                 !is_blocker(&risk.code) && !warnings.iter().any(is_reported)
             });
+
         self.problems = blockers.to_vec();
         for warning in own.cloned().chain(risks).map(Problem::into_warning) {
             // A warning that a rollout will wait names the error that it becomes if the plan is blocked.
@@ -365,12 +377,14 @@ impl PlanView {
             }
         }
         self.problems.dedup();
+
         if !blockers.is_empty() {
             let errors = self.group_problems().into_iter().filter(Problem::is_error);
             self.summary = format!("blocked by {}", format_count(errors.count(), "error"));
             (self.estimate, self.steps) = Default::default();
             (self.needs_approval, self.is_serial) = (false, false);
         }
+
         self
     }
 
@@ -389,11 +403,13 @@ impl PlanView {
             let reason = machine(it).and(it.args.get("reason"))?;
             Some((it.code.clone(), it.path.clone(), reason.to_string()))
         };
+
         let mut groups: BTreeMap<_, Vec<String>> = BTreeMap::new();
         for (key, problem) in self.problems.iter().filter_map(|it| Some((key(it)?, it))) {
             groups.entry(key).or_default().extend(machine(problem));
         }
         groups.retain(|_, machines| machines.len() > MAX_SIMILAR_PROBLEMS && !self.shows_all);
+
         let problems = self.problems.iter().filter_map(|it| {
             let Some(machines) = key(it).and_then(|key| groups.get_mut(&key)) else {
                 return Some(it.clone());
@@ -439,6 +455,7 @@ impl PlanView {
             .map(|(kind, _)| kind.mark().len())
             .max()
             .unwrap_or(0);
+
         let width = |column: usize| {
             let cells = self.rows.iter().map(|(_, cells)| &cells[column]);
             cells
@@ -448,6 +465,7 @@ impl PlanView {
         };
         let count = self.rows.first().map_or(0, |(_, cells)| cells.len() - 1);
         let widths: Vec<usize> = (0..count).map(width).collect();
+
         let lines = self.rows.iter().map(|(kind, cells)| {
             let mark = format!("  {:>marks$} ", kind.mark());
             let columns = cells.iter().zip(&widths);
@@ -624,6 +642,7 @@ pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>
     let allocated: BTreeSet<_> = allocations
         .map(|it| (it.pool(), it.verb.system_id()))
         .collect();
+
     let mut plan = plan.clone();
     let mut hosts = BTreeMap::new();
     for action in plan.steps.iter_mut().flat_map(|step| &mut step.actions) {
@@ -631,6 +650,7 @@ pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>
         let [_, pool, node, verb] = parts.as_slice() else {
             continue;
         };
+
         action.id = match &action.verb {
             Verb::Allocate { system_id, .. } => {
                 let host = hostnames.get(system_id).unwrap_or(system_id);
@@ -657,6 +677,7 @@ pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>
             }
         };
     }
+
     for step in &mut plan.steps {
         step.actions.retain(|action| {
             let name = action.verb.name();

@@ -136,6 +136,7 @@ impl OperationLimits {
         let Some(approved) = &self.agreement else {
             return Ok(Permit(()));
         };
+
         let mut needed = needed.clone();
         let mut consequence = "nothing was changed";
         let mut excess = Vec::new();
@@ -146,12 +147,14 @@ impl OperationLimits {
             for pool in &pools {
                 excess.extend(pool.describe_unlisted_nodes(approved, &needed));
             }
+
             needed.lost.clear();
             needed.chosen.clear();
             if approved.uid.is_none() {
                 needed.uid = None;
             }
         }
+
         excess.extend(approved.describe_unplanned_changes(&needed));
         match excess.is_empty() {
             true => Ok(Permit(())),

@@ -337,6 +337,7 @@ impl SavedPlan {
         let reject = |what: &str| {
             Error::invalid_input(format!("the saved plan {what}")).with_hint("create a new plan")
         };
+
         if self.version != VERSION {
             let versions = format!(
                 "has format version {}, but this release reads version {VERSION}",
@@ -347,6 +348,7 @@ impl SavedPlan {
         if self.id != self.checksum() {
             return Err(reject("was modified or is incomplete"));
         }
+
         let [own, wanted_fields] = [self, wanted].map(Self::fields_that_must_match);
         let mut fields = own.into_iter().zip(wanted_fields);
         if let Some(((what, then), (_, now))) = fields.find(|(then, now)| then != now) {
@@ -355,6 +357,7 @@ impl SavedPlan {
                 .with_evidence("planned", then)
                 .with_evidence("requested", now));
         }
+
         let input = match self.purpose {
             _ if self.has_document_of(wanted) => return Ok(()),
             Purpose::Service => "different options",
@@ -418,12 +421,14 @@ impl SavedPlan {
             )),
             _ => {}
         }
+
         let lost = needed.lost.iter().filter(|it| !self.allows_releasing(it));
         excess.extend(lost.map(AffectedResource::describe_removal));
         for (pool, count) in &needed.chosen {
             let planned = self.chosen.get(pool).copied().unwrap_or(0);
             excess.extend(describe_excess_removals(pool, *count, planned));
         }
+
         for (pool, count) in &needed.taken {
             let planned = self.taken.get(pool).copied().unwrap_or(0);
             if *count > planned {
@@ -433,6 +438,7 @@ impl SavedPlan {
                 ));
             }
         }
+
         excess
     }
 }

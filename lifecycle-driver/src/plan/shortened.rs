@@ -16,6 +16,7 @@ impl PlanView {
         view.steps.truncate(steps);
         view.rows.truncate(items);
         view.notes.truncate(items);
+
         let mut counts: BTreeMap<(String, bool), usize> = BTreeMap::new();
         view.problems = self.group_problems();
         view.problems.retain(|it| {
@@ -23,6 +24,7 @@ impl PlanView {
             *count += 1;
             *count <= items
         });
+
         let problems = counts.into_iter().map(|((code, is_error), count)| {
             (
                 count.saturating_sub(items),
@@ -40,6 +42,7 @@ impl PlanView {
             .chain(problems)
             .filter(|(count, _)| *count > 0);
         let omitted = Vec::from_iter(omitted.map(|(count, noun)| format_count(count, &noun)));
+
         if !omitted.is_empty() {
             view.notes.push(format!(
                 "Not shown: {}. Use `-o wide` for the whole plan.",
@@ -58,23 +61,27 @@ impl PlanView {
             false,
         );
         all.kind = "Plans for";
+
         let blocked = failures.len()
             + views
                 .iter()
                 .filter(|it| it.problems.iter().any(Problem::is_error))
                 .count();
+
         let changed = views
             .iter()
             .filter(|it| !it.rows.is_empty() || !it.problems.is_empty());
         all.notes = changed
             .map(|it| format!("{} {}: {}.", it.kind, it.name, it.summary))
             .collect();
+
         all.problems = failures
             .iter()
             .map(|(name, error)| Problem::from_error(error).with_evidence("document", *name))
             .collect();
         all.problems
             .extend(views.iter().flat_map(|it| it.problems.iter().cloned()));
+
         all.set_totals(
             [0, 1, 2].map(|index| views.iter().map(|it| it.counts[index]).sum()),
             "machine",

@@ -54,11 +54,13 @@ fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
         Ok(images) => images,
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
+
     let mut arches = BTreeSet::new();
     for arch in document.plan().pools().filter_map(|it| it.arch.as_ref()) {
         let is_arm = arch.starts_with("arm64");
         arches.insert(if is_arm { "arm64" } else { "amd64" });
     }
+
     let mut problems = Vec::new();
     for arch in &arches {
         let known = images.iter().filter(|image| image.arch == *arch);
@@ -68,6 +70,7 @@ fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
             problems.push(Problem::new(Code::NotFound, "/image", message).hint(hint));
         }
     }
+
     if !problems.is_empty() {
         return Check::new(NAME, "not found", problems);
     }
@@ -83,6 +86,7 @@ pub(crate) fn check_zone_and_pool(document: &ClusterDocument, inventory: &MaasIn
             return Check::from_error(NAME, "cannot be read", error);
         }
     };
+
     let mut problems = Vec::new();
     let plan = document.plan();
     for (path, pool) in pools_with_paths(&plan) {
@@ -95,6 +99,7 @@ pub(crate) fn check_zone_and_pool(document: &ClusterDocument, inventory: &MaasIn
             let place = format!("{path}/machines/resource_pool");
             problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
         }
+
         let named = pool.azs.iter().enumerate();
         for (index, zone) in named.filter(|(_, zone)| !zones.contains(zone)) {
             let place = format!("{path}/machines/availability_zones/{index}");
@@ -107,6 +112,7 @@ pub(crate) fn check_zone_and_pool(document: &ClusterDocument, inventory: &MaasIn
             problems.push(problem.hint(hint).arg("zone", zone.clone()));
         }
     }
+
     if !problems.is_empty() {
         return Check::new(NAME, "not found", problems);
     }
@@ -154,10 +160,12 @@ pub(crate) fn check_pool_capacity(
     } else {
         return None;
     };
+
     if is_vm_pool(pool) {
         // Physical machines are irrelevant to a pool of VMs.
         finding.args.insert("excluded_by", serde_json::json!({}));
     }
+
     let problem = Problem::from(finding).arg("pool", name);
     if !is_vm_pool(pool) {
         let note = inventory
@@ -165,6 +173,7 @@ pub(crate) fn check_pool_capacity(
             .filter(|_| problem.is_error());
         return Some(problem.with_evidence("note", note.unwrap_or_default()));
     }
+
     let hosts = inventory
         .vm_hosts
         .iter()
@@ -187,12 +196,14 @@ pub(crate) fn check_machines(
         Ok(machines) => machines,
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
+
     let plan = document.plan();
     let parts = EngineInput {
         machines: Some(machines.clone()),
         ..EngineInput::default()
     };
     let report = check_capacity(&plan, &parts.into_planner_state(now_ms, policy));
+
     let mut problems = Vec::new();
     for ((path, pool), found) in pools_with_paths(&plan).into_iter().zip(&report.pools) {
         problems.extend(check_pool_capacity(
@@ -205,6 +216,7 @@ pub(crate) fn check_machines(
     }
     problems.extend(ignored_constraint_warnings(document, machines));
     problems.extend(undeployable_warnings(inventory));
+
     let pools = report.pools.iter();
     let pools = pools.map(|it| format!("{}: need {}, found {}", it.pool, it.need, it.fitting));
     Check::new(NAME, Vec::from_iter(pools).join("; "), problems)
@@ -242,6 +254,7 @@ pub(crate) fn ignored_constraint_warnings(
         ManagedBy::Palette => "Palette",
         ManagedBy::ClusterApi => "the Cluster API provider",
     };
+
     let plan = document.plan();
     let mut problems = Vec::new();
     let mut warn = |pool: &PoolSpec, path: String, message: String, reason: &str, hint: &str| {
@@ -250,6 +263,7 @@ pub(crate) fn ignored_constraint_warnings(
             .hint(hint);
         problems.push(problem.arg("pool", pool.id.clone()).into_warning());
     };
+
     let pools = pools_with_paths(&plan).into_iter();
     for (path, pool) in pools.filter(|(_, pool)| !is_vm_pool(pool)) {
         let fitting = machines_matching_sent_constraints(pool, machines);
@@ -257,6 +271,7 @@ pub(crate) fn ignored_constraint_warnings(
         let is_other = |it: &&Machine| pool.arch.as_ref().is_some_and(|arch| *arch != it.arch);
         let small = Vec::from_iter(fitting.clone().filter(is_small));
         let other = Vec::from_iter(fitting.filter(is_other));
+
         for (field, machines) in [("min_disk_gb", small), ("arch", other)] {
             let machines = match &*machines {
                 [] => continue,
@@ -280,6 +295,7 @@ pub(crate) fn ignored_constraint_warnings(
                 hint,
             );
         }
+
         if let (ManagedBy::Palette, [_, .., last]) = (document.managed_by, pool.tags.as_slice()) {
             let message = format!(
                 "pool \"{}\" may be allocated machines that have only the tag \"{last}\"",
@@ -290,6 +306,7 @@ pub(crate) fn ignored_constraint_warnings(
             warn(pool, format!("{path}/machines/tags"), message, reason, hint);
         }
     }
+
     problems
 }
 
@@ -305,6 +322,7 @@ pub(crate) fn check_network(
         Some(Err(error)) => return (Check::from_error(NAME, "cannot be read", error), None),
         None => Vec::new(),
     };
+
     let plan = document.plan();
     let mut problems = Vec::new();
     let mut known = subnets.iter();
@@ -316,6 +334,7 @@ pub(crate) fn check_network(
         let hint = format!("use one of: {}", names.join(", "));
         problems.push(Problem::new(Code::NotFound, "/network/machine_subnet", message).hint(hint));
     }
+
     let desired = Desired {
         clusters: vec![plan],
         ..Desired::default()
@@ -332,6 +351,7 @@ pub(crate) fn check_network(
             problems.push(problem);
         }
     }
+
     let owner = planned.owners.get(&document.name).copied();
     let mut summary = owner.map_or_else(String::new, |owner| {
         format!(
@@ -342,6 +362,7 @@ pub(crate) fn check_network(
     if let (Some(free), Some(cidr)) = (free, document.network.machine_subnet) {
         summary = format!("{summary}; {free} free in {cidr}");
     }
+
     if inventory.is_none() && problems.is_empty() {
         let reason = format!("{summary}; subnets not checked without MAAS");
         return (Check::skipped(NAME, &reason), owner);

@@ -231,11 +231,13 @@ impl Preflight {
                 ));
             }
         };
+
         if !preview.is_new {
             self.checks
                 .retain(|it| !CREATION_ONLY_CHECKS.contains(&it.name));
             self.addresses = None;
         }
+
         for check in &mut self.checks {
             let problems = check.problems.iter_mut();
             for problem in problems.filter(|it| !contains_problem(it, &preview.blockers)) {
@@ -247,11 +249,13 @@ impl Preflight {
                 check.outcome = CheckOutcome::Warned;
             }
         }
+
         let known: Vec<Problem> = self.problems().cloned().collect();
         let headline = preview.headline();
         let mut problems = preview.blockers;
         problems.extend(preview.warnings);
         problems.retain(|problem| !contains_problem(problem, &known));
+
         let check = Check::new(CheckName::Plan, headline, problems);
         self.with_check(match check.outcome {
             CheckOutcome::Failed => check,

@@ -131,6 +131,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
     let mut reported = (0, 0, 0);
     let mut failures = 0;
     let mut has_started = false;
+
     loop {
         let planned = match run_observation_phases(reconciler, report).await {
             Ok(observation) => {
@@ -139,6 +140,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
             }
             Err(error) => Err(error),
         };
+
         if let Ok(next) = &planned {
             report.mark_first_poll_done();
             // The state before the first step does not count as progress.
@@ -151,6 +153,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
                 report.report_progress(&mut reported, (percent, done, total));
             }
         }
+
         match planned {
             Ok(Next::Done) => return Ok(()),
             Ok(Next::Wait) => reconciler.report_waiting(report),
@@ -178,6 +181,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
             Err(error) if reconciler.is_transient(&error) => report.report_poll_failure(&error),
             Err(error) => return Err(error),
         }
+
         if report.is_timed_out(options) {
             return Err(reconciler.timeout_error());
         }

@@ -110,6 +110,7 @@ impl<T> Operation<T> {
             sender,
             remainder: Arc::clone(&remainder),
         };
+
         let starter = reporter.clone();
         let work = Box::pin(work(reporter));
         let shared = Arc::clone(&remainder);
@@ -119,6 +120,7 @@ impl<T> Operation<T> {
             let outcome = work.instrument(span.clone()).await;
             let result = outcome.as_ref().map_or_else(Error::code, |_| "ok");
             tracing::info!(target: TRACE_TARGET, parent: &span, result, "operation ended");
+
             // The event stream ends with the last reporter, so one must outlive work that reports nothing.
             drop(starter);
             lock_remainder(&shared).own.goes_on = None;
@@ -126,6 +128,7 @@ impl<T> Operation<T> {
                 add_created_resources_to_error(error, &lock_remainder(&shared).own.created)
             })
         };
+
         Self {
             work: Some(Box::pin(wrapped)),
             outcome: None,

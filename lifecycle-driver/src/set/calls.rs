@@ -156,6 +156,7 @@ fn to_targets(
             }
             (driver, _) => driver,
         };
+
         driver.limits_mut().max_lost = None;
         Ok(DeletionTarget {
             name: document.name().to_owned(),
@@ -165,6 +166,7 @@ fn to_targets(
             driver,
         })
     });
+
     targets.collect()
 }
 

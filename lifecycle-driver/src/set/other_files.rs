@@ -31,12 +31,14 @@ impl OtherFile {
             .map(Node::to_json)
             .filter(|it| !it.is_null())
             .collect();
+
         let is_object = |it: &Value| it["apiVersion"].is_string() && it["kind"].is_string();
         let has_terraform_name = [".tf", ".tf.json", ".tfvars", ".tfvars.json"]
             .iter()
             .any(|it| file.ends_with(it));
         let foreign =
             ForeignFile::detect(text).or(has_terraform_name.then_some(ForeignFile::Terraform));
+
         let file = path_for_command(file);
         let (description, hint) = match foreign {
             Some(kind @ ForeignFile::PaletteProfile) => {
@@ -86,6 +88,7 @@ impl OtherFile {
             ),
             None => return None,
         };
+
         Some(Self { description, hint })
     }
 

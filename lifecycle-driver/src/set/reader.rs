@@ -117,12 +117,14 @@ fn list_document_files(folder: &Path, recursive: bool) -> Result<Vec<PathBuf>, E
             folder.display()
         ))
     };
+
     let mut files = Vec::new();
     for entry in std::fs::read_dir(folder).map_err(failed)? {
         let entry = entry.map_err(failed)?;
         let path = entry.path();
         let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
         let extension = path.extension().and_then(|extension| extension.to_str());
+
         if is_hidden {
             continue;
         } else if entry.file_type().map_err(failed)?.is_dir() {
@@ -135,6 +137,7 @@ fn list_document_files(folder: &Path, recursive: bool) -> Result<Vec<PathBuf>, E
             files.push(path);
         }
     }
+
     files.sort();
     Ok(files)
 }

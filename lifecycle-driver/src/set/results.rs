@@ -252,6 +252,7 @@ impl DocumentOutcome {
             released_pools: None,
             deleted_profile: None,
         };
+
         match outcome {
             Some(AnyOutcome::AppliedCluster(it)) => entry.cluster = Some(*it),
             Some(AnyOutcome::InstalledGateway(it)) => entry.gateway = Some(*it),

@@ -128,6 +128,7 @@ impl Resource {
                 "in use by machine pools \"{name}\"; deleting them releases the machine"
             );
         }
+
         let name = &self.name;
         if let Some(namespace) = &self.namespace {
             let delete = ["--namespace", namespace, "delete"].into_iter();
@@ -143,6 +144,7 @@ impl Resource {
                 ),
             };
         }
+
         let check_list =
             |list: &str| format!("check Palette's {list} for {name:?}, and delete it if it exists");
         match (self.kind, &self.uid) {

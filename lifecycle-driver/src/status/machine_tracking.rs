@@ -55,11 +55,13 @@ impl MachineFailures {
                 });
             }
         }
+
         let mut reasons = BTreeMap::new();
         for machine in newly_failed_machines(before, now) {
             let reason = self.find_failure_reason(machine, before.at_ms).await;
             reasons.insert(machine.system_id.clone(), reason);
         }
+
         events.extend(now.changes(before).into_iter().map(|mut change| {
             if let EventKind::Machine {
                 system_id, reason, ..

@@ -204,6 +204,7 @@ impl Status {
                 health: self.health.clone(),
             });
         }
+
         for condition in &self.conditions {
             if !before.conditions.contains(condition) {
                 events.push(EventKind::Condition {
@@ -214,6 +215,7 @@ impl Status {
                 });
             }
         }
+
         let old_machines =
             BTreeMap::from_iter(before.machines.iter().rev().map(|it| (&it.system_id, it)));
         for machine in &self.machines {
@@ -228,6 +230,7 @@ impl Status {
                 });
             }
         }
+
         let node_event = |node: &ObservedNode, state: &str, ready| EventKind::Node {
             node: node.name.clone(),
             pool: node.pool.clone(),
@@ -237,12 +240,14 @@ impl Status {
         };
         let [old_nodes, new_nodes] = [before, self]
             .map(|status| BTreeMap::from_iter(status.nodes.iter().rev().map(|it| (&it.uid, it))));
+
         // A machine can be reused between two snapshots, so report removed nodes first.
         for node in &before.nodes {
             if !new_nodes.contains_key(&node.uid) {
                 events.push(node_event(node, "Gone", false));
             }
         }
+
         // An old node starts to drain because its successor is ready, so report draining nodes last.
         let mut nodes: Vec<&ObservedNode> = self.nodes.iter().collect();
         nodes.sort_by_key(|node| node.is_deleting());
@@ -254,6 +259,7 @@ impl Status {
                 events.push(node_event(node, &node.state, node.ready));
             }
         }
+
         events
     }
 

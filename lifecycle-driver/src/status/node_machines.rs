@@ -161,6 +161,7 @@ mod tests {
             );
         }
         assert_eq!(machine_of(node(false), &swapped), None);
+
         let identified = ObservedNode {
             system_id: Some("c".to_owned()),
             ..node(true)

@@ -51,6 +51,7 @@ impl EngineInput<'_> {
         let mut world = World::new(now_ms);
         world.policy = policy.clone();
         world.desired.clusters.extend(self.spec.cloned());
+
         let observed = &mut world.observed;
         observed.as_of_ms = self.look.map_or(now_ms, |look| look.at_ms);
         if self.machines.is_none() {
@@ -62,6 +63,7 @@ impl EngineInput<'_> {
                 add_unlisted_node_machines(&mut observed.machines, look);
             }
         }
+
         observed.subnets = self.subnets;
         for gateway in self.gateways {
             let status = PcgObs {
@@ -81,9 +83,11 @@ impl EngineInput<'_> {
             };
             observed.pcgs.insert(gateway.metadata.name.clone(), status);
         }
+
         if let (Some(spec), Some(look)) = (self.spec, self.look) {
             let cluster = to_planner_cluster(look);
             observed.clusters.insert(spec.id.clone(), cluster);
+
             let named = look.nodes.iter().filter(|node| !node.name.is_empty());
             let by_machine = named
                 .clone()
@@ -106,6 +110,7 @@ impl EngineInput<'_> {
             }
             observed.nodes = named.map(|it| to_planner_node(spec, look, it)).collect();
         }
+
         world
     }
 }
@@ -150,6 +155,7 @@ fn to_planner_node(spec: &ClusterSpec, look: &Status, observed: &ObservedNode) -
     node.revision = pool.map(|pool| pool.revision.clone());
     node.k8s_version = pool.and_then(|pool| pool.k8s_version);
     node.inplace_revision = pool.and_then(|pool| pool.inplace_revision.clone());
+
     let machine = look
         .machines
         .iter()
@@ -159,10 +165,12 @@ fn to_planner_node(spec: &ClusterSpec, look: &Status, observed: &ObservedNode) -
     node.zone = observed.zone.clone();
     node.ready = Tri::from(observed.ready);
     node.cordoned = observed.cordoned;
+
     if observed.ready {
         node.joined_ms = Some(node.created_ms);
         node.ready_since_ms = Some(node.created_ms);
     }
+
     if observed.is_deleting() {
         // Without `must_go`, the engine would cancel the drain of a node that the pool needs.
         node.must_go = Some("it is already being removed".to_owned());
@@ -171,5 +179,6 @@ fn to_planner_node(spec: &ClusterSpec, look: &Status, observed: &ObservedNode) -
         node.drain.state = DrainState::Running;
         node.drain.started_ms = Some(look.at_ms);
     }
+
     node
 }

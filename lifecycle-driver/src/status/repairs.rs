@@ -70,6 +70,7 @@ fn decide_repair_status(
         failure.unwrap_or(&machine.incident.reason).clone(),
         &machine.incident.fence,
     );
+
     let mut input = repair::Pool {
         now_ms,
         observed_ms: now_ms,
@@ -78,6 +79,7 @@ fn decide_repair_status(
     };
     input.policy.is_managed = is_managed;
     let state = repair::decide(&input).machines.first()?.state;
+
     let (name, pool) = (hostname.to_owned(), pool.to_owned());
     (state != State::Healthy).then_some(RepairStatus {
         name,
@@ -95,6 +97,7 @@ pub(crate) fn add_cluster_repairs(status: &mut Status, machines: &[MachineSummar
         let replaced = replaced_worker_status(machine, status.at_ms);
         status.repairs.extend(replaced);
     }
+
     for node in status.nodes.iter_mut().filter(|node| node.has_joined()) {
         let machine = machines
             .iter()
@@ -110,9 +113,11 @@ pub(crate) fn add_cluster_repairs(status: &mut Status, machines: &[MachineSummar
         } else {
             (!node.ready).then(|| format!("node {} is NotReady", node.name))
         };
+
         if health_failure.is_some() {
             node.state = if node.ready { UNHEALTHY } else { NOT_READY }.to_owned();
         }
+
         if !status.repairs.iter().any(|it| it.name == node.name) {
             let observed = repair::Machine {
                 health_failure,

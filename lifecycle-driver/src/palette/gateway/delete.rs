@@ -92,12 +92,14 @@ async fn run_gateway_deletion(
         return Err(error);
     }
     let permit = authorize_deletion(context, &required)?;
+
     let uid = gateway.metadata.uid;
     let handle = context.palette.gateway(&uid);
     let resource = Resource::gateway(name, Some(uid.clone()));
     let mut machines = Vec::new();
     let (mut leftovers, mut hosts) = (Vec::new(), Vec::new());
     let cluster_uid = gateway.spec.spectro_cluster_uid;
+
     if !cluster_uid.is_empty() && !gateway.spec.is_self_hosted {
         let stored = fetch_cluster(context, &cluster_uid).await?;
         let mut watch = ClusterWatch::for_cluster(context, name, &stored);
@@ -105,6 +107,7 @@ async fn run_gateway_deletion(
         watch.poll_initial_status().await?;
         report.update_created_resources(|created| created.put(resource.clone()));
         watch.record_held_machines(report);
+
         report
             .announce_step(format!("{name} (gateway): releasing machines"))
             .await;
@@ -116,6 +119,7 @@ async fn run_gateway_deletion(
         let look = delete_and_wait(&mut watch, &resource, None, false, report).await?;
         (machines, leftovers) = (look.machines, watch.unreleased_machines());
     }
+
     report
         .announce_step(format!("{name} (gateway): deleting"))
         .await;
@@ -124,6 +128,7 @@ async fn run_gateway_deletion(
     }
     none_if_not_found(permit.delete_gateway(&handle).await)?;
     report.mark_resource_removed(&resource);
+
     let dns_names = match &*hosts {
         [] => Vec::new(),
         hosts => crate::deletion::leftover_dns_names(&context.maas, name, hosts, &[], report).await,

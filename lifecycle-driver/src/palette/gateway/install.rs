@@ -151,6 +151,7 @@ async fn run_gateway_install(
     report.report_step(format!("{name} (gateway): reading current state"));
     let warn = |problem| report.warn(problem);
     let (found, required) = check_installation(context, document, positions, warn).await?;
+
     let mut gateway = match found {
         Some(gateway) => {
             let uid = Some(gateway.metadata.uid.clone());
@@ -164,6 +165,7 @@ async fn run_gateway_install(
             gateway
         }
     };
+
     let mut handle = context.palette.gateway(&gateway.metadata.uid);
     if gateway.spec.cloud_account_uid.is_empty() {
         report
@@ -194,6 +196,7 @@ async fn run_gateway_install(
             }
         }
     }
+
     let creates_cluster = gateway.spec.spectro_cluster_uid.is_empty();
     if creates_cluster {
         let profile = handle.cluster_profile().await?;
@@ -202,6 +205,7 @@ async fn run_gateway_install(
             return Err(problems_to_error(&problems));
         }
         problems.into_iter().for_each(|it| report.warn(it));
+
         let packs = network_pack_overrides(&context.palette, document, published_packs(&profile))?;
         let copy = published_copy(&profile);
 
@@ -215,6 +219,7 @@ async fn run_gateway_install(
         report.set_resume_hint(format!(
             "Palette is still installing gateway \"{name}\"; repeat {Retry} to wait for it"
         ));
+
         gateway = handle.get().await?;
         // Ignore the error if a concurrent installation has just created the cluster.
         if gateway.spec.spectro_cluster_uid.is_empty() {
@@ -227,11 +232,13 @@ async fn run_gateway_install(
                 .await?;
         }
     }
+
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
     let mut stored = fetch_cluster(context, cluster_uid).await?;
     if let Some(warning) = check_installed_proxy(document, &stored) {
         report.warn(warning.with_position(positions));
     }
+
     let installed_tags = stored
         .pools
         .last()
@@ -243,10 +250,12 @@ async fn run_gateway_install(
         cluster.control_plane.machines.tags = installed_tags;
         wait_for_creation(context, &cluster, cluster_uid, report).await?;
     }
+
     cluster.control_plane.size = document.size;
     let scoped = bind_saved_plan_to_cluster(context, &cluster);
     let source = (&cluster, positions).into();
     let updated = update_when_created(&scoped, source, cluster_uid, options, report).await?;
+
     let gateway = wait_until_gateway_running(context, &gateway.metadata.uid, report).await?;
     Ok(InstalledGateway {
         name: gateway.metadata.name,
@@ -331,6 +340,7 @@ async fn register_gateway(
     let earlier = sdk_transport::file::read_to_string(manifest).unwrap_or_default();
     let earlier = Some(earlier).filter(|text| is_manifest_for_gateway(name, text));
     let mut own = Vec::from_iter(earlier.as_deref().and_then(parse_gateway_uid));
+
     if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
         return Ok(waiting.remove(at));
     }
@@ -340,6 +350,7 @@ async fn register_gateway(
     for other in &waiting {
         report.warn(other_unconfigured_gateway_warning(name, other));
     }
+
     report
         .announce_step(format!("{name} (gateway): requesting a pairing code"))
         .await;
@@ -347,6 +358,7 @@ async fn register_gateway(
     let text = gateways.manifest(&code).await?;
     let new = parse_gateway_uid(text.expose());
     own.extend(new.clone());
+
     let text = format!("{MANIFEST_HEADER}{name}\n{}", text.expose());
     write_gateway_manifest(manifest, &text.into())?;
     report.emit(EventKind::ApplyManifest {
@@ -355,6 +367,7 @@ async fn register_gateway(
     report.set_resume_hint(format!(
         "the gateway manifest is still valid; apply it, then repeat {Retry} to resume"
     ));
+
     let before: Vec<String> = waiting.into_iter().map(|it| it.metadata.uid).collect();
     let check = async || {
         let all = gateways.list().await?.complete()?;
@@ -363,6 +376,7 @@ async fn register_gateway(
         if let Some(taken) = taken.filter(|it| !it.spec.cloud_account_uid.is_empty()) {
             return Err(gateway_taken_by_other_install_error(name, taken));
         }
+
         let mut waiting = gateways_without_cloud_account(all);
         if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
             return Ok(ControlFlow::Break(Ok(waiting.remove(at))));
@@ -371,6 +385,7 @@ async fn register_gateway(
         if new.is_none() && !waiting.is_empty() {
             return Err(ambiguous_gateway_error(name, &waiting));
         }
+
         if report.is_timed_out(&context.watch) {
             let message =
                 format!("timed out waiting for gateway \"{name}\" to register with Palette");
@@ -385,6 +400,7 @@ async fn register_gateway(
         }
         Ok(ControlFlow::Continue(String::new()))
     };
+
     let options = without_timeout(&context.watch);
     poll_until(&context.clock, &options, report, check).await?
 }

@@ -85,6 +85,7 @@ pub(crate) fn context_for_gateway(
     let Some(access) = &gateway.palette else {
         return Ok(context.clone());
     };
+
     let current = context.palette.base_url();
     let is_current = Url::parse(&access.url)
         .is_ok_and(|configured| is_same_palette_instance(&configured, current));
@@ -93,6 +94,7 @@ pub(crate) fn context_for_gateway(
         if is_current {
             return Ok(context.clone());
         }
+
         let message = "`palette.url` differs from the Palette URL that the current API key is for";
         let hint = "correct `palette.url`, or set `palette.api_key` to a file or a variable other than PALETTE_API_KEY";
         let problem = Problem::new(Code::Invalid, "/palette/url", message)
@@ -101,6 +103,7 @@ pub(crate) fn context_for_gateway(
             .hint(hint);
         return Err(Box::new(problem));
     };
+
     let url = if is_current {
         current.as_str()
     } else {
@@ -196,6 +199,7 @@ pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
                 .with_hint("set its source to `env: VARIABLE` or `file: PATH` in the document"));
         }
     };
+
     // A value that a shell read from a file may start with an invisible byte order mark.
     let text = text.as_deref();
     match text.map(|text| text.trim_start_matches('\u{feff}').trim()) {
@@ -218,6 +222,7 @@ pub(crate) fn installed_gateway_to_cluster_document(
     let mut cluster = to_cluster_document(gateway);
     // Palette selects the version and upgrades it.
     cluster.kubernetes_version = None;
+
     let Some(pool) = pool else { return cluster };
     // An update sends the whole pool, including the settings that a gateway document cannot express.
     let installed = pool_from_palette(&pool);
@@ -231,6 +236,7 @@ pub(crate) fn installed_gateway_to_cluster_document(
         taints: installed.document.taints,
         ..cluster.control_plane
     };
+
     let machines = &mut cluster.control_plane.machines;
     if gb_to_gib(machines.min_disk_gb) < MIN_DISK_GIB {
         machines.min_disk_gb = gib_to_gb(pool.instance_type.min_disk_gib.unwrap_or(0));

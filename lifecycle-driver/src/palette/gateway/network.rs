@@ -68,6 +68,7 @@ pub(super) fn check_profile_supports(document: &GatewayDocument, packs: &[Pack])
         );
         (!keys.is_empty()).then(|| needs_vendor_installer(path, message))
     };
+
     let ranges = check(
         "/network",
         cidr_pack_values(&document.network)
@@ -79,6 +80,7 @@ pub(super) fn check_profile_supports(document: &GatewayDocument, packs: &[Pack])
         .proxy
         .as_ref()
         .and_then(|_| check("/proxy", PROXY_KEYS.into()));
+
     ranges
         .map(Problem::into_warning)
         .into_iter()
@@ -99,6 +101,7 @@ pub(super) async fn check_proxy(palette: &Client, document: &GatewayDocument) ->
     let Some(proxy) = &document.proxy else {
         return Vec::new();
     };
+
     let credentials = proxy_values(palette, proxy).err();
     let mut problems =
         Vec::from_iter(credentials.map(|it| Problem::from_error(&it).with_path("/proxy/password")));
@@ -106,6 +109,7 @@ pub(super) async fn check_proxy(palette: &Client, document: &GatewayDocument) ->
         let message = "the gateway's nodes will not trust `proxy.ca_certificate`".to_owned();
         problems.push(needs_vendor_installer("/proxy/ca_certificate", message).into_warning());
     }
+
     // Palette shows the profile only through a registered gateway. Gateways of other clouds reject the request.
     for gateway in list_gateways(palette).await.unwrap_or_default() {
         if let Ok(profile) = palette
@@ -121,6 +125,7 @@ pub(super) async fn check_proxy(palette: &Client, document: &GatewayDocument) ->
             return problems;
         }
     }
+
     let message =
         "cannot tell whether `proxy` can be set until the gateway has registered".to_owned();
     let hint =

@@ -44,6 +44,7 @@ pub(crate) async fn preflight_gateway(
     let mut cluster = to_cluster_document(gateway);
     let machines = &mut cluster.control_plane.machines;
     machines.min_disk_gb = machines.min_disk_gb.max(gib_to_gb(MIN_DISK_GIB));
+
     let (maas_log, palette_log) = (ResponseLog::default(), ResponseLog::default());
     let started = context.clock.now();
     let maas = context.maas.with_response_log(maas_log.clone());
@@ -57,12 +58,14 @@ pub(crate) async fn preflight_gateway(
         check_gateway_endpoints(context, gateway),
     );
     let ended = context.clock.now();
+
     let existing = palette.as_ref().ok().and_then(|(_, existing)| *existing);
     let mut checks = vec![check_gateway_document(
         gateway,
         existing.is_none_or(|it| it.size == 0),
     )];
     checks.extend(endpoint_checks);
+
     match &mut maas {
         Ok(inventory) => {
             checks.push(check_maas_api_key(context, gateway, inventory, existing));
@@ -76,6 +79,7 @@ pub(crate) async fn preflight_gateway(
         }
         Err(error) => checks.extend(failed_maas_login_checks(error)),
     }
+
     match &palette {
         Ok((user, existing)) => {
             checks.push(Check::passed(CheckName::PaletteKey, user.clone()));
@@ -96,9 +100,11 @@ pub(crate) async fn preflight_gateway(
             checks.push(Check::skipped(CheckName::Name, reason));
         }
     }
+
     checks.push(dns);
     let logs = [("MAAS", &maas_log), ("Palette", &palette_log)];
     checks.push(check_clock_skew(&logs, started, ended));
+
     match &maas {
         Ok(inventory) => checks.extend([
             maas::check_domain(&cluster, inventory),
@@ -110,9 +116,11 @@ pub(crate) async fn preflight_gateway(
                 .map(|name| Check::skipped(name, "requires access to MAAS")),
         ),
     }
+
     cluster.control_plane.size = gateway.size;
     let (network, addresses) = maas::check_network(&cluster, maas.as_ref().ok(), &context.policy);
     checks.push(network);
+
     let problems = checks.iter_mut().flat_map(|check| &mut check.problems);
     problems.for_each(map_problem_path_to_gateway);
     Preflight::from_checks(checks, addresses).with_line_numbers(positions)
@@ -224,6 +232,7 @@ async fn check_endpoint_dns(context: &Context, gateway: &GatewayDocument) -> Che
         context.palette.base_url().clone(),
         gateway_maas_url.unwrap_or_else(|| context.maas.base_url().clone()),
     ];
+
     let (mut resolved, mut problems) = (Vec::new(), Vec::new());
     for url in urls {
         let Some(url::Host::Domain(host)) = url.host() else {
@@ -242,6 +251,7 @@ async fn check_endpoint_dns(context: &Context, gateway: &GatewayDocument) -> Che
             }
         }
     }
+
     let summary = match resolved.len() {
         0 if problems.is_empty() => {
             "not needed: the MAAS and Palette URLs use IP addresses".to_owned()
@@ -331,6 +341,7 @@ fn check_clock_skew(
         else {
             continue;
         };
+
         compared.push(*server);
         let date = date.timestamp();
         let skew = date
@@ -346,6 +357,7 @@ fn check_clock_skew(
             problems.push(Problem::from_error(&error));
         }
     }
+
     match compared.as_slice() {
         [] => Check::skipped(CheckName::Clocks, "no response had a Date header"),
         compared => {
@@ -369,9 +381,11 @@ pub(crate) async fn preview_gateway(
             });
         }
     };
+
     let found = find_gateway(&scoped.palette, &gateway.name).await?;
     let cluster_uid = found.as_ref().map(|it| &*it.spec.spectro_cluster_uid);
     let cluster_uid = cluster_uid.unwrap_or_default();
+
     let mut preview = ClusterPreview::empty(&gateway.name);
     let mut size = 0;
     if !cluster_uid.is_empty() {
@@ -387,6 +401,7 @@ pub(crate) async fn preview_gateway(
         let problems = preview.blockers.iter_mut().chain(&mut preview.warnings);
         problems.for_each(map_problem_path_to_gateway);
     }
+
     if size != gateway.size {
         let preflight = Box::pin(preflight_gateway(&scoped, gateway, positions)).await;
         let problems = preflight.problems().cloned();
@@ -395,6 +410,7 @@ pub(crate) async fn preview_gateway(
         if !blockers.is_empty() {
             preview.blockers = blockers;
         }
+
         let is_repeated = |new: &Problem| {
             let mut known = preview.warnings.iter();
             !new.path.is_empty() && known.any(|it| (&it.code, &it.path) == (&new.code, &new.path))
@@ -402,6 +418,7 @@ pub(crate) async fn preview_gateway(
         let warnings = Vec::from_iter(warnings.into_iter().filter(|it| !is_repeated(it)));
         preview.warnings.extend(warnings);
     }
+
     // A gateway without a cluster is still to be installed.
     let required = match cluster_uid {
         "" => Some(saved_plan_for_create(
@@ -410,6 +427,7 @@ pub(crate) async fn preview_gateway(
         )),
         _ => preview.agreement.take(),
     };
+
     preview.is_new = found.is_none();
     if found.is_some_and(|found| !found.is_running()) {
         if size == 0 {
@@ -418,6 +436,7 @@ pub(crate) async fn preview_gateway(
             preview.unfinished.get_or_insert(Unfinished::Change);
         }
     }
+
     preview.feasible = preview.blockers.is_empty();
     let required = required.filter(|_| preview.feasible);
     preview.agreement = required.map(|required| required.with_document_hash(fingerprint(gateway)));

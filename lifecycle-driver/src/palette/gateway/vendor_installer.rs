@@ -93,8 +93,10 @@ fn cli_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
     let commands = vec!["palette login".to_owned(), "palette pcg install".to_owned()];
     let title = "With the Palette CLI (requires Linux and Docker):";
     let mut guide = VendorInstaller::new(title, commands);
+
     guide.answer("Management Plane Type", "Palette");
     guide.yes_no("Enable Ubuntu Pro", gateway.ubuntu_pro_token.is_some());
+
     if let Some(registry) = &gateway.image_registry {
         guide.answer("Image Registry Type", "Custom");
         guide.answer("Registry Name", &registry.name);
@@ -105,6 +107,7 @@ fn cli_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
     } else {
         guide.answer("Image Registry Type", "Default");
     }
+
     let shares = gateway
         .maas
         .as_ref()
@@ -114,11 +117,13 @@ fn cli_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
     guide.answer("Private Cloud Gateway Name", &gateway.name);
     guide.answer_network_and_account(gateway);
     guide.answer("MAAS Domain", &gateway.domain);
+
     let patching = gateway.machine_management.as_ref();
     let patches = patching.is_some_and(|it| it.patch_on_boot);
     let reboots = patching.is_some_and(|it| it.reboot_if_required);
     guide.yes_no("Patch OS on boot", patches);
     guide.yes_no("Reboot nodes once OS patch is applied", reboots);
+
     guide.answer_placement(gateway);
     guide.yes_no("Node Affinity", gateway.node_affinity);
     guide

@@ -37,12 +37,14 @@ pub(crate) async fn next_wizard_step(
 ) -> Result<GatewayStep, Error> {
     let mut document =
         initial_draft_document(context.palette.base_url().as_str().trim_end_matches('/'));
+
     let mut answered: Vec<&QuestionTemplate> = Vec::new();
     for entry in QUESTIONS {
         let is_empty = |path| !has_non_empty_value(document.pointer(path));
         if entry.requires.is_some_and(is_empty) {
             continue;
         }
+
         let Some(answer) = answers.get(entry.path) else {
             return build_question(context, entry, &document, &answered, Vec::new()).await;
         };
@@ -50,6 +52,7 @@ pub(crate) async fn next_wizard_step(
             set_at_json_pointer(&mut document, entry.path, answer.clone());
         }
         answered.push(entry);
+
         // A later answer can invalidate an earlier one. For example, the pod CIDR must be in `no_proxy`.
         let findings = validate_draft_document(&document);
         for entry in &answered {
@@ -61,6 +64,7 @@ pub(crate) async fn next_wizard_step(
             }
         }
     }
+
     match GatewayDocument::read(&Node::from_json(&document)) {
         Ok(document) => Ok(GatewayStep::Done(Box::new(document))),
         Err(findings) => {
@@ -83,6 +87,7 @@ where
             GatewayStep::Done(document) => return Ok(*document),
             GatewayStep::Ask(question) => question,
         };
+
         let (path, before) = (question.path.clone(), question.before.clone());
         match ask(*question).await? {
             Reply::Answer(answer) => drop(answers.insert(path, answer)),
@@ -137,6 +142,7 @@ async fn fetch_answer_choices_and_default(
     };
     let from_variable = |name: &str| (secret(name), json!({"env": name}));
     let open = |default: Value| (Vec::new(), default);
+
     Ok(match entry.path {
         "/ubuntu_pro_token" => (secret("UBUNTU_PRO_TOKEN"), Value::Null),
         "/image_registry/password" => from_variable("REGISTRY_PASSWORD"),

@@ -32,6 +32,7 @@ pub(crate) fn start_profile_apply(
             let mut plan = Box::pin(plan_profile(&context, &file)).await?;
             let first = plan.preview.clone();
             first.warnings.into_iter().for_each(|it| report.warn(it));
+
             let mut attempts = 1;
             let uid = loop {
                 match publish(&plan, &report).await {
@@ -49,6 +50,7 @@ pub(crate) fn start_profile_apply(
                 context.clock.sleep(context.watch.poll_interval()).await;
                 (plan, attempts) = (Box::pin(plan_profile(&context, &file)).await?, attempts + 1);
             };
+
             Ok(AppliedProfile {
                 name: first.name,
                 version: first.version,
@@ -79,6 +81,7 @@ async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error>
     if let Some(stored) = plan.stored.as_ref().filter(|_| !preview.has_work()) {
         return Ok(stored.uid().to_owned());
     }
+
     let step = |verb: &str| {
         format!(
             "{} (cluster profile): {verb} version {}",
@@ -96,12 +99,14 @@ async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error>
         "version {} may be an unpublished draft; apply the document again to publish it",
         preview.version
     ));
+
     let uid = match &plan.stored {
         Some(stored) => update_draft(plan, stored)
             .await
             .map(|()| stored.uid().to_owned())?,
         None => create_draft(plan).await?,
     };
+
     report.announce_step(step("publishing")).await;
     let handle = context.palette.cluster_profile(&uid);
     // A cluster may have started to use the version since the plan, and would be offered the edit as an update.
@@ -112,6 +117,7 @@ async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error>
     {
         return Err(problems_to_error(&[problem]));
     }
+
     handle.publish().await?;
     Ok(uid)
 }
@@ -130,6 +136,7 @@ fn new_pack(
             .name(&it.name)
             .content(&it.content)
     });
+
     let mut request = ProfilePackOptions::new()
         .name(&pack.name)
         .values(&pack.values)
@@ -143,6 +150,7 @@ fn new_pack(
         pack.kind.clone(),
         pack.layer.as_ref().map(ToString::to_string),
     );
+
     if pack.kind == Some(PackType::Manifest) {
         request.pack_uid = Some(palette_client::MANIFEST_PACK_UID.to_owned());
     }
@@ -158,6 +166,7 @@ fn updated_pack(desired: &PackContent, stored: &StoredProfile) -> PackUpdateOpti
         .chain(&spec.published)
         .flat_map(|it| &it.packs)
         .find(|it| it.name == new.name);
+
     let manifests = new.manifests.into_iter().map(|manifest| {
         let mut request = ManifestOptions::new()
             .name(&manifest.name)
@@ -173,6 +182,7 @@ fn updated_pack(desired: &PackContent, stored: &StoredProfile) -> PackUpdateOpti
         });
         request
     });
+
     let mut request = PackUpdateOptions::new().name(new.name).manifests(manifests);
     (request.tag, request.pack_uid, request.registry_uid) =
         (new.tag, new.pack_uid, new.registry_uid);
@@ -214,6 +224,7 @@ async fn update_draft(plan: &ProfilePlan, stored: &StoredProfile) -> Result<(), 
             })
             .await?;
     }
+
     let packs = desired.packs.iter().map(|it| updated_pack(it, stored));
     handle
         .update(
@@ -224,6 +235,7 @@ async fn update_draft(plan: &ProfilePlan, stored: &StoredProfile) -> Result<(), 
                 .packs(packs),
         )
         .await?;
+
     let mut annotations = stored.profile.metadata.annotations.clone();
     annotations.insert("description".to_owned(), desired.description.clone());
     let metadata = ClusterProfileMetadataOptions::new()

@@ -47,6 +47,7 @@ impl ContentDiff {
                 });
             }
         }
+
         for pack in &desired.packs {
             diff.compare_pack(profile, current.pack(&pack.pack.name), pack);
         }
@@ -57,6 +58,7 @@ impl ContentDiff {
         {
             diff.add(Remove, format!("pack {}", pack.name), pack_version(pack));
         }
+
         let other_changes = diff.changes.len();
         diff.compare_variables(&current.variables, &desired.variables);
         diff.changes_variables = diff.changes.len() > other_changes;
@@ -153,6 +155,7 @@ impl ContentDiff {
                 self.add(Add, "variable", &variable.name);
                 continue;
             };
+
             if old.default_value.as_deref() == Some(MASK) || omits_secret_default(&old, variable) {
                 self.masked.extend(
                     variable
@@ -162,6 +165,7 @@ impl ContentDiff {
                 );
                 old.default_value.clone_from(&variable.default_value);
             }
+
             // The values are omitted, because a default may be secret.
             let fields = Vec::from_iter(
                 diff_fields(&json!(old), &json!(variable))
@@ -176,6 +180,7 @@ impl ContentDiff {
                 );
             }
         }
+
         for removed in current
             .iter()
             .filter(|old| desired.iter().all(|it| it.name != old.name))
@@ -211,10 +216,12 @@ pub(super) fn validate_content(
         PackLayer::Network,
         PackLayer::Storage,
     ];
+
     let (kind, mut problems) = (document.kind, Vec::new());
     let mut reject = |path: String, message: String, hint: &str| {
         problems.push(Problem::new(Code::Invalid, path, message).hint(hint));
     };
+
     for (index, PackContent { pack, .. }) in desired.packs.iter().enumerate() {
         let is_addon = pack.layer.as_ref().is_none_or(|it| *it == PackLayer::AddOn);
         if kind
@@ -233,6 +240,7 @@ pub(super) fn validate_content(
                 "remove the pack, or set `type: cluster`",
             );
         }
+
         if has_masked_value(&pack.values) {
             reject(
                 format!("/packs/{index}"),
@@ -241,6 +249,7 @@ pub(super) fn validate_content(
             );
         }
     }
+
     let count = |layer: &PackLayer| {
         desired
             .packs
@@ -265,6 +274,7 @@ pub(super) fn validate_content(
             "correct `packs`, or set `type: add-on` if the profile has only add-ons",
         );
     }
+
     if let Some(index) = desired
         .variables
         .iter()
@@ -276,6 +286,7 @@ pub(super) fn validate_content(
             "set the value, or remove `default_value`",
         );
     }
+
     problems
 }
 
@@ -288,6 +299,7 @@ pub(super) fn validate_edit(
     if let Some(problem) = stored.in_use_problem("edit") {
         return vec![problem.with_path("/version")];
     }
+
     let mut problems = Vec::new();
     if stored.content.kind != desired.kind {
         let message = format!(
@@ -299,6 +311,7 @@ pub(super) fn validate_edit(
                 .hint("revert `type`, or delete the version first"),
         );
     }
+
     for (index, variable) in desired
         .variables
         .iter()
@@ -321,5 +334,6 @@ pub(super) fn validate_edit(
             );
         }
     }
+
     problems
 }

@@ -27,8 +27,10 @@ async fn plan_deletion(
             "name the version to delete, as in `{name}@VERSION`"
         )));
     }
+
     let mut stored = versions.require(&selector).await?;
     stored.forget_deleted_clusters(&context.forecast);
+
     let (kind, uid) = (ResourceKind::ClusterProfile, stored.uid());
     let mut required = SavedPlan::for_delete(kind, name, uid, versions.context.endpoints());
     required.lost = vec![AffectedResource::new(
@@ -36,6 +38,7 @@ async fn plan_deletion(
         &format!("{name} {}", stored.profile.spec.version),
         uid,
     )];
+
     let preview = DeletionPreview::new(
         required.sort_and_compute_id(),
         Vec::from_iter(stored.in_use_problem("delete")),
@@ -67,6 +70,7 @@ pub(crate) fn start_profile_deletion(
                     .agreement
                     .ok_or_else(|| problems_to_error(&preview.blockers))?,
             )?;
+
             let (name, version, uid) = (
                 profile.metadata.name,
                 profile.spec.version,

@@ -23,6 +23,7 @@ pub(crate) async fn export_profile(
         &profile.metadata,
         &profile.spec.version,
     );
+
     if content.packs.is_empty() {
         let message = format!(
             "version {version} of cluster profile \"{}\" is not published",
@@ -43,6 +44,7 @@ pub(crate) async fn export_profile(
             published.cloud_type
         ));
     }
+
     let registries = palette.registries().list().await?.complete()?;
     let mut document = ProfileDocument::new(&metadata.name, version, Vec::new())
         .scope(scope_of(metadata))
@@ -50,11 +52,13 @@ pub(crate) async fn export_profile(
         .variables(content.variables);
     document.kind = serde_json::from_value(content.kind.into()).unwrap_or_default();
     document.description = Some(content.description).filter(|it| !it.is_empty());
+
     for pack in content.packs {
         document
             .packs
             .push(export_pack(palette, pack, &registries).await?);
     }
+
     for variable in document.variables.iter_mut().filter(|it| it.sensitive) {
         if variable.default_value.take().is_some() {
             warn(&format!(
@@ -63,6 +67,7 @@ pub(crate) async fn export_profile(
             ));
         }
     }
+
     Ok(document.into())
 }
 
@@ -77,6 +82,7 @@ async fn export_pack(
     for manifest in entry.manifests.iter_mut().filter(|it| is_path(&it.content)) {
         manifest.content.push('\n');
     }
+
     if pack.kind != Some(PackType::Manifest) {
         entry.version = Some(pack_version(&pack).to_owned());
         entry.registry = registries
@@ -84,12 +90,14 @@ async fn export_pack(
             .find(|it| it.uid == pack.registry_uid)
             .map(|it| it.name.clone());
     }
+
     if has_masked_value(&pack.values) {
         warn(&format!(
             "the document has {MASK} in place of the passwords of pack \"{}\"",
             pack.name
         ));
     }
+
     match derive_patch(
         &palette.default_pack_values(&pack.pack_uid).await?,
         &pack.values,

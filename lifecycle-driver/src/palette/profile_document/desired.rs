@@ -30,6 +30,7 @@ pub(super) async fn build_content(
         true => palette.registries().list().await?.complete()?,
         false => Vec::new(),
     };
+
     let mut packs = Vec::new();
     for (index, entry) in document.packs.iter().enumerate() {
         let (path, current) = (
@@ -45,6 +46,7 @@ pub(super) async fn build_content(
             }
             found => found?,
         };
+
         let defaults = std::mem::take(&mut pack.values);
         let values = entry.values.as_deref().filter(|it| !it.is_empty());
         let values = ValuesEntry {
@@ -62,6 +64,7 @@ pub(super) async fn build_content(
                 pack_version(old),
             ));
         }
+
         pack.values = values.evaluate(problems);
         packs.push(PackContent {
             pack,
@@ -69,6 +72,7 @@ pub(super) async fn build_content(
             defaults,
         });
     }
+
     Ok(ProfileContent {
         kind: document.kind.to_string(),
         description: document.description.clone().unwrap_or_default(),
@@ -91,12 +95,14 @@ async fn find_pack(
         .as_ref()
         .map(|name| find_registry(name, registries, current))
         .transpose()?;
+
     let Some(version) = &entry.version else {
         let tag = current
             .filter(|it| it.kind == Some(PackType::Manifest))
             .map_or("", pack_version);
         return Ok(unlisted_pack(entry, PackType::Manifest, tag, ""));
     };
+
     let current = current.filter(|pack| registry.is_none_or(|it| it.uid == pack.registry_uid));
     // A pack stays usable after its registry has withdrawn it, and a tag such as `1.33.x` does not move.
     if let Some(current) = current.filter(|it| pack_version(it) == version) {
@@ -106,6 +112,7 @@ async fn find_pack(
             return Ok(pack);
         }
     }
+
     let registry_uid = registry
         .map(|it| &*it.uid)
         .or(current.map(|it| &*it.registry_uid));

@@ -40,6 +40,7 @@ pub(crate) async fn plan_profile(
     if !problems.is_empty() {
         return Err(problems_to_input_error(&problems));
     }
+
     let document = file.with_inline_manifests()?;
     let versions = ProfileVersions::fetch(context, &file.into()).await?;
     let stored = versions.find(|it| it == document.version).await?;
@@ -67,10 +68,12 @@ pub(crate) async fn plan_profile(
             problems.extend(diff.masked_values_warning());
         }
     }
+
     let problems = problems
         .into_iter()
         .map(|it| it.with_position(&file.positions));
     let (blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
+
     let mut agreement = SavedPlan::new(
         Purpose::Apply,
         &document.name,
@@ -86,6 +89,7 @@ pub(crate) async fn plan_profile(
     if published.is_some() {
         agreement.add_settings(edited_settings(&diff));
     }
+
     let preview = ProfilePreview {
         name: document.name.clone(),
         version: document.version.clone(),
@@ -98,6 +102,7 @@ pub(crate) async fn plan_profile(
         blockers,
         warnings,
     };
+
     Ok(ProfilePlan {
         context,
         document,
@@ -164,9 +169,11 @@ impl ProfilePlan {
             .agreement
             .as_ref()
             .filter(|_| self.preview.has_work())?;
+
         let mut published = ClusterProfileTemplate::default();
         cloud_type(&self.document).clone_into(&mut published.cloud_type);
         published.packs = self.desired.packs.into_iter().map(|it| it.pack).collect();
+
         let mut profile = ClusterProfile::default();
         profile.metadata.uid = self.stored.map_or_else(
             || format!("planned-{}", agreement.id),
@@ -181,6 +188,7 @@ impl ProfilePlan {
         );
         (profile.metadata.name, profile.spec.version) = (self.document.name, self.document.version);
         profile.spec.published = Some(published);
+
         Some(PlannedProfile {
             profile,
             variables: self.desired.variables.iter().map(to_planned).collect(),
@@ -202,10 +210,12 @@ pub(crate) async fn check_profile(context: &Context, file: &ProfileFile) -> Pref
         )),
         Err(error) => checks.extend(failed_palette_login_checks(&error)),
     }
+
     let preflight = Preflight::from_checks(checks, None);
     if !preflight.ok {
         return preflight.with_check(Check::skipped(CheckName::Plan, "an earlier check failed"));
     }
+
     match plan_profile(context, file).await {
         Ok(ProfilePlan {
             desired, preview, ..
@@ -226,6 +236,7 @@ pub(crate) async fn check_profile(context: &Context, file: &ProfileFile) -> Pref
                 packs.join(", "),
                 of_packs,
             ));
+
             let mut plan = Check::new(CheckName::Plan, summary, others);
             if !preflight.ok && plan.problems.is_empty() {
                 plan = Check::skipped(CheckName::Plan, "an earlier check failed");

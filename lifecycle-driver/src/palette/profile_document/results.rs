@@ -79,6 +79,7 @@ impl ProfilePreview {
             shows_all,
         );
         view.kind = "Cluster profile";
+
         for ProfileChange {
             action,
             subject,
@@ -93,10 +94,12 @@ impl ProfilePreview {
             view.add_row(kind, subject.clone(), detail.clone());
         }
         view.add_pack_values(&self.pack_values);
+
         let previous = self.compared_with.as_ref().filter(|_| self.is_new);
         view.notes.extend(
             previous.map(|it| format!("Compared with version {it}, which stays as it is.")),
         );
+
         let summary = match (self.is_new, self.has_work()) {
             (true, _) => "publish a new version",
             (false, true) => "edit this version and publish it",

@@ -50,6 +50,7 @@ impl StoredProfile {
     pub(super) async fn fetch(context: &Context, uid: &str) -> Result<Self, Error> {
         let handle = context.palette.cluster_profile(uid);
         let (profile, variables) = tokio::try_join!(handle.get(), handle.variables())?;
+
         let (spec, mut packs) = (&profile.spec, Vec::new());
         for pack in spec.published.iter().flat_map(|it| &it.packs) {
             // Palette answers from the draft, which may lack the pack.
@@ -66,6 +67,7 @@ impl StoredProfile {
                 defaults: String::new(),
             });
         }
+
         let kind = spec
             .published
             .iter()
@@ -113,6 +115,7 @@ impl StoredProfile {
             status,
             ..
         } = &self.profile;
+
         let references = status
             .in_use_clusters
             .iter()
@@ -121,6 +124,7 @@ impl StoredProfile {
         if users.is_empty() {
             users.clone_from(&status.in_use_cluster_uids);
         }
+
         let message = format!(
             "cannot {verb} version {} of cluster profile \"{}\", because it is in use",
             spec.version, metadata.name
@@ -150,12 +154,14 @@ impl ProfileVersions {
             Some(ProfileScope::Tenant | ProfileScope::System) => context.without_project(),
             _ => select_project_for_new_cluster(context).await?,
         };
+
         let has_project = context.palette.project_name_or_uid().is_some();
         if selector.scope == Some(ProfileScope::Project) && !has_project {
             let error = Error::new(ErrorKind::Scope, "no Palette project is selected")
                 .with_hint(SELECT_PROJECT_HINT);
             return Err(context.project.ambiguity_error().unwrap_or(error));
         }
+
         let pages = context
             .palette
             .cluster_profiles()
@@ -163,6 +169,7 @@ impl ProfileVersions {
         let all = pages.collect_all().await?.complete()?;
         let mut listed = list_versions(&all, &selector.name);
         listed.retain(|it| has_project || it.scope != ProfileScope::Project);
+
         let scope = selector.scope.or(listed.first().map(|it| it.scope));
         let versions = listed
             .iter()

@@ -45,6 +45,7 @@ pub(super) fn to_request(variable: &VariableDefinition) -> VariableOptions {
             .label(value)
             .is_default(variable.default_value.as_ref() == Some(value))
     };
+
     let mut request = VariableOptions::new()
         .name(&variable.name)
         .display_name(variable.display_name.as_ref().unwrap_or(&variable.name))

@@ -96,10 +96,12 @@ pub(crate) async fn store_applied_profile(
     if after == before {
         return Ok(());
     }
+
     // An empty record is written too, because Palette may merge annotations instead of replacing them.
     cluster
         .set_own_annotation(PROFILES_ANNOTATION, Some(&after.to_json()))
         .await?;
+
     let mut stored = cluster.get().await?.metadata;
     let is_dropped = AppliedProfiles::from_annotations(&stored.annotations)
         .0
@@ -114,6 +116,7 @@ pub(crate) async fn store_applied_profile(
                 .hint("detach the profile in the Palette UI when you no longer need it"),
         );
     }
+
     let labels = stored.labels.clone();
     for (name, secret) in &profile.secrets {
         match secret.version.filter(|_| is_dropped) {
@@ -126,5 +129,6 @@ pub(crate) async fn store_applied_profile(
     if stored.labels != labels {
         cluster.set_tags(&stored.tags()).await?;
     }
+
     Ok(())
 }

@@ -144,6 +144,7 @@ impl<'a> ProfileComparison<'a> {
                     self.problems.push(rejected_change(&path, &difference));
                 }
             }
+
             let hidden = match self
                 .attached()
                 .and_then(|it| it.pack(name))
@@ -157,6 +158,7 @@ impl<'a> ProfileComparison<'a> {
                 }
                 _ => continue,
             };
+
             let message = format!(
                 "Palette does not return the {hidden} of pack \"{name}\", so changes to them are not detected"
             );
@@ -170,6 +172,7 @@ impl<'a> ProfileComparison<'a> {
         for pack in packs {
             self.compare_pack(pack);
         }
+
         let Some(attached) = self.attached() else {
             return;
         };
@@ -187,6 +190,7 @@ impl<'a> ProfileComparison<'a> {
                     .map(|it| format!("remove manifest {}", it.name)),
             );
         }
+
         let (before, after) = (attached.scope(), scope_of(&self.resolved.profile.metadata));
         if before != after {
             self.details.push(format!("scope {before} → {after}"));
@@ -207,6 +211,7 @@ impl<'a> ProfileComparison<'a> {
         let was_named = self
             .attached()
             .is_some_and(|it| it.applied.packs.contains(name));
+
         // An override stays if no document made it, or if it differs from the profile only in a password.
         let kept = overridden.filter(|current| {
             own.is_none()
@@ -218,6 +223,7 @@ impl<'a> ProfileComparison<'a> {
             .map(|it| &it.values)
             .or(kept.map(|it| &it.values))
             .unwrap_or(&pack.values);
+
         let texts = [&*pack.values, &current.unwrap_or(pack).values, values];
         self.value_changes.extend(list_value_changes(
             &self.resolved.profile.metadata.name,
@@ -228,6 +234,7 @@ impl<'a> ProfileComparison<'a> {
             self.settings
                 .set(format!("{}/values", pack_path(pack)), CHANGED);
         }
+
         let by_version = nodes_replaced_by_pack_version(pack);
         match current {
             None => self.add_pack_change(format!("add {}", describe_pack(pack)), by_version),
@@ -255,6 +262,7 @@ impl<'a> ProfileComparison<'a> {
             }
             Some(_) => {}
         }
+
         if kept.is_some() && !self.resolved.is_attached() {
             self.details
                 .push(format!("keep the cluster's {name} values"));
@@ -268,6 +276,7 @@ impl<'a> ProfileComparison<'a> {
                     .push(Problem::new(Code::PackValues, &entry.path, message).hint(hint));
             }
         }
+
         // A removed override is reset explicitly, because omitting the pack could leave it unchanged.
         let is_reset = overridden.is_some() && self.resolved.is_attached();
         // Palette counts a pack that a request omits as removed, and may take omitted values as empty.
@@ -278,6 +287,7 @@ impl<'a> ProfileComparison<'a> {
             .filter(|it| !it.is_empty());
         self.update.packs.push(options);
         self.update.names_packs |= own.is_some() || kept.is_some() || is_reset;
+
         let is_masked =
             current.is_some_and(|it| has_masked_value(&it.values)) && has_masked_value(values);
         if is_masked && pack_values(values) == pack_values(&pack.values) {
@@ -307,6 +317,7 @@ impl<'a> ProfileComparison<'a> {
                 .filter(|it| !has_masked_value(&it.values) && same_pack_values(&it.values, values));
             return Some(equivalent.map_or(values, |it| &it.values).to_owned());
         }
+
         if pack_values(values) != pack_values(&pack.values) {
             let message = format!(
                 "cannot send {}: a password in pack \"{}\" is masked",
@@ -320,6 +331,7 @@ impl<'a> ProfileComparison<'a> {
             self.request_problems
                 .push(Problem::new(Code::Required, path, message).hint(hint));
         }
+
         None
     }
 
@@ -333,6 +345,7 @@ impl<'a> ProfileComparison<'a> {
             }
             return;
         };
+
         let known = definitions.iter().map(|it| it.name.as_str());
         for name in desired
             .variables
@@ -346,6 +359,7 @@ impl<'a> ProfileComparison<'a> {
                     .push(problem.hint(did_you_mean_hint(name, known.clone())));
             }
         }
+
         let values = self
             .attached()
             .and_then(|it| it.variables.as_deref())
@@ -363,6 +377,7 @@ impl<'a> ProfileComparison<'a> {
             }
             self.check_changed_variable(definition);
         }
+
         let dropped = values
             .iter()
             .filter(|it| it.is_overridden() && known.clone().all(|name| name != it.name));
@@ -413,6 +428,7 @@ impl<'a> ProfileComparison<'a> {
         } else {
             return;
         }
+
         if !self.resolved.secrets.contains_key(name) {
             // A name with lowercase letters may be the secret itself, written there by mistake.
             let variable = match secret.env.contains(char::is_lowercase) {
@@ -438,6 +454,7 @@ impl<'a> ProfileComparison<'a> {
         let applied = self.attached().map(|it| &it.applied);
         let is_managed = !entry.is_addon() || applied.is_some_and(|it| it.variables.contains(name));
         let is_secret = applied.is_some_and(|it| it.secrets.contains_key(name));
+
         let message = match current {
             // Palette stores a default as the cluster's value and masks both, so the user may be unable to supply it.
             Some(current)
@@ -477,6 +494,7 @@ impl<'a> ProfileComparison<'a> {
             None if needs_value => format!("required profile variable \"{name}\" has no value"),
             None => return,
         };
+
         let hint = match current.is_some() || definition.is_secret {
             true => format!(
                 "add `{name}: {{env: NAME}}` to the profile's `{}`",
@@ -493,6 +511,7 @@ impl<'a> ProfileComparison<'a> {
         if !self.update.changed_variables.contains(name) {
             return;
         }
+
         let is_secret = entry.desired.secret_variables.contains_key(name);
         // A profile request must repeat an immutable secret, and only Palette can tell whether that changes it.
         let is_repeated = is_secret && self.update.needs_profile_request;
@@ -502,6 +521,7 @@ impl<'a> ProfileComparison<'a> {
             self.problems
                 .push(problem.hint("revert the variable in the document"));
         }
+
         if is_secret && !definition.is_secret {
             let message = format!(
                 "Palette will show the value of \"{name}\", because the variable is not sensitive"
@@ -518,11 +538,13 @@ impl<'a> ProfileComparison<'a> {
         if !self.resolved.skips_pending_update {
             return;
         }
+
         let (label, path) = (self.resolved.label(), &self.resolved.entry.path);
         let hint = message![
             "review and accept the update in the Palette UI, or with ",
             Suggestion::ClusterCall("apply_profile_updates")
         ];
+
         if self.update.needs_profile_request {
             let message =
                 format!("changing pack values would also install the pending update of {label}");

@@ -29,6 +29,7 @@ pub(crate) fn export_profiles(
             &profile.copy.name,
             export_profile(profile, form, &mut warnings),
         );
+
         let is_same = |other: &AddonProfile| other.name == *name && other.scope == exported.scope;
         if !profile.is_addon() {
             document.cluster_profile = Some(exported);
@@ -54,6 +55,7 @@ pub(crate) fn export_profiles(
             });
         }
     }
+
     warnings
 }
 
@@ -66,9 +68,11 @@ fn export_profile(
     let versions = [&profile.copy.profile_version, &profile.source.spec.version];
     let mut exported = ProfileReference::new().name(name).scope(profile.scope());
     exported.version = versions.into_iter().find(|it| !it.is_empty()).cloned();
+
     if profile.has_pending_update {
         warnings.push(format!("profile \"{name}\" has a pending update; the document has the pack values from before that update"));
     }
+
     for pack in &profile.copy.packs {
         if profile.overrides(pack) {
             // With a pending update, the profile no longer has the values that the cluster copied.
@@ -96,6 +100,7 @@ fn export_profile(
                 ));
             }
         }
+
         let published = profile
             .source_pack(&pack.name)
             .map_or(&[][..], |it| &it.manifests);
@@ -110,6 +115,7 @@ fn export_profile(
             )
         }));
     }
+
     for variable in profile.variables.iter().flatten() {
         let secret = profile.applied.secrets.get(&variable.name);
         if let Some((env, version)) = secret
@@ -131,5 +137,6 @@ fn export_profile(
                 .insert(variable.name.clone(), variable.value.clone());
         }
     }
+
     exported
 }

@@ -32,6 +32,7 @@ pub(crate) async fn fetch_attached_profiles(
         .map(|copy| fetch_source(palette, copy));
     let cluster = palette.cluster(&stored.uid);
     let (sources, notices) = tokio::try_join!(try_join_all(sources), cluster.update_notices())?;
+
     let attached = stored.profiles.iter().zip(sources).map(|(copy, source)| {
         let of_profile = |all: &Vec<Variable>| {
             all.iter()
@@ -55,6 +56,7 @@ pub(crate) async fn fetch_attached_profiles(
             source,
         }
     });
+
     Ok(attached.collect())
 }
 
@@ -88,6 +90,7 @@ pub(crate) async fn resolve_profiles(
         context,
         profiles: None,
     };
+
     for entry in ProfileEntry::list(document) {
         let attached = position_of_attached(&entry, document, &observed.unlisted);
         let attached = attached.map(|index| observed.unlisted.remove(index));
@@ -98,6 +101,7 @@ pub(crate) async fn resolve_profiles(
             Err(problem) => observed.missing.push(problem),
         }
     }
+
     Ok(observed)
 }
 
@@ -110,11 +114,13 @@ fn position_of_attached(
     if !entry.is_addon() {
         return attached.iter().position(|it| !it.is_addon());
     }
+
     let desired = &entry.desired;
     let is_other_entry = |profile: &AttachedProfile| {
         let (scope, mut addons) = (Some(profile.scope()), document.addon_profiles.iter());
         scope != desired.scope && addons.any(|it| it.name == profile.copy.name && it.scope == scope)
     };
+
     let candidates = attached.iter().enumerate();
     let candidates =
         candidates.filter(|(_, it)| it.is_addon() && has_name(it, entry) && !is_other_entry(it));
@@ -151,6 +157,7 @@ async fn resolve(
         &context.palette,
         find_planned(context, &profile.metadata.uid),
     );
+
     let same = attached
         .as_ref()
         .filter(|it| it.copy.uid == profile.metadata.uid);
@@ -160,6 +167,7 @@ async fn resolve(
         it.has_pending_update
             && desired.is_none_or(|version| version == current || current.is_empty())
     });
+
     let mut removed_overrides = Vec::new();
     if let Some(pending) = pending {
         removed_overrides = Box::pin(find_removed_overrides(
@@ -171,12 +179,14 @@ async fn resolve(
         .await?;
         profile.spec.published = Some(pending.copy.clone());
     }
+
     let mut value_problems = expand_patches(&mut entry, &profile, attached.as_ref());
     // The cluster's copy already has the overrides, so warnings about their differences from it would be false.
     value_problems.retain(|it| it.is_error() || pending.is_none());
     if !entry.is_addon() {
         add_cidrs_to_pack_overrides(&mut entry.desired, &document.network, &profile);
     }
+
     let definitions = match same {
         Some(same) => same.variables.clone(),
         None => {
@@ -192,6 +202,7 @@ async fn resolve(
             Some(defined.into_iter().map(Variable::from).collect())
         }
     };
+
     Ok(ResolvedProfile {
         secrets: read_secrets(palette, &entry),
         skips_pending_update: pending.is_some(),
@@ -250,6 +261,7 @@ impl Catalog<'_> {
                 found.ok_or(problem.hint("correct the UID, or select the profile by `name`"))
             );
         }
+
         let current = attached.filter(|it| {
             has_name(it, entry) && desired.scope.is_none_or(|scope| scope == it.scope())
         });
@@ -258,6 +270,7 @@ impl Catalog<'_> {
         {
             return Ok(Ok(current.source.clone()));
         }
+
         let scope = desired.scope.or(current.map(AttachedProfile::scope));
         let all = self.list().await?;
         let versions = list_versions(all, desired.name.as_deref().unwrap_or_default());
@@ -269,6 +282,7 @@ impl Catalog<'_> {
             };
             is_selected && scope.is_none_or(|scope| scope == it.scope)
         };
+
         let mut draft = None;
         for candidate in versions.iter().filter(is_candidate) {
             let profile = match find_planned(context, candidate.uid) {
@@ -280,6 +294,7 @@ impl Catalog<'_> {
             }
             draft.get_or_insert(profile);
         }
+
         // A cluster stays on a pre-release until a later version is published. Validation rejects a draft.
         let unchanged = current
             .filter(|_| desired.version.is_none())
@@ -321,10 +336,12 @@ fn missing_profile_problem(
         let message = format!("{} \"{name}\" {fault}", entry.noun());
         Problem::new(Code::NotFound, format!("{}/{field}", entry.path), message)
     };
+
     if versions.is_empty() {
         let names = all.iter().map(|profile| profile.metadata.name.as_str());
         return problem("name", "not found").hint(did_you_mean_hint(name, names));
     }
+
     let (inside, outside): (Vec<_>, Vec<_>) = versions
         .iter()
         .partition(|it| scope.is_none_or(|scope| scope == it.scope));
@@ -339,6 +356,7 @@ fn missing_profile_problem(
         );
         return problem("scope", &format!("{version}not found in the {scope} scope")).hint(hint);
     }
+
     let known: Vec<&str> = inside.iter().map(|it| it.text).collect();
     match version {
         Some(version) => problem("version", &format!("has no version {version}"))

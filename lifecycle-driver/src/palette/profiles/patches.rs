@@ -20,6 +20,7 @@ pub(super) fn expand_patches(
             entry.desired.packs.push(PackOverride::new(name, ""));
         }
     }
+
     let replaced = attached.filter(|it| it.copy.uid != profile.metadata.uid);
     let mut problems = Vec::new();
     for (index, own) in entry.desired.packs.iter_mut().enumerate() {
@@ -30,6 +31,7 @@ pub(super) fn expand_patches(
         else {
             continue;
         };
+
         let values = ValuesEntry {
             path: format!("{}/packs/{index}", entry.path),
             pack: &pack.name,
@@ -43,6 +45,7 @@ pub(super) fn expand_patches(
                 &old.copy.profile_version,
             )
         }));
+
         match (values.values, values.patch) {
             (None, None) => {}
             // The patch alone would replace the values that the response omits.
@@ -52,5 +55,6 @@ pub(super) fn expand_patches(
             _ => own.values = values.evaluate(&mut problems),
         }
     }
+
     problems
 }

@@ -110,6 +110,7 @@ pub(crate) fn check_ranges_unchanged(
             [network] => format!("set `network.{field}: {network}` to keep the current range"),
             _ => format!("keep the current `{key}` in `cluster_profile.packs`"),
         };
+
         let message =
             format!("`{key}` of the Kubernetes pack cannot be changed on an existing cluster");
         let new = if desired.is_empty() {
@@ -121,6 +122,7 @@ pub(crate) fn check_ranges_unchanged(
             .with_evidence("current", format_range(&current))
             .with_evidence("new", new)
             .hint(hint);
+
         // Palette's default may equal the current range.
         Some(if desired.is_empty() {
             problem.into_warning()
@@ -128,6 +130,7 @@ pub(crate) fn check_ranges_unchanged(
             problem
         })
     });
+
     problems.collect()
 }
 
@@ -150,6 +153,7 @@ pub(crate) fn check_range_overlaps(
     };
     taken.extend(network.pod_cidr.map(|it| ("pod_cidr", it)));
     taken.extend(network.service_cidr.map(|it| ("service_cidr", it)));
+
     let mut problems = Vec::new();
     for (key, field) in ranges_from_profile(document) {
         for range in desired_range(resolved, update, key) {
@@ -170,6 +174,7 @@ pub(crate) fn check_range_overlaps(
             taken.push((key, range));
         }
     }
+
     problems
 }
 

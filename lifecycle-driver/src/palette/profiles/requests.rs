@@ -83,6 +83,7 @@ pub(crate) async fn profile_options_with_manifests(
     let Some(attached) = &resolved.attached else {
         return Ok(options);
     };
+
     let keeps_version = resolved.is_attached() && !attached.has_pending_update;
     for pack in published_packs(&resolved.profile) {
         let Some(current) = attached
@@ -91,6 +92,7 @@ pub(crate) async fn profile_options_with_manifests(
         else {
             continue;
         };
+
         let mut manifests = palette.cluster(cluster_uid).pack_manifests(current).await?;
         if !keeps_version {
             // The new version's manifests replace those that the cluster inherited from the old version.
@@ -113,6 +115,7 @@ pub(crate) async fn profile_options_with_manifests(
             if manifests.is_empty() {
                 continue;
             }
+
             let mut published = palette
                 .cluster_profile(resolved.uid())
                 .published_manifests(pack)
@@ -120,6 +123,7 @@ pub(crate) async fn profile_options_with_manifests(
             published.retain(|it| manifests.iter().all(|own| own.name != it.name));
             manifests.splice(0..0, published);
         }
+
         if options.packs.is_empty() {
             options.packs.clone_from(&update.packs);
         }
@@ -127,6 +131,7 @@ pub(crate) async fn profile_options_with_manifests(
             listed.manifests = manifests;
         }
     }
+
     Ok(options)
 }
 
@@ -198,6 +203,7 @@ fn record_after_update(resolved: &ResolvedProfile) -> ProfileRecord {
             },
         );
     }
+
     if resolved.entry.is_addon() {
         record.attached |= resolved.attached.is_none();
         record.variables = desired.variables.keys().cloned().collect();
@@ -209,6 +215,7 @@ fn record_after_update(resolved: &ResolvedProfile) -> ProfileRecord {
             .packs
             .extend(desired.packs.iter().map(|pack| pack.name.clone()));
     }
+
     record
 }
 
@@ -235,6 +242,7 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
     let Some(resolved) = sender.diff.profiles.at(path) else {
         return Ok(());
     };
+
     let comparison = ProfileComparison::new(resolved);
     let (update, profile) = (&comparison.update, &resolved.profile);
     let (name, version, noun) = (
@@ -266,6 +274,7 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
         )
         .await?;
     }
+
     let mut variables = variable_values(resolved, update);
     variables.retain(|it| update.changed_variables.contains(&it.name));
     if update.needs_profile_request {
@@ -274,6 +283,7 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
             .replaced_by_variables()
             .max(comparison.replaced_by_packs.clone());
         wait_until_agent_has_profile(sender, replaces != ReplacedNodes::Nothing).await?;
+
         // The Terraform provider repeats the variables here. The next comparison does so if needed, except for secrets.
         let definitions = resolved.definitions.as_deref().unwrap_or_default();
         let is_immutable = |name: &str| {
@@ -283,12 +293,14 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
         };
         variables.retain(|it| resolved.secrets.contains_key(&it.name) && !is_immutable(&it.name));
     }
+
     if !variables.is_empty() {
         let values = ProfileValuesOptions::new()
             .profile_uid(resolved.uid())
             .variables(variables);
         sender.permit.update_variables(&cluster, &[values]).await?;
     }
+
     if has_record {
         store_applied_profile(&cluster, &key, after, sender.report).await?;
         if let Some(replaced) = resolved
@@ -301,6 +313,7 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
                 .await?;
         }
     }
+
     Ok(())
 }
 
@@ -318,10 +331,12 @@ async fn send_profile(
         .profiles
         .attached()
         .all(|it| !it.has_pending_update || Some(&it.copy.uid) == replaced);
+
     sender
         .cluster()
         .store_baselines(&[published_copy(&resolved.profile)])
         .await?;
+
     let options = ProfilesOptions::new(profile)
         .apply(ApplyAction::Now)
         .resolve_notification(replaced.is_some() && others_are_current);
@@ -370,6 +385,7 @@ async fn wait_until_agent_has_profile(
 ) -> Result<(), Error> {
     let (context, report) = (sender.context, sender.report);
     let (name, start_ms) = (&sender.document.name, context.now_ms());
+
     let check = async || {
         let cluster = sender.cluster().get().await?;
         let waited_ms = context.now_ms().saturating_sub(start_ms);
@@ -384,6 +400,7 @@ async fn wait_until_agent_has_profile(
         {
             return Ok(ControlFlow::Break(Ok(())));
         }
+
         if report.is_timed_out(&context.watch) {
             let message =
                 format!("timed out waiting for cluster \"{name}\" to download the profile change");
@@ -391,11 +408,13 @@ async fn wait_until_agent_has_profile(
             let error = Error::new(ErrorKind::Timeout, message).with_hint(hint);
             return Ok(ControlFlow::Break(Err(error)));
         }
+
         let message = format!(
             "{name} (cluster): waiting for the Palette agent to download the profile change"
         );
         Ok(ControlFlow::Continue(message))
     };
+
     let options = without_timeout(&context.watch);
     poll_until(&context.clock, &options, report, check).await?
 }

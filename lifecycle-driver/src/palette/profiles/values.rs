@@ -51,6 +51,7 @@ impl ValuesEntry<'_> {
                 Path::list(&Path::of_patch(patch))
             )
         })?;
+
         for unknown in values.unknown_paths(patch) {
             let keys = unknown
                 .path
@@ -71,6 +72,7 @@ impl ValuesEntry<'_> {
                 .hint(hint),
             );
         }
+
         values.patched(patch).map_err(|error| error.to_string())
     }
 
@@ -140,9 +142,11 @@ pub(crate) fn list_value_changes(
     let (Ok(before), Ok(after)) = (Values::parse(old), Values::parse(new)) else {
         return Vec::new();
     };
+
     let overridden = changed_paths(defaults, new).unwrap_or_default();
     let mut changes = before.changes_to(&after);
     changes.sort_by_cached_key(|it| !overridden.contains(it.path()));
+
     Vec::from_iter(changes.iter().map(|change| {
         let mut listed = PackValueChange::default();
         (listed.profile, listed.pack, listed.path) = (

@@ -47,6 +47,7 @@ pub(crate) fn list_versions<'a>(
                 }),
         );
     }
+
     versions.sort_by_key(|it| (it.scope, Reverse(it.parsed.clone()), it.uid));
     versions.dedup_by_key(|it| it.uid);
     versions

@@ -155,6 +155,7 @@ pub(crate) async fn send_ssh_and_ntp_update(sender: &UpdateSender<'_>) -> Result
 pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut ClusterDocument) {
     let stored = sources.stored;
     current.domain.clone_from(&stored.config.domain);
+
     let uid = stored.gateway_uid.clone().unwrap_or_default();
     let mut gateways = sources.gateways.iter();
     let gateway = gateways.find(|gateway| gateway.metadata.uid == uid);
@@ -162,11 +163,13 @@ pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut Clus
         name: stored.account_name.clone(),
         gateway: gateway.map_or(uid, |gateway| gateway.metadata.name.clone()),
     });
+
     let profile_uid = stored.infra_profile().map(|it| &it.uid);
     let variables = sources.details.variables.iter().flatten();
     let variables = variables.filter(|it| Some(&it.profile_uid) == profile_uid);
     let variables = Vec::from_iter(variables.map(|it| (&*it.name, it.effective_value())));
     let ranges = read_pod_and_service_cidrs(stored, &variables);
+
     let addresses = sources.look.nodes.iter().flat_map(|node| &node.addresses);
     let addresses: Vec<IpAddr> = addresses.filter_map(|it| it.parse().ok()).collect();
     current.network = NetworkDocument {

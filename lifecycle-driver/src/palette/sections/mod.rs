@@ -154,10 +154,12 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
         skipping_after: skipping(&mut pools_from_document(document).into_iter()),
         ..ChangeSet::default()
     };
+
     let described = current_cluster_as_document(sources, document);
     let mut current = serde_json::to_value(&described).unwrap_or_default();
     current["features"] = schedules_to_document(sources);
     let desired = serde_json::to_value(document).unwrap_or_default();
+
     let mut supported = Vec::new();
     for field in diff_fields(&current, &desired) {
         let is_gateway_field = GATEWAY_FIELDS.iter().any(|it| field.path.starts_with(it));
@@ -165,6 +167,7 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
         if sources.details.is_field_unreadable(&field.path) || !is_mentioned {
             continue;
         }
+
         match Edit::of(&field.path) {
             Some(Edit::CarriedOut) => {
                 changes.settings.add_field(
@@ -180,6 +183,7 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
                 .push(rejected_change(&field.path, &field.to_string())),
         }
     }
+
     let comparison = FieldComparison {
         sources,
         document,
@@ -189,6 +193,7 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
     for compare in COMPARISON_ORDER {
         compare(&comparison, &mut changes);
     }
+
     if !changes.steps.is_empty() {
         changes.problems.extend(paused_cluster_problem(stored));
     }
@@ -238,6 +243,7 @@ pub(crate) fn adjust_for_pending_repave(
     changes.approved_version = version;
     changes.is_repave_for_values = reasons.iter().all(profile::changes_only_values);
     changes.pending_repave = PendingRepave::AwaitsApproval(replaces);
+
     let profile_step = changes
         .steps
         .iter_mut()
@@ -277,15 +283,18 @@ pub(crate) fn reject_kubernetes_downgrade(
     if (desired.major, desired.minor) >= (running.major, running.minor) {
         return;
     }
+
     let message = format!("cannot downgrade Kubernetes from {running} to {desired}");
     let mut hint = format!("use a profile version with Kubernetes {running} or later");
     if changes.approved_version == Some(desired) {
         hint += ", or first revert the pending upgrade, with the pack values that the nodes run";
     }
+
     // Drop the advice to write the older version into the document, which would not help.
     changes
         .problems
         .retain(|problem| problem.path != "/kubernetes_version");
+
     let place = match document {
         Some(document) if document.uid.is_some() => "/cluster_profile/uid",
         Some(document) if document.version.is_some() => "/cluster_profile/version",

@@ -121,6 +121,7 @@ pub(crate) fn pool_to_document(pool: &NodePool, desired: &WorkerPoolDocument) ->
         let share = text.as_deref().and_then(|text| text.parse().ok());
         share.unwrap_or(Pct::Count(0))
     };
+
     let min = &pool.instance_type;
     let properties = pool.machine_pool_properties.as_ref();
     let is_arm = properties.and_then(|it| it.arch_type.as_ref()) == Some(&Architecture::Arm64);
@@ -142,6 +143,7 @@ pub(crate) fn pool_to_document(pool: &NodePool, desired: &WorkerPoolDocument) ->
         tags: keep_order_if_same_items(&desired.machines.tags, &pool.tags),
         ..desired.machines.clone()
     };
+
     let (min_size, max_size) = match autoscaling_bounds(pool) {
         // Neither side is autoscaled, so keep the document's notation.
         None if desired.bounds().is_none() => (desired.min_size, desired.max_size),
@@ -149,6 +151,7 @@ pub(crate) fn pool_to_document(pool: &NodePool, desired: &WorkerPoolDocument) ->
         Some((min, max)) if desired.max_size.is_some() => (Some(min), Some(max)),
         _ => (None, None),
     };
+
     let taints = pool.taints.iter().map(|taint| Taint {
         key: taint.key.clone(),
         value: Some(taint.value.clone()),
@@ -159,6 +162,7 @@ pub(crate) fn pool_to_document(pool: &NodePool, desired: &WorkerPoolDocument) ->
             .to_owned(),
     });
     let taints = normalize_taints(&taints.collect::<Vec<_>>());
+
     NodePoolSpec {
         is_control_plane: pool.is_control_plane,
         allow_workloads: pool.is_control_plane && pool.workers_on_control_plane,
@@ -294,6 +298,7 @@ impl NodePoolSpec {
         // Bounds equal to the size mean no autoscaling, so they follow the size.
         let is_fixed = base.size > Some(0) && [base.min_size, base.max_size] == [base.size; 2];
         let fixed = is_fixed.then_some((pool.size, pool.size));
+
         let mut options = base
             .name(&pool.name)
             .size(pool.size)
@@ -308,6 +313,7 @@ impl NodePoolSpec {
         if let Some((min, max)) = pool.min_size.zip(pool.max_size).or(fixed) {
             options = options.min_size(min).max_size(max);
         }
+
         options.use_lxd_vm = pool.on_vm_hosts;
         // MAAS reads this as GB for a virtual machine. Otherwise Palette only stores it, in GiB, for the next
         // comparison.
@@ -320,6 +326,7 @@ impl NodePoolSpec {
             true => Some(Architecture::Arm64),
             false => options.architecture.filter(|it| *it != Architecture::Arm64),
         };
+
         (options.max_surge, options.max_unavailable) = (None, None);
         options.update_strategy = Some(match pool.rolling_update {
             Strategy::ExpandFirst => UpdateStrategyType::ExpandFirst,
@@ -333,6 +340,7 @@ impl NodePoolSpec {
                 UpdateStrategyType::Custom
             }
         });
+
         if !self.is_control_plane {
             options.node_repave_interval = Some(pool.node_repave_interval_s);
             options.skip_kubernetes_upgrade = Some(match pool.skip_update {
@@ -340,6 +348,7 @@ impl NodePoolSpec {
                 false => SkipKubernetesUpgrade::Disabled,
             });
         }
+
         let taints = normalize_taints(&pool.taints).into_iter().map(|taint| {
             let mut options = TaintOptions::default()
                 .key(taint.key)

@@ -46,6 +46,7 @@ pub(crate) fn read_current_pools(sources: &DiffSources<'_>, current: &mut Cluste
             ..normalized.control_plane
         };
     }
+
     for (pool, normalized) in current.workers.iter_mut().zip(&normalized.workers) {
         if let Some(actual) = stored.iter().find(|actual| actual.name == pool.name) {
             *pool = pool_to_document(actual, normalized).document;
@@ -69,6 +70,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
             0 => "/control_plane/".to_owned(),
             _ => format!("/workers/{}/", index - 1),
         };
+
         let name = pool.name.clone();
         let mut pools = stored.pools.iter();
         let current = pools.find(|current| {
@@ -78,11 +80,13 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
         if (currently_skips || pool.skip_update) != are_skipping {
             continue;
         }
+
         if let Some(current) = current.filter(|it| it.is_control_plane) {
             changes.problems.extend(
                 check_palette_control_plane_size(current.size, pool.size).map(Problem::from),
             );
         }
+
         let Some(current) = current else {
             let size = pool.size;
             changes.settings.set(format!("pools/{name}"), ADDED);
@@ -90,6 +94,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
             changes.add_in_place(UpdateRequest::Pool(Box::new(pool)), change);
             continue;
         };
+
         let fields = comparison.fields.iter();
         let fields = fields.filter_map(|field| Some((field.path.strip_prefix(&place)?, field)));
         let fields = fields.map(|(field, field_diff)| {
@@ -101,6 +106,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
         if fields.is_empty() {
             continue;
         }
+
         let (removed, unknown) =
             select_nodes_to_remove(&pool, current.size, pool.size, comparison.sources.look);
         if !removed.is_empty() {
@@ -115,6 +121,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
             let hint = "list hostnames of this pool's nodes in `remove_first`";
             changes.add_warning(&format!("{place}remove_first"), message, hint);
         }
+
         let changes_machines =
             comparison.replaces_nodes(|rebuilt| rebuilt == name, &["/machines", "/on_vm_hosts"]);
         // A pool that stops skipping updates receives any update that it missed, or that awaits approval.
@@ -123,6 +130,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: 
             && !pool.skip_update
             && (look.repave_pending || may_have_outdated_nodes(look, &name, stored));
         let replaces_nodes = changes_machines || catches_up;
+
         changes.steps.push(ChangeStep {
             request: UpdateRequest::Pool(Box::new(pool)),
             change: Change::Pool {
@@ -247,6 +255,7 @@ pub(crate) async fn upsert_pool(
             created => created.map(drop),
         };
     };
+
     sender
         .announce_step(format!("{name} (pool): updating"))
         .await;
@@ -256,11 +265,13 @@ pub(crate) async fn upsert_pool(
         // The autoscaler may have resized the pool since it was read.
         pool.size = clamp_pool_size(bounds, handle.get().await?.size);
     }
+
     // This PUT of the whole pool is idempotent, so the client retries it.
     let mut options = pool.to_palette_request(current.to_options());
     // Reordering the same items would replace the nodes.
     options.zones = keep_order_if_same_items(&current.azs, &options.zones);
     options.tags = keep_order_if_same_items(&current.tags, &options.tags);
+
     // Cluster API counts a node that is being deleted toward the scale-down.
     for node in select_nodes_to_remove(&pool, current.size, pool.size, &sender.diff.look).0 {
         none_if_not_found(sender.permit.delete_node(&handle, &node.uid).await)?;
@@ -299,10 +310,12 @@ pub(crate) fn keep_current_autoscaled_sizes(
         let Some(bounds) = desired_autoscaling_bounds(pool, current) else {
             continue;
         };
+
         let desired = std::mem::replace(&mut pool.size, clamp_pool_size(bounds, current.size));
         if desired == pool.size && pool.bounds().is_some() {
             continue;
         }
+
         let message = format!(
             "`size: {desired}` has no effect because pool \"{}\" is autoscaled",
             pool.name
@@ -314,6 +327,7 @@ pub(crate) fn keep_current_autoscaled_sizes(
             .with_evidence("autoscaling range", format!("{} to {}", bounds.0, bounds.1));
         warnings.push(warning);
     }
+
     (scaled, warnings)
 }
 

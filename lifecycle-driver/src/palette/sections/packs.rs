@@ -32,6 +32,7 @@ pub(crate) fn same_normalized_values(
     if !has_masked_value(one) && !has_masked_value(other) {
         return one == other || normalize(one) == normalize(other);
     }
+
     // Without quotes, YAML reads the mask as an alias.
     let parse = |text: &str| {
         parse_yaml_or_null(&text.replace(&format!(": {MASK}"), &format!(": '{MASK}'")))
@@ -47,6 +48,7 @@ pub(crate) fn same_normalized_values(
         let (one, other) = (one.trim_end().lines(), other.trim_end().lines());
         return one.clone().count() == other.clone().count() && one.zip(other).all(is_same);
     }
+
     copy_masks(&first, &mut second);
     copy_masks(&second, &mut first);
     normalize(&first.to_string()) == normalize(&second.to_string())
@@ -215,9 +217,11 @@ fn set_pack_values(text: &str, desired: &[(&str, String)]) -> String {
             None => {}
         }
     }
+
     if yaml_has_values(&values, desired) || tree.is_null() {
         return values;
     }
+
     for (name, value) in desired {
         if !find_nested_values_by_key(&tree, name).is_empty() {
             replace_nested_values_by_key(&mut tree, name, value);
@@ -228,6 +232,7 @@ fn set_pack_values(text: &str, desired: &[(&str, String)]) -> String {
             }
         }
     }
+
     write(&tree).unwrap_or(values)
 }
 
@@ -348,6 +353,7 @@ mod tests {
             replace_yaml_value_lines(text, &desired),
             text.replace("10.1.0.0", "10.2.0.0")
         );
+
         for (yaml, is_unchanged) in [
             ("\u{feff}pack:\r\n  podCIDR: 10.2.0.0/16 # pods\r\n", true),
             ("'pack': {'podCIDR': 10.2.0.0/16}", true),
@@ -363,6 +369,7 @@ mod tests {
             assert_eq!(current.matches("pack").count(), 1, "{current}");
             assert_eq!(current.contains("a: 1"), yaml.contains("a: 1"), "{current}");
         }
+
         let same = "pack:\n  podCIDR: 10.2.0.0/16";
         assert_eq!(replace_yaml_value_lines(same, &desired), same);
     }

@@ -53,6 +53,7 @@ pub(crate) fn validate_profile(
             .hint(hint),
         ]
     };
+
     if packs.is_empty() {
         let hint = message![
             "publish the profile in the Palette UI, or with ",
@@ -60,6 +61,7 @@ pub(crate) fn validate_profile(
         ];
         return reject("has no published packs", hint);
     }
+
     let cloud = resolved
         .profile
         .spec
@@ -72,6 +74,7 @@ pub(crate) fn validate_profile(
             "use a profile with cloud type \"maas\"".into(),
         );
     }
+
     let pack = match (
         find_pack_by_layer(packs, &PackLayer::Kubernetes),
         resolved.entry.is_addon(),
@@ -91,6 +94,7 @@ pub(crate) fn validate_profile(
             );
         }
     };
+
     let mut problems = Vec::from_iter(check_lxd_support(document, pack, stored));
     if let (Some(desired), Ok(provided)) =
         (document.kubernetes_version, pack.version.parse::<Version>())
@@ -102,6 +106,7 @@ pub(crate) fn validate_profile(
         );
         problems.push(Problem::new(Code::Invalid, "/kubernetes_version", message).hint(hint));
     }
+
     problems
 }
 
@@ -116,6 +121,7 @@ fn check_lxd_support(
     if !uses_lxd || kubernetes.name == PXK_PACK {
         return None;
     }
+
     let message =
         "Palette supports LXD virtual machines only with Palette eXtended Kubernetes (PXK)";
     let problem = Problem::new(Code::Unsupported, CLUSTER_PROFILE, message)
@@ -123,6 +129,7 @@ fn check_lxd_support(
         .hint(format!(
             "use a profile with the pack \"{PXK_PACK}\", or remove `vm_hosts` and `on_vm_hosts`"
         ));
+
     // A cluster that already runs this way must stay manageable.
     let already_runs = stored.is_some_and(|it| {
         (it.config.enable_lxd_vm || it.pools.iter().any(|pool| pool.use_lxd_vm))
@@ -146,6 +153,7 @@ pub(crate) fn add_profile_changes(comparison: &FieldComparison<'_>, changes: &mu
         changes
             .settings
             .extend(profile_settings(resolved, &profile));
+
         if resolved.entry.is_addon() {
             add_addon_step(resolved, profile, changes);
         } else {
@@ -157,6 +165,7 @@ pub(crate) fn add_profile_changes(comparison: &FieldComparison<'_>, changes: &mu
             add_detach_steps(sources, changes);
         }
     }
+
     if sources.stored.has_deferred_profile_change && document.cluster_profile.is_some() {
         check_deferred_change(changes);
     }
@@ -173,6 +182,7 @@ fn add_cluster_profile_step(
     if !profile.update.needs_profile_request {
         return changes.add_settings_change(UpdateRequest::Variables, profile.details, replaces);
     }
+
     // Palette repaves only for some keys of a pack. A new version or variable needs approval whatever it answers.
     let is_values_only = !profile.changes_node_pack_versions()
         && profile.replaced_by_variables() == ReplacedNodes::Nothing;
@@ -185,6 +195,7 @@ fn add_cluster_profile_step(
         Some(true) if replaces == ReplacedNodes::Nothing => (ReplacedNodes::Updated, false),
         _ => (replaces, is_certain),
     };
+
     let from = resolved
         .attached
         .as_ref()
@@ -244,10 +255,12 @@ fn add_detach_steps(sources: &DiffSources<'_>, changes: &mut ChangeSet) {
         .iter()
         .flat_map(|it| it.attached.iter().map(|it| &it.source).chain([&it.profile]));
     let listed: Vec<String> = listed.map(profile_key).collect();
+
     for (key, applied) in &sources.stored.applied_profiles.0 {
         if !applied.attached || listed.contains(key) || !profiles.missing.is_empty() {
             continue;
         }
+
         let attached = profiles
             .unlisted
             .iter()
@@ -262,6 +275,7 @@ fn add_detach_steps(sources: &DiffSources<'_>, changes: &mut ChangeSet) {
             to: None,
             details: packs.map(|pack| format!("remove {}", pack.name)).collect(),
         };
+
         // Removing only the record changes nothing on the cluster.
         if attached.is_some() {
             changes
@@ -284,6 +298,7 @@ fn check_deferred_change(changes: &mut ChangeSet) {
         let message = format!("{start} a profile change that was downloaded but not applied");
         Problem::new(Code::Unsupported, CLUSTER_PROFILE, message).hint(hint)
     };
+
     let problem = if has_step(|it| *it == UpdateRequest::Profile) {
         problem("this update supersedes").into_warning()
     } else if has_step(|it| {
@@ -314,6 +329,7 @@ pub(crate) fn document_reverts_pending_repave(
         else {
             return false;
         };
+
         let values = desired_pack_values(pack, desired);
         let is_by_variable = after.is_some_and(|after| {
             pack_version(before) == pack_version(after)
@@ -323,6 +339,7 @@ pub(crate) fn document_reverts_pending_repave(
             && pack_version(before) == pack_version(pack)
             && same_pack_values(&before.values, values)
     };
+
     !reasons.is_empty() && reasons.iter().all(is_reverted)
 }
 

@@ -36,6 +36,7 @@ pub(crate) async fn fetch_schedules(
             "/v1/users/assets/locations"
         ),
     )?;
+
     let mut unreadable = Vec::new();
     let mut known = |response: Result<Value, Problem>| {
         response.unwrap_or_else(|problem| {
@@ -44,6 +45,7 @@ pub(crate) async fn fetch_schedules(
         })
     };
     let (backup, scans, locations) = (known(backup), known(scans), known(locations));
+
     let schedules = Schedules {
         backup_policy: backup_policy_to_document(&backup["spec"]["config"], &locations["items"]),
         scan_policy: scan_policy_to_document(&scans["spec"]["driverSpec"]),
